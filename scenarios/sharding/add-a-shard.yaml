@@ -8,9 +8,9 @@ story: >
   eleventh of the data in all, and hardly anybody notices.
 result: >
   To take one shard in, modulo moved {modulo: moved_share of directory} of the data and the ring {ring: moved_share of directory}. From then
-  on a request took {modulo: mean latency of user during added..14s} on average with modulo, and {ring: mean latency of user during
-  added..14s} with the ring.
-run_for: 14s
+  on a request took {modulo: mean latency of user during 2s..14s} on average with modulo, and {ring: mean latency of user during
+  2s..14s} with the ring.
+run_for: 16s
 network: { preset: lan, bandwidth: 500Mbit/s }
 
 system:
@@ -59,4 +59,5 @@ expect:
   - { invariants: all }
   - { metric: moved_share, of: directory, at_least: 90%, variant: modulo }
   - { metric: moved_share, of: directory, at_most: 12%, variant: ring }
+  - { event: resharding_ended, of: directory, after: added, within: 14s }
   - { metric: latency, stat: mean, of: user, during: added..10s, at_least: 3 times ring, variant: modulo }

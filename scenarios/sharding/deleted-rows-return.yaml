@@ -37,6 +37,8 @@ knobs:
   - { path: system.store.grace, label: A marker is kept for, values: [2s, 10s, 60s] }
   - { path: system.store.repair, label: Repairs every, values: [1s, 3s, 10s] }
 
+show: { layout: ring }
+
 expect:
   - { invariants: quorum-reads, is: violated, variant: short }
   - { invariants: all, variant: long }

@@ -62,6 +62,7 @@ struct Field {
   std::span<const Word> words = {};  // all values of a field of names; empty: any
   Shown shown = Shown::as_text;
   std::string_view caption = "{}";  // of a field with words or a load, under its node: "{} waiting"
+  Weight weight = Weight::story;    // of a field with words; detail: its changes are routine, and no marks of the run
 
   constexpr NameId id() const { return name.id(); }
   constexpr std::string_view text() const { return name.text(); }

@@ -94,6 +94,7 @@ const std::vector<NodeKind>& kinds() {
        .help = "a node of a store without a leader: reads and writes wait for some of the copies, as in Dynamo and "
                "Cassandra",
        .parameters = &QuorumStore::parameters,
+       .fields = QuorumStore::fields,
        .events = QuorumStore::events,
        .messages = message_types<QuorumWrite, QuorumWritten, QuorumRead, QuorumRow, RingTold, RingHeard, AskChange,
                                  AskRows, QuorumRows, RowsTaken, ServiceAnswer>(),

@@ -10,6 +10,12 @@ namespace orrery {
 namespace {
 constexpr Name kRing{"quorum-ring"}, kRingAgain{"quorum-ring-again"}, kRepair{"quorum-repair"};
 constexpr Duration kAgain = Duration::milliseconds(200);
+constexpr Duration kBatchPatienceMin = Duration::seconds(1), kBatchPatienceMax = Duration::seconds(60);
+constexpr Bytes kStreamBatch = 1 << 20;
+
+bool is_among(const std::vector<NodeId>& nodes, NodeId node) {
+  return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
+}
 }  // namespace
 
 void QuorumStore::recall_ring(Context& ctx) {
@@ -18,11 +24,31 @@ void QuorumStore::recall_ring(Context& ctx) {
   QuorumRing ring;
   ring.members.assign(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(std::min(members, all.size())));
   if (const QuorumRing* kept = ctx.storage().read<QuorumRing>(kRing)) ring = *kept;
-  ring_ = std::move(ring);
+  adopt(ctx, ring);
+  // The node that changes the ring begins its step anew.
+  if (ring_.changes == ctx.self()) tell(ctx);
+}
+
+void QuorumStore::adopt(Context& ctx, const QuorumRing& ring) {
+  ring_ = ring;
   now_ = TokenRing(ring_.members);
   next_ = TokenRing(ring_.next);
-  // Who changes the ring begins its step anew.
-  if (ring_.changes == ctx.self()) tell(ctx, ring_);
+  is_copying_ = false;
+  unheard_.clear();
+  streams_.clear();
+  for (const NodeId node : ring_.next)
+    if (node != ctx.self()) streams_[node] = {};
+  std::int64_t owned = 0;
+  for (const ShardMap::Entry& arc : (ring_.reads_next ? next_ : now_).arcs())
+    if (arc.owner == ctx.self()) owned += arc.range.to - arc.range.from;
+  ctx.expose(quorum::kRingShare, (100 * owned + TokenRing::kPositions / 2) / TokenRing::kPositions);
+}
+
+void QuorumStore::keep_ring(Context& ctx, const QuorumRing& ring) {
+  adopt(ctx, ring);
+  ctx.storage().write(kRing, ring_);
+  disk_.wrote();
+  disk_.begin_sync(ctx);
 }
 
 void QuorumStore::on_order(Context& ctx, const Order& order) {
@@ -45,37 +71,39 @@ void QuorumStore::change(Context& ctx) {
     ring.next.erase(at);
   ring.changes = self;
   ctx.record(joins ? quorum::kJoins : quorum::kLeaves, kNoNode, ring_.epoch + 1);
-  tell(ctx, std::move(ring));
+  begin_step(ctx, std::move(ring));
 }
 
-void QuorumStore::tell(Context& ctx, QuorumRing ring) {
+void QuorumStore::begin_step(Context& ctx, QuorumRing ring) {
   ++ring.epoch;
-  on_ring(ctx, ring);
-  is_copying_ = false;
-  unheard_.clear();
+  keep_ring(ctx, ring);
+  tell(ctx);
+}
+
+void QuorumStore::tell(Context& ctx) {
   for (const NodeId node : ctx.peers())
     if (node != ctx.self()) unheard_.insert(node);
   ask_again(ctx);
 }
 
-void QuorumStore::on_ring(Context& ctx, const QuorumRing& ring) {
-  if (ring.epoch <= ring_.epoch) return;
-  ring_ = ring;
-  now_ = TokenRing(ring_.members);
-  next_ = TokenRing(ring_.next);
-  untaken_.clear();
-  ctx.storage().write(kRing, ring_);
-  disk_.wrote();
-  disk_.begin_sync(ctx);
+// Two changes that began at once have the same epoch. Neither gets past its first step without the other's node.
+void QuorumStore::on_told(Context& ctx, NodeId from, const QuorumRing& ring) {
+  if (ring.epoch == ring_.epoch && ring.changes > ring_.changes) return;
+  if (ring.epoch > ring_.epoch || (ring.epoch == ring_.epoch && ring.changes < ring_.changes)) {
+    const bool gives_way = ring_.changes == ctx.self() && !ring_.next.empty();
+    if (gives_way && !wants_) wants_ = is_among(ring_.next, ctx.self());
+    keep_ring(ctx, ring);
+  }
+  say_when_durable(ctx, {from, RingHeard{ring.epoch}});
 }
 
 void QuorumStore::ask_again(Context& ctx) {
-  if (wants_ && ring_.next.empty()) return change(ctx);
+  if (wants_ && ring_.next.empty() && unheard_.empty()) return change(ctx);
   for (const NodeId node : unheard_) {
     if (is_copying_)
       ctx.send(node, AskRows{ring_.epoch});
     else
-      ctx.send(node, RingTold{ring_});
+      say_when_durable(ctx, {node, RingTold{ring_}});
   }
   if (wants_ || !unheard_.empty()) ctx.reset_timer(ring_timer_, kRingAgain, kAgain);
 }
@@ -87,39 +115,65 @@ void QuorumStore::on_heard(Context& ctx, NodeId from, const RingHeard& heard) {
   QuorumRing ring = ring_;
   if (is_copying_) {
     ring.reads_next = true;
+    record_changing_arcs(ctx, sharding::kPlaced);
   } else if (ring_.reads_next) {
     ring.members = std::exchange(ring.next, {});
     ring.reads_next = false;
-    ctx.record(quorum::kChanged, kNoNode, static_cast<std::int64_t>(ring.members.size()));
+    ctx.record(quorum::kChanged, kNoNode, static_cast<std::int64_t>(ring.members.size()),
+               is_among(ring.members, ctx.self()) ? 1 : 0);
   } else {
     is_copying_ = true;
+    record_changing_arcs(ctx, sharding::kMoveOrdered);
     unheard_.insert(ctx.peers().begin(), ctx.peers().end());
     return ask_again(ctx);
   }
-  tell(ctx, std::move(ring));
+  begin_step(ctx, std::move(ring));
 }
 
-// To each node the rows that it gains, of all that have them: the newest is among them.
-void QuorumStore::copy_rows(Context& ctx) {
+// The arcs of the node that joins or leaves, each with the first owner that it will have.
+void QuorumStore::record_changing_arcs(Context& ctx, const DomainEvent& event) const {
+  const std::vector<ShardMap::Entry> coming = next_.arcs();
+  auto heir = coming.begin();
+  for (const ShardMap::Entry& arc : is_among(ring_.next, ctx.self()) ? coming : now_.arcs()) {
+    while (!heir->range.contains(arc.range.from)) ++heir;
+    if (arc.owner == ctx.self()) ctx.record(event, heir->owner, arc.range.from, arc.range.to, ring_.epoch + 1);
+  }
+}
+
+// Asked again and again while rows are copied. A batch may take long on a full link: it is sent again ever more rarely.
+void QuorumStore::copy_rows(Context& ctx, std::int64_t epoch) {
+  if (epoch != ring_.epoch) return;
   drop_old_markers(ctx);
-  std::map<NodeId, std::vector<QuorumWrite>> gains;
-  for (const auto& [key, row] : rows_) {
-    const std::vector<NodeId> before = now_.owners(key, copies_);
-    for (const NodeId owner : next_.owners(key, copies_))
-      if (owner != ctx.self() && std::find(before.begin(), before.end(), owner) == before.end())
-        gains[owner].push_back({0, 0, key, row.value, row.version, row.is_deletion});
+  for (auto open = streams_.begin(); open != streams_.end();) {
+    Stream& stream = open->second;
+    const bool is_due = ctx.clock() - stream.sent >= stream.patience;
+    if (is_due) stream.patience = std::clamp(stream.patience * 2, kBatchPatienceMin, kBatchPatienceMax);
+    open = is_due && !send_batch(ctx, open->first, stream) ? streams_.erase(open) : std::next(open);
   }
-  untaken_.clear();
-  for (auto& [node, rows] : gains) {
-    untaken_.insert(node);
-    send_rows(ctx, node, ring_.epoch, std::move(rows));
-  }
-  if (untaken_.empty()) ctx.send(ring_.changes, RingHeard{ring_.epoch, true});
+  if (streams_.empty()) ctx.send(ring_.changes, RingHeard{epoch, true});
 }
 
-void QuorumStore::on_rows_taken(Context& ctx, NodeId from, std::int64_t epoch) {
-  if (epoch != ring_.epoch || untaken_.erase(from) == 0 || !untaken_.empty()) return;
-  ctx.send(ring_.changes, RingHeard{epoch, true});
+// False where no row is left that the node gains.
+bool QuorumStore::send_batch(Context& ctx, NodeId to, Stream& stream) {
+  std::vector<QuorumWrite> batch;
+  auto next = stream.taken_to ? rows_.upper_bound(*stream.taken_to) : rows_.begin();
+  for (; next != rows_.end() && value_size_ * static_cast<Bytes>(batch.size()) < kStreamBatch; ++next) {
+    const auto& [key, row] = *next;
+    if (is_among(next_.owners(key, copies_), to) && !is_among(now_.owners(key, copies_), to))
+      batch.push_back({0, 0, key, row.value, row.version, row.is_deletion});
+  }
+  if (batch.empty()) return false;
+  stream.sent = ctx.clock();
+  send_rows(ctx, to, ring_.epoch, std::move(batch));
+  return true;
+}
+
+void QuorumStore::on_rows_taken(Context& ctx, NodeId from, const RowsTaken& taken) {
+  const auto stream = streams_.find(from);
+  if (taken.epoch != ring_.epoch || stream == streams_.end() || taken.last_key <= stream->second.taken_to) return;
+  stream->second.taken_to = taken.last_key;
+  if (!send_batch(ctx, from, stream->second)) streams_.erase(stream);
+  if (streams_.empty()) ctx.send(ring_.changes, RingHeard{taken.epoch, true});
 }
 
 void QuorumStore::send_rows(Context& ctx, NodeId to, std::int64_t epoch, std::vector<QuorumWrite> rows) const {

@@ -19,8 +19,9 @@ constexpr Name kDelayDraws{"quorum-delays"};
 constexpr Bytes kRowSize = 64;
 }  // namespace
 
-const std::vector<DomainEvent> QuorumStore::events{quorum::kJoins, quorum::kLeaves, quorum::kChanged,
-                                                   quorum::kReturned};
+const std::vector<Field> QuorumStore::fields{quorum::kRingShare};
+const std::vector<DomainEvent> QuorumStore::events{quorum::kJoins,    quorum::kLeaves,   quorum::kChanged,
+                                                   quorum::kReturned, sharding::kPlaced, sharding::kMoveOrdered};
 
 const Parameters QuorumStore::parameters{
     {"copies", ParameterType::integer, "3", "1..1000", "N: how many nodes keep each key; all where there are fewer"},
@@ -66,6 +67,12 @@ QuorumStore::QuorumStore(const ParameterValues& values)
       repair_every_(values.has("repair") ? values.duration("repair") : Duration()) {}
 
 void QuorumStore::on_start(Context& ctx) {
+  on_restart(ctx);
+  if (ctx.position() > 0) return;
+  for (const ShardMap::Entry& arc : now_.arcs()) ctx.record(sharding::kPlaced, arc.owner, arc.range.from, arc.range.to);
+}
+
+void QuorumStore::on_restart(Context& ctx) {
   last_number_ = ctx.clock().nanoseconds();  // no answer from before a crash is taken for one of now
   for (std::size_t i = 0; i < ctx.storage().length(kRows); ++i) take(ctx.storage().entry<QuorumWrite>(kRows, i));
   recall_ring(ctx);
@@ -90,16 +97,14 @@ void QuorumStore::on_message(Context& ctx, const Envelope& envelope) {
       [&](const QuorumRow& row) {
         on_answer(ctx, from, row.slot, row.number, {row.value, row.version});
       },
-      [&](const RingTold& told) {
-        on_ring(ctx, told.ring);
-        say_when_durable(ctx, {from, RingHeard{told.ring.epoch}});
-      },
-      [&](const RingHeard& heard) { on_heard(ctx, from, heard); }, [&](const AskRows&) { copy_rows(ctx); },
+      [&](const RingTold& told) { on_told(ctx, from, told.ring); },
+      [&](const RingHeard& heard) { on_heard(ctx, from, heard); },
+      [&](const AskRows& asked) { copy_rows(ctx, asked.epoch); },
       [&](const QuorumRows& rows) {
         take_rows(ctx, from, *rows.rows);
-        if (rows.epoch > 0) say_when_durable(ctx, {from, RowsTaken{rows.epoch}});
+        if (rows.epoch > 0) say_when_durable(ctx, {from, RowsTaken{rows.epoch, rows.rows->back().key}});
       },
-      [&](const RowsTaken& taken) { on_rows_taken(ctx, from, taken.epoch); },
+      [&](const RowsTaken& taken) { on_rows_taken(ctx, from, taken); },
       [&](const AskChange& asked) {
         wants_ = asked.joins;
         ask_again(ctx);

@@ -13,6 +13,9 @@
 //
 //   writes go to the old owners and the new --> rows are copied --> reads go to the new --> the old are forgotten
 //
+// Every node that has a row sends it to its new owner, a batch at a time. Of two nodes that begin a change at once the
+// first of the group goes on, and the other one begins anew afterwards.
+//
 // What is deleted leaves a marker, which is dropped when it is older than `grace`. A copy that has missed the deletion
 // until then brings the row back with the next repair.
 #pragma once
@@ -118,17 +121,21 @@ struct RowsTaken {
   static constexpr Name name{"RowsTaken"};
   static constexpr MessageLook look = MessageLook::reply;
   std::int64_t epoch = 0;
+  std::int64_t last_key = 0;  // of the batch
   void describe(Description& out) const { out.add("epoch", epoch); }
 };
 
 namespace quorum {
+// The arcs of which the node is the first owner, in percent: "Owns" of Cassandra's nodetool status.
+inline constexpr Field kRingShare{"ring_share", ValueType::integer, {}, Shown::as_load, "{}% of the ring"};
 // A node joins or leaves. a: the epoch of the ring.
 inline constexpr DomainEvent kJoins{"joins_ring", Tone::undecided, Weight::story,
                                     "joins the ring: writes go to it from now on, and rows are copied"};
 inline constexpr DomainEvent kLeaves{"leaves_ring", Tone::undecided, Weight::story,
                                      "leaves the ring: writes go to those after it from now on, and rows are copied"};
+// a: members, b: 1 where the node is one of them.
 inline constexpr DomainEvent kChanged{"ring_changed", Tone::serving, Weight::story,
-                                      "is through with that: the ring has {a} nodes"};
+                                      "has {b|left|joined} the ring, which has {a} node{s} now"};
 // Of one repair. a: how many.
 inline constexpr DomainEvent kReturned{
     "deleted_rows_returned", Tone::failing, Weight::story,
@@ -138,6 +145,7 @@ inline constexpr DomainEvent kReturned{
 class QuorumStore : public Node {
  public:
   static const Parameters parameters;
+  static const std::vector<Field> fields;
   static const std::vector<DomainEvent> events;
   static std::unique_ptr<Node> make(const ParameterValues& values) { return std::make_unique<QuorumStore>(values); }
   // Empty where the values agree; otherwise what must hold between which.
@@ -146,6 +154,7 @@ class QuorumStore : public Node {
   explicit QuorumStore(const ParameterValues& values);
 
   void on_start(Context& ctx) override;
+  void on_restart(Context& ctx) override;
   void on_message(Context& ctx, const Envelope& envelope) override;
   void on_timer(Context& ctx, TimerId timer) override;
   void on_synced(Context& ctx, SyncId sync) override;
@@ -175,7 +184,13 @@ class QuorumStore : public Node {
   // Something that is sent after the time that it takes, or that is durable.
   struct Later {
     NodeId to = kNoNode;
-    std::variant<QuorumWrite, QuorumWritten, QuorumRead, QuorumRow, RingHeard, RowsTaken> message;
+    std::variant<QuorumWrite, QuorumWritten, QuorumRead, QuorumRow, RingTold, RingHeard, RowsTaken> message;
+  };
+  // The rows that another node gains, sent in the order of their keys.
+  struct Stream {
+    std::optional<std::int64_t> taken_to = {};  // the last key that has arrived
+    Instant sent = {};                          // the batch that is on its way
+    Duration patience;                          // after which that batch is sent again
   };
 
   void on_call(Context& ctx, NodeId from, const ServiceCall& call);
@@ -190,11 +205,16 @@ class QuorumStore : public Node {
   // Of a ring that changes, and of repairs: quorum_ring.cpp.
   void recall_ring(Context& ctx);
   void change(Context& ctx);
-  void tell(Context& ctx, QuorumRing ring);
-  void on_ring(Context& ctx, const QuorumRing& ring);
+  void adopt(Context& ctx, const QuorumRing& ring);
+  void begin_step(Context& ctx, QuorumRing ring);
+  void tell(Context& ctx);
+  void record_changing_arcs(Context& ctx, const DomainEvent& event) const;
+  void on_told(Context& ctx, NodeId from, const QuorumRing& ring);
+  void keep_ring(Context& ctx, const QuorumRing& ring);
   void on_heard(Context& ctx, NodeId from, const RingHeard& heard);
-  void copy_rows(Context& ctx);
-  void on_rows_taken(Context& ctx, NodeId from, std::int64_t epoch);
+  void copy_rows(Context& ctx, std::int64_t epoch);
+  bool send_batch(Context& ctx, NodeId to, Stream& stream);
+  void on_rows_taken(Context& ctx, NodeId from, const RowsTaken& taken);
   void ask_again(Context& ctx);
   void plan_repair(Context& ctx);
   void repair(Context& ctx);
@@ -210,10 +230,10 @@ class QuorumStore : public Node {
 
   QuorumRing ring_;
   TokenRing now_, next_;
-  std::optional<bool> wants_;  // to join (true) or to leave
-  std::set<NodeId> unheard_;   // of the node that changes the ring: who has not answered
-  bool is_copying_ = false;    // what they are asked for are rows
-  std::set<NodeId> untaken_;   // who has not taken the rows that it gains from here
+  std::optional<bool> wants_;         // to join (true) or to leave
+  std::set<NodeId> unheard_;          // of the node that changes the ring: who has not answered
+  bool is_copying_ = false;           // what they are asked for are rows
+  std::map<NodeId, Stream> streams_;  // of this step of the ring, until their last row has arrived
   TimerId ring_timer_, repair_timer_;
 
   std::map<std::int64_t, Row> rows_;

@@ -10,13 +10,18 @@
 #include <vector>
 
 #include "core/ids.h"
-#include "core/name.h"
+#include "core/observed.h"
 
 namespace orrery {
 
-// What an operator tells those who divide data among them; peer: who is to have a part of it, or none any more.
 namespace sharding {
+// What an operator tells those who divide data among them; peer: who is to have a part of it, or none any more.
 inline constexpr Name kAddShard{"add-shard"}, kRemoveShard{"remove-shard"};
+// Positions `a` up to, and without, `b`; peer: their owner, c: the epoch from which that holds.
+inline constexpr DomainEvent kPlaced{"range_placed", Tone::in_charge, Weight::detail,
+                                     "gives positions {a} to {b} to {peer}, epoch {c}"};
+inline constexpr DomainEvent kMoveOrdered{"move_ordered", Tone::undecided, Weight::detail,
+                                          "has positions {a} to {b} moved to {peer}, epoch {c}"};
 }  // namespace sharding
 
 // A plain value: a directory keeps the one that counts, its readers keep copies that may be out of date. Every change

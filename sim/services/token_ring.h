@@ -11,6 +11,7 @@
 
 #include "core/ids.h"
 #include "services/digest.h"
+#include "services/shard_map.h"
 
 namespace orrery {
 
@@ -35,6 +36,18 @@ class TokenRing {
       if (std::find(owners.begin(), owners.end(), place->second) == owners.end()) owners.push_back(place->second);
     }
     return owners;
+  }
+
+  // The first owner of each arc. Positions are the upper halves of hashes, from 0 up to kPositions. Needs a node.
+  static constexpr std::int64_t kPositions = std::int64_t{1} << 32;
+  std::vector<ShardMap::Entry> arcs() const {
+    std::vector<ShardMap::Entry> arcs;
+    std::int64_t from = 0;
+    for (const auto& [place, node] : places_)
+      if (const auto to = static_cast<std::int64_t>(place >> 32); from < to)
+        arcs.push_back({{std::exchange(from, to), to}, node});
+    arcs.push_back({{from, kPositions}, places_.front().second});
+    return arcs;
   }
 
  private:

@@ -30,6 +30,46 @@ faults:
 )";
 }
 
+// Four of six nodes are on the ring, and a change of it takes a second or two.
+std::string changing_ring(const std::string& rest, const std::string& quorums = "copies: 3") {
+  return R"(orrery: 1
+title: The ring changes
+run_for: 20s
+network: { preset: lan, bandwidth: 100Mbit/s }
+system:
+  user:
+    kind: client
+    count: 2
+    arrivals: poisson rate=100/s
+    keys: uniform items=200
+    mix: { get: 50%, put: 50% }
+    calls: { store: { timeout: 1s, balance: random, retry: { max_attempts: 4, backoff: 5ms..50ms } } }
+  store: { kind: quorum-store, count: 6, members: 4, value_size: 64KiB, )" +
+         quorums + " }\n" + rest;
+}
+
+void check_expectations(const std::string& text, std::uint64_t seed) {
+  ScenarioText source;
+  source.text = text;
+  const auto scenario = load_scenario_text(source, {});
+  INFO((scenario ? std::string() : scenario.error().str()));
+  REQUIRE(scenario);
+  const auto result = launch([&] { return run_scenario(*scenario, {.seed = seed, .until = {}, .sinks = {}}); });
+  REQUIRE(result);
+  for (const ExpectationFinding& found : result->expectations) {
+    INFO("seed " << seed << ": " << found.claim << ": " << found.finding.figure);
+    CHECK(found.finding.verdict == Verdict::held);
+  }
+}
+
+class WritesToOldOwners final : public QuorumStore {
+ public:
+  using QuorumStore::QuorumStore;
+
+ protected:
+  bool writes_to_both() const override { return false; }
+};
+
 class WaitsForOne final : public QuorumStore {
  public:
   using QuorumStore::QuorumStore;
@@ -47,6 +87,39 @@ TEST_CASE("where quorums overlap a read meets every write that was acknowledged,
 
 TEST_CASE("a coordinator that does not wait for its quorum is caught") {
   CHECK(broken<WaitsForOne>("store", scenario(2, 2)) == Names{"quorum-reads"});
+}
+
+TEST_CASE("nodes that are told to join and leave at the same instant do so one after the other") {
+  const std::string text = changing_ring(R"(faults:
+  - { at: 2s, add-shard: store-6 }
+  - { at: 2s, add-shard: store-5 }
+  - { at: 2s, remove-shard: store-2 }
+expect:
+  - { invariants: all }
+  - { state: ring_share, of: store-2, is: 0, during: 19s..20s }
+  - { state: ring_share, of: store-5, at_least: 5, during: 19s..20s }
+  - { state: ring_share, of: store-6, at_least: 5, during: 19s..20s }
+)");
+  for (std::uint64_t seed = 1; seed <= 5; ++seed) check_expectations(text, seed);
+}
+
+TEST_CASE("a node joins over a slow link and no write is missed, whichever nodes crash while rows are copied") {
+  const std::string text = changing_ring(R"(faults:
+  - { at: 2s, add-shard: store-5 }
+  - { at: 2005ms..2020ms, crash: any store, for: 300ms }
+  - { at: 2500ms..3s, crash: any store, for: 300ms }
+  - { at: 3500ms..5s, crash: store-5, for: 300ms }
+expect:
+  - { invariants: all }
+  - { event: ring_changed, of: store-5, after: 2s, within: 12s }
+)");
+  for (std::uint64_t seed = 1; seed <= 30; ++seed) check_expectations(text, seed);
+}
+
+TEST_CASE("a ring that sends no writes to a joining node is caught") {
+  const std::string text = changing_ring("faults: [{ at: 2s, add-shard: store-5 }]", "copies: 3, reads: 1, writes: 3");
+  CHECK(broken<QuorumStore>("store", text, true).empty());
+  CHECK(broken<WritesToOldOwners>("store", text) == Names{"quorum-reads"});
 }
 
 }  // namespace orrery::test

@@ -276,7 +276,8 @@ void ShardDirectory::tell_what_moves(Context& ctx) {
   kept_.moved = 0;
   kept_.is_moving = to_move > 0;
   if (kept_.is_moving)
-    ctx.record(kReshardingBegan, kNoNode, to_move, keyspace_.pieces, 100 * to_move / keyspace_.pieces);
+    ctx.record(kReshardingBegan, kNoNode, to_move, keyspace_.pieces,
+               (100 * to_move + keyspace_.pieces / 2) / keyspace_.pieces);
 }
 
 // What was on the shard is gone: its ranges begin anew, empty, on those that are to have them.

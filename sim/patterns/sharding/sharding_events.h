@@ -15,13 +15,9 @@ inline constexpr Field kWaiting{"waiting", ValueType::integer};
 
 inline constexpr Word kSteady{"steady"}, kGiving{"giving", Standing::undecided}, kTaking{"taking", Standing::undecided};
 inline constexpr Word kMovingWords[] = {kSteady, kGiving, kTaking};
-inline constexpr Field kMoving{"hand_over", ValueType::name, kMovingWords};
+inline constexpr Field kMoving{"hand_over", ValueType::name, kMovingWords, Shown::as_text, "{}", Weight::detail};
 
-// The directory: peer: a shard, c: the epoch from which it holds.
-inline constexpr DomainEvent kPlaced{"range_placed", Tone::in_charge, Weight::detail,
-                                     "gives positions {a} to {b} to {peer}, epoch {c}"};
-inline constexpr DomainEvent kMoveOrdered{"move_ordered", Tone::undecided, Weight::detail,
-                                          "has positions {a} to {b} moved to {peer}, epoch {c}"};
+// The directory, beside the events of services/shard_map.h: peer: a shard, c: the epoch from which it holds.
 inline constexpr DomainEvent kMoveCancelled{"move_cancelled", Tone::plain, Weight::detail,
                                             "leaves positions {a} to {b} where they are: {peer} is not to have them"};
 // peer: the balancer that asked for it.
