@@ -2,7 +2,7 @@ orrery: 1
 title: A message that nobody can do
 patterns: [publish-subscribe]
 story: >
-  One order in a hundred has an address that no parcel service accepts. The order is sent back and handed out again at once,
+  One order in fifty has an address that no parcel service accepts. The order is sent back and handed out again at once,
   for ever, and each new one of its kind joins the circle, until the packers do hardly anything else. Put aside after five attempts, such
   an order costs five attempts; it goes to a topic of its own, to which a clerk has subscribed who telephones the customer.
 result: >
@@ -24,9 +24,9 @@ system:
     subscribes_to: orders
     service_time: 20ms
     max_outstanding: 10
-    poison: 1%
+    poison: 2%
   unpackable: { kind: topic }
-  clerk: { kind: subscriber, subscribes_to: unpackable, service_time: 500ms }
+  clerk: { kind: subscriber, subscribes_to: unpackable, service_time: 250ms }
 
 variants:
   - { id: for-ever, title: handed out for ever, set: { system.packer.max_attempts: 0 } }

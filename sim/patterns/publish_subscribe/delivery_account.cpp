@@ -103,7 +103,9 @@ void DeliveryAccount::complete(std::int64_t operation, bool is_repeated) {
   const auto message = messages_.find(operation);
   if (message == messages_.end()) return;
   message->second.is_done = true;
-  done_.push_back({&message->second, is_repeated});
+  std::int64_t& latest = latest_done_[{message->second.client, message->second.key}];
+  done_.push_back({&message->second, is_repeated, !is_repeated && operation < latest});
+  latest = std::max(latest, operation);
 }
 
 void DeliveryAccount::store(const Record& record) {
@@ -177,26 +179,29 @@ bool DeliveryAccount::was_stored(std::int64_t operation) const {
                      [&](const auto& topic) { return topic.second.places.contains(operation); });
 }
 
-std::int64_t DeliveryAccount::lost() const {
-  std::int64_t lost = 0;
-  // What a publisher sends goes to one topic: whoever has later messages of it should have had this one.
+std::vector<const DeliveryAccount::Message*> DeliveryAccount::lost() const {
+  std::vector<const Message*> lost;
+  const auto add = [&](const Message& message) {
+    if (message.is_acknowledged && !message.is_done) lost.push_back(&message);
+  };
+  // A publisher sends to one topic: a group that has its later messages should have had this one.
   for (const auto& [operation, message] : messages_)
-    if (const auto got = received_.find(message.client); got != received_.end())
-      if (message.is_acknowledged && !message.is_done && got->second.first < operation &&
-          operation < got->second.second && (topic() == nullptr || !was_stored(operation)))
-        ++lost;
-  if (topic() == nullptr) return lost;
-  for (const std::int64_t operation : expired_)
-    if (const Message& message = messages_.at(operation); message.is_acknowledged && !message.is_done) ++lost;
-  for (const auto& [partition, log] : topic()->logs) {
-    for (const Message* message : passed(partition, 0).left_out) lost += message->is_acknowledged ? 1 : 0;
-    if (log.begin < 0) continue;
-    for (const Message* message : undone(log, log.begin, log.deleted_to)) lost += message->is_acknowledged ? 1 : 0;
+    if (const auto got = received_.find(message.client); got != received_.end() && !message.is_done)
+      if (got->second.first < operation && operation < got->second.second &&
+          (topic() == nullptr || !was_stored(operation)))
+        add(message);
+  if (topic() != nullptr) {
+    for (const std::int64_t operation : expired_) add(messages_.at(operation));
+    for (const auto& [partition, log] : topic()->logs) {
+      for (const Message* message : passed(partition, 0).left_out) add(*message);
+      if (log.begin < 0) continue;
+      for (const Message* message : undone(log, log.begin, log.deleted_to)) add(*message);
+    }
+    for (const auto& [operation, place] : topic()->places)
+      if (!place.is_in_log) add(messages_.at(operation));
   }
-  for (const auto& [operation, place] : topic()->places) {
-    const Message& message = messages_.at(operation);
-    if (message.is_acknowledged && !place.is_in_log && !message.is_done) ++lost;
-  }
+  std::ranges::sort(lost, {}, &Message::operation);
+  lost.erase(std::unique(lost.begin(), lost.end()), lost.end());
   return lost;
 }
 

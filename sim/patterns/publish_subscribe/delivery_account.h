@@ -39,6 +39,7 @@ class DeliveryAccount {
   struct Done {
     const Message* message = nullptr;
     bool is_repeated = false;  // the group had done it before
+    bool is_late = false;      // done for the first time, after a later message of the same publisher and key
   };
   const std::vector<Done>& done() const { return done_; }
 
@@ -50,8 +51,9 @@ class DeliveryAccount {
   };
   Passed passed(std::int32_t partition, std::int64_t since) const;
 
-  // Acknowledged messages that the group will never have: it has passed them by, or no log has them any more.
-  std::int64_t lost() const;
+  // Acknowledged messages that the group will never have: it has passed them by, or no log has them any more. In
+  // the order of their operations.
+  std::vector<const Message*> lost() const;
   // Messages that are in the log behind the given offset.
   std::int64_t behind(std::int32_t partition, std::int64_t offset) const;
   // Of those that nobody has begun the one that has waited longest; nothing where there is none.
@@ -75,7 +77,7 @@ class DeliveryAccount {
   };
   struct Topic {
     std::map<std::int32_t, Log> logs;                // by partition
-    std::unordered_map<std::int64_t, Place> places;  // by operation; sums alone are made of all
+    std::unordered_map<std::int64_t, Place> places;  // by operation
   };
 
   void on_event(const Record& record);
@@ -91,20 +93,21 @@ class DeliveryAccount {
 
   IsMember is_member_;
   std::vector<std::string> groups_;                     // by node
-  std::unordered_map<std::int64_t, Message> messages_;  // by operation; sums alone are made of all
+  std::unordered_map<std::int64_t, Message> messages_;  // by operation
   std::map<std::string, Topic> topics_;                 // by the group of the brokers
   std::string topic_;                                   // that the group subscribes to; empty: not known yet
   std::map<NodeId, std::int64_t> at_work_;              // the operation of a member's message
   std::vector<Done> done_;
-  std::unordered_set<std::int64_t> effects_;                         // by the key of each
-  std::map<std::string, std::unordered_set<std::int64_t>> done_by_;  // operations, by group
+  std::map<std::pair<NodeId, std::int64_t>, std::int64_t> latest_done_;  // operation, by publisher and key
+  std::unordered_set<std::int64_t> effects_;                             // by the key of each
+  std::map<std::string, std::unordered_set<std::int64_t>> done_by_;      // operations, by group
   // Operations of which a member has published the results in a transaction that nobody has committed yet. Those of a
   // member that has crashed since: it may have asked for that before.
   std::map<NodeId, std::set<std::int64_t>> published_, left_;
   std::map<NodeId, std::int64_t> committed_;  // the number of a member's latest transaction
   // The first and the latest message that the group has of each publisher.
   std::map<NodeId, std::pair<std::int64_t, std::int64_t>> received_;
-  std::unordered_set<std::int64_t> expired_;  // operations that a topic has dropped; sums alone are made of all
+  std::unordered_set<std::int64_t> expired_;  // operations that a topic has dropped
 };
 
 }  // namespace orrery::pubsub

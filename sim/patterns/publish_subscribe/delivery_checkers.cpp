@@ -48,7 +48,7 @@ void DeliveryPromise::on_batch(const RecordBatch& batch) {
         consumers_.position(record.node))
       on_taken(record);
     if (promise_ == Promise::at_least_once) continue;
-    for (const auto& [message, is_repeated] : account_.done()) {
+    for (const auto& [message, is_repeated, is_late] : account_.done()) {
       exercise();
       const NodeId member = consumers_.position(record.node) ? record.node : record.peer;
       if (is_repeated)

@@ -26,7 +26,7 @@ const Parameters MqttBroker::parameters{
      "messages of QoS 1 and 2 that wait for a client, those under way not counted; what comes when so many do is "
      "dropped (Mosquitto's max_queued_messages: 1000)"},
 };
-const std::vector<DomainEvent> MqttBroker::events{kMessageStored,   kQueued,    kNotQueued,
+const std::vector<DomainEvent> MqttBroker::events{kMessageStored,   kQueued,    kNotQueued,     kSentOn,
                                                   kClientConnected, kTakenOver, kConnectionLost};
 
 std::unique_ptr<Node> MqttBroker::make(const ParameterValues& values) { return std::make_unique<MqttBroker>(values); }
@@ -123,11 +123,14 @@ void MqttBroker::send(Context& ctx, const MqttPackets& packets) {
     const auto found = connections_.find(packet.to);
     if (found == connections_.end() || (packet.is_duplicate && !sends_again())) continue;
     const auto& [node, number, keep_alive, heard] = found->second;
-    if (packet.kind == MqttPacket::Kind::pubrel)
+    if (packet.kind == MqttPacket::Kind::pubrel) {
       ctx.send(node, MqttAck{number, MqttAck::Kind::pubrel, packet.id});
-    else
-      ctx.send(node,
-               MqttPublish{number, packet.id, packet.qos, packet.is_duplicate, packet.is_retained, packet.publication});
+      continue;
+    }
+    if (const OperationNumber operation = packet.publication->message.origin.operation; operation != 0)
+      ctx.record(kSentOn, node, operation, packet.qos, packet.is_duplicate ? 1 : 0);
+    ctx.send(node,
+             MqttPublish{number, packet.id, packet.qos, packet.is_duplicate, packet.is_retained, packet.publication});
   }
 }
 

@@ -48,7 +48,7 @@ const Parameters MqttClient::parameters{
     {"will_delay", ParameterType::duration, "0ms", "0ms..24h", "how long the broker waits with its will"},
 };
 const std::vector<Field> MqttClient::fields{kConnection, kAnnounced};
-const std::vector<DomainEvent> MqttClient::events{kMessageBegun, service::kEffectApplied};
+const std::vector<DomainEvent> MqttClient::events{kMessageBegun, service::kEffectApplied, client::kRetried};
 
 std::unique_ptr<Node> MqttClient::make(const ParameterValues& values) { return std::make_unique<MqttClient>(values); }
 
@@ -144,11 +144,13 @@ void MqttClient::on_connack(Context& ctx, const MqttConnack& connack) {
   if (filter_ != "none" && !connack.session_present)
     ctx.send(broker_, MqttSubscribe{connection_, filter_, {.qos = qos_}});
   if (values_.boolean("announces")) publish(ctx, announcement(ctx, true), 0);
-  for (const auto& [id, one] : sent_) {
-    if (one.is_released)
+  for (auto& [id, one] : sent_) {
+    if (one.is_released) {
       ctx.send(broker_, MqttAck{connection_, MqttAck::Kind::pubrel, id});
-    else
-      ctx.send(broker_, MqttPublish{connection_, id, one.publication->qos, true, false, one.publication});
+      continue;
+    }
+    if (++one.attempts > 1 && one.operation != 0) ctx.record(client::kRetried, broker_, one.operation, one.attempts);
+    ctx.send(broker_, MqttPublish{connection_, id, one.publication->qos, true, false, one.publication});
   }
 }
 
@@ -188,7 +190,7 @@ void MqttClient::publish(Context& ctx, Publication publication, OperationNumber 
   }
   do last_id_ = last_id_ == 65535 ? PacketId{1} : static_cast<PacketId>(last_id_ + 1);
   while (sent_.contains(last_id_));
-  sent_[last_id_] = {shared, operation};
+  sent_[last_id_] = {.publication = shared, .operation = operation, .attempts = is_connected_ ? 1 : 0};
   if (is_connected_) ctx.send(broker_, MqttPublish{connection_, last_id_, shared->qos, false, false, shared});
 }
 

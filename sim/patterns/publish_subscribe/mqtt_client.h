@@ -47,6 +47,7 @@ class MqttClient : public Node {
     std::shared_ptr<const pubsub::Publication> publication;
     OperationNumber operation = 0;  // 0: an announcement
     bool is_released = false;
+    std::int64_t attempts = 0;
   };
 
   void connect(Context& ctx);

@@ -26,6 +26,9 @@ inline constexpr DomainEvent kQueued{"session_queued", Tone::plain, Weight::deta
 // So many wait for the client that this one is dropped. As session_queued.
 inline constexpr DomainEvent kNotQueued{"session_full", Tone::failing, Weight::detail,
                                         "drops message {a}: too many wait for {peer}"};
+// A PUBLISH sets out for a subscriber. peer: its node, a: the client's operation, b: the QoS, c: 1 with the DUP flag.
+inline constexpr DomainEvent kSentOn{"sent_on", Tone::plain, Weight::detail,
+                                     "sends message {a} {c|on|again} to {peer}, with QoS {b}"};
 // peer: the node whose connection ends, b: the client's name.
 inline constexpr DomainEvent kTakenOver{"taken_over", Tone::failing, Weight::story,
                                         "ends {peer}'s connection: another has connected with its name"};

@@ -112,7 +112,7 @@ class SubscriptionMeasure final : public Measure {
     if (metric == "handled") return static_cast<double>(handled_);
     if (metric == "handled_again") return static_cast<double>(handled_again_);
     if (metric == "out_of_order") return static_cast<double>(out_of_order_);
-    if (metric == "lost_messages") return static_cast<double>(account_.lost());
+    if (metric == "lost_messages") return static_cast<double>(account_.lost().size());
     if (metric == "unowned_time") return static_cast<double>(unowned_.nanoseconds());
     if (metric == "delivery_time") return statistic_of(delivery_time_, statistic);
     if (metric == "abandoned_time") return statistic_of(abandoned_time_, statistic);
@@ -148,17 +148,13 @@ class SubscriptionMeasure final : public Measure {
     }
   }
   void on_done(const DeliveryAccount::Done& done, Instant when) {
-    const DeliveryAccount::Message& message = *done.message;
-    std::int64_t& latest = latest_done_[{message.client, message.key}];
-    const bool is_late = !done.is_repeated && message.operation < latest;
-    latest = std::max(latest, message.operation);
     if (!window().contains(when)) return;
     ++handled_;
-    if (is_late) ++out_of_order_;
+    if (done.is_late) ++out_of_order_;
     if (done.is_repeated)
       ++handled_again_;
     else
-      delivery_time_.add((when - message.published).nanoseconds());
+      delivery_time_.add((when - done.message->published).nanoseconds());
   }
   static void leave(Owner& owner, Instant when) { owner = {kNoNode, when}; }
   void take(Owner& owner, NodeId node, Instant when) {
@@ -171,7 +167,6 @@ class SubscriptionMeasure final : public Measure {
 
   DeliveryAccount account_;
   std::int64_t handled_ = 0, handled_again_ = 0, out_of_order_ = 0;
-  std::map<std::pair<NodeId, std::int64_t>, std::int64_t> latest_done_;  // operation, by publisher and key
   Histogram delivery_time_, lag_, lag_time_, rebalance_time_, abandoned_time_;
   std::map<NodeId, Instant> crashed_;
   std::map<std::int64_t, Instant> handed_out_;  // by operation, the last time
