@@ -46,7 +46,7 @@ variants:
 
 knobs:
   - { path: faults.before.state, label: What the operator does, values: [closed, forced-open, metrics-only, disabled] }
-  - { path: system.payments.calls.database.breaker.wait_open, label: Wait in open, range: 500ms..10s }
+  - { path: system.payments.calls.database.breaker.wait_open, label: Breaker stays open for, range: 500ms..10s }
 
 expect:
   - { invariants: all }

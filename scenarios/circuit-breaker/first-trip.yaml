@@ -34,7 +34,7 @@ faults:
 knobs:
   - { path: system.caller.calls.database.breaker.window.calls, label: Calls in the window, range: 5..50 }
   - { path: system.caller.calls.database.breaker.failure_rate, label: Failures that open it, range: 10%..100% }
-  - { path: system.caller.calls.database.breaker.wait_open, label: Wait in open, range: 500ms..5s }
+  - { path: system.caller.calls.database.breaker.wait_open, label: Breaker stays open for, range: 500ms..5s }
 
 expect:
   - { invariants: all }

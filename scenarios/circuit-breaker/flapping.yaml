@@ -43,7 +43,7 @@ variants:
   - { id: long-wait, title: waits for three seconds, set: {} }
 
 knobs:
-  - { path: system.front.calls.backend.breaker.wait_open, label: Wait in open, range: 500ms..10s }
+  - { path: system.front.calls.backend.breaker.wait_open, label: Breaker stays open for, range: 500ms..10s }
   - { path: system.front.calls.backend.breaker.half_open_calls, label: Probes, values: [1, 5, 20] }
 
 expect:

@@ -42,7 +42,7 @@ variants:
 
 knobs:
   - { path: system.front.calls.backend.timeout, label: Timeout, values: [1s, 2s, 5s] }
-  - { path: system.front.calls.backend.breaker.wait_open, label: Wait in open, range: 500ms..10s }
+  - { path: system.front.calls.backend.breaker.wait_open, label: Breaker stays open for, range: 500ms..10s }
 
 expect:
   - { invariants: all }

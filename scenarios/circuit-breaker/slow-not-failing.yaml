@@ -43,7 +43,7 @@ variants:
 
 knobs:
   - { path: system.shop.calls.search.breaker.slow_call, label: A call is slow after, range: 50ms..2s }
-  - { path: system.shop.calls.search.breaker.wait_open, label: Wait in open, range: 1s..10s }
+  - { path: system.shop.calls.search.breaker.wait_open, label: Breaker stays open for, range: 1s..10s }
 
 expect:
   - { invariants: all }

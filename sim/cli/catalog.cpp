@@ -41,6 +41,13 @@ std::vector<CatalogEntry> pattern_entries() {
   return entries;
 }
 
+std::vector<CatalogEntry> terms() {
+  std::vector<CatalogEntry> entries;
+  for (const Pattern* pattern : patterns())
+    for (const Definition& term : pattern->terms) entries.push_back({std::string(term.word), std::string(term.means)});
+  return entries;
+}
+
 std::vector<CatalogEntry> kinds() {
   std::vector<CatalogEntry> entries;
   for (const NodeKind& kind : node_kinds()) entries.push_back({std::string(kind.name), std::string(kind.help)});

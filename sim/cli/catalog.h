@@ -20,6 +20,7 @@ inline constexpr const char* kRunFilePage = "run-file";
 
 std::vector<CatalogEntry> experiments();
 std::vector<CatalogEntry> pattern_entries();  // those that are explained
+std::vector<CatalogEntry> terms();
 std::vector<CatalogEntry> kinds();
 std::vector<CatalogEntry> faults();
 std::vector<CatalogEntry> metrics();

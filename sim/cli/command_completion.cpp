@@ -162,7 +162,8 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
   std::vector<std::string> list;
   if (command == "describe") {
     append(list, scenario_names());
-    for (const auto& entries : {experiments(), kinds(), faults(), metrics(), checkers(), events(), sections(), types()})
+    for (const auto& entries :
+         {experiments(), kinds(), faults(), metrics(), checkers(), events(), sections(), types(), terms()})
       append(list, names(entries));
     list.emplace_back(kRunFilePage);
   }

@@ -276,6 +276,10 @@ ExitCode describe_experiment(const std::string& name, const std::string& file) {
   return ExitCode::held;
 }
 
+void describe_term(const CatalogEntry& term) {
+  print(fmt::format("{}: what the word means\n{}", term.name, wrapped(term.help, page().width, "  ")));
+}
+
 bool is_scenario_name(const std::string& what) {
   return what.find('/') != std::string::npos || what.ends_with(".yaml") || what.ends_with(".yml");
 }
@@ -299,7 +303,7 @@ ExitCode complain_unknown(const std::string& what) {
   }
   std::vector<std::string> names;
   for (const auto& entries :
-       {pattern_entries(), kinds(), faults(), metrics(), checkers(), events(), sections(), types()})
+       {pattern_entries(), kinds(), faults(), metrics(), checkers(), events(), sections(), types(), terms()})
     for (const CatalogEntry& entry : entries) names.push_back(entry.name);
   names.emplace_back(kRunFilePage);
   // A scenario may be called by what stands behind its pattern.
@@ -365,6 +369,8 @@ ExitCode describe(const std::string& what, std::optional<std::uint64_t> seed) {
   if (!found) found = describe_field(what);
   if (!found) describe_one(find_grammar_of_form(what), describe_grammar);
   if (!found) describe_one(find_forms_of(what), describe_forms);
+  for (const CatalogEntry& term : terms())
+    if (term.name == what) describe_one(&term, describe_term);
   return found ? ExitCode::held : complain_unknown(what);
 }
 

@@ -118,7 +118,8 @@ constexpr const char* kGuiArguments =
     "for event. Each such run is a branch: k shows two of them side by side, with the moment at which they "
     "part and the metrics that differ, and Ctrl+B saves one as a scenario file.\n"
     "\n"
-    "The editor (e) shows what `orrery validate` would say under the line that it is about, as one types. Its knobs "
+    "The editor (e) shows what `orrery validate` would say under the line that it is about, as one types. Ctrl+Space "
+    "offers the keys and values that can stand at the cursor, F1 explains a word. Its knobs "
     "change the text, and undo takes back both. With \"Run when it is valid\" every pause in typing runs the draft "
     "from "
     "the moment that is shown; each such run is a branch, named by what was edited. A scenario whose first run fails "
@@ -282,9 +283,10 @@ void CommandGrammar::add_batch() {
   command.add_option("--part", asked_.batch.part, "Run this part alone, such as 2/8, into a folder that --out names")
       ->type_name("K/N");
   several("--merge", asked_.batch.merge, "Take over the results of parts from this folder; may be repeated", "DIR");
-  command.add_flag("--json", asked_.batch.json,
-                   "Print the levels and measures, and then each run as soon as it is over, as JSON documents a line, and "
-                   "nothing else");
+  command.add_flag(
+      "--json", asked_.batch.json,
+      "Print the levels and measures, and then each run as soon as it is over, as JSON documents a line, and "
+      "nothing else");
   command.add_flag("-q,--quiet", asked_.batch.quiet, "Print the answers alone, and what went wrong");
   command.add_option("--out", asked_.batch.out, "The folder of the results (results/NAME)")->type_name("DIR");
   command.add_option("--color", asked_.color_text, "Colour: auto (on a terminal), always or never")->type_name("WHEN");

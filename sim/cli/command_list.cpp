@@ -25,6 +25,7 @@ std::string faults_text() { return entries_text(faults()); }
 std::string metrics_text() { return entries_text(metrics()); }
 std::string checkers_text() { return entries_text(checkers()); }
 std::string events_text() { return entries_text(events()); }
+std::string terms_text() { return entries_text(terms()); }
 std::string types_text() { return entries_text(types()); }
 std::string sections_text() { return entries_text(sections()); }
 
@@ -38,7 +39,7 @@ struct Topic {
   std::string (*text)();
 };
 
-constexpr std::array<Topic, 11> kTopics{{
+constexpr std::array<Topic, 12> kTopics{{
     {"patterns", "Patterns (orrery describe NAME)", patterns_text},
     {"scenarios", "Scenarios (orrery run NAME)", scenarios_text},
     {"experiments", "Experiments (orrery batch NAME)", experiments_text},
@@ -48,6 +49,7 @@ constexpr std::array<Topic, 11> kTopics{{
     {"checkers", "Checkers (invariant: NAME, or all)", checkers_text},
     {"events", "Events (event: NAME), and what the story says of them", events_text},
     {"types", "Types of parameters with forms (KEY: FORM argument=value)", types_text},
+    {"words", "Words of the field", terms_text},
     {"files", "Files (orrery describe NAME)", files_text},
     {"language", "The language (sections and expressions of a scenario file)", sections_text},
 }};

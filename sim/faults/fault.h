@@ -36,6 +36,7 @@ using FaultUndo = std::function<void()>;
 // What a fault can do. One row a verb; parameters are the verb's own options.
 struct FaultVerb {
   Name name;
+  std::string_view told = {};  // in the story, before whom it hits: "crash of"; empty: as an order
   FaultTarget target;
   bool lasting;  // false: it strikes and is over (`for` and `during` make no sense)
   const Parameters* options;

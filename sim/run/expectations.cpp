@@ -83,10 +83,10 @@ Finding find_invariants(const Expectation& expectation, const std::vector<Invari
   }
   if (!broken.empty()) return {Verdict::failed, "violated: " + broken};
   if (!doubtful.empty()) return {Verdict::undecided, "could not be judged throughout: " + doubtful};
-  if (!all && never_exercised == meant) return {Verdict::undecided, "never put to the test"};
+  if (!all && never_exercised == meant) return {Verdict::undecided, "it had nothing to check in this run"};
   if (meant == 0) return {Verdict::held, "this run has no invariants"};
   if (never_exercised > 0)
-    return {Verdict::held, fmt::format("{} held, {} never put to the test", meant - never_exercised, never_exercised)};
+    return {Verdict::held, fmt::format("{} held, {} had nothing to check", meant - never_exercised, never_exercised)};
   return {Verdict::held, fmt::format("{} held", meant)};
 }
 

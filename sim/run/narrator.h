@@ -1,6 +1,6 @@
 // Writes the story of a run, line by line as it happens:
 //
-//      2.000 s  fault     leader-dies: crash hits server-3, the leader
+//      2.000 s  fault     crash of server-3, the leader
 //      2.213 s  server-1  stands for election in term 2: it waited 213 ms and heard no leader
 #pragma once
 

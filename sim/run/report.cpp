@@ -78,7 +78,7 @@ std::string invariants_text(const std::vector<InvariantFinding>& invariants, con
       untested += (untested.empty() ? "" : ", ") + invariant.name;
     text += breaches_text(invariant.breaches, page) + breaches_text(invariant.doubts, page);
   }
-  if (!untested.empty()) line(Verdict::undecided, "untested", untested, "never put to the test in this run");
+  if (!untested.empty()) line(Verdict::undecided, "untested", untested, "had nothing to check in this run");
   return text;
 }
 

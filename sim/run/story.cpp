@@ -146,23 +146,19 @@ void Story::tell_fault(const Record& record, const Description* whom) {
   const RunInfo::FaultInfo fault = known == faults.end() ? RunInfo::FaultInfo() : *known;
   // A name that nobody gave it, or that says no more than the verb, is left out.
   const std::string_view id = name(record.name);
-  const bool is_named = id != verb && !id.starts_with("fault-");
-  const std::string head = is_named ? fmt::format("{}: ", id) : "";
-  std::string text;
-  if (record.kind == RecordKind::fault_ended) {
-    text = fmt::format("{} is over", is_named ? id : verb);
-  } else if (record.b == 0) {
-    text = fmt::format("{}{} aims at {} and hits nothing", head, verb, fault.link.empty() ? fault.target : fault.link);
-  } else {
-    const FaultVerb* known_verb = find_fault_verb(verb);
-    const bool is_order = known_verb != nullptr && known_verb->order.id() != kNoName;
-    text = fmt::format("{}{} {} {}", head, verb,
-                       is_order             ? "is ordered for"
-                       : fault.link.empty() ? "hits"
-                                            : "on",
-                       whom != nullptr ? whom_text(*whom) : first_hit_text(record));
-  }
-  if (record.kind == RecordKind::fault_began && !fault.options.empty()) text += fmt::format(" ({})", fault.options);
+  const bool is_named = id != verb && !id.starts_with("fault-") && !id.starts_with("break-");
+  const FaultVerb* declared = find_fault_verb(verb);
+  const std::string what =
+      declared == nullptr || declared->told.empty() ? fmt::format("order {} for", verb) : std::string(declared->told);
+  std::string text = record.kind == RecordKind::fault_ended ? "end of the " : "";
+  if (record.kind == RecordKind::fault_began && record.b == 0)
+    text = fmt::format("{} aims at {} and hits nothing", verb, fault.link.empty() ? fault.target : fault.link);
+  else
+    text += fmt::format("{} {}", what, whom != nullptr ? whom_text(*whom) : first_hit_text(record));
+  std::vector<std::string> asides;
+  if (record.kind == RecordKind::fault_began && !fault.options.empty()) asides.push_back(fault.options);
+  if (is_named) asides.push_back(fmt::format("\"{}\"", id));
+  if (!asides.empty()) text += fmt::format(" ({})", fmt::join(asides, "; "));
   hand_on({record.time, "fault", Tone::fault, Weight::story, text});
 }
 

@@ -222,17 +222,26 @@ class GroupReader {
     const auto name = read_scalar(load_, kind->value, "the name of a node kind");
     if (!name) return nullptr;
     const NodeKind* found = find_node_kind(*name);
+    meant_ = found != nullptr ? found : find_node_kind(nearest_name(*name, kinds));
     if (found == nullptr)
       load_.reporter.error(kind->value.place,
                            fmt::format("unknown node kind {}; kinds are: {}", in_quotes(*name), one_of(kinds)),
                            did_you_mean(*name, kinds));
     return found;
   }
-  // Of a group whose kind is not known: all that is not a general key misspelt.
+  // Of a group whose kind is not known: all that is not a general key misspelt. Of a misspelt kind: the keys of the one
+  // that was probably meant, and those of the group that some other kind has.
   std::vector<std::string_view> keys_left_to_the_kind() const {
-    std::vector<std::string_view> keys{"kind"};
-    for (const YamlEntry& entry : entry_.value.entries)
-      if (general_key_meant(entry.key).empty()) keys.push_back(entry.key);
+    std::vector<std::string_view> keys =
+        meant_ == nullptr ? std::vector<std::string_view>() : top_keys(*meant_->parameters);
+    keys.emplace_back("kind");
+    for (const YamlEntry& entry : entry_.value.entries) {
+      const auto has_key = [&](const NodeKind& kind) {
+        return std::ranges::count(top_keys(*kind.parameters), entry.key) > 0;
+      };
+      const bool may_be_right = meant_ == nullptr || (!has_key(*meant_) && std::ranges::any_of(node_kinds(), has_key));
+      if (may_be_right && general_key_meant(entry.key).empty()) keys.push_back(entry.key);
+    }
     return keys;
   }
   // Sets of replicas are made of a group's nodes in their order.
@@ -255,6 +264,7 @@ class GroupReader {
   const std::vector<const YamlEntry*>& groups_;
   ReadSystem& out_;
   const std::string what_;
+  const NodeKind* meant_ = nullptr;  // the kind that the group names, or the nearest one
 };
 
 }  // namespace

@@ -51,8 +51,8 @@ std::vector<Outages::Told> Outages::settle(Instant now) {
 
 std::string Outages::waits_text(const Group& group) const {
   const std::string since = clock_.text(*group.since);
-  if (group.failed == 0) return fmt::format("waits: no answer since {}", since);
-  return fmt::format("is not served: no operation has succeeded since {}, and {} failed", since, group.failed);
+  if (group.failed == 0) return fmt::format("must wait: no answer since {}", since);
+  return fmt::format("cannot be served: no operation has succeeded since {}, and {} failed", since, group.failed);
 }
 
 std::optional<Outages::Told> Outages::follow(const Record& record) {
@@ -82,7 +82,7 @@ std::optional<Outages::Told> Outages::on_end(std::size_t position, const Record&
   std::optional<Told> told;
   if (lasts && !group.waits && !group.is_told_to_fail) {
     told = {record.time, position, false,
-            fmt::format("is hardly served{}: of {} operations in the last second {} failed",
+            fmt::format("can hardly be served{}: of {} operations in the last second {} failed",
                         group.is_lost ? "" : " any more", ends.all(), ends.failed)};
     group.is_lost = group.is_told_to_fail = true;
   }
@@ -95,7 +95,7 @@ std::optional<Outages::Told> Outages::on_end(std::size_t position, const Record&
   if (group.is_lost && ends.failed * kFewFail <= ends.all()) {
     group.is_lost = group.is_told_to_fail = false;
     told = {record.time, position, true,
-            "is served again" + (group.waits ? wait_text(group, record.time) : failures_text(ends))};
+            "can be served again" + (group.waits ? wait_text(group, record.time) : failures_text(ends))};
   }
   if (group.since && record.time - *group.since >= kLong) group.waited_long = record.time;
   if (group.waits) {

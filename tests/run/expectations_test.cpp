@@ -263,7 +263,7 @@ TEST_CASE("an invariant that was never put to the test is not proven, and all of
   InvariantFinding safety{"election-safety", "", 4, {}, 0};
   InvariantFinding liveness{"election-liveness", "", 0, {}, 0};
   const Expectation all = expect(ExpectationKind::invariants, "all");
-  CHECK(judged.find(all, 10_s, {safety, liveness}).figure == "1 held, 1 never put to the test");
+  CHECK(judged.find(all, 10_s, {safety, liveness}).figure == "1 held, 1 had nothing to check");
   CHECK(judged.find(all, 10_s, {safety, liveness}).verdict == Verdict::held);
   CHECK(judged.find(expect(ExpectationKind::invariants, "election-liveness"), 10_s, {safety, liveness}).verdict ==
         Verdict::undecided);

@@ -152,8 +152,8 @@ TEST_CASE("a fault that hits nothing is told at its place with whom it was aimed
   narrator.on_batch({run.records, {}});
   narrator.on_finish(Instant::at(1_s));
   CHECK(text ==
-        "    1.000 s  fault     early: crash aims at leader of server and hits nothing\n"
-        "    1.000 s  fault     cut: delay aims at server -> client and hits nothing (by 20 ms)\n"
+        "    1.000 s  fault     crash aims at leader of server and hits nothing (\"early\")\n"
+        "    1.000 s  fault     delay aims at server -> client and hits nothing (by 20 ms; \"cut\")\n"
         "    1.000 s  the run breaks off\n");
 }
 
@@ -224,7 +224,8 @@ TEST_CASE("the story names the nodes on both sides of a fault on a link, and who
   narrator.on_start(run.info);
   narrator.on_batch({run.records, std::span(&whom, 1)});
   narrator.on_finish(Instant::at(2_s));
-  CHECK(text.find("split: partition on {server-2 (leader), server-4} <-> {server-1, server-3}\n") != std::string::npos);
+  CHECK(text.find("partition on {server-2 (leader), server-4} <-> {server-1, server-3} (\"split\")\n") !=
+        std::string::npos);
 }
 
 TEST_CASE("what is said of several numbers at one instant is one line") {

@@ -44,9 +44,9 @@ TEST_CASE("that a group's operations find no answer for long is told, and when o
   run.at(4100_ms).add(RecordKind::ok, 1, "get", 3);
   run.at(9_s).add(RecordKind::invoked, 1, "get", 4);
   CHECK(narrated(run) ==
-        "    2.300 s  client    waits: no answer since 2.000 s\n"
-        "    4.000 s  client    is served again, after 2 s without a success\n"
-        "    9.300 s  client    waits: no answer since 9.000 s\n"
+        "    2.300 s  client    must wait: no answer since 2.000 s\n"
+        "    4.000 s  client    can be served again, after 2 s without a success\n"
+        "    9.300 s  client    must wait: no answer since 9.000 s\n"
         "   10.000 s  the run ends\n");
 }
 
@@ -58,10 +58,10 @@ TEST_CASE("that most operations of a group fail is told once that lasts, and so 
   operate(run, 6_s, 9_s, 0);
   operate(run, 9_s, 10_s, 1);
   CHECK(narrated(run) ==
-        "    2.300 s  client    is not served: no operation has succeeded since 2.000 s, and 15 failed\n"
-        "    4.501 s  client    is hardly served: of 46 operations in the last second 33 failed\n"
-        "    6.581 s  client    is served again: of 50 operations in the last second 10 failed\n"
-        "    9.300 s  client    is not served: no operation has succeeded since 9.000 s, and 15 failed\n"
+        "    2.300 s  client    cannot be served: no operation has succeeded since 2.000 s, and 15 failed\n"
+        "    4.501 s  client    can hardly be served: of 46 operations in the last second 33 failed\n"
+        "    6.581 s  client    can be served again: of 50 operations in the last second 10 failed\n"
+        "    9.300 s  client    cannot be served: no operation has succeeded since 9.000 s, and 15 failed\n"
         "   10.000 s  the run ends\n");
 }
 
@@ -71,8 +71,8 @@ TEST_CASE("answers among many failures do not make a group served, and few failu
   operate(run, 2_s, 5_s, 2);
   operate(run, 5_s, 10_s, 10);
   CHECK(narrated(run) ==
-        "    3.401 s  client    is hardly served any more: of 46 operations in the last second 23 failed\n"
-        "    5.701 s  client    is served again: of 46 operations in the last second 8 failed\n"
+        "    3.401 s  client    can hardly be served any more: of 46 operations in the last second 23 failed\n"
+        "    5.701 s  client    can be served again: of 46 operations in the last second 8 failed\n"
         "   10.000 s  the run ends\n");
 }
 
@@ -99,12 +99,12 @@ TEST_CASE("a service that is slow all the time is told as such once, and again w
   one_after_another(3_s, 5_s, 900_ms);
   one_after_another(9500_ms, 10_s, 400_ms);
   CHECK(narrated(run) ==
-        "    0.300 s  client    waits: no answer since 0.000 s\n"
-        "    0.400 s  client    is served again, after 400 ms without an answer\n"
-        "    3.800 s  client    waits: no answer since 3.000 s\n"
-        "    3.900 s  client    is served again, after 900 ms without an answer\n"
-        "    9.800 s  client    waits: no answer since 9.500 s\n"
-        "    9.900 s  client    is served again, after 400 ms without an answer\n"
+        "    0.300 s  client    must wait: no answer since 0.000 s\n"
+        "    0.400 s  client    can be served again, after 400 ms without an answer\n"
+        "    3.800 s  client    must wait: no answer since 3.000 s\n"
+        "    3.900 s  client    can be served again, after 900 ms without an answer\n"
+        "    9.800 s  client    must wait: no answer since 9.500 s\n"
+        "    9.900 s  client    can be served again, after 400 ms without an answer\n"
         "   10.000 s  the run ends\n");
 }
 

@@ -115,6 +115,9 @@ const Pattern& ambassador_pattern() {
            .systems = "Envoy as the sidecar of Istio, Linkerd's proxy, and HAProxy or nginx beside an application.",
            .first = "ambassador/slow-replica",
            .also = "sidecar, proxy, service mesh, load balancer, outlier detection"},
+      .terms = {{"sidecar", "a proxy on the same host as the application whose calls it makes"},
+                {"ejection",
+                 "taking an endpoint that stands out by its failures out of the load balancer for a while"}},
       .kinds = kinds(),
       .metrics = {&proxy_metrics, &moved_keys_metrics},
       .orders = kOrders};

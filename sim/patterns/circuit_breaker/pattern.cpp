@@ -45,6 +45,13 @@ const Pattern& circuit_breaker_pattern() {
                "each host.",
            .first = "circuit-breaker/first-trip",
            .also = "fail fast, fuse, dependency, fallback, cascading failure"},
+      .terms =
+          {{"closed", "the state of a breaker that lets calls pass and counts how they end"},
+           {"open",
+            "the state of a breaker that refuses calls at once, so that callers do not wait for a service that fails"},
+           {"half-open",
+            "the state of a breaker that lets a few calls pass as probes: they decide whether it closes or opens "
+            "again"}},
       .metrics = {&breaker_metrics},
       .orders = kOrders,
       .make_checkers = call_checkers};

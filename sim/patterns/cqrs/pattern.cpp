@@ -143,6 +143,9 @@ const Pattern& cqrs_pattern() {
                "Projections of Marten, Axon and EventStoreDB, change capture with Debezium into Elasticsearch, read "
                "replicas of PostgreSQL and MongoDB with causal sessions.",
            .first = "cqrs/my-own-order"},
+      .terms = {{"projection",
+                 "a view that is made for reading, and kept up to date from the changes of the side that writes"},
+                {"stale", "said of a read that misses a write which was acknowledged before the read began"}},
       .kinds = kinds(),
       .metrics = {&projection_metrics, &view_metrics, &relay_metrics, &backlog_metrics},
       .orders = kOrders};

@@ -150,6 +150,8 @@ const Pattern& event_sourcing_pattern() {
                "KurrentDB (EventStoreDB), Axon, Marten, Akka Persistence; in another trade git, whose commits are "
                "events.",
            .first = "event-sourcing/two-writers"},
+      .terms = {{"fold", "computing the state of an entity by applying its events in order"},
+                {"upcaster", "a function that turns an event of an old form into the present form when it is read"}},
       .kinds = kinds(),
       .metrics = {&store_metrics, &command_handler_metrics, &event_handler_metrics},
       .orders = kOrders};

@@ -39,6 +39,6 @@ inline constexpr DomainEvent kSnapshotInstalled{"snapshot_installed", Tone::plai
 // The configuration that the server acts on from now on. a: index of its entry (0: the initial one), c: its members, a
 // bit for each position in the group.
 inline constexpr DomainEvent kConfigurationAdopted{"configuration_adopted", Tone::plain, Weight::detail,
-                                                   "goes by the configuration of entry {a}"};
+                                                   "knows the members of its group as of log entry {a}"};
 
 }  // namespace orrery::replicated_log

@@ -122,6 +122,17 @@ const Pattern& leader_election_pattern() {
                       "Paxos in Chubby do the same in other ways.",
            .first = "leader-election/first-election",
            .also = "consensus, quorum, Raft, Paxos, replicated log, split brain"},
+      .terms = {{"term",
+                 "a numbered period with at most one leader. Every election begins a new term, and a server that hears "
+                 "of a higher term gives way"},
+                {"quorum",
+                 "enough nodes that any two such sets have a node in common; in Raft a majority of the servers"},
+                {"candidate",
+                 "a server that has heard no leader for its election timeout, and asks the others for their votes"},
+                {"follower", "a server that copies the leader's log, and votes in elections"},
+                {"linearizable",
+                 "every operation seems to take effect at one instant between its request and its answer, as if there "
+                 "were one copy of the data"}},
       .kinds = kinds(),
       .metrics = {&leadership_metrics},
       .orders = kOrders};

@@ -250,6 +250,17 @@ const Pattern& publish_subscribe_pattern() {
                "work loses messages in a crash; whoever commits after it does them again.",
            .systems = "Apache Kafka, Google Cloud Pub/Sub, RabbitMQ, Amazon SNS and SQS, and MQTT for devices.",
            .first = "publish-subscribe/commit-before-or-after"},
+      .terms =
+          {{"offset",
+            "the number of a message in its partition. A consumer group commits the offset at which it will go on"},
+           {"rebalance",
+            "the sharing out of a topic's partitions among the members of a consumer group, whenever a member comes or "
+            "goes"},
+           {"generation",
+            "the number of a consumer group's latest rebalance. Commits of a member of an earlier generation are "
+            "refused"},
+           {"dead-letter", "a message that has failed too often, and is put aside so that others get their turn"},
+           {"idempotent", "having the same effect whether it is done once or several times"}},
       .kinds = kinds(),
       .metrics = {&subscription_metrics},
       .orders = kOrders};

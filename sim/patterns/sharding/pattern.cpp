@@ -163,6 +163,14 @@ const Pattern& sharding_pattern() {
                     "together; all else has to ask several shards. One hot key cannot be divided.",
            .systems = "MongoDB, Redis Cluster, Cassandra, DynamoDB, HBase, Vitess, and memcached by its clients.",
            .first = "sharding/add-a-shard"},
+      .terms =
+          {{"epoch",
+            "the version of a map of owners. Every change has a higher epoch, so that old news never replaces newer"},
+           {"slot",
+            "one of the 16,384 parts into which Redis Cluster hashes its keys; a slot has one master, and moves as a "
+            "whole"},
+           {"resharding",
+            "moving data among shards while it is in use, because shards come, go or are unequally full"}},
       .kinds = kinds(),
       .metrics = {&sharding_metrics, &router_metrics, &move_metrics},
       .orders = kOrders};

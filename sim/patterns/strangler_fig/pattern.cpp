@@ -133,6 +133,9 @@ const Pattern& strangler_fig_pattern() {
            .systems = "nginx's split_clients and mirror, Envoy's request mirroring, GitHub's Scientist, Twitter's "
                       "Diffy, Flagger.",
            .first = "strangler-fig/whole-shop"},
+      .terms = {{"canary",
+                 "a small share of the users that is sent to a new service first, so that its faults hurt few"},
+                {"backfill", "copying the data that was there before changes began to be written to both systems"}},
       .kinds = kinds(),
       .metrics = {&facade_metrics, &reconciler_metrics, &migration_metrics},
       .orders = kOrders};
