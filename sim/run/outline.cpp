@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 #include <fmt/format.h>
 
@@ -52,6 +53,28 @@ std::optional<Sentence> own_sentence(std::span<const Scenario> scenarios) {
   return sentence;
 }
 
+std::string claim_in_words(Expectation figure) {
+  std::replace(figure.subject.begin(), figure.subject.end(), '_', ' ');
+  const std::string fault = figure.during ? figure.during->begin.text() : "";
+  if (!figure.during || figure.during->end.text() != fault + ".end") return claim_text(figure);
+  figure.during.reset();
+  return fmt::format("{} during \"{}\"", claim_text(figure), fault);
+}
+
+// Of a variant that is run alone, its figures in a sentence about several: "Lost messages of mailer: 31; handled again
+// of mailer: 0." Nothing where the sentence has none of it.
+std::optional<Sentence> variant_sentence(const Scenario& scenario) {
+  Sentence sentence;
+  for (const Expectation& figure : scenario.result.figures) {
+    if (figure.variant != scenario.variant) continue;
+    sentence.texts.push_back(fmt::format("{}{}: ", sentence.texts.empty() ? "" : "; ", claim_in_words(figure)));
+    sentence.figures.push_back(figure);
+  }
+  if (sentence.figures.empty()) return std::nullopt;
+  sentence.texts.emplace_back(".");
+  return sentence;
+}
+
 // "Success rate of browser from 12 s to 30 s: 2% (without-breaker) and 100% (with-breaker)."
 Sentence general_sentence(std::span<const Scenario> scenarios, const std::vector<Expectation>& expected) {
   if (expected.empty()) return {};
@@ -59,9 +82,7 @@ Sentence general_sentence(std::span<const Scenario> scenarios, const std::vector
   const auto telling =
       std::find_if(expected.begin(), expected.end(), [](const Expectation& figure) { return !figure.variant.empty(); });
   Expectation figure = telling == expected.end() ? expected.front() : *telling;
-  Expectation spaced = figure;
-  std::replace(spaced.subject.begin(), spaced.subject.end(), '_', ' ');
-  Sentence sentence{{fmt::format("{}: ", claim_text(spaced))}, {}};
+  Sentence sentence{{fmt::format("{}: ", claim_in_words(figure))}, {}};
   for (std::size_t i = 0; i < scenarios.size(); ++i) {
     const bool is_last = i + 1 == scenarios.size();
     figure.variant = scenarios[i].variant;
@@ -136,7 +157,9 @@ Outline outline_of(std::span<const Scenario> scenarios) {
   ORRERY_CHECK(!scenarios.empty(), "a scenario to be told of");
   const std::vector<Expectation> expected = expected_figures(scenarios);
   Outline outline;
-  outline.sentence = own_sentence(scenarios).value_or(general_sentence(scenarios, expected));
+  std::optional<Sentence> own = own_sentence(scenarios);
+  if (!own && scenarios.size() == 1) own = variant_sentence(scenarios.front());
+  outline.sentence = own.value_or(general_sentence(scenarios, expected));
   std::vector<Expectation> asked = outline.sentence.figures;
   asked.insert(asked.end(), expected.begin(), expected.end());
   for (const Expectation& figure : asked)
@@ -155,6 +178,18 @@ std::string sentence_text(const Sentence& sentence, std::span<const RunResult> r
   for (const RunResult& result : results)
     text += fmt::format("{}{}: {}", text.empty() ? "" : "\n", result.variant, completed(sentence, {&result, 1}));
   return text;
+}
+
+std::string joined_sentence_text(const Sentence& sentence, std::span<const RunResult> alone) {
+  RunResult joined;
+  std::map<std::string, std::size_t> taken;  // figures, by variant
+  for (const Expectation& figure : sentence.figures) {
+    const auto its = std::ranges::find(alone, figure.variant, &RunResult::variant);
+    const std::size_t place = taken[figure.variant]++;
+    if (its == alone.end() || place >= its->told.size() || !its->told[place].figure) return {};
+    joined.told.push_back(its->told[place]);
+  }
+  return taken.size() > 1 ? completed(sentence, {&joined, 1}) : "";
 }
 
 OutlineQueries::Asked OutlineQueries::ask(const Scenario& scenario, const Expectation& figure, const Window& window) {

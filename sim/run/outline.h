@@ -26,6 +26,9 @@ Outline outline_of(std::span<const Scenario> scenarios);
 // not measured the sentence says that instead.
 std::string sentence_text(const Sentence& sentence, std::span<const RunResult> results);
 
+// A sentence about several variants, of runs that were made one at a time. Empty where one of them is missing.
+std::string joined_sentence_text(const Sentence& sentence, std::span<const RunResult> alone);
+
 // What an outline asks of one run.
 class OutlineQueries {
  public:

@@ -24,17 +24,36 @@ std::optional<Scenario> scenario_of(const RunFile& file) {
   return *std::move(scenario);
 }
 
-std::string closing_sentence(const RunFile& file, const Scenario& scenario) {
-  const auto result = file.result();
+namespace {
+
+// A run that was made beside other variants has places for their figures, too.
+std::optional<RunResult> result_alone(const RunFile& file, const Sentence& sentence) {
+  auto result = file.result();
+  if (!result || result->told.size() != sentence.figures.size()) return result;
+  std::vector<MetricFinding> own;
+  for (std::size_t i = 0; i < sentence.figures.size(); ++i)
+    if (sentence.figures[i].variant == result->variant) own.push_back(result->told[i]);
+  if (!own.empty()) result->told = std::move(own);
+  return result;
+}
+
+}  // namespace
+
+std::string closing_sentence(const RunFile& file, const Scenario& scenario, std::span<const RunFile> others) {
+  const auto result = result_alone(file, scenario.result);
   if (!result) return {};
-  const Outline outline = outline_of({&scenario, 1});
-  // A run that was made beside other variants has the figures of a sentence about all of them.
-  const auto& figures = outline.sentence.figures;
-  const bool is_of_this = std::equal(figures.begin(), figures.end(), result->told.begin(), result->told.end(),
-                                     [](const Expectation& asked, const MetricFinding& told) {
-                                       return asked.variant.empty() && asked.subject == told.name;
-                                     });
-  return is_of_this ? sentence_text(outline.sentence, {&*result, 1}) : "";
+  std::vector<RunResult> all{*result};
+  const auto origin_of = [](const RunFile& run) {
+    return std::tie(run.head().source, run.head().seed, run.head().overrides);
+  };
+  for (const RunFile& other : others)
+    if (origin_of(other) == origin_of(file))
+      if (auto its = result_alone(other, scenario.result)) all.push_back(*std::move(its));
+  if (std::string joined = joined_sentence_text(scenario.result, all); !joined.empty()) return joined;
+  const Sentence sentence = outline_of({&scenario, 1}).sentence;
+  const bool is_of_this =
+      std::ranges::equal(sentence.figures, result->told, {}, &Expectation::subject, &MetricFinding::name);
+  return is_of_this ? sentence_text(sentence, {&*result, 1}) : "";
 }
 
 }  // namespace orrery::run_file

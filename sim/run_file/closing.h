@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 
 #include "run_file/run_file.h"
@@ -12,8 +13,8 @@ namespace orrery::run_file {
 // The scenario as it was run; nothing where this version cannot read it any more.
 std::optional<Scenario> scenario_of(const RunFile& file);
 
-// The scenario's `result` with the figures of this run. Empty where there is none, before the run is complete, and
-// where it tells of several variants.
-std::string closing_sentence(const RunFile& file, const Scenario& scenario);
+// The scenario's `result` with its figures; empty before the run is complete. Where it tells of several variants, and
+// `others` lacks a run of one that is like this run in all else, the figures of this variant alone.
+std::string closing_sentence(const RunFile& file, const Scenario& scenario, std::span<const RunFile> others = {});
 
 }  // namespace orrery::run_file

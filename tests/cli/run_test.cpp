@@ -108,12 +108,12 @@ TEST_CASE("the option --metrics ends a run with every figure and invariant, with
   CHECK(has(told.out, quiet.out.substr(quiet.out.find("\nMetrics"))));
 }
 
-TEST_CASE("variants end together on one screen, and one alone is told in general words") {
+TEST_CASE("variants end together on one screen, and one alone tells its own figures of their sentence") {
   const std::vector<std::string> run{"run", "circuit-breaker/endpoint-or-target"};
   const std::string out = orrery_command(run).out;
   check_golden_text(golden_path("endpoint-or-target-end"), out.substr(out.rfind("the run ends\n")));
   const Outcome one = orrery_command({run[0], run[1], "--variant", "per-endpoint"});
-  CHECK(has(one.out, "\nSuccess rate of user from 12 s to 30 s: 99."));
+  CHECK(has(one.out, "\nSuccess rate of user during \"bad-replica\": 99."));
   const Outcome json = orrery_command({run[0], run[1], "--json"});
   CHECK(has(folded(out), nlohmann::json::parse(json.out)["result"]));
 }
@@ -218,7 +218,7 @@ TEST_CASE("a fault that hits nothing breaks the story off at its place, and is b
   const Outcome outcome = orrery_command({"run", file.path()});
   CHECK(outcome.exit_code == 2);
   CHECK(has(outcome.out,
-            "    0.010 s  fault     early: crash aims at leader of server and hits nothing\n"
+            "    0.010 s  fault     crash aims at leader of server and hits nothing (\"early\")\n"
             "    0.010 s  the run breaks off\n"));
   CHECK(outcome.err == file.path() +
                            ":8:35: error: the fault 'early' at 10 ms: 'leader of server' matches no node\n"
