@@ -12,6 +12,7 @@
 #include "export/run_formats.h"
 #include "kit/pattern.h"
 #include "patterns/leader_election/log_events.h"
+#include "patterns/sharding/sharding_events.h"
 #include "run/state_text.h"
 #include "run/tone_text.h"
 #include "run_file/closing.h"
@@ -61,7 +62,11 @@ Json fields_json(const run_file::RunFile& file) {
       const std::string_view shown = field.shown == Shown::as_epoch  ? "epoch"
                                      : field.shown == Shown::as_load ? "load"
                                                                      : "text";
-      fields.push_back({{"name", field.text()}, {"shown", shown}, {"caption", field.caption}, {"words", words}});
+      fields.push_back({{"name", field.text()},
+                        {"shown", shown},
+                        {"caption", field.caption},
+                        {"words", words},
+                        {"isRoutine", field.weight == Weight::detail}});
     }
   }
   return kinds;
@@ -149,6 +154,32 @@ Json members_json(const run_file::RunFile& file) {
   return members;
 }
 
+// Data that moves between shards: [giver, taker, from when, until when].
+Json moves_json(const run_file::RunFile& file) {
+  Json moves = Json::array();
+  if (file.events_of(RecordKind::event, sharding::kMoveOrdered.id(), RecordId{1}, 1).empty()) return moves;
+  struct Store {
+    ShardMap map{ShardMap::kEnd};
+    std::map<std::int64_t, std::size_t> open;  // moves, by their first position
+  };
+  std::map<std::string, Store> stores;  // by the group that places the data
+  file.for_each_of(RecordKind::event, [&](const run_file::Event& event) {
+    const Record& record = event.record;
+    const bool is_placed = record.name == sharding::kPlaced.id(),
+               is_ordered = record.name == sharding::kMoveOrdered.id();
+    if (!is_placed && !is_ordered && record.name != sharding::kMoveCancelled.id()) return;
+    auto& [map, open] = stores[file.info().nodes.at(index(record.node)).group];
+    for (auto move = open.lower_bound(record.a); move != open.end() && move->first < record.b; move = open.erase(move))
+      moves[move->second][3] = record.time.nanoseconds();
+    if (is_placed) map.believe({record.a, record.b}, record.peer);
+    if (!is_ordered) return;
+    open[record.a] = moves.size();
+    moves.push_back(
+        {index(map.owner(record.a)), index(record.peer), record.time.nanoseconds(), Instant::max().nanoseconds()});
+  });
+  return moves;
+}
+
 // Every strike of a fault, also from before the part that is exported: it may still be in force.
 Json faults_json(const run_file::RunFile& file) {
   Json faults = Json::array();
@@ -220,6 +251,7 @@ Json head_json(const ExportedRun& run, const std::vector<run_file::Note>& told) 
       {"hide", scenario ? scenario->show.hide : std::vector<std::string>()},
       {"notes", std::move(notes)},
       {"faults", faults_json(file)},
+      {"moves", moves_json(file)},
       {"members", members_json(file)},
       {"violations", std::move(violations)},
       {"result", scenario && run.last == file.last() ? run_file::closing_sentence(file, *scenario) : ""},

@@ -280,7 +280,7 @@ void Story::tell_leadership(Instant when) {
     const bool led = group.leaders > 0;
     if (led == group.told_as_led) continue;
     const std::string lasted = clock_.between(group.lost, when);
-    std::string text = "no one leads";
+    std::string text = "has no leader";
     if (led)
       text = group.ever_led ? fmt::format("has a leader again, after {} without", lasted)
                             : fmt::format("has its first leader, after {}", lasted);

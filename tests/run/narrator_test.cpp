@@ -78,8 +78,8 @@ TEST_CASE("colour adds to the words and takes none away") {
 
 TEST_CASE("a leader that hands over within an instant leaves no leaderless moment in the story") {
   const std::string text = narrated(eventful_run());
-  CHECK(text.find("2.000 s  server    no one leads") != std::string::npos);
-  CHECK(text.find("3.000 s  server    no one leads") == std::string::npos);
+  CHECK(text.find("2.000 s  server    has no leader") != std::string::npos);
+  CHECK(text.find("3.000 s  server    has no leader") == std::string::npos);
 }
 
 TEST_CASE("whoever subtracts two instants of the story gets the duration that is told") {
@@ -92,7 +92,7 @@ TEST_CASE("whoever subtracts two instants of the story gets the duration that is
   const std::string text = narrated(run);
   CHECK(text.find("0.165 s  server-1  stands for election in term 1: it waited 165 ms") != std::string::npos);
   CHECK(text.find("0.169 s  server    has its first leader, after 169 ms") != std::string::npos);
-  CHECK(text.find("2.000 s  server    no one leads") != std::string::npos);
+  CHECK(text.find("2.000 s  server    has no leader") != std::string::npos);
   CHECK(text.find("2.135 s  server    has a leader again, after 135 ms without") != std::string::npos);
   const std::string account = narrated(run, Weight::detail);
   CHECK(account.find("2.134501 s  server    has a leader again, after 134.002 ms without") != std::string::npos);
