@@ -89,10 +89,10 @@ std::vector<Break> breaksOfLink(const std::string& from, const std::string& to, 
   std::vector<Break> all;
   addBoth(all, QObject::tr("&Cut"), QObject::tr("cut %1 ↔ %2").arg(a, b), fmt::format("partition: {} <-> {}", from, to),
           lasts);
-  all.push_back({QObject::tr("Cut %1 &→ %2 alone, to the end").arg(a, b),
+  all.push_back({QObject::tr("Cut %1 &→ %2 alone, until the run ends").arg(a, b),
                  QObject::tr("cut %1 → %2").arg(a, b),
                  {fmt::format("partition: {} -> {}", from, to)}});
-  all.push_back({QObject::tr("Cut %1 &← %2 alone, to the end").arg(a, b),
+  all.push_back({QObject::tr("Cut %1 &← %2 alone, until the run ends").arg(a, b),
                  QObject::tr("cut %1 → %2").arg(b, a),
                  {fmt::format("partition: {} -> {}", to, from)}});
   addBoth(all, QObject::tr("&Lose half of the messages"), QObject::tr("lose half of %1 ↔ %2").arg(a, b),
@@ -165,11 +165,11 @@ std::vector<Break> breaksOfCut(const std::vector<Sides>& cut, Duration lasts) {
   const QString first = qt(joined(cut.front().from));
   forAWhile.title = QObject::tr("&Cut %1 for %2").arg(what, prose);
   forAWhile.told = QObject::tr("cut %1 for %2").arg(what, prose);
-  toEnd.title = QObject::tr("Cut to the &end");
+  toEnd.title = QObject::tr("Cut until the run &ends");
   toEnd.told = QObject::tr("cut %1").arg(what);
-  oneWay.title = QObject::tr("Cut only what %1 &sends, to the end").arg(first);
+  oneWay.title = QObject::tr("Cut only what %1 &sends, until the run ends").arg(first);
   oneWay.told = QObject::tr("cut %1, one way").arg(what);
-  otherWay.title = QObject::tr("Cut only what %1 &hears, to the end").arg(first);
+  otherWay.title = QObject::tr("Cut only what %1 &hears, until the run ends").arg(first);
   otherWay.told = QObject::tr("cut what %1 hears").arg(first);
   return {forAWhile, toEnd, oneWay, otherWay};
 }

@@ -16,7 +16,7 @@ std::size_t ExpectationList::count(Verdict verdict) const {
 }
 
 std::string ExpectationList::summary() const {
-  if (!whole) return lines.empty() ? "○ runs" : fmt::format("○ {} open", lines.size());
+  if (!whole) return lines.empty() ? "○ runs" : fmt::format("○ {} to be seen", lines.size());
   const auto partly = [&](const char* sign, Verdict verdict, const char* word) {
     const std::size_t found = count(verdict);
     // An invariant may fail where nothing was said of it.

@@ -22,7 +22,7 @@ struct ExpectationList {
   std::optional<ExpectationLine> whole = {};  // of the run; nothing while it goes on
 
   std::size_t count(Verdict verdict) const;
-  // "✗ 1 of 4 failed", "✓ 4 held", "○ 4 open".
+  // "✗ 1 of 4 failed", "✓ 4 held", "○ 4 to be seen".
   std::string summary() const;
 };
 

@@ -105,7 +105,8 @@ std::vector<std::optional<TimerArc>> GlyphReader::timers(const run_file::Frame& 
   std::vector<bool> haveStates(frame.state.nodes.size());
   for (std::uint32_t i = 0; i < frame.state.nodes.size(); ++i)
     for (const Field& field : run_file::fields_of(file_.info(), NodeId{i}))
-      if (!field.words.empty() && frame.state.nodes[i].field(field.id()) != nullptr) haveStates[i] = true;
+      if (!field.words.empty() && field.weight == Weight::story && frame.state.nodes[i].field(field.id()) != nullptr)
+        haveStates[i] = true;
   for (const auto& [number, timer] : frame.state.timers) {
     if (index(timer.node) >= arcs.size()) continue;
     if (!frame.state.nodes[index(timer.node)].up || !haveStates[index(timer.node)]) continue;
@@ -134,7 +135,7 @@ std::string GlyphReader::describe(NodeId id, const run_file::Frame& frame) const
   if (const std::string ends = requestsText(lastRequests(file_, id, frame.event)); !ends.empty()) text += "\n" + ends;
   if (const auto timer = timerOf(id, frame)) text += fmt::format("\n{} in {}", timer->name, to_text(timer->remaining));
   for (const FaultSpan* span : marks_.inForce(frame.event))
-    if (std::find(span->hit.begin(), span->hit.end(), id) != span->hit.end()) text += "\nfault " + span->text;
+    if (std::find(span->hit.begin(), span->hit.end(), id) != span->hit.end()) text += "\n" + span->text;
   return text;
 }
 

@@ -6,6 +6,8 @@
 #include <numeric>
 #include <set>
 
+#include <QLineF>
+
 namespace orrery::gui {
 
 namespace {
@@ -106,6 +108,29 @@ void placeAround(const Members& members, QPointF centre, double radius, std::vec
   }
 }
 
+// Many nodes take the width that there is: they stand on an ellipse, equally far from their neighbours.
+void placeOnRing(const Members& members, QPointF centre, QSizeF radii, StageLayout& layout) {
+  constexpr std::size_t kMostOnCircle = 5, kSteps = 1440;
+  constexpr double kFlattest = 2.6;
+  const double wide = std::min(radii.width(), kFlattest * radii.height()), high = radii.height();
+  placeAround(members, centre, std::min(wide, high), layout.at);
+  for (const std::size_t member : members) layout.outward[member] = layout.at[member] - centre;
+  if (members.size() <= kMostOnCircle || members.size() > kLargestRing || wide <= high) return;
+  const auto pointAt = [&](std::size_t step) {
+    const double angle = kTurn * static_cast<double>(step) / kSteps;
+    return QPointF(wide * std::sin(angle), -high * std::cos(angle));
+  };
+  std::vector<double> lengths{0};
+  for (std::size_t step = 0; step < kSteps; ++step)
+    lengths.push_back(lengths.back() + QLineF(pointAt(step), pointAt(step + 1)).length());
+  for (std::size_t i = 0; i < members.size(); ++i) {
+    const double along = lengths.back() * static_cast<double>(i) / static_cast<double>(members.size());
+    const QPointF point = pointAt(static_cast<std::size_t>(std::ranges::lower_bound(lengths, along) - lengths.begin()));
+    layout.at[members[i]] = centre + point;
+    layout.outward[members[i]] = {point.x() / (wide * wide), point.y() / (high * high)};
+  }
+}
+
 // Side by side down a strip of the given width: one column, or as many as it takes.
 void placeColumn(const Members& members, double x, double width, std::vector<QPointF>& at) {
   const double height = 1 - 2 * kMargin;
@@ -141,7 +166,10 @@ void placeLayers(const LayoutInput& input, const Groups& groups, const std::map<
     const double across = layer == roundLayer ? kRoundLayer * width : width;
     if (layer == roundLayer) {
       const double radius = std::min(across, 1.0) / 2 - kMargin;
-      placeAround(members, {left + across / 2, 0.5}, radius, layout.at);
+      placeOnRing(members, {left + across / 2, 0.5}, {radius, radius}, layout);
+      // On a flat stage the ring takes the layer's width.
+      const double wider = std::clamp(0.3 * across / radius - 1, 0.0, 1.0);
+      for (const std::size_t member : members) layout.at[member].rx() += wider * layout.outward[member].x();
       placeAround(middle, {left + across / 2, 0.5}, radius / 4, layout.at);
     } else {
       placeColumn(members, left + across / 2, across * 0.6, layout.at);
@@ -188,8 +216,13 @@ void placeRing(const LayoutInput& input, const Groups& groups, const std::map<st
   const double side = input.aspect * 0.16;
   const double left = side * static_cast<double>(callers.size());
   const double right = called.empty() ? 0 : side;
-  const double radius = std::min((input.aspect - left - right) / 2, 0.5) - kMargin * 1.15;
-  placeAround(ring, {(left + input.aspect - right) / 2, 0.5}, radius, layout.at);
+  // Labels stand to the left and right of the ring as well.
+  constexpr double kRingWidth = 0.62;
+  const double half = (input.aspect - left - right) / 2, radius = std::min(half, 0.5) - kMargin * 1.15;
+  // An odd number has a node at the top, and none at the bottom.
+  const bool isOdd = ring.size() % 2 == 1 && ring.size() > 1;
+  const double lower = isOdd ? radius * (1 - std::cos(kTurn / 2 / static_cast<double>(ring.size()))) / 2 : 0;
+  placeOnRing(ring, {left + half, 0.5 + lower}, {std::max(radius, kRingWidth * half), radius}, layout);
   for (const auto& [far, members] : callers) placeColumn(members, left - side * (far - 0.6), side * 0.6, layout.at);
   placeColumn(called, input.aspect - side * 0.6, side * 0.6, layout.at);
 }
@@ -235,8 +268,8 @@ void placeMap(const LayoutInput& input, StageLayout& layout) {
     for (std::size_t node = 0; node < input.nodes.size(); ++node)
       if (input.nodes[node].zone == zones[i]) members.push_back(node);
     // A little lower than its middle: the zone's name stands at the top.
-    placeAround(members, centres[i] + QPointF(0, radius * 0.06), radius * (members.size() > kLargestRing ? 0.75 : 0.52),
-                layout.at);
+    const double inner = radius * (members.size() > kLargestRing ? 0.75 : 0.52);
+    placeOnRing(members, centres[i] + QPointF(0, radius * 0.06), {inner, inner}, layout);
   }
 }
 
@@ -305,13 +338,6 @@ std::vector<StageLayout::Edge> edgesOf(const LayoutInput& input, const Groups& g
       }
   }
   return edges;
-}
-
-// On a ring and a map links run inwards: a label stands outside. Elsewhere it stands below.
-void placeLabels(StageLayout& layout) {
-  constexpr double kMiddle = 0.499;
-  for (const QPointF& place : layout.at)
-    layout.isLabelAbove.push_back((layout.kind == "ring" || layout.kind == "map") && place.y() < kMiddle);
 }
 
 std::string chooseKind(const LayoutInput& input, const Groups& groups, bool hasTiers) {
@@ -391,6 +417,7 @@ StageLayout layOut(const LayoutInput& input, const ForcedPlaces* forced) {
   StageLayout layout;
   layout.aspect = input.aspect;
   layout.at.resize(input.nodes.size(), QPointF(input.aspect / 2, 0.5));
+  layout.outward.resize(input.nodes.size());
   layout.edges = edgesOf(input, groups);
   layout.kind = chooseKind(input, groups, !depth.empty());
   if (input.nodes.empty()) return layout;
@@ -409,7 +436,6 @@ StageLayout layOut(const LayoutInput& input, const ForcedPlaces* forced) {
     placeForced(forced, layout);
   else
     placeRing(input, groups, depth, layout);
-  placeLabels(layout);
   return layout;
 }
 

@@ -46,9 +46,9 @@ struct StageLayout {
 
   std::string kind;  // of the wishes
   std::vector<QPointF> at;
-  std::vector<bool> isLabelAbove;  // away from where the links are
-  std::vector<Region> regions;     // of zones, where there are several
-  std::vector<Edge> edges;         // who speaks to whom, each pair once
+  std::vector<QPointF> outward;  // of a node on a ring: away from its middle, and from the links; of others null
+  std::vector<Region> regions;   // of zones, where there are several
+  std::vector<Edge> edges;       // who speaks to whom, each pair once
   double aspect = 1;
 
   // Half the least distance between two nodes: how large all of them can be without touching one another.

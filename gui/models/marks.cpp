@@ -32,6 +32,11 @@ Tone toneOf(Standing standing) {
 
 }  // namespace
 
+bool staysInForce(const run_file::RunFile& file, const Record& began) {
+  const FaultVerb* verb = find_fault_verb(file.name(NameId{static_cast<std::uint32_t>(began.a)}));
+  return verb == nullptr || verb->lasting || verb->takes != nullptr;
+}
+
 Marks::Marks(const run_file::RunFile& file) : file_(file) { readOn(); }
 
 bool Marks::readOn() {
@@ -40,7 +45,8 @@ bool Marks::readOn() {
   if (last > read_) {
     const RecordId first = next(read_);
     readFaults(first);
-    for (const Field& field : run_file::fields_with_words(file_.info())) readChanges(field, first);
+    for (const Field& field : run_file::fields_with_words(file_.info()))
+      if (field.weight == Weight::story) readChanges(field, first);
     readNotes(first, last);
     read_ = last;
   }
@@ -79,9 +85,7 @@ void Marks::readFaults(RecordId first) {
       if (what == "way") span.bothWays = value == "<->";
     }
     findSides(span);
-    // What strikes and is over is never in force.
-    const FaultVerb* verb = find_fault_verb(file_.name(span.verb));
-    if (verb != nullptr && !verb->lasting && verb->takes == nullptr) {
+    if (!staysInForce(file_, event.record)) {
       span.ended = span.began;
       span.to = span.from;
     }

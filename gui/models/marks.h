@@ -9,6 +9,7 @@
 #include "core/ids.h"
 #include "core/name.h"
 #include "core/observed.h"
+#include "core/record.h"
 #include "core/time.h"
 
 namespace orrery::run_file {
@@ -35,13 +36,16 @@ struct FaultSpan {
   Instant from;
   std::optional<Instant> to;
   NameId id, verb;
-  std::string text;              // "leader-dies: crash hits server-2, the leader"
+  std::string text;              // "crash of server-2, the leader"
   std::vector<NodeId> hit;       // of a fault on nodes
   std::vector<NodeId> fromSide;  // of a fault on links, and of one that cuts nodes off
   std::vector<NodeId> toSide;
   bool bothWays = false;
   bool cuts = false;  // nothing passes from one side to the other
 };
+
+// False of a fault that strikes and is over, such as an order.
+bool staysInForce(const run_file::RunFile& file, const Record& began);
 
 class Marks {
  public:

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "kit/pattern.h"
+#include "models/qt_text.h"
 #include "run/metrics.h"
 #include "run_file/diff.h"
 #include "run_file/event_text.h"
@@ -25,7 +26,7 @@ RunsCompared::Side sideOf(const RunFile& run, RecordId at, const std::optional<r
   if (event) {
     run_file::EventTeller teller(run);
     const run_file::EventText told = teller.tell(*event);
-    side.parts = told.who.empty() ? told.text : fmt::format("{} {}", told.who, told.text);
+    side.parts = sentenceOf(told.who, told.text).toStdString();
   }
   side.story = run.notes(at, run.last());
   if (side.story.size() > kNotesTold) side.story.resize(kNotesTold);

@@ -9,6 +9,7 @@
 #include "models/run_scenario.h"
 #include "run_file/looks.h"
 #include "services/client_events.h"
+#include "services/shard_map.h"
 
 namespace orrery::gui {
 
@@ -34,6 +35,7 @@ constexpr StageSignText kAlphabet[] = {
     {StageSign::link, "Line between two", "they send each other messages"},
     {StageSign::share, "Broad link of a facade",
      "as wide as the share of the requests that goes this way: blue to the new system, grey to the old one"},
+    {StageSign::move, "Broad arrow", "data moves to another shard, in the colour of the shard that gives it"},
     {StageSign::request, "Filled arrowhead", "a request"},
     {StageSign::reply, "Hollow arrowhead", "a reply"},
     {StageSign::vote, "Filled diamond", "asks for a vote"},
@@ -144,6 +146,7 @@ bool has(StageSign sign, const run_file::RunFile& file) {
       const auto scenario = run_file::scenario_of(file);
       return scenario && !facadesIn(*scenario).empty();
     }
+    case StageSign::move: return known.any({sharding::kMoveOrdered});
     case StageSign::requests: return hasSingleClients(file);
     case StageSign::timer: return known.anyField([](const Field& field) { return !field.words.empty(); });
     case StageSign::ballots:

@@ -26,6 +26,7 @@ enum class StageSign {
   timer,
   link,
   share,
+  move,
   request,
   reply,
   vote,

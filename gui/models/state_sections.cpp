@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <map>
 
+#include "models/marks.h"
 #include "models/qt_text.h"
 #include "models/ribbon.h"
 #include "models/state.h"
@@ -125,7 +126,7 @@ StateSection nextOf(const Moment& moment, std::optional<NodeId> node) {
   for (const Event& event : moment.file.events(next(moment.frame.event), node ? kLookAhead : 1)) {
     if (node && event.record.node != *node) continue;
     const run_file::EventText told = moment.teller.tell(event);
-    const QString text = node ? qt(told.text) : qt(told.who + " " + told.text);
+    const QString text = node ? qt(told.text) : sentenceOf(told.who, told.text);
     section.rows.push_back(
         {StateModel::tr("in %1").arg(textOf(event.record.time - moment.frame.time)), text, {}, event.record.id, false});
     break;
@@ -193,7 +194,8 @@ StateSection troublesOf(const Moment& moment) {
       rows.push_back({name, StateModel::tr("paused"), {}, {}, false});
     for (const Field& field : run_file::fields_of(info, NodeId{i})) {
       const run_file::ShownField* shown = state.field(field.id());
-      if (shown == nullptr || standing_of(field, shown->value) < Standing::undecided) continue;
+      if (shown == nullptr || field.weight == Weight::detail || standing_of(field, shown->value) < Standing::undecided)
+        continue;
       rows.push_back({name, QString::fromStdString(run_file::caption_of(info, field, shown->value)),
                       sinceText(shown->since), shown->event, shown->since == moment.frame.time});
     }
@@ -207,7 +209,7 @@ StateSection faultsOf(const Moment& moment) {
   constexpr RecordKind kinds[] = {RecordKind::fault_began, RecordKind::fault_ended};
   std::map<NameId, Event> inForce;
   for (const Event& event : eventsOf(moment.file, kinds, RecordId{1}, next(moment.frame.event), kMostFaults)) {
-    if (event.record.kind == RecordKind::fault_began)
+    if (event.record.kind == RecordKind::fault_began && staysInForce(moment.file, event.record))
       inForce[event.record.name] = event;
     else
       inForce.erase(event.record.name);
@@ -217,8 +219,11 @@ StateSection faultsOf(const Moment& moment) {
   std::sort(faults.begin(), faults.end(), [](const Event& a, const Event& b) { return a.record.id < b.record.id; });
   std::vector<StateRow> rows;
   for (const Event& event : faults)
-    rows.push_back({sinceText(event.record.time), QString::fromStdString(moment.teller.tell(event).text), {},
-                    event.record.id, event.record.time == moment.frame.time});
+    rows.push_back({sinceText(event.record.time),
+                    QString::fromStdString(moment.teller.tell(event).text),
+                    {},
+                    event.record.id,
+                    event.record.time == moment.frame.time});
   addLimited(section, std::move(rows));
   return section;
 }
@@ -233,9 +238,10 @@ std::vector<StateSection> withoutEmpty(std::vector<StateSection> sections) {
 QString headlineOf(const Moment& moment, NodeId node) {
   const auto& info = moment.file.info().nodes[index(node)];
   const run_file::NodeState& state = moment.frame.state.nodes[index(node)];
-  const QString is = !state.up      ? StateModel::tr("down")
-                     : state.paused ? StateModel::tr("paused")
-                                    : StateModel::tr("up");
+  const QString is = !state.up && state.since == Instant::start() ? StateModel::tr("not started")
+                     : !state.up                                  ? StateModel::tr("down")
+                     : state.paused                               ? StateModel::tr("paused")
+                                                                  : StateModel::tr("up");
   return StateModel::tr("%1 of %2, on %3; %4 %5")
       .arg(QString::fromStdString(info.kind), QString::fromStdString(info.group), QString::fromStdString(info.host), is,
            sinceText(state.since));

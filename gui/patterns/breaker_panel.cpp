@@ -136,9 +136,7 @@ void BreakerPanel::paintMoment(QPainter& painter, const TimelineAxis& axis, cons
     const QString text = describe(*piece);
     const double width = painter.fontMetrics().horizontalAdvance(text) + 10 * s;
     // Beside the playhead where there is room, otherwise as far into the panel as it takes.
-    const double playhead = axis.xOf(session().time());
-    double x = playhead + 4 * s;
-    if (x + width > axis.width()) x = playhead - width - 4 * s;
+    double x = besidePlayhead(axis, width);
     if (x < 0) x = std::max(0.0, axis.width() - width);
     const QRectF where(x, static_cast<double>(i) * rowHeight() + kMomentTop * s, width, kMomentHeight * s);
     painter.fillRect(where, look.panel());

@@ -166,9 +166,7 @@ void CqrsPanel::paintMoment(QPainter& painter, const TimelineAxis& axis, const Q
   painter.setFont(look.words(11));
   const auto say = [&](const QString& text, double top) {
     const double width = painter.fontMetrics().horizontalAdvance(text) + 10 * s;
-    const double playhead = axis.xOf(session().time());
-    double x = playhead + 4 * s;
-    if (x + width > axis.width()) x = playhead - width - 4 * s;
+    double x = besidePlayhead(axis, width);
     if (x < 0) x = std::max(0.0, axis.width() - width);
     const QRectF where(x, top, width, 17 * s);
     painter.fillRect(where, look.panel());

@@ -1,9 +1,9 @@
 #include "patterns/key_space.h"
 
 #include <algorithm>
-#include <set>
 #include <tuple>
 
+#include "models/ribbon.h"
 #include "patterns/sharding/sharding_events.h"
 
 namespace orrery::gui {
@@ -25,15 +25,18 @@ std::vector<run_file::Event> KeySpace::newEvents(const DomainEvent& name) const 
 }
 
 void KeySpace::update() {
+  if (read_ == file_.last()) return;
   std::vector<run_file::Event> changes = newEvents(sharding::kPlaced);
   for (const DomainEvent* name : {&sharding::kMoveOrdered, &sharding::kMoveCancelled}) {
     const auto more = newEvents(*name);
     changes.insert(changes.end(), more.begin(), more.end());
   }
-  std::sort(changes.begin(), changes.end(),
-            [](const run_file::Event& a, const run_file::Event& b) { return a.record.id < b.record.id; });
+  sortById(changes);
   for (const run_file::Event& event : changes) {
     const Record& record = event.record;
+    const std::string& group = file_.info().nodes.at(index(record.node)).group;
+    if (store_.empty()) store_ = group;
+    if (group != store_) continue;
     const KeyStay stay{record.time, Instant::max(), record.peer, record.id};
     if (record.name == sharding::kPlaced.id()) own(record);
     forEachIn({record.a, record.b}, [&](KeyStrip& strip) {
@@ -43,7 +46,6 @@ void KeySpace::update() {
     });
   }
   readHotKeys();
-  readWaits();
   read_ = file_.last();
   if (!changes.empty()) arrange();
 }
@@ -87,14 +89,25 @@ void KeySpace::forEachIn(ShardMap::Range range, Visit visit) {
     visit(cell->second);
 }
 
+void KeySpace::setOrder(Order order) {
+  order_ = order;
+  arrange();
+}
+
+std::set<std::pair<NodeId, NodeId>> KeySpace::movesAt(Instant time) const {
+  std::set<std::pair<NodeId, NodeId>> moves;
+  const auto isThen = [&](const KeyStay& stay) { return stay.from <= time && time < stay.to; };
+  for (const KeyStrip& strip : strips_) {
+    const auto taker = std::ranges::find_if(strip.moving, isThen), giver = std::ranges::find_if(strip.owned, isThen);
+    if (taker != strip.moving.end() && giver != strip.owned.end()) moves.emplace(giver->shard, taker->shard);
+  }
+  return moves;
+}
+
 void KeySpace::arrange() {
   strips_.clear();
   for (const auto& [from, strip] : cells_) strips_.push_back(strip);
-  std::size_t changes = 0;
-  for (std::size_t i = 1; i < strips_.size(); ++i) changes += strips_[i].first() != strips_[i - 1].first();
-  std::set<NodeId> firsts;
-  for (const KeyStrip& strip : strips_) firsts.insert(strip.first());
-  if (changes >= firsts.size()) {
+  if (order_ == Order::shards) {
     const auto order = [](const KeyStrip& strip) {
       const NodeId last = strip.owned.back().shard;
       return std::tuple(strip.first(), last != strip.first(), last, strip.range.from);
@@ -127,8 +140,7 @@ void KeySpace::readHotKeys() {
   std::vector<run_file::Event> events = newEvents(sharding::kKeyHot);
   const auto cooled = newEvents(sharding::kKeyCooled);
   events.insert(events.end(), cooled.begin(), cooled.end());
-  std::sort(events.begin(), events.end(),
-            [](const run_file::Event& a, const run_file::Event& b) { return a.record.id < b.record.id; });
+  sortById(events);
   for (const run_file::Event& event : events) {
     const Record& record = event.record;
     for (HotSpot& spot : hot_)
@@ -138,20 +150,43 @@ void KeySpace::readHotKeys() {
   }
 }
 
-void KeySpace::readWaits() {
-  const RecordId last = file_.last(), from = open_;
-  open_ = next(last);
-  for (const run_file::Operation& operation : file_.operations(from, next(last))) {
-    if (!operation.took || !operation.ended || *operation.ended > last) {
-      open_ = std::min(open_, operation.invoked);
-      continue;
-    }
-    if (*operation.ended <= read_) continue;  // counted before
-    const auto place = static_cast<std::size_t>((operation.began + *operation.took).since_start() / bucket());
-    if (waits_.size() <= place) waits_.resize(place + 1);
-    waits_[place].sum += *operation.took;
-    ++waits_[place].count;
+void HotRanges::update(const KeySpace& space) {
+  for (const run_file::Event& event :
+       file_.events_of(RecordKind::event, sharding::kStored.id(), next(read_), kPerRead)) {
+    const Instant bucket = Instant::at(kBucket * (event.record.time.since_start() / kBucket));
+    if (bucket != bucket_) closeBucket(space.end() / kParts);
+    bucket_ = bucket;
+    written_.push_back(event.record.b);
+    read_ = event.record.id;
   }
+}
+
+// A range that has most of the writes has their median.
+void HotRanges::closeBucket(std::int64_t width) {
+  constexpr std::size_t kEnough = 20;
+  std::vector<std::int64_t> written = std::exchange(written_, {});
+  if (written.size() < kEnough) return;
+  std::ranges::sort(written);
+  const std::size_t half = written.size() / 2;
+  for (std::size_t first = 0; first + half < written.size(); ++first)
+    if (written[first + half] - written[first] <= width) hot_[bucket_] = written[half];
+}
+
+void UserWaits::update() {
+  constexpr RecordKind kKinds[] = {RecordKind::invoked, RecordKind::ok, RecordKind::failed, RecordKind::info};
+  for (const run_file::Event& event : eventsOf(file_, kKinds, next(read_), next(file_.last()), kPerRead)) {
+    const Record& record = event.record;
+    if (record.kind == RecordKind::invoked) {
+      open_[record.a] = record.time;
+    } else if (const auto began = open_.extract(record.a)) {
+      const auto place = static_cast<std::size_t>(record.time.since_start() / kBucket);
+      if (waits_.size() <= place) waits_.resize(place + 1);
+      waits_[place].sum += record.time - began.mapped();
+      ++waits_[place].count;
+      if (record.kind != RecordKind::ok) ++waits_[place].failed;
+    }
+  }
+  read_ = file_.last();
 }
 
 std::vector<NodeId> KeySpace::shards() const {

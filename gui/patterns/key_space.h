@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <vector>
 
 #include "run_file/run_file.h"
@@ -36,8 +37,12 @@ class KeySpace {
   explicit KeySpace(const run_file::RunFile& file);
   void update();
 
-  // From the top of the band to its bottom. What one shard had first lies together: a placement that scatters its
-  // pieces is shown by where they come from, then by where they go; one that does not, in its own order.
+  // `placement`: by position, which scatters the pieces of a shard where keys are hashed. `shards`: what one shard had
+  // first lies together, sorted by where it goes.
+  enum class Order { placement, shards };
+  Order order() const { return order_; }
+  void setOrder(Order order);
+  // From the top of the band to its bottom.
   const std::vector<KeyStrip>& strips() const { return strips_; }
   const std::vector<HotSpot>& hotSpots() const { return hot_; }
   const KeyStrip* stripAt(double place) const;
@@ -49,23 +54,15 @@ class KeySpace {
   std::int64_t placeInGroup(NodeId shard) const;
   // Of the positions at that time, from 0 to 1.
   double shareOf(NodeId shard, Instant time) const;
+  // Giver and taker of all that is on its way at that time.
+  std::set<std::pair<NodeId, NodeId>> movesAt(Instant time) const;
   // When it changed, and to what.
   const std::map<Instant, std::int64_t>& heldBy(NodeId shard) const { return held_.at(shard); }
   std::int64_t end() const { return end_; }  // positions are from 0 on
 
-  // How long users waited for an answer, on average, by stretches of `bucket()`.
-  struct Wait {
-    Duration sum;
-    std::int64_t count = 0;
-    Duration mean() const { return count == 0 ? Duration() : sum / count; }
-  };
-  const std::vector<Wait>& waits() const { return waits_; }
-  static Duration bucket() { return Duration::milliseconds(100); }
-
  private:
   void own(const Record& record);
   void readHotKeys();
-  void readWaits();
   void arrange();
   void cutAt(std::int64_t position);
   template <class Visit>
@@ -74,12 +71,54 @@ class KeySpace {
 
   const run_file::RunFile& file_;
   RecordId read_{};
+  std::string store_;  // the group that places the data; of several stores the first is shown
+  Order order_ = Order::placement;
   std::int64_t end_ = 0;
   std::map<std::int64_t, KeyStrip> cells_;  // by their first position
   std::vector<KeyStrip> strips_;
   std::vector<HotSpot> hot_;
   std::map<NodeId, std::map<Instant, std::int64_t>> held_;
-  RecordId open_{1};  // the first operation that may have no end yet
+};
+
+// Where writes crowd together, as they do with keys that count up.
+class HotRanges {
+ public:
+  static constexpr Duration kBucket = Duration::milliseconds(200);
+  static constexpr std::int64_t kParts = 16;  // of the key space; one is hot where it has most of a bucket's writes
+
+  explicit HotRanges(const run_file::RunFile& file) : file_(file) {}
+  void update(const KeySpace& space);
+  // By the beginning of each bucket that has a hot range: the median position of its writes.
+  const std::map<Instant, std::int64_t>& all() const { return hot_; }
+
+ private:
+  void closeBucket(std::int64_t width);
+
+  const run_file::RunFile& file_;
+  RecordId read_{};
+  Instant bucket_;
+  std::vector<std::int64_t> written_;  // positions, in that bucket
+  std::map<Instant, std::int64_t> hot_;
+};
+
+// How users fared, by stretches of `kBucket` in which their requests ended.
+class UserWaits {
+ public:
+  static constexpr Duration kBucket = Duration::milliseconds(100);
+  struct Wait {
+    Duration sum;
+    std::int64_t count = 0, failed = 0;
+    Duration mean() const { return count == 0 ? Duration() : sum / count; }
+  };
+
+  explicit UserWaits(const run_file::RunFile& file) : file_(file) { update(); }
+  void update();
+  const std::vector<Wait>& all() const { return waits_; }
+
+ private:
+  const run_file::RunFile& file_;
+  RecordId read_{};
+  std::map<std::int64_t, Instant> open_;  // since when, by operation
   std::vector<Wait> waits_;
 };
 

@@ -3,12 +3,9 @@
 #include <algorithm>
 
 #include <QPainter>
-#include <QPainterPath>
+#include <QScrollBar>
 
 #include "models/qt_text.h"
-#include "patterns/publish_subscribe/broker_events.h"
-#include "patterns/publish_subscribe/handout_events.h"
-#include "patterns/publish_subscribe/mqtt_events.h"
 #include "run_file/sqlite.h"
 #include "views/glyphs.h"
 
@@ -17,76 +14,154 @@ namespace orrery::gui {
 namespace {
 
 // In pixels at scale 1.
-constexpr double kWayHeight = 46, kAttemptHeight = 17;
-constexpr double kBacklogHeight = 44, kGap = 10;
+constexpr double kLegHeight = 16;
+constexpr double kBacklogHeight = 38, kGap = 8;
 constexpr double kOwnerHeight = 15;
 constexpr double kHintHeight = 18;
 
-constexpr std::size_t kAttemptsShown = 12;
+// Of a longer way the first and the last ones.
+constexpr std::ptrdiff_t kLegsShown = 40;
+
+QString wordOf(Mishap::What what) {
+  switch (what) {
+    case Mishap::What::lost: return PublishSubscribePanel::tr("lost");
+    case Mishap::What::doneAgain: return PublishSubscribePanel::tr("done again");
+    case Mishap::What::outOfOrder: return PublishSubscribePanel::tr("out of order");
+    case Mishap::What::putAside: return PublishSubscribePanel::tr("put aside");
+    case Mishap::What::triedAgain: return PublishSubscribePanel::tr("tried again");
+  }
+  return {};
+}
+
+// Each has a row.
+std::vector<Mishap::What> kindsOf(const Subscription& subscription) {
+  std::set<Mishap::What> kinds;
+  for (const Mishap& mishap : subscription.mishaps) kinds.insert(mishap.what);
+  return {kinds.begin(), kinds.end()};
+}
+
+// "31 lost", as far as the run was seen: as often as it happened, but messages that are tried again each once.
+QString countText(const Subscription& subscription, Mishap::What what, Instant until) {
+  std::set<std::int64_t> messages;
+  std::size_t count = 0;
+  for (const Mishap& mishap : subscription.mishaps)
+    if (mishap.what == what && mishap.time <= until &&
+        (what != Mishap::What::triedAgain || messages.insert(mishap.operation).second))
+      ++count;
+  return count == 0 ? QString() : QStringLiteral("%1 %2").arg(count).arg(wordOf(what));
+}
+
+double rebalancesTop(const Subscription& subscription) {
+  return kBacklogHeight + kOwnerHeight * static_cast<double>(kindsOf(subscription).size());
+}
 
 std::int32_t mostBehind(const Subscription& subscription) {
   return subscription.behind.empty() ? 0 : *std::max_element(subscription.behind.begin(), subscription.behind.end());
 }
 
 double ownersTop(const Subscription& subscription) {
-  return kBacklogHeight + (subscription.rebalances.empty() ? 0 : kOwnerHeight);
+  return rebalancesTop(subscription) + (subscription.rebalances.empty() ? 0 : kOwnerHeight);
 }
 
 }  // namespace
 
-bool PublishSubscribePanel::isOffered(const RunSession& session) {
-  try {
-    const auto has = [&](Name event) {
-      return !session.file().events_of(RecordKind::event, event.id(), RecordId{1}, 1).empty();
-    };
-    return has(pubsub::kPartitionTaken) || has(pubsub::kSubscribed) || has(pubsub::kQueued);
-  } catch (const SqliteError&) {
-    return false;
-  }
-}
+bool PublishSubscribePanel::isOffered(const RunSession& session) { return !readersOf(session.file()).empty(); }
 
 PublishSubscribePanel::PublishSubscribePanel(RunSession& session, QWidget* parent)
     : TimeView(session, tr("Topics"), parent), history_(session.file()) {
-  readInPieces([this](std::size_t events) { return history_.readOn(events); });
+  readInPieces([this](std::size_t events) {
+    const bool isMore = history_.readOn(events);
+    if (!isMore) traceWay();
+    return isMore;
+  });
   connect(&session, &RunSession::selectionChanged, this, [this] { follow(); });
-  addCommand(tr("Show the way of the message in full"), QKeySequence(Qt::Key_M), [this] { showWay(); });
+  // The way and the counts go as far as the run was seen.
+  constexpr int kFollowMs = 200;
+  auto* following = new QTimer(this);
+  following->setSingleShot(true);
+  connect(following, &QTimer::timeout, this, &PublishSubscribePanel::traceWay);
+  connect(&session, &RunSession::moved, this, [&session, following] {
+    if (session.isCovered() && !following->isActive()) following->start(kFollowMs);
+  });
+  connect(&session, &RunSession::coverChanged, this, &PublishSubscribePanel::traceWay);
+  addCommand(tr("Show the way of the next message that went wrong"), QKeySequence(Qt::Key_M),
+             [this] { selectNextMishap(); });
   follow();
 }
 
-// The way of a message stays until another one is selected.
+// The way of a message stays until another one is selected, or nothing at all.
 void PublishSubscribePanel::follow() {
-  if (!session().selectedEvent()) return;
-  try {
-    const auto message = history_.messageOf(*session().selectedEvent());
-    if (!message || message == message_) return;
-    message_ = message;
-    way_ = history_.wayOf(*message);
-  } catch (const SqliteError& error) {
-    return session().fail(error);
+  std::optional<std::int64_t> message;
+  if (const auto selected = session().selectedEvent()) {
+    try {
+      if (const auto event = session().file().event(*selected)) message = messageOf(event->record);
+    } catch (const SqliteError& error) {
+      return session().fail(error);
+    }
+    if (!message) return;
+  }
+  if (std::exchange(message_, message) == message) return;
+  if (!message && spanBefore_) sharedAxis().show(*std::exchange(spanBefore_, {}));
+  traceWay();
+  verticalScrollBar()->setValue(0);
+}
+
+void PublishSubscribePanel::traceWay() {
+  way_ = message_ ? history_.wayOf(*message_, session().lastSeen()) : std::vector<Leg>();
+  if (const std::ptrdiff_t more = std::ssize(way_) - kLegsShown; more > 1) {
+    const auto first = way_.begin() + kLegsShown * 3 / 4;
+    *first = {first->from, first[more].from, first->event,
+              kNoNode,     Standing::down,   tr("%1 more steps and attempts").arg(more).toStdString()};
+    way_.erase(first + 1, first + more);
   }
   updateScrollRange();
   invalidate();
 }
 
 void PublishSubscribePanel::showWay() {
-  if (way_.steps.empty()) return;
-  Instant last = way_.steps.back().time;
-  for (const MessageWay::Attempt& attempt : way_.attempts)
-    if (attempt.to != Instant::max()) last = std::max(last, attempt.to);
-  sharedAxis().show(around(way_.steps.front().time, last, session().file().info().end));
+  if (way_.empty()) return;
+  Instant last = way_.back().from;
+  for (const Leg& leg : way_)
+    if (leg.to != Instant::max()) last = std::max(last, leg.to);
+  if (!spanBefore_) spanBefore_ = sharedAxis().span();
+  sharedAxis().show(around(way_.front().from, last, session().file().info().end));
 }
 
-std::size_t PublishSubscribePanel::attemptsShown() const { return std::min(way_.attempts.size(), kAttemptsShown); }
+void PublishSubscribePanel::clicked(const Hit& hit) {
+  const auto before = message_;
+  TimeView::clicked(hit);
+  if (message_ != before) showWay();
+}
+
+// The worst first, and round the end.
+void PublishSubscribePanel::selectNextMishap() {
+  std::vector<Mishap> all;
+  for (const Subscription& one : history_.subscriptions())
+    all.insert(all.end(), one.mishaps.begin(), one.mishaps.end());
+  std::ranges::stable_sort(all, {}, &Mishap::what);
+  std::set<std::int64_t> known;
+  std::erase_if(
+      all, [&](const Mishap& one) { return one.time > session().seenUntil() || !known.insert(one.operation).second; });
+  if (all.empty()) return;
+  auto next = std::ranges::find(all, message_.value_or(0), &Mishap::operation);
+  if (next == all.end() || ++next == all.end()) next = all.begin();
+  clicked(hitOn(next->operation, {}));
+}
 
 double PublishSubscribePanel::wayHeight() const {
-  if (way_.steps.empty()) return 0;
-  return (kWayHeight + kAttemptHeight * static_cast<double>(attemptsShown()) + kGap) * scale();
+  return way_.empty() ? 0 : (kLegHeight * static_cast<double>(way_.size() + 1) + kGap) * scale();
 }
 
-QString PublishSubscribePanel::said(const MessageWay::Attempt& attempt, std::size_t number) const {
-  const QString node = qt(session().file().node_name(attempt.node));
-  return attempt.end.empty() ? tr("attempt %1: %2").arg(number).arg(node)
-                             : tr("attempt %1: %2, %3").arg(number).arg(node, qt(attempt.end));
+QString PublishSubscribePanel::headline() const {
+  QStringList fates;
+  for (const Subscription& one : history_.subscriptions()) {
+    std::optional<Mishap::What> worst;
+    for (const Mishap& mishap : one.mishaps)
+      if (mishap.operation == message_ && mishap.time <= session().seenUntil())
+        worst = std::min(mishap.what, worst.value_or(mishap.what));
+    if (worst) fates << tr("%1 for %2").arg(wordOf(*worst), qt(one.group));
+  }
+  return tr("Message %1").arg(*message_) + (fates.isEmpty() ? QString() : ": " + fates.join(", "));
 }
 
 double PublishSubscribePanel::groupHeight(const Subscription& subscription) const {
@@ -95,7 +170,7 @@ double PublishSubscribePanel::groupHeight(const Subscription& subscription) cons
 }
 
 int PublishSubscribePanel::contentHeight() const {
-  double height = wayHeight() + (way_.steps.empty() ? kHintHeight * scale() : 0);
+  double height = wayHeight() + (way_.empty() ? kHintHeight * scale() : 0);
   for (const Subscription& one : history_.subscriptions()) height += groupHeight(one);
   return static_cast<int>(height);
 }
@@ -110,54 +185,51 @@ QString PublishSubscribePanel::owned(const OwnedPiece& piece) const {
   return piece.owner == kNoNode ? tr("nobody has it") : qt(session().file().node_name(piece.owner));
 }
 
+// A dot for each step and a bar for what lasts; its words stand beside it, or in it where there is no other room.
 void PublishSubscribePanel::paintWay(QPainter& painter, const TimelineAxis& axis) const {
   const Look& look = Look::instance();
-  const double s = scale(), line = 12 * s;
-  painter.setFont(look.words(10));
-  painter.setPen(QPen(look.quietInk(), 1 * s));
-  painter.drawLine(QPointF(axis.xOf(way_.steps.front().time), line), QPointF(axis.xOf(way_.steps.back().time), line));
-  painter.setPen(Qt::NoPen);
-  painter.setBrush(look.ink());
-  for (const MessageWay::Step& step : way_.steps)
-    painter.drawEllipse(QPointF(axis.xOf(step.time), line), 3.5 * s, 3.5 * s);
-  // Labels stand below their mark, in two lines where they would touch. What became of it in the end comes first.
+  const double s = scale(), high = kLegHeight * s;
+  const double room = std::min(axis.width(), axis.xOf(std::min(session().seenUntil(), session().reached())));
+  QFont bold = look.words(11);
+  bold.setWeight(QFont::DemiBold);
+  painter.setFont(bold);
   painter.setPen(look.ink());
-  std::vector<QRectF> taken;
-  for (std::size_t i = way_.steps.size(); i-- > 0;) {
-    const MessageWay::Step& step = way_.steps[i];
-    const QString text = tr("%1: %2").arg(qt(session().file().node_name(step.node)), qt(step.what));
-    const double width = painter.fontMetrics().horizontalAdvance(text) + 8 * s;
-    for (const int row : {0, 1}) {
-      const QRectF where(axis.xOf(step.time) - 3 * s, line + (5 + 13 * row) * s, width, 13 * s);
-      if (std::any_of(taken.begin(), taken.end(), [&](const QRectF& other) { return other.intersects(where); }))
-        continue;
-      taken.push_back(where);
-      painter.drawText(where, Qt::AlignVCenter | Qt::AlignLeft, text);
-      break;
+  painter.drawText(QRectF(4 * s, 0, axis.width(), high), Qt::AlignVCenter, headline());
+  painter.setFont(look.words(11));
+  double top = 0;
+  for (const Leg& leg : way_) {
+    top += high;
+    QRectF bar = stretchOf(leg.from, leg.to, axis, 3 * s, top + 1.5 * s, high - 3 * s);
+    QColor fill = look.of(leg.standing);
+    if (leg.from == leg.to) {
+      bar = QRectF(bar.left() - 4 * s, bar.center().y() - 4 * s, 8 * s, 8 * s);
+      painter.setBrush(fill);
+      painter.drawEllipse(bar);
+    } else {
+      fill.setAlphaF(0.55F);
+      painter.fillRect(bar, fill);
     }
+    const double width = painter.fontMetrics().horizontalAdvance(qt(leg.text)) + 10 * s;
+    const double x = bar.right() + width <= room ? bar.right() : width <= bar.left() ? bar.left() - width : bar.left();
+    painter.drawText(QRectF(std::max(0.0, std::min(x, room - width)), top, width, high), Qt::AlignCenter, qt(leg.text));
   }
+  painter.setPen(look.quietInk());
+  painter.drawLine(QLineF(0, 0, axis.width(), 0).translated(0, wayHeight() - kGap * s / 2));
 }
 
-// A bar for each, as long as it took; what it came to stands in it, or behind it where it is short.
-void PublishSubscribePanel::paintAttempts(QPainter& painter, const TimelineAxis& axis) const {
-  const Look& look = Look::instance();
+void PublishSubscribePanel::paintMishaps(QPainter& painter, const TimelineAxis& axis, const Subscription& subscription,
+                                         double top) const {
   const double s = scale();
-  painter.setFont(look.words(10));
-  double top = kWayHeight * s;
-  for (std::size_t i = 0; i < attemptsShown(); ++i, top += kAttemptHeight * s) {
-    const MessageWay::Attempt& attempt = way_.attempts[i];
-    const QRectF bar = stretchOf(attempt.from, attempt.to, axis, 3, top + 2 * s, (kAttemptHeight - 4) * s);
-    QColor fill = look.of(attempt.isDone                 ? Standing::serving
-                          : attempt.to == Instant::max() ? Standing::undecided
-                                                         : Standing::refusing);
-    fill.setAlphaF(0.75F);
-    painter.fillRect(bar, fill);
-    const QString text = said(attempt, i + 1);
-    const double width = painter.fontMetrics().horizontalAdvance(text) + 8 * s;
-    double x = width <= bar.width() ? bar.left() + 4 * s : bar.right() + 4 * s;
-    if (x + width > axis.width()) x = std::max(0.0, bar.left() - width);
-    painter.setPen(look.ink());
-    painter.drawText(QRectF(x, top, width, kAttemptHeight * s), Qt::AlignVCenter | Qt::AlignLeft, text);
+  for (const Mishap::What what : kindsOf(subscription)) {
+    const QColor colour =
+        what == Mishap::What::triedAgain ? Look::instance().slow() : Look::instance().of(Standing::refusing);
+    double painted = -2;
+    for (const Mishap& mishap : subscription.mishaps)
+      if (const double x = axis.xOf(mishap.time); mishap.what == what && x >= painted + 1 && x <= axis.width()) {
+        painter.fillRect(QRectF(x - s, top + 2 * s, 2.5 * s, (kOwnerHeight - 4) * s), colour);
+        painted = x;
+      }
+    top += kOwnerHeight * s;
   }
 }
 
@@ -166,11 +238,13 @@ void PublishSubscribePanel::paintRebalances(QPainter& painter, const TimelineAxi
   const Look& look = Look::instance();
   const double s = scale();
   painter.setFont(look.words(10));
+  double written = 0;
   for (const Rebalance& one : subscription.rebalances) {
     if (one.to < axis.span().from || axis.span().to() < one.from) continue;
     const QRectF bar = stretchOf(one.from, one.to, axis, 2, top + 3 * s, (kOwnerHeight - 6) * s);
     painter.fillRect(bar, look.of(Standing::undecided));
-    if (one.to == Instant::max()) continue;
+    if (one.to == Instant::max() || bar.right() < written) continue;
+    written = bar.right() + 44 * s;
     painter.setPen(look.ink());
     painter.drawText(QRectF(bar.right() + 3 * s, top, 80 * s, kOwnerHeight * s), Qt::AlignVCenter | Qt::AlignLeft,
                      qt(to_text(one.to - one.from)));
@@ -212,7 +286,7 @@ void PublishSubscribePanel::paintOwners(QPainter& painter, const TimelineAxis& a
         continue;
       }
       QColor fill = look.ofTerm(static_cast<std::int64_t>(index(piece.owner)) - (first - nodes.begin()));
-      fill.setAlphaF(0.75F);
+      fill.setAlphaF(look.isDark() ? 0.4F : 0.75F);
       painter.fillRect(where, fill);
       const QString name = owned(piece);
       if (painter.fontMetrics().horizontalAdvance(name) + 8 * s > where.width()) continue;
@@ -225,35 +299,33 @@ void PublishSubscribePanel::paintOwners(QPainter& painter, const TimelineAxis& a
 
 void PublishSubscribePanel::paintContent(QPainter& painter, const TimelineAxis& axis, const QRect& visible) {
   painter.setRenderHint(QPainter::Antialiasing);
-  if (!way_.steps.empty()) {
-    paintWay(painter, axis);
-    paintAttempts(painter, axis);
-  }
+  if (!way_.empty()) paintWay(painter, axis);
   double top = wayHeight();
   for (const Subscription& one : history_.subscriptions()) {
     if (top < visible.bottom() && top + groupHeight(one) > visible.top()) {
       if (!one.behind.empty()) paintBacklog(painter, axis, one, top);
-      paintRebalances(painter, axis, one, top + kBacklogHeight * scale());
+      paintMishaps(painter, axis, one, top + kBacklogHeight * scale());
+      paintRebalances(painter, axis, one, top + rebalancesTop(one) * scale());
       paintOwners(painter, axis, one, top + ownersTop(one) * scale());
     }
     top += groupHeight(one);
   }
-  if (!way_.steps.empty()) return;
+  if (!way_.empty()) return;
   painter.setPen(Look::instance().quietInk());
   painter.setFont(Look::instance().words(10));
   painter.drawText(QRectF(6 * scale(), top, axis.width(), kHintHeight * scale()), Qt::AlignVCenter | Qt::AlignLeft,
-                   tr("Select what happens to a message, such as in the log, to see its way, attempt by attempt"));
+                   tr("Click a mark or the backlog to see the way of a message, attempt by attempt"));
 }
 
 void PublishSubscribePanel::paintMoment(QPainter& painter, const TimelineAxis& axis, const QRect&) {
   const Look& look = Look::instance();
-  const double s = scale(), playhead = axis.xOf(session().time());
+  const double s = scale();
   painter.setFont(look.words(11));
   double top = wayHeight();
   for (const Subscription& one : history_.subscriptions()) {
     const QString text = tr("%1 waiting").arg(behindAt(one, session().time()));
     const double width = painter.fontMetrics().horizontalAdvance(text) + 10 * s;
-    const double x = playhead + 4 * s + width > axis.width() ? playhead - width - 4 * s : playhead + 4 * s;
+    const double x = besidePlayhead(axis, width);
     const QRectF where(x, top + 3 * s, width, 16 * s);
     painter.fillRect(where, look.panel());
     painter.setPen(look.ink());
@@ -271,21 +343,21 @@ void PublishSubscribePanel::paintGutter(QPainter& painter, const QRect& visible)
     painter.setFont(font);
     painter.drawText(QRectF(10 * s, top, width - 14 * s, height), Qt::AlignVCenter | Qt::AlignLeft, text);
   };
-  if (!way_.steps.empty()) {
-    line(2 * s, 18 * s, tr("message %1").arg(*message_), look.ink(), look.words(12));
-    if (way_.attempts.size() > attemptsShown())
-      line(20 * s, 14 * s, tr("the first %1 of %2 attempts").arg(attemptsShown()).arg(way_.attempts.size()),
-           look.quietInk(), look.words(10));
-    else
-      line(20 * s, 14 * s, tr("M: closer"), look.quietInk(), look.words(10));
-  }
+  if (!way_.empty()) line(0, kLegHeight * s, tr("M: next, Esc: back"), look.quietInk(), look.words(10));
+  for (std::size_t i = 0; i < way_.size(); ++i)
+    line(static_cast<double>(i + 1) * kLegHeight * s, kLegHeight * s, qt(session().file().node_name(way_[i].node)),
+         look.ink(), look.figures(11));
   double top = wayHeight();
   for (const Subscription& one : history_.subscriptions()) {
     line(top + 4 * s, 16 * s, qt(one.group), look.ink(), look.figures(12));
     line(top + 21 * s, 14 * s, tr("up to %1 waiting").arg(mostBehind(one)), look.quietInk(), look.words(10));
-    if (!one.rebalances.empty())
-      line(top + kBacklogHeight * s, kOwnerHeight * s, tr("rebalances"), look.quietInk(), look.words(10));
-    double row = top + ownersTop(one) * s;
+    double row = top + kBacklogHeight * s;
+    for (const Mishap::What what : kindsOf(one)) {
+      line(row, kOwnerHeight * s, countText(one, what, session().seenUntil()), look.of(Tone::failing), look.words(11));
+      row += kOwnerHeight * s;
+    }
+    if (!one.rebalances.empty()) line(row, kOwnerHeight * s, tr("rebalances"), look.quietInk(), look.words(10));
+    row = top + ownersTop(one) * s;
     for (const auto& [partition, pieces] : one.partitions) {
       line(row, kOwnerHeight * s, tr("partition %1").arg(partition), look.quietInk(), look.words(10));
       row += kOwnerHeight * s;
@@ -294,30 +366,34 @@ void PublishSubscribePanel::paintGutter(QPainter& painter, const QRect& visible)
   }
 }
 
-TimeView::Hit PublishSubscribePanel::wayHitAt(const QPointF& at) {
-  const double row = (at.y() / scale() - kWayHeight) / kAttemptHeight;
-  if (row >= 0) {
-    const auto number = static_cast<std::size_t>(row);
-    if (number >= attemptsShown()) return {};
-    const MessageWay::Attempt& attempt = way_.attempts[number];
-    return {attempt.event, attempt.node, said(attempt, number + 1)};
-  }
-  const auto near = std::min_element(way_.steps.begin(), way_.steps.end(), [&](const auto& a, const auto& b) {
-    return std::abs(axis().xOf(a.time) - at.x()) < std::abs(axis().xOf(b.time) - at.x());
-  });
-  if (near == way_.steps.end()) return {};
-  return {near->event, near->node,
-          tr("%1: %2 at %3").arg(qt(session().file().node_name(near->node)), qt(near->what), timeText(near->time))};
+TimeView::Hit PublishSubscribePanel::hitOn(std::optional<std::int64_t> message, const QString& text) const {
+  if (!message) return {{}, {}, text};
+  return {history_.firstEventOf(*message), {}, text + tr("\nA click shows the way of message %1").arg(*message)};
 }
 
 TimeView::Hit PublishSubscribePanel::hitAt(const QPointF& at) {
   const Instant time = axis().timeAt(std::max(0.0, at.x()));
-  if (at.y() < wayHeight()) return wayHitAt(at);
+  if (!way_.empty() && at.y() < wayHeight()) {
+    const auto row = static_cast<std::size_t>(std::max(0.0, at.y() / (kLegHeight * scale()) - 1));
+    const Leg& leg = way_[std::min(row, way_.size() - 1)];
+    const QString took =
+        leg.to == leg.from || leg.to == Instant::max() ? QString() : tr(", for %1").arg(qt(to_text(leg.to - leg.from)));
+    return {leg.event, {}, tr("at %1%2: %3").arg(timeText(leg.from), took, qt(leg.text))};
+  }
   double top = wayHeight();
   for (const Subscription& one : history_.subscriptions()) {
     const double rows = top + ownersTop(one) * scale();
     if (at.y() < top + kBacklogHeight * scale())
-      return {{}, {}, tr("%1: %2 messages wait").arg(qt(one.group)).arg(behindAt(one, time))};
+      return hitOn(history_.messageAt(one, time),
+                   tr("%1: %2 messages wait").arg(qt(one.group)).arg(behindAt(one, time)));
+    const std::vector<Mishap::What> kinds = kindsOf(one);
+    if (const auto kind = static_cast<std::size_t>(((at.y() - top) / scale() - kBacklogHeight) / kOwnerHeight);
+        kind < kinds.size()) {
+      const Mishap nearest = std::ranges::min(one.mishaps, {}, [&](const Mishap& mishap) {
+        return std::pair(mishap.what != kinds[kind], std::abs((mishap.time - time).seconds()));
+      });
+      return nearest.time > session().seenUntil() ? Hit() : hitOn(nearest.operation, wordOf(nearest.what));
+    }
     if (at.y() < rows) {
       for (const Rebalance& rebalance : one.rebalances)
         if (rebalance.from <= time && time < rebalance.to)
@@ -344,17 +420,14 @@ QString PublishSubscribePanel::textEquivalent() const {
   QString text;
   for (const Subscription& one : history_.subscriptions()) {
     text += tr("%1: %2 messages wait").arg(qt(one.group)).arg(behindAt(one, session().time())) + "\n";
+    for (const Mishap::What what : kindsOf(one)) text += countText(one, what, session().seenUntil()) + "\n";
     for (const auto& [partition, pieces] : one.partitions)
       for (const OwnedPiece& piece : pieces)
         if (piece.from <= session().time() && session().time() < piece.to)
           text += tr("partition %1: %2").arg(partition).arg(owned(piece)) + "\n";
   }
-  for (const MessageWay::Step& step : way_.steps)
-    text += tr("message %1: %2 by %3 at %4")
-                .arg(*message_)
-                .arg(qt(step.what), qt(session().file().node_name(step.node)), timeText(step.time)) +
-            "\n";
-  for (std::size_t i = 0; i < attemptsShown(); ++i) text += said(way_.attempts[i], i + 1) + "\n";
+  if (!way_.empty()) text += headline() + "\n";
+  for (const Leg& leg : way_) text += qt(session().file().node_name(leg.node)) + " " + qt(leg.text) + "\n";
   return text;
 }
 

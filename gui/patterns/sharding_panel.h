@@ -1,10 +1,12 @@
 // Where the data lies: the key space from top to bottom, time from left to right, each part in the colour of the shard
-// that has it. What a shard had from the start lies beside its name, so that one sees what it gives away, and to whom;
-// shards that come later have a lane of their own, which fills. Under it, how long users wait.
+// that has it: pale where it has lain from the start, hatched on its way, strong once it has moved. Shards that come
+// later have a lane of their own, which fills. Under it, how long users wait, and when their requests fail.
 #pragma once
 
 #include "patterns/key_space.h"
 #include "views/time_view.h"
+
+class QToolButton;
 
 namespace orrery::gui {
 
@@ -19,6 +21,7 @@ class ShardingPanel final : public TimeView {
  protected:
   int contentHeight() const override;
   void paintContent(QPainter& painter, const TimelineAxis& axis, const QRect& visible) override;
+  void paintMoment(QPainter& painter, const TimelineAxis& axis, const QRect& visible) override;
   void paintGutter(QPainter& painter, const QRect& visible) override;
   Hit hitAt(const QPointF& at) override;
 
@@ -29,21 +32,33 @@ class ShardingPanel final : public TimeView {
     bool isNew = false;  // a lane; or a part of the band
     double top = 0, height = 0;
   };
+  // Those of the band only where each shard has one part of it, high enough for its name.
   std::vector<Row> rows() const;
+  // Lanes and waits give way where the panel is low: nothing has to be scrolled to.
+  double laneHeight() const;
+  double waitsHeight() const;
   double bandHeight() const;
   double lanesTop() const;
   double waitsTop() const;
-  std::vector<NodeId> newShards() const;
+  void readOn();
+  QString shareText(NodeId shard, Instant time) const;
+  void paintBand(QPainter& painter, const TimelineAxis& axis) const;
+  void paintLegend(QPainter& painter, const QRectF& area) const;
   QColor colorOf(NodeId shard) const;
   QString nameOf(NodeId shard) const;
   Duration longestWait() const;
   Duration highestWait() const;
   void paintLane(QPainter& painter, const TimelineAxis& axis, const Row& row) const;
+  void paintHotRanges(QPainter& painter, const TimelineAxis& axis) const;
   void paintHotSpots(QPainter& painter, const TimelineAxis& axis) const;
   void paintWaits(QPainter& painter, const TimelineAxis& axis) const;
   Hit hitInBand(double place, Instant time) const;
 
   KeySpace space_;
+  HotRanges hot_;
+  UserWaits waits_;
+  std::vector<NodeId> firstShards_, newShards_;  // with and without data at the start
+  QToolButton* order_;
 };
 
 }  // namespace orrery::gui

@@ -15,7 +15,7 @@ using strangler::Stage;
 
 // A row from its top down, in pixels at scale 1: the band, and below it what has drifted.
 constexpr double kRowGap = 2, kDriftHeight = 4;
-constexpr double kLeastRow = 32, kMostRow = 110;
+constexpr double kLeastRow = 19, kMostRow = 110;
 constexpr double kKeyHeight = 18;
 
 QString wordOf(const strangler::Step& step) {
@@ -91,8 +91,11 @@ void StranglerPanel::paintStates(QPainter& painter, const TimelineAxis& axis, co
     const QString word = wordOf(piece.step);
     const double wide = painter.fontMetrics().horizontalAdvance(word);
     if (from + wide + 8 * s > to) continue;
+    // The line of the noise would strike the word out.
+    if (piece.step.stage == Stage::shadow)
+      painter.fillRect(QRectF(from + 3 * s, band.top(), wide + 4 * s, 12 * s), look.hairline());
     painter.setPen(look.ink());
-    painter.drawText(QRectF(from + 5 * s, band.top() + s, wide + 2, 15 * s), Qt::AlignVCenter | Qt::AlignLeft, word);
+    painter.drawText(QRectF(from + 5 * s, band.top(), wide + 2, 13 * s), Qt::AlignVCenter | Qt::AlignLeft, word);
   }
 }
 
@@ -257,7 +260,7 @@ QString StranglerPanel::figureAt(const RouteLane& lane, Instant time) const {
   const Stage stage = lane.pieceAt(time).step.stage;
   if (stage == Stage::legacy) {
     const double copied = lane.data.empty() ? 0 : lane.data[history_.bucketOf(time)].copied;
-    return copied > 0 ? tr("%1 of the data copied").arg(percent(copied)) : QString();
+    return copied > 0 && copied < 1 ? tr("%1 of the data copied").arg(percent(copied)) : QString();
   }
   if (stage == Stage::shadow) {
     const Rates rates = ratesAt(lane, time);
@@ -293,14 +296,14 @@ QString StranglerPanel::describe(const RouteLane& lane, Instant time) const {
 
 void StranglerPanel::paintMoment(QPainter& painter, const TimelineAxis& axis, const QRect&) {
   const Look& look = Look::instance();
-  const double s = scale(), playhead = axis.xOf(session().time());
+  const double s = scale();
   painter.setFont(look.words(11));
   for (std::size_t i = 0; i < history_.lanes().size(); ++i) {
     const QString text = figureAt(history_.lanes()[i], session().time());
     if (text.isEmpty()) continue;
     const double width = painter.fontMetrics().horizontalAdvance(text) + 8 * s;
-    const double x = playhead + width + 4 * s > axis.width() ? playhead - width - 3 * s : playhead + 3 * s;
-    const QRectF where(x, bandOf(i, axis).bottom() - 17 * s, width, 15 * s);  // below the words of the states
+    const double x = besidePlayhead(axis, width);
+    const QRectF where(x, bandOf(i, axis).bottom() - 13 * s, width, 13 * s);  // below the words of the states
     painter.fillRect(where, look.panel());
     painter.setPen(look.ink());
     painter.drawText(where, Qt::AlignCenter, text);

@@ -1,13 +1,16 @@
-// How the topics of a run went: who had which partition, how far each consumer group was behind, and the way of a
-// single message.
+// How the topics of a run went: who had which partition, how far each group of readers was behind, and which messages
+// went wrong.
 #pragma once
 
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
+#include "patterns/message_way.h"
+#include "patterns/publish_subscribe/delivery_account.h"
 #include "run_file/run_file.h"
 
 namespace orrery::gui {
@@ -25,33 +28,27 @@ struct Rebalance {  // or the time in which a group is made for the first time
   RecordId event = {};
 };
 
-struct Subscription {
-  std::string group;
-  std::vector<Rebalance> rebalances;
-  std::map<std::int32_t, std::vector<OwnedPiece>> partitions;  // from the first owner of each on
-  std::vector<std::int32_t>
-      behind;  // messages that wait, by equal parts of the run: at their end, as far as it is read
+// A message that did not go as it should, for one group.
+struct Mishap {
+  enum class What { lost, doneAgain, outOfOrder, putAside, triedAgain };  // the worst first
+  What what;
+  std::int64_t operation;
+  Instant time;  // when that happened; of a lost message, when it was published
 };
 
-// The way of one message: what publisher and brokers did with it, and each attempt of somebody to do what it asks for.
-struct MessageWay {
-  struct Step {
-    Instant time;
-    RecordId event = {};
-    NodeId node = kNoNode;
-    std::string what;  // "published", "kept", "put aside"
-  };
-  struct Attempt {
-    Instant from;
-    Instant to;  // Instant::max(): still at it
-    RecordId event = {};
-    NodeId node = kNoNode;
-    std::string end;  // "done", "crashed", "taken back"
-    bool isBegun = false, isDone = false;
-  };
-  std::vector<Step> steps;
-  std::vector<Attempt> attempts;
+struct Subscription {
+  std::string group;
+  pubsub::DeliveryAccount account;
+  std::string topic = {};            // the group of its brokers, once that is known
+  std::vector<Mishap> mishaps = {};  // by time; lost ones once all that the file holds is read
+  std::vector<Rebalance> rebalances = {};
+  std::map<std::int32_t, std::vector<OwnedPiece>> partitions = {};  // from the first owner of each on
+  std::vector<std::int32_t> behind =
+      {};  // messages that wait, by equal parts of the run: at their end, as far as it is read
 };
+
+// The groups whose nodes read a topic, in order.
+std::vector<std::string> readersOf(const run_file::RunFile& file);
 
 // Refers to the file, which must outlive it. Read in pieces, so that a long run freezes nothing.
 class TopicHistory {
@@ -63,27 +60,34 @@ class TopicHistory {
 
   const std::vector<Subscription>& subscriptions() const { return subscriptions_; }
   Duration bucket() const { return bucket_; }
-  // The operation that published the message that this event is about; nothing where it is about none.
-  std::optional<std::int64_t> messageOf(RecordId event) const;
-  // In order. Costs a search in the file.
-  MessageWay wayOf(std::int64_t operation) const;
+  // What happened up to an event.
+  std::vector<Leg> wayOf(std::int64_t operation, RecordId until) const;
+  // Of a message that was read.
+  RecordId firstEventOf(std::int64_t operation) const { return firstEvents_.at(operation); }
+  // The latest message that the group's topic had got by then; nothing where there is none.
+  std::optional<std::int64_t> messageAt(const Subscription& subscription, Instant time) const;
 
   static constexpr std::size_t kBuckets = 1000;
 
  private:
   void follow(const Record& record);
   void followHandOuts(const Record& record);
+  void followMishaps(const Record& record);
+  void findLost();
+  Subscription& add(const std::string& group);
   Subscription& subscriptionOf(NodeId member);
   void own(const Record& record, std::int32_t partition, NodeId owner);
   void fillTo(Instant time);
-  std::int64_t waitingFor(const std::string& group);
+  std::int64_t waitingFor(const Subscription& subscription);
 
   const run_file::RunFile& file_;
   Duration bucket_;
   RecordId read_{};
   std::vector<Subscription> subscriptions_;
-  std::map<std::string, std::string> topics_;                          // by group: the group of its brokers
-  std::map<std::string, std::map<std::int32_t, std::int64_t>> ends_;   // of the logs, by group of brokers
+  std::vector<Record> records_;                                       // that ways are made of
+  std::map<std::int64_t, RecordId> firstEvents_;                      // by operation
+  std::map<NodeId, std::set<std::int64_t>> sessions_;                 // of MQTT: the messages that wait for each client
+  std::map<std::string, std::map<std::int32_t, std::int64_t>> ends_;  // of the logs, by group of brokers
   std::map<std::string, std::map<std::int32_t, std::int64_t>> begun_;  // up to where, by group
   std::map<std::string, std::int64_t> handedOut_;  // messages that wait, of groups whose messages are acknowledged
 };

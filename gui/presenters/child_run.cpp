@@ -77,7 +77,8 @@ void ChildRun::cancel() {
 bool ChildRun::canBeOpened() const {
   if (!QFileInfo::exists(path())) return false;
   const auto file = run_file::RunFile::open(path().toStdString());
-  return file && !file->info().nodes.empty();
+  // A room offers its panels by what the nodes show when they start.
+  return file && !file->info().nodes.empty() && (file->reached() > Instant::start() || !isRunning());
 }
 
 void ChildRun::look() {

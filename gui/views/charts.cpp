@@ -139,7 +139,7 @@ void ChartsView::paintFigures(QPainter& painter, const TimelineAxis& axis, std::
   std::vector<Stretch> taken{{playhead - 4 * s, playhead + 4 * s}};
   painter.setFont(look.words(11));
   for (const ExpectedBound& bound : table_->bounds) {
-    if (bound.series != at) continue;
+    if (bound.series != at || session().isCovered()) continue;
     const double from = std::max(0.0, axis.xOf(bound.from));
     if (axis.xOf(bound.to) <= 0 || from >= axis.width()) continue;
     const QString text = verdictSign(bound.verdict) + " " + QString::fromStdString(bound.figure);
@@ -217,8 +217,7 @@ void ChartsView::paintMoment(QPainter& painter, const TimelineAxis& axis, const 
     const Series& series = table_->series[i];
     const QString text = figureOf(series, series.values[bucket]);
     const double width = painter.fontMetrics().horizontalAdvance(text) + 8 * s;
-    double x = axis.xOf(session().time()) + 4 * s;
-    if (x + width > axis.width()) x -= width + 8 * s;
+    const double x = besidePlayhead(axis, width);
     const QRectF where(x, scale_of.plot.bottom() - 18 * s, width, 16 * s);
     painter.fillRect(where, look.panel());
     painter.setPen(look.ink());
@@ -244,7 +243,8 @@ void ChartsView::paintGutter(QPainter& painter, const QRect& visible) {
     painter.setFont(look.figures(10.5));
     const QString of = series.of.empty() ? tr("all") : QString::fromStdString(series.of);
     painter.drawText(QRectF(where.left(), used.bottom() + s, where.width(), where.bottom() - used.bottom()),
-                     Qt::AlignTop | Qt::AlignLeft, of + "\n" + figureOf(series, series.whole));
+                     Qt::AlignTop | Qt::AlignLeft,
+                     session().isCovered() ? of : of + "\n" + figureOf(series, series.whole));
   }
 }
 

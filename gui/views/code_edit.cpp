@@ -2,11 +2,15 @@
 
 #include <algorithm>
 
+#include <QAbstractItemView>
+#include <QCompleter>
 #include <QPainter>
 #include <QPlainTextDocumentLayout>
 #include <QScrollBar>
+#include <QStandardItemModel>
 #include <QTextBlock>
 
+#include "models/completion.h"
 #include "views/look.h"
 
 namespace orrery::gui {
@@ -106,7 +110,36 @@ CodeEdit::CodeEdit(QWidget* parent) : QPlainTextEdit(parent), gutter_(new Gutter
       gutter_->update(0, area.y(), gutter_->width(), area.height());
   });
   connect(&Look::instance(), &Look::changed, this, &CodeEdit::restyle);
+  makeCompleter();
   restyle();
+}
+
+void CodeEdit::makeCompleter() {
+  completer_ = new QCompleter(this);
+  completer_->setWidget(this);
+  completer_->setCompletionRole(Qt::UserRole);  // what is left to be typed
+  completer_->setMaxVisibleItems(12);
+  connect(completer_, qOverload<const QString&>(&QCompleter::activated), this, &QPlainTextEdit::insertPlainText);
+}
+
+void CodeEdit::complete() {
+  const Completions found = completionsAt(toPlainText(), textCursor().position());
+  if (found.all.isEmpty()) return completer_->popup()->hide();
+  qsizetype longest = 0;
+  for (const Completion& one : found.all) longest = std::max(longest, one.text.size());
+  auto* rows = new QStandardItemModel(completer_);  // which deletes the former one
+  for (const Completion& one : found.all) {
+    auto* row = new QStandardItem(one.text.leftJustified(longest + 2) + one.help);
+    row->setData(one.text.mid(found.typed), Qt::UserRole);
+    row->setToolTip(one.help);
+    rows->appendRow(row);
+  }
+  completer_->setModel(rows);
+  QRect where = cursorRect().translated(viewport()->pos());
+  where.setWidth(widthOfColumns(kColumnsWished));
+  completer_->popup()->setFont(font());
+  completer_->complete(where);
+  completer_->popup()->setCurrentIndex(completer_->completionModel()->index(0, 0));
 }
 
 void CodeEdit::restyle() {
@@ -157,6 +190,13 @@ bool CodeEdit::event(QEvent* event) {
 }
 
 void CodeEdit::keyPressEvent(QKeyEvent* event) {
+  if (completer_->popup()->isVisible()) {
+    // The completer takes the keys that are ignored here.
+    if (QList<int>{Qt::Key_Return, Qt::Key_Enter, Qt::Key_Tab, Qt::Key_Escape}.contains(event->key()))
+      return event->ignore();
+    QPlainTextEdit::keyPressEvent(event);
+    return complete();
+  }
   constexpr int kStep = 2;
   const QTextCursor cursor = textCursor();
   const QString line = cursor.block().text();

@@ -5,6 +5,8 @@
 
 #include <QPlainTextEdit>
 
+class QCompleter;
+
 namespace orrery::gui {
 
 // What is said about a place of the text.
@@ -31,6 +33,8 @@ class CodeEdit final : public QPlainTextEdit {
   int widthOfColumns(int columns) const;
   // What stands at the cursor; of a figure the key that it belongs to. Empty where there is neither.
   QString wordAtCursor() const;
+  // Offers the keys or values that can stand at the cursor; typing narrows them, Return takes one.
+  void complete();
   // Replaces so many characters as one step of undo.
   void replace(int position, int length, const QString& text);
 
@@ -45,6 +49,7 @@ class CodeEdit final : public QPlainTextEdit {
 
  private:
   class Gutter;
+  void makeCompleter();
   void restyle();
   void placeGutter();
   void paintGutter(QPainter& painter, const QRect& area);
@@ -54,6 +59,7 @@ class CodeEdit final : public QPlainTextEdit {
   QList<int> messagePositions() const;
 
   Gutter* gutter_;
+  QCompleter* completer_ = nullptr;
   QList<int> found_;
   int foundLength_ = 0;
 };

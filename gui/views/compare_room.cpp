@@ -177,7 +177,7 @@ void CompareRoom::fillStory(std::size_t at, const RunsCompared::Side& found) {
   }
   for (const run_file::Note& note : found.story) {
     auto* item = new QListWidgetItem(
-        QStringLiteral("%1  %2 %3").arg(qt(to_text(note.time)), qt(note.who), qt(note.text)), &list);
+        QStringLiteral("%1  %2").arg(qt(to_text(note.time)), sentenceOf(note.who, note.text)), &list);
     item->setData(kEventRole, static_cast<qulonglong>(note.event));
     item->setForeground(note.tone == Tone::plain ? Look::instance().ink() : Look::instance().of(note.tone));
     item->setToolTip(tr("A click goes there in both runs"));
@@ -219,8 +219,9 @@ void CompareRoom::showFound() {
     return parts.empty() ? tr("it has ended") : qt(parts).toHtmlEscaped();
   };
   // Of variants that differ from the start there is nothing to be told of the moment.
-  const QString parting = found->partsAt == Instant::start()
-                              ? tr("The two differ from the start.")
+  const QString parting = found->partsAt == Instant::start() ? tr("The two differ from the start.")
+                          : found->a.parts == found->b.parts
+                              ? tr("The same up to %1.").arg(qt(to_text(found->partsAt)))
                               : tr("The same up to %1 (%2 events). Then on the left: %3. On the right: %4.")
                                     .arg(qt(to_text(found->partsAt, Duration::microseconds(1))))
                                     .arg(found->common)

@@ -9,10 +9,10 @@
 #include <QFileInfo>
 #include <QLayout>
 #include <QMessageBox>
-#include <QProcess>
 #include <QSettings>
 
 #include "models/templates.h"
+#include "presenters/explanation.h"
 #include "views/actions.h"
 #include "views/code_edit.h"
 #include "views/run_room.h"
@@ -140,13 +140,8 @@ void EditorDesk::make(const RunOrder& order, const QString& text) {
 }
 
 void EditorDesk::explain(const QString& word) {
-  auto* process = new QProcess(editor_);
-  process->setProcessChannelMode(QProcess::MergedChannels);
-  connect(process, &QProcess::finished, editor_, [editor = editor_, process] {
-    editor->showExplanation(QString::fromUtf8(process->readAll()).trimmed());
-    process->deleteLater();
-  });
-  process->start(program_, {QStringLiteral("describe"), word});
+  explainWord(program_, word, *editor_,
+              [editor = editor_](const QString& text, bool) { editor->showExplanation(text); });
 }
 
 void EditorDesk::openWithoutRun(const RunOrder& order, const QString& text, QWidget& page) {
@@ -252,6 +247,7 @@ bool EditorDesk::write(const QString& path) {
     return false;
   }
   editor_->setSaved();
+  emit saved(path);
   showState();
   return true;
 }

@@ -61,6 +61,7 @@ class EditorDesk final : public QObject {
   const QList<QAction*>& actions() const { return all_; }
 
  signals:
+  void saved(const QString& path);
   void runWanted(const RunOrder& order);
   // The key was pressed where there is no room.
   void choiceWanted();

@@ -2,15 +2,20 @@
 
 #include <algorithm>
 
+#include <QAbstractButton>
 #include <QAction>
 #include <QDialog>
 #include <QDialogButtonBox>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QPushButton>
 #include <QScreen>
 #include <QScrollArea>
 #include <QVBoxLayout>
 
+#include "presenters/explanation.h"
 #include "views/look.h"
 #include "views/stage_legend.h"
 
@@ -32,6 +37,34 @@ bool isSharedBySiblings(const QWidget& view, const KeyHelp& key) {
                      [&](const QWidget* one) { return one != &view && keysOf(*one).contains(key); });
 }
 
+QList<KeySection> keysWith(const QString& text, QList<KeySection> sections) {
+  for (KeySection& section : sections)
+    section.keys.removeIf(
+        [&](const KeyHelp& one) { return !(one.keys + " " + one.told).contains(text, Qt::CaseInsensitive); });
+  return sections;
+}
+
+// Seen while the search holds a word that the program knows.
+QWidget* makeMeaning(QLineEdit& search, const QString& program) {
+  auto* meaning = new QPlainTextEdit(search.parentWidget());
+  meaning->setReadOnly(true);
+  meaning->setFont(Look::instance().figures(12));
+  meaning->setAccessibleName(QObject::tr("What the word means"));
+  meaning->hide();
+  QObject::connect(&search, &QLineEdit::textChanged, meaning, [&search, meaning, program](const QString& typed) {
+    meaning->hide();
+    // Panels write "success rate" and "dead letter" for names that have no spaces.
+    const QStringList words = typed.toLower().split(u' ', Qt::SkipEmptyParts);
+    for (const QString& name : QSet<QString>{words.join(u'_'), words.join(u'-')})
+      explainWord(program, name, *meaning, [&search, meaning, typed](const QString& text, bool isKnown) {
+        if (!isKnown || search.text() != typed) return;
+        meaning->setPlainText(text);
+        meaning->show();
+      });
+  });
+  return meaning;
+}
+
 }  // namespace
 
 QList<KeyHelp> keysOf(const QWidget& widget, SingleLetters letters) {
@@ -51,7 +84,8 @@ QList<KeySection> keysWithin(const QWidget& room) {
   QList<KeySection> all;
   QList<const QWidget*> told;  // whose section each is
   for (const QWidget* view : room.findChildren<QWidget*>()) {
-    if (view->accessibleName().isEmpty()) continue;
+    // The key of a button is that of its room.
+    if (view->accessibleName().isEmpty() || qobject_cast<const QAbstractButton*>(view) != nullptr) continue;
     for (const KeyHelp& key : keysOf(*view)) {
       const QWidget* owner = isSharedBySiblings(*view, key) ? view->parentWidget() : view;
       qsizetype place = told.indexOf(owner);
@@ -87,11 +121,18 @@ QString keyTable(const QList<KeySection>& sections) {
   return QStringLiteral("<table cellspacing='0'>%1</table>").arg(rows);
 }
 
-std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QList<KeySection>& sections,
+std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, const QList<KeySection>& sections,
                                      const std::vector<StageSign>& signs) {
   auto dialog = std::make_unique<QDialog>(&window);
-  dialog->setWindowTitle(QObject::tr("Keys and signs"));
+  dialog->setWindowTitle(QObject::tr("Keys, signs and words"));
   auto* column = new QVBoxLayout(dialog.get());
+  auto* search = new QLineEdit(dialog.get());
+  search->setPlaceholderText(
+      QObject::tr("Search keys and signs, or type a word such as term, hedge or p99 to have it explained"));
+  search->setAccessibleName(QObject::tr("Search"));
+  search->setClearButtonEnabled(true);
+  column->addWidget(search);
+  column->addWidget(makeMeaning(*search, program), 1);
   auto* scroll = new QScrollArea(dialog.get());
   scroll->setWidgetResizable(true);
   auto* page = new QWidget(scroll);
@@ -103,11 +144,17 @@ std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QList<KeySection>& s
   label->setWordWrap(true);
   label->setAlignment(Qt::AlignTop);
   row->addWidget(label, 3);
-  row->addWidget(new StageLegend(signs, page), 2);
+  auto* legend = new StageLegend(signs, page);
+  row->addWidget(legend, 2);
+  QObject::connect(search, &QLineEdit::textChanged, label, [label, legend, sections](const QString& text) {
+    label->setText(keyTable(keysWith(text.trimmed(), sections)));
+    legend->showOnly(text.trimmed());
+  });
   scroll->setWidget(page);
-  column->addWidget(scroll);
+  column->addWidget(scroll, 2);
   auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog.get());
   QObject::connect(buttons, &QDialogButtonBox::rejected, dialog.get(), &QDialog::reject);
+  buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);  // Return after a word closes nothing
   column->addWidget(buttons);
   constexpr int kWidth = 1320, kHeight = 860;
   const double scale = Look::instance().scale();

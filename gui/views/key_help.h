@@ -32,8 +32,9 @@ QList<KeyHelp> keysOf(const QWidget& widget, SingleLetters letters = SingleLette
 QList<KeySection> keysWithin(const QWidget& room);
 // Rich text: keys at the left, what they do at the right, on one baseline.
 QString keyTable(const QList<KeySection>& sections);
-// What F1 opens: the keys, and beside them the signs on the stage, those of the run at hand first.
-std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QList<KeySection>& sections,
+// What F1 opens: the keys, and beside them the signs on the stage, those of the run at hand first. A search narrows
+// both, and has `program` explain the word.
+std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, const QList<KeySection>& sections,
                                      const std::vector<StageSign>& signs);
 
 }  // namespace orrery::gui

@@ -29,6 +29,7 @@
 #include "views/run_room.h"
 #include "views/scenario_editor.h"
 #include "views/stage.h"
+#include "views/story_panel.h"
 
 namespace orrery::gui {
 
@@ -149,7 +150,8 @@ void MainWindow::makeMenus() {
   makeAction(*this, tr("Leave"), tr("Leaves the presentation, or else the comparison of two runs"),
              {QKeySequence(Qt::Key_Escape)}, [this] { isPresenting_ ? setPresenting(false) : leaveComparison(); });
   QMenu& help = *menuBar()->addMenu(tr("&Help"));
-  add(help, tr("Keys and signs"), tr("Every key and what it does, every sign on the stage and what it means"),
+  add(help, tr("Keys, signs and words"),
+      tr("What every key does, and what the signs on the stage and the words in the panels mean"),
       {QKeySequence(Qt::Key_F1), QKeySequence(Qt::Key_Question)}, [this] { showKeys(); });
   resetRoomMenus();
   desk_ = new EditorDesk(*this, program_);
@@ -161,6 +163,10 @@ void MainWindow::makeMenus() {
       gallery_->editCurrent();
   });
   connect(desk_, &EditorDesk::failed, this, [this](const QString& why) { showFailure(why); });
+  connect(desk_, &EditorDesk::saved, this, [this](const QString& path) {
+    remember(path);
+    if (room_ != nullptr) room_->story().showSavedAs(QFileInfo(path).fileName());
+  });
   connect(desk_, &EditorDesk::runWanted, this, &MainWindow::runAgain);
   connect(desk_, &EditorDesk::newWanted, this, [this](const RunOrder& order) {
     if (desk_->mayLeave()) openDraft(order, {});
@@ -344,7 +350,7 @@ void MainWindow::showKeys() {
     for (const KeySection& one : keysWithin(*here))
       sections << KeySection{tr("%1, while it has the focus").arg(one.title), one.keys};
   // Beside the window, so that one can look at both.
-  QDialog* help = makeKeyHelp(*this, sections, signsShown()).release();
+  QDialog* help = makeKeyHelp(*this, program_, sections, signsShown()).release();
   help->setAttribute(Qt::WA_DeleteOnClose);
   help->show();
 }

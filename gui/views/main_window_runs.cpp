@@ -68,8 +68,8 @@ void MainWindow::enter(Branches& branches, int branch) {
   rooms_->setCurrentWidget(room_);
   fillRoomMenus();
   if (sight) room_->restore(*sight);
-  // What was recorded before, and what comes of a run that was seen, lies open.
-  if (isFirst && room_->child() != nullptr) room_->session().setCovered(true);
+  // What was recorded before, and what goes on from a moment that was seen, lies open.
+  if ((isFirst || (!seekTo_ && variation_ == nullptr)) && room_->child() != nullptr) room_->session().setCovered(true);
   room_->setPresenting(isPresenting_);
   tellRoom();
   seekWhenThere();
@@ -125,7 +125,7 @@ void MainWindow::fillRoomMenus() {
 void MainWindow::offerNext() {
   const GalleryModel library(library_directory(), {});
   const QString here = QString::fromStdString(room_->session().file().head().scenario);
-  if (const GalleryEntry* next = library.after(here)) room_->setNext(next->subject, next->title);
+  if (const GalleryEntry* next = library.after(here)) room_->setNext({next->subject, 1, {}, {}}, next->title);
 }
 
 void MainWindow::tellRoom() {
@@ -134,8 +134,10 @@ void MainWindow::tellRoom() {
           Qt::ConnectionType(Qt::QueuedConnection | Qt::UniqueConnection));
   connect(
       room_, &RunRoom::nextWanted, this,
-      [this](const QString& scenario) {
-        runScenario({scenario, 1, {}, {}});
+      [this](const RunOrder& order) {
+        if (order.variant.isEmpty()) return runScenario(order);
+        runAgain(order);
+        seekTo_.reset();
       },
       Qt::QueuedConnection);
   connect(room_, &RunRoom::runWanted, this, [this](const RunOrder& order) { runAgain(desk_->ordered(order)); });

@@ -12,8 +12,8 @@
 #include "patterns/sharding_panel.h"
 #include "patterns/strangler_panel.h"
 #include "run_file/sqlite.h"
+#include "views/chapters.h"
 #include "views/charts.h"
-#include "views/event_log.h"
 #include "views/inspector.h"
 #include "views/space_time.h"
 #include "views/states_panel.h"
@@ -38,7 +38,7 @@ QWidget* made(RunSession& session, QWidget* parent) {
 const Panel kPanels[] = {
     {"inspector", QObject::tr("Inspector"), Panel::Place::right, always, made<InspectorView>},
     {"why", QObject::tr("Why"), Panel::Place::right, always, made<WhyView>},
-    {"log", QObject::tr("Log"), Panel::Place::right, always, made<EventLogView>},
+    {"log", QObject::tr("Log"), Panel::Place::right, always, made<LogView>},
     {"breaker", QObject::tr("Breakers"), Panel::Place::belowStage, BreakerPanel::isOffered, made<BreakerPanel>},
     {"ambassador", QObject::tr("Ambassador"), Panel::Place::belowStage, AmbassadorPanel::isOffered,
      made<AmbassadorPanel>},

@@ -28,17 +28,13 @@ std::optional<Instant> readInstant(const QLineEdit& line) {
 }
 
 // Nothing where it was closed without a passage.
-std::optional<std::pair<Instant, Instant>> askPassage(QWidget& view, const RunSession& session,
-                                                      const Playback& playback) {
+std::optional<std::pair<Instant, Instant>> askPassage(QWidget& view, const TimeSpan& proposed) {
   QDialog dialog(view.window());
   dialog.setWindowTitle(QObject::tr("Film a passage"));
   auto* form = new QFormLayout(&dialog);
   const auto text = [](Instant time) { return QString::fromStdString(duration_text(time.since_start())); };
-  // What is shown slowly around this moment, or what comes next.
-  const std::optional<TimeSpan> slow = playback.passage();
-  const Instant begin = slow ? slow->from : session.time();
-  auto* from = new QLineEdit(text(begin), &dialog);
-  auto* until = new QLineEdit(text(std::min(slow ? slow->to() : begin + kUsual, session.reached())), &dialog);
+  auto* from = new QLineEdit(text(proposed.from), &dialog);
+  auto* until = new QLineEdit(text(proposed.to()), &dialog);
   auto* hint = new QLabel(&dialog);
   form->addRow(QObject::tr("&From"), from);
   form->addRow(QObject::tr("&Until"), until);
@@ -49,7 +45,8 @@ std::optional<std::pair<Instant, Instant>> askPassage(QWidget& view, const RunSe
     const auto first = readInstant(*from), last = readInstant(*until);
     const bool isGood = first && last && *first < *last;
     buttons->button(QDialogButtonBox::Save)->setEnabled(isGood);
-    hint->setText(isGood ? QObject::tr("As it is played: with slow motion where that is on")
+    hint->setText(isGood ? QObject::tr("As it is played: with slow motion where that is on.\nDragging along the time "
+                                       "line with Shift marks a passage.")
                          : QObject::tr("Two times of the run such as 1.9s and 2.4s"));
   };
   for (QLineEdit* line : {from, until}) QObject::connect(line, &QLineEdit::textChanged, &dialog, check);
@@ -62,9 +59,14 @@ std::optional<std::pair<Instant, Instant>> askPassage(QWidget& view, const RunSe
 
 }  // namespace
 
-void filmPassage(QWidget& view, RunSession& session, Playback& playback, const std::function<QImage()>& picture) {
+TimeSpan proposedPassage(const RunSession& session, const Playback& playback, std::optional<TimeSpan> marked) {
+  return clampedTo(marked.value_or(playback.passage().value_or(TimeSpan{session.time(), kUsual})), session.reached());
+}
+
+void filmPassage(QWidget& view, RunSession& session, Playback& playback, std::optional<TimeSpan> marked,
+                 const std::function<QImage()>& picture) {
   playback.pause();
-  const auto passage = askPassage(view, session, playback);
+  const auto passage = askPassage(view, proposedPassage(session, playback, marked));
   if (!passage) return;
   const QString path = QFileDialog::getSaveFileName(view.window(), QObject::tr("Save the film"),
                                                     QStringLiteral("passage.gif"), QObject::tr("Films (*.gif)"));

@@ -2,8 +2,11 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 
 #include <QImage>
+
+#include "models/timeline_axis.h"
 
 class QWidget;
 
@@ -12,7 +15,11 @@ namespace orrery::gui {
 class Playback;
 class RunSession;
 
+// The passage that is marked; or else what is shown slowly around this moment, what comes next, or the run's end.
+TimeSpan proposedPassage(const RunSession& session, const Playback& playback, std::optional<TimeSpan> marked);
+
 // `picture` is what is filmed, `view` where it is asked. A failure is told in a message of its own.
-void filmPassage(QWidget& view, RunSession& session, Playback& playback, const std::function<QImage()>& picture);
+void filmPassage(QWidget& view, RunSession& session, Playback& playback, std::optional<TimeSpan> marked,
+                 const std::function<QImage()>& picture);
 
 }  // namespace orrery::gui

@@ -50,7 +50,6 @@ struct RunRoom::Actions {
   QAction* again = nullptr;
   QAction* vary = nullptr;
   QAction* blank = nullptr;
-  QAction* closeFailure = nullptr;
   QAction* compare = nullptr;
   QAction* saveBranch = nullptr;
   QAction* why = nullptr;
@@ -139,24 +138,26 @@ void RunRoom::makeActions() {
                      });
   all.picture = add(tr("Save a picture…"), tr("Saves the stage as PNG or SVG"),
                     {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_E)}, [this] { savePicture(); });
-  all.film = add(tr("Film a passage…"), tr("Saves a passage of the stage as GIF"),
-                 {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_G)},
-                 [this] { filmPassage(*stage_, *session_, *playback_, [this] { return filmPicture(); }); });
+  all.film = add(tr("Film a passage…"), tr("Saves a passage as GIF; Shift+drag on the time line marks one"),
+                 {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_G)}, [this] {
+                   filmPassage(*stage_, *session_, *playback_, timeline_->passage(), [this] { return filmPicture(); });
+                 });
   all.again = add(tr("Run again"), tr("Runs the scenario again: the same run, or what its file says now"),
                   {key(Qt::Key_R)}, [this] { emit runWanted(order()); });
   all.vary = add(tr("Vary over seeds…"), tr("Compares values of a setting, each run at many seeds"),
                  {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_V)},
                  [this] { emit variationWanted(order(), scenario_ ? scenario_->knobs : std::vector<Knob>()); });
   all.blank = add(tr("Blank"), tr("Makes the room dark, and light again"), {key(Qt::Key_B)}, [this] { toggleBlank(); });
-  all.closeFailure = add(tr("Close the message"), tr("Closes the message about what failed"),
-                         {QKeySequence(Qt::CTRL | Qt::Key_D)}, [this] { failure_->hide(); });
+  add(tr("Close the message"), tr("Closes the message about what failed"), {QKeySequence(Qt::CTRL | Qt::Key_D)},
+      [this] { failure_->hide(); });
   all.why = add(tr("Why?"), tr("Shows what led to the event that is selected, or else to the one shown"),
                 {key(Qt::Key_W)}, [this] { session_->askWhy(session_->selectedEvent().value_or(eventTold())); });
   all.verdict = add(tr("Verdict"), tr("Shows what was expected of the run, and what came of it"), {key(Qt::Key_V)},
                     [this] { verdict_->open(); });
-  all.next = add(tr("Next scenario"), tr("Runs the next scenario of the pattern"),
+  all.next = add(tr("Next variant or scenario"),
+                 tr("At the end of a run: runs the next variant, or else the next scenario of the pattern"),
                  {QKeySequence(Qt::SHIFT | Qt::Key_N)}, [this] {
-                   if (!nextScenario_.isEmpty()) emit nextWanted(nextScenario_);
+                   if (nextOrder_) emit nextWanted(*nextOrder_);
                  });
   all.cover = add(tr("Cover what lies ahead"), tr("Hides what has not been seen yet, or shows it"), {key(Qt::Key_U)},
                   [this] { session_->setCovered(!session_->isCovered()); });
@@ -231,7 +232,6 @@ QWidget* RunRoom::makeLeft() {
   left_->addWidget(story_);
   branchPanel_ = new BranchPanel(branches_, branch_, left_);
   left_->addWidget(branchPanel_);
-  connect(branchPanel_, &BranchPanel::widthWanted, this, &RunRoom::fitColumns);
   connect(branchPanel_, &BranchPanel::chosen, this, &RunRoom::branchChosen);
   connect(branchPanel_, &BranchPanel::comparisonWanted, this, &RunRoom::comparisonWanted);
   connect(branchPanel_, &BranchPanel::saveWanted, this, &RunRoom::saveWanted);
@@ -248,7 +248,8 @@ QWidget* RunRoom::makeStageBox() {
   column->setSpacing(0);
   sentence_ = new QLabel(box);
   sentence_->setWordWrap(true);
-  sentence_->setMargin(8);
+  sentence_->setMargin(5);
+  sentence_->installEventFilter(this);
   sentence_->setAccessibleName(tr("What happened last"));
   stage_ = new Stage(*session_, *marks_, *playback_, show_, box);
   breaks_ = new BreakMenus(*session_, *stage_, *this);
@@ -312,7 +313,6 @@ void RunRoom::setPresenting(bool presenting) {
   isPresenting_ = presenting;
   isDrawerOpen_ = false;
   showColumns();
-  title_->setVisible(presenting);
   if (!presenting) {
     blank_->hide();
     restoreLayout();
@@ -360,27 +360,52 @@ void RunRoom::showDone(const QString& what) { failure_->tellDone(what); }
 
 QString RunRoom::closingSentence() {
   if (session_->isRecording() || session_->time() < session_->reached() || !scenario_) return {};
-  if (!closing_) closing_ = QString::fromStdString(run_file::closing_sentence(session_->file(), *scenario_));
+  if (closing_) return *closing_;
+  std::vector<run_file::RunFile> others;
+  for (int branch = 0; branch < branches_.count(); ++branch)
+    if (branches_.order(branch).variant != order().variant)
+      if (auto other = run_file::RunFile::open(branches_.path(branch).toStdString()))
+        others.push_back(*std::move(other));
+  closing_ = QString::fromStdString(run_file::closing_sentence(session_->file(), *scenario_, others));
   return *closing_;
+}
+
+// It has the room of two lines, and a long one smaller type: the stage stays where it is.
+void RunRoom::fitSentence(const QString& text) {
+  constexpr int kPixels = 15, kPixelsLeast = 11;
+  const Look& look = Look::instance();
+  const int room =
+      2 * (QFontMetrics(look.figures(kPixels)).lineSpacing() + sentence_->margin()) + qRound(6 * look.scale());
+  const QSize size(sentence_->width(), room);
+  if (std::exchange(sentenceFitted_, size) == size && text == sentence_->text()) return;
+  sentence_->setText(text);
+  sentence_->setMinimumHeight(room);
+  for (int pixels = kPixels; pixels >= kPixelsLeast; --pixels) {
+    sentence_->setFont(look.words(pixels));
+    // What came of a run takes the room that it needs.
+    if (!closingSentence().isEmpty() || sentence_->heightForWidth(size.width()) <= room) return;
+  }
+}
+
+bool RunRoom::eventFilter(QObject* watched, QEvent* event) {
+  if (watched == sentence_ && event->type() == QEvent::Resize) fitSentence(sentence_->text());
+  return QWidget::eventFilter(watched, event);
 }
 
 void RunRoom::showSentence() {
   Look& look = Look::instance();
-  sentence_->setFont(look.words(15));
-  // One that needs a second line moves nothing.
-  sentence_->setMinimumHeight(2 * sentence_->fontMetrics().lineSpacing() + 2 * sentence_->margin());
-  if (!session_->isRecording() && session_->time() >= session_->reached() && nextScenario_.isEmpty()) emit ended();
+  if (!session_->isRecording() && session_->time() >= session_->reached() && !nextOrder_) offerNext();
   const Mark* note = marks_->latestNote(session_->event());
   const QString quiet = look.quietInk().name();
   const auto say = [&](Instant time, const QColor& ink, const QString& text) {
-    sentence_->setText(
+    fitSentence(
         QStringLiteral(
             "<span style='color:%1; font-family:JetBrains Mono'>%2</span>&nbsp; <span style='color:%3'>%4</span>")
             .arg(quiet, QString::fromStdString(to_text(time)), ink.name(), text.toHtmlEscaped()));
   };
   if (const QString closing = closingSentence(); !closing.isEmpty()) return say(session_->time(), look.ink(), closing);
   if (note == nullptr) {
-    sentence_->setText(
+    fitSentence(
         QStringLiteral("<span style='color:%1'>%2</span>").arg(quiet, tr("Nothing has happened yet. Space plays.")));
     return;
   }
@@ -407,13 +432,24 @@ QImage RunRoom::filmPicture() {
   return both;
 }
 
-void RunRoom::setNext(const QString& scenario, const QString& title) {
-  nextScenario_ = scenario;
+void RunRoom::offerNext() {
+  const std::vector<Variant> variants = scenario_ ? scenario_->variants : std::vector<Variant>();
+  auto variant = std::ranges::find(variants, session_->file().head().variant, &Variant::id);
+  if (variant == variants.end() || ++variant == variants.end()) return emit ended();
+  RunOrder next = order();
+  next.variant = QString::fromStdString(variant->id);
+  setNext(next, variant->title.empty() ? next.variant : QString::fromStdString(variant->title));
+}
+
+void RunRoom::setNext(const RunOrder& order, const QString& title) {
+  nextOrder_ = order;
   // Beside it stands what came of the run.
   constexpr int kRoomForBoth = 1500;
-  next_->setText(width() < kRoomForBoth ? tr("Next scenario") : tr("Next: %1").arg(title));
+  next_->setText(width() >= kRoomForBoth * Look::instance().scale() ? tr("Next: %1").arg(title)
+                 : order.variant.isEmpty()                          ? tr("Next scenario")
+                                                                    : tr("Next variant"));
   next_->setToolTip(title + QLatin1Char('\n') + actions_->next->toolTip());
-  next_->setVisible(!scenario.isEmpty());
+  next_->show();
 }
 
 QString RunRoom::withLabels(QString change) const {
@@ -430,7 +466,7 @@ void RunRoom::fillMenus(QMenu& play, QMenu& whatIf, QMenu& view) {
   play.addActions({all.why, all.next});
   whatIf.addActions({breaks_->breakNode(), breaks_->cut(), all.again, all.vary, all.compare, all.saveBranch});
   view.addActions({all.cover, all.fit, all.zoomIn, all.zoomOut, all.hidden, all.relayout, all.picture, all.film,
-                   all.verdict, all.blank, all.closeFailure});
+                   all.verdict, all.blank});
   view.addActions(panelKeys_);
 }
 

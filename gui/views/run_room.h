@@ -44,6 +44,7 @@ class RunRoom final : public QWidget {
   RunSession& session() { return *session_; }
   const RunSession& session() const { return *session_; }
   Playback& playback() { return *playback_; }
+  StoryPanel& story() { return *story_; }
   Stage& stage() { return *stage_; }
   // nullptr where the file was there before.
   ChildRun* child();
@@ -65,9 +66,10 @@ class RunRoom final : public QWidget {
   QStringList views() const;
   // What one looks at under the stage: a next run begins with it.
   struct Sight {
-    QString panel;                   // empty: none
-    std::string scenario;            // whose time was zoomed
-    std::optional<TimeSpan> zoomed;  // nothing: the whole run
+    QString panel;                             // empty: none
+    std::string scenario;                      // whose time was zoomed
+    std::optional<TimeSpan> zoomed;            // nothing: the whole run
+    int storyScrolled = 0, panelScrolled = 0;  // in pixels
   };
   Sight sight() const;
   void restore(const Sight& sight);
@@ -82,7 +84,7 @@ class RunRoom final : public QWidget {
   void showDone(const QString& what);
   void fillMenus(QMenu& play, QMenu& whatIf, QMenu& view);
   // What is offered once the run was watched to its end; empty: nothing.
-  void setNext(const QString& scenario, const QString& title);
+  void setNext(const RunOrder& order, const QString& title);
   // The knobs' labels in place of their paths.
   QString withLabels(QString change) const;
   void saveLayout() const;
@@ -97,12 +99,14 @@ class RunRoom final : public QWidget {
   void branchChosen(int branch);
   void comparisonWanted(int a, int b);
   void saveWanted(int branch);
-  // The run was watched to its end.
+  // The run was watched to its end, and no variant follows it.
   void ended();
-  void nextWanted(const QString& scenario);
+  // With a variant: of the same scenario.
+  void nextWanted(const orrery::gui::RunOrder& order);
 
  protected:
   void resizeEvent(QResizeEvent*) override;
+  bool eventFilter(QObject* watched, QEvent* event) override;
 
  private:
   RunRoom(std::unique_ptr<RunSession> session, Branches& branches, int branch);
@@ -113,19 +117,22 @@ class RunRoom final : public QWidget {
   void breakIt(const Break& what, Instant at);
   void addPanels();
   void showPanel(int panel);
+  void shareCentre();
   void restoreLayout();
   void setDefaultLayout();
   // The editor, and what there is room for beside it.
   void arrangeEditor();
   void showColumns();
-  // Columns that nobody has moved keep to the width of the window, and to what the names of the branches need.
+  // Columns that nobody has moved keep to the width of the window.
   void fitColumns();
   void fitLeft();
   // The same of the panels at the right, by how much there is to read in each.
   void fitRight();
   void showSentence();
+  void fitSentence(const QString& text);
   // Once the run was watched to its end; empty before, and where the scenario has no such sentence.
   QString closingSentence();
+  void offerNext();
   void toggleBlank();
   void readOn();
   // What the sentence above the stage tells of where it tells of this very moment; otherwise the event at hand.
@@ -146,10 +153,11 @@ class RunRoom final : public QWidget {
   std::unique_ptr<Actions> actions_;
   FailureNote* failure_ = nullptr;
   QLabel* sentence_ = nullptr;
+  QSize sentenceFitted_;     // the room that its type was chosen for
   QLabel* title_ = nullptr;  // while one presents
   VerdictButton* verdict_ = nullptr;
   QToolButton* next_ = nullptr;
-  QString nextScenario_;
+  std::optional<RunOrder> nextOrder_;
   std::optional<QString> closing_;  // what came of the run, once it is complete
   QSplitter* columns_ = nullptr;
   QSplitter* middle_ = nullptr;  // the editor, where it is open, and the centre

@@ -1,7 +1,9 @@
 // Where the panels of a room stand, and how that is kept from one room to the next.
 #include <algorithm>
 
+#include <QAbstractScrollArea>
 #include <QLabel>
+#include <QScrollBar>
 #include <QSettings>
 #include <QSplitter>
 #include <QTabWidget>
@@ -11,7 +13,6 @@
 #include "presenters/branches.h"
 #include "presenters/shared_axis.h"
 #include "views/actions.h"
-#include "views/branch_panel.h"
 #include "views/look.h"
 #include "views/panel.h"
 #include "views/run_room.h"
@@ -54,6 +55,22 @@ QWidget* titled(const QString& title, QWidget* panel, QWidget* parent) {
   return box;
 }
 
+// nullptr where the view does not scroll.
+QScrollBar* scrollBarOf(QWidget* view) {
+  auto* area = qobject_cast<QAbstractScrollArea*>(view);
+  if (area == nullptr && view != nullptr) area = view->findChild<QAbstractScrollArea*>();
+  return area == nullptr ? nullptr : area->verticalScrollBar();
+}
+
+// A new view learns its height step by step. It keeps to the place until somebody scrolls.
+void keepScrolled(QWidget* view, int pixels) {
+  QScrollBar* bar = scrollBarOf(view);
+  if (bar == nullptr || pixels == 0) return;
+  bar->setValue(pixels);
+  const auto keeping = QObject::connect(bar, &QScrollBar::rangeChanged, bar, [bar, pixels] { bar->setValue(pixels); });
+  QObject::connect(bar, &QScrollBar::actionTriggered, bar, [keeping] { QObject::disconnect(keeping); });
+}
+
 }  // namespace
 
 void RunRoom::addPanels() {
@@ -86,36 +103,37 @@ void RunRoom::showPanel(int panel) {
   if (!isPresenting_) return;
   isDrawerOpen_ = !isOpen;
   showColumns();
-  constexpr int kStage = 58, kDrawer = 42;
-  centre_->setSizes({kStage, kDrawer});
+  shareCentre();
+}
+
+// A splitter takes sizes below a widget's minimum for that minimum: shares are given in large numbers.
+void RunRoom::shareCentre() {
+  constexpr int kStage = 6'000, kPanel = 4'000;
+  for (const int row : {0, 1}) centre_->setStretchFactor(row, 1);
+  centre_->setSizes({kStage, kPanel});
 }
 
 void RunRoom::setDefaultLayout() {
-  constexpr int kStageHeight = 560, kBelowHeight = 300;
   columns_->setStretchFactor(0, 0);
   columns_->setStretchFactor(1, 1);
   columns_->setStretchFactor(2, 0);
   fitColumns();
   fitRight();
-  centre_->setSizes({kStageHeight, kBelowHeight});
-  centre_->setStretchFactor(0, 2);
-  centre_->setStretchFactor(1, 1);
+  shareCentre();
 }
 
 void RunRoom::fitColumns() {
   if (areColumnsTheirs_ || isPresenting_) return;
-  constexpr int kBranchesAtMost = 25;  // in hundredths, too
-  const int names = std::min(branchPanel_->widthWished(), width() * kBranchesAtMost / 100);
   const bool isEdited = editor_ != nullptr;  // then the columns leave what they can
-  const int left = isEdited ? kStory.least() : std::max(kStory.of(width()), names);
+  const int left = isEdited ? kStory.least() : kStory.of(width());
   const int right = isEdited ? kRight.least() : kRight.of(width());
   columns_->setSizes({left, std::max(1, width() - left - right), right});
 }
 
 void RunRoom::fitLeft() {
-  constexpr int kStoryHeight = 800, kHintHeight = 100, kTreeHeight = 170;
-  const int branches = branches_.count() > 1 ? kTreeHeight : kHintHeight;
-  left_->setSizes({kStoryHeight, qRound(branches * Look::instance().scale())});
+  // With and without branches: nothing above moves when the first one comes.
+  constexpr int kStoryHeight = 800, kBranchesHeight = 140;
+  left_->setSizes({kStoryHeight, qRound(kBranchesHeight * Look::instance().scale())});
 }
 
 void RunRoom::fitRight() {
@@ -198,6 +216,7 @@ void RunRoom::showColumns() {
   left_->setVisible(hasStory);
   verdict_->setColumnShown(hasStory);
   right_->setVisible(!isPresenting_ && plan_.hasRight && right_->count() > 0);
+  title_->setVisible(isPresenting_ && !isDrawerOpen_);
   below_->setVisible(!plan_.isUnder && below_->count() > 0 && (!isPresenting_ || isDrawerOpen_));
 }
 
@@ -214,13 +233,19 @@ RunRoom::Sight RunRoom::sight() const {
   sight.scenario = session_->file().head().scenario;
   const SharedAxis& axis = SharedAxis::of(*session_);
   if (!axis.showsAll()) sight.zoomed = axis.span();
+  sight.storyScrolled = scrollBarOf(story_)->value();
+  if (const QScrollBar* bar = scrollBarOf(below_->currentWidget())) sight.panelScrolled = bar->value();
   return sight;
 }
 
 void RunRoom::restore(const Sight& sight) {
+  // Another scenario opens with the panel of its own pattern.
+  if (sight.scenario != session_->file().head().scenario) return;
   for (int i = 0; i < below_->count(); ++i)
     if (below_->widget(i)->property(kIdProperty).toString() == sight.panel) below_->setCurrentIndex(i);
-  if (sight.zoomed && sight.scenario == session_->file().head().scenario) SharedAxis::of(*session_).show(*sight.zoomed);
+  keepScrolled(story_, sight.storyScrolled);
+  keepScrolled(below_->currentWidget(), sight.panelScrolled);
+  if (sight.zoomed) SharedAxis::of(*session_).show(*sight.zoomed);
 }
 
 QString RunRoom::missingViewText(const QString& view) const {
@@ -229,13 +254,12 @@ QString RunRoom::missingViewText(const QString& view) const {
 
 bool RunRoom::bringToFront(const QString& view) {
   constexpr int kMost = 10'000, kLeast = 160;
-  constexpr int kStageShare = 2, kPanelShare = 3;  // the stage stays large enough to be read
   for (int i = 0; i < below_->count(); ++i)
     if (below_->widget(i)->property(kIdProperty).toString() == view) {
       below_->setCurrentIndex(i);
       isDrawerOpen_ = isPresenting_;
       showColumns();
-      centre_->setSizes({kStageShare, kPanelShare});
+      shareCentre();
       below_->widget(i)->setFocus();
       return true;
     }

@@ -73,6 +73,11 @@ ScenarioEditor::ScenarioEditor(const QString& subject, const QString& text, cons
   addLocalCommand(*code_, tr("Say what the word at the cursor means"), QKeySequence(Qt::Key_F1), [this] {
     if (const QString word = code_->wordAtCursor(); !word.isEmpty()) emit explanationWanted(word);
   });
+  addLocalCommand(*code_, tr("Offer the keys or values that can stand here"), QKeySequence(Qt::CTRL | Qt::Key_Space),
+                  [this] { code_->complete(); });
+  auto* hint = new QLabel(tr("Ctrl+Space completes, F1 explains a word"), this);
+  hint->setForegroundRole(QPalette::PlaceholderText);
+  hint->setContentsMargins(12, 2, 0, 2);
   explanation_ = new QPlainTextEdit(this);
   explanation_->setObjectName(QStringLiteral("explanation"));
   explanation_->setReadOnly(true);
@@ -88,6 +93,7 @@ ScenarioEditor::ScenarioEditor(const QString& subject, const QString& text, cons
   textColumn->addWidget(find_);
   textColumn->addWidget(code_, 3);
   textColumn->addWidget(explanation_, 2);
+  textColumn->addWidget(hint);
   body_->addWidget(form_);
   body_->addLayout(textColumn, 1);
 

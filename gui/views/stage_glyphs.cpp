@@ -26,8 +26,7 @@ double labelPixels(const NodePicture& picture) {
   return std::max(13.0, byNode);
 }
 
-// Past the arcs of term and timer.
-double labelDistance(const NodePicture& picture) { return picture.radius * 1.45 + 3; }
+double labelDistance(double radius) { return radius * kArcsReach + 3; }
 
 double lineHeight(const NodePicture& picture) { return labelPixels(picture) * Look::instance().scale() * 1.35; }
 
@@ -142,24 +141,21 @@ void paintRimmed(QPainter& painter, QPointF start, const QFont& font, const QCol
   painter.drawText(start, text);
 }
 
-void paintCentred(QPainter& painter, const QRectF& area, const QFont& font, const QColor& ink, const QString& text) {
-  const QFontMetricsF metrics(font);
-  const QPointF start(area.center().x() - metrics.horizontalAdvance(text) / 2,
-                      area.center().y() + (metrics.ascent() - metrics.descent()) / 2);
-  paintRimmed(painter, start, font, ink, text);
-}
-
 void paintLabel(QPainter& painter, const NodePicture& picture) {
   Look& look = Look::instance();
   const QRectF whole = labelAreaOf(picture);
-  const double line = lineHeight(picture);
-  const QRectF area(whole.left(), whole.top(), whole.width(), line);
-  paintCentred(painter, area, look.figures(labelPixels(picture)), look.ink(), picture.name);
+  // Beside a node the lines keep close to it.
+  const double align = picture.labelSide == LabelSide::right ? 0 : picture.labelSide == LabelSide::left ? 1 : 0.5;
+  const auto paintLine = [&](int line, const QFont& font, const QColor& ink, const QString& text) {
+    const QFontMetricsF metrics(font);
+    const QPointF start((whole.width() - metrics.horizontalAdvance(text)) * align,
+                        (line + 0.5) * lineHeight(picture) + (metrics.ascent() - metrics.descent()) / 2);
+    paintRimmed(painter, whole.topLeft() + start, font, ink, text);
+  };
+  paintLine(0, look.figures(labelPixels(picture)), look.ink(), picture.name);
+  paintLine(1, look.words(labelPixels(picture) - 1), look.quietInk(), QString::fromStdString(picture.glyph.caption));
   const double side = requestSide(picture);
-  paintRequests(painter, picture.requests, QPointF(0, whole.bottom() - side * (kRequestsHeight - 0.5)), side);
-  if (picture.glyph.caption.empty()) return;
-  paintCentred(painter, area.translated(0, line), look.words(labelPixels(picture) - 1), look.quietInk(),
-               QString::fromStdString(picture.glyph.caption));
+  paintRequests(painter, picture.requests, {whole.center().x(), whole.bottom() - side * (kRequestsHeight - 0.5)}, side);
 }
 
 QFont termFont(double radius) {
@@ -228,9 +224,10 @@ void paintCrowd(QPainter& painter, const NodePicture& picture) {
 // Half of the turn, in degrees, on which a ring of that reach would pass through the node's own label.
 double gapForLabel(const NodePicture& picture, double reach) {
   constexpr double kAir = 3;
-  const double near = labelDistance(picture) - kAir;
+  const double near = labelDistance(picture.radius) - kAir;
   if (!picture.isLabelled || near >= reach) return 0;
-  const double half = labelAreaOf(picture).width() / 2 + kAir;
+  const bool isBeside = picture.labelSide == LabelSide::left || picture.labelSide == LabelSide::right;
+  const double half = (isBeside ? labelAreaOf(picture).height() : labelAreaOf(picture).width()) / 2 + kAir;
   const double turn = std::min(std::acos(near / reach), std::asin(std::min(1.0, half / reach)));
   return turn * 360 / kTurn;
 }
@@ -240,7 +237,7 @@ double gapForLabel(const NodePicture& picture, double reach) {
 QString keyOf(const NodePicture& picture) {
   const NodeGlyph& glyph = picture.glyph;
   const int flags = glyph.hasStarted | glyph.isPaused << 1 | glyph.isSlow << 2 | picture.isLabelled << 3 |
-                    picture.isLabelAbove << 4 | picture.isAlone << 5;
+                    picture.isAlone << 4 | static_cast<int>(picture.labelSide) << 5;
   QString key = QString::number(static_cast<int>(glyph.standing)) + QLatin1Char(' ') + QString::number(flags) +
                 QLatin1Char(' ') + QString::number(picture.radius) + QLatin1Char(' ');
   if (glyph.term) key += QString::number(*glyph.term);
@@ -268,17 +265,18 @@ QRectF boundsOf(const NodePicture& picture) {
     const bool isPlain = picture.radius < 12;
     return square(isPlain ? picture.radius + (picture.glyph.isSlow ? 4 : picture.glyph.term ? 2.6 : 1) * width : whole);
   }
-  QRectF bounds = square(whole);
-  const QRectF label = labelAreaOf(picture);
-  const double width = std::max(bounds.width(), label.width() + 12);
-  bounds.setLeft(-width / 2);
-  bounds.setWidth(width);
-  const double reachOfLabel = labelDistance(picture) + 2 + 2 * lineHeight(picture) + requestsHeight(picture);
-  if (picture.isLabelAbove)
-    bounds.setTop(-reachOfLabel);
-  else
-    bounds.setBottom(reachOfLabel);
-  return bounds;
+  return square(whole) | labelAreaOf(picture).adjusted(-6, -2, 6, 2);
+}
+
+QRectF labelAreaAt(LabelSide side, double radius, QSizeF size) {
+  QRectF area({-size.width() / 2, -size.height() / 2}, size);
+  switch (side) {
+    case LabelSide::right: area.moveLeft(labelDistance(radius)); break;
+    case LabelSide::above: area.moveBottom(-labelDistance(radius)); break;
+    case LabelSide::left: area.moveRight(-labelDistance(radius)); break;
+    case LabelSide::below: area.moveTop(labelDistance(radius)); break;
+  }
+  return area;
 }
 
 QRectF labelAreaOf(const NodePicture& picture) {
@@ -289,8 +287,7 @@ QRectF labelAreaOf(const NodePicture& picture) {
                                  caption.horizontalAdvance(QString::fromStdString(picture.glyph.caption)),
                                  kRequestPitch * requestSide(picture) * static_cast<double>(picture.requests.size())});
   const double height = (picture.glyph.caption.empty() ? 1 : 2) * lineHeight(picture) + requestsHeight(picture);
-  const double top = picture.isLabelAbove ? -labelDistance(picture) - height : labelDistance(picture);
-  return {-width / 2, top, width, height};
+  return labelAreaAt(picture.labelSide, picture.radius, {width, height});
 }
 
 void fitCaption(NodePicture& picture, double width) {
@@ -302,6 +299,7 @@ void fitCaption(NodePicture& picture, double width) {
   constexpr std::string_view kBetween = ", ";
   if (const std::size_t last = caption.rfind(kBetween); last != std::string::npos)
     caption.erase(0, last + kBetween.size());
+  if (const std::size_t percent = caption.find("% of "); percent != std::string::npos) caption.resize(percent + 1);
   if (!isFitting()) caption = metrics.elidedText(QString::fromStdString(caption), Qt::ElideRight, width).toStdString();
 }
 
@@ -309,7 +307,7 @@ void paintHalos(QPainter& painter, const NodePicture& picture) {
   const double radius = picture.radius;
   const auto halo = [&](double reach, double width, Qt::PenStyle style) {
     const int gap = static_cast<int>(std::lround(gapForLabel(picture, reach) * kDegree));
-    const int name = (picture.isLabelAbove ? 90 : 270) * kDegree;
+    const int name = static_cast<int>(picture.labelSide) * 90 * kDegree;
     painter.setPen(QPen(Look::instance().ink(), std::max(1.5, width), style, Qt::FlatCap));
     painter.drawArc(square(reach), name + gap, 360 * kDegree - 2 * gap);
   };

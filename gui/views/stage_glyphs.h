@@ -12,12 +12,18 @@
 
 namespace orrery::gui {
 
+// In quarters of a turn, as QPainter counts angles.
+enum class LabelSide { right, above, left, below };
+
+// Of a node's radius: how far the arcs of its term and its timer reach.
+inline constexpr double kArcsReach = 1.45;
+
 struct NodePicture {
   NodeGlyph glyph;
   QString name;
   double radius = 0;  // in pixels, to the middle of its ring
   bool isLabelled = false;
-  bool isLabelAbove = false;
+  LabelSide labelSide = LabelSide::below;
   bool isSelected = false;
   bool isInChain = false;
   bool isAlone = false;                   // in its group
@@ -33,8 +39,10 @@ QString keyOf(const NodePicture& picture);
 QRectF boundsOf(const NodePicture& picture);
 // Its name and, where it has one, its caption, with the requests of a client below; empty where it is not labelled.
 QRectF labelAreaOf(const NodePicture& picture);
-// Shortens a caption that is wider than `width` pixels: "candidate, 2 of 3 votes" to its last part, and what is still
-// too wide to its beginning.
+// Where a label of this size stands at a node of this radius.
+QRectF labelAreaAt(LabelSide side, double radius, QSizeF size);
+// Shortens a caption that is wider than `width` pixels: "candidate, 2 of 3 votes" to its last part, "9% of the data" to
+// its figure, and what is still too wide to its beginning.
 void fitCaption(NodePicture& picture, double width);
 void paintNode(QPainter& painter, const NodePicture& picture);
 // The rings of a node that is selected, and of one that has a part in what Why? tells. They leave the node's own label

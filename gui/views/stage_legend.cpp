@@ -4,6 +4,7 @@
 
 #include <QGridLayout>
 #include <QLabel>
+#include <QTextDocumentFragment>
 
 #include "views/look.h"
 #include "views/stage_glyphs.h"
@@ -99,6 +100,7 @@ void paintLineSign(QPainter& painter, StageSign sign) {
       paintBulkBar(painter, 2 * half, 1.3 * half, 2 * size, 0.5);
       break;
     case StageSign::share: paintShare(painter, way, 0.5, true); break;
+    case StageSign::move: paintMove(painter, way, {0, -size}, 0.6 * size, Look::instance().ofOwner(0)); break;
     case StageSign::passed:
       paintTrail(painter, way, {}, kFading);
       painter.translate(half - size, 0);
@@ -204,6 +206,16 @@ StageLegend::StageLegend(const std::vector<StageSign>& here, QWidget* parent) : 
     addSigns(false);
   }
   grid->setRowStretch(grid->rowCount(), 1);
+}
+
+void StageLegend::showOnly(const QString& text) {
+  const auto& grid = *static_cast<QGridLayout*>(layout());
+  for (int row = 0; row < grid.rowCount(); ++row) {
+    if (grid.itemAtPosition(row, 1) == nullptr) continue;
+    const auto& told = *static_cast<QLabel*>(grid.itemAtPosition(row, 1)->widget());
+    const bool isFound = QTextDocumentFragment::fromHtml(told.text()).toPlainText().contains(text, Qt::CaseInsensitive);
+    for (const int column : {0, 1}) grid.itemAtPosition(row, column)->widget()->setVisible(isFound);
+  }
 }
 
 }  // namespace orrery::gui

@@ -15,6 +15,8 @@ class StageLegend final : public QWidget {
  public:
   // `here`: the signs of the run at hand, which come first; empty where there is none at hand.
   explicit StageLegend(const std::vector<StageSign>& here, QWidget* parent = nullptr);
+  // The signs whose words hold the text; capitals do not count.
+  void showOnly(const QString& text);
 };
 
 // In the middle of the area, at the scale of the look.

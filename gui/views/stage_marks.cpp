@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <QPainterPath>
+
 #include "views/look.h"
 
 namespace orrery::gui {
@@ -46,6 +48,18 @@ void paintShare(QPainter& painter, const QLineF& way, double share, bool isNew) 
   colour.setAlpha(isNew ? 150 : 90);
   painter.setPen(QPen(colour, (1.5 + kWidest * share) * look.scale(), Qt::SolidLine, Qt::FlatCap));
   painter.drawLine(way);
+}
+
+void paintMove(QPainter& painter, const QLineF& way, QPointF bend, double width, const QColor& colour) {
+  const QPointF along = (way.p2() - bend) * width / std::max(1.0, QLineF(bend, way.p2()).length());
+  const QPointF across(-along.y(), along.x()), neck = way.p2() - 2.6 * along;
+  QPainterPath shaft(way.p1());
+  shaft.quadTo(bend, neck + 0.2 * along);
+  painter.setRenderHint(QPainter::Antialiasing);
+  painter.strokePath(shaft, QPen(colour, width, Qt::SolidLine, Qt::FlatCap));
+  painter.setPen(Qt::NoPen);
+  painter.setBrush(colour);
+  painter.drawPolygon(QPolygonF{way.p2(), neck + 1.5 * across, neck - 1.5 * across});
 }
 
 void paintBulkBar(QPainter& painter, double length, double reached, double width, double share) {

@@ -38,4 +38,7 @@ void paintFlash(QPainter& painter, double radius, Tone tone, double opacity);
 // Stands before the words of a fault that is in force.
 void paintFaultSign(QPainter& painter, const QRectF& where);
 
+// Data on its way to another shard: an arrow that is bent towards a point, `width` pixels wide.
+void paintMove(QPainter& painter, const QLineF& way, QPointF bend, double width, const QColor& colour);
+
 }  // namespace orrery::gui

@@ -70,6 +70,7 @@ void StageScene::paint(QPainter& painter, double pixelRatio, Duration animation)
     painter.drawPixmap(where, layer_, QRectF(layer_.rect()));
   }
   paintShares(painter);
+  paintMoves(painter);
   placeMessages();
   paintWalls(painter);
   paintPassing(painter, pixelRatio, animation);
@@ -83,6 +84,7 @@ void StageScene::paint(QPainter& painter, double pixelRatio, Duration animation)
 void StageScene::paintDirectly(QPainter& painter, Duration animation) {
   paintLayer(painter);
   paintShares(painter);
+  paintMoves(painter);
   placeMessages();
   paintWalls(painter);
   paintPassing(painter, 1, animation);
@@ -113,7 +115,23 @@ void StageScene::paintShares(QPainter& painter) {
   // In few steps, so that few sprites are painted.
   constexpr double kSmallest = 0.6, kSteps = 8;
   for (const auto& [slot, share] : largest)
-    sizes_[slot].grown = kSmallest + (1 - kSmallest) * std::ceil(share * kSteps) / kSteps;
+    grown_[slot] = kSmallest + (1 - kSmallest) * std::ceil(share * kSteps) / kSteps;
+}
+
+void StageScene::paintMoves(QPainter& painter) {
+  keys_.update();
+  for (const auto& [giver, taker] : keys_.movesAt(session_.time())) {
+    if (!way(giver, taker)) continue;
+    const QPointF from = *pixelsOf(giver), to = *pixelsOf(taker);
+    // Between neighbours there is no room for a straight arrow: it swings out, on a ring to the inside.
+    QPointF aside(from.y() - to.y(), to.x() - from.x());
+    if (QPointF::dotProduct(aside, layout_.outward[*slot_[index(giver)]]) > 0) aside = -aside;
+    const double length = QLineF(from, to).length(), reach = radiusOf(taker) * kArcsReach;
+    const QPointF bend = (from + to) / 2 + aside / length * std::max(0.0, 3.8 * reach - length / 2);
+    const auto rimOf = [&](QPointF node) { return node + (bend - node) * reach / QLineF(node, bend).length(); };
+    paintMove(painter, {rimOf(from), rimOf(to)}, bend, messageSize() * 0.6,
+              Look::instance().ofOwner(keys_.placeInGroup(giver)));
+  }
 }
 
 void StageScene::paintWalls(QPainter& painter) const {
@@ -134,27 +152,21 @@ void StageScene::paintWalls(QPainter& painter) const {
   forEachWall(wall);
 }
 
-// In words, in the corner: a fault that cannot be seen at a node or a link is in force all the same.
 // How far a text that begins there can go before it stands on a node or its name.
 double StageScene::widthBesideNodes(double left, double top, double bottom) const {
   constexpr double kLeast = 90, kShare = 0.6;
-  const QFontMetricsF name(Look::instance().figures(13));
   double width = port_.size().width() * kShare;
   for (const NodeId node : shown_) {
+    const NodeRoom& room = rooms_[*slot_[index(node)]];
     const QPointF at = *pixelsOf(node);
-    const double reach = radiusOf(node) * 1.5;
-    const std::size_t slot = *slot_[index(node)];
-    const double label = sizes_[slot].isLabelled ? 2.6 * name.height() : 0;
-    const double above = at.y() - reach - (layout_.isLabelAbove[slot] ? label : 0);
-    const double below = at.y() + reach + (layout_.isLabelAbove[slot] ? 0 : label);
-    if (above > bottom || below < top) continue;
-    const double half = std::max(
-        reach, name.horizontalAdvance(QString::fromStdString(session_.file().info().nodes[index(node)].name)) / 2);
-    if (at.x() > left) width = std::min(width, at.x() - half - 8 - left);
+    if (at.x() <= left || at.y() - 2 * room.radius - room.label.height() > bottom) continue;
+    const QRectF taken = boundsOf(pictureOf(node)).translated(at);
+    if (taken.top() < bottom && taken.bottom() > top) width = std::min(width, taken.left() - left);
   }
   return std::max(width, kLeast * Look::instance().scale());
 }
 
+// In words, in the corner: a fault that cannot be seen at a node or a link is in force all the same.
 void StageScene::paintFaults(QPainter& painter) const {
   Look& look = Look::instance();
   constexpr std::size_t kMost = 6;
@@ -305,48 +317,27 @@ StageScene::Sprite StageScene::spriteOf(const NodePicture& picture, double pixel
   return sprite;
 }
 
-// Of nodes that have no room for a label: in columns at either side each has its name beside it where that fits; any
-// other group has its own once, under the lowest of its nodes.
-void StageScene::paintSideNames(QPainter& painter) const {
-  constexpr double kLeastPitch = 15, kGap = 6;
+void StageScene::paintGroupNames(QPainter& painter) const {
   constexpr std::size_t kMost = 60;
-  const bool isRing = layout_.kind == "ring";
-  if ((layout_.kind != "layers" && !isRing) || shown_.empty() || shown_.size() > kMost) return;
-  const auto [least, most] =
-      std::minmax_element(layout_.at.begin(), layout_.at.end(), [](QPointF a, QPointF b) { return a.x() < b.x(); });
-  const Look& look = Look::instance();
-  const std::vector<double> rooms = layout_.rooms();
-  const QFont font = look.figures(12);
-  const QFontMetricsF metrics(font);
-  painter.setFont(font);
-  painter.setPen(look.ink());
-  std::map<std::string, QRectF> nameless;  // the area of each group
-  for (std::size_t slot = 0; slot < shown_.size(); ++slot) {
-    if (sizes_[slot].isLabelled) continue;
-    const bool isLeft = layout_.at[slot].x() == least->x(), isRight = layout_.at[slot].x() == most->x();
-    const bool hasRoom = 2 * rooms[slot] * port_.scale() >= kLeastPitch * look.scale();
-    const QString name = QString::fromStdString(nameOf(shown_[slot]));
-    const QPointF at = port_.toPixels(layout_.at[slot]);
-    const double wide = metrics.horizontalAdvance(name), away = sizes_[slot].radius * (isRing ? 1.6 : 1.3) + kGap;
-    const double left = isLeft ? at.x() - away - wide : at.x() + away;
-    if (!isRing && isLeft != isRight && hasRoom && left >= 0 && left + wide <= port_.size().width())
-      painter.drawText(QPointF(left, at.y() + (metrics.ascent() - metrics.descent()) / 2), name);
-    else
-      nameless[session_.file().info().nodes[index(shown_[slot])].group] |=
-          QRectF(at, QSizeF()).adjusted(-1, -1, 1, away);
+  if ((layout_.kind != "layers" && layout_.kind != "ring") || shown_.size() > kMost) return;
+  painter.setFont(Look::instance().figures(12));
+  painter.setPen(Look::instance().ink());
+  const auto areaOf = [&](NodeId node) {
+    const double reach = radiusOf(node) * kArcsReach;
+    return QRectF(*pixelsOf(node), QSizeF(0, 0)).adjusted(-reach, -reach, reach, reach);
+  };
+  std::map<std::string, QRectF> nameless;
+  for (std::size_t slot = 0; slot < shown_.size(); ++slot)
+    if (rooms_[slot].label.isEmpty())
+      nameless[session_.file().info().nodes[index(shown_[slot])].group] |= areaOf(shown_[slot]);
+  for (const auto& [group, area] : nameless) {
+    const QString name = QString::fromStdString(group);
+    const double wide = painter.fontMetrics().horizontalAdvance(name);
+    const QRectF place(area.center().x() - wide / 2, area.bottom() + 2, wide, painter.fontMetrics().height());
+    const bool isFree = std::ranges::none_of(shown_, [&](NodeId node) { return place.intersects(areaOf(node)); });
+    if (isFree && place.bottom() < port_.size().height())
+      painter.drawText(place, Qt::AlignCenter | Qt::TextDontClip, name);
   }
-  for (const auto& [group, area] : nameless) paintGroupName(painter, QString::fromStdString(group), area);
-}
-
-void StageScene::paintGroupName(QPainter& painter, const QString& name, const QRectF& area) const {
-  const double wide = painter.fontMetrics().horizontalAdvance(name);
-  const QRectF place(area.center().x() - wide / 2, area.bottom(), wide, painter.fontMetrics().height());
-  const bool isFree = std::none_of(shown_.begin(), shown_.end(), [&](NodeId node) {
-    const double reach = radiusOf(node);
-    return place.intersects(QRectF(*pixelsOf(node), QSizeF()).adjusted(-reach, -reach, reach, reach));
-  });
-  if (isFree && place.bottom() < port_.size().height())
-    painter.drawText(place.bottomLeft() - QPointF(0, painter.fontMetrics().descent()), name);
 }
 
 void StageScene::paintNodes(QPainter& painter, double pixelRatio, bool directly) {
@@ -357,12 +348,14 @@ void StageScene::paintNodes(QPainter& painter, double pixelRatio, bool directly)
     if (!inChain[index(node)] && session_.selectedNode() != node) continue;
     painter.save();
     painter.translate(*pixelsOf(node));
-    paintHalos(painter, pictureOf(node, inChain));
+    NodePicture picture = pictureOf(node);
+    picture.isInChain = inChain[index(node)];
+    paintHalos(painter, picture);
     painter.restore();
   }
   for (const NodeId node : shown_) {
     const QPointF at = *pixelsOf(node);
-    const NodePicture picture = pictureOf(node, inChain);
+    const NodePicture picture = pictureOf(node);
     if (directly) {
       painter.save();
       painter.translate(at);
@@ -378,7 +371,7 @@ void StageScene::paintNodes(QPainter& painter, double pixelRatio, bool directly)
     }
     painter.drawPixmap(QPointF(std::round(at.x()), std::round(at.y())) + sprite.origin, sprite.pixmap);
   }
-  paintSideNames(painter);
+  paintGroupNames(painter);
   if (shown_.size() > kMostTimers) return;
   const auto timers = glyphs_.timers(session_.frame());
   painter.setRenderHint(QPainter::Antialiasing);

@@ -44,6 +44,7 @@ StageScene::StageScene(RunSession& session, const Marks& marks, const Show& show
       glyphs_(session.file(), marks),
       reader_(session.file(), marks),
       shares_(session.file()),
+      keys_(session.file()),
       served_(session.file()) {
   sprites_.resize(session.file().info().nodes.size());
   layOutAnew();
@@ -162,53 +163,22 @@ void StageScene::restyle() {
   for (Sprite& sprite : sprites_) sprite = {};
 }
 
-// Members of a group are equally large, as large as the closest two of them can be.
 void StageScene::measure() {
-  constexpr double kLeastLabelled = 11, kLeast = 2.5, kLargestShare = 0.058;
-  const double look = Look::instance().scale();
-  const bool haveRequests = std::find(areClients_.begin(), areClients_.end(), true) != areClients_.end();
-  const double label = labelHeight() + 8 + (haveRequests ? 12 * look : 0);
-  // Never so large that the label above the topmost leaves the stage.
-  const double inset = port_.inset();
-  const double fitting = (inset - labelHeight() + 0.1265 * (port_.size().height() - 2 * inset) - 3) / 1.45;
-  const double largest =
-      std::max(kLeast, std::min(std::max(40 * look, kLargestShare * port_.size().height()), fitting));
+  // Of the stage's height.
+  constexpr double kLargeShare = 0.062, kLargestShare = 0.1;
+  const double look = Look::instance().scale(), height = port_.size().height();
+  const double largest = std::clamp(40 * look, kLargeShare * height, kLargestShare * height);
   const std::vector<double> rooms = layout_.rooms();
-  std::map<std::string, double> roomOfGroup;
-  for (std::size_t slot = 0; slot < shown_.size(); ++slot) {
-    double& room = roomOfGroup.try_emplace(session_.file().info().nodes[index(shown_[slot])].group, 1).first->second;
-    room = std::min(room, rooms[slot]);
-  }
-  sizes_.resize(shown_.size());
-  double most = kLeast;
-  for (std::size_t slot = 0; slot < shown_.size(); ++slot) {
-    const double spacing = 2 * roomOfGroup[session_.file().info().nodes[index(shown_[slot])].group] * port_.scale();
-    // Arcs above, arcs and two lines below; the lines grow with large nodes.
-    const double labelled = std::min((spacing - label) / 2.7, std::max(40 * look, spacing / 3.8));
-    Size& size = sizes_[slot];
-    size.isLabelled = labelled >= kLeastLabelled;
-    size.radius = std::clamp(size.isLabelled ? labelled : spacing * 0.31, kLeast, largest);
-    most = std::max(most, size.radius);
-  }
-  measureLabels();
+  std::vector<NodeToLabel> nodes;
+  for (std::size_t slot = 0; slot < shown_.size(); ++slot)
+    nodes.push_back({QString::fromStdString(nameOf(shown_[slot])),
+                     session_.file().info().nodes[index(shown_[slot])].group, layout_.at[slot] * port_.scale(),
+                     layout_.outward[slot], 2 * rooms[slot] * port_.scale(), areClients_[slot]});
+  rooms_ = makeRoom(nodes, QRectF(QPointF(0, -port_.inset() * port_.zoom()), port_.size() * port_.zoom()), largest);
+  grown_.assign(shown_.size(), 1);
+  double most = 0;
+  for (const NodeRoom& room : rooms_) most = std::max(most, room.radius);
   messageSize_ = std::clamp(most * 0.36, 3.0, std::max(10.0 * look, largest * 0.22));
-}
-
-// Each has half of the way to those whose labels stand at the same height.
-void StageScene::measureLabels() {
-  constexpr double kAir = 10;
-  const double height = labelHeight();
-  for (std::size_t slot = 0; slot < shown_.size(); ++slot) {
-    Size& size = sizes_[slot];
-    size.labelWidth = port_.size().width();
-    if (!size.isLabelled) continue;
-    for (std::size_t other = 0; other < shown_.size(); ++other) {
-      const QPointF apart = (layout_.at[other] - layout_.at[slot]) * port_.scale();
-      const bool areBeside = std::abs(apart.y()) < std::min(height, std::abs(apart.x()));
-      if (sizes_[other].isLabelled && areBeside && layout_.isLabelAbove[other] == layout_.isLabelAbove[slot])
-        size.labelWidth = std::min(size.labelWidth, std::abs(apart.x()) - kAir);
-    }
-  }
 }
 
 std::optional<QPointF> StageScene::pixelsOf(NodeId node) const {
@@ -364,7 +334,7 @@ std::optional<RecordId> StageScene::messageAt(QPointF pixels) const {
   return found;
 }
 
-NodePicture StageScene::pictureOf(NodeId node, const std::vector<bool>& inChain) const {
+NodePicture StageScene::pictureOf(NodeId node) const {
   NodePicture picture;
   picture.glyph = glyphs_.glyphOf(node, session_.frame());
   for (const FollowedWait& wait : waits_)
@@ -381,21 +351,20 @@ NodePicture StageScene::pictureOf(NodeId node, const std::vector<bool>& inChain)
       picture.glyph.caption = fmt::format("{:.0f}% served", *picture.served * 100);
     }
   }
-  if (areClients_[slot] && sizes_[slot].isLabelled)
-    picture.requests = lastRequests(session_.file(), node, session_.event());
+  const NodeRoom& room = rooms_[slot];
+  if (room.hasRequests) picture.requests = lastRequests(session_.file(), node, session_.event());
   picture.radius = radiusOf(node);
-  picture.isLabelled = sizes_[slot].isLabelled;
+  picture.isLabelled = !room.label.isEmpty();
+  if (!room.hasCaption) picture.glyph.caption.clear();
   if (!picture.isLabelled) {
     // What a small node cannot show is left out, so that many are alike.
     constexpr double kLevels = 16;
-    picture.glyph.caption.clear();
     if (picture.glyph.load) picture.glyph.load = std::round(*picture.glyph.load * kLevels) / kLevels;
   }
   picture.isAlone = areAlone_[slot];
-  picture.isLabelAbove = layout_.isLabelAbove[slot];
+  picture.labelSide = room.side;
   picture.isSelected = session_.selectedNode() == node;
-  picture.isInChain = inChain[index(node)];
-  fitCaption(picture, sizes_[slot].labelWidth);
+  fitCaption(picture, room.label.width());
   return picture;
 }
 

@@ -18,10 +18,11 @@
 #include "models/layout.h"
 #include "models/message_reader.h"
 #include "models/served.h"
+#include "patterns/key_space.h"
 #include "patterns/route_shares.h"
 #include "presenters/force_job.h"
 #include "scenario/scenario.h"
-#include "views/stage_glyphs.h"
+#include "views/stage_labels.h"
 #include "views/stage_view_port.h"
 
 namespace orrery::gui {
@@ -79,10 +80,9 @@ class StageScene {
   std::optional<std::pair<NodeId, NodeId>> linkAt(QPointF pixels) const;
   std::optional<QPointF> pixelsOf(NodeId node) const;  // nothing for one that is not drawn
   // In pixels, of a node that is drawn.
-  double radiusOf(NodeId node) const {
-    const Size& size = sizes_[*slot_[index(node)]];
-    return size.radius * size.grown;
-  }
+  double radiusOf(NodeId node) const { return rooms_[*slot_[index(node)]].radius * grown_[*slot_[index(node)]]; }
+  // Of a node that is drawn, at the moment shown.
+  NodePicture pictureOf(NodeId node) const;
   // The nodes that are drawn, in order; of a crowd that is one shape its first.
   const std::vector<NodeId>& shown() const { return shown_; }
   // "shop-1", or of a crowd its group.
@@ -124,12 +124,10 @@ class StageScene {
   double insetFor(double height) const;
   void applyHandPlaces();
   void measure();
-  void measureLabels();
   bool isHidden(NodeId node) const;
   bool isHiddenMessage(NameId name, MessageLook look) const;
   // The node that stands for it on the stage.
   NodeId standsFor(NodeId node) const { return shown_[*slot_[index(node)]]; }
-  NodePicture pictureOf(NodeId node, const std::vector<bool>& inChain) const;
   // Ends of the way from rim to rim; nothing where a node is not drawn, or they touch.
   std::optional<std::pair<QPointF, QPointF>> way(NodeId from, NodeId to) const;
   void placeMessages();
@@ -143,12 +141,13 @@ class StageScene {
   void paintSprite(QPainter& painter, const MessagePicture& picture, double angle, QPointF at, double pixelRatio);
   void paintMessages(QPainter& painter, double pixelRatio, bool directly);
   void paintBulk(QPainter& painter, const MessagePlace& message) const;
-  // In layers names that have no room below their nodes stand beside those at either side.
-  void paintSideNames(QPainter& painter) const;
-  void paintGroupName(QPainter& painter, const QString& name, const QRectF& area) const;
+  // A group whose nodes have no room for labels has its name once, under the lowest of them.
+  void paintGroupNames(QPainter& painter) const;
   void paintNodes(QPainter& painter, double pixelRatio, bool directly);
   // Where a facade gives requests on, its links are as wide as their share, and whom they lead to is as large.
   void paintShares(QPainter& painter);
+  // From a shard that gives data away to the one that takes it, for as long as that lasts.
+  void paintMoves(QPainter& painter);
   void paintWalls(QPainter& painter) const;
   void paintFaults(QPainter& painter) const;
   double widthBesideNodes(double left, double top, double bottom) const;
@@ -167,6 +166,7 @@ class StageScene {
   StageViewPort port_;
   StageLayout layout_;
   RouteShares shares_;
+  KeySpace keys_;
   mutable ServedReader served_;  // keeps what it has counted
   ForceJob force_;
   std::vector<NodeId> forcedFor_;            // the nodes that force_ places
@@ -179,13 +179,8 @@ class StageScene {
   std::vector<bool> areAlone_;                    // by position in the layout: in their groups
   std::vector<std::size_t> crowds_;               // by position in the layout: how many nodes stand there
   std::vector<bool> areClients_;                  // by position in the layout: single ones
-  struct Size {
-    double radius = 10;
-    double grown = 1;  // of that radius, as far as a facade's requests make it
-    bool isLabelled = true;
-    double labelWidth = 0;  // a wider label would run into that of a neighbour
-  };
-  std::vector<Size> sizes_;  // by position in the layout; the same within a group
+  std::vector<NodeRoom> rooms_;                   // by position in the layout
+  std::vector<double> grown_;                     // of the radius, as far as a facade's requests make it
   double messageSize_ = 6;
 
   QPixmap layer_;

@@ -13,7 +13,7 @@ class StageViewPort {
   // `inset`: pixels above and below that are left to labels.
   void setSize(QSizeF size, double inset) {
     size_ = size;
-    inset_ = std::min(inset, size.height() / 4);
+    inset_ = std::min(inset, size.height() / 9);
   }
   QSizeF size() const { return size_; }
   double inset() const { return inset_; }

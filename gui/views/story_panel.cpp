@@ -78,20 +78,20 @@ void StoryPanel::want(const QString& path, const QString& value) {
 void StoryPanel::addHead(QVBoxLayout& column) {
   const run_file::Head& head = session_.file().head();
   QLabel* title = wrapped(qt(head.title.empty() ? head.scenario : head.title), this);
-  QLabel* name = wrapped(qt(head.scenario), this);
+  name_ = wrapped(qt(head.scenario), this);
   QLabel* story = wrapped(qt(head.story).simplified(), this);
-  const auto restyle = [title, name, story] {
+  const auto restyle = [this, title, story] {
     QFont large = Look::instance().words(18);
     large.setWeight(QFont::DemiBold);
     title->setFont(large);
-    name->setFont(Look::instance().figures(11));
+    name_->setFont(Look::instance().figures(11));
     story->setFont(Look::instance().words(13));
   };
   restyle();
   connect(&Look::instance(), &Look::changed, this, restyle);
-  name->setForegroundRole(QPalette::PlaceholderText);
+  name_->setForegroundRole(QPalette::PlaceholderText);
   column.addWidget(title);
-  column.addWidget(name);
+  column.addWidget(name_);
   column.addWidget(story);
 }
 
@@ -109,7 +109,7 @@ void StoryPanel::addVariants(QVBoxLayout& column) {
   connect(choice, &QComboBox::activated, this, [this, choice] {
     RunOrder order = this->order();
     order.variant = choice->currentData().toString();
-    emit runWanted(order);
+    if (order != this->order()) emit runWanted(order);
   });
   column.addWidget(choice);
 }
@@ -129,6 +129,8 @@ void StoryPanel::addKnobs(QVBoxLayout& column) {
   ofKnobs_ = {title, form};
 }
 
+void StoryPanel::showSavedAs(const QString& file) { name_->setText(tr("saved as %1").arg(file)); }
+
 void StoryPanel::setKnobsShown(bool shown) {
   for (QWidget* widget : ofKnobs_) widget->setVisible(shown);
 }
@@ -145,7 +147,7 @@ void StoryPanel::addSeed(QVBoxLayout& column) {
   const auto run = [this](std::uint64_t number) {
     RunOrder order = this->order();
     order.seed = number;
-    emit runWanted(order);
+    if (order != this->order()) emit runWanted(order);
   };
   connect(seed, &QLineEdit::returnPressed, this, [seed, run] {
     bool isNumber = false;

@@ -25,6 +25,8 @@ class StoryPanel final : public QWidget {
   RunOrder order() const;
   // Not while the editor has the same form.
   void setKnobsShown(bool shown);
+  // In place of the name of the scenario that the text came from.
+  void showSavedAs(const QString& file);
 
  signals:
   void runWanted(const RunOrder& order);
@@ -40,6 +42,7 @@ class StoryPanel final : public QWidget {
 
   RunSession& session_;
   const std::optional<Scenario>& scenario_;
+  QLabel* name_ = nullptr;
   QLabel* expectations_ = nullptr;
   QList<QWidget*> ofKnobs_;
 };

@@ -38,7 +38,7 @@ TimeView::TimeView(RunSession& session, const QString& name, QWidget* parent)
   connect(&session_, &RunSession::selectionChanged, this, &TimeView::invalidate);
   connect(&session_, &RunSession::chainChanged, this, &TimeView::invalidate);
   connect(&session_, &RunSession::moved, viewport(), qOverload<>(&QWidget::update));
-  connect(&session_, &RunSession::coverChanged, viewport(), qOverload<>(&QWidget::update));
+  connect(&session_, &RunSession::coverChanged, this, &TimeView::invalidate);
   connect(&Look::instance(), &Look::changed, this, [this] {
     updateScrollRange();
     invalidate();
@@ -61,8 +61,14 @@ QRectF TimeView::stretchOf(Instant from, Instant to, const TimelineAxis& axis, d
   return {left, top, std::max(least, right - left), height};
 }
 
-void TimeView::addCommand(const QString& text, const QKeySequence& key, const std::function<void()>& run) {
-  addLocalCommand(*this, text, key, run);
+double TimeView::besidePlayhead(const TimelineAxis& axis, double width) const {
+  const double playhead = axis.xOf(session_.time()), air = 4 * scale();
+  const double end = session_.isCovered() ? std::min(axis.width(), axis.xOf(session_.seenUntil())) : axis.width();
+  return playhead + air + width > end ? playhead - air - width : playhead + air;
+}
+
+QAction* TimeView::addCommand(const QString& text, const QKeySequence& key, const std::function<void()>& run) {
+  return addLocalCommand(*this, text, key, run);
 }
 
 void TimeView::addCommands() {
@@ -76,7 +82,14 @@ void TimeView::addCommands() {
   });
   addCommand(tr("Why did the selected event happen?"), QKeySequence(Qt::Key_W),
              [this] { session_.askWhy(session_.selectedEvent().value_or(session_.event())); });
-  addCommand(tr("No more why"), QKeySequence(Qt::Key_Escape), [this] { session_.askWhy(std::nullopt); });
+  QAction* back = addCommand(tr("No more why, then no selected event"), QKeySequence(Qt::Key_Escape), [this] {
+    session_.chain().causes.empty() ? session_.selectEvent(std::nullopt) : session_.askWhy(std::nullopt);
+  });
+  // With nothing to take back the key is the window's, and leaves a presentation.
+  const auto offer = [this, back] { back->setEnabled(session_.selectedEvent() || !session_.chain().causes.empty()); };
+  offer();
+  for (const auto changed : {&RunSession::selectionChanged, &RunSession::chainChanged})
+    connect(&session_, changed, this, offer);
   addCommand(tr("Select the next event of the node"), QKeySequence(Qt::Key_Down), [this] { selectNeighbour(true); });
   addCommand(tr("Select the event of the node before"), QKeySequence(Qt::Key_Up), [this] { selectNeighbour(false); });
   addCommand(tr("Earlier"), QKeySequence(Qt::Key_Left), [this] { axis_.pan(-(axis_.span().length / 5)); });

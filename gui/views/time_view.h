@@ -55,6 +55,9 @@ class TimeView : public QAbstractScrollArea, public TextEquivalent {
   void readInPieces(std::function<bool(std::size_t events)> readOn);
   // Where a piece of a ribbon stands, as far as it can be seen and the run has come; `least`: how wide at least.
   QRectF stretchOf(Instant from, Instant to, const TimelineAxis& axis, double least, double top, double height) const;
+  // The left end of a plate of this width beside the playhead: on its right, unless the axis or what was seen ends
+  // there.
+  double besidePlayhead(const TimelineAxis& axis, double width) const;
   // The picture has to be drawn anew.
   void invalidate();
   void updateScrollRange();
@@ -62,7 +65,7 @@ class TimeView : public QAbstractScrollArea, public TextEquivalent {
   SharedAxis& sharedAxis() const { return axis_; }
   double scale() const;
   // Puts an action on the view, its key and its tool tip; the key works while the view has the focus.
-  void addCommand(const QString& text, const QKeySequence& key, const std::function<void()>& run);
+  QAction* addCommand(const QString& text, const QKeySequence& key, const std::function<void()>& run);
 
   bool viewportEvent(QEvent* event) override;
   void paintEvent(QPaintEvent* event) override;

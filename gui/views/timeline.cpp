@@ -94,6 +94,12 @@ void Timeline::setParting(std::optional<Instant> parting) {
   update();
 }
 
+std::optional<TimeSpan> Timeline::passage() const {
+  if (!dragged_ || dragged_->first == dragged_->second) return std::nullopt;
+  const auto [from, to] = std::minmax(dragged_->first, dragged_->second);
+  return TimeSpan{from, to - from};
+}
+
 double Timeline::trackTop() const { return kFaultsTop + (kFaultsHeight + kMarksHeight) * Look::instance().scale() + 1; }
 
 TimelineGeometry Timeline::geometry() const {
@@ -185,6 +191,12 @@ void Timeline::paintEvent(QPaintEvent*) {
   painter.setPen(Qt::NoPen);
   painter.setBrush(look.of(Tone::serving));
   painter.drawRoundedRect(QRectF(kEdge, track, now - kEdge, kTrackHeight), 2, 2);
+  if (const auto marked = passage()) {
+    QColor tint = look.of(Standing::serving);
+    tint.setAlphaF(0.3F);
+    painter.fillRect(QRectF(QPointF(geometry().xOf(marked->from), 0), QPointF(geometry().xOf(marked->to()), height())),
+                     tint);
+  }
   if (parting_) {
     // A fork: one line until here, two from here on.
     const double x = geometry().xOf(*parting_), s = 5 * scale;
@@ -211,10 +223,14 @@ void Timeline::paintEvent(QPaintEvent*) {
 void Timeline::scrub(double x) {
   emit scrubbed();
   session_.seek(geometry().timeAt(x));
+  if (dragged_) dragged_->second = session_.time();
 }
 
 void Timeline::mousePressEvent(QMouseEvent* event) {
   if (event->button() != Qt::LeftButton) return;
+  dragged_.reset();
+  if (const Instant here = geometry().timeAt(event->position().x()); event->modifiers().testFlag(Qt::ShiftModifier))
+    dragged_.emplace(here, here);
   // A click on a mark goes to exactly that event.
   if (const Mark* mark = markAt(event->position().x()); mark != nullptr && event->position().y() < trackTop()) {
     emit scrubbed();
@@ -260,7 +276,7 @@ QString Timeline::tipAt(QPointF position) const {
   if (all.timeAt(position.x()) > session_.seenUntil()) return text;
   for (const TimelineGeometry::Span& span : all.spans(marks_))
     if (span.area.contains(position))
-      return QString::fromStdString(to_text(span.fault->from) + "  fault " + span.fault->text);
+      return QString::fromStdString(to_text(span.fault->from) + "  " + span.fault->text);
   constexpr double kReach = 6;
   constexpr int kMost = 8;
   int told = 0;

@@ -6,6 +6,7 @@
 #include <QPixmap>
 #include <QWidget>
 
+#include "models/timeline_axis.h"
 #include "models/timeline_geometry.h"
 #include "views/text_equivalent.h"
 
@@ -21,6 +22,9 @@ class Timeline final : public QWidget, public TextEquivalent {
 
   // Marks the moment at which this run and another part.
   void setParting(std::optional<Instant> parting);
+
+  // What was marked by dragging with Shift; a click without it takes the mark away.
+  std::optional<TimeSpan> passage() const;
 
   QString textEquivalent() const override;
   QSize sizeHint() const override;
@@ -51,6 +55,7 @@ class Timeline final : public QWidget, public TextEquivalent {
   const Marks& marks_;
   std::optional<double> hovered_;
   std::optional<Instant> parting_;
+  std::optional<std::pair<Instant, Instant>> dragged_;  // from where, and to where
   QPixmap kept_;
   bool isKept_ = false;
 };

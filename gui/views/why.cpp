@@ -165,7 +165,7 @@ void WhyView::refresh() {
   }
   const QModelIndex last = model_.index(rows - 1);
   question_->setText(
-      tr("Why? %1 %2").arg(last.data(WhyModel::whoRole).toString(), last.data(WhyModel::whatRole).toString()));
+      tr("Why? %1 at %2").arg(last.data(WhyModel::whoRole).toString(), last.data(WhyModel::timeRole).toString()));
   // What was asked about, with what led to it directly.
   list_->scrollToBottom();
 }

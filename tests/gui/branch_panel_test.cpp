@@ -27,24 +27,23 @@ TEST_CASE("names of branches keep both ends where they are cut, and the tool tip
   BranchPanel panel(branches, 0, nullptr);
   CHECK(panel.tree().textElideMode() == Qt::ElideMiddle);
   CHECK(branches.indexOf(1).data(Qt::ToolTipRole).toString().contains(kLong));
-  CHECK(panel.widthWished() > 300);
 }
 
-TEST_CASE("the column of the branches is as wide as their names need, where the window has room for it") {
+TEST_CASE("a branch with a long name moves nothing in the story's column") {
   QSettings().clear();
   Branches branches(ORRERY_PROGRAM);
-  fill(branches);
-  for (const int width : {1280, 1920}) {
+  const auto placeWith = [&](const QString& name) {
+    branches.take(QString::fromStdString(leaderCrash().path()), {}, name);
     auto room = RunRoom::open(branches, 0);
     REQUIRE(room.has_value());
-    (*room)->resize(width, 900);
+    (*room)->resize(1920, 900);
     (*room)->show();
     QTest::qWait(1);
-    const auto* panel = (*room)->findChild<BranchPanel*>();
-    INFO("width " << width);
-    CHECK(panel->width() >= std::min(panel->widthWished(), width / 4) - 1);
-    CHECK(panel->width() <= width / 4 + 1);
-  }
+    return (*room)->findChild<BranchPanel*>()->size();
+  };
+  const QSize alone = placeWith("as it was"), withBranch = placeWith(kLong);
+  CHECK(withBranch.width() == alone.width());
+  CHECK(withBranch.height() == alone.height());
 }
 
 }  // namespace

@@ -124,7 +124,7 @@ TEST_CASE("two runs move under one playhead and are compared up to where they pa
   const RunsCompared& found = *(*comparison)->found();
   CHECK_FALSE(found.areSame);
   CHECK(found.partsAt == Instant::at(200000001_ns));
-  CHECK_THAT(found.b.parts, Catch::Contains("break-1"));
+  CHECK_THAT(found.b.parts, Catch::Contains("crash of server-1"));
   CHECK_FALSE(found.b.story.empty());
   REQUIRE_FALSE(found.metrics.empty());
   // The largest changes come first.
@@ -142,7 +142,7 @@ TEST_CASE("the room of two runs looks as it was reviewed") {
   room.resize(1100, 760);
   room.show();
   REQUIRE(QTest::qWaitFor([&] { return tied.found().has_value(); }, test::kPatienceMs));
-  CHECK(room.summary().contains("break-1"));
+  CHECK(room.summary().contains("crash of server-1"));
   REQUIRE(QTest::qWaitFor([&] { return room.findChild<ComparedChart*>()->isReady(); }, test::kPatienceMs));
   tied.sides()[0].session->seek(tied.found()->partsAt);
   test::check_picture(room.grab().toImage(), "compare_room");

@@ -69,7 +69,7 @@ TEST_CASE("a child that is killed leaves a session that shows how far it came") 
   auto session = RunSession::open(child.run.path().toStdString());
   REQUIRE(session);
   QSignalSpy grew(session->get(), &RunSession::grew);
-  while ((*session)->last() == RecordId{}) REQUIRE(grew.wait(test::kPatienceMs));
+  CHECK((*session)->reached() > Instant::start());
   CHECK((*session)->isRecording());
   REQUIRE(::kill(static_cast<pid_t>(child.run.processId()), SIGKILL) == 0);
   REQUIRE(test::comes(child.failed));

@@ -17,6 +17,7 @@
 #include "gui/texts.h"
 #include "models/templates.h"
 #include "presenters/branches.h"
+#include "views/chapters.h"
 #include "views/code_edit.h"
 #include "views/event_log.h"
 #include "views/find_bar.h"
@@ -102,6 +103,7 @@ TEST_CASE("Ctrl+F finds in the editor's text wherever the focus is, but for view
   CHECK(bar.isAncestorOf(one.window.focusWidget()));
   bar.close();
   auto& log = *one.room().findChild<EventLogView*>();
+  one.room().findChild<LogView*>()->setCurrentWidget(&log);
   auto& table = *log.findChild<QTableView*>();
   table.setFocus();
   one.press(table, Qt::Key_F, Qt::ControlModifier);
@@ -193,7 +195,7 @@ TEST_CASE("undo from within a field of the form takes back what it did to the te
   const QString before = one.editor().code().toPlainText();
   QDoubleSpinBox* wait = nullptr;
   for (QDoubleSpinBox* spin : one.editor().knobs().findChildren<QDoubleSpinBox*>())
-    if (spin->accessibleName() == "Wait in open") wait = spin;
+    if (spin->accessibleName() == "Breaker stays open for") wait = spin;
   REQUIRE(wait != nullptr);
   wait->setFocus();
   auto& field = *wait->findChild<QLineEdit*>();

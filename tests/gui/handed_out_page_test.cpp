@@ -11,6 +11,7 @@
 #include "gui/run_files.h"
 #include "models/glyphs.h"
 #include "models/served.h"
+#include "patterns/key_space.h"
 #include "views/hand_out.h"
 
 namespace orrery::gui {
@@ -137,6 +138,16 @@ TEST_CASE("on the page one counts the votes, each under way for a second, and se
   CHECK(breaker.at("told").at(0) == "2.400 s");
   CHECK(breaker.at("told").at(1).get<std::string>().find("of 10 calls 5 failed") != std::string::npos);
   CHECK(breaker.at("told").at(2) == "served served served served served failed failed failed failed failed");
+}
+
+TEST_CASE("the page shows data on its way between the same shards as the window", "[chromium]") {
+  if (!std::filesystem::exists(kBrowser)) return;
+  const test::MadeRun run("sharding/add-a-shard", {"--variant", "modulo", "--until", "3.5s"});
+  const auto session = run.session();
+  const auto moves = KeySpace(session->file()).movesAt(Instant::at(Duration::seconds(3)));
+  REQUIRE(moves.size() > 1);
+  CHECK(askPage(run, session->file(), "1366,768",
+                "(show(3e9), movesNow().map(move => move.slice(0, 2)).sort(([a], [b]) => a - b))") == Json(moves));
 }
 
 TEST_CASE("the window hands a run out as a page, and says why where it cannot") {

@@ -46,8 +46,19 @@ TEST_CASE("peers stand on a ring, each as far from the middle and from its neigh
   }
   CHECK(layout.edges.size() == 10);
   CHECK(layout.at[0].y() < middle.y());
-  CHECK(layout.isLabelAbove[0]);
-  CHECK_FALSE(layout.isLabelAbove[2]);
+  CHECK(layout.outward[0].y() < 0);
+  CHECK(layout.outward[2].y() > 0);
+}
+
+TEST_CASE("a ring of many takes the width of a flat stage, with neighbours equally far apart") {
+  LayoutInput input;
+  add(input, nodesOf("shard", 12));
+  const double cramped = layOut(input).room();
+  input.aspect = 4;
+  const StageLayout layout = layOut(input);
+  checkInside(layout);
+  CHECK(layout.room() > 1.4 * cramped);
+  for (const double room : layout.rooms()) CHECK(room == Approx(layout.room()).epsilon(0.1));
 }
 
 TEST_CASE("peers in sets are joined to those of their own") {

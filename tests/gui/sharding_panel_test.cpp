@@ -1,9 +1,14 @@
 #include "patterns/sharding_panel.h"
 
+#include <QScrollBar>
+#include <QTest>
 #include <catch2/catch.hpp>
 
+#include "gui/patience.h"
 #include "gui/reference_runs.h"
 #include "patterns/sharding/sharding_events.h"
+#include "presenters/child_run.h"
+#include "services/token_ring.h"
 
 namespace orrery::gui {
 
@@ -23,12 +28,16 @@ double shares(const KeySpace& space, Instant time) {
 
 }  // namespace
 
-TEST_CASE("the band has all data, each shard's beside its name, and what a new shard takes is told by its lane") {
+TEST_CASE(
+    "the band has all data, in the order of its placement or by shard, and what a new shard takes is told by its "
+    "lane") {
   for (const char* variant : {"ring", "modulo"}) {
     const test::MadeRun run("sharding/add-a-shard", {"--variant", variant});
     const auto session = run.session();
     REQUIRE(ShardingPanel::isOffered(*session));
-    const KeySpace space(session->file());
+    KeySpace space(session->file());
+    CHECK(std::ranges::is_sorted(space.strips(), {}, [](const KeyStrip& strip) { return strip.range.from; }));
+    space.setOrder(KeySpace::Order::shards);
     const NodeId added = *session->file().find_node("shard-11");
     CHECK(shares(space, Instant::at(1_s)) == Approx(1));
     CHECK(shares(space, Instant::at(3_s)) == Approx(1));
@@ -66,6 +75,73 @@ TEST_CASE("a key that has most of its shard's requests is marked where it lies")
   CHECK(strip->first() == spot.stay.shard);
   session->seek(Instant::at(2_s));
   CHECK(ShardingPanel(*session, nullptr).textEquivalent().contains("are for key 1"));
+}
+
+TEST_CASE("the band of a ring without a leader has the arcs of its nodes, when one has joined and one has left") {
+  const test::MadeRun run("sharding/leaderless-ring", {"--set", "system.store.value_size=32KiB", "--set",
+                                                       "faults.leaves={ at: 7s, remove-shard: store-3 }"});
+  const auto session = run.session();
+  REQUIRE(ShardingPanel::isOffered(*session));
+  const KeySpace space(session->file());
+  const auto store = [&](int number) { return *session->file().find_node("store-" + std::to_string(number)); };
+  // Held against where keys really go.
+  const auto checkShares = [&](Instant time, const std::vector<NodeId>& members) {
+    constexpr int kKeys = 50'000;
+    const TokenRing ring(members);
+    std::map<NodeId, double> owned;
+    for (int key = 0; key < kKeys; ++key) owned[ring.owners(key, 1).front()] += 1.0 / kKeys;
+    for (const NodeId node : space.shards()) CHECK(space.shareOf(node, time) == Approx(owned[node]).margin(0.007));
+    CHECK(space.movesAt(time).empty());
+  };
+  checkShares(Instant::at(1_s), {store(1), store(2), store(3), store(4), store(5)});
+  checkShares(Instant::at(3500_ms), {store(1), store(2), store(3), store(4), store(5), store(6)});
+  checkShares(session->end(), {store(1), store(2), store(4), store(5), store(6)});
+
+  session->seek(Instant::at(2100_ms));
+  ShardingPanel panel(*session, nullptr);
+  CHECK(panel.textEquivalent().contains("store-1 gives data to store-6"));
+  panel.resize(720, 200);
+  checkPicture(panel, "sharding_panel");
+  panel.resize(720, 90);
+  panel.grab();
+  CHECK(panel.verticalScrollBar()->maximum() == 0);
+}
+
+TEST_CASE("every request that has ended counts among the waits, also where the run is read while it is written") {
+  ChildRun child(ORRERY_PROGRAM, {"sharding/lost-for-good", 1, {}, {"run_for=60s"}});
+  QSignalSpy opened(&child, &ChildRun::opened);
+  child.start();
+  REQUIRE(test::comes(opened));
+  auto file = run_file::RunFile::open(child.path().toStdString()).value();
+  UserWaits waits(file);
+  REQUIRE(QTest::qWaitFor(
+      [&] {
+        file.refresh();
+        waits.update();
+        return file.completeness() == run_file::Completeness::complete;
+      },
+      test::kPatienceMs));
+  std::int64_t ended = 0, failed = 0;
+  for (const UserWaits::Wait& wait : waits.all()) {
+    ended += wait.count;
+    failed += wait.failed;
+  }
+  const auto all = file.operations(RecordId{1}, next(file.last()));
+  CHECK(ended == std::ssize(all) - std::ranges::count(all, "open", &run_file::Operation::outcome));
+  CHECK(ended - failed == std::ranges::count(all, "ok", &run_file::Operation::outcome));
+  CHECK(failed > 0);
+}
+
+TEST_CASE("keys that count up make a range hot, and no range where they are hashed") {
+  const auto hotIn = [](const std::string& variant) {
+    const test::MadeRun run("sharding/increasing-keys", {"--variant", variant, "--until", "3s"});
+    const auto session = run.session();
+    HotRanges hot(session->file());
+    hot.update(KeySpace(session->file()));
+    return hot.all().size();
+  };
+  CHECK(hotIn("ranges") >= 12);
+  CHECK(hotIn("hashed") == 0);
 }
 
 }  // namespace orrery::gui

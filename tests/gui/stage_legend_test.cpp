@@ -74,7 +74,8 @@ TEST_CASE("the legend has bulk transfers where messages are large enough for the
 
 TEST_CASE("F1 tells the keys and, beside them, the signs: those of the run first") {
   QWidget window;
-  const auto dialog = makeKeyHelp(window, {{"Here", {{"Space", "Plays and pauses"}}}}, {StageSign::vote});
+  const auto dialog =
+      makeKeyHelp(window, ORRERY_PROGRAM, {{"Here", {{"Space", "Plays and pauses"}}}}, {StageSign::vote});
   auto* legend = dialog->findChild<StageLegend*>();
   REQUIRE(legend != nullptr);
   QStringList lines;

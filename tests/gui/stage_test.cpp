@@ -161,14 +161,14 @@ TEST_CASE("the line that cuts stays to be seen with the links that it cuts, unti
 
 TEST_CASE("the rings of what is selected and of what Why? tells leave the node's own label free") {
   for (const double radius : {8.0, 14.0, 25.0, 40.0, 70.0})
-    for (const bool isAbove : {false, true})
+    for (const LabelSide side : {LabelSide::right, LabelSide::above, LabelSide::left, LabelSide::below})
       for (const char* caption : {"", "breaker half-open"}) {
         NodePicture picture;
         picture.name = "server-2";
         picture.glyph.caption = caption;
         picture.radius = radius;
         picture.isLabelled = picture.isSelected = picture.isInChain = true;
-        picture.isLabelAbove = isAbove;
+        picture.labelSide = side;
         QImage image(480, 480, QImage::Format_ARGB32_Premultiplied);
         image.fill(Qt::transparent);
         QPainter painter(&image);
@@ -182,7 +182,7 @@ TEST_CASE("the rings of what is selected and of what Why? tells leave the node's
               if (qAlpha(image.pixel(x, y)) > 0) return true;
           return false;
         };
-        INFO("radius " << radius << (isAbove ? ", label above, " : ", label below, ") << caption);
+        INFO("radius " << radius << ", side " << static_cast<int>(side) << ", " << caption);
         CHECK_FALSE(isPainted(label));
         CHECK(isPainted(image.rect()));
       }
@@ -205,6 +205,46 @@ TEST_CASE("a screen reader hears what the stage shows") {
   REQUIRE(reader != nullptr);
   CHECK(reader->text(QAccessible::Name) == "Stage");
   CHECK(reader->text(QAccessible::Description).contains("server-4 leader of term 2"));
+}
+
+TEST_CASE("the stage looks as it was reviewed: a ring of eight shards, four of which give data away") {
+  OnStage on("sharding/hot-key", {"--until", "3.2s"});
+  on.stage.resize(800, 420);
+  on.session->seek(Instant::at(3050_ms));
+  test::check_picture(on.picture(), "stage-moves");
+}
+
+TEST_CASE("no label touches another one or a node, or leaves the stage, on a laptop and on a large screen") {
+  for (const auto& [scenario, variant] :
+       std::map<std::string, std::string>{{"sharding/hot-key", ""},
+                                          {"sharding/add-a-shard", "ring"},
+                                          {"strangler-fig/whole-shop", ""},
+                                          {"leader-election/wan", ""},
+                                          {"publish-subscribe/one-change-five-services", ""}}) {
+    std::vector<std::string> options{"--until", "500ms"};
+    if (!variant.empty()) options.insert(options.end(), {"--variant", variant});
+    OnStage on(scenario, options);
+    on.session->seek(Instant::at(400_ms));
+    for (const QSize size : {QSize(680, 340), QSize(1060, 540), QSize(1920, 860)}) {
+      on.stage.resize(size);
+      on.picture();
+      const StageScene& scene = on.stage.scene();
+      const auto labelOf = [&](NodeId node) {
+        return labelAreaOf(scene.pictureOf(node)).translated(*scene.pixelsOf(node));
+      };
+      for (const NodeId node : scene.shown()) {
+        INFO(scenario << " at " << size.width() << ": " << scene.nameOf(node));
+        const QRectF label = labelOf(node);
+        if (label.isEmpty() && size.width() < 1000) continue;
+        CHECK(QRectF(on.stage.rect()).contains(label));
+        for (const NodeId other : scene.shown()) {
+          const QPointF corner(scene.radiusOf(other), scene.radiusOf(other));
+          CHECK_FALSE(label.intersects({*scene.pixelsOf(other) - corner, *scene.pixelsOf(other) + corner}));
+          if (other != node) CHECK_FALSE(label.intersects(labelOf(other)));
+        }
+      }
+    }
+  }
 }
 
 }  // namespace

@@ -29,7 +29,7 @@ const StateRow* find(const std::vector<StateSection>& sections, const QString& t
 
 bool hasFault(const std::vector<StateSection>& sections) {
   for (const StateSection& section : sections)
-    if (section.title == "Faults in force") return section.rows.front().value.startsWith("leader-dies: crash hits");
+    if (section.title == "Faults in force") return section.rows.front().value.startsWith("crash of server-2");
   return false;
 }
 

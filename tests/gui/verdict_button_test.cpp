@@ -36,7 +36,7 @@ TEST_CASE("a verdict in a word: how many failed, else how many are undecided, el
   ExpectationList open = listOf({}, held);
   open.whole.reset();
   open.lines.push_back({std::nullopt, "claim", "at most 1"});
-  CHECK(open.summary() == "○ 1 open");
+  CHECK(open.summary() == "○ 1 to be seen");
 }
 
 TEST_CASE("a failed expectation is seen and told above the stage while the editor has the place of its column") {

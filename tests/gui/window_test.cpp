@@ -1,7 +1,13 @@
 #include "views/main_window.h"
 
 #include <QAction>
+#include <QDialog>
 #include <QLabel>
+#include <QLineEdit>
+#include <QMenuBar>
+#include <QPlainTextEdit>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QSplitter>
@@ -10,11 +16,15 @@
 #include "gui/patience.h"
 #include "gui/run_files.h"
 #include "presenters/shared_axis.h"
+#include "views/chapters.h"
 #include "views/compare_room.h"
 #include "views/gallery.h"
 #include "views/look.h"
+#include "views/passage_dialog.h"
 #include "views/run_room.h"
 #include "views/stage.h"
+#include "views/story_panel.h"
+#include "views/timeline.h"
 #include "views/vary_dialog.h"
 
 namespace orrery::gui {
@@ -257,18 +267,18 @@ TEST_CASE("the causes of an event take room when someone asks for them, and give
     QTest::qWait(20);
     return named(one, name).height();
   };
-  const int unasked = heightOf("Why"), log = heightOf("Event log");
+  const int unasked = heightOf("Why"), log = heightOf("Log");
   session.askWhy(session.last());
   CHECK(heightOf("Why") > unasked + 60);
-  CHECK(heightOf("Event log") < log);
+  CHECK(heightOf("Log") < log);
   session.askWhy(std::nullopt);
   CHECK(heightOf("Why") == unasked);
-  CHECK(heightOf("Event log") == log);
+  CHECK(heightOf("Log") == log);
 }
 
 TEST_CASE("columns have their share of the window, until someone moves them") {
   const test::MadeRun run("leader-election/first-election");
-  const auto rightOf = [](const GalleryWindow& one) { return named(one, "Event log").width(); };
+  const auto rightOf = [](const GalleryWindow& one) { return named(one, "Log").width(); };
   GalleryWindow one;
   one.window.openRunFile(QString::fromStdString(run.path()));
   QTest::qWait(1);
@@ -350,6 +360,158 @@ TEST_CASE("presenting makes everything larger and leaves stage, timeline and one
   CHECK(one.window.room()->session().event() == here);
   one.window.setPresenting(false);
   CHECK(Look::instance().scale() == 1);
+}
+
+TEST_CASE("the log begins as the story in chapters, as far as it was seen, and a click goes to one") {
+  GalleryWindow one;
+  const test::MadeRun run("leader-election/leader-crash");
+  one.window.openRunFile(QString::fromStdString(run.path()));
+  RunSession& session = one.window.room()->session();
+  auto& chapters = *one.window.findChild<ChaptersView*>();
+  CHECK(chapters.isVisible());
+  CHECK(chapters.count() == session.file().note_count());
+  session.setCovered(true);
+  CHECK(chapters.count() == 0);
+  session.seek(Instant::at(2100_ms));
+  CHECK(chapters.currentRow() == chapters.count() - 1);
+  const auto crashes = chapters.findItems("server-2 crashes", Qt::MatchContains);
+  REQUIRE(crashes.size() == 1);
+  chapters.scrollToItem(crashes.front());
+  QTest::mouseClick(chapters.viewport(), Qt::LeftButton, {}, chapters.visualItemRect(crashes.front()).center());
+  CHECK(session.time() == Instant::at(2_s));
+}
+
+TEST_CASE("F1 finds keys and signs, and explains the words of the panels") {
+  GalleryWindow one;
+  const test::MadeRun run("leader-election/first-election");
+  one.window.openRunFile(QString::fromStdString(run.path()));
+  one.press(Qt::Key_F1);
+  auto* help = one.window.findChild<QDialog*>();
+  REQUIRE(help != nullptr);
+  CHECK_FALSE(help->isModal());
+  const auto shows = [&](const char* text) {
+    return std::ranges::any_of(help->findChildren<QLabel*>(),
+                               [&](const QLabel* label) { return label->isVisible() && label->text().contains(text); });
+  };
+  CHECK_FALSE(shows("Step back, while it has the focus"));
+  CHECK((shows("Closes the window") && shows("Faint dot")));
+  help->findChild<QLineEdit*>()->setText("CRASH");
+  CHECK((shows("Crashes, pauses") && shows("Grey, crossed")));
+  CHECK_FALSE((shows("Closes the window") || shows("Faint dot")));
+  const auto& meaning = *help->findChild<QPlainTextEdit*>();
+  for (const auto& word : {std::pair("term", "at most one leader"), std::pair("success rate", "success_rate")}) {
+    help->findChild<QLineEdit*>()->setText(word.first);
+    REQUIRE(QTest::qWaitFor([&] { return meaning.isVisible(); }, test::kPatienceMs));
+    CHECK(meaning.toPlainText().contains(word.second));
+  }
+}
+
+TEST_CASE("a passage to be filmed is marked on the time line, and is never empty") {
+  GalleryWindow one;
+  const test::MadeRun run("leader-election/leader-crash");
+  one.window.openRunFile(QString::fromStdString(run.path()));
+  RunRoom& room = *one.window.room();
+  auto& line = *room.findChild<Timeline*>();
+  room.playback().toEnd();
+  CHECK(proposedPassage(room.session(), room.playback(), line.passage()) == TimeSpan{Instant::at(9500_ms), 500_ms});
+  const QPoint from(line.width() / 2, line.height() - 2), to(line.width() / 4, from.y());
+  QTest::mousePress(&line, Qt::LeftButton, Qt::ShiftModifier, from);
+  QTest::mouseMove(&line, to);
+  QTest::mouseRelease(&line, Qt::LeftButton, Qt::ShiftModifier, to);
+  const TimeSpan marked = proposedPassage(room.session(), room.playback(), line.passage());
+  CHECK(marked.from.since_start().seconds() == Approx(2.5).margin(0.2));
+  CHECK(marked.length.seconds() == Approx(2.5).margin(0.2));
+  QTest::mouseClick(&line, Qt::LeftButton, {}, from);
+  CHECK_FALSE(line.passage());
+}
+
+TEST_CASE(
+    "a panel that has the focus in a presentation has a good part of the screen, and leaves Escape to the window") {
+  GalleryWindow one;
+  const test::MadeRun run("circuit-breaker/first-trip");
+  one.window.openRunFile(QString::fromStdString(run.path()));
+  one.press(Qt::Key_F5);
+  REQUIRE(one.window.room()->bringToFront("breaker"));
+  test::letPass(1);
+  CHECK(one.window.focusWidget()->height() > one.window.height() / 4);
+  CHECK(one.window.menuBar()->isHidden());
+  one.press(Qt::Key_Escape);
+  CHECK_FALSE(one.window.menuBar()->isHidden());
+}
+
+TEST_CASE(
+    "the story stays scrolled in the next run, the same seed is no new run, and another scenario has its own panel") {
+  GalleryWindow one;
+  one.window.resize(1200, 520);
+  one.window.runScenario({"leader-election/first-election", 1, {}, {}});
+  REQUIRE(test::comes(one.opened));
+  const auto story = [&] { return one.window.room()->findChild<StoryPanel*>(); };
+  const auto bar = [&] { return story()->findChild<QScrollArea*>()->verticalScrollBar(); };
+  REQUIRE(QTest::qWaitFor([&] { return bar()->maximum() > 40; }, test::kPatienceMs));
+  bar()->setValue(40);
+  const auto lines = story()->findChildren<QLineEdit*>();
+  QLineEdit* seed = *std::ranges::find(lines, QString("Seed"), &QWidget::accessibleName);
+  const QSignalSpy wanted(story(), &StoryPanel::runWanted);
+  QTest::keyClick(seed, Qt::Key_Return);
+  CHECK(wanted.isEmpty());
+  seed->setText("2");
+  one.opened.clear();
+  QTest::keyClick(seed, Qt::Key_Return);
+  REQUIRE(test::comes(one.opened));
+  CHECK(QTest::qWaitFor([&] { return bar()->value() == 40; }, test::kPatienceMs));
+
+  one.opened.clear();
+  one.window.runScenario({"circuit-breaker/first-trip", 1, {}, {}});
+  REQUIRE(test::comes(one.opened));
+  CHECK(one.window.room()->sight().panel == "breaker");
+}
+
+TEST_CASE("a menu that has nothing in it cannot be opened") {
+  GalleryWindow one;
+  const auto check = [&] {
+    for (const QAction* menu : one.window.menuBar()->actions())
+      CHECK(menu->isEnabled() != QMenu::menuInAction(menu)->isEmpty());
+  };
+  one.window.showGallery();
+  check();
+  const test::MadeRun run("leader-election/first-election");
+  one.window.openRunFile(QString::fromStdString(run.path()));
+  check();
+}
+
+TEST_CASE("a variant ends with its own figures and leads to the next, and the last ends with what came of all") {
+  GalleryWindow one;
+  const auto watchToEnd = [&] {
+    RunSession& session = one.window.room()->session();
+    CHECK(session.isCovered());
+    REQUIRE(QTest::qWaitFor([&] { return !session.isRecording(); }, test::kPatienceMs));
+    one.window.room()->playback().toEnd();
+    const auto labels = one.window.room()->findChildren<QLabel*>();
+    return (*std::ranges::find(labels, QString("What happened last"), &QWidget::accessibleName))->text().toStdString();
+  };
+  one.window.runScenario({"sharding/add-a-shard", 1, {}, {}});
+  REQUIRE(test::comes(one.opened));
+  CHECK_THAT(watchToEnd(), Catch::Contains("Moved share of directory: 91%; mean latency"));
+  one.opened.clear();
+  one.press(Qt::Key_N, Qt::ShiftModifier);
+  REQUIRE(test::comes(one.opened));
+  CHECK_THAT(watchToEnd(), Catch::Contains("modulo moved 91% of the data and the ring 8.6%"));
+}
+
+TEST_CASE("no sentence of a story moves the stage on a laptop's screen") {
+  GalleryWindow one;
+  one.window.resize(1366, 768);
+  const test::MadeRun run("circuit-breaker/first-trip");
+  one.window.openRunFile(QString::fromStdString(run.path()));
+  RunRoom& room = *one.window.room();
+  test::letPass(1);
+  const int top = room.stage().y();
+  for (const run_file::Note& note : room.session().file().all_notes(100)) {
+    room.session().seekEvent(note.event);
+    test::letPass(1);
+    INFO(note.text);
+    CHECK(room.stage().y() == top);
+  }
 }
 
 }  // namespace

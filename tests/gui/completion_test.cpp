@@ -1,0 +1,65 @@
+#include "models/completion.h"
+
+#include <QAbstractItemView>
+#include <QCompleter>
+#include <QTest>
+#include <catch2/catch.hpp>
+
+#include "gui/texts.h"
+#include "views/code_edit.h"
+
+namespace orrery::gui {
+namespace {
+
+// At the place of the @.
+std::string offeredIn(QString text) {
+  const qsizetype cursor = text.indexOf(u'@');
+  QStringList all;
+  for (const Completion& one : completionsAt(text.remove(cursor, 1), cursor).all) all << one.text.trimmed();
+  return all.join(u' ').toStdString();
+}
+
+TEST_CASE("completion offers the keys of the section, kind, call or fault that the cursor is in") {
+  CHECK(offeredIn("title: A\nrun@") == "run_for:");
+  CHECK(offeredIn("network: { preset: lan, ba@ }") == "bandwidth:");
+  CHECK(offeredIn("system:\n  a:\n    arr@\n    kind: client\n") == "arrivals:");
+  CHECK(offeredIn("system:\n  a: { kind: client }\n\n  b: { kind: raft, arr@").empty());
+  CHECK(offeredIn("system:\n  a:\n    calls:\n      b: { retry: { max_attempts: 3 }, bre@") == "breaker:");
+  CHECK(offeredIn("system:\n  a:\n    calls:\n      b:\n        retry:\n          max_at@") == "max_attempts:");
+  CHECK(offeredIn("faults:\n  - { at: 1s, slow: a }\n  - { at: 2s, cra@") == "crash:");
+  CHECK(offeredIn("faults:\n- at: 1s\n  slow: a\n  fac@") == "factor:");
+}
+
+TEST_CASE("completion offers kinds, words, forms, groups and metrics as values") {
+  CHECK(offeredIn("system:\n  a:\n    kind: mqtt@") == "mqtt-broker mqtt-client");
+  CHECK(offeredIn("network:\n  preset: @") == "lan wan");
+  CHECK(offeredIn("system:\n  a: { kind: client, arrivals: cons@ }") == "constant");
+  CHECK(offeredIn("faults:\n  - { crash: @ }\nsystem:\n  a: { kind: client }\n  b: { kind: raft }") == "a b");
+  CHECK(offeredIn("expect:\n  - { metric: lost_m@") == "lost_messages");
+}
+
+TEST_CASE("completion leaves prose alone, and takes a text that breaks off anywhere") {
+  CHECK(offeredIn("story: >\n  It goes: { so\n  run@").empty());
+  CHECK(offeredIn("story: >\n  It goes: { so\nrun@") == "run_for:");
+  CHECK(offeredIn("# run@").empty());
+  CHECK(offeredIn("}]},: :\nrun@") == "run_for:");
+  const QString text = test::scenarioText("circuit-breaker/cascade");
+  for (qsizetype end = 0; end <= text.size(); ++end) REQUIRE(completionsAt(text.left(end), end).typed <= end);
+}
+
+TEST_CASE("typing narrows what is offered, and Return takes it") {
+  CodeEdit edit;
+  edit.show();
+  REQUIRE(QTest::qWaitForWindowActive(&edit));
+  edit.complete();
+  QAbstractItemView* offers = edit.findChild<QCompleter*>()->popup();
+  REQUIRE(offers->isVisible());
+  QTest::keyClicks(offers, "ru");
+  CHECK(offers->model()->rowCount() == 1);
+  QTest::keyClick(offers, Qt::Key_Return);
+  CHECK(edit.toPlainText().toStdString() == "run_for: ");
+  CHECK_FALSE(offers->isVisible());
+}
+
+}  // namespace
+}  // namespace orrery::gui
