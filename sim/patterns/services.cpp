@@ -97,7 +97,7 @@ const std::vector<NodeKind>& kinds() {
        .fields = QuorumStore::fields,
        .events = QuorumStore::events,
        .messages = message_types<QuorumWrite, QuorumWritten, QuorumRead, QuorumRow, RingTold, RingHeard, AskChange,
-                                 AskRows, QuorumRows, RowsTaken, ServiceAnswer>(),
+                                 ChangeTaken, AskRows, QuorumRows, RowsTaken, ServiceAnswer>(),
        .make = QuorumStore::make,
        .make_checkers = quorum_checkers,
        .contradiction = QuorumStore::contradiction,

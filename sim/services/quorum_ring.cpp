@@ -8,7 +8,8 @@
 namespace orrery {
 
 namespace {
-constexpr Name kRing{"quorum-ring"}, kRingAgain{"quorum-ring-again"}, kRepair{"quorum-repair"};
+constexpr Name kRing{"quorum-ring"}, kWantsToJoin{"quorum-wants-to-join"}, kRingAgain{"quorum-ring-again"},
+    kRepair{"quorum-repair"};
 constexpr Duration kAgain = Duration::milliseconds(200);
 constexpr Duration kBatchPatienceMin = Duration::seconds(1), kBatchPatienceMax = Duration::seconds(60);
 constexpr Bytes kStreamBatch = 1 << 20;
@@ -27,12 +28,18 @@ void QuorumStore::recall_ring(Context& ctx) {
   adopt(ctx, ring);
   // The node that changes the ring begins its step anew.
   if (ring_.changes == ctx.self()) tell(ctx);
+  if (const bool* wants = ctx.storage().read<bool>(kWantsToJoin)) {
+    wants_ = *wants;
+    ask_again(ctx);
+  }
 }
 
 void QuorumStore::adopt(Context& ctx, const QuorumRing& ring) {
+  if (ring.members != ring_.members) now_ = ring.members == ring_.next ? next_ : TokenRing(ring.members);
+  if (ring.next != ring_.next) next_ = TokenRing(ring.next);
   ring_ = ring;
-  now_ = TokenRing(ring_.members);
-  next_ = TokenRing(ring_.next);
+  last_older_ = last_number_;
+  older_open_ = open_;
   is_copying_ = false;
   unheard_.clear();
   streams_.clear();
@@ -52,7 +59,21 @@ void QuorumStore::keep_ring(Context& ctx, const QuorumRing& ring) {
 }
 
 void QuorumStore::on_order(Context& ctx, const Order& order) {
-  ctx.send(order.peer, AskChange{order.what == sharding::kAddShard});
+  orders_[order.peer] = order.what == sharding::kAddShard;
+  pass_orders_on(ctx);
+}
+
+void QuorumStore::pass_orders_on(Context& ctx) {
+  for (const auto& [node, joins] : orders_) ctx.send(node, AskChange{joins});
+  if (!orders_.empty()) ctx.reset_timer(order_timer_, kRingAgain, kAgain);
+}
+
+void QuorumStore::on_asked(Context& ctx, NodeId from, const AskChange& asked) {
+  const bool is_news = std::exchange(wants_, asked.joins) != asked.joins;
+  ctx.storage().write(kWantsToJoin, asked.joins);
+  disk_.wrote();
+  say_when_durable(ctx, {from, ChangeTaken{asked.joins}});
+  if (is_news) ask_again(ctx);
 }
 
 // One node at a time.
@@ -60,8 +81,8 @@ void QuorumStore::change(Context& ctx) {
   const NodeId self = ctx.self();
   const auto place = std::lower_bound(ring_.members.begin(), ring_.members.end(), self);
   const bool is_member = place != ring_.members.end() && *place == self;
-  const bool joins = *std::exchange(wants_, std::nullopt);
-  if (is_member == joins || (!joins && ring_.members.size() == 1)) return;
+  const bool joins = *wants_;
+  if (is_member == joins || (!joins && ring_.members.size() == 1)) return wants_.reset();
   QuorumRing ring = ring_;
   ring.next = ring_.members;
   const auto at = ring.next.begin() + (place - ring_.members.begin());
@@ -70,7 +91,6 @@ void QuorumStore::change(Context& ctx) {
   else
     ring.next.erase(at);
   ring.changes = self;
-  ctx.record(joins ? quorum::kJoins : quorum::kLeaves, kNoNode, ring_.epoch + 1);
   begin_step(ctx, std::move(ring));
 }
 
@@ -81,23 +101,31 @@ void QuorumStore::begin_step(Context& ctx, QuorumRing ring) {
 }
 
 void QuorumStore::tell(Context& ctx) {
-  for (const NodeId node : ctx.peers())
-    if (node != ctx.self()) unheard_.insert(node);
+  unheard_.insert(ctx.peers().begin(), ctx.peers().end());
   ask_again(ctx);
 }
 
 // Two changes that began at once have the same epoch. Neither gets past its first step without the other's node.
 void QuorumStore::on_told(Context& ctx, NodeId from, const QuorumRing& ring) {
-  if (ring.epoch == ring_.epoch && ring.changes > ring_.changes) return;
-  if (ring.epoch > ring_.epoch || (ring.epoch == ring_.epoch && ring.changes < ring_.changes)) {
-    const bool gives_way = ring_.changes == ctx.self() && !ring_.next.empty();
-    if (gives_way && !wants_) wants_ = is_among(ring_.next, ctx.self());
+  const auto is_newer = [](const QuorumRing& a, const QuorumRing& b) {
+    return std::pair(a.epoch, b.changes) > std::pair(b.epoch, a.changes);
+  };
+  if (is_newer(ring_, ring)) return say_when_durable(ctx, {from, RingTold{ring_}});
+  if (is_newer(ring, ring_)) {
     keep_ring(ctx, ring);
+    if (ring_.changes == ctx.self()) tell(ctx);  // it has lost its disk
   }
-  say_when_durable(ctx, {from, RingHeard{ring.epoch}});
+  say_heard(ctx);
+}
+
+// A write of the former ring goes to the former owners alone: it must have ended before their rows are copied.
+void QuorumStore::say_heard(Context& ctx) {
+  if (ring_.changes != kNoNode && (older_open_ == 0 || !waits_for_older_requests()))
+    say_when_durable(ctx, {ring_.changes, RingHeard{ring_.epoch}});
 }
 
 void QuorumStore::ask_again(Context& ctx) {
+  if (wants_ || !unheard_.empty()) ctx.reset_timer(ring_timer_, kRingAgain, kAgain);
   if (wants_ && ring_.next.empty() && unheard_.empty()) return change(ctx);
   for (const NodeId node : unheard_) {
     if (is_copying_)
@@ -105,7 +133,6 @@ void QuorumStore::ask_again(Context& ctx) {
     else
       say_when_durable(ctx, {node, RingTold{ring_}});
   }
-  if (wants_ || !unheard_.empty()) ctx.reset_timer(ring_timer_, kRingAgain, kAgain);
 }
 
 // Everybody has heard, or everybody's rows are where they are to be: the next step.
@@ -123,9 +150,9 @@ void QuorumStore::on_heard(Context& ctx, NodeId from, const RingHeard& heard) {
                is_among(ring.members, ctx.self()) ? 1 : 0);
   } else {
     is_copying_ = true;
+    ctx.record(is_among(ring_.next, ctx.self()) ? quorum::kJoins : quorum::kLeaves, kNoNode, ring_.epoch);
     record_changing_arcs(ctx, sharding::kMoveOrdered);
-    unheard_.insert(ctx.peers().begin(), ctx.peers().end());
-    return ask_again(ctx);
+    return tell(ctx);
   }
   begin_step(ctx, std::move(ring));
 }
@@ -141,8 +168,8 @@ void QuorumStore::record_changing_arcs(Context& ctx, const DomainEvent& event) c
 }
 
 // Asked again and again while rows are copied. A batch may take long on a full link: it is sent again ever more rarely.
-void QuorumStore::copy_rows(Context& ctx, std::int64_t epoch) {
-  if (epoch != ring_.epoch) return;
+void QuorumStore::copy_rows(Context& ctx, NodeId from, std::int64_t epoch) {
+  if (epoch != ring_.epoch) return say_when_durable(ctx, {from, RingTold{ring_}});
   drop_old_markers(ctx);
   for (auto open = streams_.begin(); open != streams_.end();) {
     Stream& stream = open->second;

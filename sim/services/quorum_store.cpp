@@ -67,12 +67,19 @@ QuorumStore::QuorumStore(const ParameterValues& values)
       repair_every_(values.has("repair") ? values.duration("repair") : Duration()) {}
 
 void QuorumStore::on_start(Context& ctx) {
-  on_restart(ctx);
+  recall(ctx);
   if (ctx.position() > 0) return;
   for (const ShardMap::Entry& arc : now_.arcs()) ctx.record(sharding::kPlaced, arc.owner, arc.range.from, arc.range.to);
 }
 
 void QuorumStore::on_restart(Context& ctx) {
+  recall(ctx);
+  // Its disk may be a new one. A node that has a newer ring answers with it.
+  for (const NodeId node : ctx.peers())
+    if (ring_.epoch == 0 && node != ctx.self()) ctx.send(node, RingTold{ring_});
+}
+
+void QuorumStore::recall(Context& ctx) {
   last_number_ = ctx.clock().nanoseconds();  // no answer from before a crash is taken for one of now
   for (std::size_t i = 0; i < ctx.storage().length(kRows); ++i) take(ctx.storage().entry<QuorumWrite>(kRows, i));
   recall_ring(ctx);
@@ -99,15 +106,15 @@ void QuorumStore::on_message(Context& ctx, const Envelope& envelope) {
       },
       [&](const RingTold& told) { on_told(ctx, from, told.ring); },
       [&](const RingHeard& heard) { on_heard(ctx, from, heard); },
-      [&](const AskRows& asked) { copy_rows(ctx, asked.epoch); },
+      [&](const AskRows& asked) { copy_rows(ctx, from, asked.epoch); },
       [&](const QuorumRows& rows) {
         take_rows(ctx, from, *rows.rows);
         if (rows.epoch > 0) say_when_durable(ctx, {from, RowsTaken{rows.epoch, rows.rows->back().key}});
       },
       [&](const RowsTaken& taken) { on_rows_taken(ctx, from, taken); },
-      [&](const AskChange& asked) {
-        wants_ = asked.joins;
-        ask_again(ctx);
+      [&](const AskChange& asked) { on_asked(ctx, from, asked); },
+      [&](const ChangeTaken& taken) {
+        if (orders_.contains(from) && orders_.at(from) == taken.joins) orders_.erase(from);
       });
 }
 
@@ -155,6 +162,7 @@ void QuorumStore::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
   request.to = call.from;
   request.operation = call.operation;
   request.number = ++last_number_;
+  ++open_;
   request.timer = ctx.set_timer(kLate, std::min(timeout_, call.left));
   timeouts_.set(table_key(request.timer), slot);
   const std::int64_t key = call.operation.key;
@@ -194,7 +202,8 @@ void QuorumStore::end(Context& ctx, std::uint32_t slot, const Result& result) {
   const bool is_write = request.operation.what != client_history::kGet;
   if (timeouts_.take(table_key(request.timer))) ctx.cancel_timer(request.timer);
   ctx.send(request.from, ServiceAnswer{.to = request.to, .result = result, .has_effect = is_write});
-  request.number = 0;
+  --open_;
+  if (std::exchange(request.number, 0) <= last_older_ && --older_open_ == 0) say_heard(ctx);
   requests_.release(slot);
 }
 
@@ -207,6 +216,7 @@ void QuorumStore::send_after(Context& ctx, NodeId to, const Distribution& time, 
 
 void QuorumStore::on_timer(Context& ctx, TimerId timer) {
   if (const auto slot = timeouts_.take(table_key(timer))) return end(ctx, *slot, AnswerStatus::failed);
+  if (timer == order_timer_) return pass_orders_on(ctx);
   if (timer == ring_timer_) return ask_again(ctx);
   if (timer == repair_timer_) return repair(ctx);
   const auto place = delays_.take(table_key(timer));

@@ -102,6 +102,12 @@ struct AskChange {
   bool joins = false;
   void describe(Description& out) const { out.add("joins", joins); }
 };
+struct ChangeTaken {
+  static constexpr Name name{"ChangeTaken"};
+  static constexpr MessageLook look = MessageLook::reply;
+  bool joins = false;
+  void describe(Description& out) const { out.add("joins", joins); }
+};
 struct AskRows {
   static constexpr Name name{"AskRows"};
   std::int64_t epoch = 0;
@@ -165,6 +171,8 @@ class QuorumStore : public Node {
   virtual std::int64_t needed(bool is_write) const { return is_write ? writes_ : reads_; }
   // Whether writes go to the owners of a ring that is to come as well.
   virtual bool writes_to_both() const { return true; }
+  // Whether a step of the ring waits for the requests that began before it.
+  virtual bool waits_for_older_requests() const { return true; }
 
  private:
   struct Row {
@@ -184,7 +192,8 @@ class QuorumStore : public Node {
   // Something that is sent after the time that it takes, or that is durable.
   struct Later {
     NodeId to = kNoNode;
-    std::variant<QuorumWrite, QuorumWritten, QuorumRead, QuorumRow, RingTold, RingHeard, RowsTaken> message;
+    std::variant<QuorumWrite, QuorumWritten, QuorumRead, QuorumRow, RingTold, RingHeard, RowsTaken, ChangeTaken>
+        message;
   };
   // The rows that another node gains, sent in the order of their keys.
   struct Stream {
@@ -193,6 +202,7 @@ class QuorumStore : public Node {
     Duration patience;                          // after which that batch is sent again
   };
 
+  void recall(Context& ctx);
   void on_call(Context& ctx, NodeId from, const ServiceCall& call);
   void on_answer(Context& ctx, NodeId from, std::uint32_t slot, std::int64_t number, const Row& row);
   void end(Context& ctx, std::uint32_t slot, const Result& result);
@@ -204,6 +214,9 @@ class QuorumStore : public Node {
 
   // Of a ring that changes, and of repairs: quorum_ring.cpp.
   void recall_ring(Context& ctx);
+  void pass_orders_on(Context& ctx);
+  void on_asked(Context& ctx, NodeId from, const AskChange& asked);
+  void say_heard(Context& ctx);
   void change(Context& ctx);
   void adopt(Context& ctx, const QuorumRing& ring);
   void begin_step(Context& ctx, QuorumRing ring);
@@ -212,7 +225,7 @@ class QuorumStore : public Node {
   void on_told(Context& ctx, NodeId from, const QuorumRing& ring);
   void keep_ring(Context& ctx, const QuorumRing& ring);
   void on_heard(Context& ctx, NodeId from, const RingHeard& heard);
-  void copy_rows(Context& ctx, std::int64_t epoch);
+  void copy_rows(Context& ctx, NodeId from, std::int64_t epoch);
   bool send_batch(Context& ctx, NodeId to, Stream& stream);
   void on_rows_taken(Context& ctx, NodeId from, const RowsTaken& taken);
   void ask_again(Context& ctx);
@@ -230,11 +243,14 @@ class QuorumStore : public Node {
 
   QuorumRing ring_;
   TokenRing now_, next_;
-  std::optional<bool> wants_;         // to join (true) or to leave
-  std::set<NodeId> unheard_;          // of the node that changes the ring: who has not answered
-  bool is_copying_ = false;           // what they are asked for are rows
-  std::map<NodeId, Stream> streams_;  // of this step of the ring, until their last row has arrived
-  TimerId ring_timer_, repair_timer_;
+  std::optional<bool> wants_;               // to join (true) or to leave, until that is done
+  std::set<NodeId> unheard_;                // of the node that changes the ring: who has not answered
+  bool is_copying_ = false;                 // what they are asked for are rows
+  std::map<NodeId, Stream> streams_;        // of this step of the ring, until their last row has arrived
+  std::map<NodeId, bool> orders_;           // an operator's, until their nodes have them: whether to join
+  std::int64_t open_ = 0, older_open_ = 0;  // requests; those of them that began before this step of the ring
+  std::int64_t last_older_ = 0;             // the number of the last one that did
+  TimerId order_timer_, ring_timer_, repair_timer_;
 
   std::map<std::int64_t, Row> rows_;
   std::map<std::int64_t, std::int64_t> dropped_;  // markers, by key their versions: only to tell of rows that return

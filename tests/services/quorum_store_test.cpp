@@ -70,6 +70,14 @@ class WritesToOldOwners final : public QuorumStore {
   bool writes_to_both() const override { return false; }
 };
 
+class CopiesAtOnce final : public QuorumStore {
+ public:
+  using QuorumStore::QuorumStore;
+
+ protected:
+  bool waits_for_older_requests() const override { return false; }
+};
+
 class WaitsForOne final : public QuorumStore {
  public:
   using QuorumStore::QuorumStore;
@@ -89,11 +97,13 @@ TEST_CASE("a coordinator that does not wait for its quorum is caught") {
   CHECK(broken<WaitsForOne>("store", scenario(2, 2)) == Names{"quorum-reads"});
 }
 
-TEST_CASE("nodes that are told to join and leave at the same instant do so one after the other") {
+TEST_CASE("nodes that are told to join and leave at the same instant do so one after the other, whoever crashes") {
   const std::string text = changing_ring(R"(faults:
   - { at: 2s, add-shard: store-6 }
   - { at: 2s, add-shard: store-5 }
   - { at: 2s, remove-shard: store-2 }
+  - { at: 1900ms, crash: store-5, for: 300ms }
+  - { at: 2300ms, crash: store-6, for: 100ms }
 expect:
   - { invariants: all }
   - { state: ring_share, of: store-2, is: 0, during: 19s..20s }
@@ -120,6 +130,25 @@ TEST_CASE("a ring that sends no writes to a joining node is caught") {
   const std::string text = changing_ring("faults: [{ at: 2s, add-shard: store-5 }]", "copies: 3, reads: 1, writes: 3");
   CHECK(broken<QuorumStore>("store", text, true).empty());
   CHECK(broken<WritesToOldOwners>("store", text) == Names{"quorum-reads"});
+}
+
+TEST_CASE("a ring that copies rows while writes to their old owners are on their way is caught") {
+  const std::string text = changing_ring("faults: [{ at: 100ms, add-shard: store-5 }]",
+                                         "reads: 1, writes: 3, time: { write: uniform 200ms..300ms }");
+  std::size_t caught = 0;
+  for (std::uint64_t seed = 1; seed <= 5; ++seed) {
+    CHECK(broken<QuorumStore>("store", text, true, seed).empty());
+    caught += broken<CopiesAtOnce>("store", text, false, seed).size();
+  }
+  CHECK(caught > 0);
+}
+
+TEST_CASE("a node that loses its disk learns the ring from the others, and a join comes to its end") {
+  for (const std::string node : {"store-3", "store-5"})
+    check_expectations(changing_ring("faults: [{ at: 2s, add-shard: store-5 }, { at: 2300ms, crash: " + node +
+                                     ", for: 100ms, disk: lose }]\n"
+                                     "expect: [{ event: ring_changed, of: store-5, after: 2400ms, within: 10s }]"),
+                       1);
 }
 
 }  // namespace orrery::test
