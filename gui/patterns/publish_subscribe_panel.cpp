@@ -45,7 +45,7 @@ QString countText(const Subscription& subscription, Mishap::What what, Instant u
   std::set<std::int64_t> messages;
   std::size_t count = 0;
   for (const Mishap& mishap : subscription.mishaps)
-    if (mishap.what == what && mishap.time <= until &&
+    if (mishap.what == what && mishap.since <= until &&
         (what != Mishap::What::triedAgain || messages.insert(mishap.operation).second))
       ++count;
   return count == 0 ? QString() : QStringLiteral("%1 %2").arg(count).arg(wordOf(what));
@@ -141,7 +141,7 @@ void PublishSubscribePanel::selectNextMishap() {
   std::ranges::stable_sort(all, {}, &Mishap::what);
   std::set<std::int64_t> known;
   std::erase_if(
-      all, [&](const Mishap& one) { return one.time > session().seenUntil() || !known.insert(one.operation).second; });
+      all, [&](const Mishap& one) { return one.since > session().seenUntil() || !known.insert(one.operation).second; });
   if (all.empty()) return;
   auto next = std::ranges::find(all, message_.value_or(0), &Mishap::operation);
   if (next == all.end() || ++next == all.end()) next = all.begin();
@@ -157,7 +157,7 @@ QString PublishSubscribePanel::headline() const {
   for (const Subscription& one : history_.subscriptions()) {
     std::optional<Mishap::What> worst;
     for (const Mishap& mishap : one.mishaps)
-      if (mishap.operation == message_ && mishap.time <= session().seenUntil())
+      if (mishap.operation == message_ && mishap.since <= session().seenUntil())
         worst = std::min(mishap.what, worst.value_or(mishap.what));
     if (worst) fates << tr("%1 for %2").arg(wordOf(*worst), qt(one.group));
   }
@@ -225,7 +225,8 @@ void PublishSubscribePanel::paintMishaps(QPainter& painter, const TimelineAxis& 
         what == Mishap::What::triedAgain ? Look::instance().slow() : Look::instance().of(Standing::refusing);
     double painted = -2;
     for (const Mishap& mishap : subscription.mishaps)
-      if (const double x = axis.xOf(mishap.time); mishap.what == what && x >= painted + 1 && x <= axis.width()) {
+      if (const double x = axis.xOf(mishap.time);
+          mishap.what == what && mishap.since <= session().seenUntil() && x >= painted + 1 && x <= axis.width()) {
         painter.fillRect(QRectF(x - s, top + 2 * s, 2.5 * s, (kOwnerHeight - 4) * s), colour);
         painted = x;
       }
@@ -350,7 +351,8 @@ void PublishSubscribePanel::paintGutter(QPainter& painter, const QRect& visible)
   double top = wayHeight();
   for (const Subscription& one : history_.subscriptions()) {
     line(top + 4 * s, 16 * s, qt(one.group), look.ink(), look.figures(12));
-    line(top + 21 * s, 14 * s, tr("up to %1 waiting").arg(mostBehind(one)), look.quietInk(), look.words(10));
+    if (!session().isCovered())
+      line(top + 21 * s, 14 * s, tr("up to %1 waiting").arg(mostBehind(one)), look.quietInk(), look.words(10));
     double row = top + kBacklogHeight * s;
     for (const Mishap::What what : kindsOf(one)) {
       line(row, kOwnerHeight * s, countText(one, what, session().seenUntil()), look.of(Tone::failing), look.words(11));
@@ -392,7 +394,7 @@ TimeView::Hit PublishSubscribePanel::hitAt(const QPointF& at) {
       const Mishap nearest = std::ranges::min(one.mishaps, {}, [&](const Mishap& mishap) {
         return std::pair(mishap.what != kinds[kind], std::abs((mishap.time - time).seconds()));
       });
-      return nearest.time > session().seenUntil() ? Hit() : hitOn(nearest.operation, wordOf(nearest.what));
+      return nearest.since > session().seenUntil() ? Hit() : hitOn(nearest.operation, wordOf(nearest.what));
     }
     if (at.y() < rows) {
       for (const Rebalance& rebalance : one.rebalances)

@@ -308,8 +308,11 @@ void ShardingPanel::paintGutter(QPainter& painter, const QRect& visible) {
   const QString longest = qt(to_text(longestWait()));
   painter.setPen(look.quietInk());
   painter.setFont(look.words(10));
-  painter.drawText(QRectF(6 * s, waitsTop(), visible.width(), waitsHeight()), Qt::AlignVCenter | Qt::TextDontClip,
-                   (hasFailed ? tr("users fail (red) and\nwait, up to %1") : tr("users wait,\nup to %1")).arg(longest));
+  painter.drawText(
+      QRectF(6 * s, waitsTop(), visible.width(), waitsHeight()), Qt::AlignVCenter | Qt::TextDontClip,
+      session().isCovered()
+          ? tr("users wait, or\nfail (red)")
+          : (hasFailed ? tr("users fail (red) and\nwait, up to %1") : tr("users wait,\nup to %1")).arg(longest));
 }
 
 TimeView::Hit ShardingPanel::hitAt(const QPointF& at) {

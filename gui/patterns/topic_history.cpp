@@ -45,6 +45,7 @@ bool TopicHistory::readOn(std::size_t count) {
     if (record.id > file_.last()) break;
     read_ = record.id;
     if (is_traffic(record.kind) || record.kind == RecordKind::state || record.node == kNoNode) continue;
+    if (record.time - searched_ > bucket_ * std::int64_t{kBuckets / 100}) findLost(searched_ = record.time);
     records_.push_back(record);
     if (const auto message = messageOf(record)) firstEvents_.try_emplace(*message, record.id);
     if (record.kind == RecordKind::event || record.kind == RecordKind::crashed) follow(record);
@@ -52,7 +53,7 @@ bool TopicHistory::readOn(std::size_t count) {
   }
   if (!events.empty() && read_ < file_.last()) return true;
   fillTo(file_.reached());
-  findLost();
+  findLost(file_.reached());
   return false;
 }
 
@@ -65,7 +66,7 @@ Subscription& TopicHistory::subscriptionOf(NodeId member) {
 void TopicHistory::followMishaps(const Record& record) {
   using enum Mishap::What;
   const auto& nodes = file_.info().nodes;
-  const bool isRetry = record.name == kTakenBack.id() || record.name == kWorkFailed.id() ||
+  const bool isRetry = ((record.name == kHandedOut.id() || record.name == kWorkFailed.id()) && record.b > 1) ||
                        (record.name == kSentOn.id() && record.c == 1);
   for (Subscription& one : subscriptions_) {
     one.account.on_record(record);
@@ -79,11 +80,15 @@ void TopicHistory::followMishaps(const Record& record) {
 }
 
 // A message that seems lost may yet be done while the run goes on.
-void TopicHistory::findLost() {
+void TopicHistory::findLost(Instant now) {
   for (Subscription& one : subscriptions_) {
+    std::map<std::int64_t, Instant> since;
+    for (const Mishap& mishap : one.mishaps)
+      if (mishap.what == Mishap::What::lost) since[mishap.operation] = mishap.since;
     std::erase_if(one.mishaps, [](const Mishap& mishap) { return mishap.what == Mishap::What::lost; });
     for (const DeliveryAccount::Message* message : one.account.lost())
-      one.mishaps.push_back({Mishap::What::lost, message->operation, message->published});
+      one.mishaps.push_back({Mishap::What::lost, message->operation, message->published,
+                             since.try_emplace(message->operation, now).first->second});
     std::ranges::stable_sort(one.mishaps, {}, &Mishap::time);
   }
 }

@@ -33,14 +33,15 @@ struct Mishap {
   enum class What { lost, doneAgain, outOfOrder, putAside, triedAgain };  // the worst first
   What what;
   std::int64_t operation;
-  Instant time;  // when that happened; of a lost message, when it was published
+  Instant time;          // when that happened; of a lost message, when it was published
+  Instant since = time;  // from when on it is true; of a lost message up to a hundredth of the run later
 };
 
 struct Subscription {
   std::string group;
   pubsub::DeliveryAccount account;
   std::string topic = {};            // the group of its brokers, once that is known
-  std::vector<Mishap> mishaps = {};  // by time; lost ones once all that the file holds is read
+  std::vector<Mishap> mishaps = {};  // by time
   std::vector<Rebalance> rebalances = {};
   std::map<std::int32_t, std::vector<OwnedPiece>> partitions = {};  // from the first owner of each on
   std::vector<std::int32_t> behind =
@@ -73,7 +74,7 @@ class TopicHistory {
   void follow(const Record& record);
   void followHandOuts(const Record& record);
   void followMishaps(const Record& record);
-  void findLost();
+  void findLost(Instant now);
   Subscription& add(const std::string& group);
   Subscription& subscriptionOf(NodeId member);
   void own(const Record& record, std::int32_t partition, NodeId owner);
@@ -83,6 +84,7 @@ class TopicHistory {
   const run_file::RunFile& file_;
   Duration bucket_;
   RecordId read_{};
+  Instant searched_;  // when lost messages were looked for last
   std::vector<Subscription> subscriptions_;
   std::vector<Record> records_;                                       // that ways are made of
   std::map<std::int64_t, RecordId> firstEvents_;                      // by operation

@@ -14,7 +14,7 @@ Branches::~Branches() = default;
 
 int Branches::run(const RunOrder& order) {
   auto trunk = std::make_unique<Branch>();
-  trunk->name = tr("as it was");
+  trunk->name = order.variant.isEmpty() ? tr("as it was") : tr("variant %1").arg(order.variant);
   trunk->order = order;
   const int number = add(std::move(trunk));
   start(number);

@@ -68,7 +68,7 @@ void ChaptersView::followMoment() {
     auto* chapter = new QListWidgetItem(qt(to_text(note.time)) + "   " + told, this);
     if (count() == kMost) chapter->setText(tr("The story goes on under \"Every event\", with \"Story only\""));
     chapter->setFont(look.words(12));
-    chapter->setForeground(note.tone == Tone::down || note.tone == Tone::paused ? look.ink() : look.of(note.tone));
+    chapter->setForeground(look.ofSentence(note.tone));
   }
   setCurrentRow(std::min(seen, countUpTo(session_.event())) - 1);
   if (currentRow() < 0) scrollToTop();

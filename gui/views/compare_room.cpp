@@ -164,7 +164,7 @@ void CompareRoom::showSentence(std::size_t at) {
   sides_[at].sentence->setText(
       note == nullptr ? QString()
                       : QStringLiteral("<span style='color:%1'>%2</span>&nbsp; <span style='color:%3'>%4</span>")
-                            .arg(look.quietInk().name(), qt(to_text(note->time)), look.of(note->tone).name(),
+                            .arg(look.quietInk().name(), qt(to_text(note->time)), look.ofSentence(note->tone).name(),
                                  qt(note->text).toHtmlEscaped()));
 }
 
@@ -179,7 +179,7 @@ void CompareRoom::fillStory(std::size_t at, const RunsCompared::Side& found) {
     auto* item = new QListWidgetItem(
         QStringLiteral("%1  %2").arg(qt(to_text(note.time)), sentenceOf(note.who, note.text)), &list);
     item->setData(kEventRole, static_cast<qulonglong>(note.event));
-    item->setForeground(note.tone == Tone::plain ? Look::instance().ink() : Look::instance().of(note.tone));
+    item->setForeground(Look::instance().ofSentence(note.tone));
     item->setToolTip(tr("A click goes there in both runs"));
   }
 }

@@ -33,6 +33,8 @@ class Look final : public QObject {
   QColor hairline() const;
   QColor of(Standing standing) const;
   QColor of(Tone tone) const;
+  // Of a sentence of the story. That a node is gone is what a story turns on: no quiet ink for it.
+  QColor ofSentence(Tone tone) const { return tone == Tone::down || tone == Tone::paused ? ink() : of(tone); }
   QColor slow() const;  // reddish purple
   // Terms, epochs and generations turn through a fixed sequence of hues.
   QColor ofTerm(std::int64_t term) const;

@@ -409,9 +409,7 @@ void RunRoom::showSentence() {
         QStringLiteral("<span style='color:%1'>%2</span>").arg(quiet, tr("Nothing has happened yet. Space plays.")));
     return;
   }
-  // That somebody is gone is what a story turns on: no quiet ink here.
-  const bool isQuiet = note->tone == Tone::down || note->tone == Tone::paused;
-  say(note->time, isQuiet ? look.ink() : look.of(note->tone), QString::fromStdString(note->text));
+  say(note->time, look.ofSentence(note->tone), QString::fromStdString(note->text));
 }
 
 void RunRoom::savePicture() {

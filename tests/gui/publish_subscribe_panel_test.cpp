@@ -58,12 +58,12 @@ TEST_CASE("a click on a backlog shows the way of a message from close by, and Es
 }
 
 TEST_CASE("messages that will be lost are not given away while what lies ahead is covered") {
-  OnTopics on("commit-before-or-after", "before");
+  OnTopics on("away-for-too-long", "short");
   on.session->setCovered(true);
-  on.session->seek(Instant::at(5_s));
+  on.session->seek(Instant::at(15_s));  // they wait, and none is too old yet
   QTest::keyClick(&on.panel, Qt::Key_M);
   CHECK_FALSE(on.panel.textEquivalent().contains("lost"));
-  on.session->setCovered(false);
+  on.session->seek(Instant::at(25_s));
   CHECK(on.panel.textEquivalent().contains("lost"));
 }
 
