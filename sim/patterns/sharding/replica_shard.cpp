@@ -204,7 +204,7 @@ void ReplicaShard::follow(Context& ctx) {
 }
 
 void ReplicaShard::on_map(Context& ctx, const MapTold& told) {
-  if (role() != Role::leader) return;
+  if (role() != Role::leader || !told.is_of_use_after(heard_to_)) return;
   heard_to_ = told.epoch;
   if (told.is_whole()) is_new_life_ = false;
   const bool is_first = store_.map().is_empty() && told.is_whole();

@@ -66,9 +66,10 @@ void ShardRouter::on_message(Context& ctx, const Envelope& envelope) {
       envelope, [&](const ServiceCall& call) { on_call(ctx, envelope.from(), call); },
       [&](const ServiceAnswer& answer) { caller_.on_answer(ctx, answer); },
       [&](const MapTold& told) {
+        if (!told.is_of_use_after(heard_to_)) return;
         keyspace_ = told.keyspace;
         heard_to_ = std::max(heard_to_, told.epoch);
-        if (map_.is_empty() && told.is_whole()) map_ = *told.map;
+        if (map_.is_empty()) map_ = *told.map;
         told.for_each([&](const ShardMap::Entry& entry) { map_.learn(entry); });
         if (!has_believed_ && map_.epoch() == told.epoch) map_ = *told.map;
         ctx.expose(kMapEpoch, map_.epoch());

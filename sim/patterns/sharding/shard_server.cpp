@@ -130,6 +130,7 @@ std::int64_t ShardServer::middle_of(Range range) const {
 void ShardServer::ask_soon(Context& ctx) { ctx.reset_timer(ask_timer_, kAskAgain, kAskSoon); }
 
 void ShardServer::on_map(Context& ctx, const MapTold& told) {
+  if (!told.is_of_use_after(heard_to_)) return;
   is_new_life_ = false;
   heard_to_ = std::max(heard_to_, told.epoch);
   if (!map_.is_empty()) {
@@ -137,7 +138,6 @@ void ShardServer::on_map(Context& ctx, const MapTold& told) {
     if (map_.epoch() == told.epoch) map_ = *told.map;
     return;
   }
-  if (!told.is_whole()) return;
   is_weight_old_ = true;
   keyspace_ = told.keyspace;
   map_ = *told.map;

@@ -37,6 +37,8 @@ struct MapTold {
   std::shared_ptr<const ShardMap> map = {};                          // at that epoch
   std::shared_ptr<const std::vector<ShardMap::Entry>> changes = {};  // none: the whole map is sent
   bool is_whole() const { return changes == nullptr; }
+  // Changes mean nothing to a reader that has heard no map: it has crashed since it asked for them.
+  bool is_of_use_after(std::int64_t heard_to) const { return is_whole() || heard_to > 0; }
   template <class Act>
   void for_each(Act act) const {
     if (is_whole())

@@ -69,6 +69,14 @@ TEST_CASE("shards that move their data under load break nothing, and put every c
   CHECK(broken<Shard>("shard", under_load(), true).empty());
 }
 
+TEST_CASE("changes of the map that reach a router or a shard after its restart do no harm") {
+  const std::string text = under_load(R"(  - { at: 0s, delay: directory -> router and shard, by: 60ms }
+  - { every: 170ms, crash: any router, for: 1ms }
+  - { every: 430ms, crash: any shard, for: 1ms }
+)");
+  for (std::uint64_t seed = 1; seed <= 10; ++seed) CHECK(broken<Shard>("shard", text, false, seed).empty());
+}
+
 TEST_CASE("a hundred seeds of random faults while data moves lose nothing") {
   const std::string text = under_load(kNemesis);
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
