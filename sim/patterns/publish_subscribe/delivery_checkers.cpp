@@ -208,12 +208,14 @@ void NoneLeftOut::on_batch(const RecordBatch& batch) {
   }
 }
 
+// A message that outlived a crash of the topic without a sync was never told as stored, and is not judged.
 void NoneLeftOut::hand_out(const Record& handed_out, std::int64_t& next) {
+  if (!offsets_.contains(handed_out.a)) return;
   const std::int64_t offset = offsets_[handed_out.a];
   if (offset < next) return;
   exercise();
   for (std::int64_t passed = next; next >= 0 && passed < offset; ++passed)
-    if (!expired_.contains(passed))
+    if (published_.contains(passed) && !expired_.contains(passed))
       violate(handed_out, fmt::format("message {} is handed out to {}, and message {} before it never was",
                                       handed_out.a, subscribers_.name(handed_out.peer), published_[passed]));
   next = offset + 1;

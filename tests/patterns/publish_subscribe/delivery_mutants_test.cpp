@@ -400,4 +400,18 @@ TEST_CASE("a consumer that does not keep to the order of the log is caught") {
   CHECK(holds(broken_by<HasFavourites>("mailer"), "partition-order"));
 }
 
+TEST_CASE("a message that outlives a crash of its topic without a sync is not taken for one that was left out") {
+  const std::string text = R"(orrery: 1
+title: The topic crashes again and again
+run_for: 10s
+system:
+  shop: { kind: publisher, publishes_to: orders, arrivals: poisson rate=2000/s }
+  orders: { kind: topic }
+  packer: { kind: subscriber, subscribes_to: orders, service_time: 100us }
+faults:
+  - { every: 2300ms, crash: orders, for: 1ms }
+)";
+  for (std::uint64_t seed = 1; seed <= 8; ++seed) CHECK(broken<HandoutTopic>("orders", text, false, seed).empty());
+}
+
 }  // namespace orrery::test
