@@ -8,8 +8,8 @@
 namespace orrery {
 
 namespace {
-constexpr Name kRing{"quorum-ring"}, kWantsToJoin{"quorum-wants-to-join"}, kRingAgain{"quorum-ring-again"},
-    kRepair{"quorum-repair"};
+constexpr Name kRing{"quorum-ring"}, kRingOrders{"quorum-orders"}, kWantsToJoin{"quorum-wants-to-join"},
+    kRingAgain{"quorum-ring-again"}, kRepair{"quorum-repair"};
 constexpr Duration kAgain = Duration::milliseconds(200);
 constexpr Duration kBatchPatienceMin = Duration::seconds(1), kBatchPatienceMax = Duration::seconds(60);
 constexpr Bytes kStreamBatch = 1 << 20;
@@ -28,6 +28,8 @@ void QuorumStore::recall_ring(Context& ctx) {
   adopt(ctx, ring);
   // The node that changes the ring begins its step anew.
   if (ring_.changes == ctx.self()) tell(ctx);
+  if (const auto* orders = ctx.storage().read<std::map<NodeId, bool>>(kRingOrders)) orders_ = *orders;
+  pass_orders_on(ctx);
   if (const bool* wants = ctx.storage().read<bool>(kWantsToJoin)) {
     wants_ = *wants;
     ask_again(ctx);
@@ -60,7 +62,14 @@ void QuorumStore::keep_ring(Context& ctx, const QuorumRing& ring) {
 
 void QuorumStore::on_order(Context& ctx, const Order& order) {
   orders_[order.peer] = order.what == sharding::kAddShard;
+  keep_orders(ctx);
   pass_orders_on(ctx);
+}
+
+void QuorumStore::keep_orders(Context& ctx) {
+  ctx.storage().write(kRingOrders, orders_);
+  disk_.wrote();
+  disk_.begin_sync(ctx);
 }
 
 void QuorumStore::pass_orders_on(Context& ctx) {
@@ -178,6 +187,11 @@ void QuorumStore::copy_rows(Context& ctx, NodeId from, std::int64_t epoch) {
     open = is_due && !send_batch(ctx, open->first, stream) ? streams_.erase(open) : std::next(open);
   }
   if (streams_.empty()) ctx.send(ring_.changes, RingHeard{epoch, true});
+}
+
+// The batch that was on its way is lost for sure.
+void QuorumStore::on_reset(Context&, NodeId peer) {
+  if (const auto stream = streams_.find(peer); stream != streams_.end()) stream->second.patience = {};
 }
 
 // False where no row is left that the node gains.

@@ -81,6 +81,7 @@ void QuorumStore::on_restart(Context& ctx) {
 
 void QuorumStore::recall(Context& ctx) {
   last_number_ = ctx.clock().nanoseconds();  // no answer from before a crash is taken for one of now
+  first_number_ = last_number_ + 1;
   for (std::size_t i = 0; i < ctx.storage().length(kRows); ++i) take(ctx.storage().entry<QuorumWrite>(kRows, i));
   recall_ring(ctx);
   plan_repair(ctx);
@@ -114,7 +115,10 @@ void QuorumStore::on_message(Context& ctx, const Envelope& envelope) {
       [&](const RowsTaken& taken) { on_rows_taken(ctx, from, taken); },
       [&](const AskChange& asked) { on_asked(ctx, from, asked); },
       [&](const ChangeTaken& taken) {
-        if (orders_.contains(from) && orders_.at(from) == taken.joins) orders_.erase(from);
+        if (orders_.contains(from) && orders_.at(from) == taken.joins) {
+          orders_.erase(from);
+          keep_orders(ctx);
+        }
       });
 }
 
@@ -184,6 +188,8 @@ void QuorumStore::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
 }
 
 void QuorumStore::on_answer(Context& ctx, NodeId from, std::uint32_t slot, std::int64_t number, const Row& row) {
+  // The slot of a request from before a crash need not exist.
+  if (number < first_number_) return;
   Request& request = requests_[slot];
   if (request.number != number) return;
   if (row.version > request.latest.version) request.latest = row;

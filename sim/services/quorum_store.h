@@ -164,6 +164,7 @@ class QuorumStore : public Node {
   void on_message(Context& ctx, const Envelope& envelope) override;
   void on_timer(Context& ctx, TimerId timer) override;
   void on_synced(Context& ctx, SyncId sync) override;
+  void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
 
  protected:
@@ -214,6 +215,7 @@ class QuorumStore : public Node {
 
   // Of a ring that changes, and of repairs: quorum_ring.cpp.
   void recall_ring(Context& ctx);
+  void keep_orders(Context& ctx);
   void pass_orders_on(Context& ctx);
   void on_asked(Context& ctx, NodeId from, const AskChange& asked);
   void say_heard(Context& ctx);
@@ -260,7 +262,7 @@ class QuorumStore : public Node {
   Slab<Later> later_;
   SyncedDisk disk_;
   std::vector<std::pair<SyncedDisk::Write, Later>> unsaid_;  // until the write is durable
-  std::int64_t last_number_ = 0;
+  std::int64_t first_number_ = 0, last_number_ = 0;          // of the requests since it started
   std::int64_t last_version_ = 0;
 };
 

@@ -151,4 +151,10 @@ TEST_CASE("a node that loses its disk learns the ring from the others, and a joi
                        1);
 }
 
+TEST_CASE("answers that reach a coordinator after its restart count for nothing") {
+  const std::string text =
+      changing_ring("faults: [{ every: 1s, crash: any store, for: 1ms }]", "time: { written: 50ms, row: 50ms }");
+  CHECK(broken<QuorumStore>("store", text, true).empty());
+}
+
 }  // namespace orrery::test
