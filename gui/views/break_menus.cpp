@@ -5,6 +5,7 @@
 #include <QMenu>
 
 #include "core/value_text.h"
+#include "faults/fault_example.h"
 #include "kit/pattern.h"
 #include "models/qt_text.h"
 #include "presenters/run_session.h"
@@ -113,7 +114,8 @@ void BreakMenus::addFreely(QMenu& menu, const QString& suggestion) {
     QStringList all{suggestion + lasting};
     for (const FaultVerb& verb : fault_verbs())
       if (suggested != nullptr && &verb != suggested && verb.target == suggested->target)
-        all << qt(verb.name.text()) + QStringLiteral(": ") + whom + (verb.lasting ? lasting : QString());
+        all << qt(verb.name.text()) + QStringLiteral(": ") + whom + qt(example_options(verb)) +
+                   (verb.lasting ? lasting : QString());
     bool isWanted = false;
     const QString text = QInputDialog::getItem(&room_, tr("A fault at %1").arg(QString::fromStdString(to_text(at))),
                                                tr("What to do, to whom, and options"), all, 0, true, &isWanted);

@@ -10,6 +10,7 @@
 #include "experiment/experiment_file.h"
 #include "experiment/plan.h"
 #include "faults/fault.h"
+#include "faults/fault_example.h"
 #include "faults/nemesis.h"
 #include "kit/metric.h"
 #include "kit/pattern.h"
@@ -126,16 +127,6 @@ void describe_pattern(const Pattern& pattern) {
 }
 
 // A value that fits every option of a fault that has this type.
-std::string_view example_of(ParameterType type) {
-  switch (type) {
-    case ParameterType::percent: return "10%";
-    case ParameterType::bandwidth: return "1Mbit/s";
-    case ParameterType::duration:
-    case ParameterType::distribution: return "20ms";
-    default: return "10";
-  }
-}
-
 void describe_fault(const FaultVerb& verb) {
   print(fmt::format("{}: a fault on {}\n{}", verb.name.text(), verb.target == FaultTarget::nodes ? "nodes" : "a link",
                     wrapped(verb.help, page().width, "  ")));
@@ -148,20 +139,7 @@ void describe_fault(const FaultVerb& verb) {
   if (verb.options != nullptr && !verb.options->empty())
     print(fmt::format("\nOptions\n{}", parameters_text(*verb.options)));
   // What has no default must be given: the example is a fault that can be pasted.
-  std::string required;
-  for (const Parameter& option : *verb.options)
-    if (option.path == "endpoint") {
-      required += ", endpoint: any backend";
-    } else if (option.path == "call") {
-      required += ", call: database";
-    } else if (option.path == "route") {
-      required += ", route: cart";
-    } else if (option.type == ParameterType::choice && option.default_text.empty()) {
-      required += fmt::format(", {}: {}", option.path, choice_words(option).front());
-    } else if (option.default_text.empty()) {
-      required += fmt::format(", {}: {}", option.path, example_of(option.type));
-    }
-  if (verb.needs_configuration) required += ", set: { calls.backend.timeout: 100ms }";
+  const std::string required = example_options(verb);
   const std::string_view target = !verb.example.empty()              ? verb.example
                                   : verb.target == FaultTarget::link ? "server -> server"
                                   : verb.takes != nullptr            ? "server"

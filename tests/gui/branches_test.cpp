@@ -106,6 +106,18 @@ TEST_CASE("what was edited in a text is told as the settings that it changed") {
   CHECK(summaryOf({"a=1", "b=2", "c is gone"}) == "a=1, +2 more");
 }
 
+TEST_CASE("two runs are played as slowly as the slower one needs") {
+  const test::MadeRun one(kScenario.toStdString());
+  const test::MadeRun other(kScenario.toStdString(), {"--set", "faults.dies={ at: 300ms, crash: leader of server }"});
+  const auto elected = other.session()->file().events_of(RecordKind::event, name_id("became_leader"), RecordId{1}, 2);
+  const auto rateBeside = [&](const test::MadeRun& right) {
+    auto comparison = Comparison::open(QString::fromStdString(one.path()), QString::fromStdString(right.path()));
+    (*comparison)->sides()[0].session->seek(elected.at(1).record.time - 50_us);
+    return (*comparison)->playback().effectiveRate();
+  };
+  CHECK(rateBeside(other) * 100 < rateBeside(one));
+}
+
 TEST_CASE("two runs move under one playhead and are compared up to where they part") {
   const test::MadeRun one(kScenario.toStdString());
   const test::MadeRun other(kScenario.toStdString(), {"--set", kBroken.toStdString()});

@@ -115,6 +115,12 @@ TEST_CASE("the log shows the moment and the selection of the session, and change
   CHECK(session->event() == session->selectedEvent());
   QTest::keyClick(&view.table(), Qt::Key_W);
   CHECK_FALSE(session->chain().causes.empty());
+
+  const auto isAtTop = [&] { return view.table().indexAt({5, 5}).row() == 0; };
+  session->seek(session->end());
+  REQUIRE(QTest::qWaitFor([&] { return !isAtTop(); }, 60'000));
+  session->seekEvent({});
+  CHECK(QTest::qWaitFor(isAtTop, 60'000));
 }
 
 TEST_CASE("cause and effects of the selected event are marked") {

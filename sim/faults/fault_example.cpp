@@ -1,0 +1,39 @@
+#include "faults/fault_example.h"
+
+#include <fmt/format.h>
+
+namespace orrery {
+
+namespace {
+
+std::string_view example_of(ParameterType type) {
+  switch (type) {
+    case ParameterType::percent: return "10%";
+    case ParameterType::bandwidth: return "1Mbit/s";
+    case ParameterType::duration:
+    case ParameterType::distribution: return "20ms";
+    default: return "10";
+  }
+}
+
+}  // namespace
+
+std::string example_options(const FaultVerb& verb) {
+  std::string required;
+  for (const Parameter& option : *verb.options)
+    if (option.path == "endpoint") {
+      required += ", endpoint: any backend";
+    } else if (option.path == "call") {
+      required += ", call: database";
+    } else if (option.path == "route") {
+      required += ", route: cart";
+    } else if (option.type == ParameterType::choice && option.default_text.empty()) {
+      required += fmt::format(", {}: {}", option.path, choice_words(option).front());
+    } else if (option.default_text.empty()) {
+      required += fmt::format(", {}: {}", option.path, example_of(option.type));
+    }
+  if (verb.needs_configuration) required += ", set: { calls.backend.timeout: 100ms }";
+  return required;
+}
+
+}  // namespace orrery

@@ -1,0 +1,12 @@
+#pragma once
+
+#include <string>
+
+#include "faults/fault.h"
+
+namespace orrery {
+
+// The options that a fault of this verb must have, with values to begin with: ", factor: 10". May be empty.
+std::string example_options(const FaultVerb& verb);
+
+}  // namespace orrery
