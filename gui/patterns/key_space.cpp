@@ -19,9 +19,7 @@ bool isOpen(const KeyStay& stay) { return stay.to == Instant::max(); }
 KeySpace::KeySpace(const run_file::RunFile& file) : file_(file) { update(); }
 
 std::vector<run_file::Event> KeySpace::newEvents(const DomainEvent& name) const {
-  auto found = file_.events_of(RecordKind::event, name.id(), next(read_), kPerRead);
-  std::erase_if(found, [&](const run_file::Event& event) { return event.record.id > file_.last(); });
-  return found;
+  return file_.events_of(RecordKind::event, name.id(), next(read_), kPerRead);
 }
 
 void KeySpace::update() {

@@ -105,15 +105,18 @@ RecordId EventRows::last_until(Instant time, RecordId last) const {
 }
 
 void EventRows::read_places() const {
-  static const std::string sql = fmt::format("SELECT id, kind, name, node FROM events WHERE id > ? AND kind >= {}",
-                                             first_code_apart_from_traffic());
+  if (places_read_ >= last_) return;
+  static const std::string sql =
+      fmt::format("SELECT id, kind, name, node FROM events WHERE id > ? AND id <= ? AND kind >= {}",
+                  first_code_apart_from_traffic());
   auto rows = statements_.lend(sql);
-  rows->bind(1, places_read_);
+  rows->bind(1, places_read_).bind(2, last_);
   while (rows->step()) {
     places_read_ = rows->number(0);
     const std::int64_t node = rows->is_null(3) ? kNowhere : rows->number(3);
     places_[{rows->number(1), rows->number(2), node}].push_back(places_read_);
   }
+  places_read_ = last_;
 }
 
 std::vector<Event> EventRows::all_of(std::span<const std::int64_t> ids) const {

@@ -25,6 +25,8 @@ class EventRows {
   explicit EventRows(Statements& statements) : statements_(statements) {}
   // Of the run: 0 until its nodes are known.
   void set_node_count(std::size_t count) { node_count_ = count; }
+  // How far the file has come.
+  void set_last(RecordId last) { last_ = number_of(last); }
   // Of a row of any table.
   NodeId node_from(const Statement& row, int column) const;
 
@@ -48,6 +50,7 @@ class EventRows {
 
   Statements& statements_;
   std::size_t node_count_ = 0;
+  std::int64_t last_ = 0;
   // The events apart from traffic by kind, name and node, read on before each use. An index in the file would cost its
   // writer more than the events themselves; here it is a tenth of that, and only for whoever asks.
   static constexpr std::int64_t kNowhere = -1;

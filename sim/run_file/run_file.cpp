@@ -113,6 +113,7 @@ class RunFile::Impl {
     reached_ = Instant::nanoseconds(meta_number(statements_, "end"));
     if (info_.nodes.empty()) load_nodes();
     check_extent();
+    events_.set_last(last_);
     auto names = statements_.lend("SELECT text FROM names");
     while (names->step()) names_.intern_text(names->text(0));
     const std::string state = meta_text(statements_, "state");

@@ -238,8 +238,11 @@ double frame_of_window(const std::string& run_file) {
     before = now;
     if (frames.size() == kFrames + kWarmUp) loop.quit();
   });
+  // Slow frames bring the run to its end before there are enough of them.
+  QObject::connect(&room, &gui::RunRoom::ended, &loop, &QEventLoop::quit);
   room.playback().play();
   loop.exec();
+  ORRERY_CHECK(frames.size() > kWarmUp, "frames to be measured");
   frames.erase(frames.begin(), frames.begin() + kWarmUp);
   return median(frames);
 }
