@@ -39,8 +39,9 @@ std::int64_t meta_number(Statements& statements, std::string_view key) {
 // What can be told of a file that is none, before SQLite says it in its own words; empty where nothing is wrong.
 std::string find_fault(const std::string& path) {
   std::error_code ignored;
-  if (!fs::exists(path, ignored)) return fmt::format("{}: there is no such file", path);
-  if (!fs::is_regular_file(path, ignored)) return fmt::format("{} is no file", path);
+  const fs::file_status status = fs::status(path, ignored);
+  if (!fs::exists(status)) return fmt::format("{}: there is no such file", path);
+  if (!fs::is_regular_file(status)) return fmt::format("{} is no file", path);
   std::ifstream file(path, std::ios::binary);
   if (!file) return fmt::format("{} cannot be read", path);
   constexpr std::string_view kMagic("SQLite format 3\0", 16);

@@ -56,8 +56,9 @@ tl::expected<TargetFile, std::string> TargetFile::claim(const fs::path& path) {
   if (!fs::is_directory(directory, ignored)) return refuse(": there is no directory " + directory.string());
   if (::access(directory.c_str(), W_OK) != 0) return refuse(": nothing can be written in " + directory.string());
   for (;;) {
-    if (fs::exists(path, ignored) && !fs::is_regular_file(path, ignored))
-      return refuse(" is there already and is no file");
+    // One look at the path: another run may remove the file between two.
+    const fs::file_status status = fs::status(path, ignored);
+    if (fs::exists(status) && !fs::is_regular_file(status)) return refuse(" is there already and is no file");
     const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666);
     if (file < 0) return refuse(fmt::format(" cannot be written: {}", std::strerror(errno)));
     TargetFile claimed(path, file);
@@ -75,7 +76,8 @@ tl::expected<TargetFile, std::string> TargetFile::claim(const fs::path& path) {
       claimed.is_kept_ = false;
       return claimed;
     }
-    fs::remove(path, ignored);
+    if (::unlink(path.c_str()) != 0 && errno != ENOENT)
+      return refuse(fmt::format(" cannot be replaced: {}", std::strerror(errno)));
   }
 }
 

@@ -7,6 +7,7 @@
 
 #include "run/fingerprint.h"
 #include "run_file/replay.h"
+#include "run_file/target_file.h"
 #include "support/traced_run.h"
 
 using namespace orrery;
@@ -229,6 +230,25 @@ TEST_CASE("of runs that begin to write one file at once one does, and no file is
   }
 }
 
+TEST_CASE("a file that comes and goes is never taken for a directory or a device") {
+  const TemporaryFolder directory;
+  const std::string path = directory.file("run.orrery");
+  const std::jthread rival([&](const std::stop_token& stop) {
+    std::error_code ignored;
+    while (!stop.stop_requested()) {
+      std::ofstream(path).close();
+      std::filesystem::remove(path, ignored);
+    }
+  });
+  int refused_writers = 0, misled_readers = 0;
+  for (int round = 0; round < 20'000; ++round) {
+    refused_writers += !TargetFile::claim(path).has_value();
+    misled_readers += RunFile::open(path).error() == path + " is no file";
+  }
+  CHECK(refused_writers == 0);
+  CHECK(misled_readers == 0);
+}
+
 TEST_CASE("the file of a run that was killed in its first moment can be opened, and written anew") {
   const TemporaryFolder directory;
   const std::string path = directory.file("run.orrery");
@@ -296,6 +316,11 @@ TEST_CASE("a run file replaces another, and nothing else") {
   REQUIRE_FALSE(refused.has_value());
   CHECK(refused.error() == directory.file("thesis.tex") + " is there already and is no run file: it is left as it is");
   CHECK(content(directory.file("thesis.tex")) == "years of work");
+
+  std::filesystem::create_directory(directory.file("runs"));
+  const auto folder = Writer::create(directory.file("runs"), scenario, 1);
+  REQUIRE_FALSE(folder.has_value());
+  CHECK(folder.error() == directory.file("runs") + " is there already and is no file");
 
   const auto nowhere = Writer::create(directory.file("missing/run.orrery"), scenario, 1);
   REQUIRE_FALSE(nowhere.has_value());
