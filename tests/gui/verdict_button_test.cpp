@@ -8,6 +8,7 @@
 #include <QTest>
 #include <catch2/catch.hpp>
 
+#include "gui/patience.h"
 #include "gui/reference_runs.h"
 #include "views/editor_desk.h"
 #include "views/main_window.h"
@@ -60,7 +61,7 @@ TEST_CASE("a failed expectation is seen and told above the stage while the edito
   REQUIRE(menu != nullptr);
   const auto opens = [&](auto act) {
     act();
-    const bool isOpen = QTest::qWaitFor([&] { return menu->isVisible(); }, 1000);
+    const bool isOpen = QTest::qWaitFor([&] { return menu->isVisible(); }, test::kPatienceMs);
     const QString told = menu->findChild<QLabel*>()->text();
     menu->close();
     return isOpen && told.contains("leaderless_time of server") && told.contains("✗ not as expected");
@@ -85,7 +86,7 @@ TEST_CASE("where all held and the column tells it the verdict leaves its place t
   CHECK_FALSE(button->isVisible());
   QTest::keyClick(&window.room()->stage(), Qt::Key_V);
   auto* menu = button->findChild<QMenu*>();
-  CHECK(QTest::qWaitFor([&] { return menu->isVisible(); }, 1000));
+  CHECK(QTest::qWaitFor([&] { return menu->isVisible(); }, test::kPatienceMs));
   menu->close();
   window.setPresenting(true);
   CHECK(button->isVisible());

@@ -245,8 +245,7 @@ TEST_CASE("every shortcut is heard") {
         QSignalSpy triggered(action, &QAction::triggered);
         pressKey(toolName(keys));
         if (!action->isEnabled()) continue;
-        if (!QTest::qWaitFor([&] { return triggered.count() > 0; }, 3000))
-          deaf << action->text() + " " + keys.toString();
+        if (!waitUntil([&] { return triggered.count() > 0; })) deaf << action->text() + " " + keys.toString();
         REQUIRE(waitUntil([] {
           return QApplication::activePopupWidget() == nullptr && QApplication::activeModalWidget() == nullptr;
         }));
