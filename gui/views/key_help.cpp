@@ -3,18 +3,24 @@
 #include <algorithm>
 
 #include <QAbstractButton>
+#include <QAbstractItemView>
 #include <QAction>
+#include <QCoreApplication>
 #include <QDialog>
 #include <QDialogButtonBox>
 #include <QHBoxLayout>
+#include <QHelpEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScreen>
 #include <QScrollArea>
+#include <QTextDocumentFragment>
+#include <QToolTip>
 #include <QVBoxLayout>
 
+#include "models/glossary.h"
 #include "presenters/explanation.h"
 #include "views/look.h"
 #include "views/stage_legend.h"
@@ -44,13 +50,36 @@ QList<KeySection> keysWith(const QString& text, QList<KeySection> sections) {
   return sections;
 }
 
-// Seen while the search holds a word that the program knows.
-QWidget* makeMeaning(QLineEdit& search, const QString& program) {
-  auto* meaning = new QPlainTextEdit(search.parentWidget());
+// What stands under the pointer, plain or rich: a label, the row of a list, or the hint of a picture.
+QString textPointedAt(const QWidget& window) {
+  const QPoint pointer = QCursor::pos();
+  QWidget* widget = window.childAt(window.mapFromGlobal(pointer));
+  if (widget == nullptr) return {};
+  if (const auto* label = qobject_cast<QLabel*>(widget)) return label->text();
+  const QPoint at = widget->mapFromGlobal(pointer);
+  if (const auto* list = qobject_cast<QAbstractItemView*>(widget->parentWidget())) {
+    QStringList cells;
+    for (QModelIndex cell = list->indexAt(at).siblingAtColumn(0); cell.isValid();
+         cell = cell.siblingAtColumn(cell.column() + 1))
+      cells << cell.data().toString();
+    return cells.join(u' ');
+  }
+  QHelpEvent question(QEvent::ToolTip, at, pointer);
+  QCoreApplication::sendEvent(widget, &question);
+  const QString hint = QToolTip::isVisible() ? QToolTip::text() : QString();
+  QToolTip::hideText();
+  return hint;
+}
+
+// Explains the words of `pointedAt` at first, and then a word in the search that the program knows.
+QWidget* makeMeaning(QLineEdit& search, const QString& program, const QString& pointedAt) {
+  const QStringList meanings =
+      meaningsIn(Qt::mightBeRichText(pointedAt) ? QTextDocumentFragment::fromHtml(pointedAt).toPlainText() : pointedAt);
+  auto* meaning = new QPlainTextEdit(meanings.join(QStringLiteral("\n\n")), search.parentWidget());
   meaning->setReadOnly(true);
   meaning->setFont(Look::instance().figures(12));
   meaning->setAccessibleName(QObject::tr("What the word means"));
-  meaning->hide();
+  meaning->setHidden(meanings.isEmpty());
   QObject::connect(&search, &QLineEdit::textChanged, meaning, [&search, meaning, program](const QString& typed) {
     meaning->hide();
     // Panels write "success rate" and "dead letter" for names that have no spaces.
@@ -132,7 +161,7 @@ std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, co
   search->setAccessibleName(QObject::tr("Search"));
   search->setClearButtonEnabled(true);
   column->addWidget(search);
-  column->addWidget(makeMeaning(*search, program), 1);
+  column->addWidget(makeMeaning(*search, program, textPointedAt(window)), 1);
   auto* scroll = new QScrollArea(dialog.get());
   scroll->setWidgetResizable(true);
   auto* page = new QWidget(scroll);

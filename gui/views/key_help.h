@@ -33,7 +33,7 @@ QList<KeySection> keysWithin(const QWidget& room);
 // Rich text: keys at the left, what they do at the right, on one baseline.
 QString keyTable(const QList<KeySection>& sections);
 // What F1 opens: the keys, and beside them the signs on the stage, those of the run at hand first. A search narrows
-// both, and has `program` explain the word.
+// both, and has `program` explain the word. Before a search, the words under the pointer are explained.
 std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, const QList<KeySection>& sections,
                                      const std::vector<StageSign>& signs);
 

@@ -5,7 +5,6 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenuBar>
-#include <QPlainTextEdit>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QSettings>
@@ -13,6 +12,7 @@
 #include <QSplitter>
 #include <QTest>
 
+#include "gui/gallery_window.h"
 #include "gui/patience.h"
 #include "gui/run_files.h"
 #include "presenters/shared_axis.h"
@@ -36,43 +36,6 @@ QString failureOf(const QWidget& widget) {
   for (const QLabel* label : widget.findChildren<QLabel*>())
     if (label->accessibleName() == "What failed" && !label->isHidden()) return label->text();
   return {};
-}
-
-struct GalleryWindow {
-  GalleryWindow() {
-    QSettings().clear();
-    window.resize(1200, 800);
-    window.show();
-    QTest::qWait(1);
-  }
-  ~GalleryWindow() { Look::instance().setDark(false); }
-
-  void press(int key, Qt::KeyboardModifiers modifiers = {}) {
-    QTest::keyClick(window.focusWidget() != nullptr ? window.focusWidget() : &window, static_cast<Qt::Key>(key),
-                    modifiers);
-  }
-
-  MainWindow window{ORRERY_PROGRAM};
-  QSignalSpy opened{&window, &MainWindow::roomOpened};
-  QSignalSpy failed{&window, &MainWindow::failed};
-};
-
-TEST_CASE("every action has a key, a tip that names it, and no key does two things") {
-  GalleryWindow one;
-  const test::MadeRun run("leader-election/first-election");
-  one.window.openRunFile(QString::fromStdString(run.path()));
-  REQUIRE(one.window.room() != nullptr);
-  QStringList keys;
-  for (const QWidget* owner :
-       {static_cast<const QWidget*>(&one.window), static_cast<const QWidget*>(one.window.room())})
-    for (const QAction* action : owner->actions()) {
-      INFO(action->text().toStdString());
-      REQUIRE_FALSE(action->shortcuts().isEmpty());
-      CHECK(action->toolTip().contains(action->shortcuts().first().toString(QKeySequence::NativeText)));
-      CHECK_FALSE(action->text().isEmpty());
-      for (const QKeySequence& key : action->shortcuts()) keys << key.toString();
-    }
-  CHECK(keys.removeDuplicates() == 0);
 }
 
 TEST_CASE("at its end a run says what came of it") {
@@ -264,7 +227,7 @@ TEST_CASE("the causes of an event take room when someone asks for them, and give
   QTest::qWait(1);
   RunSession& session = one.window.room()->session();
   const auto heightOf = [&](const char* name) {
-    QTest::qWait(20);
+    test::letPass(20);
     return named(one, name).height();
   };
   const int unasked = heightOf("Why"), log = heightOf("Log");
@@ -318,33 +281,6 @@ TEST_CASE("a scenario chosen from the gallery is run and watched, and run again 
   CHECK(second->session().time() == Instant::at(300_ms));
 }
 
-TEST_CASE("keys play, step, go from moment to moment, and darken the room") {
-  GalleryWindow one;
-  const test::MadeRun run("leader-election/first-election");
-  one.window.openRunFile(QString::fromStdString(run.path()));
-  RunRoom& room = *one.window.room();
-  const auto press = [&](int key) { QTest::keyClick(&room.stage(), static_cast<Qt::Key>(key)); };
-  press(Qt::Key_N);
-  press(Qt::Key_N);
-  const RecordId second = room.session().event();
-  CHECK(second > RecordId{});
-  press(Qt::Key_Period);
-  CHECK(static_cast<std::uint64_t>(room.session().event()) == static_cast<std::uint64_t>(second) + 1);
-  press(Qt::Key_Comma);
-  CHECK(room.session().event() == second);
-  press(Qt::Key_End);
-  CHECK(room.session().event() == room.session().last());
-  press(Qt::Key_Home);
-  CHECK(room.session().event() == RecordId{});
-  const int speed = room.playback().speedStep();
-  press(Qt::Key_BracketLeft);
-  CHECK(room.playback().speedStep() == speed - 1);
-  press(Qt::Key_Space);
-  CHECK(room.playback().isPlaying());
-  press(Qt::Key_Space);
-  CHECK_FALSE(room.playback().isPlaying());
-}
-
 TEST_CASE("presenting makes everything larger and leaves stage, timeline and one sentence") {
   GalleryWindow one;
   const test::MadeRun run("leader-election/first-election");
@@ -379,31 +315,6 @@ TEST_CASE("the log begins as the story in chapters, as far as it was seen, and a
   chapters.scrollToItem(crashes.front());
   QTest::mouseClick(chapters.viewport(), Qt::LeftButton, {}, chapters.visualItemRect(crashes.front()).center());
   CHECK(session.time() == Instant::at(2_s));
-}
-
-TEST_CASE("F1 finds keys and signs, and explains the words of the panels") {
-  GalleryWindow one;
-  const test::MadeRun run("leader-election/first-election");
-  one.window.openRunFile(QString::fromStdString(run.path()));
-  one.press(Qt::Key_F1);
-  auto* help = one.window.findChild<QDialog*>();
-  REQUIRE(help != nullptr);
-  CHECK_FALSE(help->isModal());
-  const auto shows = [&](const char* text) {
-    return std::ranges::any_of(help->findChildren<QLabel*>(),
-                               [&](const QLabel* label) { return label->isVisible() && label->text().contains(text); });
-  };
-  CHECK_FALSE(shows("Step back, while it has the focus"));
-  CHECK((shows("Closes the window") && shows("Faint dot")));
-  help->findChild<QLineEdit*>()->setText("CRASH");
-  CHECK((shows("Crashes, pauses") && shows("Grey, crossed")));
-  CHECK_FALSE((shows("Closes the window") || shows("Faint dot")));
-  const auto& meaning = *help->findChild<QPlainTextEdit*>();
-  for (const auto& word : {std::pair("term", "at most one leader"), std::pair("success rate", "success_rate")}) {
-    help->findChild<QLineEdit*>()->setText(word.first);
-    REQUIRE(QTest::qWaitFor([&] { return meaning.isVisible(); }, test::kPatienceMs));
-    CHECK(meaning.toPlainText().contains(word.second));
-  }
 }
 
 TEST_CASE("a passage to be filmed is marked on the time line, and is never empty") {
