@@ -29,7 +29,7 @@ const Parameters Broker::parameters{
     {"copies", ParameterType::integer, "1", "1..16",
      "of each partition, that of its leader included (Kafka's replication factor: 1)"},
     {"min_in_sync", ParameterType::integer, "1", "1..16",
-     "copies that must be in sync for a message that is to be on all of them (Kafka's min.insync.replicas: 1)"},
+     "copies that must be in sync for a message or a position to be committed (Kafka's min.insync.replicas: 1)"},
     {"unclean_election", ParameterType::boolean, "false", "",
      "whether a copy that lacks committed messages may lead where no other is left (Kafka: false)"},
     {"lag_max", ParameterType::duration, "30s", "1ms..1h",
@@ -103,7 +103,7 @@ void Broker::grow(Context& ctx, std::int32_t partitions) {
   const auto brokers = static_cast<std::int32_t>(brokers_.size());
   while (this->partitions() < partitions) {
     const std::int32_t n = this->partitions();
-    PartitionLog& log = partitions_.emplace_back(Replica(self_, brokers)).replica.log();
+    PartitionLog& log = partitions_.emplace_back(Replica(self_, brokers, in_sync_min_)).replica.log();
     for (std::size_t at = 0; at < ctx.storage().length(log_name(n)); ++at)
       log.copy(ctx.storage().shared_entry<MessageBatch>(log_name(n), at));
     const BrokerPlace first = replica_of(n, 0, brokers);
@@ -208,7 +208,11 @@ void Broker::on_heartbeat(Context& ctx) {
     operation.body = StoredValue::of(settings);
   }
   ask_controller(ctx, {what}, std::move(operation));
-  for (std::int32_t n = kCoordination; n < partitions(); ++n) ask_for_in_sync(ctx, n);
+  for (std::int32_t n = kCoordination; n < partitions(); ++n) {
+    ask_for_in_sync(ctx, n);
+    // Nobody tells a follower that its leader's answer was lost.
+    if (partition(n).asked + cluster_.session <= ctx.clock()) copy(ctx, n);
+  }
 }
 
 void Broker::ask_for_in_sync(Context& ctx, std::int32_t n) {

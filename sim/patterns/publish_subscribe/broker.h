@@ -20,6 +20,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -81,6 +82,7 @@ class Broker : public Node, private CallOwner {
     std::vector<Reader> readers;
     std::map<pubsub::BrokerPlace, pubsub::CopyLog> copiers;  // followers that wait for more
     Offset told_committed = 0;
+    Instant asked;  // of a follower: when it last asked its leader for more
   };
   struct Group {
     pubsub::GroupCoordinator coordinator;
@@ -177,8 +179,10 @@ class Broker : public Node, private CallOwner {
     pubsub::ProducerId producer;
     pubsub::Transaction::Part part;
     NodeId leader = kNoNode;
+    Instant sent;
   };
   pubsub::Transactions transactions_;
+  std::set<std::int64_t> decided_;          // producers whose transaction ends, as the committed log says
   std::map<std::int64_t, Marker> markers_;  // by number
   std::int64_t last_marker_ = 0;
   std::map<std::string, pubsub::TopicView> views_;  // of the topics that transactions reach

@@ -76,13 +76,18 @@ void Broker::on_join(Context& ctx, NodeId node, const JoinGroup& join) {
     found = groups_.emplace(join.group, Group{GroupCoordinator(settings, generations_[join.group]), {}, {}, 0}).first;
   }
   Group& group = found->second;
+  // A cooperative member has not noticed that it was evicted: others may have worked on its partitions since.
+  if (!join.subscription.owned.empty() && !group.coordinator.has(join.member))
+    return ctx.send(node, GroupAnswer{join.member, GroupStatus::unknown_member});
   const bool was_gathering = group.coordinator.is_gathering();
   group.nodes[join.member] = node;
   group.partitions = std::max(group.partitions, join.partitions);
   const auto generation = group.coordinator.join(join.member, join.subscription, ctx.clock());
   note_gathering(ctx, join.group, group, was_gathering);
-  ctx.send(node, GroupAnswer{join.member, GroupStatus::rebalancing});
-  if (generation) tell(ctx, join.group, *generation, join.member);
+  if (generation)
+    tell(ctx, join.group, *generation, join.member);
+  else
+    ctx.send(node, GroupAnswer{join.member, GroupStatus::rebalancing});
   settle_groups(ctx);
 }
 

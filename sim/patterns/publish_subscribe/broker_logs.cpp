@@ -120,10 +120,13 @@ void Broker::on_committed(Context& ctx, std::int32_t n) {
 void Broker::end_leadership(Context& ctx, std::int32_t n) {
   Partition& here = partition(n);
   for (const Awaited& one : std::exchange(here.awaited, {})) one.then(ctx, false);
-  here.copiers.clear();
+  // Followers may have heard before this broker that it leads in the next epoch, too.
+  std::erase_if(here.copiers,
+                [&](const auto& copier) { return copier.second.epoch < here.replica.leadership().epoch; });
   if (n == kCoordination) {
     groups_.clear();
     transactions_.clear();
+    decided_.clear();
     markers_.clear();
   }
   if (!here.replica.leads()) answer_readers(ctx, n);
@@ -188,6 +191,7 @@ void Broker::copy(Context& ctx, std::int32_t n) {
   const Replica& replica = partition(n).replica;
   const Leadership& leadership = replica.leadership();
   if (leadership.leader == kNobody || replica.leads() || !has_copy(n)) return;
+  partition(n).asked = ctx.clock();
   ctx.send(brokers_[static_cast<std::size_t>(leadership.leader)],
            CopyLog{n, leadership.epoch, replica.log().end(), replica.log().latest_epoch()});
 }

@@ -69,6 +69,7 @@ void Broker::end_transaction(Context& ctx, std::int64_t producer) {
   ctx.record(is_committed ? kTransactionCommitted : kTransactionAborted, node_of(transaction->producer),
              static_cast<std::int64_t>(transaction->parts.size()), (ctx.clock() - transaction->began).nanoseconds(),
              transaction->answered);
+  decided_.insert(producer);
   if (is_committed) take_positions(*transaction);
   if (transaction->parts.empty())
     free_transaction(ctx, transaction->producer, {});
@@ -77,7 +78,10 @@ void Broker::end_transaction(Context& ctx, std::int64_t producer) {
 }
 
 void Broker::free_transaction(Context& ctx, ProducerId producer, const Transaction::Part& part) {
-  if (const Transaction* ended = transactions_.mark(producer, part)) keep(ctx, *ended, [](Context&, bool) {});
+  const Transaction* ended = transactions_.mark(producer, part);
+  if (ended == nullptr) return;
+  decided_.erase(producer.id);
+  keep(ctx, *ended, [](Context&, bool) {});
 }
 
 TopicView& Broker::view_of(Context& ctx, const std::string& topic) {
@@ -86,15 +90,15 @@ TopicView& Broker::view_of(Context& ctx, const std::string& topic) {
   return found->second;
 }
 
-// Each is sent once to a leader, and to the next where another leads by now: a marker that came late would end the
-// producer's next transaction.
+// A marker is sent again to a new leader, or to one that was silent for a session. Only the answer to the latest
+// counts: a marker that is still on its way would end the producer's next transaction.
 void Broker::write_markers(Context& ctx) {
   if (!leads(kCoordination)) return;
-  for (const auto& [id, transaction] : transactions_.all()) {
-    if (!transaction.is_ending()) continue;
+  for (const std::int64_t id : decided_) {
+    const Transaction& transaction = *transactions_.find(id);
     for (const Transaction::Part& part : transaction.parts) {
       TopicView& view = view_of(ctx, part.topic);
-      const NodeId leader = part.partition < view.partitions() ? view.leader_of(part.partition) : kNoNode;
+      const NodeId leader = view.leader_of(part.partition);
       if (leader == kNoNode) {
         view.refresh(ctx);
         continue;
@@ -103,9 +107,10 @@ void Broker::write_markers(Context& ctx) {
           std::find_if(markers_.begin(), markers_.end(), [&, &producer = transaction.producer](const auto& entry) {
             return entry.second.producer == producer && entry.second.part == part;
           });
-      if (sent != markers_.end() && sent->second.leader == leader) continue;
+      if (sent != markers_.end() && sent->second.leader == leader && sent->second.sent + cluster_.session > ctx.clock())
+        continue;
       if (sent != markers_.end()) markers_.erase(sent);
-      markers_[++last_marker_] = {transaction.producer, part, leader};
+      markers_[++last_marker_] = {transaction.producer, part, leader, ctx.clock()};
       ctx.send(leader, WriteMarker{last_marker_, part.partition, transaction.producer,
                                    transaction.state == Transaction::State::committing,
                                    partition(kCoordination).replica.leadership().epoch});
@@ -137,7 +142,7 @@ void Broker::on_write_marker(Context& ctx, NodeId coordinator, const WriteMarker
 void Broker::on_marker_written(Context& ctx, const MarkerWritten& written) {
   const auto marker = markers_.extract(written.number);
   if (marker.empty()) return;
-  const auto& [producer, part, leader] = marker.mapped();
+  const auto& [producer, part, leader, sent] = marker.mapped();
   if (written.status == BrokerStatus::ok) return free_transaction(ctx, producer, part);
   view_of(ctx, part.topic).refresh(ctx);
 }

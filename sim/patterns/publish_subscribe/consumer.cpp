@@ -294,7 +294,8 @@ void Consumer::fail(Context& ctx) {
 
 void Consumer::put_aside(Context& ctx) {
   const Origin origin = batch_.front().message.event.origin;
-  ctx.record(kDeadLettered, origin.client, origin.operation, std::exchange(attempts_, 0), index(origin.client));
+  ctx.record(kDeadLettered, origin.client, origin.operation, std::exchange(attempts_, 0),
+             batch_.front().message.offset);
   backoff_ = {};
   batch_.pop_front();
   is_working_ = false;

@@ -76,7 +76,7 @@ class Consumer : public Node, private CallOwner, private pubsub::ProducerOwner {
   void on_group_timer(Context& ctx);
   void on_group_answer(Context& ctx, const pubsub::GroupAnswer& answer);
   void on_joined(Context& ctx, NodeId coordinator, const pubsub::JoinedGroup& joined);
-  void give_up(Context& ctx, std::int32_t partition);
+  void give_up_partitions(Context& ctx);
   void lose_membership(Context& ctx);
   void commit(Context& ctx);
   void on_committed(Context& ctx, const pubsub::CommittedOffsets& committed);

@@ -20,10 +20,9 @@ constexpr TopicId kOnlyTopic = 0;  // a broker has one topic
 // goes on with them meanwhile.
 void Consumer::join(Context& ctx) {
   if (view_.coordinator() == kNoNode) return view_.refresh(ctx);
-  membership_ = Membership::joining;
-  must_join_ = false;
-  if (!is_cooperative_)
-    while (!owned_.empty()) give_up(ctx, owned_.begin()->first);
+  // A repeated request may come too late for this generation: a new reason to join waits for the next.
+  if (std::exchange(membership_, Membership::joining) != Membership::joining) must_join_ = false;
+  if (!is_cooperative_) give_up_partitions(ctx);
   GroupMember subscription{.topics = {kOnlyTopic}, .instance = {}, .generation = generation_};
   if (values_.boolean("static_members")) subscription.instance = static_cast<std::int64_t>(ctx.position());
   for (const auto& [partition, owned] : owned_) subscription.owned.insert({kOnlyTopic, partition});
@@ -32,14 +31,14 @@ void Consumer::join(Context& ctx) {
            JoinGroup{group_, member_, std::move(subscription), group_settings_, view_.partitions()});
 }
 
-void Consumer::give_up(Context& ctx, std::int32_t partition) {
-  ctx.record(kPartitionGivenUp, kNoNode, partition, generation_);
-  owned_.erase(partition);
+void Consumer::give_up_partitions(Context& ctx) {
+  for (const auto& [partition, owned] : std::exchange(owned_, {}))
+    ctx.record(kPartitionGivenUp, kNoNode, partition, generation_);
 }
 
 // The coordinator goes on without this member: its partitions have other owners, or will have.
 void Consumer::lose_membership(Context& ctx) {
-  while (!owned_.empty()) give_up(ctx, owned_.begin()->first);
+  give_up_partitions(ctx);
   membership_ = Membership::outside;
   must_join_ = true;
 }
@@ -52,12 +51,13 @@ void Consumer::on_group_timer(Context& ctx) {
     owned.question = 0;
     view_.refresh(ctx);
   }
-  if (!was_answered_) view_.refresh(ctx);
+  // A coordinator that has forgotten the member may have lost its commit, too. New metadata repeats the commit.
+  if (!was_answered_ || (committing_ && membership_ == Membership::outside)) view_.refresh(ctx);
   if (membership_ == Membership::outside) return poll(ctx);
   if (commit_every_ > Duration()) poll(ctx);
   if (membership_ == Membership::member && is_working_ && polled_ + poll_interval_max_ <= now) {
     ctx.record(kStayedTooLong, kNoNode, static_cast<std::int64_t>(batch_.size()));
-    ctx.send(view_.coordinator(), LeaveGroup{group_, member_});
+    if (view_.coordinator() != kNoNode) ctx.send(view_.coordinator(), LeaveGroup{group_, member_});
     return lose_membership(ctx);
   }
   was_answered_ = false;
@@ -69,7 +69,8 @@ void Consumer::on_group_answer(Context& ctx, const GroupAnswer& answer) {
   if (answer.member != member_) return;
   was_answered_ = true;
   if (answer.status == GroupStatus::not_coordinator) return view_.refresh(ctx);
-  if (membership_ != Membership::member || answer.status == GroupStatus::ok) return;
+  const bool is_evicted = answer.status == GroupStatus::unknown_member && !owned_.empty();
+  if ((membership_ != Membership::member && !is_evicted) || answer.status == GroupStatus::ok) return;
   if (answer.status == GroupStatus::rebalancing)
     must_join_ = true;
   else
@@ -78,7 +79,7 @@ void Consumer::on_group_answer(Context& ctx, const GroupAnswer& answer) {
 }
 
 void Consumer::on_joined(Context& ctx, NodeId coordinator, const JoinedGroup& joined) {
-  if (joined.member != member_ || membership_ != Membership::joining) return;
+  if (joined.member != member_ || membership_ != Membership::joining || joined.generation <= generation_) return;
   membership_ = Membership::member;
   generation_ = joined.generation;
   std::map<std::int32_t, Owned> before = std::exchange(owned_, {});
@@ -91,9 +92,10 @@ void Consumer::on_joined(Context& ctx, NodeId coordinator, const JoinedGroup& jo
       owned.position = owned.fetched = begins_at_start ? 0 : one.committed;
     }
     // What it keeps it may be working on: it goes on from the first message that is not done.
-    const auto at_work =
-        std::find_if(batch_.begin(), batch_.end(), [&](const Work& work) { return work.partition == one.partition; });
-    const Offset from = at_work == batch_.end() ? owned.position : at_work->message.offset;
+    Offset from = owned.position;
+    for (const std::deque<Work>* undone : {&published_, &batch_})
+      for (const Work& work : *undone)
+        if (work.partition == one.partition) from = std::min(from, work.message.offset);
     ctx.record(kPartitionTaken, coordinator, one.partition, generation_, from);
   }
   // What it has given up is handed out in a further rebalance (KIP-429).

@@ -45,7 +45,11 @@ void Consumer::on_transaction_ended(Context& ctx, TransactionClient::Outcome out
   committing_.reset();
   to_commit_.clear();
   published_.clear();
-  if (outcome == TransactionClient::Outcome::refused && membership_ == Membership::member) lose_membership(ctx);
+  if (outcome == TransactionClient::Outcome::refused) {
+    // A cooperative member that is joining must not go on behind results that nobody will see.
+    give_up_partitions(ctx);
+    if (membership_ == Membership::member) lose_membership(ctx);
+  }
   poll(ctx);
 }
 

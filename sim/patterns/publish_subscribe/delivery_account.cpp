@@ -9,6 +9,25 @@
 
 namespace orrery::pubsub {
 
+namespace {
+
+bool changes_log(const Record& event) {
+  return event.name == kMessageStored.id() || event.name == kPartitionLed.id() ||
+         event.name == kTransactionReached.id() || event.name == kTransactionMarked.id();
+}
+
+}  // namespace
+
+bool PartitionLeaders::is_outdated(const Record& event) {
+  if (!changes_log(event)) return false;
+  auto& [epoch, leader] = latest_[event.name == kMessageStored.id() ? partition_in(event.b) : event.a];
+  if (event.name == kPartitionLed.id() && event.b >= epoch) {
+    epoch = event.b;
+    leader = event.node;
+  }
+  return epoch > 0 && leader != event.node;
+}
+
 void DeliveryAccount::on_start(const RunInfo& info) {
   for (const RunInfo::NodeInfo& node : info.nodes) groups_.push_back(node.group);
 }
@@ -35,15 +54,7 @@ void DeliveryAccount::on_record(const Record& record) {
 }
 
 void DeliveryAccount::on_event(const Record& record) {
-  if (record.name == kMessageStored.id()) return store(record);
-  if (record.name == kPartitionLed.id()) {
-    Topic& topic = topics_[groups_[index(record.node)]];
-    return cut(topic, topic.logs[static_cast<std::int32_t>(record.a)], record.c);
-  }
-  if (record.name == kTransactionReached.id())
-    topics_[groups_[index(record.node)]].logs[static_cast<std::int32_t>(record.a)].open[record.peer] =
-        offset_in(record.b);
-  if (record.name == kTransactionMarked.id()) return end_transaction(record);
+  if (changes_log(record)) return on_log_changed(record);
   if (record.name == kMessagesDeleted.id())
     topics_[groups_[index(record.node)]].logs[static_cast<std::int32_t>(record.a)].deleted_to = record.c;
   if (record.peer != kNoNode && is_member_(record.peer)) on_event_about(record);
@@ -108,11 +119,24 @@ void DeliveryAccount::complete(std::int64_t operation, bool is_repeated) {
   latest = std::max(latest, operation);
 }
 
-void DeliveryAccount::store(const Record& record) {
-  // A checker hears of the publishers nothing but this.
-  messages_.try_emplace(record.a,
-                        Message{.operation = record.a, .client = NodeId{static_cast<std::uint32_t>(record.c)}});
+void DeliveryAccount::on_log_changed(const Record& record) {
   Topic& topic = topics_[groups_[index(record.node)]];
+  const bool is_outdated = topic.leaders.is_outdated(record);
+  if (record.name == kMessageStored.id()) {
+    // A checker hears of the publishers nothing but this.
+    messages_.try_emplace(record.a,
+                          Message{.operation = record.a, .client = NodeId{static_cast<std::uint32_t>(record.c)}});
+    if (!is_outdated) return store(topic, record);
+    topic.places.try_emplace(record.a, Place{record.time, partition_in(record.b), offset_in(record.b), false});
+  }
+  if (is_outdated) return;
+  Log& log = topic.logs[static_cast<std::int32_t>(record.a)];
+  if (record.name == kPartitionLed.id()) cut(topic, log, record.c);
+  if (record.name == kTransactionReached.id()) log.open[record.peer] = offset_in(record.b);
+  if (record.name == kTransactionMarked.id()) end_transaction(log, record);
+}
+
+void DeliveryAccount::store(Topic& topic, const Record& record) {
   Log& log = topic.logs[partition_in(record.b)];
   const std::int64_t offset = offset_in(record.b);
   cut(topic, log, offset);
@@ -124,8 +148,7 @@ void DeliveryAccount::store(const Record& record) {
 }
 
 // What was written in a transaction that is aborted is not in the topic.
-void DeliveryAccount::end_transaction(const Record& marked) {
-  Log& log = topics_[groups_[index(marked.node)]].logs[static_cast<std::int32_t>(marked.a)];
+void DeliveryAccount::end_transaction(Log& log, const Record& marked) {
   const auto began = log.open.extract(marked.peer);
   if (began.empty() || marked.c == 1) return;
   const auto end = std::min(static_cast<std::size_t>(offset_in(marked.b)), log.operations.size());
@@ -191,7 +214,8 @@ std::vector<const DeliveryAccount::Message*> DeliveryAccount::lost() const {
           (topic() == nullptr || !was_stored(operation)))
         add(message);
   if (topic() != nullptr) {
-    for (const std::int64_t operation : expired_) add(messages_.at(operation));
+    for (const std::int64_t operation : expired_)
+      if (const auto message = messages_.find(operation); message != messages_.end()) add(message->second);
     for (const auto& [partition, log] : topic()->logs) {
       for (const Message* message : passed(partition, 0).left_out) add(*message);
       if (log.begin < 0) continue;

@@ -17,6 +17,16 @@
 
 namespace orrery::pubsub {
 
+// The latest leader of each partition of a topic. A former leader may go on writing, and nobody will read that.
+class PartitionLeaders {
+ public:
+  // Takes every event of the topic's brokers. True where the event is a former leader's change of its log.
+  bool is_outdated(const Record& event);
+
+ private:
+  std::map<std::int64_t, std::pair<std::int64_t, NodeId>> latest_;  // epoch and leader, by partition
+};
+
 class DeliveryAccount {
  public:
   struct Message {
@@ -76,6 +86,7 @@ class DeliveryAccount {
     std::int64_t deleted_to = 0;           // the topic has what lies behind it alone
   };
   struct Topic {
+    PartitionLeaders leaders;
     std::map<std::int32_t, Log> logs;                // by partition
     std::unordered_map<std::int64_t, Place> places;  // by operation
   };
@@ -83,8 +94,9 @@ class DeliveryAccount {
   void on_event(const Record& record);
   void on_event_about(const Record& record);
   void complete(std::int64_t operation, bool is_repeated);
-  void store(const Record& record);
-  void end_transaction(const Record& marked);
+  void on_log_changed(const Record& record);
+  static void store(Topic& topic, const Record& record);
+  static void end_transaction(Log& log, const Record& marked);
   static void cut(Topic& topic, Log& log, std::int64_t end);
   // Of the messages at these offsets those that nobody has done.
   std::vector<const Message*> undone(const Log& log, std::int64_t from, std::int64_t to) const;

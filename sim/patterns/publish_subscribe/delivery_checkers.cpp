@@ -13,6 +13,12 @@ namespace orrery {
 
 using namespace pubsub;
 
+namespace {
+
+bool has_new_disk(const Record& record) { return record.kind == RecordKind::restarted && record.a == 0; }
+
+}  // namespace
+
 DeliveryPromise::DeliveryPromise(std::vector<NodeId> consumers, Promise promise)
     : consumers_(std::move(consumers)),
       promise_(promise),
@@ -88,7 +94,7 @@ void OneOwner::on_batch(const RecordBatch& batch) {
     if (record.kind != RecordKind::event) continue;
     if (record.name == kPartitionTaken.id() && consumers_.position(record.node)) take(record);
     if (!consumers_.position(record.peer)) continue;
-    if (record.name == kRebalanceEnded.id()) generation_ = record.a;
+    if (record.name == kRebalanceEnded.id()) generations_[record.node] = record.a;
     if (record.name == kOffsetCommitted.id()) commit(record);
   }
 }
@@ -102,16 +108,17 @@ void OneOwner::take(const Record& taken) {
 }
 
 void OneOwner::commit(const Record& committed) {
-  if (committed.a != generation_)
+  const std::int64_t generation = generations_[committed.node];
+  if (committed.a != generation)
     violate(committed, fmt::format("{} commits a position of generation {} in generation {}",
-                                   consumers_.name(committed.peer), committed.a, generation_));
+                                   consumers_.name(committed.peer), committed.a, generation));
 }
 
 void CommittedReads::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event) continue;
     if (record.name == kMessageBegun.id() && consumers_.position(record.node)) on_begun(record);
-    if (!brokers_.position(record.node)) continue;
+    if (!brokers_.position(record.node) || leaders_.is_outdated(record)) continue;
     if (record.name == kMessageStored.id()) publishers_[record.b] = record.peer;
     if (record.name == kTransactionReached.id()) partitions_[record.a].push_back({record.peer, offset_in(record.b)});
     if (record.name == kTransactionMarked.id())
@@ -152,6 +159,7 @@ HandOuts::HandOuts(std::vector<NodeId> subscribers, NodeId topic, std::int64_t o
 void HandOuts::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind == RecordKind::crashed && record.node == topic_) forget(State::acknowledged);
+    if (has_new_disk(record) && record.node == topic_) forget(State::confirmed);
     if (record.kind != RecordKind::event || record.node != topic_) continue;
     if (const auto subscriber = subscribers_.position(record.peer)) on_event(record, *subscriber);
   }
@@ -166,7 +174,7 @@ void HandOuts::forget(State up_to) {
 
 void HandOuts::on_event(const Record& event, std::size_t subscriber) {
   if (event.name == kSought.id()) return forget(State::confirmed);
-  Message& message = messages_[{has_own_ ? subscriber : 0, event.a}];
+  Message& message = messages_[{has_own_ ? subscriber : 0, event.c}];
   if (event.name == kHandedOut.id()) {
     hand_out(event, subscriber, message);
   } else if (event.name == kAcknowledged.id() || event.name == kTakenBack.id()) {
@@ -194,31 +202,26 @@ NoneLeftOut::NoneLeftOut(std::vector<NodeId> subscribers, NodeId topic, bool has
 
 void NoneLeftOut::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
-    if (record.kind != RecordKind::event || record.node != topic_) continue;
-    if (record.name == kMessageStored.id()) {
-      offsets_[record.a] = offset_in(record.b);
-      published_[offset_in(record.b)] = record.a;
-    }
-    const auto subscriber = subscribers_.position(record.peer);
+    if (record.node != topic_) continue;
+    if (has_new_disk(record)) subscriptions_.clear();
+    const auto subscriber = record.kind == RecordKind::event ? subscribers_.position(record.peer) : std::nullopt;
     if (!subscriber) continue;
-    std::int64_t& next = next_.try_emplace(has_own_ ? *subscriber : 0, -1).first->second;
-    if (record.name == kExpired.id()) expired_.insert(offsets_[record.a]);
-    if (record.name == kSought.id()) next = -1;
-    if (record.name == kHandedOut.id()) hand_out(record, next);
+    Subscription& subscription = subscriptions_[has_own_ ? *subscriber : 0];
+    if (record.name == kExpired.id()) subscription.expired.insert(record.c);
+    if (record.name == kSought.id()) subscription.next.reset();
+    if (record.name == kHandedOut.id()) hand_out(record, subscription);
   }
 }
 
-// A message that outlived a crash of the topic without a sync was never told as stored, and is not judged.
-void NoneLeftOut::hand_out(const Record& handed_out, std::int64_t& next) {
-  if (!offsets_.contains(handed_out.a)) return;
-  const std::int64_t offset = offsets_[handed_out.a];
+void NoneLeftOut::hand_out(const Record& handed_out, Subscription& subscription) {
+  const std::int64_t offset = handed_out.c, next = subscription.next.value_or(offset);
   if (offset < next) return;
   exercise();
-  for (std::int64_t passed = next; next >= 0 && passed < offset; ++passed)
-    if (published_.contains(passed) && !expired_.contains(passed))
-      violate(handed_out, fmt::format("message {} is handed out to {}, and message {} before it never was",
-                                      handed_out.a, subscribers_.name(handed_out.peer), published_[passed]));
-  next = offset + 1;
+  for (std::int64_t passed = next; passed < offset; ++passed)
+    if (!subscription.expired.contains(passed))
+      violate(handed_out, fmt::format("message {} at offset {} is handed out to {}, and the one at offset {} never was",
+                                      handed_out.a, offset, subscribers_.name(handed_out.peer), passed));
+  subscription.next = offset + 1;
 }
 
 KeyOrder::KeyOrder(std::vector<NodeId> subscribers, NodeId topic, bool has_own)
@@ -229,7 +232,6 @@ void KeyOrder::on_batch(const RecordBatch& batch) {
     // A topic that is back lines up anew what it has forgotten to be acknowledged.
     if (record.kind == RecordKind::crashed && record.node == topic_) subscriptions_.clear();
     if (record.kind != RecordKind::event || record.node != topic_) continue;
-    if (record.name == kMessageStored.id()) offsets_[record.a] = offset_in(record.b);
     if (const auto subscriber = subscribers_.position(record.peer))
       on_event(record, subscriptions_[has_own_ ? *subscriber : 0]);
   }
@@ -240,26 +242,26 @@ void KeyOrder::on_event(const Record& event, Subscription& subscription) {
   if (const auto failed = std::exchange(subscription.failed, std::nullopt); failed && !is_put_aside)
     call_back(*failed, subscription);
   if (event.name == kSought.id()) subscription = {};
-  if (event.name == kLinedUp.id()) keys_[event.a] = event.b;
-  const auto key = keys_.find(event.a);
+  const std::int64_t offset = event.c;
+  if (event.name == kLinedUp.id()) keys_[offset] = event.b;
+  const auto key = keys_.find(offset);
   if (key == keys_.end() || event.name == kSought.id()) return;
-  const std::int64_t offset = offsets_[event.a];
   Line& line = subscription.lines[key->second];
   if (event.name == kLinedUp.id()) {
     line[offset] = State::waiting;
   } else if (event.name == kHandedOut.id()) {
     hand_out(event, offset, line);
   } else if (event.name == kTakenBack.id()) {
-    subscription.failed = event.a;
+    subscription.failed = offset;
   } else if (event.name == kAcknowledged.id() || event.name == kExpired.id() || is_put_aside) {
     line[offset] = is_put_aside ? State::put_aside : State::settled;
     while (!line.empty() && line.begin()->second >= State::settled) line.erase(line.begin());
   }
 }
 
-void KeyOrder::call_back(std::int64_t operation, Subscription& subscription) {
-  Line& line = subscription.lines[keys_[operation]];
-  for (auto later = line.lower_bound(offsets_[operation]); later != line.end(); ++later)
+void KeyOrder::call_back(std::int64_t offset, Subscription& subscription) {
+  Line& line = subscription.lines[keys_[offset]];
+  for (auto later = line.lower_bound(offset); later != line.end(); ++later)
     if (later->second != State::put_aside) later->second = State::waiting;
 }
 
@@ -350,7 +352,7 @@ void CommittedIsKept::on_batch(const RecordBatch& batch) {
     const auto broker = brokers_.position(record.node);
     if (!broker) continue;
     if (record.kind == RecordKind::crashed && record.b > 0) has_lost_writes_[*broker] = true;
-    if (record.kind == RecordKind::restarted && record.a == 0) has_lost_writes_[*broker] = true;
+    if (has_new_disk(record)) has_lost_writes_[*broker] = true;
     if (record.kind == RecordKind::event) on_event(record);
   }
 }

@@ -73,7 +73,8 @@ class OneOwner final : public Checker {
   void commit(const Record& committed);
 
   std::map<std::pair<std::int64_t, std::int64_t>, NodeId> owners_;  // by generation and partition
-  std::int64_t generation_ = 0;                                     // the latest
+  // The latest of each coordinator. A former coordinator may still take positions down, but cannot commit them.
+  std::map<NodeId, std::int64_t> generations_;
 };
 
 // Readers of committed messages see a transaction as a whole, when it is committed.
@@ -99,6 +100,7 @@ class CommittedReads final : public Checker {
   void on_begun(const Record& begun);
 
   CheckedNodes consumers_, brokers_;
+  pubsub::PartitionLeaders leaders_;
   std::map<std::int64_t, NodeId> publishers_;  // by place
   std::map<std::int64_t, std::vector<Transaction>> partitions_;
 };
@@ -133,7 +135,7 @@ class HandOuts final : public Checker {
   const std::int64_t outstanding_max_;
   const bool has_own_;
   std::vector<std::int64_t> outstanding_;                             // by subscriber
-  std::map<std::pair<std::size_t, std::int64_t>, Message> messages_;  // by subscription and operation
+  std::map<std::pair<std::size_t, std::int64_t>, Message> messages_;  // by subscription and offset
 };
 
 // Messages are handed out for the first time in the order in which they were published, and only what is too old is
@@ -150,15 +152,16 @@ class NoneLeftOut final : public Checker {
   void on_batch(const RecordBatch& batch) override;
 
  private:
-  void hand_out(const Record& handed_out, std::int64_t& next);
+  struct Subscription {
+    std::optional<std::int64_t> next;  // offset; none before the first hand-out, and after a seek
+    std::set<std::int64_t> expired;    // offsets
+  };
+  void hand_out(const Record& handed_out, Subscription& subscription);
 
   CheckedNodes subscribers_;
   const NodeId topic_;
   const bool has_own_;
-  std::map<std::int64_t, std::int64_t> offsets_;    // by operation
-  std::map<std::int64_t, std::int64_t> published_;  // operations by offset
-  std::map<std::size_t, std::int64_t> next_;        // offset, by subscription; -1: not known
-  std::set<std::int64_t> expired_;                  // offsets
+  std::map<std::size_t, Subscription> subscriptions_;
 };
 
 // A subscription that keeps the order hands the messages of a key out one behind the other; what follows a message that
@@ -179,16 +182,16 @@ class KeyOrder final : public Checker {
   using Line = std::map<std::int64_t, State>;  // messages of a key by offset, from the first that is not settled
   struct Subscription {
     std::map<std::int64_t, Line> lines;  // by key
-    std::optional<std::int64_t> failed;  // operation: the next Record says whether it was put aside
+    std::optional<std::int64_t> failed;  // offset: the next Record says whether it was put aside
   };
   void on_event(const Record& event, Subscription& subscription);
-  void call_back(std::int64_t operation, Subscription& subscription);
+  void call_back(std::int64_t offset, Subscription& subscription);
   void hand_out(const Record& handed_out, std::int64_t offset, Line& line);
 
   CheckedNodes subscribers_;
   const NodeId topic_;
   const bool has_own_;
-  std::map<std::int64_t, std::int64_t> keys_, offsets_;  // by operation
+  std::map<std::int64_t, std::int64_t> keys_;  // by offset
   std::map<std::size_t, Subscription> subscriptions_;
 };
 

@@ -7,6 +7,11 @@ namespace orrery::pubsub {
 
 std::optional<GroupCoordinator::Generation> GroupCoordinator::join(MemberId id, const GroupMember& member,
                                                                    Instant now) {
+  if (const auto known = members_.find(id);
+      known != members_.end() && !known->second.has_joined && member.generation < generation_) {
+    known->second.heard = now;
+    return Generation{generation_, assignment_};
+  }
   if (member.instance && !members_.contains(id)) {
     const auto former = std::find_if(members_.begin(), members_.end(), [&](const auto& known) {
       return known.second.subscription.instance == member.instance;
@@ -45,7 +50,7 @@ GroupCoordinator::Answer GroupCoordinator::heartbeat(MemberId id, std::int32_t g
 }
 
 GroupCoordinator::Answer GroupCoordinator::may_commit(MemberId id, std::int32_t generation) const {
-  if (!members_.contains(id)) return Answer::unknown_member;
+  if (!has(id)) return Answer::unknown_member;
   return generation == generation_ ? Answer::ok : Answer::illegal_generation;
 }
 
@@ -88,6 +93,7 @@ std::optional<GroupCoordinator::Generation> GroupCoordinator::settle(
     member->second.has_joined = false;
     member->second.heard = now;
     joined[member->first] = member->second.subscription;
+    generation_ = std::max(generation_, member->second.subscription.generation);
   }
   gathers_until_.reset();
   assignment_ = assign(settings_.assignor, partitions, joined);

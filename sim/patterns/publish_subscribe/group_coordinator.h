@@ -6,8 +6,9 @@
 //                                 +--- one joins, leaves, or is silent for its session -------+
 //
 // While it gathers, heartbeats tell the members to join anew; each does when the work that it has begun is over, so
-// that the slowest decides how long a rebalance takes. Deviation: the coordinator itself computes the assignment, for
-// which the original asks one of the members (SyncGroup).
+// that the slowest decides how long a rebalance takes. Deviations: the coordinator itself computes the assignment, for
+// which the original asks one of the members (SyncGroup); and a generation is higher than any that its members know,
+// also where the log has lost it.
 #pragma once
 
 #include <cstdint>
@@ -41,6 +42,7 @@ class GroupCoordinator {
 
   // Begins a rebalance where none is under way. Its end answers. A static member that comes back in place of its former
   // life, whose id it fences, keeps that one's partitions without a rebalance: then it is given the generation at once.
+  // So is a member that repeats its request because it has not heard of the generation yet.
   std::optional<Generation> join(MemberId id, const GroupMember& member, Instant now);
   Answer heartbeat(MemberId id, std::int32_t generation, Instant now);
   // Whether the member may commit offsets: also while others gather, as long as it has not been left behind.
@@ -54,6 +56,8 @@ class GroupCoordinator {
   // Members whose session ended since the last call.
   std::vector<MemberId> take_evicted() { return std::exchange(evicted_, {}); }
 
+  // Whether it is a member of the present generation.
+  bool has(MemberId id) const { return members_.contains(id) && assignment_.contains(id); }
   bool is_gathering() const { return gathers_until_.has_value(); }
   std::int32_t generation() const { return generation_; }
   const Assignment& assignment() const { return assignment_; }

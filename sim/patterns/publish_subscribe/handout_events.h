@@ -12,8 +12,8 @@ inline constexpr Field kBacklog{"backlog", ValueType::integer, {}, Shown::as_loa
 // Messages that a subscriber has and has not acknowledged.
 inline constexpr Field kHeld{"held", ValueType::integer, {}, Shown::as_load, "{} held"};
 
-// Of a topic; peer: the subscriber, a: the client's operation, c: that client.
-// b: which attempt it is, from 1.
+// Of a topic; peer: the subscriber, a: the client's operation, c: the offset, which tells two copies of a message
+// apart. b: which attempt it is, from 1.
 inline constexpr DomainEvent kHandedOut{"handed_out", Tone::plain, Weight::detail,
                                         "hands message {a} out to {peer}: attempt {b}"};
 // Of a subscription that keeps the order: the message has its place behind the others of its key. peer: the first of

@@ -55,7 +55,10 @@ void HandoutTopic::on_restart(Context& ctx) {
   std::map<NodeId, std::set<Offset>> acknowledged;
   for (std::size_t at = 0; at < ctx.storage().length(kAcknowledgements); ++at) {
     const auto& kept = ctx.storage().entry<KeptAcknowledgement>(kAcknowledgements, at);
-    acknowledged[kept.group].insert(kept.offset);
+    if (kept.offset)
+      acknowledged[kept.group].insert(*kept.offset);
+    else
+      acknowledged.erase(kept.group);
   }
   KeptSubscriptions kept;
   if (const auto* all = ctx.storage().read<KeptSubscriptions>(kSubscriptions)) kept = *all;
@@ -156,9 +159,10 @@ void HandoutTopic::on_synced(Context& ctx, SyncId) {
   unsynced_.erase(unsynced_.begin(), unsynced_.begin() + static_cast<std::ptrdiff_t>(std::exchange(syncing_, 0)));
   const auto before = static_cast<Offset>(messages_.size());
   for (const Unsynced& one : done) {
+    if (one.to == kNoNode) continue;
     if (one.receipt) {
       const Origin& origin = message_at(one.first).event.origin;
-      ctx.record(kAcknowledgementKept, one.to, origin.operation, 0, index(origin.client));
+      if (!one.is_void) ctx.record(kAcknowledgementKept, one.to, origin.operation, 0, one.first);
       ctx.send(one.to, Confirmed{*one.receipt, true});
       continue;
     }
@@ -186,7 +190,7 @@ void HandoutTopic::offer(Context& ctx, NodeId group, Subscription& subscription,
     if (acknowledged.contains(offset) || passes_by(offset)) continue;
     const StoredEvent& message = message_at(offset).event;
     if (subscription.settings.rules.keeps_order)
-      ctx.record(kLinedUp, group, message.origin.operation, message.key, index(message.origin.client));
+      ctx.record(kLinedUp, group, message.origin.operation, message.key, offset);
     subscription.delivery.offer(offset, ordering_key(message));
   }
 }
@@ -252,7 +256,10 @@ void HandoutTopic::on_seek(Context& ctx, NodeId subscriber, const Seek& seek) {
   for (const auto& [node, capacity] : subscription.capacities) subscription.delivery.join(index(node), capacity);
   ctx.record(kSought, subscriber, messages_.end() - first, seek.back.nanoseconds());
   offer(ctx, seek.group, subscription, subscription.begin);
+  for (Unsynced& one : unsynced_) one.is_void = one.is_void || subscription.capacities.contains(one.to);
+  ctx.storage().append(kAcknowledgements, KeptAcknowledgement{seek.group, std::nullopt});
   keep(ctx);
+  unsynced_.emplace_back();
 }
 
 // As many messages are pushed to an endpoint at once as it has done well with: one more after each that it has done,
@@ -278,7 +285,7 @@ void HandoutTopic::tell(Context& ctx, const Delivery::Handout& handout, Delivery
   const Origin& origin = message_at(handout.position).event.origin;
   const NodeId subscriber{static_cast<std::uint32_t>(handout.consumer)};
   const auto record = [&](Name event, std::int64_t b) {
-    ctx.record(event, subscriber, origin.operation, b, index(origin.client));
+    ctx.record(event, subscriber, origin.operation, b, handout.position);
   };
   if (fate == Delivery::Fate::done) return record(kAcknowledged, handout.attempt);
   if (fate == Delivery::Fate::late) return;
@@ -290,7 +297,7 @@ void HandoutTopic::hand_out(Context& ctx, Subscription& subscription) {
   while (const auto handout = subscription.delivery.hand_out(ctx.clock())) {
     const StoredEvent& message = message_at(handout->position).event;
     const NodeId subscriber{static_cast<std::uint32_t>(handout->consumer)};
-    ctx.record(kHandedOut, subscriber, message.origin.operation, handout->attempt, index(message.origin.client));
+    ctx.record(kHandedOut, subscriber, message.origin.operation, handout->attempt, handout->position);
     ctx.send(subscriber, Deliver{handout->receipt, handout->attempt, handout->position, message});
   }
 }
@@ -304,7 +311,7 @@ void HandoutTopic::drop_old(Context& ctx, NodeId group, Subscription& subscripti
   for (const Offset offset : subscription.delivery.drop(first - messages_.begin())) {
     const Message& message = message_at(offset);
     ctx.record(kExpired, group, message.event.origin.operation, (ctx.clock() - message.published).nanoseconds(),
-               index(message.event.origin.client));
+               offset);
   }
 }
 

@@ -81,12 +81,13 @@ class HandoutTopic : public Node {
     StoredEvent event;
     Instant published;
   };
-  // What waits for the disk: a batch that somebody has published, or an acknowledgement.
+  // What waits for the disk: a batch that somebody has published, an acknowledgement, or a seek.
   struct Unsynced {
-    NodeId to = kNoNode;
+    NodeId to = kNoNode;  // who is told; nobody of a seek
     std::int64_t number = 0;
     pubsub::Offset first = 0, end = 0;
     std::optional<Delivery::Receipt> receipt;
+    bool is_void = false;  // a seek has undone the acknowledgement
   };
   // What a subscription is made of again after a crash.
   struct Kept {
@@ -98,7 +99,7 @@ class HandoutTopic : public Node {
   using KeptDeadLetters = std::map<NodeId, std::vector<StoredEvent>>;  // by the topic that they go to
   struct KeptAcknowledgement {
     NodeId group = kNoNode;
-    pubsub::Offset offset = 0;
+    std::optional<pubsub::Offset> offset;  // none: a seek has undone all before
   };
 
   // What came on a connection; while the alarm lasts it is read later where somebody publishes on that.

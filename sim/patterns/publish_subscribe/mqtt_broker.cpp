@@ -34,7 +34,10 @@ std::unique_ptr<Node> MqttBroker::make(const ParameterValues& values) { return s
 void MqttBroker::on_message(Context& ctx, const Envelope& envelope) {
   const NodeId from = envelope.from();
   const auto known = [&](const auto& packet, const auto& act) {
-    if (const auto client = client_of(ctx, from, packet.connection)) act(*client);
+    if (const auto client = client_of(ctx, from, packet.connection))
+      act(*client);
+    else
+      ctx.send(from, MqttDisconnect{packet.connection});
   };
   match(
       envelope,  //
@@ -45,6 +48,7 @@ void MqttBroker::on_message(Context& ctx, const Envelope& envelope) {
         known(subscribe, [&](ClientId client) {
           MqttPackets packets;
           sessions_.subscribe(client, subscribe.filter, subscribe.options, packets);
+          ctx.send(from, MqttAck{subscribe.connection, MqttAck::Kind::suback, 0});
           send(ctx, packets);
         });
       },
@@ -68,7 +72,7 @@ void MqttBroker::on_connect(Context& ctx, NodeId node, const MqttConnect& connec
     connections_.erase(former);
     if (ended.node != node) {
       ctx.record(kTakenOver, ended.node, 0, connect.client);
-      ctx.send(ended.node, MqttDisconnect{ended.number});
+      ctx.send(ended.node, MqttDisconnect{ended.number, true});
     }
   }
   MqttPackets packets;

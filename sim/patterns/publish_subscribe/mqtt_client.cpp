@@ -20,6 +20,8 @@ namespace {
 
 constexpr Name kConnectionDue{"connection-due"};  // a ping, or the next attempt to connect
 constexpr std::int64_t kSaysOffline = 0, kSaysOnline = 1;
+constexpr Duration kConnectPatienceMax = Duration::seconds(30);  // Paho's connection timeout
+constexpr PacketId kPacketIdMax = 65535;
 constexpr Name kAnnounce{"announce"};
 
 }  // namespace
@@ -96,7 +98,7 @@ void MqttClient::connect(Context& ctx) {
   if (values_.boolean("announces"))
     connect.how.will = MqttSessions::Will{announcement(ctx, false), values_.duration("will_delay")};
   ctx.send(broker_, std::move(connect));
-  ctx.reset_timer(connection_timer_, kConnectionDue, std::max(reconnect_after_, Duration::seconds(1)));
+  ctx.reset_timer(connection_timer_, kConnectionDue, std::max(reconnect_after_, Duration::seconds(1)) + patience_);
 }
 
 Publication MqttClient::announcement(Context& ctx, bool is_online) const {
@@ -114,9 +116,7 @@ Publication MqttClient::announcement(Context& ctx, bool is_online) const {
 void MqttClient::on_message(Context& ctx, const Envelope& envelope) {
   match(
       envelope,  //
-      [&](const MqttConnack& connack) {
-        if (connack.connection == connection_) on_connack(ctx, connack);
-      },
+      [&](const MqttConnack& connack) { on_connack(ctx, connack); },
       [&](const MqttPublish& publish) {
         if (publish.connection == connection_) on_publish(ctx, publish);
       },
@@ -125,7 +125,8 @@ void MqttClient::on_message(Context& ctx, const Envelope& envelope) {
       },
       [&](const MqttPong&) { is_heard_ = true; },
       [&](const MqttDisconnect& disconnect) {
-        if (disconnect.connection == connection_) retry_later(ctx, kDisplaced);
+        if (disconnect.connection == connection_ && is_connected_)
+          retry_later(ctx, disconnect.is_taken_over ? kDisplaced : kConnecting);
       });
 }
 
@@ -135,22 +136,35 @@ void MqttClient::retry_later(Context& ctx, const Word& why) {
   ctx.reset_timer(connection_timer_, kConnectionDue, reconnect_after_);
 }
 
-// What was not acknowledged on the former connection is sent again (section 4.4).
+// An attempt that was given up may have begun a new session, which the next attempt finds present.
 void MqttClient::on_connack(Context& ctx, const MqttConnack& connack) {
+  if (!connack.session_present) {
+    received_.clear();
+    is_subscribed_ = false;
+  }
+  const bool is_late = connack.connection != connection_;
+  patience_ = is_late ? std::min(patience_ + Duration::seconds(1), kConnectPatienceMax) : Duration();
+  if (is_late) return;
   is_connected_ = is_heard_ = true;
   ctx.expose(kConnection, kConnected);
   ctx.reset_timer(connection_timer_, kConnectionDue, keep_alive_);
-  if (!connack.session_present) received_.clear();
-  if (filter_ != "none" && !connack.session_present)
-    ctx.send(broker_, MqttSubscribe{connection_, filter_, {.qos = qos_}});
+  if (filter_ != "none" && !is_subscribed_) ctx.send(broker_, MqttSubscribe{connection_, filter_, {.qos = qos_}});
+  send_unacknowledged(ctx);
   if (values_.boolean("announces")) publish(ctx, announcement(ctx, true), 0);
-  for (auto& [id, one] : sent_) {
+}
+
+// In the order of publishing (sections 4.4 and 4.6): the ids go round, and the oldest follows the latest.
+void MqttClient::send_unacknowledged(Context& ctx) {
+  auto next = sent_.upper_bound(last_id_);
+  for (std::size_t left = sent_.size(); left > 0; --left) {
+    if (next == sent_.end()) next = sent_.begin();
+    auto& [id, one] = *next++;
     if (one.is_released) {
       ctx.send(broker_, MqttAck{connection_, MqttAck::Kind::pubrel, id});
       continue;
     }
     if (++one.attempts > 1 && one.operation != 0) ctx.record(client::kRetried, broker_, one.operation, one.attempts);
-    ctx.send(broker_, MqttPublish{connection_, id, one.publication->qos, true, false, one.publication});
+    ctx.send(broker_, MqttPublish{connection_, id, one.publication->qos, one.attempts > 1, false, one.publication});
   }
 }
 
@@ -188,7 +202,11 @@ void MqttClient::publish(Context& ctx, Publication publication, OperationNumber 
     if (is_connected_) ctx.send(broker_, MqttPublish{connection_, 0, 0, false, false, shared});
     return ctx.complete(operation, is_connected_ ? Outcome::ok : Outcome::failed);
   }
-  do last_id_ = last_id_ == 65535 ? PacketId{1} : static_cast<PacketId>(last_id_ + 1);
+  if (sent_.size() == kPacketIdMax) {
+    if (operation != 0) ctx.complete(operation, Outcome::failed);
+    return;
+  }
+  do last_id_ = last_id_ == kPacketIdMax ? PacketId{1} : static_cast<PacketId>(last_id_ + 1);
   while (sent_.contains(last_id_));
   sent_[last_id_] = {.publication = shared, .operation = operation, .attempts = is_connected_ ? 1 : 0};
   if (is_connected_) ctx.send(broker_, MqttPublish{connection_, last_id_, shared->qos, false, false, shared});
@@ -213,6 +231,10 @@ void MqttClient::acknowledge(Context& ctx, MqttAck::Kind kind, PacketId id) {
 }
 
 void MqttClient::on_ack(Context& ctx, const MqttAck& ack) {
+  if (ack.kind == MqttAck::Kind::suback) {
+    is_subscribed_ = true;
+    return;
+  }
   if (ack.kind == MqttAck::Kind::pubrel) {
     received_.erase(ack.id);
     return acknowledge(ctx, MqttAck::Kind::pubcomp, ack.id);

@@ -52,6 +52,7 @@ class MqttClient : public Node {
 
   void connect(Context& ctx);
   void on_connack(Context& ctx, const pubsub::MqttConnack& connack);
+  void send_unacknowledged(Context& ctx);
   void await_arrival(Context& ctx);
   void publish(Context& ctx, pubsub::Publication publication, OperationNumber operation);
   void on_publish(Context& ctx, const pubsub::MqttPublish& publish);
@@ -69,7 +70,8 @@ class MqttClient : public Node {
   NodeId broker_ = kNoNode;
   pubsub::ClientId client_ = 0;
   std::int64_t connection_ = 0;
-  bool is_connected_ = false, is_heard_ = false;
+  bool is_connected_ = false, is_heard_ = false, is_subscribed_ = false;
+  Duration patience_;  // with a CONNECT, beyond the usual; it grows while answers come too late
   pubsub::PacketId last_id_ = 0;
   std::map<pubsub::PacketId, Sent> sent_;
   std::set<pubsub::PacketId> received_;  // of QoS 2, until they are released

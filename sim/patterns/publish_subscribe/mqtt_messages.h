@@ -29,11 +29,13 @@ struct MqttConnack {
   bool session_present = false;
   void describe(Description& out) const { out.add("session_present", session_present); }
 };
-// Of the broker: another connection has taken the client's name over (reason 142).
+// Of the broker: another connection has taken the client's name over (reason 142). It also stands for TCP's reset of a
+// connection that the broker does not know.
 struct MqttDisconnect {
   static constexpr Name name{"DISCONNECT"};
   std::int64_t connection = 0;
-  void describe(Description&) const {}
+  bool is_taken_over = false;
+  void describe(Description& out) const { out.add("taken_over", is_taken_over); }
 };
 struct MqttSubscribe {
   static constexpr Name name{"SUBSCRIBE"};
@@ -65,12 +67,12 @@ struct MqttPublish {
 struct MqttAck {
   static constexpr Name name{"ACK"};
   static constexpr MessageLook look = MessageLook::reply;
-  enum class Kind : std::uint8_t { puback, pubrec, pubrel, pubcomp };
+  enum class Kind : std::uint8_t { puback, pubrec, pubrel, pubcomp, suback };
   std::int64_t connection = 0;
   Kind kind = Kind::puback;
   PacketId id = 0;
   void describe(Description& out) const {
-    constexpr std::string_view kKinds[] = {"PUBACK", "PUBREC", "PUBREL", "PUBCOMP"};
+    constexpr std::string_view kKinds[] = {"PUBACK", "PUBREC", "PUBREL", "PUBCOMP", "SUBACK"};
     out.add("kind", kKinds[static_cast<std::size_t>(kind)]);
     out.add("id", std::int64_t{id});
   }

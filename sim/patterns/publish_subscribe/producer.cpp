@@ -29,7 +29,8 @@ const std::vector<Parameter> Producer::parameters{
     {"batch_size", ParameterType::size, "16KiB", "1B..1GiB", "a batch that is as large is sent at once (Kafka: 16KiB)"},
     {"message_size", ParameterType::size, "128B", "1B..1GiB", "of a message, headers included"},
     {"in_flight", ParameterType::integer, "5", "1..1000",
-     "batches of one partition that may be on their way at once (Kafka's max.in.flight.requests.per.connection: 5)"},
+     "batches of one partition that may be on their way at once; five at most where it is idempotent "
+     "(Kafka's max.in.flight.requests.per.connection: 5)"},
     {"request_timeout", ParameterType::duration, "30s", "1ms..1h", "for the answer to one attempt (Kafka: 30s)"},
     {"delivery_timeout", ParameterType::duration, "120s", "1ms..24h",
      "after which a message is given up, whatever was tried (Kafka: 120s)"},
@@ -52,7 +53,7 @@ Producer::Producer(const ParameterValues& values, Duration age_max, ProducerOwne
 
 // Deviation: Kafka's brokers give out the ids. Here a node's lives are told apart by its clock.
 void Producer::start(Context& ctx, std::span<const NodeId> brokers, TopicView* coordinators) {
-  if (is_idempotent_ && !transactions_) id_ = {producer_id(ctx.self(), ctx.clock().nanoseconds() / 1'000'000 + 1), 0};
+  id_ = producer_id(ctx.self(), transactions_ ? 0 : ctx.clock().nanoseconds() / 1'000'000 + 1);
   last_number_ = ctx.clock().nanoseconds();
   view_.start(ctx, brokers);
   if (transactions_) transactions_->start(ctx, coordinators == nullptr ? view_ : *coordinators);
@@ -68,10 +69,9 @@ void Producer::commit(Context& ctx, std::optional<CommitOffsets> positions) {
 
 // Nothing of the transaction will be seen; the coordinator hears of it as the producer begins anew.
 void Producer::abort(Context& ctx, TransactionClient::Outcome outcome) {
-  for (Partition& one : partitions_) one.batches.clear();
+  for (Partition& one : partitions_) one = {};
   waiting_.clear();
-  in_flight_ = 0;
-  needs_epoch_ = is_closed_ = is_committing_ = false;
+  is_closed_ = is_committing_ = false;
   owner_.on_transaction_ended(ctx, outcome);
 }
 
@@ -92,6 +92,7 @@ void Producer::place(Context& ctx, const StoredEvent& message) {
   const bool is_open = !batches.empty() && batches.back().attempts == 0 && batches.back().ready > now;
   if (!is_open) {
     batches.emplace_back();
+    batches.back().ordinal = partitions_[static_cast<std::size_t>(n)].made++;
     batches.back().ready = now + linger_;
     batches.back().expires = now + delivery_timeout_;
   }
@@ -150,23 +151,26 @@ void Producer::work(Context& ctx) {
       if (batch.number != 0 && batch.late <= now) fail(ctx, batch);
     }
   }
-  if (transactions_) {
-    if (needs_epoch_) {
-      transactions_->give_up(ctx);
-      abort(ctx, TransactionClient::Outcome::aborted);
-    }
-    if (transactions_->is_open() && transactions_->id() != id_) begin_epoch(transactions_->id());
-    const bool is_published = waiting_.empty() && std::all_of(partitions_.begin(), partitions_.end(),
-                                                              [](const Partition& one) { return one.batches.empty(); });
-    if (is_closed_ && !is_committing_ && is_published && transactions_->is_open()) {
-      is_committing_ = true;
-      transactions_->commit(ctx, std::exchange(positions_, std::nullopt));
-    }
-  }
-  if (needs_epoch_ && in_flight_ == 0) begin_epoch({id_.id, id_.epoch + 1});
-  if (!needs_epoch_)
-    for (std::int32_t n = 0; n < static_cast<std::int32_t>(partitions_.size()); ++n) send_ready(ctx, n);
+  if (transactions_) work_on_transaction(ctx);
+  for (std::int32_t n = 0; n < static_cast<std::int32_t>(partitions_.size()); ++n) send_ready(ctx, n);
   await(ctx);
+}
+
+void Producer::work_on_transaction(Context& ctx) {
+  if (std::ranges::any_of(partitions_, &Partition::needs_epoch)) {
+    transactions_->give_up(ctx);
+    abort(ctx, TransactionClient::Outcome::aborted);
+    place_waiting(ctx);
+  }
+  if (!transactions_->is_open()) return;
+  for (Partition& one : partitions_)
+    if (one.epoch != transactions_->id().epoch) begin_epoch(one, transactions_->id().epoch);
+  const bool is_published =
+      waiting_.empty() && std::ranges::all_of(partitions_, [](const Partition& one) { return one.batches.empty(); });
+  if (is_closed_ && !is_committing_ && is_published) {
+    is_committing_ = true;
+    transactions_->commit(ctx, std::exchange(positions_, std::nullopt));
+  }
 }
 
 void Producer::place_waiting(Context& ctx) {
@@ -176,23 +180,30 @@ void Producer::place_waiting(Context& ctx) {
   for (const StoredEvent& message : std::exchange(later_, {})) place(ctx, message);
 }
 
-void Producer::begin_epoch(ProducerId id) {
-  needs_epoch_ = false;
-  id_ = id;
-  for (Partition& one : partitions_) {
-    one.next_sequence = 0;
-    for (Batch& batch : one.batches) batch.records.sequence = -1;
-  }
+void Producer::begin_epoch(Partition& partition, std::int32_t epoch) {
+  partition.needs_epoch = false;
+  partition.epoch = epoch;
+  partition.next_sequence = 0;
+  for (Batch& batch : partition.batches) batch.records.sequence = -1;
 }
 
 // In the order of the partition: what waits for a pause holds up those behind it, but not those that are on their way.
 void Producer::send_ready(Context& ctx, std::int32_t n) {
-  std::deque<Batch>& batches = partitions_[static_cast<std::size_t>(n)].batches;
+  Partition& partition = partitions_[static_cast<std::size_t>(n)];
+  std::deque<Batch>& batches = partition.batches;
+  if (partition.needs_epoch) {
+    if (std::ranges::any_of(batches, [](const Batch& batch) { return batch.number != 0; })) return;
+    begin_epoch(partition, partition.epoch + 1);
+  }
   std::int64_t under_way = 0;
   for (std::size_t at = 0; at < batches.size() && under_way < in_flight_max_; ++at) {
     Batch& batch = batches[at];
     if (batch.number == 0) {
       if (batch.ready > ctx.clock()) return;
+      // The leader must still recognise the oldest batch, should that be sent again.
+      if (is_idempotent_ &&
+          std::cmp_greater_equal(batch.ordinal - batches.front().ordinal, ProducerStates::kBatchesKept))
+        return;
       if (view_.leader_of(n) == kNoNode) return view_.refresh(ctx);
       if (transactions_ && !transactions_->covers(ctx, n)) return;
       send(ctx, n, batch);
@@ -215,7 +226,7 @@ void Producer::send(Context& ctx, std::int32_t n, Batch& batch) {
     if (transactions_) records.kind = MessageBatch::Kind::transactional;
   }
   if (is_idempotent_ && records.sequence < 0) {
-    records.producer = id_;
+    records.producer = {id_, partition.epoch};
     records.sequence = partition.next_sequence;
     const std::int32_t last = records.last_sequence();
     partition.next_sequence = last == std::numeric_limits<std::int32_t>::max() ? 0 : last + 1;
@@ -223,7 +234,6 @@ void Producer::send(Context& ctx, std::int32_t n, Batch& batch) {
   batch.number = ++last_number_;
   batch.asked = view_.leader_of(n);
   batch.late = ctx.clock() + request_timeout_;
-  ++in_flight_;
   if (++batch.attempts > 1)
     for (const StoredEvent& message : batch.messages)
       ctx.record(client::kRetried, batch.asked, message.origin.operation, batch.attempts);
@@ -240,9 +250,9 @@ void Producer::on_produced(Context& ctx, const Produced& produced) {
     if (produced.status == BrokerStatus::ok) {
       end(ctx, n, place, Outcome::ok);
     } else {
-      // A gap that no batch on its way can close: the leader lacks what was acknowledged.
+      // A gap that no batch on its way can close: the leader lacks what was acknowledged or given up.
       if (produced.status == BrokerStatus::fenced || (produced.status == BrokerStatus::out_of_order && place == 0))
-        needs_epoch_ = true;
+        partitions_[static_cast<std::size_t>(n)].needs_epoch = true;
       fail(ctx, *found);
     }
     return work(ctx);
@@ -251,7 +261,6 @@ void Producer::on_produced(Context& ctx, const Produced& produced) {
 
 void Producer::fail(Context& ctx, Batch& batch) {
   batch.number = 0;
-  --in_flight_;
   batch.ready = ctx.clock() + batch.backoff.next(retry_, ctx.random(client::kBackoffDraws));
   view_.refresh(ctx);
 }
@@ -260,8 +269,7 @@ void Producer::end(Context& ctx, std::int32_t n, std::size_t place, Outcome outc
   std::deque<Batch>& batches = partitions_[static_cast<std::size_t>(n)].batches;
   const Batch batch = std::move(batches[place]);
   batches.erase(batches.begin() + static_cast<std::ptrdiff_t>(place));
-  if (batch.number != 0) --in_flight_;
-  if (outcome != Outcome::ok && batch.records.sequence >= 0) needs_epoch_ = true;
+  if (outcome != Outcome::ok && transactions_) partitions_[static_cast<std::size_t>(n)].needs_epoch = true;
   for (const StoredEvent& message : batch.messages) {
     if (outcome != Outcome::ok)
       ctx.record(client::kGaveUp, batch.asked, message.origin.operation, batch.attempts,

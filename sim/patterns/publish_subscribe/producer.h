@@ -6,8 +6,8 @@
 //   older than the delivery timeout: given up
 //
 // An idempotent producer numbers its batches, so that the broker stores none twice and none before its predecessor.
-// Without that a batch that is sent again may come twice, or after later ones. Where a batch was given up, or the
-// leader has lost one that was acknowledged, the numbers begin anew under the producer's next epoch.
+// Without that a batch that is sent again may come twice, or after later ones. Where the leader lacks a batch
+// that was given up or acknowledged, the numbers of that partition begin anew under the next epoch.
 //
 // With transactions nothing counts as published before commit(): what was published since the last one is then seen as
 // a whole, or, where any of it fails, not at all.
@@ -69,7 +69,8 @@ class Producer {
   struct Batch {
     MessageBatch records;
     std::vector<StoredEvent> messages;
-    std::int64_t number = 0;  // of the attempt that is in flight; 0: none is
+    std::int64_t number = 0;   // of the attempt that is in flight; 0: none is
+    std::int64_t ordinal = 0;  // among all batches of its partition
     std::int32_t attempts = 0;
     NodeId asked = kNoNode;
     Instant ready;    // to be sent from then on: the linger or the pause is over
@@ -79,7 +80,9 @@ class Producer {
   };
   struct Partition {
     std::deque<Batch> batches;
-    std::int32_t next_sequence = 0;
+    std::int64_t made = 0;  // batches so far
+    std::int32_t epoch = 0, next_sequence = 0;
+    bool needs_epoch = false;  // as soon as nothing is in flight; a transaction is aborted for it
   };
 
   void place(Context& ctx, const StoredEvent& message);
@@ -89,7 +92,8 @@ class Producer {
   void on_produced(Context& ctx, const Produced& produced);
   void fail(Context& ctx, Batch& batch);
   void end(Context& ctx, std::int32_t n, std::size_t place, Outcome outcome);
-  void begin_epoch(ProducerId id);
+  void work_on_transaction(Context& ctx);
+  static void begin_epoch(Partition& partition, std::int32_t epoch);
   void abort(Context& ctx, TransactionClient::Outcome outcome);
   void work(Context& ctx);
   void await(Context& ctx);
@@ -103,8 +107,7 @@ class Producer {
   ProducerOwner& owner_;
 
   TopicView view_;
-  ProducerId id_;
-  bool needs_epoch_ = false;         // as soon as nothing is in flight
+  std::int64_t id_ = 0;
   std::deque<StoredEvent> waiting_;  // until the partitions are known
   std::deque<StoredEvent> later_;    // of the next transaction
   std::optional<TransactionClient> transactions_;
@@ -112,7 +115,6 @@ class Producer {
   bool is_committing_ = false;  // and all is published
   std::optional<CommitOffsets> positions_;
   std::vector<Partition> partitions_;
-  std::int64_t in_flight_ = 0;
   std::int64_t last_number_ = 0;
   TimerId timer_;
   Instant timer_due_;

@@ -119,7 +119,10 @@ void Publisher::commit(Context& ctx) {
 void Publisher::on_transaction_ended(Context& ctx, TransactionClient::Outcome outcome) {
   const bool is_committed = outcome == TransactionClient::Outcome::committed;
   std::vector<OperationNumber> ended = std::exchange(committed_, {});
-  if (ended.empty()) ended = std::exchange(together_, {});
+  if (ended.empty()) {
+    ended = std::exchange(together_, {});
+    ctx.cancel_timer(std::exchange(transaction_over_, {}));
+  }
   for (const OperationNumber operation : ended)
     on_published(ctx, operation, is_committed ? Outcome::ok : Outcome::failed);
   if (!together_.empty() && transaction_over_ == TimerId{})

@@ -30,6 +30,7 @@ bool Replica::on_fetch(BrokerPlace from_whom, Offset from, Instant now) {
 }
 
 bool Replica::advance() {
+  if (leadership_.in_sync.size() < in_sync_min_) return false;
   const BrokerSet counted = leadership_.in_sync | wanted_.value_or(BrokerSet());
   Offset committed = log_.end();
   for (BrokerPlace broker = 0; broker < static_cast<BrokerPlace>(followers_.size()); ++broker)

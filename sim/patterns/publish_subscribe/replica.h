@@ -16,7 +16,9 @@ namespace orrery::pubsub {
 
 class Replica {
  public:
-  Replica(BrokerPlace self, std::int32_t brokers) : self_(self), followers_(static_cast<std::size_t>(brokers)) {}
+  // With fewer than `in_sync_min` copies in sync nothing is committed (KIP-966).
+  Replica(BrokerPlace self, std::int32_t brokers, std::int32_t in_sync_min = 1)
+      : self_(self), in_sync_min_(in_sync_min), followers_(static_cast<std::size_t>(brokers)) {}
 
   PartitionLog& log() { return log_; }
   const PartitionLog& log() const { return log_; }
@@ -45,6 +47,7 @@ class Replica {
   };
 
   const BrokerPlace self_;
+  std::int32_t in_sync_min_;
   PartitionLog log_;
   Leadership leadership_{kNobody, -1, {}};
   std::vector<Follower> followers_;  // by broker

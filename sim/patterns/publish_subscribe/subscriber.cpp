@@ -161,9 +161,13 @@ void Subscriber::on_timer(Context& ctx, TimerId timer) {
 }
 
 void Subscriber::take_up(Context& ctx) {
-  while (busy_ < workers_ && !waiting_.empty()) {
-    const std::uint32_t slot = waiting_.front();
-    waiting_.pop_front();
+  for (auto next = waiting_.begin(); busy_ < workers_ && next != waiting_.end();) {
+    const std::uint32_t slot = *next;
+    if (rules_.keeps_order && !keys_at_work_.insert(held_[slot].event.key).second) {
+      ++next;
+      continue;
+    }
+    next = waiting_.erase(next);
     ++busy_;
     const Deliver& delivered = held_[slot];
     const Origin& origin = delivered.event.origin;
@@ -177,6 +181,7 @@ void Subscriber::on_worked(Context& ctx, std::uint32_t slot) {
   --busy_;
   const Deliver& delivered = held_[slot];
   const StoredEvent& event = delivered.event;
+  keys_at_work_.erase(event.key);
   if (is_poison(event.key, poison_)) {
     ctx.record(kWorkFailed, event.origin.client, event.origin.operation, delivered.attempt, index(event.origin.client));
     answer(ctx, slot, Acknowledge::Verdict::nack);

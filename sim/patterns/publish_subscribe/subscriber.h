@@ -12,6 +12,7 @@
 #include <deque>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -71,6 +72,7 @@ class Subscriber final : public Node {
   std::map<std::int64_t, pubsub::Acknowledge> unconfirmed_;  // of exactly-once delivery, by the number of the receipt
   Histogram held_for_;                                       // in nanoseconds, of what it has done
   std::int64_t busy_ = 0;
+  std::set<std::int64_t> keys_at_work_;  // where the order is kept: one worker for a key
   TimerId stream_timer_, lease_timer_;
 };
 

@@ -52,11 +52,12 @@ class TopicView {
   std::int32_t partitions() const { return std::max(0, static_cast<std::int32_t>(partitions_.size()) - 1); }
   // kNoNode where nobody is known to lead it.
   NodeId leader_of(std::int32_t partition) const {
+    if (partition - kCoordination >= std::ssize(partitions_)) return kNoNode;
     const BrokerPlace leader = partitions_[static_cast<std::size_t>(partition - kCoordination)].leader;
     return leader == kNobody ? kNoNode : brokers_[static_cast<std::size_t>(leader)];
   }
   // Of consumer groups and transactions.
-  NodeId coordinator() const { return partitions_.empty() ? kNoNode : leader_of(kCoordination); }
+  NodeId coordinator() const { return leader_of(kCoordination); }
 
  private:
   void ask(Context& ctx) {
