@@ -8,8 +8,7 @@ story: >
   range moves twice.
 result: >
   Of what the balancers asked for, {one: moves_refused of directory} moves were refused with one of them and {two: moves_refused of
-  directory} with two. {two: ranges_moved of directory} ranges moved, and the fullest shard ended with {two: share_spread of directory} times
-  the mean.
+  directory} with two. {two: ranges_moved of directory} ranges moved with two, {one: ranges_moved of directory} with one.
 run_for: 20s
 network: { preset: lan }
 

@@ -86,7 +86,7 @@ class CallOwner {
   // An instance did not answer in time, or not well.
   virtual void on_failed_try(Context&, const CallRequest&, NodeId /*instance*/) {}
   // An instance sent the call on.
-  virtual void on_redirect(Context&, const CallRequest&, const Redirect&) {}
+  virtual void on_redirect(Context&, const CallRequest&, NodeId /*asked*/, const Redirect&) {}
 
   virtual BreakerBoard& breakers() { return breakers_; }
 

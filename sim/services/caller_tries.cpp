@@ -71,8 +71,8 @@ void Caller::send_try(Context& ctx, std::uint32_t slot, HostId host, Instant sin
 // Instances that send a call in circles have nobody who serves it, and one that names itself or a stranger is no help.
 void Caller::follow_redirect(Context& ctx, std::uint32_t slot, std::size_t n, const Redirect& redirect) {
   Open& call = open_[slot];
-  owner_.on_redirect(ctx, call.request, redirect);
   const NodeId asked = node_of(call.tries[n].host);
+  owner_.on_redirect(ctx, call.request, asked, redirect);
   const bool is_known = std::find(group_.begin(), group_.end(), redirect.node) != group_.end();
   const bool leads_on = is_known && redirect.node != asked && hosts_->is_member(host_of(redirect.node)) &&
                         ++call.redirects <= group_.size();

@@ -104,7 +104,7 @@ void ShardDirectory::place_first(Context& ctx, const AskMap& asked) {
       kept_.map.assign(keyspace_.piece(end), shard, 1);
     ctx.record(kPlaced, shard, keyspace_.piece(piece).from, keyspace_.piece(end - 1).to, 1);
   }
-  keep(ctx);
+  keep();
   begin(ctx);
 }
 
@@ -130,7 +130,7 @@ void ShardDirectory::find_shards(Context& ctx) {
 
 void ShardDirectory::begin(Context& ctx) {
   plan(ctx);
-  show(ctx);
+  end_handler(ctx);
 }
 
 void ShardDirectory::on_message(Context& ctx, const Envelope& envelope) {
@@ -148,22 +148,15 @@ void ShardDirectory::on_message(Context& ctx, const Envelope& envelope) {
         ctx.send(from, BalanceTold{keyspace_.range_max, moves_at_once(), weigh()});
       },
       [&](const AskMove& asked) { on_move_asked(ctx, from, asked); },
-      [&](const ShardOrder& order) {
-        if (order.what == kMoveRange)
-          on_move_order(ctx, order);
-        else if (order.what == kSplitRange)
-          on_split_order(ctx, order);
-        else
-          on_shard_order(ctx, order);
-      });
-  show(ctx);
+      [&](const ShardOrder& order) { on_passed_on(ctx, from, order); });
+  end_handler(ctx);
 }
 
 void ShardDirectory::on_timer(Context& ctx, TimerId timer) {
   if (timer != pause_timer_) return;
   pause_timer_ = {};
   plan(ctx);
-  show(ctx);
+  end_handler(ctx);
 }
 
 void ShardDirectory::on_synced(Context& ctx, SyncId sync) {
@@ -176,9 +169,15 @@ void ShardDirectory::on_synced(Context& ctx, SyncId sync) {
     ctx.record(kPlaced, entry.owner, entry.range.from, entry.range.to, entry.epoch);
     tell_range(ctx, entry, formerly);
   }
-  disk_.begin_sync(ctx);
+  for (const auto& [node, write] : std::exchange(ordering_, {})) {
+    if (disk_.is_durable(write))
+      ctx.send(node, OrdersKept{kept_.orders[node]});
+    else
+      ordering_[node] = write;
+  }
   tell_map(ctx);
-  if (telling_.empty() && kept_.is_moving && pause_timer_ == TimerId{}) plan(ctx);
+  if (telling_.empty() && (kept_.is_moving || !kept_.leaving.empty()) && pause_timer_ == TimerId{}) plan(ctx);
+  end_handler(ctx);
 }
 
 void ShardDirectory::tell_range(Context& ctx, const Entry& entry, NodeId shard) const {
@@ -190,9 +189,10 @@ void ShardDirectory::on_asked(Context& ctx, NodeId from, const AskMap& asked) {
   if (asked.is_new_life) {
     const NodeId shard = keyspace_.shard_of(from, shards_.front());
     std::vector<Entry> moving;
+    // A single target has on its disk how far a copy is; the new leader of a replica set does not know.
     for (const auto& [position, entry] : moving_)
-      if (entry.owner == shard) moving.push_back(entry);
-    for (const Entry& entry : moving) change(ctx, entry.range, entry.owner, entry.next);
+      if (entry.owner == shard || (entry.next == shard && keyspace_.replicas > 1)) moving.push_back(entry);
+    for (const Entry& entry : moving) change(entry.range, entry.owner, entry.next);
   }
   if (asked.epoch >= kept_.map.epoch()) return;
   asking_[from] = asked.epoch;
@@ -220,77 +220,15 @@ void ShardDirectory::on_commit(Context& ctx, NodeId from, const CommitMove& move
   const Entry known = kept_.map.at(move.entry.range.from);
   const bool is_owner = known.owner == keyspace_.shard_of(from, shards_.front());
   const bool is_as_ordered = known == move.entry && known.next != kNoNode;
-  if (!is_owner || !(is_as_ordered || (move.is_done && known.range == move.entry.range))) {
+  if (!is_owner || !(is_as_ordered || (move.is_done && known.next == move.entry.next))) {
     if (telling_.empty()) tell_range(ctx, known, keyspace_.shard_of(from, shards_.front()));
     return;
   }
   ++kept_.moved;
-  is_list_old_ = is_list_old_ || !is_as_ordered;
-  change(ctx, known.range, move.entry.next, kNoNode);
+  is_list_old_ = is_list_old_ || known.next != wanted(keyspace_.piece_of(known.range.from));
+  change(known.range, move.entry.next, kNoNode);
   if (pause_ == Duration()) return plan(ctx);
   if (pause_timer_ == TimerId{}) pause_timer_ = ctx.set_timer(kPauseOver, pause_);
-}
-
-void ShardDirectory::on_shard_order(Context& ctx, const ShardOrder& order) {
-  const std::int32_t shard = shard_of(order.shard);
-  const auto place_of = std::lower_bound(kept_.members.begin(), kept_.members.end(), shard);
-  if (order.what == kAddShard) {
-    if (is_member(shard)) return refuse(ctx, order, Refused::has_data);
-    kept_.members.insert(place_of, shard);
-    std::erase(kept_.leaving, shard);
-    ctx.record(kShardAdded, node_of(shard));
-  } else {
-    if (!is_member(shard)) return refuse(ctx, order, Refused::has_none);
-    if (kept_.members.size() == 1) return refuse(ctx, order, Refused::is_the_last);
-    if (placement_.loses_last_only() && shard != kept_.members.back())
-      return refuse(ctx, order, Refused::only_the_last_can_go);
-    kept_.members.erase(place_of);
-    if (order.what == kGiveUpShard) {
-      give_up(ctx, node_of(shard));
-    } else {
-      kept_.leaving.push_back(shard);
-      ctx.record(kShardDrained, node_of(shard));
-    }
-  }
-  place();
-  if (keyspace_.range_max == 0) {
-    cancel_needless(ctx);
-    tell_what_moves(ctx);
-  }
-  keep(ctx);
-  plan(ctx);
-}
-
-// What is on its way to a shard that is not to have it any more stays where it is.
-void ShardDirectory::cancel_needless(Context& ctx) {
-  for (const auto& [from, entry] : std::map<std::int64_t, Entry>(moving_)) {
-    if (entry.next == wanted(keyspace_.piece_of(from))) continue;
-    ctx.record(kMoveCancelled, entry.next, entry.range.from, entry.range.to);
-    change(ctx, entry.range, entry.owner, kNoNode);
-  }
-}
-
-void ShardDirectory::tell_what_moves(Context& ctx) {
-  std::int64_t to_move = 0;
-  for (const Entry& entry : kept_.map.entries()) to_move += entry.owner != wanted(keyspace_.piece_of(entry.range.from));
-  kept_.moved = 0;
-  kept_.is_moving = to_move > 0;
-  if (kept_.is_moving)
-    ctx.record(kReshardingBegan, kNoNode, to_move, keyspace_.pieces,
-               (100 * to_move + keyspace_.pieces / 2) / keyspace_.pieces);
-}
-
-// What was on the shard is gone: its ranges begin anew, empty, on those that are to have them.
-void ShardDirectory::give_up(Context& ctx, NodeId shard) {
-  place();
-  std::int64_t lost = 0;
-  for (const Entry& entry : std::vector<Entry>(kept_.map.entries().begin(), kept_.map.entries().end())) {
-    if (entry.next == shard) change(ctx, entry.range, entry.owner, kNoNode);
-    if (entry.owner != shard) continue;
-    change(ctx, entry.range, wanted(keyspace_.piece_of(entry.range.from)), kNoNode);
-    ++lost;
-  }
-  ctx.record(kShardGivenUp, shard, lost);
 }
 
 void ShardDirectory::place() {
@@ -332,8 +270,8 @@ void ShardDirectory::split(Context& ctx, const Entry& entry, std::int64_t at) {
   const Bytes half = grown_[entry.range.from] / 2;
   grown_[at] = half;
   grown_[entry.range.from] -= half;
-  change(ctx, {entry.range.from, at}, entry.owner, kNoNode);
-  change(ctx, {at, entry.range.to}, entry.owner, kNoNode);
+  change({entry.range.from, at}, entry.owner, kNoNode);
+  change({at, entry.range.to}, entry.owner, kNoNode);
 }
 
 std::shared_ptr<Balance> ShardDirectory::weigh() const {
@@ -387,40 +325,7 @@ bool ShardDirectory::may_move(const Entry& entry, std::int32_t to) const {
 
 void ShardDirectory::order_move(Context& ctx, const Entry& entry, NodeId to) {
   ctx.record(kMoveOrdered, to, entry.range.from, entry.range.to, kept_.map.epoch() + 1);
-  change(ctx, entry.range, entry.owner, to);
-}
-
-void ShardDirectory::on_split_order(Context& ctx, const ShardOrder& order) {
-  const std::int64_t at = keyspace_.position(order.key);
-  const Entry entry = kept_.map.at(at);
-  if (keyspace_.range_max == 0 || !kept_.splits) return refuse(ctx, order, Refused::cuts_no_ranges);
-  if (at == entry.range.from || entry.next != kNoNode) return refuse(ctx, order, Refused::is_no_cut);
-  split(ctx, entry, at);
-}
-
-// A piece waits until both shards are free, as those do that move because a shard has come.
-void ShardDirectory::on_move_order(Context& ctx, const ShardOrder& order) {
-  const Entry entry = kept_.map.at(keyspace_.position(order.key));
-  const std::int32_t to = shard_of(order.shard);
-  if (!placement_.keeps_moved()) return refuse(ctx, order, Refused::is_computed);
-  if (!is_member(to)) return refuse(ctx, order, Refused::has_none);
-  const std::int64_t piece = keyspace_.piece_of(entry.range.from);
-  if ((keyspace_.range_max > 0 ? entry.owner : wanted(piece)) == node_of(to))
-    return refuse(ctx, order, Refused::has_the_key);
-  if (keyspace_.range_max > 0)
-    return may_move(entry, to) ? order_move(ctx, entry, node_of(to)) : refuse(ctx, order, Refused::is_moving);
-  std::vector<std::int32_t> placed = *kept_.wanted;
-  placed[static_cast<std::size_t>(piece)] = to;
-  kept_.wanted = std::make_shared<const std::vector<std::int32_t>>(std::move(placed));
-  is_list_old_ = true;
-  cancel_needless(ctx);
-  tell_what_moves(ctx);
-  keep(ctx);
-  plan(ctx);
-}
-
-void ShardDirectory::refuse(Context& ctx, const ShardOrder& order, Refused why) {
-  ctx.record(kOrderRefused, order.shard, order.key, 0, static_cast<std::int64_t>(why));
+  change(entry.range, entry.owner, to);
 }
 
 bool ShardDirectory::is_member(std::int32_t shard) const {
@@ -457,26 +362,29 @@ void ShardDirectory::plan(Context& ctx) {
 void ShardDirectory::let_go(Context& ctx) {
   if (kept_.leaving.empty()) return;
   for (const std::int32_t shard : std::exchange(kept_.leaving, {})) ctx.record(kShardRemoved, node_of(shard));
-  keep(ctx);
+  keep();
 }
 
-void ShardDirectory::change(Context& ctx, ShardMap::Range range, NodeId owner, NodeId next) {
+void ShardDirectory::change(ShardMap::Range range, NodeId owner, NodeId next) {
   const Entry before = kept_.map.at(range.from);
   kept_.map.assign(range, owner, kept_.map.epoch() + 1, next);
   changed_.erase(before.epoch);
   changed_[kept_.map.epoch()] = range.from;
   moving_.erase(range.from);
   if (next != kNoNode) moving_[range.from] = kept_.map.at(range.from);
-  keep(ctx);
+  keep();
   telling_.push_back({disk_.latest(), kept_.map.at(range.from), before.owner});
 }
 
-void ShardDirectory::keep(Context& ctx) {
-  ctx.storage().write(kKept, kept_);
-  disk_.wrote();
-  disk_.begin_sync(ctx);
+void ShardDirectory::keep() {
+  if (!std::exchange(has_changed_, true)) disk_.wrote();
 }
 
-void ShardDirectory::show(Context& ctx) { ctx.expose(kMapEpoch, kept_.map.epoch()); }
+// All that a handler has changed is one write: a crash leaves no order half done.
+void ShardDirectory::end_handler(Context& ctx) {
+  if (std::exchange(has_changed_, false)) ctx.storage().write(kKept, kept_);
+  disk_.begin_sync(ctx);
+  ctx.expose(kMapEpoch, kept_.map.epoch());
+}
 
 }  // namespace orrery

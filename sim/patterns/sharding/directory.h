@@ -52,7 +52,8 @@ class ShardDirectory final : public Node {
     std::int64_t moved = 0;                                   // pieces, since shards came or went last
     bool is_moving = false;
     std::int64_t replicas = 1;  // as the shards say
-    bool splits = true;
+    bool splits = true;         // false of hash slots, which move key by key: such a move cannot be cancelled either
+    std::map<NodeId, std::int64_t> orders;  // the number of the latest that each node has passed on
   };
   struct Telling {
     SyncedDisk::Write write;
@@ -73,7 +74,8 @@ class ShardDirectory final : public Node {
   void on_move_asked(Context& ctx, NodeId from, const sharding::AskMove& asked);
   bool may_move(const Entry& entry, std::int32_t to) const;
   void order_move(Context& ctx, const Entry& entry, NodeId to);
-  void change(Context& ctx, ShardMap::Range range, NodeId owner, NodeId next);
+  void change(ShardMap::Range range, NodeId owner, NodeId next);
+  void on_passed_on(Context& ctx, NodeId from, const sharding::ShardOrder& order);
   void on_shard_order(Context& ctx, const sharding::ShardOrder& order);
   void on_move_order(Context& ctx, const sharding::ShardOrder& order);
   void on_split_order(Context& ctx, const sharding::ShardOrder& order);
@@ -88,8 +90,8 @@ class ShardDirectory final : public Node {
   void let_go(Context& ctx);
   std::int64_t moves_at_once() const;
   std::int64_t moves_under_way() const { return static_cast<std::int64_t>(moving_.size()); }
-  void keep(Context& ctx);
-  void show(Context& ctx);
+  void keep();
+  void end_handler(Context& ctx);
   void list_moves();
   bool is_member(std::int32_t shard) const;
   // Ranges that outgrew their size are parts of a piece.
@@ -112,6 +114,7 @@ class ShardDirectory final : public Node {
   std::vector<NodeId> shards_;  // of each the first node
 
   Kept kept_;
+  bool has_changed_ = false;  // in the handler at hand
   // What follows from the map, so that a move costs the same however many pieces there are.
   std::map<std::int64_t, std::int64_t> changed_;  // first positions of entries, by the epoch of their latest change
   std::map<std::int64_t, Entry> moving_;          // entries with a `next`, by their first positions
@@ -123,8 +126,9 @@ class ShardDirectory final : public Node {
   std::map<std::int64_t, Bytes> grown_;             // by the first position of a range: what came to it since the start
   std::set<std::int64_t> jumbo_;                    // first positions of ranges that are one key, and too large
   SyncedDisk disk_;
-  std::deque<Telling> telling_;            // what is not on the disk yet
-  std::map<NodeId, std::int64_t> asking_;  // for what is newer than this, once all of it is on the disk
+  std::deque<Telling> telling_;                   // what is not on the disk yet
+  std::map<NodeId, std::int64_t> asking_;         // for what is newer than this, once all of it is on the disk
+  std::map<NodeId, SyncedDisk::Write> ordering_;  // nodes that are told when their orders are on the disk
   TimerId pause_timer_;
 };
 

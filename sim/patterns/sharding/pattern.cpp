@@ -79,7 +79,7 @@ const std::vector<NodeKind>& kinds() {
        .parameters = &ShardDirectory::parameters,
        .fields = ShardDirectory::fields,
        .events = ShardDirectory::events,
-       .messages = message_types<MapTold, RangeTold, BalanceTold>(),
+       .messages = message_types<MapTold, RangeTold, BalanceTold, OrdersKept>(),
        .make = ShardDirectory::make,
        .make_checkers = directory_checkers,
        .contradiction = ShardDirectory::contradiction},

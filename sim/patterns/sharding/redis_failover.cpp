@@ -12,6 +12,7 @@ using namespace sharding;
 namespace {
 
 constexpr Name kCampaignAgain{"failover_delay"}, kCampaignDraws{"failover-delay"};
+constexpr Duration kSyncTimeout = Duration::seconds(60);  // repl-timeout
 
 }  // namespace
 
@@ -25,6 +26,8 @@ std::vector<std::int32_t> RedisShard::masters() const {
 void RedisShard::tick(Context& ctx) {
   if (!slots_) return;
   const Instant now = ctx.clock();
+  if (is_master() && now >= writable_from_) claim_orphans(ctx);
+  if (syncing_since_ && now - *syncing_since_ >= kSyncTimeout) ask_for_sync(ctx);
   const std::vector<std::int32_t> owners = masters();
   std::size_t heard = 0;
   bool is_covered = true;
@@ -76,11 +79,10 @@ void RedisShard::on_beat(Context& ctx, NodeId from, const ClusterBeat& beat) {
   masters_of_[sender] = beat.master;
   offsets_[sender] = beat.offset;
   if (beat.claim) {
-    const bool had_slots = is_master() && owns_any(number_);
     slots_->hear(*beat.claim, [](std::int64_t) { return 0; });
-    // Another node of the same shard has all that was this one's, or its master's, by a later epoch.
-    const bool is_beside = keyspace_.shard_of(from, peers_.front()) == keyspace_.shard_of(self_, peers_.front());
-    if (is_beside && beat.master == sender && master_ != sender && (!is_master() || (had_slots && !owns_any(number_))))
+    // Of two masters of a shard the one with the later epoch stays.
+    if (shard_of(sender) == shard_of(number_) && master_ != sender &&
+        (!is_master() || beat.claim->epoch > slots_->epoch()))
       become_replica(ctx, sender, beat.offset);
   }
   if (!beat.is_answer) ctx.send(from, make_beat(ctx, true));
@@ -111,8 +113,9 @@ void RedisShard::campaign(Context& ctx) {
   campaign_ = slots_->begin_epoch();
   votes_.clear();
   ctx.record(kPromotionAsked, node_of(master_), campaign_);
+  const auto claim = std::make_shared<const RedisSlots::Claim>(slots_->claim_of(master_));
   for (const NodeId peer : peers_)
-    if (peer != self_) ctx.send(peer, AskPromotion{master_, campaign_});
+    if (peer != self_) ctx.send(peer, AskPromotion{master_, campaign_, claim});
   // Votes count for two node timeouts, two seconds at least; then it waits as long again.
   campaign_timer_ = ctx.set_timer(kCampaignAgain, std::max(node_timeout_ * 2, Duration::seconds(2)) * 2);
 }
@@ -122,6 +125,7 @@ void RedisShard::on_promotion_asked(Context& ctx, NodeId from, const AskPromotio
   if (!slots_) return;
   slots_->hear_epoch(asked.epoch);
   if (!is_master() || !owns_any(number_) || asked.epoch <= voted_epoch_ || !health_.has_failed(asked.master)) return;
+  if (slots_->is_outdated(*asked.claim)) return;  // the replica would take back a slot that has moved
   const auto last = voted_for_.find(asked.master);
   if (last != voted_for_.end() && ctx.clock() - last->second < node_timeout_ * 2) return;
   voted_epoch_ = asked.epoch;
@@ -140,8 +144,8 @@ void RedisShard::become_master(Context& ctx) {
   slots_->take_over(before, std::exchange(campaign_, 0));
   ctx.cancel_timer(std::exchange(campaign_timer_, TimerId{}));
   promoted_at_ = offset(ctx);
-  is_syncing_ = false;
-  ctx.record(kPromoted, node_of(before), slots_->epoch());
+  syncing_since_.reset();
+  ctx.record(kPromoted, node_of(before), slots_->epoch(), promoted_at_);
   keep_slots(ctx);
   weigh_anew();
   tell_claim(ctx);
@@ -150,11 +154,13 @@ void RedisShard::become_master(Context& ctx) {
 
 // What it has written since the other took over, or had not sent by then, is lost.
 void RedisShard::become_replica(Context& ctx, std::int32_t master, std::int64_t its_offset) {
-  if (is_master()) ctx.record(kWritesLost, node_of(master), std::max<std::int64_t>(0, offset(ctx) - its_offset));
+  if (is_master()) ctx.record(kWritesLost, node_of(master), writes_among_last(ctx, offset(ctx) - its_offset));
   master_ = master;
-  moving_.reset();
-  if (std::exchange(is_migrating_, false)) free_worker(ctx);
-  ctx.cancel_timer(step_timer_);
+  end_move(ctx);
+  for (std::int64_t slot = 0; slot < keyspace_.pieces; ++slot) {
+    close_slot(slot);
+    if (slots_->owner(slot) == number_) slots_->assign(slot, master, 0);
+  }
   keep_slots(ctx);
   weigh_anew();
   ask_for_sync(ctx);
@@ -162,6 +168,7 @@ void RedisShard::become_replica(Context& ctx, std::int32_t master, std::int64_t 
 
 void RedisShard::on_kept(Context& ctx, const Written& written, Bytes size) {
   if (keyspace_.replicas == 1 || !slots_ || !is_master()) return;
+  if (!written.events.empty()) ctx.record(kWriteStreamed, kNoNode, offset(ctx));
   ReplicaStream stream{offset(ctx), StoredValue::of(written)};
   stream.size += size;
   for (const auto& [slot, progress] : gone_) stream.gone[slot] = {progress.batches, progress.moved};
@@ -170,7 +177,7 @@ void RedisShard::on_kept(Context& ctx, const Written& written, Bytes size) {
 }
 
 void RedisShard::on_stream(Context& ctx, const ReplicaStream& stream) {
-  if (!slots_ || is_master() || is_syncing_ || stream.offset <= offset(ctx)) return;
+  if (!slots_ || is_master() || syncing_since_ || stream.offset <= offset(ctx)) return;
   if (stream.offset != offset(ctx) + 1) return ask_for_sync(ctx);
   const Written& written = *stream.written.as<Written>();
   data_.take_in(written);
@@ -180,7 +187,7 @@ void RedisShard::on_stream(Context& ctx, const ReplicaStream& stream) {
 }
 
 void RedisShard::ask_for_sync(Context& ctx) {
-  is_syncing_ = true;
+  syncing_since_ = ctx.clock();
   ctx.send(node_of(master_), AskSync{});
 }
 
@@ -190,7 +197,7 @@ void RedisShard::on_full_sync(Context& ctx, const FullSync& sync) {
   data_.take_in(written);
   keep(ctx, written, sync.size);
   offset_base_ = sync.offset - log_length(ctx);
-  is_syncing_ = false;
+  syncing_since_.reset();
   keep_slots(ctx);
 }
 

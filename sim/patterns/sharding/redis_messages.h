@@ -39,6 +39,7 @@ struct AskPromotion {
   static constexpr MessageLook look = MessageLook::vote;
   std::int32_t master = 0;  // that has failed
   std::int64_t epoch = 0;
+  std::shared_ptr<const RedisSlots::Claim> claim;  // of that master, as the replica knows it
   void describe(Description& out) const { out.add("epoch", epoch); }
 };
 struct PromotionVote {

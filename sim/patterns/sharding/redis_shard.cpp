@@ -27,6 +27,7 @@ RedisShard::RedisShard(const ParameterValues& values)
     : ShardServer(values),
       node_timeout_(values.duration("node_timeout")),
       batch_(values.size("copy.batch")),
+      pause_(values.duration("copy.pause")),
       health_(0, node_timeout_) {}
 
 void RedisShard::on_start(Context& ctx) {
@@ -92,7 +93,11 @@ void RedisShard::on_timer(Context& ctx, TimerId timer) {
   } else if (timer == campaign_timer_) {
     campaign(ctx);
   } else if (timer == step_timer_) {
-    if (std::exchange(is_migrating_, false)) free_worker(ctx);
+    // After MIGRATE has timed out, the target has to answer before the node waits for it again.
+    if (std::exchange(is_migrating_, false)) {
+      moving_->is_open = false;
+      free_worker(ctx);
+    }
     next_step(ctx);
   } else {
     return ShardServer::on_timer(ctx, timer);
@@ -150,7 +155,7 @@ void RedisShard::keep_slots(Context& ctx) {
 Name RedisShard::hand_over() const { return moving_ ? kGiving : come_.empty() ? kSteady : kTaking; }
 
 // The directory's map is where the cluster begins, and the operator's orders after that.
-void RedisShard::on_range(Context& ctx, const Entry&, const Entry& entry) {
+void RedisShard::on_range(Context& ctx, const Entry& before, const Entry& entry) {
   if (!slots_) {
     const auto count = static_cast<std::int32_t>(peers_.size());
     const auto replicas = static_cast<std::int32_t>(keyspace_.replicas);
@@ -163,9 +168,16 @@ void RedisShard::on_range(Context& ctx, const Entry&, const Entry& entry) {
     slots_.emplace(number_, std::move(owners), std::move(epochs), true);
     keep_slots(ctx);
   }
-  if (moving_ && moving_->is_given && map_.owner(moving_->entry.range.from) != moving_->entry.owner) {
-    ctx.cancel_timer(step_timer_);
-    moving_.reset();
+  const std::int64_t slot = slot_at(entry.range.from);
+  // The other end of a move was given up.
+  if (entry.next == kNoNode && (gone_.contains(slot) || (before.next != kNoNode && come_.contains(slot)))) {
+    close_slot(slot);
+    keep_slots(ctx);
+  }
+  if (moving_ && moving_->entry.range == entry.range) {
+    const bool has_come_back = moving_->is_given && owns(entry.range.from);
+    if (entry.owner == moving_->entry.owner && entry.next == moving_->entry.next && !has_come_back) return;
+    end_move(ctx);
     begin(ctx);
   } else if (!moving_ && entry.next != kNoNode) {
     begin(ctx);
@@ -174,12 +186,53 @@ void RedisShard::on_range(Context& ctx, const Entry&, const Entry& entry) {
 
 void RedisShard::begin(Context& ctx) {
   if (!is_master()) return;
-  const NodeId shard = keyspace_.shard_of(self_, peers_.front());
   for (const Entry& entry : map_.entries()) {
-    if (entry.owner != shard || entry.next == kNoNode || !owns(entry.range.from)) continue;
-    moving_ = Moving{entry};
+    if (entry.owner != shard_of(number_) || entry.next == kNoNode) continue;
+    // A crash may have come between the hand-over and the word to the directory.
+    moving_ = Moving{.entry = entry, .is_given = shard_of(slots_->owner(slot_at(entry.range.from))) == entry.next};
     return next_step(ctx);
   }
+}
+
+void RedisShard::end_move(Context& ctx) {
+  moving_.reset();
+  if (std::exchange(is_migrating_, false)) free_worker(ctx);
+  ctx.cancel_timer(step_timer_);
+}
+
+void RedisShard::close_slot(std::int64_t slot) {
+  slots_->close(slot);
+  gone_.erase(slot);
+  come_.erase(slot);
+}
+
+// Only a slot that was being imported is taken under a new epoch.
+void RedisShard::take_slot(Context& ctx, NodeId from, const Entry& entry) {
+  const std::int64_t slot = slot_at(entry.range.from);
+  slots_->import_from(slot, number_of(from));
+  slots_->assign(slot, number_, 0);
+  close_slot(slot);
+  ctx.record(kTookOver, from, entry.range.from, entry.range.to, slots_->epoch());
+  weigh_anew();
+}
+
+// A slot is left over when its shard is given up, or when a replica is promoted that had not heard of it.
+void RedisShard::claim_orphans(Context& ctx) {
+  std::int64_t claimed = 0;
+  for (const Entry& entry : map_.entries()) {
+    if (entry.owner != shard_of(number_) || entry.next != kNoNode || owns(entry.range.from)) continue;
+    const std::int64_t slot = slot_at(entry.range.from);
+    const std::int32_t owner = slots_->owner(slot);
+    const bool is_replica = masters_of_.contains(owner) && masters_of_.at(owner) != owner;
+    const bool is_gone = shard_of(owner) != entry.owner && health_.is_suspected(owner, ctx.clock());
+    if (!is_replica && !is_gone && !slots_->is_unclaimed(slot)) continue;
+    take_slot(ctx, node_of(owner), entry);
+    ++claimed;
+  }
+  if (claimed == 0) return;
+  ctx.record(kSlotsClaimed, kNoNode, claimed);
+  keep_slots(ctx);
+  tell_claim(ctx);
 }
 
 // Each step is tried again until it is done. The target is whoever is the master there by then.
@@ -188,12 +241,13 @@ void RedisShard::next_step(Context& ctx) {
   const Entry& entry = moving_->entry;
   const std::int64_t slot = slot_at(entry.range.from);
   if (!moving_->is_given) {
-    moving_->to = number_of(entry.next);
+    const std::int32_t former = std::exchange(moving_->to, number_of(entry.next));
     for (std::int64_t i = 0; i < keyspace_.replicas; ++i) {
       const auto node = number_of(entry.next) + static_cast<std::int32_t>(i);
       const auto master = masters_of_.find(node);
       if (master != masters_of_.end() && master->second == node && !health_.has_failed(node)) moving_->to = node;
     }
+    if (moving_->to != former) moving_->is_open = false;
   }
   const NodeId to = node_of(moving_->to);
   ctx.reset_timer(step_timer_, kStep, kStepAgain);
@@ -219,6 +273,8 @@ void RedisShard::on_slot_set(Context& ctx, const SlotWasSet& set) {
     gone_.erase(slot);
     ctx.record(kHandedOver, node_of(moving_->to), set.entry.range.from, set.entry.range.to);
     weigh_anew();
+  } else {
+    return;  // the answer to a repetition
   }
   keep_slots(ctx);
   next_step(ctx);
@@ -262,11 +318,12 @@ void RedisShard::on_migrated(Context& ctx, const KeysMigrated& migrated) {
   keep_slots(ctx);
   ctx.record(kStalled, node_of(moving_->to), (ctx.clock() - migrating_since_).nanoseconds());
   free_worker(ctx);
-  next_step(ctx);
+  if (pause_ == Duration() || progress.moved + 1 == progress.batches) return next_step(ctx);
+  ctx.reset_timer(step_timer_, kStep, pause_);
 }
 
 void RedisShard::take_keys(Context& ctx, NodeId from, const MigrateKeys& keys) {
-  if (!slots_ || !is_master()) return;
+  if (map_.is_empty() || !is_master()) return;
   Written written{.part = keys.part};
   data_.take_in(written);
   keep(ctx, written, keys.size);
@@ -277,16 +334,12 @@ void RedisShard::take_keys(Context& ctx, NodeId from, const MigrateKeys& keys) {
 }
 
 void RedisShard::set_slot(Context& ctx, NodeId from, const SetSlot& order) {
-  if (!slots_ || !is_master()) return;
+  if (map_.is_empty() || !is_master()) return;
   const std::int64_t slot = slot_at(order.entry.range.from);
   if (order.importing >= 0) {
-    slots_->import_from(slot, order.importing);
-    come_.try_emplace(slot);
+    if (slots_->import_from(slot, order.importing) == SlotRefusal::none) come_.try_emplace(slot);
   } else if (slots_->owner(slot) != number_) {
-    slots_->assign(slot, number_, 0);
-    come_.erase(slot);
-    ctx.record(kTookOver, from, order.entry.range.from, order.entry.range.to, slots_->epoch());
-    weigh_anew();
+    take_slot(ctx, from, order.entry);
     tell_claim(ctx);
   }
   keep_slots(ctx);

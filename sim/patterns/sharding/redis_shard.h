@@ -11,7 +11,8 @@
 // acknowledged may be lost with it.
 //
 // Otherwise than in Redis the source of a slot takes the steps of the operator's tool, and clients learn the first map
-// from the directory.
+// from the directory. A master also does the work of `redis-cli --cluster fix`: it claims a slot that the directory
+// gives to its shard and that nobody serves.
 #pragma once
 
 #include <map>
@@ -71,6 +72,10 @@ class RedisShard final : public ShardServer {
 
   // Slots that move: redis_shard.cpp.
   void begin(Context& ctx);
+  void end_move(Context& ctx);
+  void close_slot(std::int64_t slot);
+  void take_slot(Context& ctx, NodeId from, const Entry& entry);
+  void claim_orphans(Context& ctx);
   void next_step(Context& ctx);
   void migrate_next(Context& ctx);
   void on_migrated(Context& ctx, const sharding::KeysMigrated& migrated);
@@ -104,9 +109,11 @@ class RedisShard final : public ShardServer {
     return static_cast<std::int32_t>(index(node)) - static_cast<std::int32_t>(index(peers_.front()));
   }
   NodeId node_of(std::int32_t number) const { return peers_[static_cast<std::size_t>(number)]; }
+  NodeId shard_of(std::int32_t number) const { return keyspace_.shard_of(node_of(number), peers_.front()); }
 
   const Duration node_timeout_;
   const Bytes batch_;
+  const Duration pause_;  // between two batches
 
   std::span<const NodeId> peers_;
   std::int32_t number_ = 0;
@@ -132,7 +139,7 @@ class RedisShard final : public ShardServer {
   std::map<std::int32_t, Instant> voted_for_;  // by the master that failed
   std::int64_t offset_base_ = 0;
   std::int64_t promoted_at_ = 0;  // the offset that it had when it took over
-  bool is_syncing_ = false;
+  std::optional<Instant> syncing_since_;
 };
 
 }  // namespace orrery

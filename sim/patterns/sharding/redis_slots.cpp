@@ -105,6 +105,13 @@ RedisSlots::Claim RedisSlots::claim_of(std::int32_t node) const {
   return claim;
 }
 
+bool RedisSlots::is_outdated(const Claim& claim) const {
+  for (std::size_t slot = 0; slot < slots_.size(); ++slot)
+    if (const std::int32_t owner = slots_[slot].owner; claim.slots[slot] && owner != kNobody && owner != claim.node)
+      if (epoch_of(owner) > claim.epoch && (owner == self_ || !slots_[slot].is_unclaimed)) return true;
+  return false;
+}
+
 RedisSlots::Heard RedisSlots::hear(const Claim& claim, const CountKeys& count_keys, bool is_correction) {
   Heard heard;
   current_epoch_ = std::max(current_epoch_, claim.current_epoch);

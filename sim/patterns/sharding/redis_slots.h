@@ -67,6 +67,9 @@ class RedisSlots {
   SlotRefusal remove(std::int64_t slot);
 
   Claim claim() const;
+  Claim claim_of(std::int32_t node) const;
+  // Whether another node has one of the slots by a later epoch.
+  bool is_outdated(const Claim& claim) const;
   struct Heard {
     std::vector<std::int64_t> lost;  // slots that were its own and have keys: they are deleted
     std::vector<Claim> corrections;  // to the sender: somebody has a slot of its by a newer epoch
@@ -81,6 +84,7 @@ class RedisSlots {
   void take_over(std::int32_t master, std::int64_t epoch);
 
   std::int32_t owner(std::int64_t slot) const { return slots_[at(slot)].owner; }
+  bool is_unclaimed(std::int64_t slot) const { return slots_[at(slot)].is_unclaimed; }
   std::int32_t migrating_to(std::int64_t slot) const { return slots_[at(slot)].migrating_to; }
   std::int32_t importing_from(std::int64_t slot) const { return slots_[at(slot)].importing_from; }
   std::int64_t epoch() const { return epochs_[static_cast<std::size_t>(self_)]; }
@@ -93,7 +97,6 @@ class RedisSlots {
   };
   static std::size_t at(std::int64_t slot) { return static_cast<std::size_t>(slot); }
   std::int64_t epoch_of(std::int32_t node) const { return epochs_[static_cast<std::size_t>(node)]; }
-  Claim claim_of(std::int32_t node) const;
   void own(std::int64_t slot, std::int32_t node);
   void take_new_epoch();
   std::vector<std::int64_t> rebind(const Claim& claim, const CountKeys& count_keys);

@@ -15,7 +15,6 @@ namespace {
 constexpr Name kAskMapAgain{"replicas_ask_for_map"}, kCommitMoveAgain{"replicas_commit_again"};
 constexpr Duration kAskRarely = Duration::seconds(1), kAskOften = Duration::milliseconds(50);
 constexpr Bytes kCommandSize = 128;
-constexpr std::int64_t kCopiesInEpoch = 1 << 16;
 
 }  // namespace
 
@@ -111,6 +110,7 @@ void ReplicaShard::on_message(Context& ctx, const Envelope& envelope) {
         if (giving_ && giving_->next == target && std::exchange(leaders_[target], told.leader) != told.leader)
           ctx.send(told.leader, sent_);
       },
+      [&](const OrdersKept& kept) { pending_orders_.on_kept(kept); },
       [&](const BatchTaken& taken) { migrator_.on_taken(ctx, shard_of(from), taken); },
       [&](const ServiceAnswer& answer) { on_proposed(ctx, answer); });
   if (!is_of_shards) Raft::on_message(ctx, envelope);
@@ -123,7 +123,7 @@ void ReplicaShard::on_timer(Context& ctx, TimerId timer) {
     ctx.reset_timer(ask_timer_, kAskMapAgain, store_.map().is_empty() || is_new_life_ ? kAskOften : kAskRarely);
   } else if (timer == commit_timer_) {
     on_copied(ctx);
-  } else if (!migrator_.on_timer(ctx, timer)) {
+  } else if (!migrator_.on_timer(ctx, timer) && !pending_orders_.on_timer(ctx, timer)) {
     Raft::on_timer(ctx, timer);
   }
   act(ctx);
@@ -136,7 +136,7 @@ void ReplicaShard::on_synced(Context& ctx, SyncId sync) {
 
 void ReplicaShard::on_order(Context& ctx, const Order& order) {
   if (order.what == raft::kTransferLeadership) return Raft::on_order(ctx, order);
-  ctx.send(directory_, ShardOrder{order.what, order.peer, order.value});
+  pending_orders_.pass_on(ctx, directory_, order);
 }
 
 // At the end of every handler: whoever leads looks what has happened to the machine.
@@ -145,7 +145,7 @@ void ReplicaShard::act(Context& ctx) {
   const bool leads = role() == Role::leader;
   if (leads && !is_leading_) {
     is_new_life_ = true;
-    has_caught_up_ = false;
+    has_caught_up_ = is_informed_ = false;
     followed_ = 0;
     heard_to_ = 0;
     ctx.reset_timer(ask_timer_, kAskMapAgain, Duration());
@@ -164,7 +164,9 @@ void ReplicaShard::act(Context& ctx) {
     if (store_.map().owner(position) != shard_) continue;  // it came with a copy
     ctx.record(sharding::kStored, kNoNode, event.key, position, event.version);
   }
-  if (followed_ != store_.map().epoch()) follow(ctx);
+  if (!is_informed_) return;
+  if (std::exchange(has_learned_, false)) follow(ctx);
+  if (const auto early = std::exchange(early_, std::nullopt)) take_batch(ctx, early->source, early->batch);
 }
 
 // The map in the log has changed.
@@ -195,7 +197,7 @@ void ReplicaShard::follow(Context& ctx) {
     const Bytes batch = std::max(copy_rules_.batch, keyspace.value_size);
     const std::int64_t batches = std::max<std::int64_t>(1, (size + batch - 1) / batch);
     values_in_batch_ = size / batches;
-    migrator_.begin(ctx, entry.epoch * kCopiesInEpoch, entry.range, entry.next, keyspace.keys_in(entry.range),
+    migrator_.begin(ctx, first_copy_of(entry), entry.range, entry.next, keyspace.keys_in(entry.range),
                     batches * copy_rules_.batch);
   }
   const std::int64_t end = store_.map().end();
@@ -225,7 +227,10 @@ void ReplicaShard::learn_news(Context& ctx) {
       std::any_of(proposed_.begin(), proposed_.end(), [](const auto& one) { return one.second.step == Step::learn; });
   if (role() != Role::leader || is_learning || known.is_empty()) return;
   std::erase_if(news_, [&](const ShardMap::Entry& entry) { return entry.epoch <= known.at(entry.range.from).epoch; });
-  if (news_.empty() && has_caught_up_) return;
+  if (news_.empty() && has_caught_up_) {
+    is_informed_ = is_informed_ || heard_to_ > 0;
+    return;
+  }
   const Bytes size = kCommandSize + kEntrySize * static_cast<Bytes>(news_.size());
   propose(ctx, {Step::learn},
           {OwnedStore::kLearnRanges, 0, known.epoch(), kAnyVersion,
@@ -256,8 +261,11 @@ void ReplicaShard::on_proposed(Context& ctx, const ServiceAnswer& answer) {
     return;
   }
   has_caught_up_ = true;
-  if (done.step == Step::learn) learn_news(ctx);
-  if (done.step == Step::pause) migrator_.on_paused(ctx);
+  if (done.step == Step::learn) {
+    has_learned_ = true;
+    learn_news(ctx);
+  }
+  if (done.step == Step::pause && giving_ && store_.is_paused(*giving_)) migrator_.on_paused(ctx);
   if (done.step == Step::take_batch) {
     taken_.take(done.source, done.batch);
     ctx.record(kBatchReceived, done.source, done.batch.size, done.batch.copy, done.batch.number);
@@ -270,9 +278,9 @@ void ReplicaShard::take_batch(Context& ctx, NodeId source, const CopyBatch& batc
     return one.second.step == Step::take_batch && one.second.batch.copy == batch.copy &&
            one.second.batch.number == batch.number && one.second.source == source;
   });
-  // What comes late must not take the place of what has been written here since.
-  const bool is_too_late = !has_caught_up_ || store_.map().is_empty() || store_.map().owner(batch.range.from) == shard_;
-  if (is_under_way || is_too_late) return;
+  const BatchTiming timing = is_informed_ ? timing_of(batch, store_.map()) : BatchTiming::early;
+  if (timing == BatchTiming::early) early_ = EarlyBatch{source, batch};
+  if (is_under_way || timing != BatchTiming::due) return;
   const auto verdict = taken_.judge(source, batch);
   if (verdict != CopiesTaken::Verdict::first && verdict != CopiesTaken::Verdict::next)
     return ctx.send(source, taken_.answer(source, batch));

@@ -4,9 +4,9 @@
 //   the source's:  learn-ranges (a `next`)      ... writes go on ...       pause-range         learn-ranges (another's)
 //   the target's:            take-in, take-in, take-in ...          take-in (the last changes)   learn-ranges (its own)
 //
-// The leader acts for all. Who leads next finds in the log how far the move is, and begins the copy anew. What was
-// handed over is deleted as soon as both logs have it, and writes for a paused range are refused, so that they are
-// tried again.
+// The leader acts for all. Who leads next finds in the log how far the move is, and begins the copy anew, under a new
+// epoch. What was handed over is deleted as soon as both logs have it, and writes for a paused range are refused, so
+// that they are tried again.
 #pragma once
 
 #include <map>
@@ -17,7 +17,9 @@
 #include <vector>
 
 #include "patterns/leader_election/raft.h"
+#include "patterns/sharding/ordered_copy.h"
 #include "patterns/sharding/owned_store.h"
+#include "patterns/sharding/pending_orders.h"
 #include "patterns/sharding/sharding_messages.h"
 #include "services/migrator.h"
 
@@ -76,6 +78,8 @@ class ReplicaShard : public Raft, private CopyOwner {
   bool is_leading_ = false;
   bool has_caught_up_ = false;  // a command of its own came back: all that earlier leaders have committed is applied
   bool is_new_life_ = false;    // the directory has not heard that another leads
+  bool is_informed_ = false;    // the log has its answer to that: no earlier copy can be committed any more
+  bool has_learned_ = false;    // entries of the map that it has not acted on; they need not raise its epoch
   std::int64_t followed_ = 0;   // the epoch of the map that it acts by
   std::int64_t heard_to_ = 0;   // the epoch up to which the directory has told it everything
   std::vector<ShardMap::Entry> news_;  // that are not in the log yet
@@ -91,6 +95,8 @@ class ReplicaShard : public Raft, private CopyOwner {
   std::map<NodeId, NodeId> leaders_;  // of other shards
   CopyBatch sent_;
   CopiesTaken taken_;
+  std::optional<sharding::EarlyBatch> early_;
+  sharding::PendingOrders pending_orders_;
 };
 
 }  // namespace orrery

@@ -18,6 +18,7 @@ namespace {
 
 constexpr Name kRefresh{"refresh_map"}, kAnew{"count_anew"};
 constexpr Duration kAskFirst = Duration::milliseconds(50), kAnewAfter = Duration::milliseconds(2);
+constexpr Duration kAskOnFailure = Duration::seconds(1);  // so often at most
 
 bool is_divided(const Operation& operation) {
   return operation.what == store_operations::kGetMany || operation.what == store_operations::kCount;
@@ -28,7 +29,7 @@ bool is_divided(const Operation& operation) {
 const Parameters ShardRouter::parameters{
     {"directory", ParameterType::group_name, "", "shard-directory", "who says which shard has what"},
     {"refresh", ParameterType::duration, "none", "1ms..8760h",
-     "how often it asks for a newer map; none: it learns from shards that send calls on"},
+     "how often it asks for a newer map; none: it learns from shards that send calls on, and asks when calls fail"},
 };
 const std::vector<Field> ShardRouter::fields{kMapEpoch, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone,
                                              calls::kProbesFailed};
@@ -86,6 +87,7 @@ void ShardRouter::on_timer(Context& ctx, TimerId timer) {
 }
 
 void ShardRouter::ask_for_map(Context& ctx) {
+  asked_ = ctx.clock();
   ctx.send(directory_, AskMap{heard_to_});
   if (map_.is_empty())
     ctx.reset_timer(ask_timer_, kRefresh, kAskFirst);
@@ -175,11 +177,13 @@ NodeId ShardRouter::route(const CallRequest& request) {
   return leader == leaders_.end() ? shard : leader->second;
 }
 
-void ShardRouter::on_redirect(Context& ctx, const CallRequest& request, const Redirect& redirect) {
+void ShardRouter::on_redirect(Context& ctx, const CallRequest& request, NodeId asked, const Redirect& redirect) {
   if (redirect.node == kNoNode || map_.is_empty()) return ask_for_map(ctx);
   const std::int64_t position = keyspace_.position(request.operation.key);
   const NodeId shard = keyspace_.shard_of(redirect.node, first_shard_);
   if (redirect.node != shard || leaders_.contains(shard)) leaders_[shard] = redirect.node;
+  // A follower that names its leader says nothing of who has the key, and its epoch is a term.
+  if (shard == keyspace_.shard_of(asked, first_shard_)) return;
   if (!redirect.is_lasting || shard == map_.owner(position)) return;
   const ShardMap::Range range = map_.at(position).range;
   if (redirect.epoch == 0) {
@@ -193,8 +197,9 @@ void ShardRouter::on_redirect(Context& ctx, const CallRequest& request, const Re
   ctx.expose(kMapEpoch, map_.epoch());
 }
 
-// The next node of its shard may lead by now.
-void ShardRouter::on_failed_try(Context&, const CallRequest&, NodeId instance) {
+// The shard may be gone, or its next node may lead by now.
+void ShardRouter::on_failed_try(Context& ctx, const CallRequest&, NodeId instance) {
+  if (ctx.clock() - asked_ >= kAskOnFailure) ask_for_map(ctx);
   if (keyspace_.replicas == 1) return;
   const NodeId shard = keyspace_.shard_of(instance, first_shard_);
   const auto known = leaders_.find(shard);

@@ -1,7 +1,7 @@
 // The router of a sharded store, as MongoDB's mongos or the library of a Redis Cluster client: it passes each call on
 // to the shard that has the key, as far as it knows. It goes by a copy of the directory's map, which may be old: then
 // the shard that it asks names the right one, and the router remembers that of the piece. It asks the directory where
-// the shard does not know either.
+// the shard does not know either, or fails.
 //
 // Where several nodes make up a shard it asks the one that leads, as far as it knows, and the next one where that does
 // not answer. A read of many keys becomes a call for each piece that they lie in, a count one for each shard: the
@@ -57,7 +57,7 @@ class ShardRouter final : public Node, private CallOwner {
   std::vector<Operation> parts_of(const Operation& operation) const;
   void on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) override;
   NodeId route(const CallRequest& request) override;
-  void on_redirect(Context& ctx, const CallRequest& request, const Redirect& redirect) override;
+  void on_redirect(Context& ctx, const CallRequest& request, NodeId asked, const Redirect& redirect) override;
   void on_failed_try(Context& ctx, const CallRequest& request, NodeId instance) override;
 
   const ParameterValues values_;
@@ -75,6 +75,7 @@ class ShardRouter final : public Node, private CallOwner {
   bool has_believed_ = false;  // what the directory has not said
   std::int64_t heard_to_ = 0;  // the epoch of the last whole map
   TimerId ask_timer_;
+  Instant asked_;  // for the map, the last time
 };
 
 }  // namespace orrery

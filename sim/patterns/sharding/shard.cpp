@@ -16,7 +16,6 @@ namespace {
 constexpr Name kCommitAgain{"commit_again"}, kDelete{"delete_what_moved"};
 constexpr Name kTaken{"copies_taken"}, kToDelete{"ranges_to_delete"};
 constexpr Bytes kCellSize = 64;
-constexpr std::int64_t kCopiesAnEpoch = 1 << 16;  // a copy can begin anew so often within one
 
 }  // namespace
 
@@ -80,7 +79,9 @@ const std::vector<DomainEvent> Shard::events{kTookOver,
                                              kFailureAgreed,
                                              kPromotionAsked,
                                              kPromoted,
+                                             kWriteStreamed,
                                              kWritesLost,
+                                             kSlotsClaimed,
                                              kCameBack,
                                              kClusterDown,
                                              kClusterUp,
@@ -112,7 +113,12 @@ void Shard::on_message(Context& ctx, const Envelope& envelope) {
         work_on(ctx, batch.size, [=, this](Context& now) { take_batch(now, from, batch); });
       },
       [&](const BatchTaken& taken) { migrator_.on_taken(ctx, from, taken); });
-  if (!is_of_copy) return ShardServer::on_message(ctx, envelope);
+  if (!is_of_copy) {
+    ShardServer::on_message(ctx, envelope);
+    if (!early_) return;
+    const EarlyBatch early = *std::exchange(early_, std::nullopt);
+    take_batch(ctx, early.source, early.batch);
+  }
   let_held_go_on(ctx);
   show(ctx);
 }
@@ -129,7 +135,7 @@ void Shard::on_timer(Context& ctx, TimerId timer) {
 }
 
 void Shard::on_range(Context& ctx, const ShardMap::Entry& before, const ShardMap::Entry& entry) {
-  if (taking_ == entry.range && entry.next != self_) {
+  if (taking_ && map_.at(taking_->from).next != self_) {
     taking_.reset();
     ready_.reset();
   }
@@ -144,10 +150,12 @@ void Shard::on_range(Context& ctx, const ShardMap::Entry& before, const ShardMap
 
 // An entry of its own with a `next` is to be copied there; a copy whose entry has changed is given up.
 void Shard::follow(Context& ctx, const ShardMap::Entry& entry) {
-  if (giving_ && giving_->range == entry.range && *giving_ != entry) {
+  if (giving_ && map_.at(giving_->range.from) != *giving_) {
     giving_.reset();
     ctx.cancel_timer(commit_timer_);
     migrator_.stop(ctx);
+    // The next order may have been heard before the end of this one.
+    for (const ShardMap::Entry& other : map_.entries()) follow(ctx, other);
   }
   if (giving_ || entry.owner != self_ || entry.next == kNoNode) return;
   giving_ = entry;
@@ -155,7 +163,7 @@ void Shard::follow(Context& ctx, const ShardMap::Entry& entry) {
   const Bytes size = size_of(entry.range), batch = std::max(copy_rules_.batch, keyspace_.value_size);
   const std::int64_t batches = std::max<std::int64_t>(1, (size + batch - 1) / batch);
   values_in_batch_ = size / batches;
-  migrator_.begin(ctx, entry.epoch * kCopiesAnEpoch, entry.range, entry.next, keyspace_.keys_in(entry.range),
+  migrator_.begin(ctx, first_copy_of(entry), entry.range, entry.next, keyspace_.keys_in(entry.range),
                   batches * copy_rules_.batch);
 }
 
@@ -176,7 +184,7 @@ Name Shard::hand_over() const { return giving_ ? kGiving : taking_ ? kTaking : k
 std::int64_t Shard::others_items() const {
   Bytes size = taking_ && !owns(taking_->from) ? taking_size_ : 0;
   for (const Deletion& deletion : deletions_)
-    if (!owns(deletion.range.from)) size += size_of(deletion.range);
+    for (const Range range : orphans_in(deletion.range)) size += size_of(range);
   return size / std::max<Bytes>(1, keyspace_.value_size);
 }
 
@@ -206,7 +214,9 @@ void Shard::on_copied(Context& ctx) {
 }
 
 void Shard::take_batch(Context& ctx, NodeId source, const CopyBatch& batch) {
-  if (map_.is_empty()) return;
+  const BatchTiming timing = timing_of(batch, map_);
+  if (timing == BatchTiming::early) early_ = EarlyBatch{source, batch};
+  if (timing != BatchTiming::due) return;
   const auto verdict = taken_.judge(source, batch);
   if (verdict == CopiesTaken::Verdict::first || verdict == CopiesTaken::Verdict::next) {
     const bool is_first = verdict == CopiesTaken::Verdict::first;
@@ -244,19 +254,26 @@ void Shard::delete_later(Context& ctx, Range range) {
   keep_deletions(ctx);
 }
 
+// A range that was handed over may have been split since, and parts may have come back or be on their way.
+std::vector<Shard::Range> Shard::orphans_in(Range range) const {
+  std::vector<Range> orphans;
+  for (std::int64_t at = range.from; at < range.to; at = map_.at(at).range.to)
+    if (const ShardMap::Entry& entry = map_.at(at); entry.owner != self_ && entry.next != self_)
+      orphans.push_back({at, std::min(entry.range.to, range.to)});
+  return orphans;
+}
+
 void Shard::delete_old(Context& ctx) {
   if (map_.is_empty()) {
     delete_timer_ = ctx.set_timer(kDelete, Duration::seconds(1));
     return;
   }
-  for (; !deletions_.empty() && deletions_.front().due <= ctx.clock(); deletions_.pop_front()) {
-    const Range range = deletions_.front().range;
-    // It may have come back meanwhile, or be on its way.
-    if (owns(range.from) || taking_ == range) continue;
-    Written written{.gone = keyspace_.keys_in(range)};
-    data_.take_in(written);
-    keep(ctx, written, kCellSize);
-  }
+  for (; !deletions_.empty() && deletions_.front().due <= ctx.clock(); deletions_.pop_front())
+    for (const Range range : orphans_in(deletions_.front().range)) {
+      Written written{.gone = keyspace_.keys_in(range)};
+      data_.take_in(written);
+      keep(ctx, written, kCellSize);
+    }
   keep_deletions(ctx);
   if (!deletions_.empty()) delete_timer_ = ctx.set_timer(kDelete, deletions_.front().due - ctx.clock());
 }

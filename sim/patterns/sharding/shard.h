@@ -16,6 +16,7 @@
 #include <string_view>
 #include <vector>
 
+#include "patterns/sharding/ordered_copy.h"
 #include "patterns/sharding/shard_server.h"
 #include "services/migrator.h"
 
@@ -69,6 +70,7 @@ class Shard : public ShardServer, private CopyOwner {
   void take_batch(Context& ctx, NodeId source, const CopyBatch& batch);
   void acknowledge_durable(Context& ctx);
   void delete_later(Context& ctx, Range range);
+  std::vector<Range> orphans_in(Range range) const;
   void delete_old(Context& ctx);
   void keep_deletions(Context& ctx);
 
@@ -82,6 +84,7 @@ class Shard : public ShardServer, private CopyOwner {
   Bytes values_in_batch_ = 0;
   TimerId commit_timer_;
   CopiesTaken taken_;
+  std::optional<sharding::EarlyBatch> early_;
   std::optional<Range> taking_;  // of which batches come
   Bytes taking_size_ = 0;        // of the batches that have come
   std::optional<Range> ready_;   // all of it is here, and the directory has not said yet whose it is

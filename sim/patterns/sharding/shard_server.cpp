@@ -64,6 +64,7 @@ void ShardServer::on_message(Context& ctx, const Envelope& envelope) {
   if (!is_call) {
     match(
         envelope, [&](const MapTold& told) { on_map(ctx, told); },
+        [&](const OrdersKept& kept) { pending_orders_.on_kept(kept); },
         [&](const RangeTold& told) {
           if (!map_.is_empty()) learn(ctx, told.entry);
         });
@@ -77,13 +78,13 @@ void ShardServer::on_timer(Context& ctx, TimerId timer) {
     on_served(ctx, *slot);
   } else if (timer == ask_timer_) {
     ask_for_map(ctx);
+  } else {
+    pending_orders_.on_timer(ctx, timer);
   }
   show(ctx);
 }
 
-void ShardServer::on_order(Context& ctx, const Order& order) {
-  ctx.send(directory_, ShardOrder{order.what, order.peer, order.value});
-}
+void ShardServer::on_order(Context& ctx, const Order& order) { pending_orders_.pass_on(ctx, directory_, order); }
 
 void ShardServer::ask_for_map(Context& ctx) {
   ctx.send(directory_, AskMap{heard_to_, is_new_life_, replicas_, splits()});
@@ -347,6 +348,14 @@ void ShardServer::keep(Context& ctx, const Written& written, Bytes size) {
 
 std::int64_t ShardServer::log_length(Context& ctx) const {
   return static_cast<std::int64_t>(ctx.storage().length(kLog));
+}
+
+std::int64_t ShardServer::writes_among_last(Context& ctx, std::int64_t entries) const {
+  const Storage& storage = ctx.storage();
+  std::int64_t writes = 0;
+  for (std::size_t at = storage.length(kLog); entries-- > 0 && at-- > 0;)
+    writes += at < storage.first(kLog) || !storage.entry<Written>(kLog, at).events.empty();
+  return writes;
 }
 
 void ShardServer::on_synced(Context& ctx, SyncId sync) {

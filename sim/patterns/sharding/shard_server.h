@@ -15,6 +15,7 @@
 #include "core/node.h"
 #include "core/slab.h"
 #include "patterns/sharding/hot_key.h"
+#include "patterns/sharding/pending_orders.h"
 #include "patterns/sharding/sharding_messages.h"
 #include "services/data.h"
 #include "services/synced_disk.h"
@@ -73,8 +74,10 @@ class ShardServer : public Node {
   void let_held_go_on(Context& ctx);
   void keep(Context& ctx, const Written& written, Bytes size);
   std::int64_t log_length(Context& ctx) const;  // of everything that was ever written
-  Bytes size_of(Range range) const;             // of all that lies there
-  Bytes data_size() const { return size_; }     // of what it owns
+  // Of the log's last entries, those that clients wrote. Entries that a snapshot has replaced count as such.
+  std::int64_t writes_among_last(Context& ctx, std::int64_t entries) const;
+  Bytes size_of(Range range) const;          // of all that lies there
+  Bytes data_size() const { return size_; }  // of what it owns
   void weigh_anew() { is_weight_old_ = true; }
   virtual void show(Context& ctx);
 
@@ -140,6 +143,7 @@ class ShardServer : public Node {
   std::int64_t heard_to_ = 0;  // the epoch of the last whole map
   bool is_new_life_ = true;
   TimerId ask_timer_;
+  sharding::PendingOrders pending_orders_;
 
   Slab<Request> requests_;
   std::deque<std::uint32_t> queue_;

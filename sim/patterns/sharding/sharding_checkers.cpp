@@ -173,15 +173,17 @@ void BytesReconcile::on_batch(const RecordBatch& batch) {
 void NeedlessMoves::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event || !directories_.position(record.node)) continue;
-    if (record.name == kReshardingBegan.id()) moved_.clear();
+    if (record.name == kReshardingBegan.id() || record.name == kShardGivenUp.id()) ++change_;
+    if (record.name == kMoveOrdered.id()) ordered_[record.a].push_back({record.c, change_});
     if (record.name != kPlaced.id()) continue;
     const bool is_first = record.c == 1;
     if (!is_first) {
       exercise();
+      const std::int64_t change = change_of(record);
       if (map_.owner(record.a) == record.peer)
         violate(record, fmt::format("positions {} to {} move to {}, where they are", record.a, record.b,
                                     directories_.name(record.peer)));
-      else if (!moved_.insert(record.a).second)
+      else if (std::exchange(moved_.try_emplace(record.a, -1).first->second, change) == change)
         violate(record,
                 fmt::format("positions {} to {} move a second time, though no shard came or went", record.a, record.b));
     }
@@ -189,11 +191,24 @@ void NeedlessMoves::on_batch(const RecordBatch& batch) {
   }
 }
 
+// The next move of a range may be ordered before the end of this one is on the disk, and told.
+std::int64_t NeedlessMoves::change_of(const Record& placed) {
+  std::vector<Ordered>& orders = ordered_[placed.a];
+  std::int64_t change = change_;
+  for (const Ordered& order : orders)
+    if (order.epoch < placed.c) change = order.change;
+  std::erase_if(orders, [&](const Ordered& order) { return order.epoch < placed.c; });
+  return change;
+}
+
 void LoadBound::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event || !directories_.position(record.node)) continue;
     if (record.name == kPlaced.id()) map_.learn({{record.a, record.b}, record.peer, kNoNode, record.c});
-    if (record.name == kReshardingBegan.id() || record.name == kReshardingEnded.id()) judge(record);
+    if (record.name == kReshardingBegan.id() && !std::exchange(is_moving_, true)) judge(record);
+    if (record.name != kReshardingEnded.id()) continue;
+    is_moving_ = false;
+    judge(record);
   }
 }
 

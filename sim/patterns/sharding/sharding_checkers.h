@@ -129,7 +129,14 @@ class NeedlessMoves final : public Checker {
  private:
   CheckedNodes directories_;
   ShardMap map_{ShardMap::kEnd};
-  std::set<std::int64_t> moved_;  // where ranges begin that have moved since the shards changed last
+  std::int64_t change_ = 0;  // of the shards, counted
+  // A move counts for the change that it was ordered for, however late it ends.
+  struct Ordered {
+    std::int64_t epoch = 0, change = 0;
+  };
+  std::int64_t change_of(const Record& placed);
+  std::map<std::int64_t, std::vector<Ordered>> ordered_;  // by where a range begins: moves that have not ended
+  std::map<std::int64_t, std::int64_t> moved_;            // likewise: the change of its last move
 };
 
 // Reads `range_placed`, and judges when all has moved: no shard has more pieces than the bound allows.
@@ -150,6 +157,7 @@ class LoadBound final : public Checker {
   CheckedNodes directories_;
   const double load_max_;
   const std::int64_t pieces_;
+  bool is_moving_ = false;
   ShardMap map_{ShardMap::kEnd};
 };
 

@@ -97,9 +97,13 @@ inline constexpr DomainEvent kFailureAgreed{"failure_agreed", Tone::failing, Wei
                                             "takes {peer} for failed: most masters do"};
 inline constexpr DomainEvent kPromotionAsked{"promotion_asked", Tone::undecided, Weight::story,
                                              "asks the masters to let it take the place of {peer}, epoch {a}"};
+// b: the offset up to which it has that master's stream.
 inline constexpr DomainEvent kPromoted{"promoted", Tone::in_charge, Weight::story,
                                        "takes the place of {peer}, epoch {a}"};
-// a: entries of the log.
+inline constexpr DomainEvent kWriteStreamed{"write_streamed", Tone::plain, Weight::detail,
+                                            "passes a write on to its replicas, at offset {a}"};
+inline constexpr DomainEvent kSlotsClaimed{"slots_claimed", Tone::undecided, Weight::story,
+                                           "claims {a} slot{s} that nobody serves: their keys may be lost"};
 inline constexpr DomainEvent kWritesLost{
     "writes_lost", Tone::failing, Weight::story,
     "follows {peer}, which has taken its place, and gives up {a} write{s} that it had acknowledged"};

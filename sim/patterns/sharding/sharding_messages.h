@@ -106,8 +106,16 @@ struct ShardOrder {
   static constexpr Name name{"ShardOrder"};
   Name what;
   NodeId shard = kNoNode;
-  std::int64_t key = 0;  // of a range that is to move or to be split
+  std::int64_t key = 0;     // of a range that is to move or to be split
+  std::int64_t number = 0;  // rises with each order of the sender
+  std::int64_t after = 0;   // the number of an order that must be carried out first; 0: none
   void describe(Description& out) const { out.add("order", what.text()); }
+};
+struct OrdersKept {
+  static constexpr Name name{"OrdersKept"};
+  static constexpr MessageLook look = MessageLook::reply;
+  std::int64_t up_to = 0;
+  void describe(Description&) const {}
 };
 
 // What a balancer goes by: the policy's own input, and the entries that its ranges stand for.

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
+#include <vector>
 
 #include "kit/measure_events.h"
 #include "kit/node_kind.h"
@@ -44,8 +46,8 @@ constexpr Metric kOfShards[] = {
      .counts = kPromoted},
     {.name = "writes_lost",
      .unit = MetricUnit::count,
-     .help = "with hand_over: redis, writes that a master had acknowledged, and gave up when a replica had taken its "
-             "place"},
+     .help = "with hand_over: redis, writes that a master has acknowledged, and that the replica which takes its place "
+             "lacks"},
 };
 
 class ShardingMeasure final : public EventMeasure {
@@ -61,9 +63,29 @@ class ShardingMeasure final : public EventMeasure {
  private:
   void on_event(const Record& event, bool is_counted) override {
     if (event.name == kBatchSent.id() && is_counted) copied_ += event.a;
-    if (event.name == kWritesLost.id() && is_counted) lost_ += event.a;
+    const std::int64_t lost = lost_by(event);
+    if (is_counted) lost_ += lost;
   }
 
+  // A master that never comes back cannot tell what it had: the loss is read off the offsets.
+  std::int64_t lost_by(const Record& event) {
+    if (event.name == kWriteStreamed.id()) {
+      Master& master = masters_[event.node];
+      if (master.is_replaced) return 1;
+      master.offsets.push_back(event.a);
+    } else if (event.name == kPromoted.id()) {
+      masters_.erase(event.node);
+      const Master former = std::exchange(masters_[event.peer], {.is_replaced = true});
+      return std::ranges::count_if(former.offsets, [&](std::int64_t offset) { return offset > event.b; });
+    }
+    return 0;
+  }
+
+  struct Master {
+    std::vector<std::int64_t> offsets = {};  // of the writes of clients
+    bool is_replaced = false;
+  };
+  std::map<NodeId, Master> masters_;
   std::int64_t copied_ = 0, lost_ = 0;
 };
 
@@ -93,8 +115,8 @@ constexpr Metric kOfDirectories[] = {
      .summary = "figure"},
     {.name = "share_spread",
      .unit = MetricUnit::ratio,
-     .help = "the largest share of the data that a shard has, by the mean of those that have any; at the end of the "
-             "window",
+     .help = "the largest share of the key space that a shard has, whatever lies in it, by the mean of those that have "
+             "any; at the end of the window",
      .summary = "figure"},
 };
 

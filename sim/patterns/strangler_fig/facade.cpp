@@ -304,7 +304,7 @@ void Facade::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& call
 }
 
 // It learns from the refusal which epoch holds, and asks what that one says.
-void Facade::on_redirect(Context& ctx, const CallRequest& request, const Redirect& redirect) {
+void Facade::on_redirect(Context& ctx, const CallRequest& request, NodeId, const Redirect& redirect) {
   std::int64_t& latest = latest_[route_of(request.operation)];
   if (redirect.epoch <= latest) return;
   latest = redirect.epoch;

@@ -117,7 +117,7 @@ class Facade : public Node, private CallOwner {
   void go_on(Context& ctx, std::uint32_t slot, Part part);
   void call_system(Context& ctx, std::uint32_t slot, Part part);
   void on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) override;
-  void on_redirect(Context& ctx, const CallRequest& request, const Redirect& redirect) override;
+  void on_redirect(Context& ctx, const CallRequest& request, NodeId asked, const Redirect& redirect) override;
   void on_main_end(Context& ctx, std::uint32_t slot);
   bool wants_second(const Request& request) const;
   void copy(Context& ctx, std::uint32_t slot);

@@ -30,7 +30,7 @@ struct Directory {
   }
   // Why it is not carried out.
   std::optional<Refused> order(Name what, NodeId shard, std::int64_t key = 0) {
-    node.receive(kOne, ShardOrder{what, shard, key});
+    node.receive(kOne, ShardOrder{what, shard, key, ++orders});
     for (const Effect& effect : node.ctx.effects)
       if (const auto* event = std::get_if<Recorded>(&effect); event != nullptr && event->event == kOrderRefused)
         return static_cast<Refused>(event->c);
@@ -40,6 +40,7 @@ struct Directory {
   FakeRun run;
   const ParameterValues values;
   FakeNode node;
+  std::int64_t orders = 0;
 };
 
 std::int64_t key_in(std::int64_t piece) {

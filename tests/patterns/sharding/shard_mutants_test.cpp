@@ -223,6 +223,13 @@ TEST_CASE("checkers catch what the directory and those who call must not do") {
                          {kPlaced, two, 0, 5, 2},
                          {kPlaced, one, 0, 5, 3},
                          {kPlaced, one, 5, 10, 4}}) == 2);
+  NeedlessMoves ordered({self});
+  CHECK(breaches(ordered, {{kPlaced, one, 0, 10, 1},
+                           {kReshardingBegan, kNoNode, 1, 2, 50},
+                           {kMoveOrdered, two, 0, 5, 2},
+                           {kMoveOrdered, one, 0, 5, 4},
+                           {kPlaced, two, 0, 5, 3},
+                           {kPlaced, one, 0, 5, 5}}) == 1);
   LoadBound bound({self}, 1.25, 10);
   CHECK(breaches(bound, {{kPlaced, one, 0, 8, 1}, {kPlaced, two, 8, 10, 1}, {kReshardingEnded, kNoNode, 1, 0, 0}}) ==
         1);

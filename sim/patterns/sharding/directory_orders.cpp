@@ -1,0 +1,124 @@
+// What the directory does with an operator's orders.
+#include <algorithm>
+#include <utility>
+
+#include "patterns/sharding/directory.h"
+
+namespace orrery {
+
+using namespace sharding;
+
+void ShardDirectory::on_passed_on(Context& ctx, NodeId from, const ShardOrder& order) {
+  std::int64_t& latest = kept_.orders[from];
+  if (latest < order.after) return;
+  if (latest < order.number) {
+    latest = order.number;
+    if (order.what == kMoveRange)
+      on_move_order(ctx, order);
+    else if (order.what == kSplitRange)
+      on_split_order(ctx, order);
+    else
+      on_shard_order(ctx, order);
+  }
+  keep();
+  ordering_[from] = disk_.latest();
+}
+
+void ShardDirectory::on_shard_order(Context& ctx, const ShardOrder& order) {
+  const std::int32_t shard = shard_of(order.shard);
+  const auto place_of = std::lower_bound(kept_.members.begin(), kept_.members.end(), shard);
+  if (order.what == kAddShard) {
+    if (is_member(shard)) return refuse(ctx, order, Refused::has_data);
+    kept_.members.insert(place_of, shard);
+    std::erase(kept_.leaving, shard);
+    ctx.record(kShardAdded, node_of(shard));
+  } else if (order.what == kGiveUpShard && std::erase(kept_.leaving, shard) > 0) {
+    give_up(ctx, node_of(shard));
+  } else {
+    if (!is_member(shard)) return refuse(ctx, order, Refused::has_none);
+    if (kept_.members.size() == 1) return refuse(ctx, order, Refused::is_the_last);
+    if (placement_.loses_last_only() && shard != kept_.members.back())
+      return refuse(ctx, order, Refused::only_the_last_can_go);
+    kept_.members.erase(place_of);
+    if (order.what == kGiveUpShard) {
+      give_up(ctx, node_of(shard));
+    } else {
+      kept_.leaving.push_back(shard);
+      ctx.record(kShardDrained, node_of(shard));
+    }
+  }
+  place();
+  if (keyspace_.range_max == 0) {
+    cancel_needless(ctx);
+    tell_what_moves(ctx);
+  }
+  plan(ctx);
+}
+
+// What is on its way to a shard that is not to have it any more stays where it is.
+void ShardDirectory::cancel_needless(Context& ctx) {
+  if (!kept_.splits) return;
+  for (const auto& [from, entry] : std::map<std::int64_t, Entry>(moving_)) {
+    if (entry.next == wanted(keyspace_.piece_of(from))) continue;
+    ctx.record(kMoveCancelled, entry.next, entry.range.from, entry.range.to);
+    change(entry.range, entry.owner, kNoNode);
+  }
+}
+
+void ShardDirectory::tell_what_moves(Context& ctx) {
+  std::int64_t to_move = 0;
+  for (const Entry& entry : kept_.map.entries())
+    to_move += entry.next != kNoNode || entry.owner != wanted(keyspace_.piece_of(entry.range.from));
+  if (to_move == 0) return;
+  kept_.moved = 0;
+  kept_.is_moving = true;
+  ctx.record(kReshardingBegan, kNoNode, to_move, keyspace_.pieces,
+             (100 * to_move + keyspace_.pieces / 2) / keyspace_.pieces);
+}
+
+// What was on the shard is gone: its ranges begin anew, empty, on those that are to have them.
+void ShardDirectory::give_up(Context& ctx, NodeId shard) {
+  place();
+  std::int64_t lost = 0;
+  for (const Entry& entry : std::vector<Entry>(kept_.map.entries().begin(), kept_.map.entries().end())) {
+    if (entry.next == shard) change(entry.range, entry.owner, kNoNode);
+    if (entry.owner != shard) continue;
+    change(entry.range, wanted(keyspace_.piece_of(entry.range.from)), kNoNode);
+    ++lost;
+  }
+  ctx.record(kShardGivenUp, shard, lost);
+}
+
+void ShardDirectory::on_split_order(Context& ctx, const ShardOrder& order) {
+  const std::int64_t at = keyspace_.position(order.key);
+  const Entry entry = kept_.map.at(at);
+  if (keyspace_.range_max == 0 || !kept_.splits) return refuse(ctx, order, Refused::cuts_no_ranges);
+  if (at == entry.range.from || entry.next != kNoNode) return refuse(ctx, order, Refused::is_no_cut);
+  split(ctx, entry, at);
+}
+
+// A piece waits until both shards are free, as those do that move because a shard has come.
+void ShardDirectory::on_move_order(Context& ctx, const ShardOrder& order) {
+  const Entry entry = kept_.map.at(keyspace_.position(order.key));
+  const std::int32_t to = shard_of(order.shard);
+  if (!placement_.keeps_moved()) return refuse(ctx, order, Refused::is_computed);
+  if (!is_member(to)) return refuse(ctx, order, Refused::has_none);
+  const std::int64_t piece = keyspace_.piece_of(entry.range.from);
+  if ((keyspace_.range_max > 0 ? entry.owner : wanted(piece)) == node_of(to))
+    return refuse(ctx, order, Refused::has_the_key);
+  if (keyspace_.range_max > 0)
+    return may_move(entry, to) ? order_move(ctx, entry, node_of(to)) : refuse(ctx, order, Refused::is_moving);
+  std::vector<std::int32_t> placed = *kept_.wanted;
+  placed[static_cast<std::size_t>(piece)] = to;
+  kept_.wanted = std::make_shared<const std::vector<std::int32_t>>(std::move(placed));
+  is_list_old_ = true;
+  cancel_needless(ctx);
+  tell_what_moves(ctx);
+  plan(ctx);
+}
+
+void ShardDirectory::refuse(Context& ctx, const ShardOrder& order, Refused why) {
+  ctx.record(kOrderRefused, order.shard, order.key, 0, static_cast<std::int64_t>(why));
+}
+
+}  // namespace orrery

@@ -1,0 +1,24 @@
+orrery: 1
+title: An order waits for a directory that is down
+run_for: 30s
+system:
+  user:
+    kind: client
+    count: 10
+    arrivals: poisson rate=10/s
+    keys: uniform items=300
+    mix: { get: 50%, put: 50% }
+    calls: { router: { timeout: 2s } }
+  router:
+    kind: shard-router
+    directory: directory
+    calls: { shard: { deadline: 2s, timeout: 300ms, retry: { max_attempts: 10, backoff: 10ms..100ms, jitter: full } } }
+  shard: { kind: shard, count: 4, copy: { speed: 100Mbit/s }, directory: directory }
+  directory: { kind: shard-directory, shards: shard, members: 3, placement: slots, pieces: 12, items: 300, value_size: 50KiB }
+faults:
+  - { at: 1.9s, crash: directory, for: 500ms }
+  - { at: 2s, add-shard: shard-4 }
+expect:
+  - { invariants: all }
+  - { metric: success_rate, of: user, during: 24s..28s, at_least: 99% }
+  - { event: resharding_ended, of: directory, after: 2s, within: 27s }

@@ -1,0 +1,23 @@
+orrery: 1
+title: The bound on the load holds when two overlapping additions are over
+run_for: 30s
+system:
+  user:
+    kind: client
+    count: 10
+    arrivals: poisson rate=10/s
+    keys: uniform items=300
+    mix: { get: 50%, put: 50% }
+    calls: { router: { timeout: 2s } }
+  router:
+    kind: shard-router
+    directory: directory
+    calls: { shard: { deadline: 2s, timeout: 300ms, retry: { max_attempts: 10, backoff: 10ms..100ms, jitter: full } } }
+  shard: { kind: shard, count: 5, copy: { speed: 100Mbit/s }, directory: directory }
+  directory: { kind: shard-directory, shards: shard, members: 3, placement: ring, pieces: 60, items: 300, value_size: 50KiB, load_max: 1.1 }
+faults:
+  - { at: 2s, add-shard: shard-4 }
+  - { at: 2.3s, add-shard: shard-5 }
+expect:
+  - { invariants: all }
+  - { metric: success_rate, of: user, during: 24s..28s, at_least: 99% }
