@@ -103,7 +103,8 @@ void Broker::grow(Context& ctx, std::int32_t partitions) {
   const auto brokers = static_cast<std::int32_t>(brokers_.size());
   while (this->partitions() < partitions) {
     const std::int32_t n = this->partitions();
-    PartitionLog& log = partitions_.emplace_back(Replica(self_, brokers, in_sync_min_)).replica.log();
+    PartitionLog& log =
+        partitions_.emplace_back(Replica(self_, brokers, std::min(in_sync_min_, brokers))).replica.log();
     for (std::size_t at = 0; at < ctx.storage().length(log_name(n)); ++at)
       log.copy(ctx.storage().shared_entry<MessageBatch>(log_name(n), at));
     const BrokerPlace first = replica_of(n, 0, brokers);

@@ -150,14 +150,20 @@ void DeliveryAccount::store(Topic& topic, const Record& record) {
 // What was written in a transaction that is aborted is not in the topic.
 void DeliveryAccount::end_transaction(Log& log, const Record& marked) {
   const auto began = log.open.extract(marked.peer);
-  if (began.empty() || marked.c == 1) return;
+  if (began.empty()) return;
+  log.marked[offset_in(marked.b)] = {marked.peer, began.mapped()};
+  if (marked.c == 1) return;
   const auto end = std::min(static_cast<std::size_t>(offset_in(marked.b)), log.operations.size());
   for (auto offset = static_cast<std::size_t>(began.mapped()); offset < end; ++offset)
     if (log.publishers[offset] == marked.peer) log.operations[offset] = 0;
 }
 
-// A leader has the log up to there alone.
+// A leader has the log up to there alone. A transaction whose marker is cut off is open again.
 void DeliveryAccount::cut(Topic& topic, Log& log, std::int64_t end) {
+  while (!log.marked.empty() && log.marked.rbegin()->first >= end) {
+    const auto [producer, began] = log.marked.extract(std::prev(log.marked.end())).mapped();
+    log.open[producer] = began;
+  }
   while (static_cast<std::int64_t>(log.operations.size()) > end) {
     if (const auto place = topic.places.find(log.operations.back()); place != topic.places.end())
       if (place->second.offset + 1 == static_cast<std::int64_t>(log.operations.size())) place->second.is_in_log = false;

@@ -80,10 +80,11 @@ class DeliveryAccount {
     std::vector<std::int64_t> operations;  // by offset; 0: a marker, or of an aborted transaction
     std::vector<NodeId> publishers;        // the same way
     std::map<NodeId, std::int64_t> open;   // where the transaction of a producer begins
-    std::int64_t begin = -1;               // where the group began; -1: not yet
-    std::int64_t owner_began = 0;          // where the latest owner did
-    std::int64_t begun_to = 0;             // behind the last message that was begun
-    std::int64_t deleted_to = 0;           // the topic has what lies behind it alone
+    std::map<std::int64_t, std::pair<NodeId, std::int64_t>> marked;  // what was open, by the offset of its marker
+    std::int64_t begin = -1;                                         // where the group began; -1: not yet
+    std::int64_t owner_began = 0;                                    // where the latest owner did
+    std::int64_t begun_to = 0;                                       // behind the last message that was begun
+    std::int64_t deleted_to = 0;                                     // the topic has what lies behind it alone
   };
   struct Topic {
     PartitionLeaders leaders;

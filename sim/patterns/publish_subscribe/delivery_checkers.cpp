@@ -336,6 +336,8 @@ void SessionsKept::on_received(const Record& received) {
               fmt::format("{} has message {} again, which is of QoS 2", clients_.name(received.node), received.a));
     return;
   }
+  // With QoS 1 a message may come again while a second copy of it, from its publisher, waits further back.
+  if (found != session.expected.begin() && found->qos == 1 && session.received.contains(received.a)) return;
   exercise();
   for (auto passed = session.expected.begin(); passed != found; ++passed)
     violate(received, fmt::format("{} has message {}, and message {} before it never came",

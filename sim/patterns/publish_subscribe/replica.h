@@ -17,7 +17,7 @@ namespace orrery::pubsub {
 class Replica {
  public:
   // With fewer than `in_sync_min` copies in sync nothing is committed (KIP-966).
-  Replica(BrokerPlace self, std::int32_t brokers, std::int32_t in_sync_min = 1)
+  Replica(BrokerPlace self, std::int32_t brokers, std::int32_t in_sync_min)
       : self_(self), in_sync_min_(in_sync_min), followers_(static_cast<std::size_t>(brokers)) {}
 
   PartitionLog& log() { return log_; }

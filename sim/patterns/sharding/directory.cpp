@@ -148,6 +148,11 @@ void ShardDirectory::on_message(Context& ctx, const Envelope& envelope) {
         ctx.send(from, BalanceTold{keyspace_.range_max, moves_at_once(), weigh()});
       },
       [&](const AskMove& asked) { on_move_asked(ctx, from, asked); },
+      [&](const OrphanedRanges& asked) {
+        OrphanedRanges valid = asked;
+        std::erase_if(valid.entries, [&](const Entry& entry) { return kept_.map.at(entry.range.from) != entry; });
+        ctx.send(from, std::move(valid));
+      },
       [&](const ShardOrder& order) { on_passed_on(ctx, from, order); });
   end_handler(ctx);
 }

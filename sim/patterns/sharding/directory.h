@@ -7,6 +7,9 @@
 //
 // Every change is on the disk before anybody hears of it. What a shard is about does not outlive its crash: an owner
 // that asks anew gets a new epoch for what it was moving, so that nothing it said before is believed any more.
+//
+// The disk stands for a replica set of config servers. Without it the directory places the data as at the start, and
+// the checkers tell what that breaks.
 #pragma once
 
 #include <deque>

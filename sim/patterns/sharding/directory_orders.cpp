@@ -86,7 +86,7 @@ void ShardDirectory::give_up(Context& ctx, NodeId shard) {
     change(entry.range, wanted(keyspace_.piece_of(entry.range.from)), kNoNode);
     ++lost;
   }
-  ctx.record(kShardGivenUp, shard, lost);
+  ctx.record(kShardGivenUp, shard, lost, 0, kept_.map.epoch());
 }
 
 void ShardDirectory::on_split_order(Context& ctx, const ShardOrder& order) {

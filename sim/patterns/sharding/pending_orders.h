@@ -1,4 +1,5 @@
-// An operator's orders that a shard passes on. They are repeated until the directory has them on its disk.
+// An operator's orders that a shard passes on. They are repeated, also after a crash, until the directory has them on
+// its disk.
 #pragma once
 
 #include <algorithm>
@@ -11,11 +12,17 @@ namespace orrery::sharding {
 
 class PendingOrders {
  public:
-  void pass_on(Context& ctx, NodeId directory, const Order& order) {
+  void start(Context& ctx, NodeId directory) {
     directory_ = directory;
+    if (const auto* kept = ctx.storage().read<std::vector<ShardOrder>>(kOrders)) orders_ = *kept;
+    if (!orders_.empty()) timer_ = ctx.set_timer(kOrderAgain, Duration());
+  }
+  void pass_on(Context& ctx, const Order& order) {
     // The clock keeps the numbers rising over a crash.
     last_number_ = std::max(last_number_ + 1, ctx.clock().nanoseconds());
     orders_.push_back({order.what, order.peer, order.value, last_number_, orders_.empty() ? 0 : orders_.back().number});
+    ctx.storage().write(kOrders, orders_);
+    ctx.storage().sync();
     ctx.send(directory_, orders_.back());
     if (orders_.size() == 1) ctx.reset_timer(timer_, kOrderAgain, kPatience);
   }
@@ -31,7 +38,7 @@ class PendingOrders {
   }
 
  private:
-  static constexpr Name kOrderAgain{"order_again"};
+  static constexpr Name kOrderAgain{"order_again"}, kOrders{"pending_orders"};
   static constexpr Duration kPatience = Duration::seconds(1);
 
   NodeId directory_ = kNoNode;

@@ -14,6 +14,9 @@ namespace {
 constexpr Name kCampaignAgain{"failover_delay"}, kCampaignDraws{"failover-delay"};
 constexpr Duration kSyncTimeout = Duration::seconds(60);  // repl-timeout
 
+// The keys of a slot that is lost by gossip are left where they are.
+std::int64_t no_keys(std::int64_t /*slot*/) { return 0; }
+
 }  // namespace
 
 std::vector<std::int32_t> RedisShard::masters() const {
@@ -26,11 +29,11 @@ std::vector<std::int32_t> RedisShard::masters() const {
 void RedisShard::tick(Context& ctx) {
   if (!slots_) return;
   const Instant now = ctx.clock();
-  if (is_master() && now >= writable_from_) claim_orphans(ctx);
+  if (health_.has_failed(master_)) on_failed(ctx, master_);
   if (syncing_since_ && now - *syncing_since_ >= kSyncTimeout) ask_for_sync(ctx);
   const std::vector<std::int32_t> owners = masters();
   std::size_t heard = 0;
-  bool is_covered = true;
+  bool is_covered = true, hears_replicas = true;
   for (std::int32_t node = 0; node < static_cast<std::int32_t>(peers_.size()); ++node) {
     if (node == number_) continue;
     const auto [pinged, is_first] = pinged_.try_emplace(node, now);
@@ -39,6 +42,7 @@ void RedisShard::tick(Context& ctx) {
       health_.ping(node, now);
       ctx.send(node_of(node), make_beat(ctx, false));
     }
+    if (shard_of(node) == shard_of(number_) && health_.is_suspected(node, now)) hears_replicas = false;
     if (health_.agree(node, owners, now) && health_.fail(node, now)) {
       ctx.record(kFailureAgreed, node_of(node));
       for (const NodeId peer : peers_)
@@ -50,6 +54,8 @@ void RedisShard::tick(Context& ctx) {
     if (!health_.is_suspected(owner, now)) ++heard;
     is_covered = is_covered && !health_.has_failed(owner);
   }
+  // A master that hears neither its replicas nor most masters may have been replaced.
+  if (now >= writable_from_ && (hears_replicas || heard > owners.size() / 2)) ask_for_orphans(ctx);
   const bool was_down = std::exchange(is_down_, !is_covered || heard <= owners.size() / 2 || now < writable_from_);
   if (was_down != is_down_ && is_master()) ctx.record(is_down_ ? kClusterDown : kClusterUp, kNoNode);
 }
@@ -79,13 +85,31 @@ void RedisShard::on_beat(Context& ctx, NodeId from, const ClusterBeat& beat) {
   masters_of_[sender] = beat.master;
   offsets_[sender] = beat.offset;
   if (beat.claim) {
-    slots_->hear(*beat.claim, [](std::int64_t) { return 0; });
-    // Of two masters of a shard the one with the later epoch stays.
-    if (shard_of(sender) == shard_of(number_) && master_ != sender &&
-        (!is_master() || beat.claim->epoch > slots_->epoch()))
-      become_replica(ctx, sender, beat.offset);
+    for (const RedisSlots::Claim& newer : slots_->hear(*beat.claim, no_keys).corrections) correct(ctx, from, newer);
+    if (is_successor(*beat.claim)) become_replica(ctx, sender, beat.offset);
+  } else if (sender == master_ && beat.master == number_ && beat.offset == 0) {
+    // The master has lost its disk, and follows this node as at the start.
+    campaign_ = slots_->begin_epoch();
+    become_master(ctx);
   }
   if (!beat.is_answer) ctx.send(from, make_beat(ctx, true));
+}
+
+void RedisShard::correct(Context& ctx, NodeId node, const RedisSlots::Claim& claim) {
+  ctx.send(node, ClusterUpdate{claim, claim.node == number_ ? promoted_at_ : offsets_[claim.node]});
+}
+
+void RedisShard::on_update(Context& ctx, NodeId, const ClusterUpdate& update) {
+  if (!slots_) return;
+  slots_->hear(update.claim, no_keys, true);
+  weigh_anew();
+  if (is_successor(update.claim)) become_replica(ctx, update.claim.node, update.offset);
+}
+
+// Of two masters of a shard the one with the later epoch stays.
+bool RedisShard::is_successor(const RedisSlots::Claim& claim) const {
+  if (shard_of(claim.node) != shard_of(number_) || claim.node == number_ || claim.node == master_) return false;
+  return is_replica(master_) || claim.epoch > slots_->claim_of(master_).epoch;
 }
 
 bool RedisShard::owns_any(std::int32_t node) const {
@@ -125,7 +149,8 @@ void RedisShard::on_promotion_asked(Context& ctx, NodeId from, const AskPromotio
   if (!slots_) return;
   slots_->hear_epoch(asked.epoch);
   if (!is_master() || !owns_any(number_) || asked.epoch <= voted_epoch_ || !health_.has_failed(asked.master)) return;
-  if (slots_->is_outdated(*asked.claim)) return;  // the replica would take back a slot that has moved
+  // The replica would take back a slot that has moved.
+  if (const auto newer = slots_->correction_of(*asked.claim)) return correct(ctx, from, *newer);
   const auto last = voted_for_.find(asked.master);
   if (last != voted_for_.end() && ctx.clock() - last->second < node_timeout_ * 2) return;
   voted_epoch_ = asked.epoch;

@@ -29,6 +29,13 @@ struct ClusterBeat {
   // A header with a bit for each of 16384 slots.
   Bytes wire_size() const { return 2256; }
 };
+// To a node whose claim is out of date: who has the slots now.
+struct ClusterUpdate {
+  static constexpr Name name{"ClusterUpdate"};
+  RedisSlots::Claim claim;
+  std::int64_t offset = 0;  // as in the beats of that master
+  void describe(Description& out) const { out.add("epoch", claim.epoch); }
+};
 struct ClusterFail {
   static constexpr Name name{"ClusterFail"};
   std::int32_t node = 0;

@@ -42,6 +42,7 @@ void RedisShard::on_restart(Context& ctx) {
   if (const Kept* kept = ctx.storage().read<Kept>(kNodes)) {
     slots_.emplace(kept->slots);
     master_ = kept->master;
+    keyspace_ = kept->keyspace;
     gone_ = kept->gone;
     come_ = kept->come;
     offset_base_ = kept->offset_base;
@@ -66,6 +67,8 @@ void RedisShard::on_message(Context& ctx, const Envelope& envelope) {
       [&](const SetSlot& order) { later(order, 0, &RedisShard::set_slot); },
       [&](const AskPromotion& asked) { later(asked, 0, &RedisShard::on_promotion_asked); },
       [&](const PromotionVote& vote) { later(vote, 0, &RedisShard::on_vote); },
+      [&](const ClusterUpdate& update) { later(update, 0, &RedisShard::on_update); },
+      [&](const OrphanedRanges& confirmed) { later(confirmed, 0, &RedisShard::claim_orphans); },
       // What the node waits for with its hands full.
       [&](const KeysMigrated& migrated) { on_migrated(ctx, migrated); },
       [&](const SlotWasSet& set) { on_slot_set(ctx, set); },
@@ -147,7 +150,7 @@ bool RedisShard::is_here(std::int64_t key, std::int64_t slot) const {
 }
 
 void RedisShard::keep_slots(Context& ctx) {
-  ctx.storage().write(kNodes, Kept{*slots_, master_, gone_, come_, offset_base_}, kNodesSize);
+  ctx.storage().write(kNodes, Kept{*slots_, master_, gone_, come_, offset_base_, keyspace_}, kNodesSize);
   disk_.wrote();
   disk_.begin_sync(ctx);
 }
@@ -217,16 +220,25 @@ void RedisShard::take_slot(Context& ctx, NodeId from, const Entry& entry) {
 }
 
 // A slot is left over when its shard is given up, or when a replica is promoted that had not heard of it.
-void RedisShard::claim_orphans(Context& ctx) {
+bool RedisShard::is_orphan(const Entry& entry) const {
+  if (!is_master() || entry.owner != shard_of(number_) || entry.next != kNoNode) return false;
+  const std::int32_t owner = slots_->owner(slot_at(entry.range.from));
+  return shard_of(owner) != entry.owner || is_replica(owner);
+}
+
+// The map here may be old, and the slot another's by right.
+void RedisShard::ask_for_orphans(Context& ctx) {
+  OrphanedRanges orphans;
+  for (const Entry& entry : map_.entries())
+    if (is_orphan(entry)) orphans.entries.push_back(entry);
+  if (!orphans.entries.empty()) ctx.send(directory_, std::move(orphans));
+}
+
+void RedisShard::claim_orphans(Context& ctx, NodeId, const OrphanedRanges& confirmed) {
   std::int64_t claimed = 0;
-  for (const Entry& entry : map_.entries()) {
-    if (entry.owner != shard_of(number_) || entry.next != kNoNode || owns(entry.range.from)) continue;
-    const std::int64_t slot = slot_at(entry.range.from);
-    const std::int32_t owner = slots_->owner(slot);
-    const bool is_replica = masters_of_.contains(owner) && masters_of_.at(owner) != owner;
-    const bool is_gone = shard_of(owner) != entry.owner && health_.is_suspected(owner, ctx.clock());
-    if (!is_replica && !is_gone && !slots_->is_unclaimed(slot)) continue;
-    take_slot(ctx, node_of(owner), entry);
+  for (const Entry& entry : confirmed.entries) {
+    if (map_.is_empty() || map_.at(entry.range.from) != entry || !is_orphan(entry)) continue;
+    take_slot(ctx, node_of(slots_->owner(slot_at(entry.range.from))), entry);
     ++claimed;
   }
   if (claimed == 0) return;

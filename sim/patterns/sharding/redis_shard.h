@@ -50,6 +50,7 @@ class RedisShard final : public ShardServer {
     std::int32_t master;
     std::map<std::int64_t, Progress> gone, come;
     std::int64_t offset_base;
+    sharding::Keyspace keyspace;
   };
   struct Moving {
     Entry entry;
@@ -75,7 +76,9 @@ class RedisShard final : public ShardServer {
   void end_move(Context& ctx);
   void close_slot(std::int64_t slot);
   void take_slot(Context& ctx, NodeId from, const Entry& entry);
-  void claim_orphans(Context& ctx);
+  bool is_orphan(const Entry& entry) const;
+  void ask_for_orphans(Context& ctx);
+  void claim_orphans(Context& ctx, NodeId directory, const sharding::OrphanedRanges& confirmed);
   void next_step(Context& ctx);
   void migrate_next(Context& ctx);
   void on_migrated(Context& ctx, const sharding::KeysMigrated& migrated);
@@ -90,6 +93,10 @@ class RedisShard final : public ShardServer {
   sharding::ClusterBeat make_beat(Context& ctx, bool is_answer) const;
   void tell_claim(Context& ctx) const;  // to all, which slots are its own
   void on_beat(Context& ctx, NodeId from, const sharding::ClusterBeat& beat);
+  void correct(Context& ctx, NodeId node, const sharding::RedisSlots::Claim& claim);
+  void on_update(Context& ctx, NodeId from, const sharding::ClusterUpdate& update);
+  bool is_successor(const sharding::RedisSlots::Claim& claim) const;
+  bool is_replica(std::int32_t node) const { return masters_of_.contains(node) && masters_of_.at(node) != node; }
   void on_failed(Context& ctx, std::int32_t node);
   void campaign(Context& ctx);
   void on_promotion_asked(Context& ctx, NodeId from, const sharding::AskPromotion& asked);

@@ -105,11 +105,11 @@ RedisSlots::Claim RedisSlots::claim_of(std::int32_t node) const {
   return claim;
 }
 
-bool RedisSlots::is_outdated(const Claim& claim) const {
+std::optional<RedisSlots::Claim> RedisSlots::correction_of(const Claim& claim) const {
   for (std::size_t slot = 0; slot < slots_.size(); ++slot)
     if (const std::int32_t owner = slots_[slot].owner; claim.slots[slot] && owner != kNobody && owner != claim.node)
-      if (epoch_of(owner) > claim.epoch && (owner == self_ || !slots_[slot].is_unclaimed)) return true;
-  return false;
+      if (epoch_of(owner) > claim.epoch && (owner == self_ || !slots_[slot].is_unclaimed)) return claim_of(owner);
+  return std::nullopt;
 }
 
 RedisSlots::Heard RedisSlots::hear(const Claim& claim, const CountKeys& count_keys, bool is_correction) {

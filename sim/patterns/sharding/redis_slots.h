@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -68,8 +69,8 @@ class RedisSlots {
 
   Claim claim() const;
   Claim claim_of(std::int32_t node) const;
-  // Whether another node has one of the slots by a later epoch.
-  bool is_outdated(const Claim& claim) const;
+  // The claim of another node that has one of the slots by a later epoch.
+  std::optional<Claim> correction_of(const Claim& claim) const;
   struct Heard {
     std::vector<std::int64_t> lost;  // slots that were its own and have keys: they are deleted
     std::vector<Claim> corrections;  // to the sender: somebody has a slot of its by a newer epoch
@@ -84,7 +85,6 @@ class RedisSlots {
   void take_over(std::int32_t master, std::int64_t epoch);
 
   std::int32_t owner(std::int64_t slot) const { return slots_[at(slot)].owner; }
-  bool is_unclaimed(std::int64_t slot) const { return slots_[at(slot)].is_unclaimed; }
   std::int32_t migrating_to(std::int64_t slot) const { return slots_[at(slot)].migrating_to; }
   std::int32_t importing_from(std::int64_t slot) const { return slots_[at(slot)].importing_from; }
   std::int64_t epoch() const { return epochs_[static_cast<std::size_t>(self_)]; }

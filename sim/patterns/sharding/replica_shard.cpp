@@ -84,6 +84,7 @@ void ReplicaShard::on_start(Context& ctx) {
   shard_ = servers(ctx).front();
   store_.be(shard_);
   directory_ = ctx.group(directory_name_).front();
+  pending_orders_.start(ctx, directory_);
   last_number_ = ctx.clock().nanoseconds();
   Raft::on_start(ctx);
 }
@@ -136,7 +137,7 @@ void ReplicaShard::on_synced(Context& ctx, SyncId sync) {
 
 void ReplicaShard::on_order(Context& ctx, const Order& order) {
   if (order.what == raft::kTransferLeadership) return Raft::on_order(ctx, order);
-  pending_orders_.pass_on(ctx, directory_, order);
+  pending_orders_.pass_on(ctx, order);
 }
 
 // At the end of every handler: whoever leads looks what has happened to the machine.

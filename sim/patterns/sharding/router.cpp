@@ -70,7 +70,7 @@ void ShardRouter::on_message(Context& ctx, const Envelope& envelope) {
         if (!told.is_of_use_after(heard_to_)) return;
         keyspace_ = told.keyspace;
         heard_to_ = std::max(heard_to_, told.epoch);
-        if (map_.is_empty()) map_ = *told.map;
+        if (map_.is_empty() || (told.is_whole() && std::exchange(has_believed_, false))) map_ = *told.map;
         told.for_each([&](const ShardMap::Entry& entry) { map_.learn(entry); });
         if (!has_believed_ && map_.epoch() == told.epoch) map_ = *told.map;
         ctx.expose(kMapEpoch, map_.epoch());
@@ -199,7 +199,10 @@ void ShardRouter::on_redirect(Context& ctx, const CallRequest& request, NodeId a
 
 // The shard may be gone, or its next node may lead by now.
 void ShardRouter::on_failed_try(Context& ctx, const CallRequest&, NodeId instance) {
-  if (ctx.clock() - asked_ >= kAskOnFailure) ask_for_map(ctx);
+  if (ctx.clock() - asked_ >= kAskOnFailure) {
+    if (has_believed_) heard_to_ = 0;  // only the whole map puts a wrong MOVED right
+    ask_for_map(ctx);
+  }
   if (keyspace_.replicas == 1) return;
   const NodeId shard = keyspace_.shard_of(instance, first_shard_);
   const auto known = leaders_.find(shard);

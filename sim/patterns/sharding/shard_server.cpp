@@ -43,6 +43,7 @@ ShardServer::ShardServer(const ParameterValues& values)
 void ShardServer::on_start(Context& ctx) {
   self_ = ctx.self();
   directory_ = ctx.group(directory_name_).front();
+  pending_orders_.start(ctx, directory_);
   ask_for_map(ctx);
   show(ctx);
 }
@@ -84,7 +85,7 @@ void ShardServer::on_timer(Context& ctx, TimerId timer) {
   show(ctx);
 }
 
-void ShardServer::on_order(Context& ctx, const Order& order) { pending_orders_.pass_on(ctx, directory_, order); }
+void ShardServer::on_order(Context& ctx, const Order& order) { pending_orders_.pass_on(ctx, order); }
 
 void ShardServer::ask_for_map(Context& ctx) {
   ctx.send(directory_, AskMap{heard_to_, is_new_life_, replicas_, splits()});

@@ -173,7 +173,8 @@ void BytesReconcile::on_batch(const RecordBatch& batch) {
 void NeedlessMoves::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event || !directories_.position(record.node)) continue;
-    if (record.name == kReshardingBegan.id() || record.name == kShardGivenUp.id()) ++change_;
+    if (record.name == kReshardingBegan.id()) ++change_;
+    if (record.name == kShardGivenUp.id()) given_up_[record.c] = ++change_;
     if (record.name == kMoveOrdered.id()) ordered_[record.a].push_back({record.c, change_});
     if (record.name != kPlaced.id()) continue;
     const bool is_first = record.c == 1;
@@ -194,7 +195,8 @@ void NeedlessMoves::on_batch(const RecordBatch& batch) {
 // The next move of a range may be ordered before the end of this one is on the disk, and told.
 std::int64_t NeedlessMoves::change_of(const Record& placed) {
   std::vector<Ordered>& orders = ordered_[placed.a];
-  std::int64_t change = change_;
+  const auto given_up = given_up_.lower_bound(placed.c);
+  std::int64_t change = given_up == given_up_.end() ? change_ : given_up->second;
   for (const Ordered& order : orders)
     if (order.epoch < placed.c) change = order.change;
   std::erase_if(orders, [&](const Ordered& order) { return order.epoch < placed.c; });

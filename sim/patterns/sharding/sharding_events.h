@@ -39,6 +39,7 @@ inline constexpr DomainEvent kShardAdded{"shard_added", Tone::serving, Weight::s
 inline constexpr DomainEvent kShardDrained{"shard_drained", Tone::undecided, Weight::story, "begins to empty {peer}"};
 inline constexpr DomainEvent kShardRemoved{"shard_removed", Tone::down, Weight::story,
                                            "lets {peer} go: nothing is left on it"};
+// c: the epoch by which others have all its pieces.
 inline constexpr DomainEvent kShardGivenUp{
     "shard_given_up", Tone::failing, Weight::story,
     "gives {peer} up: {a} piece{s} of the data are lost, and begin anew elsewhere"};

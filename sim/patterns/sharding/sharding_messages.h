@@ -111,6 +111,12 @@ struct ShardOrder {
   std::int64_t after = 0;   // the number of an order that must be carried out first; 0: none
   void describe(Description& out) const { out.add("order", what.text()); }
 };
+// Entries that a shard takes for its own and does not serve. The directory sends those back that still hold.
+struct OrphanedRanges {
+  static constexpr Name name{"OrphanedRanges"};
+  std::vector<ShardMap::Entry> entries;
+  void describe(Description& out) const { out.add("ranges", std::ssize(entries)); }
+};
 struct OrdersKept {
   static constexpr Name name{"OrdersKept"};
   static constexpr MessageLook look = MessageLook::reply;

@@ -63,7 +63,7 @@ TEST_CASE("a leader of a former epoch does not decide who is in sync") {
 }
 
 TEST_CASE("a message is committed when every copy in sync has it, those included that are about to be") {
-  Replica leader(0, 3);
+  Replica leader(0, 3, 1);
   leader.adopt({0, 1, BrokerSet(0b011)}, at(0));
   leader.log().append(one_message(), 1, at(0));
   CHECK_FALSE(leader.advance());
@@ -79,7 +79,7 @@ TEST_CASE("a message is committed when every copy in sync has it, those included
 }
 
 TEST_CASE("a copy that is behind for too long is to leave the set in sync, one that has all is not, however silent") {
-  Replica leader(0, 3);
+  Replica leader(0, 3, 1);
   leader.adopt({0, 1, BrokerSet(0b111)}, at(0));
   leader.on_fetch(1, 0, at(0));
   leader.on_fetch(2, 0, at(0));

@@ -1,0 +1,31 @@
+orrery: 1
+title: A replica that has missed a fail-over is told who its master is
+run_for: 40s
+system:
+  user:
+    kind: client
+    count: 5
+    arrivals: poisson rate=10/s
+    keys: uniform items=300
+    mix: { get: 50%, put: 50% }
+    calls: { router: { timeout: 2s } }
+  router:
+    kind: shard-router
+    directory: directory
+    calls: { shard: { deadline: 2s, timeout: 300ms, retry: { max_attempts: 10, backoff: 10ms..100ms, jitter: full } } }
+  shard:
+    kind: shard
+    replicas: 3
+    hand_over: redis
+    node_timeout: 1s
+    count: 15
+    copy: { batch: 256KiB, pause: 100ms }
+    directory: directory
+  directory: { kind: shard-directory, shards: shard, members: 4, placement: slots, pieces: 12, items: 300, value_size: 50KiB }
+faults:
+  - { at: 2s, crash: shard-1 }
+  - { at: 1s, crash: shard-3, for: 8s }
+  - { at: 8s, crash: shard-2 }
+expect:
+  - { invariants: all }
+  - { metric: success_rate, of: user, during: 32s..37s, at_least: 99% }
