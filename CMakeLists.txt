@@ -54,9 +54,14 @@ function(orrery_unite_folders target)
   set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
 endfunction()
 
-# A folder of sim/ is a library of the same name; it links only what it may know, so that a wrong include does not link.
+# A folder of sim/ is a library of the same name. Without SOURCES it holds every file in and below the folder, except
+# main.cpp. tests/project/layers.py checks which folder may include which.
 function(orrery_library name)
   cmake_parse_arguments(arg "" "" "SOURCES;LINKS;PRIVATE_LINKS" ${ARGN})
+  if(NOT arg_SOURCES)
+    file(GLOB_RECURSE arg_SOURCES RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.cpp)
+    list(REMOVE_ITEM arg_SOURCES main.cpp)
+  endif()
   add_library(orrery_${name} STATIC ${arg_SOURCES})
   target_include_directories(orrery_${name} PUBLIC ${PROJECT_SOURCE_DIR}/sim)
   target_link_libraries(orrery_${name} PUBLIC ${arg_LINKS} PRIVATE ${arg_PRIVATE_LINKS})

@@ -3,8 +3,7 @@ find_package(GIF 5 REQUIRED)
 set(CMAKE_AUTOMOC ON)
 
 # Everything but main(), so that its parts can be tested. Sources include one another from gui/.
-file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.cpp models/*.cpp patterns/*.cpp presenters/*.cpp
-  views/*.cpp)
+file(GLOB_RECURSE sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.cpp)
 list(REMOVE_ITEM sources main.cpp)
 add_library(orrery_gui STATIC ${sources})
 orrery_unite_folders(orrery_gui)

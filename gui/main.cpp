@@ -9,9 +9,9 @@
 #include "cli/console.h"
 #include "presenters/child_run.h"
 #include "screenshot.h"
-#include "views/look.h"
-#include "views/main_window.h"
-#include "views/text_equivalent.h"
+#include "views/common/look.h"
+#include "views/common/text_equivalent.h"
+#include "views/window/main_window.h"
 #include "window_command.h"
 
 int main(int argc, char** argv) {

@@ -13,7 +13,7 @@
 #include "cli/usage_error.h"
 #include "core/value_text.h"
 #include "run_file/run_file.h"
-#include "views/panel.h"
+#include "views/panels/panel.h"
 
 namespace orrery::gui {
 

@@ -30,7 +30,8 @@ function(orrery_tests name)
     EXTRA_ARGS ${ORRERY_CATCH_ARGUMENTS})
 endfunction()
 
-foreach(folder core engine faults kit services patterns scenario run run_file experiment export cli published hostile)
+foreach(folder core engine faults kit services patterns scenario run run_file experiment export cli published hostile
+               compatibility reference project)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

@@ -4,9 +4,9 @@
 #include <bit>
 #include <optional>
 
-#include "kit/pattern.h"
 #include "patterns/leader_election/election_events.h"
 #include "patterns/leader_election/log_events.h"
+#include "patterns/registry.h"
 #include "run_file/looks.h"
 
 namespace orrery::gui {

@@ -8,8 +8,8 @@
 #include <QObject>
 
 #include "core/value_text.h"
-#include "kit/pattern.h"
 #include "models/qt_text.h"
+#include "patterns/registry.h"
 
 namespace orrery::gui {
 

@@ -6,10 +6,10 @@
 #include <QRegularExpression>
 
 #include "core/form.h"
-#include "kit/pattern.h"
 #include "models/qt_text.h"
+#include "patterns/registry.h"
 #include "scenario/language.h"
-#include "services/policies.h"
+#include "services/calls/policies.h"
 
 namespace orrery::gui {
 

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "run_file/format.h"
 #include "run_file/sqlite.h"
 

@@ -7,8 +7,8 @@
 #include <QAbstractListModel>
 #include <QSortFilterProxyModel>
 
-#include "kit/pattern.h"
 #include "models/layout.h"
+#include "patterns/registry.h"
 #include "scenario/library.h"
 
 namespace orrery::gui {

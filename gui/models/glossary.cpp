@@ -5,7 +5,7 @@
 
 #include <QRegularExpression>
 
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 
 namespace orrery::gui {
 

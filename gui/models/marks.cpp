@@ -6,7 +6,7 @@
 
 #include "core/sink.h"
 #include "faults/fault.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "run/state_text.h"
 #include "run_file/looks.h"
 #include "run_file/run_file.h"

@@ -9,8 +9,8 @@
 #include "core/network_spec.h"
 #include "models/run_scenario.h"
 #include "run_file/looks.h"
-#include "services/call_events.h"
-#include "services/service_call.h"
+#include "services/calls/call_events.h"
+#include "services/protocol/service_call.h"
 
 namespace orrery::gui {
 

@@ -3,7 +3,7 @@
 #include <cstdlib>
 #include <map>
 
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 
 namespace orrery::gui {
 

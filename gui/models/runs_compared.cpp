@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "kit/pattern.h"
 #include "models/qt_text.h"
+#include "patterns/registry.h"
 #include "run/metrics.h"
 #include "run_file/diff.h"
 #include "run_file/event_text.h"

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "kit/pattern.h"
 #include "models/run_scenario.h"
+#include "patterns/registry.h"
 #include "run/expectation_text.h"
 #include "run/metrics.h"
 #include "run/summary_queries.h"

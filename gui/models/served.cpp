@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "services/call_events.h"
+#include "services/calls/call_events.h"
 
 namespace orrery::gui {
 

@@ -4,7 +4,7 @@
 #include <limits>
 #include <set>
 
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "run_file/looks.h"
 #include "run_file/sqlite.h"
 

@@ -5,11 +5,11 @@
 #include <initializer_list>
 #include <iterator>
 
-#include "kit/pattern.h"
 #include "models/run_scenario.h"
+#include "patterns/registry.h"
 #include "run_file/looks.h"
-#include "services/client_events.h"
-#include "services/shard_map.h"
+#include "services/clients/client_events.h"
+#include "services/data/shard_map.h"
 
 namespace orrery::gui {
 

@@ -7,7 +7,7 @@
 #include "models/qt_text.h"
 #include "patterns/ambassador/ambassador_events.h"
 #include "run_file/sqlite.h"
-#include "views/glyphs.h"
+#include "views/common/glyphs.h"
 
 namespace orrery::gui {
 

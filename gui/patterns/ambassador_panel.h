@@ -2,7 +2,7 @@
 #pragma once
 
 #include "patterns/proxy_requests.h"
-#include "views/time_view.h"
+#include "views/common/time_view.h"
 
 namespace orrery::gui {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "services/call_events.h"
+#include "services/calls/call_events.h"
 
 namespace orrery::gui {
 

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "patterns/circuit_breaker/policy/breaker_state.h"
-#include "patterns/circuit_breaker/reached_rates.h"
 #include "run_file/run_file.h"
+#include "services/calls/breaker/breaker_state.h"
+#include "services/metrics/reached_rates.h"
 
 namespace orrery::gui {
 

@@ -6,8 +6,8 @@
 
 #include "models/qt_text.h"
 #include "run_file/sqlite.h"
-#include "services/call_events.h"
-#include "views/glyphs.h"
+#include "services/calls/call_events.h"
+#include "views/common/glyphs.h"
 
 namespace orrery::gui {
 

@@ -5,10 +5,10 @@
 #include <QPainter>
 #include <QPainterPath>
 
-#include "kit/pattern.h"
 #include "models/qt_text.h"
 #include "patterns/cqrs/cqrs_events.h"
-#include "views/look.h"
+#include "patterns/registry.h"
+#include "views/common/look.h"
 
 namespace orrery::gui {
 

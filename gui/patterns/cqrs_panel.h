@@ -3,7 +3,7 @@
 #pragma once
 
 #include "patterns/view_history.h"
-#include "views/time_view.h"
+#include "views/common/time_view.h"
 
 namespace orrery::gui {
 

@@ -9,7 +9,7 @@
 #include "patterns/leader_election/election_events.h"
 #include "run/state_text.h"
 #include "run_file/sqlite.h"
-#include "views/glyphs.h"
+#include "views/common/glyphs.h"
 
 namespace orrery::gui {
 

@@ -4,7 +4,7 @@
 #include "models/label_place.h"
 #include "models/ribbon.h"
 #include "patterns/election.h"
-#include "views/time_view.h"
+#include "views/common/time_view.h"
 
 namespace orrery::gui {
 

@@ -13,8 +13,8 @@
 
 #include "models/qt_text.h"
 #include "patterns/event_sourcing/event_domain.h"
-#include "run_file/stored_events.h"
-#include "views/look.h"
+#include "export/stored_events.h"
+#include "views/common/look.h"
 
 namespace orrery::gui {
 

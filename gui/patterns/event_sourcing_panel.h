@@ -12,7 +12,7 @@
 #include "patterns/event_sourcing/time_travel.h"
 #include "patterns/store_history.h"
 #include "presenters/run_session.h"
-#include "views/text_equivalent.h"
+#include "views/common/text_equivalent.h"
 
 namespace orrery::gui {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "run_file/run_file.h"
-#include "services/shard_map.h"
+#include "services/data/shard_map.h"
 
 namespace orrery::gui {
 

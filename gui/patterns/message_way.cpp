@@ -8,9 +8,9 @@
 
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/handout_events.h"
-#include "patterns/publish_subscribe/mqtt_events.h"
-#include "services/client_events.h"
-#include "services/service_events.h"
+#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
+#include "services/clients/client_events.h"
+#include "services/protocol/service_events.h"
 
 namespace orrery::gui {
 

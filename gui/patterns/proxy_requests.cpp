@@ -6,8 +6,8 @@
 
 #include "models/ribbon.h"
 #include "patterns/ambassador/ambassador_events.h"
-#include "services/call_events.h"
-#include "services/service_call.h"
+#include "services/calls/call_events.h"
+#include "services/protocol/service_call.h"
 
 namespace orrery::gui {
 

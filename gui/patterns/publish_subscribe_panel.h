@@ -4,7 +4,7 @@
 #pragma once
 
 #include "patterns/topic_history.h"
-#include "views/time_view.h"
+#include "views/common/time_view.h"
 
 namespace orrery::gui {
 

@@ -2,8 +2,8 @@
 
 #include "models/run_scenario.h"
 #include "patterns/strangler_fig/strangler_events.h"
-#include "services/call_events.h"
-#include "services/store_events.h"
+#include "services/calls/call_events.h"
+#include "services/protocol/store_events.h"
 
 namespace orrery::gui {
 

@@ -7,8 +7,8 @@
 #include <QToolButton>
 
 #include "models/qt_text.h"
-#include "views/local_commands.h"
-#include "views/look.h"
+#include "views/common/local_commands.h"
+#include "views/common/look.h"
 
 namespace orrery::gui {
 

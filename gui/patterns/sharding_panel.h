@@ -4,7 +4,7 @@
 #pragma once
 
 #include "patterns/key_space.h"
-#include "views/time_view.h"
+#include "views/common/time_view.h"
 
 class QToolButton;
 

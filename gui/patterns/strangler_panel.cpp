@@ -5,7 +5,7 @@
 #include <QPainter>
 
 #include "models/qt_text.h"
-#include "views/look.h"
+#include "views/common/look.h"
 
 namespace orrery::gui {
 

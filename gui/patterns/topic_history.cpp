@@ -4,7 +4,7 @@
 
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/handout_events.h"
-#include "patterns/publish_subscribe/mqtt_events.h"
+#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
 #include "run_file/closing.h"
 
 namespace orrery::gui {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "patterns/cqrs/cqrs_events.h"
-#include "services/store_events.h"
+#include "services/protocol/store_events.h"
 
 namespace orrery::gui {
 

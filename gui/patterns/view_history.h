@@ -7,7 +7,7 @@
 
 #include "patterns/cqrs/stored_log.h"
 #include "run_file/run_file.h"
-#include "services/read_ages.h"
+#include "services/metrics/read_ages.h"
 
 namespace orrery::gui {
 

@@ -5,7 +5,7 @@
 
 #include "models/qt_text.h"
 #include "presenters/run_session.h"
-#include "services/client_events.h"
+#include "services/clients/client_events.h"
 
 namespace orrery::gui {
 

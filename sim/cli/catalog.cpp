@@ -8,12 +8,12 @@
 #include "experiment/experiment_file.h"
 #include "faults/fault.h"
 #include "kit/metric.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "run/phrase_text.h"
 #include "run/terminal.h"
 #include "scenario/language.h"
 #include "scenario/short_forms.h"
-#include "services/policies.h"
+#include "services/calls/policies.h"
 
 namespace orrery::cli {
 

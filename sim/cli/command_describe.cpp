@@ -13,11 +13,11 @@
 #include "faults/fault_example.h"
 #include "faults/nemesis.h"
 #include "kit/metric.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "run/terminal.h"
 #include "run_file/format.h"
 #include "scenario/library.h"
-#include "services/policies.h"
+#include "services/calls/policies.h"
 
 namespace orrery::cli {
 

@@ -4,7 +4,7 @@
 
 #include "cli/commands.h"
 #include "cli/run_queries.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "run/metrics.h"
 #include "run_file/causes.h"
 #include "run_file/diff.h"

@@ -12,7 +12,7 @@
 #include "core/value_text.h"
 #include "patterns/event_sourcing/time_travel.h"
 #include "run/text_table.h"
-#include "run_file/stored_events.h"
+#include "export/stored_events.h"
 
 namespace orrery::cli {
 

@@ -9,7 +9,7 @@
 #include "core/value_text.h"
 #include "faults/nemesis.h"
 #include "run/terminal.h"
-#include "services/policies.h"
+#include "services/calls/policies.h"
 
 namespace orrery::cli {
 

@@ -9,7 +9,7 @@
 #include "core/value_text.h"
 #include "run/terminal.h"
 #include "scenario/fault_plan.h"
-#include "services/call_stack.h"
+#include "services/calls/call_stack.h"
 
 namespace orrery::cli {
 

@@ -104,7 +104,7 @@ class Context {
   // operation that is open when its node crashes is never completed: for whoever reads the history the Record of the
   // crash ends it, as `info` would.
   virtual std::int64_t invoke(Name operation, std::int64_t key, std::int64_t value) = 0;
-  // `version`: of the entity that was read or written, as the answer says (services/operation.h).
+  // `version`: of the entity that was read or written, as the answer says (services/protocol/operation.h).
   virtual void complete(std::int64_t operation_number, Outcome outcome, std::int64_t value = 0,
                         std::int64_t version = 0) = 0;
 

@@ -164,7 +164,7 @@ class ParameterValues {
   }
   const Shares& shares(std::string_view path) const { return get<Shares>(path); }
 
-  // Whom the node calls and with which policies (services/policies.h), in the order of the scenario file.
+  // Whom the node calls and with which policies (services/calls/policies.h), in the order of the scenario file.
   std::span<const Call> calls() const;
   void add_call(Call call);
 

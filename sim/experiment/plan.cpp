@@ -9,7 +9,7 @@
 
 #include "core/decimal.h"
 #include "core/value_text.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "run/outline.h"
 #include "scenario/loader.h"
 

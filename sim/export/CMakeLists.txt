@@ -4,9 +4,7 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${page})
 file(READ ${page} ORRERY_PLAYER_PAGE)
 configure_file(player_page.h.in ${CMAKE_CURRENT_BINARY_DIR}/generated/export/player_page.h @ONLY)
 
-file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.cpp)
 orrery_library(export
-  SOURCES ${sources}
   LINKS orrery_core orrery_run_file nlohmann_json::nlohmann_json
   PRIVATE_LINKS orrery_services yaml-cpp)
 target_include_directories(orrery_export PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated)

@@ -4,7 +4,7 @@
 
 #include "export/run_formats.h"
 #include "patterns/event_sourcing/aggregate.h"
-#include "run_file/stored_events.h"
+#include "export/stored_events.h"
 
 namespace orrery {
 

@@ -10,8 +10,8 @@
 
 #include "export/player_page.h"
 #include "export/run_formats.h"
-#include "kit/pattern.h"
 #include "patterns/leader_election/log_events.h"
+#include "patterns/registry.h"
 #include "patterns/sharding/sharding_events.h"
 #include "run/state_text.h"
 #include "run/tone_text.h"

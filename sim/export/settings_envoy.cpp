@@ -8,8 +8,8 @@
 #include "export/call_settings.h"
 #include "export/settings_notes.h"
 #include "export/yaml_text.h"
-#include "services/policies.h"
-#include "services/policies/outlier_detection.h"
+#include "services/calls/policies.h"
+#include "services/calls/policies/outlier_detection.h"
 
 namespace orrery {
 
@@ -70,7 +70,7 @@ void balance(const ParameterValues& policies, Json& cluster, SettingsNotes& note
     notes.add("say what requests are hashed by: the route hashes the header x-key");
 }
 
-// A proxy's own limits are Envoy's thresholds (services/upstream_limits.h). A bulkhead bounds the same.
+// A proxy's own limits are Envoy's thresholds (services/calls/upstream_limits.h). A bulkhead bounds the same.
 Json thresholds(const ExportedCall& call, SettingsNotes& notes) {
   const ParameterValues& policies = *call.policies;
   Json threshold{{"priority", "DEFAULT"}};

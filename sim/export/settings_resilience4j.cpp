@@ -10,7 +10,7 @@
 #include "export/resilience4j_waits.h"
 #include "export/settings_notes.h"
 #include "export/yaml_text.h"
-#include "patterns/circuit_breaker/policy/breaker_settings.h"
+#include "services/calls/breaker/breaker_settings.h"
 
 namespace orrery {
 

@@ -80,7 +80,7 @@ std::vector<std::string_view> roles_of(const NodeKind& kind);
 
 bool can_lead(const NodeKind& kind);  // it has the role leader
 
-// It calls through a Caller: with every policy, and with the events of services/call_events.h.
+// It calls through a Caller: with every policy, and with the events of services/calls/call_events.h.
 inline bool has_caller(const NodeKind& kind) { return kind.calls && !kind.calls_by_own_rules; }
 
 }  // namespace orrery

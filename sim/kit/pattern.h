@@ -41,24 +41,4 @@ struct Pattern {
   std::vector<std::unique_ptr<Checker>> (*make_checkers)(const CheckedGroup& group) = nullptr;
 };
 
-// patterns/patterns.cpp has the table.
-std::span<const Pattern* const> patterns();
-const Pattern* find_pattern(std::string_view name);  // nullptr where there is none, here and below
-
-// What all patterns declare, in their order.
-std::span<const NodeKind> node_kinds();
-const NodeKind* find_node_kind(std::string_view name);
-// Those of the kind and those of the patterns.
-std::vector<std::unique_ptr<Checker>> make_checkers(const NodeKind& kind, const CheckedGroup& group);
-// The general verbs, then the patterns' orders.
-std::span<const FaultVerb> fault_verbs();
-const FaultVerb* find_fault_verb(std::string_view name);
-const DomainEvent* find_event(NameId event);
-const MessageType* find_message(NameId message);
-// Metrics in the order of their families, those of messages last.
-std::span<const MetricFamily* const> metric_families();
-std::vector<const Metric*> metrics();
-const Metric* find_metric(std::string_view name);
-const MetricFamily& family_of(const Metric& metric);  // of one that a pattern declares
-
 }  // namespace orrery

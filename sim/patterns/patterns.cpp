@@ -1,5 +1,5 @@
 // The table of patterns. A new one adds its declaration and its row here, and nothing elsewhere in sim/.
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 
 namespace orrery {
 

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "core/sink.h"
-#include "patterns/circuit_breaker/reached_rates.h"
 #include "run/result.h"
+#include "services/metrics/reached_rates.h"
 
 namespace orrery {
 

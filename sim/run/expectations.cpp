@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 
 #include "core/check.h"
-#include "kit/pattern.h"
 #include "kit/story_clock.h"
+#include "patterns/registry.h"
 #include "run/expectation_text.h"
 #include "run/watch_event.h"
 #include "run/watch_state.h"

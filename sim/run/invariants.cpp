@@ -1,5 +1,5 @@
+#include "patterns/registry.h"
 #include "run/invariants.h"
-#include "kit/pattern.h"
 #include "scenario/ways.h"
 
 #include <algorithm>

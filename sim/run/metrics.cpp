@@ -8,7 +8,7 @@
 #include "core/check.h"
 #include "core/time.h"
 #include "kit/measure_events.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 
 namespace orrery {
 

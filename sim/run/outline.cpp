@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "core/check.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "run/expectation_text.h"
 #include "run/expectations.h"
 #include "run/phases.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "run/summary_queries.h"
 
 namespace orrery {

@@ -5,7 +5,7 @@
 #include <limits>
 
 #include "core/check.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "run/tone_text.h"
 
 namespace orrery {

@@ -7,11 +7,11 @@
 #include <fmt/format.h>
 
 #include "faults/selector.h"
-#include "kit/pattern.h"
 #include "patterns/leader_election/election_events.h"
+#include "patterns/registry.h"
 #include "run/phrase_text.h"
 #include "run/state_text.h"
-#include "services/call_events.h"
+#include "services/calls/call_events.h"
 
 namespace orrery {
 

@@ -10,11 +10,11 @@
 #include "core/observed.h"
 #include "core/sink.h"
 #include "kit/story_clock.h"
-#include "patterns/circuit_breaker/reached_rates.h"
 #include "patterns/leader_election/lost_candidacy.h"
-#include "services/outages.h"
-#include "services/read_ages.h"
-#include "services/retries.h"
+#include "services/metrics/outages.h"
+#include "services/metrics/reached_rates.h"
+#include "services/metrics/read_ages.h"
+#include "services/metrics/retries.h"
 
 namespace orrery {
 

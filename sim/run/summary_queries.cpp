@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "kit/measure_traffic.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 
 namespace orrery {
 

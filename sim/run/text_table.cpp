@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/check.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "run/terminal.h"
 
 namespace orrery {

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "run/state_text.h"
 
 namespace orrery::run_file {

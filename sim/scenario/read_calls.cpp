@@ -6,9 +6,9 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "scenario/system.h"
-#include "services/policies.h"
+#include "services/calls/policies.h"
 
 namespace orrery {
 namespace {

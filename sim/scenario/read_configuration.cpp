@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "services/policies.h"
+#include "services/calls/policies.h"
 
 namespace orrery {
 namespace {

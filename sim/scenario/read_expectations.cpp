@@ -8,7 +8,7 @@
 #include "core/value_text.h"
 #include "faults/fault_times.h"
 #include "kit/metric.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "scenario/multiple.h"
 
 namespace orrery {

@@ -11,10 +11,10 @@
 #include "faults/fault.h"
 #include "faults/nemesis.h"
 #include "kit/metric.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "scenario/language.h"
 #include "scenario/regions.h"
-#include "services/policies.h"
+#include "services/calls/policies.h"
 
 namespace orrery {
 namespace {

@@ -7,10 +7,10 @@
 #include "core/value_text.h"
 #include "faults/fault.h"
 #include "faults/nemesis.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "scenario/language.h"
 #include "scenario/read_faults.h"
-#include "services/policies.h"
+#include "services/calls/policies.h"
 
 namespace orrery {
 namespace {

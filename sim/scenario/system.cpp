@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "scenario/read_calls.h"
 #include "scenario/ways.h"
 

@@ -4,7 +4,7 @@
 #include "core/check.h"
 #include "patterns/event_sourcing/aggregate.h"
 #include "patterns/event_sourcing/event_log.h"
-#include "services/accounts.h"
+#include "services/data/accounts.h"
 
 namespace orrery::bench {
 

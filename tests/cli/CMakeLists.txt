@@ -1,4 +1,5 @@
+file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *_test.cpp)
 orrery_tests(cli
-  SOURCES batch_test.cpp describe_test.cpp export_test.cpp run_file_commands_test.cpp run_test.cpp scenarios_test.cpp usage_test.cpp
+  SOURCES ${sources}
   LINKS orrery_cli orrery_run_file nlohmann_json::nlohmann_json)
 add_dependencies(cli_tests orrery)

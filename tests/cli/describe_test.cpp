@@ -9,7 +9,7 @@
 
 #include "cli/catalog.h"
 #include "cli/cli_fixture.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "support/golden_text.h"
 
 using orrery::node_kinds;

@@ -5,7 +5,7 @@
 
 #include "patterns/ambassador/ambassador.h"
 #include "patterns/strangler_fig/facade.h"
-#include "services/policies.h"
+#include "services/calls/policies.h"
 #include "support/golden_text.h"
 
 using namespace orrery;

@@ -8,7 +8,7 @@
 #include <catch2/catch.hpp>
 
 #include "core/random.h"
-#include "services/policies.h"
+#include "services/calls/policies.h"
 
 using namespace orrery;
 

@@ -9,7 +9,7 @@
 #include "core/form.h"
 #include "export/call_settings.h"
 #include "patterns/ambassador/ambassador.h"
-#include "services/policies.h"
+#include "services/calls/policies.h"
 
 using namespace orrery;
 

@@ -7,7 +7,7 @@
 #include <catch2/catch.hpp>
 
 #include "faults/make_fault.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 
 using namespace orrery;
 using namespace orrery::literals;

@@ -12,7 +12,7 @@
 
 #include "faults/fault.h"
 #include "faults/fault_schedule.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "support/fake_world.h"
 
 namespace orrery::test {

@@ -1,4 +1,4 @@
-#include "views/branch_panel.h"
+#include "views/panels/branch_panel.h"
 
 #include <QSettings>
 #include <QSplitter>
@@ -7,7 +7,7 @@
 
 #include "gui/reference_runs.h"
 #include "presenters/branches.h"
-#include "views/run_room.h"
+#include "views/window/run_room.h"
 
 namespace orrery::gui {
 namespace {

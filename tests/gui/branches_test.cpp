@@ -13,8 +13,8 @@
 #include "models/branch_scenario.h"
 #include "models/draft_changes.h"
 #include "presenters/comparison.h"
-#include "views/compare_room.h"
-#include "views/compared_chart.h"
+#include "views/compare/compare_room.h"
+#include "views/compare/compared_chart.h"
 
 namespace orrery::gui {
 namespace {

@@ -1,4 +1,4 @@
-#include "views/charts.h"
+#include "views/panels/charts.h"
 
 #include <QSignalSpy>
 #include <QTest>

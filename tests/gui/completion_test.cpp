@@ -6,7 +6,7 @@
 #include <catch2/catch.hpp>
 
 #include "gui/texts.h"
-#include "views/code_edit.h"
+#include "views/editor/code_edit.h"
 
 namespace orrery::gui {
 namespace {

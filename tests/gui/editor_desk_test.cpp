@@ -1,5 +1,5 @@
 // The editor in the window: opened, run, saved and left.
-#include "views/editor_desk.h"
+#include "views/window/editor_desk.h"
 
 #include <QDoubleSpinBox>
 #include <QFile>
@@ -17,17 +17,17 @@
 #include "gui/texts.h"
 #include "models/templates.h"
 #include "presenters/branches.h"
-#include "views/chapters.h"
-#include "views/code_edit.h"
-#include "views/event_log.h"
-#include "views/find_bar.h"
-#include "views/gallery.h"
-#include "views/knob_form.h"
-#include "views/main_window.h"
-#include "views/run_room.h"
-#include "views/scenario_editor.h"
-#include "views/stage.h"
-#include "views/story_panel.h"
+#include "views/common/knob_form.h"
+#include "views/editor/code_edit.h"
+#include "views/editor/find_bar.h"
+#include "views/editor/scenario_editor.h"
+#include "views/panels/chapters.h"
+#include "views/panels/event_log.h"
+#include "views/panels/story_panel.h"
+#include "views/stage/stage.h"
+#include "views/window/gallery.h"
+#include "views/window/main_window.h"
+#include "views/window/run_room.h"
 
 namespace orrery::gui {
 namespace {

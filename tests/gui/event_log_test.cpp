@@ -9,9 +9,9 @@
 
 #include "gui/patience.h"
 #include "gui/reference_runs.h"
-#include "views/event_log.h"
-#include "views/long_table.h"
-#include "views/look.h"
+#include "views/common/long_table.h"
+#include "views/common/look.h"
+#include "views/panels/event_log.h"
 
 namespace orrery::gui {
 

@@ -1,5 +1,5 @@
 // Finding words in the text of the editor.
-#include "views/find_bar.h"
+#include "views/editor/find_bar.h"
 
 #include <QLabel>
 #include <QLineEdit>
@@ -7,8 +7,8 @@
 #include <catch2/catch.hpp>
 
 #include "models/text_search.h"
-#include "views/code_edit.h"
-#include "views/scenario_editor.h"
+#include "views/editor/code_edit.h"
+#include "views/editor/scenario_editor.h"
 
 namespace orrery::gui {
 namespace {

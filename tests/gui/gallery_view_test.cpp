@@ -1,5 +1,5 @@
 // What typing does in the gallery.
-#include "views/gallery.h"
+#include "views/window/gallery.h"
 
 #include <algorithm>
 
@@ -14,8 +14,8 @@
 #include <catch2/catch.hpp>
 
 #include "models/qt_text.h"
-#include "views/elided_lines.h"
-#include "views/look.h"
+#include "views/common/elided_lines.h"
+#include "views/common/look.h"
 
 namespace orrery::gui {
 namespace {

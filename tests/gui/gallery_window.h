@@ -5,8 +5,8 @@
 #include <QSignalSpy>
 #include <QTest>
 
-#include "views/look.h"
-#include "views/main_window.h"
+#include "views/common/look.h"
+#include "views/window/main_window.h"
 
 namespace orrery::gui {
 

@@ -5,7 +5,7 @@
 #include "gui/run_files.h"
 #include "models/ribbon.h"
 #include "patterns/breaker_history.h"
-#include "services/call_events.h"
+#include "services/calls/call_events.h"
 #include "support/text.h"
 
 namespace orrery::gui {

@@ -4,8 +4,8 @@
 #include <QTemporaryDir>
 
 #include "support/run_tests.h"
-#include "views/look.h"
-#include "views/text_equivalent.h"
+#include "views/common/look.h"
+#include "views/common/text_equivalent.h"
 
 int main(int argc, char** argv) {
   qputenv("QT_QPA_PLATFORM", ORRERY_QT_PLATFORM);

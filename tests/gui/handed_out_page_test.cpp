@@ -12,7 +12,7 @@
 #include "models/glyphs.h"
 #include "models/served.h"
 #include "patterns/key_space.h"
-#include "views/hand_out.h"
+#include "views/window/hand_out.h"
 
 namespace orrery::gui {
 namespace {

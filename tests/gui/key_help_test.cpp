@@ -1,4 +1,4 @@
-#include "views/key_help.h"
+#include "views/window/key_help.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QAction>
@@ -9,9 +9,9 @@
 #include <QWidget>
 #include <catch2/catch.hpp>
 
-#include "views/gallery.h"
-#include "views/local_commands.h"
-#include "views/look.h"
+#include "views/common/local_commands.h"
+#include "views/common/look.h"
+#include "views/window/gallery.h"
 
 namespace orrery::gui {
 namespace {

@@ -1,4 +1,4 @@
-#include "views/long_table.h"
+#include "views/common/long_table.h"
 
 #include <limits>
 

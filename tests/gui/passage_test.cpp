@@ -11,7 +11,7 @@
 #include "models/run_scenario.h"
 #include "models/slow_motion.h"
 #include "presenters/playback.h"
-#include "views/stage.h"
+#include "views/stage/stage.h"
 
 namespace orrery::gui {
 namespace {

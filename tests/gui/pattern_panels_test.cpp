@@ -10,8 +10,8 @@
 #include "patterns/election_panel.h"
 #include "patterns/event_sourcing_panel.h"
 #include "patterns/proxy_requests.h"
-#include "views/panel.h"
-#include "views/states_panel.h"
+#include "views/panels/panel.h"
+#include "views/panels/states_panel.h"
 
 namespace orrery::gui {
 

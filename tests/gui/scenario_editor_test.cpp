@@ -1,4 +1,4 @@
-#include "views/scenario_editor.h"
+#include "views/editor/scenario_editor.h"
 
 #include <algorithm>
 
@@ -12,9 +12,9 @@
 
 #include "gui/golden_picture.h"
 #include "gui/texts.h"
-#include "views/code_edit.h"
-#include "views/knob_form.h"
-#include "views/look.h"
+#include "views/common/knob_form.h"
+#include "views/common/look.h"
+#include "views/editor/code_edit.h"
 
 namespace orrery::gui {
 namespace {

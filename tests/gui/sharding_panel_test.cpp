@@ -6,9 +6,9 @@
 
 #include "gui/patience.h"
 #include "gui/reference_runs.h"
+#include "patterns/sharding/leaderless/token_ring.h"
 #include "patterns/sharding/sharding_events.h"
 #include "presenters/child_run.h"
-#include "services/token_ring.h"
 
 namespace orrery::gui {
 

@@ -1,4 +1,4 @@
-#include "views/space_time.h"
+#include "views/panels/space_time.h"
 
 #include <cmath>
 
@@ -11,7 +11,7 @@
 
 #include "gui/reference_runs.h"
 #include "models/message_reader.h"
-#include "views/glyphs.h"
+#include "views/common/glyphs.h"
 
 namespace orrery::gui {
 

@@ -1,5 +1,5 @@
 // The signs of the stage, told where F1 tells the keys.
-#include "views/stage_legend.h"
+#include "views/stage/stage_legend.h"
 
 #include <algorithm>
 
@@ -9,8 +9,8 @@
 #include <catch2/catch.hpp>
 
 #include "gui/reference_runs.h"
-#include "views/key_help.h"
-#include "views/look.h"
+#include "views/common/look.h"
+#include "views/window/key_help.h"
 
 namespace orrery::gui {
 namespace {

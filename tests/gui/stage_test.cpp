@@ -1,4 +1,4 @@
-#include "views/stage.h"
+#include "views/stage/stage.h"
 
 #include <QAccessible>
 #include <QSettings>
@@ -9,7 +9,7 @@
 #include "models/breaks.h"
 #include "models/run_scenario.h"
 #include "presenters/playback.h"
-#include "views/stage_glyphs.h"
+#include "views/stage/stage_glyphs.h"
 
 namespace orrery::gui {
 namespace {

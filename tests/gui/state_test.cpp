@@ -9,7 +9,7 @@
 #include "gui/patience.h"
 #include "gui/reference_runs.h"
 #include "models/ribbon.h"
-#include "views/inspector.h"
+#include "views/panels/inspector.h"
 
 namespace orrery::gui {
 

@@ -9,11 +9,11 @@
 #include <catch2/catch.hpp>
 
 #include "gui/run_files.h"
-#include "views/key_help.h"
-#include "views/look.h"
-#include "views/main_window.h"
-#include "views/run_room.h"
-#include "views/stage.h"
+#include "views/common/look.h"
+#include "views/stage/stage.h"
+#include "views/window/key_help.h"
+#include "views/window/main_window.h"
+#include "views/window/run_room.h"
 
 namespace orrery::gui {
 namespace {

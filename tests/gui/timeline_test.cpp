@@ -6,7 +6,7 @@
 
 #include "gui/golden_picture.h"
 #include "gui/run_files.h"
-#include "views/timeline.h"
+#include "views/common/timeline.h"
 
 namespace orrery::gui {
 namespace {

@@ -1,4 +1,4 @@
-#include "views/transport.h"
+#include "views/common/transport.h"
 
 #include <QAction>
 #include <QCoreApplication>
@@ -9,8 +9,8 @@
 
 #include "gui/reference_runs.h"
 #include "presenters/playback.h"
-#include "views/look.h"
-#include "views/playback_actions.h"
+#include "views/common/look.h"
+#include "views/common/playback_actions.h"
 
 namespace orrery::gui {
 namespace {

@@ -1,5 +1,5 @@
 // A setting varied over seeds from the window, with real runs.
-#include "views/vary_dialog.h"
+#include "views/compare/vary_dialog.h"
 
 #include <algorithm>
 
@@ -12,7 +12,7 @@
 
 #include "gui/patience.h"
 #include "support/command.h"
-#include "views/runs_chart.h"
+#include "views/compare/runs_chart.h"
 
 namespace orrery::gui {
 namespace {

@@ -1,5 +1,5 @@
 // The verdict above the stage, whatever columns are shown.
-#include "views/verdict_button.h"
+#include "views/common/verdict_button.h"
 
 #include <QLabel>
 #include <QMenu>
@@ -10,11 +10,11 @@
 
 #include "gui/patience.h"
 #include "gui/reference_runs.h"
-#include "views/editor_desk.h"
-#include "views/main_window.h"
-#include "views/run_room.h"
-#include "views/stage.h"
-#include "views/story_panel.h"
+#include "views/panels/story_panel.h"
+#include "views/stage/stage.h"
+#include "views/window/editor_desk.h"
+#include "views/window/main_window.h"
+#include "views/window/run_room.h"
 
 namespace orrery::gui {
 namespace {

@@ -7,9 +7,9 @@
 #include <catch2/catch.hpp>
 
 #include "gui/reference_runs.h"
-#include "views/look.h"
-#include "views/panel.h"
-#include "views/space_time.h"
+#include "views/common/look.h"
+#include "views/panels/panel.h"
+#include "views/panels/space_time.h"
 
 namespace orrery::gui {
 

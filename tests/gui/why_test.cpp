@@ -7,7 +7,7 @@
 
 #include "gui/patience.h"
 #include "gui/reference_runs.h"
-#include "views/why.h"
+#include "views/panels/why.h"
 
 namespace orrery::gui {
 

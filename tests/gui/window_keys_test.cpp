@@ -8,10 +8,10 @@
 #include "gui/patience.h"
 #include "gui/run_files.h"
 #include "models/glossary.h"
-#include "views/chapters.h"
-#include "views/charts.h"
-#include "views/run_room.h"
-#include "views/stage.h"
+#include "views/panels/chapters.h"
+#include "views/panels/charts.h"
+#include "views/stage/stage.h"
+#include "views/window/run_room.h"
 
 namespace orrery::gui {
 namespace {

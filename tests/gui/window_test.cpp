@@ -1,4 +1,4 @@
-#include "views/main_window.h"
+#include "views/window/main_window.h"
 
 #include <QAction>
 #include <QDialog>
@@ -16,16 +16,16 @@
 #include "gui/patience.h"
 #include "gui/run_files.h"
 #include "presenters/shared_axis.h"
-#include "views/chapters.h"
-#include "views/compare_room.h"
-#include "views/gallery.h"
-#include "views/look.h"
-#include "views/passage_dialog.h"
-#include "views/run_room.h"
-#include "views/stage.h"
-#include "views/story_panel.h"
-#include "views/timeline.h"
-#include "views/vary_dialog.h"
+#include "views/common/look.h"
+#include "views/common/timeline.h"
+#include "views/compare/compare_room.h"
+#include "views/compare/vary_dialog.h"
+#include "views/panels/chapters.h"
+#include "views/panels/story_panel.h"
+#include "views/stage/stage.h"
+#include "views/window/gallery.h"
+#include "views/window/passage_dialog.h"
+#include "views/window/run_room.h"
 
 namespace orrery::gui {
 namespace {

@@ -3,8 +3,8 @@
 #include <catch2/catch.hpp>
 
 #include "hostile/sweep.h"
-#include "kit/pattern.h"
 #include "patterns/leader_election/raft_mutants.h"
+#include "patterns/registry.h"
 
 namespace orrery::hostile {
 

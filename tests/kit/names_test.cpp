@@ -6,7 +6,7 @@
 #include <string>
 
 #include <catch2/catch.hpp>
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "support/golden_text.h"
 
 using namespace orrery;

@@ -5,7 +5,7 @@
 #include <thread>
 
 #include "core/check.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "run/launch.h"
 #include "run/metrics.h"
 #include "run/run.h"

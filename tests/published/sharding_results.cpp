@@ -10,8 +10,8 @@
 #include "patterns/sharding/bucket_functions.h"
 #include "patterns/sharding/keyspace.h"
 #include "patterns/sharding/placement.h"
+#include "services/data/hashing.h"
 #include "services/form.h"
-#include "services/hashing.h"
 
 namespace orrery::published {
 

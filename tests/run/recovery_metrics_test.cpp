@@ -3,7 +3,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "run/hand_made_run.h"
 #include "run/metrics.h"
 

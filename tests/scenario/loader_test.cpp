@@ -5,7 +5,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "scenario/load.h"
 
 namespace orrery {

@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "faults/fault.h"
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "scenario/language.h"
 #include "scenario/library.h"
 #include "scenario/load.h"

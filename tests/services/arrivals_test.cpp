@@ -1,4 +1,4 @@
-#include "services/arrivals.h"
+#include "services/clients/arrivals.h"
 
 #include <cmath>
 #include <vector>

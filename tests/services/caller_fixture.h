@@ -11,9 +11,9 @@
 #include <catch2/catch.hpp>
 
 #include "services/answers.h"
-#include "services/call_events.h"
-#include "services/caller.h"
-#include "services/policies.h"
+#include "services/calls/call_events.h"
+#include "services/calls/caller.h"
+#include "services/calls/policies.h"
 #include "support/fake_context.h"
 
 namespace orrery::test {

@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "services/client.h"
-#include "services/client_events.h"
+#include "services/clients/client.h"
+#include "services/clients/client_events.h"
 #include "support/fake_context.h"
 
 namespace orrery::test {

@@ -4,7 +4,7 @@
 #include <catch2/catch.hpp>
 
 #include "core/random.h"
-#include "services/delivery.h"
+#include "services/data/delivery.h"
 #include "support/instant.h"
 
 namespace orrery::test {

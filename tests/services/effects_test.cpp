@@ -1,6 +1,6 @@
 #include <catch2/catch.hpp>
 
-#include "services/effects.h"
+#include "services/data/effects.h"
 
 namespace orrery::test {
 

@@ -2,8 +2,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "services/fence.h"
-#include "services/key_value.h"
+#include "services/data/key_value.h"
+#include "services/protocol/fence.h"
 
 namespace orrery::test {
 

@@ -1,4 +1,4 @@
-#include "services/keys.h"
+#include "services/clients/keys.h"
 
 #include <cmath>
 #include <set>

@@ -1,10 +1,10 @@
-#include "services/migrator.h"
+#include "services/data/migrator.h"
 
 #include <catch2/catch.hpp>
 
 #include "core/random.h"
-#include "services/accounts.h"
-#include "services/data.h"
+#include "services/data/accounts.h"
+#include "services/data/data.h"
 #include "support/fake_context.h"
 
 namespace orrery::test {

@@ -1,4 +1,4 @@
-#include "services/pacer.h"
+#include "services/clients/pacer.h"
 
 #include <cmath>
 #include <filesystem>

@@ -1,4 +1,4 @@
-#include "services/request_client.h"
+#include "services/clients/request_client.h"
 
 #include <filesystem>
 #include <fstream>
@@ -7,9 +7,9 @@
 
 #include <catch2/catch.hpp>
 
-#include "services/call_events.h"
-#include "services/client_events.h"
-#include "services/policies.h"
+#include "services/calls/call_events.h"
+#include "services/calls/policies.h"
+#include "services/clients/client_events.h"
 #include "support/fake_context.h"
 
 using namespace orrery;

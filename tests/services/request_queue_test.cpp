@@ -1,10 +1,10 @@
-#include "services/request_queue.h"
+#include "services/server/request_queue.h"
 
 #include <cmath>
 
 #include <catch2/catch.hpp>
 
-#include "services/service.h"
+#include "services/server/service.h"
 
 using namespace orrery;
 using namespace orrery::literals;

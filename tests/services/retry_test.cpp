@@ -1,4 +1,4 @@
-#include "services/retry.h"
+#include "services/calls/retry.h"
 
 #include <algorithm>
 #include <vector>

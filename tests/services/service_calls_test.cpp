@@ -4,8 +4,8 @@
 #include <catch2/catch.hpp>
 
 #include "services/answers.h"
-#include "services/call_events.h"
-#include "services/health_probe.h"
+#include "services/calls/call_events.h"
+#include "services/protocol/health_probe.h"
 #include "services/service_fixture.h"
 
 using namespace orrery;

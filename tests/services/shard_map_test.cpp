@@ -1,4 +1,4 @@
-#include "services/shard_map.h"
+#include "services/data/shard_map.h"
 
 #include <vector>
 

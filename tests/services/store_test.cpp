@@ -4,7 +4,7 @@
 #include <catch2/catch.hpp>
 
 #include "patterns/leader_election/raft.h"
-#include "services/service.h"
+#include "services/server/service.h"
 #include "support/measured_run.h"
 #include "support/mutant_run.h"
 

@@ -1,4 +1,4 @@
-#include "services/workload.h"
+#include "services/clients/workload.h"
 
 #include <set>
 

@@ -9,7 +9,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 #include "run/launch.h"
 #include "run/metrics.h"
 #include "run/run.h"

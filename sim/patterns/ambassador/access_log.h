@@ -6,7 +6,7 @@
 
 #include "core/context.h"
 #include "patterns/ambassador/ambassador_events.h"
-#include "services/service_call.h"
+#include "services/protocol/service_call.h"
 
 namespace orrery::ambassador {
 

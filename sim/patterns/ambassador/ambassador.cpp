@@ -6,9 +6,9 @@
 #include <fmt/format.h>
 
 #include "patterns/ambassador/ambassador_events.h"
-#include "services/call_events.h"
-#include "services/stretched.h"
-#include "services/timer_key.h"
+#include "services/calls/call_events.h"
+#include "services/protocol/stretched.h"
+#include "services/protocol/timer_key.h"
 
 namespace orrery {
 

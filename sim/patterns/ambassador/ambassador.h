@@ -6,7 +6,7 @@
 //   ended at once: there is no endpoint, or the route's timeout runs out before it is forwarded
 //
 // The route's timeout is the call's `deadline`; here it counts from the request's arrival, so that waiting is within it
-// and no request takes longer. `limits` are Envoy's thresholds (services/upstream_limits.h): an attempt waits for a
+// and no request takes longer. `limits` are Envoy's thresholds (services/calls/upstream_limits.h): an attempt waits for a
 // connection, a retry anew, and what they turn away is answered as overloaded.
 // Its configuration is the control plane's: what an operator has set it is told again after a restart, before any
 // request comes (faults/fault_effects.h).
@@ -25,7 +25,7 @@
 #include "patterns/ambassador/endpoints.h"
 #include "patterns/ambassador/health_checker.h"
 #include "patterns/ambassador/route.h"
-#include "services/caller.h"
+#include "services/calls/caller.h"
 
 namespace orrery {
 

@@ -1,4 +1,4 @@
-// What an ambassador shows of itself, beside what it shows as one who calls (services/call_events.h). In every event
+// What an ambassador shows of itself, beside what it shows as one who calls (services/calls/call_events.h). In every event
 // a is the number of the client's operation and c that client, where nothing else is said.
 #pragma once
 
@@ -7,7 +7,7 @@
 
 #include "core/context.h"
 #include "faults/fault_effects.h"
-#include "services/service_events.h"
+#include "services/protocol/service_events.h"
 
 namespace orrery::ambassador {
 

@@ -8,8 +8,8 @@
 #include "kit/checked_nodes.h"
 #include "kit/checker.h"
 #include "patterns/ambassador/ambassador_events.h"
-#include "patterns/ambassador/request_ages.h"
-#include "services/call_events.h"
+#include "services/calls/call_events.h"
+#include "services/metrics/request_ages.h"
 
 namespace orrery {
 

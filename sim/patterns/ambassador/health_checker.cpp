@@ -1,7 +1,7 @@
 #include "patterns/ambassador/health_checker.h"
 
 #include "patterns/ambassador/ambassador_events.h"
-#include "services/timer_key.h"
+#include "services/protocol/timer_key.h"
 
 namespace orrery::ambassador {
 

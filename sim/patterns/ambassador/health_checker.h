@@ -1,5 +1,5 @@
 // Asks every endpoint now and then whether it is well, and tells the Endpoints what it comes to believe
-// (services/policies/health_check.h says when it changes its mind). After Envoy's active health checks.
+// (services/calls/policies/health_check.h says when it changes its mind). After Envoy's active health checks.
 //
 //   due --probe sent--> asked --report, or none in time--> waits for the interval --> due
 #pragma once
@@ -11,8 +11,8 @@
 #include "core/flat_table.h"
 #include "core/parameters.h"
 #include "patterns/ambassador/endpoints.h"
-#include "services/health_probe.h"
-#include "services/policies/health_check.h"
+#include "services/calls/policies/health_check.h"
+#include "services/protocol/health_probe.h"
 
 namespace orrery::ambassador {
 

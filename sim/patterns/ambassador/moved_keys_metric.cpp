@@ -2,7 +2,7 @@
 
 #include "core/check.h"
 #include "kit/node_kind.h"
-#include "services/call_events.h"
+#include "services/calls/call_events.h"
 
 namespace orrery {
 

@@ -12,7 +12,7 @@
 #include "patterns/ambassador/proxy_metrics.h"
 #include "patterns/ambassador/retry_limit.h"
 #include "patterns/ambassador/route_timeout.h"
-#include "services/policies.h"
+#include "services/calls/policies.h"
 
 namespace orrery {
 namespace {

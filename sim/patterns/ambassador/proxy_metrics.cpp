@@ -3,7 +3,7 @@
 #include "kit/measure_events.h"
 #include "kit/node_kind.h"
 #include "patterns/ambassador/ambassador_events.h"
-#include "services/call_events.h"
+#include "services/calls/call_events.h"
 
 namespace orrery {
 

@@ -9,7 +9,7 @@
 #include "kit/checked_nodes.h"
 #include "kit/checker.h"
 #include "patterns/ambassador/ambassador_events.h"
-#include "services/call_events.h"
+#include "services/calls/call_events.h"
 
 namespace orrery {
 

@@ -6,7 +6,7 @@
 
 #include "core/check.h"
 #include "patterns/ambassador/ambassador_events.h"
-#include "services/policies.h"
+#include "services/calls/policies.h"
 
 namespace orrery::ambassador {
 

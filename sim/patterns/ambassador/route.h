@@ -14,7 +14,7 @@
 
 #include "core/parameters.h"
 #include "patterns/ambassador/endpoints.h"
-#include "services/caller.h"
+#include "services/calls/caller.h"
 
 namespace orrery::ambassador {
 

@@ -4,7 +4,7 @@
 #include <limits>
 
 #include "faults/fault.h"
-#include "services/call_events.h"
+#include "services/calls/call_events.h"
 
 namespace orrery {
 

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/check.h"
-#include "patterns/circuit_breaker/policy/breaker_events.h"
+#include "services/calls/breaker/breaker_events.h"
 
 namespace orrery {
 

@@ -3,7 +3,7 @@
 #include "patterns/circuit_breaker/breaker_metrics.h"
 #include "patterns/circuit_breaker/breaker_orders.h"
 #include "patterns/circuit_breaker/call_checkers.h"
-#include "patterns/circuit_breaker/policy/breaker_events.h"
+#include "services/calls/breaker/breaker_events.h"
 
 namespace orrery {
 namespace {

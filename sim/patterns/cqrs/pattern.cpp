@@ -1,7 +1,7 @@
 // CQRS: one side takes commands and decides, the other answers queries from views of what was decided.
-#include "kit/pattern.h"
 #include "faults/fault_effects.h"
 #include "faults/selector.h"
+#include "kit/pattern.h"
 #include "patterns/cqrs/cqrs_events.h"
 #include "patterns/cqrs/cqrs_metrics.h"
 #include "patterns/cqrs/query_router.h"
@@ -9,7 +9,7 @@
 #include "patterns/cqrs/relay.h"
 #include "patterns/cqrs/view_checkers.h"
 #include "patterns/cqrs/view_is_fold.h"
-#include "services/health_probe.h"
+#include "services/protocol/health_probe.h"
 
 namespace orrery {
 namespace {

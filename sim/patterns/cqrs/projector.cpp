@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "patterns/cqrs/cqrs_events.h"
-#include "services/stretched.h"
+#include "services/protocol/stretched.h"
 
 namespace orrery {
 

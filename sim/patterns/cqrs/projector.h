@@ -18,8 +18,8 @@
 #include "kit/client_records.h"
 #include "patterns/cqrs/topic_reader.h"
 #include "patterns/event_sourcing/aggregate.h"
-#include "services/feed.h"
-#include "services/synced_disk.h"
+#include "services/data/feed.h"
+#include "services/data/synced_disk.h"
 
 namespace orrery {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "patterns/cqrs/cqrs_events.h"
-#include "services/call_events.h"
-#include "services/health_probe.h"
-#include "services/policies.h"
+#include "services/calls/call_events.h"
+#include "services/calls/policies.h"
+#include "services/protocol/health_probe.h"
 
 namespace orrery {
 

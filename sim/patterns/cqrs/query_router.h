@@ -13,7 +13,7 @@
 #include "core/node.h"
 #include "core/parameters.h"
 #include "core/slab.h"
-#include "services/caller.h"
+#include "services/calls/caller.h"
 
 namespace orrery {
 

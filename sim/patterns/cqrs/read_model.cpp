@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "patterns/cqrs/cqrs_events.h"
-#include "services/caller.h"
+#include "services/calls/caller.h"
 
 namespace orrery {
 

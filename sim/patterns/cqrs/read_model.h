@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "patterns/cqrs/projector.h"
-#include "services/service.h"
+#include "services/server/service.h"
 
 namespace orrery {
 

@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "patterns/cqrs/cqrs_events.h"
-#include "services/client_events.h"
-#include "services/stretched.h"
+#include "services/clients/client_events.h"
+#include "services/protocol/stretched.h"
 
 namespace orrery {
 

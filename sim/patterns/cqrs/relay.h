@@ -19,9 +19,9 @@
 
 #include "core/node.h"
 #include "core/parameters.h"
-#include "patterns/publish_subscribe/producer.h"
-#include "services/feed.h"
-#include "services/outbox.h"
+#include "patterns/publish_subscribe/kafka/producer.h"
+#include "services/data/feed.h"
+#include "services/data/outbox.h"
 
 namespace orrery {
 

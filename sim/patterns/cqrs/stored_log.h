@@ -10,7 +10,7 @@
 #include "patterns/cqrs/cqrs_events.h"
 #include "patterns/event_sourcing/event_domain.h"
 #include "patterns/event_sourcing/event_sourcing_events.h"
-#include "services/store_events.h"
+#include "services/protocol/store_events.h"
 
 namespace orrery {
 

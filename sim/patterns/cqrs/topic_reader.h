@@ -4,8 +4,8 @@
 #include <optional>
 #include <span>
 
-#include "patterns/publish_subscribe/topic_view.h"
-#include "services/feed.h"
+#include "patterns/publish_subscribe/kafka/topic_view.h"
+#include "services/data/feed.h"
 
 namespace orrery {
 

@@ -7,7 +7,7 @@
 #include "faults/fault.h"
 #include "kit/client_records.h"
 #include "patterns/cqrs/cqrs_events.h"
-#include "services/service_events.h"
+#include "services/protocol/service_events.h"
 
 namespace orrery {
 

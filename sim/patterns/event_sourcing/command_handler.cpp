@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "patterns/event_sourcing/event_sourcing_events.h"
-#include "services/call_events.h"
-#include "services/timer_key.h"
+#include "services/calls/call_events.h"
+#include "services/protocol/timer_key.h"
 
 namespace orrery {
 

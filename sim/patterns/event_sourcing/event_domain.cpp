@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 
 #include "core/check.h"
-#include "services/accounts.h"
-#include "services/orders.h"
+#include "services/data/accounts.h"
+#include "services/data/orders.h"
 
 namespace orrery {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/observed.h"
-#include "services/state_machine.h"
+#include "services/data/state_machine.h"
 
 namespace orrery {
 

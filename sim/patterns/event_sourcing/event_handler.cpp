@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 
 #include "patterns/event_sourcing/event_sourcing_events.h"
-#include "services/call_events.h"
-#include "services/policies.h"
-#include "services/service_events.h"
+#include "services/calls/call_events.h"
+#include "services/calls/policies.h"
+#include "services/protocol/service_events.h"
 
 namespace orrery {
 

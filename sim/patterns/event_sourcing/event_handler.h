@@ -21,7 +21,7 @@
 #include "core/parameters.h"
 #include "patterns/event_sourcing/event_domain.h"
 #include "patterns/event_sourcing/event_messages.h"
-#include "services/caller.h"
+#include "services/calls/caller.h"
 
 namespace orrery {
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/check.h"
-#include "services/digest.h"
+#include "services/protocol/digest.h"
 
 namespace orrery {
 

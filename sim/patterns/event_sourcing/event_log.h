@@ -18,7 +18,7 @@
 
 #include "core/flat_table.h"
 #include "core/ring.h"
-#include "services/state_machine.h"
+#include "services/data/state_machine.h"
 
 namespace orrery {
 

@@ -8,7 +8,7 @@
 #include "core/message.h"
 #include "patterns/event_sourcing/aggregate.h"
 #include "patterns/event_sourcing/event_log.h"
-#include "services/delivery.h"
+#include "services/data/delivery.h"
 
 namespace orrery::event_sourcing {
 

@@ -1,5 +1,5 @@
 // What event stores, command handlers and event handlers show of themselves. What is stored is recorded as it is, under
-// its own name: services/accounts.h and services/orders.h say what their events hold.
+// its own name: services/data/accounts.h and services/data/orders.h say what their events hold.
 #pragma once
 
 #include "core/observed.h"

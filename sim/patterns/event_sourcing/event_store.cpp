@@ -5,7 +5,7 @@
 
 #include "patterns/event_sourcing/event_sourcing_events.h"
 #include "patterns/event_sourcing/store_orders.h"
-#include "services/service_events.h"
+#include "services/protocol/service_events.h"
 
 namespace orrery {
 

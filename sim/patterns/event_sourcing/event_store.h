@@ -8,7 +8,7 @@
 //
 // Readers see what is on the disk and nothing else. A snapshot is a help to those who load, and no part of the truth.
 // Who follows the log by position asks for it (Fetch) and keeps the position; for groups of event handlers the store
-// keeps it (subscription.h), for relays it keeps what they have sent (services/outbox.h).
+// keeps it (subscription.h), for relays it keeps what they have sent (services/data/outbox.h).
 #pragma once
 
 #include <deque>
@@ -23,9 +23,9 @@
 #include "patterns/event_sourcing/event_log.h"
 #include "patterns/event_sourcing/event_messages.h"
 #include "patterns/event_sourcing/subscription.h"
-#include "services/feed.h"
-#include "services/outbox.h"
-#include "services/synced_disk.h"
+#include "services/data/feed.h"
+#include "services/data/outbox.h"
+#include "services/data/synced_disk.h"
 
 namespace orrery {
 

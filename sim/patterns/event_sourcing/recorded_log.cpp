@@ -4,7 +4,7 @@
 
 #include "patterns/event_sourcing/event_domain.h"
 #include "patterns/event_sourcing/event_sourcing_events.h"
-#include "services/service_events.h"
+#include "services/protocol/service_events.h"
 
 namespace orrery {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/record.h"
-#include "services/state_machine.h"
+#include "services/data/state_machine.h"
 
 namespace orrery {
 

@@ -7,9 +7,9 @@
 #include "kit/client_records.h"
 #include "patterns/event_sourcing/event_log.h"
 #include "patterns/event_sourcing/event_sourcing_events.h"
-#include "services/accounts.h"
-#include "services/digest.h"
-#include "services/service_events.h"
+#include "services/data/accounts.h"
+#include "services/protocol/digest.h"
+#include "services/protocol/service_events.h"
 
 namespace orrery {
 

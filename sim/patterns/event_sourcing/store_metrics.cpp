@@ -5,8 +5,8 @@
 
 #include "kit/node_kind.h"
 #include "patterns/event_sourcing/event_sourcing_events.h"
-#include "services/accounts.h"
-#include "services/orders.h"
+#include "services/data/accounts.h"
+#include "services/data/orders.h"
 
 namespace orrery {
 

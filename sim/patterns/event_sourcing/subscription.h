@@ -11,7 +11,7 @@
 #include "core/parameters.h"
 #include "patterns/event_sourcing/event_log.h"
 #include "patterns/event_sourcing/event_messages.h"
-#include "services/delivery.h"
+#include "services/data/delivery.h"
 
 namespace orrery::event_sourcing {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <bit>
 
-#include "kit/pattern.h"
+#include "faults/fault.h"
 #include "patterns/leader_election/election_events.h"
 #include "patterns/leader_election/log_events.h"
 
@@ -16,9 +16,8 @@ constexpr std::size_t kPositions = 63;
 constexpr std::uint64_t kEveryPosition = (std::uint64_t{1} << kPositions) - 1;
 
 bool may_come_between(NameId verb) {
-  for (const FaultVerb& known : fault_verbs())
-    if (known.name.id() == verb) return known.disturbs;
-  return true;
+  const FaultVerb* known = find_general_verb(verb);
+  return known != nullptr && known->disturbs;
 }
 
 bool is_majority(std::uint64_t servers, std::uint64_t members) {

@@ -1,6 +1,6 @@
 // Leader election: servers of Raft, which elect a leader and replicate a log by it.
-#include "kit/pattern.h"
 #include "kit/linearizability.h"
+#include "kit/pattern.h"
 #include "patterns/leader_election/commit_liveness.h"
 #include "patterns/leader_election/election_liveness.h"
 #include "patterns/leader_election/election_safety.h"
@@ -14,7 +14,7 @@
 #include "patterns/leader_election/raft.h"
 #include "patterns/leader_election/raft_checkers.h"
 #include "patterns/leader_election/state_machine_safety.h"
-#include "services/key_value.h"
+#include "services/data/key_value.h"
 
 namespace orrery {
 

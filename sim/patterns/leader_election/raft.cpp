@@ -5,7 +5,7 @@
 
 #include "core/check.h"
 #include "patterns/leader_election/raft_events.h"
-#include "services/key_value.h"
+#include "services/data/key_value.h"
 
 namespace orrery {
 

@@ -37,7 +37,6 @@
 #include "core/node.h"
 #include "core/parameters.h"
 #include "core/ring.h"
-#include "services/synced_disk.h"
 #include "patterns/leader_election/raft_log.h"
 #include "patterns/leader_election/raft_messages.h"
 #include "patterns/leader_election/raft_progress.h"
@@ -45,6 +44,7 @@
 #include "patterns/leader_election/raft_settings.h"
 #include "patterns/leader_election/raft_state.h"
 #include "patterns/leader_election/raft_tally.h"
+#include "services/data/synced_disk.h"
 
 namespace orrery {
 

@@ -9,8 +9,8 @@
 
 #include "core/message.h"
 #include "patterns/leader_election/raft_configuration.h"
-#include "services/digest.h"
-#include "services/service_call.h"
+#include "services/protocol/digest.h"
+#include "services/protocol/service_call.h"
 
 namespace orrery::raft {
 

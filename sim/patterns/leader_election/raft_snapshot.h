@@ -4,7 +4,7 @@
 #include <memory>
 
 #include "patterns/leader_election/raft_entry.h"
-#include "services/data.h"
+#include "services/data/data.h"
 
 namespace orrery::raft {
 

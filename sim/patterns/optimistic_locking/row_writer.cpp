@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "services/client_events.h"
-#include "services/key_value.h"
+#include "services/clients/client_events.h"
+#include "services/data/key_value.h"
 
 namespace orrery {
 

@@ -17,9 +17,9 @@
 
 #include "core/node.h"
 #include "core/parameters.h"
-#include "services/policies.h"
-#include "services/retry.h"
-#include "services/service_call.h"
+#include "services/calls/policies.h"
+#include "services/calls/retry.h"
+#include "services/protocol/service_call.h"
 
 namespace orrery {
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 
 #include "core/observed.h"
-#include "patterns/publish_subscribe/assignment.h"
+#include "patterns/publish_subscribe/kafka/assignment.h"
 
 namespace orrery::pubsub {
 

@@ -5,7 +5,7 @@
 
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/handout_events.h"
-#include "services/service_events.h"
+#include "services/protocol/service_events.h"
 
 namespace orrery::pubsub {
 

@@ -7,7 +7,7 @@
 #include "faults/fault.h"
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/handout_events.h"
-#include "patterns/publish_subscribe/mqtt_events.h"
+#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
 
 namespace orrery {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/time.h"
-#include "services/state_machine.h"
+#include "services/data/state_machine.h"
 
 namespace orrery::pubsub {
 

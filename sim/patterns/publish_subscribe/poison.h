@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "services/digest.h"
+#include "services/protocol/digest.h"
 
 namespace orrery::pubsub {
 

@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "patterns/publish_subscribe/broker_events.h"
-#include "services/client_events.h"
-#include "services/timer_key.h"
-#include "services/workload.h"
+#include "services/clients/client_events.h"
+#include "services/clients/workload.h"
+#include "services/protocol/timer_key.h"
 
 namespace orrery {
 

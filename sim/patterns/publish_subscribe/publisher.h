@@ -16,9 +16,9 @@
 
 #include "core/flat_table.h"
 #include "core/node.h"
-#include "patterns/publish_subscribe/producer.h"
-#include "services/arrivals.h"
-#include "services/keys.h"
+#include "patterns/publish_subscribe/kafka/producer.h"
+#include "services/clients/arrivals.h"
+#include "services/clients/keys.h"
 
 namespace orrery {
 

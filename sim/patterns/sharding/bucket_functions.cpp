@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "core/check.h"
-#include "services/hashing.h"
+#include "services/data/hashing.h"
 
 namespace orrery::sharding {
 

@@ -24,7 +24,7 @@
 #include "patterns/sharding/placement.h"
 #include "patterns/sharding/sharding_events.h"
 #include "patterns/sharding/sharding_messages.h"
-#include "services/synced_disk.h"
+#include "services/data/synced_disk.h"
 
 namespace orrery {
 

@@ -6,8 +6,8 @@
 
 #include "core/message.h"
 #include "patterns/sharding/key_text.h"
-#include "services/shard_map.h"
-#include "services/state_machine.h"
+#include "services/data/shard_map.h"
+#include "services/data/state_machine.h"
 
 namespace orrery::sharding {
 

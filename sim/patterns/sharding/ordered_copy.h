@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
-#include "services/migrator.h"
-#include "services/shard_map.h"
+#include "services/data/migrator.h"
+#include "services/data/shard_map.h"
 
 namespace orrery::sharding {
 

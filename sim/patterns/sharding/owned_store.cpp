@@ -2,7 +2,7 @@
 
 #include "kit/client_records.h"
 #include "kit/store_operations.h"
-#include "services/digest.h"
+#include "services/protocol/digest.h"
 
 namespace orrery::sharding {
 

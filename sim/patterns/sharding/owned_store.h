@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "patterns/sharding/keyspace.h"
-#include "services/key_value.h"
+#include "services/data/key_value.h"
 
 namespace orrery::sharding {
 

@@ -4,7 +4,7 @@
 #include "kit/client_records.h"
 #include "kit/store_operations.h"
 #include "patterns/sharding/directory.h"
-#include "patterns/sharding/redis_messages.h"
+#include "patterns/sharding/redis/redis_messages.h"
 #include "patterns/sharding/replica_shard.h"
 #include "patterns/sharding/router.h"
 #include "patterns/sharding/shard.h"
@@ -13,7 +13,7 @@
 #include "patterns/sharding/sharding_checkers.h"
 #include "patterns/sharding/sharding_events.h"
 #include "patterns/sharding/sharding_metrics.h"
-#include "services/key_value.h"
+#include "services/data/key_value.h"
 
 namespace orrery {
 namespace {

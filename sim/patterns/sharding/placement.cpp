@@ -7,9 +7,9 @@
 
 #include "core/check.h"
 #include "patterns/sharding/bucket_functions.h"
-#include "services/digest.h"
-#include "services/hashing.h"
-#include "services/policies/maglev_table.h"
+#include "services/calls/policies/maglev_table.h"
+#include "services/data/hashing.h"
+#include "services/protocol/digest.h"
 
 namespace orrery::sharding {
 

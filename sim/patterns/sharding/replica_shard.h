@@ -21,7 +21,7 @@
 #include "patterns/sharding/owned_store.h"
 #include "patterns/sharding/pending_orders.h"
 #include "patterns/sharding/sharding_messages.h"
-#include "services/migrator.h"
+#include "services/data/migrator.h"
 
 namespace orrery {
 

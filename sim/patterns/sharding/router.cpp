@@ -8,7 +8,7 @@
 #include "kit/client_records.h"
 #include "kit/store_operations.h"
 #include "patterns/sharding/sharding_events.h"
-#include "services/call_events.h"
+#include "services/calls/call_events.h"
 
 namespace orrery {
 

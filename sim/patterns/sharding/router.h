@@ -18,7 +18,7 @@
 #include "core/node.h"
 #include "core/slab.h"
 #include "patterns/sharding/sharding_messages.h"
-#include "services/caller.h"
+#include "services/calls/caller.h"
 
 namespace orrery {
 

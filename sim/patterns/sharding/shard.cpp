@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "patterns/sharding/redis_shard.h"
+#include "patterns/sharding/redis/redis_shard.h"
 #include "patterns/sharding/sharding_events.h"
-#include "services/service_events.h"
+#include "services/protocol/service_events.h"
 
 namespace orrery {
 

@@ -18,7 +18,7 @@
 
 #include "patterns/sharding/ordered_copy.h"
 #include "patterns/sharding/shard_server.h"
-#include "services/migrator.h"
+#include "services/data/migrator.h"
 
 namespace orrery {
 

@@ -6,9 +6,9 @@
 
 #include "kit/store_operations.h"
 #include "patterns/sharding/sharding_events.h"
-#include "services/key_value.h"
-#include "services/service_events.h"
-#include "services/timer_key.h"
+#include "services/data/key_value.h"
+#include "services/protocol/service_events.h"
+#include "services/protocol/timer_key.h"
 
 namespace orrery {
 

@@ -17,8 +17,8 @@
 #include "patterns/sharding/hot_key.h"
 #include "patterns/sharding/pending_orders.h"
 #include "patterns/sharding/sharding_messages.h"
-#include "services/data.h"
-#include "services/synced_disk.h"
+#include "services/data/data.h"
+#include "services/data/synced_disk.h"
 
 namespace orrery {
 

@@ -10,8 +10,8 @@
 #include "kit/store_operations.h"
 #include "patterns/leader_election/raft_checkers.h"
 #include "patterns/sharding/sharding_events.h"
-#include "services/call_events.h"
-#include "services/service_events.h"
+#include "services/calls/call_events.h"
+#include "services/protocol/service_events.h"
 
 namespace orrery::sharding {
 

@@ -14,7 +14,7 @@
 #include "kit/checked_nodes.h"
 #include "kit/checker.h"
 #include "kit/node_kind.h"
-#include "services/shard_map.h"
+#include "services/data/shard_map.h"
 
 namespace orrery::sharding {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/observed.h"
-#include "services/shard_map.h"
+#include "services/data/shard_map.h"
 
 namespace orrery::sharding {
 
@@ -17,7 +17,7 @@ inline constexpr Word kSteady{"steady"}, kGiving{"giving", Standing::undecided},
 inline constexpr Word kMovingWords[] = {kSteady, kGiving, kTaking};
 inline constexpr Field kMoving{"hand_over", ValueType::name, kMovingWords, Shown::as_text, "{}", Weight::detail};
 
-// The directory, beside the events of services/shard_map.h: peer: a shard, c: the epoch from which it holds.
+// The directory, beside the events of services/data/shard_map.h: peer: a shard, c: the epoch from which it holds.
 inline constexpr DomainEvent kMoveCancelled{"move_cancelled", Tone::plain, Weight::detail,
                                             "leaves positions {a} to {b} where they are: {peer} is not to have them"};
 // peer: the balancer that asked for it.
@@ -117,7 +117,7 @@ inline constexpr DomainEvent kClusterDown{
     "of the masters"};
 inline constexpr DomainEvent kClusterUp{"cluster_up", Tone::serving, Weight::story, "serves requests again"};
 
-// Orders, beside those of services/shard_map.h; peer: the shard that they are about, value: the key whose range is to
+// Orders, beside those of services/data/shard_map.h; peer: the shard that they are about, value: the key whose range is to
 // go there, or to be split before it.
 inline constexpr Name kGiveUpShard{"give-up-shard"};
 inline constexpr Name kMoveRange{"move-range"}, kSplitRange{"split-range"};

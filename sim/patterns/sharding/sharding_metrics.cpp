@@ -8,7 +8,7 @@
 #include "kit/measure_events.h"
 #include "kit/node_kind.h"
 #include "patterns/sharding/sharding_events.h"
-#include "services/shard_map.h"
+#include "services/data/shard_map.h"
 
 namespace orrery {
 

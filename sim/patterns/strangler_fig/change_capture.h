@@ -37,9 +37,9 @@
 #include "core/node.h"
 #include "core/parameters.h"
 #include "patterns/strangler_fig/strangler_messages.h"
-#include "services/caller.h"
-#include "services/feed.h"
-#include "services/store_copy.h"
+#include "services/calls/caller.h"
+#include "services/data/feed.h"
+#include "services/data/store_copy.h"
 
 namespace orrery::strangler {
 

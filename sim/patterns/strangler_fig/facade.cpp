@@ -7,11 +7,11 @@
 #include <fmt/format.h>
 
 #include "patterns/strangler_fig/strangler_events.h"
-#include "services/call_events.h"
-#include "services/fence.h"
-#include "services/policies.h"
-#include "services/service_events.h"
-#include "services/timer_key.h"
+#include "services/calls/call_events.h"
+#include "services/calls/policies.h"
+#include "services/protocol/fence.h"
+#include "services/protocol/service_events.h"
+#include "services/protocol/timer_key.h"
 
 namespace orrery::strangler {
 

@@ -26,7 +26,7 @@
 #include "core/parameters.h"
 #include "core/slab.h"
 #include "patterns/strangler_fig/strangler_messages.h"
-#include "services/caller.h"
+#include "services/calls/caller.h"
 
 namespace orrery::strangler {
 

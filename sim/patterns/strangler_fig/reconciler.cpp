@@ -1,10 +1,10 @@
 #include "patterns/strangler_fig/reconciler.h"
 
 #include "patterns/strangler_fig/strangler_events.h"
-#include "services/call_events.h"
-#include "services/key_value.h"
-#include "services/policies.h"
-#include "services/timer_key.h"
+#include "services/calls/call_events.h"
+#include "services/calls/policies.h"
+#include "services/data/key_value.h"
+#include "services/protocol/timer_key.h"
 
 namespace orrery::strangler {
 

@@ -19,7 +19,7 @@
 #include "core/flat_table.h"
 #include "core/node.h"
 #include "core/parameters.h"
-#include "services/caller.h"
+#include "services/calls/caller.h"
 
 namespace orrery::strangler {
 

@@ -6,9 +6,9 @@
 #include <fmt/format.h>
 
 #include "patterns/strangler_fig/strangler_events.h"
-#include "services/service_call.h"
-#include "services/service_events.h"
-#include "services/store_events.h"
+#include "services/protocol/service_call.h"
+#include "services/protocol/service_events.h"
+#include "services/protocol/store_events.h"
 
 namespace orrery::strangler {
 

@@ -19,11 +19,11 @@
 #include "models/space_time.h"
 #include "presenters/shared_axis.h"
 #include "scenario/loader.h"
-#include "views/look.h"
-#include "views/run_room.h"
-#include "views/space_time.h"
-#include "views/stage.h"
-#include "views/timeline.h"
+#include "views/common/look.h"
+#include "views/common/timeline.h"
+#include "views/panels/space_time.h"
+#include "views/stage/stage.h"
+#include "views/window/run_room.h"
 
 namespace orrery::bench {
 

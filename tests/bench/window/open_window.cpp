@@ -7,8 +7,8 @@
 #include <QTimer>
 
 #include "core/check.h"
-#include "views/look.h"
-#include "views/text_equivalent.h"
+#include "views/common/look.h"
+#include "views/common/text_equivalent.h"
 
 namespace orrery::bench {
 

@@ -7,8 +7,8 @@
 #include <QApplication>
 #include <QTemporaryDir>
 
-#include "views/main_window.h"
-#include "views/run_room.h"
+#include "views/window/main_window.h"
+#include "views/window/run_room.h"
 
 namespace orrery::bench {
 

@@ -15,12 +15,12 @@
 
 #include "gui/drive/display.h"
 #include "presenters/branches.h"
-#include "views/compare_room.h"
-#include "views/gallery.h"
-#include "views/inspector.h"
-#include "views/main_window.h"
-#include "views/run_room.h"
-#include "views/stage.h"
+#include "views/compare/compare_room.h"
+#include "views/panels/inspector.h"
+#include "views/stage/stage.h"
+#include "views/window/gallery.h"
+#include "views/window/main_window.h"
+#include "views/window/run_room.h"
 
 namespace orrery::gui {
 namespace {

@@ -4,7 +4,7 @@
 #include <map>
 #include <memory>
 
-#include "kit/pattern.h"
+#include "patterns/registry.h"
 
 namespace orrery {
 

@@ -9,7 +9,7 @@
 
 #include "patterns/ambassador/ambassador.h"
 #include "patterns/ambassador/ambassador_events.h"
-#include "services/policies.h"
+#include "services/calls/policies.h"
 #include "support/fake_context.h"
 
 namespace orrery::test {

@@ -3,7 +3,7 @@
 
 #include "patterns/ambassador/ambassador.h"
 #include "patterns/ambassador/ambassador_events.h"
-#include "services/call_events.h"
+#include "services/calls/call_events.h"
 
 namespace orrery::test {
 

@@ -4,7 +4,7 @@
 #include <catch2/catch.hpp>
 
 #include "patterns/ambassador/ambassador_fixture.h"
-#include "services/call_events.h"
+#include "services/calls/call_events.h"
 
 namespace orrery::test {
 

@@ -5,7 +5,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "patterns/circuit_breaker/policy/breaker.h"
+#include "services/calls/breaker/breaker.h"
 #include "support/instant.h"
 
 namespace orrery::test {

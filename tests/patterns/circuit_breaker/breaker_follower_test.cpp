@@ -4,8 +4,8 @@
 #include "kit/record_stream.h"
 #include "patterns/ambassador/ambassador_events.h"
 #include "patterns/circuit_breaker/breaker_checkers.h"
-#include "patterns/circuit_breaker/policy/breaker_events.h"
-#include "services/call_events.h"
+#include "services/calls/breaker/breaker_events.h"
+#include "services/calls/call_events.h"
 
 namespace orrery::test {
 

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "core/random.h"
-#include "patterns/circuit_breaker/policy/breaker.h"
+#include "services/calls/breaker/breaker.h"
 
 namespace orrery::test {
 

@@ -1,4 +1,4 @@
-#include "patterns/circuit_breaker/policy/breaker_settings.h"
+#include "services/calls/breaker/breaker_settings.h"
 
 #include <initializer_list>
 #include <utility>

@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "patterns/circuit_breaker/policy/breaker.h"
+#include "services/calls/breaker/breaker.h"
 
 namespace orrery::test {
 namespace {

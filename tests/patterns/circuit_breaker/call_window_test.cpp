@@ -1,4 +1,4 @@
-#include "patterns/circuit_breaker/policy/call_window.h"
+#include "services/calls/breaker/call_window.h"
 
 #include <algorithm>
 #include <vector>

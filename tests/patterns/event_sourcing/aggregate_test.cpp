@@ -2,8 +2,8 @@
 
 #include "core/random.h"
 #include "patterns/event_sourcing/aggregate.h"
-#include "services/accounts.h"
-#include "services/orders.h"
+#include "services/data/accounts.h"
+#include "services/data/orders.h"
 
 namespace orrery::test {
 

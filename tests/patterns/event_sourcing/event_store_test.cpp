@@ -4,7 +4,7 @@
 #include "patterns/event_sourcing/event_sourcing_events.h"
 #include "patterns/event_sourcing/event_store.h"
 #include "patterns/event_sourcing/store_orders.h"
-#include "services/accounts.h"
+#include "services/data/accounts.h"
 #include "support/fake_context.h"
 
 namespace orrery::test {

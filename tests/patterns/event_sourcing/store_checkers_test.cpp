@@ -6,8 +6,8 @@
 #include "patterns/event_sourcing/event_log.h"
 #include "patterns/event_sourcing/event_sourcing_events.h"
 #include "patterns/event_sourcing/store_checkers.h"
-#include "services/accounts.h"
-#include "services/service_events.h"
+#include "services/data/accounts.h"
+#include "services/protocol/service_events.h"
 #include "support/fake_context.h"
 
 namespace orrery::test {

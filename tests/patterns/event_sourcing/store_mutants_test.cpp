@@ -4,7 +4,7 @@
 #include "patterns/event_sourcing/command_handler.h"
 #include "patterns/event_sourcing/event_handler.h"
 #include "patterns/event_sourcing/event_store.h"
-#include "services/accounts.h"
+#include "services/data/accounts.h"
 #include "support/mutant_run.h"
 
 namespace orrery::test {

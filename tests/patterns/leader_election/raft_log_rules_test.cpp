@@ -3,7 +3,7 @@
 
 #include "patterns/leader_election/log_events.h"
 #include "patterns/leader_election/raft_server.h"
-#include "services/key_value.h"
+#include "services/data/key_value.h"
 #include "support/store_call.h"
 
 namespace orrery::test {

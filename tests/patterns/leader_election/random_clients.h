@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "patterns/leader_election/raft_network.h"
-#include "services/key_value.h"
+#include "services/data/key_value.h"
 #include "support/store_call.h"
 
 namespace orrery::test {

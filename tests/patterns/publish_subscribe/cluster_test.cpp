@@ -1,8 +1,8 @@
 // What a controller of brokers and the leader of a partition decide.
 #include <catch2/catch.hpp>
 
-#include "patterns/publish_subscribe/cluster.h"
-#include "patterns/publish_subscribe/replica.h"
+#include "patterns/publish_subscribe/kafka/cluster.h"
+#include "patterns/publish_subscribe/kafka/replica.h"
 
 using namespace orrery;
 using namespace orrery::pubsub;

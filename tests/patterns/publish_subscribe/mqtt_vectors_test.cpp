@@ -3,8 +3,8 @@
 #include <map>
 #include <string>
 
-#include "patterns/publish_subscribe/mqtt_sessions.h"
-#include "patterns/publish_subscribe/topic_filter.h"
+#include "patterns/publish_subscribe/mqtt/mqtt_sessions.h"
+#include "patterns/publish_subscribe/mqtt/topic_filter.h"
 #include "support/vectors.h"
 
 using namespace orrery;

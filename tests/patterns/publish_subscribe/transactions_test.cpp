@@ -1,7 +1,7 @@
 // What the coordinator of transactions decides.
 #include <catch2/catch.hpp>
 
-#include "patterns/publish_subscribe/transactions.h"
+#include "patterns/publish_subscribe/kafka/transactions.h"
 
 using namespace orrery;
 using namespace orrery::pubsub;

@@ -3,7 +3,7 @@
 #include <sstream>
 
 #include "patterns/sharding/key_text.h"
-#include "patterns/sharding/redis_slots.h"
+#include "patterns/sharding/redis/redis_slots.h"
 #include "support/vectors.h"
 
 namespace orrery::test {

@@ -9,13 +9,13 @@
 #include <catch2/catch.hpp>
 
 #include "kit/client_records.h"
-#include "patterns/sharding/redis_shard.h"
+#include "patterns/sharding/redis/redis_shard.h"
 #include "patterns/sharding/replica_shard.h"
 #include "patterns/sharding/shard.h"
 #include "patterns/sharding/sharding_checkers.h"
 #include "patterns/sharding/sharding_events.h"
-#include "services/call_events.h"
-#include "services/service_events.h"
+#include "services/calls/call_events.h"
+#include "services/protocol/service_events.h"
 #include "support/fake_context.h"
 #include "support/mutant_run.h"
 

@@ -5,9 +5,9 @@
 #include "patterns/strangler_fig/facade.h"
 #include "patterns/strangler_fig/migration.h"
 #include "patterns/strangler_fig/strangler_events.h"
-#include "services/fence.h"
-#include "services/key_value.h"
-#include "services/policies.h"
+#include "services/calls/policies.h"
+#include "services/data/key_value.h"
+#include "services/protocol/fence.h"
 #include "support/fake_context.h"
 
 namespace orrery::strangler {

@@ -1,11 +1,11 @@
-#include "services/policies/adaptive_throttle.h"
+#include "services/calls/policies/adaptive_throttle.h"
 
 #include <utility>
 #include <vector>
 
 #include <catch2/catch.hpp>
 
-#include "services/policies/rate_limit.h"
+#include "services/calls/policies/rate_limit.h"
 #include "services/policies/values.h"
 #include "support/instant.h"
 

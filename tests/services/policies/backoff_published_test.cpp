@@ -6,7 +6,7 @@
 #include <catch2/catch.hpp>
 
 #include "core/distribution.h"
-#include "services/retry.h"
+#include "services/calls/retry.h"
 
 using namespace orrery;
 using namespace orrery::literals;

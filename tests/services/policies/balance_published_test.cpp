@@ -9,11 +9,11 @@
 #include <catch2/catch.hpp>
 
 #include "core/distribution.h"
+#include "services/calls/policies/balancer.h"
+#include "services/calls/policies/hash_ring.h"
+#include "services/calls/policies/maglev_table.h"
 #include "services/form.h"
-#include "services/policies/balancer.h"
-#include "services/policies/hash_ring.h"
 #include "services/policies/hosts.h"
-#include "services/policies/maglev_table.h"
 
 using namespace orrery;
 using orrery::test::form;

@@ -1,4 +1,4 @@
-#include "services/policies/balancer.h"
+#include "services/calls/policies/balancer.h"
 
 #include <algorithm>
 #include <cmath>

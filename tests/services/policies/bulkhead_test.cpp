@@ -1,4 +1,4 @@
-#include "services/policies/bulkhead.h"
+#include "services/calls/policies/bulkhead.h"
 
 #include <algorithm>
 #include <optional>

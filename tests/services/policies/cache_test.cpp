@@ -1,4 +1,4 @@
-#include "services/policies/cache.h"
+#include "services/calls/policies/cache.h"
 
 #include <algorithm>
 #include <vector>

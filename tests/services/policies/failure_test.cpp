@@ -1,4 +1,4 @@
-#include "services/policies/failure.h"
+#include "services/calls/policies/failure.h"
 
 #include <string>
 #include <vector>

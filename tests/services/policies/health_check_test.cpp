@@ -1,4 +1,4 @@
-#include "services/policies/health_check.h"
+#include "services/calls/policies/health_check.h"
 
 #include <string>
 #include <string_view>

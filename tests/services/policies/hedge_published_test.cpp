@@ -6,7 +6,7 @@
 #include <catch2/catch.hpp>
 
 #include "core/distribution.h"
-#include "services/policies/hedge.h"
+#include "services/calls/policies/hedge.h"
 
 using namespace orrery;
 using namespace orrery::literals;

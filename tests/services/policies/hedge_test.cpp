@@ -1,4 +1,4 @@
-#include "services/policies/hedge.h"
+#include "services/calls/policies/hedge.h"
 
 #include <optional>
 #include <string>

@@ -1,4 +1,4 @@
-#include "services/policies/host_set.h"
+#include "services/calls/policies/host_set.h"
 
 #include <malloc.h>
 

@@ -1,4 +1,4 @@
-#include "services/policies/outlier_detection.h"
+#include "services/calls/policies/outlier_detection.h"
 
 #include <algorithm>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "services/policies/rate_limit.h"
+#include "services/calls/policies/rate_limit.h"
 
 #include <algorithm>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "services/policies/retry_budget.h"
+#include "services/calls/policies/retry_budget.h"
 
 #include <algorithm>
 #include <limits>

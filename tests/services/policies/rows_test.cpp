@@ -1,20 +1,20 @@
-#include "services/policies/rows.h"
+#include "services/calls/policies/rows.h"
 
 #include <set>
 #include <string_view>
 
 #include <catch2/catch.hpp>
 
-#include "services/policies/adaptive_throttle.h"
-#include "services/policies/balancer.h"
-#include "services/policies/bulkhead.h"
-#include "services/policies/cache.h"
-#include "services/policies/failure.h"
-#include "services/policies/health_check.h"
-#include "services/policies/hedge.h"
-#include "services/policies/outlier_detection.h"
-#include "services/policies/rate_limit.h"
-#include "services/policies/retry_budget.h"
+#include "services/calls/policies/adaptive_throttle.h"
+#include "services/calls/policies/balancer.h"
+#include "services/calls/policies/bulkhead.h"
+#include "services/calls/policies/cache.h"
+#include "services/calls/policies/failure.h"
+#include "services/calls/policies/health_check.h"
+#include "services/calls/policies/hedge.h"
+#include "services/calls/policies/outlier_detection.h"
+#include "services/calls/policies/rate_limit.h"
+#include "services/calls/policies/retry_budget.h"
 
 using namespace orrery;
 

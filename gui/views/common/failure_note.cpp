@@ -1,0 +1,92 @@
+#include "views/common/failure_note.h"
+
+#include <QDialog>
+#include <QPlainTextEdit>
+#include <QVBoxLayout>
+
+#include "views/common/look.h"
+
+namespace orrery::gui {
+
+namespace {
+
+constexpr int kLines = 3;
+constexpr int kLongestLine = 160;  // characters
+
+QString link(const QString& target, const QString& words) {
+  return QStringLiteral(" &nbsp; <a href='%1'>%2</a>").arg(target, words);
+}
+
+}  // namespace
+
+FailureNote::FailureNote(QWidget* parent) : QLabel(parent) {
+  setWordWrap(true);
+  setTextFormat(Qt::RichText);
+  setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::LinksAccessibleByMouse);
+  setMargin(10);
+  setAutoFillBackground(true);
+  setAccessibleName(tr("What failed"));
+  connect(this, &QLabel::linkActivated, this, [this](const QString& target) {
+    if (target == QLatin1String("all")) return showAll();
+    hide();
+    if (target == QLatin1String("mend")) emit mendWanted();
+  });
+  connect(&Look::instance(), &Look::changed, this, &FailureNote::restyle);
+  restyle();
+  hide();
+}
+
+void FailureNote::restyle() {
+  const Look& look = Look::instance();
+  QPalette colours = palette();
+  colours.setColor(QPalette::Window, !hasFailed_     ? look.panel()
+                                     : look.isDark() ? QColor("#4A2413")
+                                                     : QColor("#FBE9DF"));
+  colours.setColor(QPalette::WindowText, look.ink());
+  setPalette(colours);
+}
+
+QSize FailureNote::minimumSizeHint() const {
+  return {0, QLabel::hasHeightForWidth() ? QLabel::heightForWidth(std::max(width(), 1)) : fontMetrics().height()};
+}
+
+void FailureNote::tellDone(const QString& what) {
+  hasFailed_ = false;
+  restyle();
+  setText(QStringLiteral("✓ ") + what.toHtmlEscaped() + link(QStringLiteral("close"), tr("Close (Ctrl+D)")));
+  show();
+}
+
+void FailureNote::tell(const QString& why, const QString& mend) {
+  hasFailed_ = true;
+  restyle();
+  why_ = why.trimmed();
+  const QStringList lines = why_.split(QLatin1Char('\n'));
+  bool isCut = lines.size() > kLines;
+  QString shown;
+  for (const QString& line : lines.mid(0, kLines)) {
+    isCut = isCut || line.size() > kLongestLine;
+    const QString part = line.size() > kLongestLine ? line.left(kLongestLine) + QString::fromUtf8("…") : line;
+    shown += QStringLiteral("<br>") + part.toHtmlEscaped();
+  }
+  setText(QStringLiteral("<b>✗ %1</b>").arg(tr("This did not work")) +
+          (mend.isEmpty() ? QString() : link(QStringLiteral("mend"), mend)) +
+          (isCut ? link(QStringLiteral("all"), tr("Show all")) : QString()) +
+          link(QStringLiteral("close"), tr("Close (Ctrl+D)")) + shown);
+  show();
+}
+
+void FailureNote::showAll() {
+  auto* dialog = new QDialog(this);
+  dialog->setAttribute(Qt::WA_DeleteOnClose);
+  dialog->setWindowTitle(tr("What failed"));
+  auto* column = new QVBoxLayout(dialog);
+  auto* text = new QPlainTextEdit(why_, dialog);
+  text->setReadOnly(true);
+  text->setFont(Look::instance().figures());
+  column->addWidget(text);
+  dialog->resize(window()->size() * 2 / 3);
+  dialog->show();
+}
+
+}  // namespace orrery::gui

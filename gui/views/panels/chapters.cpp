@@ -1,0 +1,100 @@
+#include "views/panels/chapters.h"
+
+#include <algorithm>
+
+#include <QScrollArea>
+#include <QSettings>
+
+#include "models/qt_text.h"
+#include "views/common/local_commands.h"
+#include "views/common/look.h"
+#include "views/panels/event_log.h"
+#include "views/stage/stage_legend.h"
+
+namespace orrery::gui {
+
+ChaptersView::ChaptersView(RunSession& session, QWidget* parent) : QListWidget(parent), session_(session) {
+  setAccessibleName(tr("Chapters"));
+  setFrameShape(QFrame::NoFrame);
+  setWordWrap(true);
+  setSpacing(2);
+  setResizeMode(QListView::Adjust);
+  setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
+  setToolTip(tr("A click goes there, W asks why"));
+  const auto goThere = [this] {
+    if (currentRow() < 0) return;
+    const RecordId event = notes_[static_cast<std::size_t>(currentRow())].event;
+    session_.seekEvent(event);
+    session_.selectEvent(event);
+  };
+  connect(this, &QListWidget::itemClicked, this, goThere);
+  addLocalCommand(*this, tr("Go to this chapter"), QKeySequence(Qt::Key_Return), goThere);
+  connect(&session_, &RunSession::grew, this, &ChaptersView::readOn);
+  connect(&session_, &RunSession::moved, this, &ChaptersView::followMoment);
+  connect(&session_, &RunSession::coverChanged, this, &ChaptersView::followMoment);
+  connect(&Look::instance(), &Look::changed, this, [this] {
+    clear();
+    followMoment();
+  });
+  readOn();
+}
+
+void ChaptersView::readOn() {
+  // The last event may get more sentences when the run ends.
+  std::erase_if(notes_, [this](const run_file::Note& note) { return note.event == read_; });
+  try {
+    std::ranges::move(session_.file().notes(read_, session_.last()), std::back_inserter(notes_));
+    read_ = session_.last();
+  } catch (const SqliteError& error) {
+    session_.fail(error);
+  }
+  followMoment();
+}
+
+int ChaptersView::countUpTo(RecordId event) const {
+  return static_cast<int>(std::ranges::upper_bound(notes_, event, {}, &run_file::Note::event) - notes_.begin());
+}
+
+void ChaptersView::followMoment() {
+  // Every row is measured whenever one is added.
+  constexpr int kMost = 1000;
+  const Look& look = Look::instance();
+  const int seen = std::min(kMost, countUpTo(session_.lastSeen()));
+  while (count() > seen) delete takeItem(count() - 1);
+  while (count() < seen) {
+    const run_file::Note& note = notes_[static_cast<std::size_t>(count())];
+    const QString told = sentenceOf(note.who, note.text);
+    auto* chapter = new QListWidgetItem(qt(to_text(note.time)) + "   " + told, this);
+    if (count() == kMost) chapter->setText(tr("The story goes on under \"Every event\", with \"Story only\""));
+    chapter->setFont(look.words(12));
+    chapter->setForeground(look.ofSentence(note.tone));
+  }
+  setCurrentRow(std::min(seen, countUpTo(session_.event())) - 1);
+  if (currentRow() < 0) scrollToTop();
+}
+
+LogView::LogView(RunSession& session, QWidget* parent) : QTabWidget(parent) {
+  const QString kInFront = QStringLiteral("rooms/log");
+  setAccessibleName(tr("Log"));
+  setDocumentMode(true);
+  addTab(new ChaptersView(session, this), tr("Story"));
+  addTab(new EventLogView(session, this), tr("Every event"));
+  auto* signs = new QScrollArea(this);
+  signs->setWidgetResizable(true);
+  signs->setFrameShape(QFrame::NoFrame);
+  addTab(signs, tr("Signs"));
+  // Which signs a run has is known better the further it has come.
+  const auto showSigns = [this, &session, signs] {
+    if (currentWidget() == signs) signs->setWidget(new StageLegend(signsOf(session.file())));
+  };
+  connect(this, &QTabWidget::currentChanged, this, showSigns);
+  connect(&Look::instance(), &Look::changed, this, showSigns);
+  connect(&session, &RunSession::grew, this, [&session, showSigns] {
+    if (!session.isRecording()) showSigns();
+  });
+  setCurrentIndex(QSettings().value(kInFront).toInt());
+  connect(this, &QTabWidget::tabBarClicked, this, [kInFront](int tab) { QSettings().setValue(kInFront, tab); });
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,377 @@
+#include "views/window/main_window.h"
+
+#include <QApplication>
+#include <QCloseEvent>
+#include <QDialog>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QMenuBar>
+#include <QMimeData>
+#include <QProgressBar>
+#include <QScreen>
+#include <QSettings>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+
+#include "models/text_scale.h"
+#include "presenters/branches.h"
+#include "run_file/run_file.h"
+#include "run_file/sqlite.h"
+#include "scenario/loader.h"
+#include "views/common/actions.h"
+#include "views/common/failure_note.h"
+#include "views/common/look.h"
+#include "views/compare/compare_room.h"
+#include "views/editor/scenario_editor.h"
+#include "views/panels/story_panel.h"
+#include "views/stage/stage.h"
+#include "views/window/editor_desk.h"
+#include "views/window/gallery.h"
+#include "views/window/hand_out.h"
+#include "views/window/key_help.h"
+#include "views/window/run_room.h"
+
+namespace orrery::gui {
+
+namespace {
+
+constexpr double kPresentingScale = 1.6;
+constexpr int kMostRecent = 8;
+
+}  // namespace
+
+MainWindow::MainWindow(QString program)
+    : program_(std::move(program)),
+      rooms_(new QStackedWidget(this)),
+      banner_(new FailureNote(this)),
+      starting_(new QProgressBar(this)) {
+  setWindowTitle(tr("Orrery"));
+  setAcceptDrops(true);
+  auto* centre = new QWidget(this);
+  auto* column = new QVBoxLayout(centre);
+  column->setContentsMargins(0, 0, 0, 0);
+  column->setSpacing(0);
+  connect(banner_, &FailureNote::mendWanted, this, [this] {
+    if (failed_) openDraft(*failed_, {});
+  });
+  // How far the child has come is not known before it has begun.
+  starting_->setRange(0, 0);
+  starting_->setTextVisible(false);
+  starting_->setMaximumHeight(4);
+  starting_->setAccessibleName(tr("A run is being started"));
+  starting_->hide();
+  column->addWidget(starting_);
+  column->addWidget(banner_);
+  column->addWidget(rooms_, 1);
+  setCentralWidget(centre);
+  makeMenus();
+  const QSettings settings;
+  if (!restoreGeometry(settings.value(QStringLiteral("window/geometry")).toByteArray())) fitScreen();
+  Look::instance().setTextScale(withinTextScale(settings.value(QStringLiteral("window/textScale"), 1.0).toDouble()));
+  if (settings.value(QStringLiteral("window/dark")).toBool()) dark_->trigger();
+}
+
+MainWindow::~MainWindow() = default;
+
+// At its first start.
+void MainWindow::fitScreen() {
+  constexpr QSize kWished(1600, 960);
+  constexpr int kSmallScreen = 1500;
+  resize(kWished);
+  const QScreen* screen = QGuiApplication::primaryScreen();
+  if (screen == nullptr || QGuiApplication::platformName() == QLatin1String("offscreen")) return;
+  const QSize room = screen->availableSize();
+  resize(kWished.boundedTo(room));
+  if (room.width() < kSmallScreen) setWindowState(Qt::WindowMaximized);
+}
+
+void MainWindow::makeMenus() {
+  const auto add = [this](QMenu& menu, const QString& text, const QString& tip, const QList<QKeySequence>& keys,
+                          std::function<void()> act) {
+    QAction* action = makeAction(*this, text, tip, keys, std::move(act));
+    menu.addAction(action);
+    return action;
+  };
+  QMenu& file = *menuBar()->addMenu(tr("&Open"));
+  add(file, tr("Gallery"), tr("Shows the scenarios and the run files of late"), {QKeySequence(Qt::CTRL | Qt::Key_G)},
+      [this] { showGallery(); });
+  // The log and other views with a search of their own take the key while they have the focus.
+  add(file, tr("Search"), tr("Finds in the text where the editor is open, and otherwise looks for a scenario"),
+      {QKeySequence::Find}, [this] {
+        if (desk_->isOpen()) return desk_->editor()->find();
+        showGallery();
+        // Unsaved edits may have been kept.
+        if (room_ == nullptr) gallery_->focusSearch();
+      });
+  add(file, tr("Open a file…"), tr("Opens a run file or a scenario file"), {QKeySequence::Open}, [this] {
+    const QString path = QFileDialog::getOpenFileName(this, tr("Open"), {}, tr("Runs and scenarios (*.orrery *.yaml)"));
+    if (path.endsWith(QLatin1String(".orrery"))) return openRunFile(path);
+    if (!path.isEmpty()) runScenario({path, 1, {}, {}});
+  });
+  cancel_ = add(file, tr("Cancel the run"), tr("Stops the run that is being started or written"),
+                {QKeySequence(Qt::CTRL | Qt::Key_Period)}, [this] { cancelRuns(); });
+  // While the menu is closed the key does what it can.
+  connect(&file, &QMenu::aboutToShow, cancel_, [this] {
+    cancel_->setEnabled(starting_->isVisible() || (room_ != nullptr && room_->session().isRecording()));
+  });
+  connect(&file, &QMenu::aboutToHide, cancel_, [this] { cancel_->setEnabled(true); });
+  add(file, tr("Hand out…"), tr("Writes the run that is shown, a branch too, as one page that plays in any browser"),
+      {QKeySequence(Qt::CTRL | Qt::Key_H)}, [this] {
+        const auto tell = [this](const QString& text, bool isDone) {
+          if (!isDone) return showFailure(text);
+          room_ != nullptr ? room_->showDone(text) : banner_->tellDone(text);
+        };
+        if (room_ == nullptr) return tell(tr("There is no run to hand out yet: choose a scenario first"), false);
+        handOut(*this, program_, room_->session().file(), tell);
+      });
+  add(file, tr("Quit"), tr("Closes the window"), {QKeySequence(Qt::CTRL | Qt::Key_Q)}, [this] { close(); });
+  QMenu& edit = *menuBar()->addMenu(tr("&Edit"));
+  play_ = menuBar()->addMenu(tr("&Play"));
+  whatIf_ = menuBar()->addMenu(tr("&What if"));
+  view_ = menuBar()->addMenu(tr("&View"));
+  present_ = makeAction(*this, tr("Present"), tr("Larger, with the stage, one panel and one sentence"),
+                        {QKeySequence(Qt::Key_F5)}, [this] { setPresenting(!isPresenting_); });
+  present_->setCheckable(true);
+  dark_ = makeAction(*this, tr("Dark"), tr("Light on dark, or dark on light"), {QKeySequence(Qt::Key_D)}, [this] {
+    Look::instance().setDark(dark_->isChecked());
+    QSettings().setValue(QStringLiteral("window/dark"), dark_->isChecked());
+  });
+  dark_->setCheckable(true);
+  const auto addScale = [&](const QString& text, const QString& tip, const QList<QKeySequence>& keys,
+                            double (*scaled)(double)) {
+    scales_ << makeAction(*this, text, tip, keys,
+                          [this, scaled] { setTextScale(scaled(Look::instance().textScale())); });
+  };
+  addScale(tr("Larger text"), tr("Makes all texts larger, for a large screen or the last row"),
+           {QKeySequence(Qt::CTRL | Qt::Key_Plus), QKeySequence(Qt::CTRL | Qt::Key_Equal)}, largerText);
+  addScale(tr("Smaller text"), tr("Makes all texts smaller"), {QKeySequence(Qt::CTRL | Qt::Key_Minus)}, smallerText);
+  addScale(tr("Usual text"), tr("Gives all texts the size that they come with"), {QKeySequence(Qt::CTRL | Qt::Key_0)},
+           [](double) { return 1.0; });
+  makeAction(*this, tr("Leave"), tr("Leaves the presentation, or else the comparison of two runs"),
+             {QKeySequence(Qt::Key_Escape)}, [this] { isPresenting_ ? setPresenting(false) : leaveComparison(); });
+  QMenu& help = *menuBar()->addMenu(tr("&Help"));
+  add(help, tr("Keys, signs and words"),
+      tr("What every key does, and what the signs on the stage and the words in the panels mean"),
+      {QKeySequence(Qt::Key_F1), QKeySequence(Qt::Key_Question)}, [this] { showKeys(); });
+  resetRoomMenus();
+  desk_ = new EditorDesk(*this, program_);
+  edit.addActions(desk_->actions());
+  connect(desk_, &EditorDesk::choiceWanted, this, [this] {
+    if (draftPage_ != nullptr)
+      showGallery();
+    else if (gallery_ != nullptr)
+      gallery_->editCurrent();
+  });
+  connect(desk_, &EditorDesk::failed, this, [this](const QString& why) { showFailure(why); });
+  connect(desk_, &EditorDesk::saved, this, [this](const QString& path) {
+    remember(path);
+    if (room_ != nullptr) room_->story().showSavedAs(QFileInfo(path).fileName());
+  });
+  connect(desk_, &EditorDesk::runWanted, this, &MainWindow::runAgain);
+  connect(desk_, &EditorDesk::newWanted, this, [this](const RunOrder& order) {
+    if (desk_->mayLeave()) openDraft(order, {});
+  });
+  connect(this, &MainWindow::failed, desk_, [this] {
+    if (room_ == nullptr && draftPage_ == nullptr) desk_->close();
+  });
+}
+
+void MainWindow::resetRoomMenus() {
+  // A menu that has nothing in it does not open, and some desktops never open it again.
+  for (QMenu* menu : {play_, whatIf_}) {
+    menu->clear();
+    menu->menuAction()->setEnabled(false);
+  }
+  view_->clear();
+  view_->addActions({present_, dark_});
+  view_->addActions(scales_);
+}
+
+void MainWindow::setTextScale(double scale) {
+  Look::instance().setTextScale(scale);
+  QSettings().setValue(QStringLiteral("window/textScale"), scale);
+}
+
+QStringList MainWindow::recent() { return QSettings().value(QStringLiteral("recent")).toStringList(); }
+
+void MainWindow::remember(const QString& path) {
+  QStringList all = recent();
+  const QString whole = QFileInfo(path).absoluteFilePath();
+  all.removeAll(whole);
+  all.prepend(whole);
+  QSettings().setValue(QStringLiteral("recent"), all.mid(0, kMostRecent));
+}
+
+void MainWindow::leaveRoom() {
+  leaveComparison();
+  if (room_ == nullptr) return;
+  desk_->detach();
+  room_->saveLayout();
+  resetRoomMenus();
+  rooms_->removeWidget(room_);
+  delete room_;
+  room_ = nullptr;
+}
+
+void MainWindow::showGallery() {
+  if (!desk_->mayLeave()) return;
+  leaveRoom();
+  leaveDraft();
+  branches_.reset();
+  const QString shelf = gallery_ != nullptr ? gallery_->shelf() : QString();
+  if (gallery_ != nullptr) {
+    rooms_->removeWidget(gallery_);
+    gallery_->deleteLater();
+  }
+  gallery_ = new Gallery(recent(), this, shelf);
+  connect(gallery_, &Gallery::opened, this, [this](const QString& subject, bool isRunFile) {
+    isRunFile ? openRunFile(subject) : runScenario({subject, 1, {}, {}});
+  });
+  connect(gallery_, &Gallery::editWanted, this, [this](const QString& subject) {
+    desk_->open();
+    runScenario({subject, 1, {}, {}});
+  });
+  rooms_->addWidget(gallery_);
+  rooms_->setCurrentWidget(gallery_);
+  gallery_->setFocus();
+  setWindowTitle(tr("Orrery"));
+}
+
+void MainWindow::openRunFile(const QString& path) {
+  if (!desk_->mayLeave()) return;
+  if (draftPage_ != nullptr) showGallery();
+  const auto file = run_file::RunFile::open(path.toStdString());
+  if (!file) return showFailure(QString::fromStdString(file.error()));
+  coming_ = std::make_unique<Branches>(program_);
+  watch(*coming_);
+  coming_->take(path, orderOf(file->head()), QFileInfo(path).fileName());
+  enter(*coming_, 0);
+  if (room_ != nullptr && branches_->path(0) == path) remember(path);
+}
+
+// Of a scenario with variants one is run: the first, where none is asked for.
+RunOrder MainWindow::completed(RunOrder order) {
+  // A draft is ordered with one of its own variants already.
+  if (!order.variant.isEmpty() || !order.draft.isEmpty()) return order;
+  const auto scenario = load_scenario(order.scenario.toStdString());
+  if (scenario && !scenario->variants.empty()) order.variant = QString::fromStdString(scenario->variants.front().id);
+  return order;
+}
+
+// As a branch of the run shown, named by what is changed, at the moment shown.
+void MainWindow::runAgain(const RunOrder& order) {
+  if (room_ == nullptr) return runScenario(order);
+  if (!desk_->mayRun(order)) return;
+  const QString change = Branches::changeText(room_->order(), order, room_->textAsRun());
+  branchOff(order, room_->withLabels(change), std::nullopt);
+}
+
+void MainWindow::runScenario(const RunOrder& order) {
+  if (!desk_->mayRun(order)) return;
+  // What was edited was left for another scenario.
+  if (draftPage_ != nullptr && !desk_->isWithoutRun()) showGallery();
+  coming_ = std::make_unique<Branches>(program_);
+  watch(*coming_);
+  starting_->show();
+  coming_->run(completed(order));
+}
+
+void MainWindow::showFailure(const QString& why, std::optional<RunOrder> of) {
+  failed_ = std::move(of);
+  failure_ = why;
+  if (room_ != nullptr) {
+    room_->showFailure(why);
+  } else {
+    showBanner(why);
+    if (gallery_ == nullptr && draftPage_ == nullptr) showGallery();
+  }
+  emit failed(why);
+}
+
+void MainWindow::setPresenting(bool presenting) {
+  if (presenting == isPresenting_) return;
+  isPresenting_ = presenting;
+  present_->setChecked(presenting);
+  Look::instance().setRoomScale(presenting ? kPresentingScale : 1);
+  menuBar()->setVisible(!presenting);
+  if (room_ != nullptr) room_->setPresenting(presenting);
+  // What the window was besides, such as maximised, it is again afterwards.
+  if (QGuiApplication::platformName() != QLatin1String("offscreen"))
+    setWindowState(windowState().setFlag(Qt::WindowFullScreen, presenting));
+}
+
+void MainWindow::carryOut(const WindowCommand& command) {
+  if (command.dark && !dark_->isChecked()) dark_->trigger();
+  if (!command.size.isEmpty()) resize(command.size);
+  seekTo_ = command.seek;
+  if (command.present) setPresenting(true);
+  if (command.isPicture()) connect(this, &MainWindow::roomOpened, this, [this] { room_->session().setCovered(false); });
+  if (command.view == QLatin1String("editor"))
+    desk_->open();
+  else if (!command.view.isEmpty())
+    connect(this, &MainWindow::roomOpened, this, [this, view = command.view] {
+      if (!room_->bringToFront(view)) room_->showFailure(room_->missingViewText(view));
+    });
+  if (command.seek)
+    connect(
+        this, &MainWindow::roomOpened, this, [this, at = *command.seek] { tellIfBeyond(at); },
+        Qt::SingleShotConnection);
+  if (command.subject.isEmpty()) return showGallery();
+  if (command.isRunFile) {
+    openRunFile(command.subject);
+    if (!command.compare.isEmpty() && room_ != nullptr) compareWith(command.compare);
+    return;
+  }
+  runScenario({command.subject, command.seed, command.variant, command.set});
+}
+
+// Of the run that is seen; none in the gallery.
+std::vector<StageSign> MainWindow::signsShown() const {
+  const RunSession* session = compareRoom_ != nullptr ? compareRoom_->comparison().sides()[0].session.get()
+                              : room_ != nullptr      ? &std::as_const(*room_).session()
+                                                      : nullptr;
+  try {
+    return session != nullptr ? signsOf(session->file()) : std::vector<StageSign>();
+  } catch (const SqliteError&) {
+    return {};
+  }
+}
+
+void MainWindow::showKeys() {
+  const QWidget* here = rooms_->currentWidget();
+  QList<KeySection> sections;
+  if (here != nullptr && here == gallery_)
+    sections << KeySection{tr("Gallery"), Gallery::keys()};
+  else if (here != nullptr)
+    sections << KeySection{tr("This run"), keysOf(*here)};
+  sections << KeySection{tr("Everywhere"),
+                         keysOf(*this, here == gallery_ ? SingleLetters::typed : SingleLetters::told)};
+  if (here != nullptr && here != gallery_)
+    for (const KeySection& one : keysWithin(*here))
+      sections << KeySection{tr("%1, while it has the focus").arg(one.title), one.keys};
+  // Beside the window, so that one can look at both.
+  QDialog* help = makeKeyHelp(*this, program_, sections, signsShown()).release();
+  help->setAttribute(Qt::WA_DeleteOnClose);
+  help->show();
+}
+
+void MainWindow::closeEvent(QCloseEvent* event) {
+  if (!desk_->mayLeave()) return event->ignore();
+  if (!isPresenting_) QSettings().setValue(QStringLiteral("window/geometry"), saveGeometry());
+  leaveRoom();
+  coming_.reset();
+  QMainWindow::closeEvent(event);
+}
+
+void MainWindow::dragEnterEvent(QDragEnterEvent* event) {
+  if (event->mimeData()->hasUrls()) event->acceptProposedAction();
+}
+
+void MainWindow::dropEvent(QDropEvent* event) {
+  const QList<QUrl> urls = event->mimeData()->urls();
+  if (urls.isEmpty()) return;
+  const QString path = urls.first().toLocalFile();
+  path.endsWith(QLatin1String(".orrery")) ? openRunFile(path) : runScenario({path, 1, {}, {}});
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,305 @@
+// The runs that the window has: how a branch begins, is entered, compared with another and saved.
+#include <algorithm>
+#include <array>
+
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QMenu>
+#include <QProgressBar>
+#include <QSaveFile>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+
+#include "models/branch_scenario.h"
+#include "models/gallery_model.h"
+#include "presenters/branches.h"
+#include "scenario/loader.h"
+#include "views/common/look.h"
+#include "views/compare/compare_room.h"
+#include "views/compare/vary_dialog.h"
+#include "views/editor/scenario_editor.h"
+#include "views/stage/stage.h"
+#include "views/window/editor_desk.h"
+#include "views/window/main_window.h"
+#include "views/window/run_room.h"
+
+namespace orrery::gui {
+
+namespace {
+
+bool hasMistakes(const RunOrder& order) {
+  return order.draft.isEmpty() && !load_scenario(order.scenario.toStdString()) &&
+         read_scenario_text(order.scenario.toStdString()).has_value();
+}
+
+}  // namespace
+
+void MainWindow::watch(Branches& branches) {
+  connect(&branches, &Branches::opened, this, [this, &branches](int branch) { enter(branches, branch); });
+  connect(&branches, &Branches::failed, this, [this, &branches](int branch, const QString& why) {
+    starting_->setVisible(branches.isAnyStarting());
+    // Of a run that can be seen the room tells what becomes of it.
+    if (!branches.path(branch).isEmpty()) return;
+    const RunOrder order = branches.order(branch);
+    const bool isNew = &branches == coming_.get();
+    if (isNew) coming_.release()->deleteLater();
+    // A text with mistakes is opened where they stand under their lines.
+    const bool isMended = isNew && (hasMistakes(order) || (room_ == nullptr && desk_->opensWithNext()));
+    if (!isMended || !openDraft(order, why)) showFailure(why, order);
+  });
+}
+
+void MainWindow::enter(Branches& branches, int branch) {
+  starting_->setVisible(branches.isAnyStarting());
+  auto room = RunRoom::open(branches, branch);
+  if (!room) return showFailure(room.error());
+  banner_->hide();
+  failure_.clear();
+  const std::optional<RunRoom::Sight> sight = room_ != nullptr ? std::optional(room_->sight()) : std::nullopt;
+  leaveRoom();
+  leaveDraft();
+  const bool isFirst = &branches == coming_.get();
+  if (isFirst) branches_ = std::move(coming_);
+  branches.setShown(branch);
+  // A file of one's own, not a name of the library.
+  if (const QString scenario = branches.order(branch).scenario; QFileInfo::exists(scenario)) remember(scenario);
+  room_ = room->release();
+  rooms_->addWidget(room_);
+  rooms_->setCurrentWidget(room_);
+  fillRoomMenus();
+  if (sight) room_->restore(*sight);
+  // What was recorded before, and what goes on from a moment that was seen, lies open.
+  if ((isFirst || (!seekTo_ && variation_ == nullptr)) && room_->child() != nullptr) room_->session().setCovered(true);
+  room_->setPresenting(isPresenting_);
+  tellRoom();
+  seekWhenThere();
+  setWindowTitle(tr("%1[*] · Orrery").arg(room_->title()));
+  room_->stage().setFocus();
+  desk_->attach(*room_);
+  emit roomOpened();
+}
+
+bool MainWindow::openDraft(const RunOrder& order, const QString& why) {
+  QString text = order.draft;
+  if (text.isEmpty()) {
+    const auto read = read_scenario_text(order.scenario.toStdString());
+    if (!read) return false;
+    text = QString::fromStdString(read->text);
+  }
+  leaveRoom();
+  leaveDraft();
+  branches_.reset();
+  draftPage_ = new QWidget(this);
+  auto* column = new QVBoxLayout(draftPage_);
+  column->setContentsMargins(0, 0, 0, 0);
+  rooms_->addWidget(draftPage_);
+  rooms_->setCurrentWidget(draftPage_);
+  setWindowTitle(tr("%1[*] · Orrery").arg(order.scenario));
+  desk_->openWithoutRun(order, text, *draftPage_);
+  // Mistakes of the text stand under their lines; what else went wrong is told above it.
+  banner_->hide();
+  if (!why.isEmpty() && desk_->editor()->draft().check().isValid()) showBanner(why);
+  if (!why.isEmpty()) emit failed(why);
+  return true;
+}
+
+void MainWindow::leaveDraft() {
+  if (draftPage_ == nullptr) return;
+  desk_->detach();
+  rooms_->removeWidget(draftPage_);
+  draftPage_->deleteLater();
+  draftPage_ = nullptr;
+}
+
+void MainWindow::showBanner(const QString& why) {
+  const bool canBeMended =
+      failed_ && draftPage_ == nullptr && read_scenario_text(failed_->scenario.toStdString()).has_value();
+  banner_->tell(why, canBeMended ? tr("Open it in the editor") : QString());
+}
+
+void MainWindow::fillRoomMenus() {
+  room_->fillMenus(*play_, *whatIf_, *view_);
+  for (const QMenu* menu : {play_, whatIf_}) menu->menuAction()->setEnabled(true);
+}
+
+void MainWindow::offerNext() {
+  const GalleryModel library(library_directory(), {});
+  const QString here = QString::fromStdString(room_->session().file().head().scenario);
+  if (const GalleryEntry* next = library.after(here)) room_->setNext({next->subject, 1, {}, {}}, next->title);
+}
+
+void MainWindow::tellRoom() {
+  // Later: a moment is being shown.
+  connect(room_, &RunRoom::ended, this, &MainWindow::offerNext,
+          Qt::ConnectionType(Qt::QueuedConnection | Qt::UniqueConnection));
+  connect(
+      room_, &RunRoom::nextWanted, this,
+      [this](const RunOrder& order) {
+        if (order.variant.isEmpty()) return runScenario(order);
+        runAgain(order);
+        seekTo_.reset();
+      },
+      Qt::QueuedConnection);
+  connect(room_, &RunRoom::runWanted, this, [this](const RunOrder& order) { runAgain(desk_->ordered(order)); });
+  connect(room_, &RunRoom::variationWanted, this, &MainWindow::vary);
+  connect(room_, &RunRoom::breakWanted, this, &MainWindow::branchOff);
+  connect(room_, &RunRoom::comparisonWanted, this, &MainWindow::compare);
+  connect(room_, &RunRoom::saveWanted, this, &MainWindow::saveBranch);
+  // Later: the room that asks is left.
+  connect(
+      room_, &RunRoom::branchChosen, this,
+      [this](int branch) {
+        if (branch == room_->branch() || branches_->path(branch).isEmpty()) return;
+        seekTo_ = room_->session().time();
+        enter(*branches_, branch);
+      },
+      Qt::QueuedConnection);
+}
+
+// A run that is still written may not be there yet.
+void MainWindow::seekWhenThere() {
+  if (!seekTo_) return;
+  const auto seek = [this, room = room_] {
+    if (!seekTo_ || room != room_) return;
+    if (room->session().isRecording() && room->session().reached() < *seekTo_) return;
+    room->session().seek(*seekTo_);
+    seekTo_.reset();
+  };
+  connect(&room_->session(), &RunSession::grew, room_, seek);
+  seek();
+}
+
+void MainWindow::tellIfBeyond(Instant asked) {
+  const auto tell = [room = room_, asked] {
+    if (const QString why = room->session().findBeyond(asked); !why.isEmpty()) room->showFailure(why);
+  };
+  if (room_->session().isRecording()) connect(&room_->session(), &RunSession::grew, room_, tell);
+  tell();
+}
+
+void MainWindow::branchOff(const RunOrder& order, const QString& name, std::optional<Instant> at) {
+  seekTo_ = at.value_or(room_->session().time());
+  starting_->show();
+  branches_->branchOff(room_->branch(), order, name, at);
+}
+
+void MainWindow::compare(int a, int b) {
+  auto comparison = Comparison::open(branches_->path(a), branches_->path(b));
+  if (!comparison) return showFailure(comparison.error());
+  const Instant time = room_->session().time();
+  room_->playback().pause();
+  leaveComparison();
+  // Two variants by their names, otherwise what was done.
+  const bool areVariants = branches_->order(a).variant != branches_->order(b).variant;
+  const auto nameOf = [&](int branch) {
+    return areVariants ? branches_->order(branch).variant : branches_->name(branch);
+  };
+  compareRoom_ = new CompareRoom(*std::move(comparison), nameOf(a), nameOf(b), this);
+  connect(compareRoom_, &CompareRoom::left, this, &MainWindow::leaveComparison, Qt::QueuedConnection);
+  rooms_->addWidget(compareRoom_);
+  rooms_->setCurrentWidget(compareRoom_);
+  resetRoomMenus();
+  compareRoom_->fillMenu(*play_);
+  play_->menuAction()->setEnabled(true);
+  compareRoom_->comparison().sides()[0].session->seek(time);
+  compareRoom_->stage(0).setFocus();
+  if (variation_ != nullptr) variation_->hide();
+  emit compareOpened();
+}
+
+void MainWindow::vary(const RunOrder& order, const std::vector<Knob>& knobs) {
+  auto* dialog = new VaryDialog(program_, order, knobs, this);
+  dialog->setAttribute(Qt::WA_DeleteOnClose);
+  variation_ = dialog;
+  // Its runs are branches of this tree.
+  connect(branches_.get(), &QObject::destroyed, dialog, &QDialog::close);
+  connect(dialog, &VaryDialog::pairWanted, this, &MainWindow::runPair);
+  dialog->show();
+}
+
+// The branch that was run like this already, or a new one.
+int MainWindow::branchFor(const RunOrder& order) {
+  for (int branch = 0; branch < branches_->count(); ++branch)
+    if (branches_->order(branch) == order && branches_->progress(branch) != Branches::Progress::failed) return branch;
+  starting_->show();
+  const QString change = Branches::changeText(room_->order(), order, room_->textAsRun());
+  return branches_->branchOff(room_->branch(), order, room_->withLabels(change), std::nullopt);
+}
+
+void MainWindow::runPair(const RunOrder& a, const RunOrder& b) {
+  if (room_ == nullptr) return;
+  leaveComparison();
+  if (a == b) {
+    const int only = branchFor(a);
+    if (!branches_->path(only).isEmpty()) enter(*branches_, only);
+    return;
+  }
+  const std::array<int, 2> pair{branchFor(a), branchFor(b)};
+  const auto areAll = [this, pair](Branches::Progress progress) {
+    return std::all_of(pair.begin(), pair.end(), [&](int branch) { return branches_->progress(branch) == progress; });
+  };
+  const auto show = [this, pair] {
+    compare(pair[0], pair[1]);
+    if (compareRoom_ != nullptr) compareRoom_->goToParting();
+  };
+  if (areAll(Branches::Progress::ended)) return show();
+  auto* waiting = new QObject(branches_.get());
+  // Later: a branch that has just begun is entered first.
+  const auto look = [waiting, show, areAll, isOver = false]() mutable {
+    if (isOver || !areAll(Branches::Progress::ended)) return;
+    isOver = true;
+    waiting->deleteLater();
+    show();
+  };
+  connect(branches_.get(), &Branches::dataChanged, waiting, look, Qt::QueuedConnection);
+}
+
+// A run that did not come of the one shown stands beside it as a trunk of its own.
+void MainWindow::compareWith(const QString& path) {
+  const auto file = run_file::RunFile::open(path.toStdString());
+  if (!file) return showFailure(QString::fromStdString(file.error()));
+  compare(room_->branch(), branches_->take(path, orderOf(file->head()), QFileInfo(path).fileName()));
+}
+
+void MainWindow::leaveComparison() {
+  if (compareRoom_ == nullptr) return;
+  const Instant time = compareRoom_->comparison().sides()[0].session->time();
+  rooms_->removeWidget(compareRoom_);
+  delete compareRoom_;
+  compareRoom_ = nullptr;
+  if (room_ == nullptr) return;
+  resetRoomMenus();
+  fillRoomMenus();
+  rooms_->setCurrentWidget(room_);
+  room_->session().seek(time);
+  room_->stage().setFocus();
+  if (variation_ != nullptr) variation_->show();
+}
+
+void MainWindow::saveBranch(int branch) {
+  const auto run = run_file::RunFile::open(branches_->path(branch).toStdString());
+  if (!run) return showFailure(QString::fromStdString(run.error()));
+  const auto text = scenarioOfBranch(run->head());
+  if (!text) return showFailure(QString::fromStdString(text.error()));
+  const QString name = QFileInfo(QString::fromStdString(run->head().scenario)).completeBaseName();
+  QString path = QFileDialog::getSaveFileName(this, tr("Save the branch as a scenario"), name + tr("-branch.yaml"),
+                                              tr("Scenarios (*.yaml)"));
+  if (path.isEmpty()) return;
+  if (QFileInfo(path).suffix().isEmpty()) path += QStringLiteral(".yaml");
+  QSaveFile file(path);
+  const QByteArray bytes = QByteArray::fromStdString(*text);
+  if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit())
+    return showFailure(tr("%1 cannot be written: %2").arg(path, file.errorString()));
+  remember(path);
+}
+
+void MainWindow::cancelRuns() {
+  coming_.reset();
+  starting_->hide();
+  if (branches_ == nullptr) return;
+  for (int branch = 0; branch < branches_->count(); ++branch)
+    if (branches_->progress(branch) == Branches::Progress::starting || branch == branches_->shown())
+      branches_->cancel(branch);
+}
+
+}  // namespace orrery::gui

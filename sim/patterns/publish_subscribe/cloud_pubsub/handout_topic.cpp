@@ -1,0 +1,376 @@
+#include "patterns/publish_subscribe/cloud_pubsub/handout_topic.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "patterns/publish_subscribe/broker_events.h"
+#include "patterns/publish_subscribe/handout_events.h"
+#include "services/clients/client_events.h"
+
+namespace orrery {
+
+using namespace pubsub;
+
+namespace {
+
+constexpr Name kTopicLog{"topic-log"};
+constexpr Name kSubscriptions{"subscriptions"}, kNewSubscriptions{"new-subscriptions"};
+constexpr Name kAcknowledgements{"acknowledgements"};
+constexpr Name kDeadLetters{"dead-letters"};
+constexpr Name kHandoutsDue{"hand-outs-due"};
+
+constexpr std::int64_t kPushedFirst = 3;  // messages on their way to an endpoint of which nothing is known yet
+constexpr Duration kBetweenDrops = Duration::seconds(1);
+
+}  // namespace
+
+const Parameters HandoutTopic::parameters{
+    {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min",
+     "how long it takes until a message is kept"},
+    {"memory", ParameterType::integer, "0", "0..1000000000",
+     "messages that may wait; with more it stops reading from connections on which somebody publishes; 0: no limit "
+     "(RabbitMQ's memory alarm, vm_memory_high_watermark)"},
+};
+const std::vector<Field> HandoutTopic::fields{kBacklog};
+const std::vector<DomainEvent> HandoutTopic::events{
+    kMessageStored, kLinedUp, kHandedOut,  kAcknowledged, kAcknowledgementKept, kTakenBack,       kDeadLettered,
+    kExpired,       kSought,  kAlarmBegan, kAlarmEnded,   kDeadLetterKept,      client::kRetried, client::kGaveUp};
+
+std::unique_ptr<Node> HandoutTopic::make(const ParameterValues& values) {
+  return std::make_unique<HandoutTopic>(values);
+}
+
+HandoutTopic::HandoutTopic(const ParameterValues& values) : memory_(values.integer("memory")) {}
+
+void HandoutTopic::on_start(Context& ctx) { end_handler(ctx); }
+
+// Subscriptions go on from the first message that was not settled when they were kept last, without those whose
+// acknowledgements were kept; subscribers renew their streams.
+void HandoutTopic::on_restart(Context& ctx) {
+  for (std::size_t at = 0; at < ctx.storage().length(kTopicLog); ++at) {
+    const BatchPtr batch = ctx.storage().shared_entry<MessageBatch>(kTopicLog, at);
+    log_.copy(batch);
+    add(*batch);
+  }
+  std::map<NodeId, std::set<Offset>> acknowledged;
+  for (std::size_t at = 0; at < ctx.storage().length(kAcknowledgements); ++at) {
+    const auto& kept = ctx.storage().entry<KeptAcknowledgement>(kAcknowledgements, at);
+    if (kept.offset)
+      acknowledged[kept.group].insert(*kept.offset);
+    else
+      acknowledged.erase(kept.group);
+  }
+  KeptSubscriptions kept;
+  if (const auto* all = ctx.storage().read<KeptSubscriptions>(kSubscriptions)) kept = *all;
+  for (std::size_t at = ctx.storage().first(kNewSubscriptions); at < ctx.storage().length(kNewSubscriptions); ++at)
+    kept.insert(ctx.storage().entry<NewSubscription>(kNewSubscriptions, at));
+  for (const auto& [group, one] : kept) {
+    offer(ctx, group, subscriptions_.emplace(group, Subscription(one.settings, one.from, ctx.clock())).first->second,
+          one.from, acknowledged[group]);
+    backlogs_.insert(0);
+    touch(group);
+  }
+  if (const auto* letters = ctx.storage().read<KeptDeadLetters>(kDeadLetters))
+    for (const auto& [topic, messages] : *letters)
+      dead_letters_.try_emplace(topic, topic).first->second.start(ctx, messages);
+  end_handler(ctx);
+}
+
+void HandoutTopic::add(const MessageBatch& batch) {
+  for (const StoredEvent& message : *batch.messages) messages_.push_back({message, batch.written});
+}
+
+void HandoutTopic::on_message(Context& ctx, const Envelope& envelope) {
+  const NodeId from = envelope.from();
+  for (auto& [topic, letters] : dead_letters_)
+    if (letters.on_message(ctx, envelope)) return;
+  match(
+      envelope,  //
+      [&](const Produce& produce) {
+        read(ctx, true, [this, from, produce](Context& now) { on_produce(now, from, produce); });
+      },
+      [&](const AskMetadata&) {
+        const Leadership self{static_cast<BrokerPlace>(ctx.position()), 1, {}};
+        ctx.send(from, Metadata{{{}, self}});  // nobody coordinates transactions
+      },
+      [&](const Subscribe& subscribe) { on_subscribe(ctx, from, subscribe); },
+      [&](const Acknowledge& acknowledge) {
+        read(ctx, acknowledge.shares_connection,
+             [this, from, acknowledge](Context& now) { on_acknowledge(now, from, acknowledge); });
+      },
+      [&](const Seek& seek) { on_seek(ctx, from, seek); });
+  end_handler(ctx);
+}
+
+void HandoutTopic::read(Context& ctx, bool is_publishers, Reading reading) {
+  if (has_alarm_ && is_publishers)
+    unread_.push_back(std::move(reading));
+  else
+    reading(ctx);
+}
+
+void HandoutTopic::watch_memory(Context& ctx, std::int64_t backlog) {
+  if (memory_ == 0 || has_alarm_ == (backlog > memory_)) return;
+  has_alarm_ = !has_alarm_;
+  ctx.record(has_alarm_ ? kAlarmBegan : kAlarmEnded, kNoNode, backlog);
+  for (const Reading& reading : has_alarm_ ? std::deque<Reading>() : std::exchange(unread_, {})) reading(ctx);
+}
+
+void HandoutTopic::on_timer(Context& ctx, TimerId timer) {
+  for (auto& [topic, letters] : dead_letters_)
+    if (letters.on_timer(ctx, timer)) return;
+  if (timer != due_timer_) return;
+  due_timer_ = {};
+  for (auto due = dues_.begin(); due != dues_.end() && due->first <= ctx.clock(); ++due) {
+    const NodeId group = due->second;
+    Subscription& subscription = subscriptions_.at(group);
+    for (const Delivery::Unanswered& one : subscription.delivery.expire(ctx.clock()))
+      settle(ctx, subscription, one.handout, one.fate, true);
+    drop_old(ctx, group, subscription);
+    touch(group);
+  }
+  end_handler(ctx);
+}
+
+// Whoever is gone gets nothing more until it renews its stream; what it has is its own until the deadline.
+void HandoutTopic::on_reset(Context& ctx, NodeId peer) {
+  for (auto& [topic, letters] : dead_letters_) letters.on_reset(ctx, peer);
+  for (auto& [group, subscription] : subscriptions_)
+    if (subscription.capacities.contains(peer)) subscription.delivery.join(index(peer), 0);
+}
+
+void HandoutTopic::on_produce(Context& ctx, NodeId publisher, const Produce& produce) {
+  const PartitionLog::Appended appended = log_.append(produce.batch, 1, ctx.clock());
+  if (appended.status != AppendStatus::ok && appended.status != AppendStatus::duplicate) {
+    const bool is_gap = appended.status == AppendStatus::out_of_order_sequence;
+    ctx.send(publisher, Produced{produce.number, is_gap ? BrokerStatus::out_of_order : BrokerStatus::fenced});
+    return;
+  }
+  if (appended.status == AppendStatus::ok) {
+    const BatchPtr& batch = log_.batch(log_.batches() - 1);
+    ctx.storage().append_shared(kTopicLog, batch, batch->size);
+  }
+  unsynced_.push_back({publisher, produce.number, appended.first, appended.last + 1, {}});
+}
+
+// One sync at a time: what comes meanwhile is covered by the next.
+void HandoutTopic::on_synced(Context& ctx, SyncId) {
+  const std::vector<Unsynced> done(unsynced_.begin(), unsynced_.begin() + static_cast<std::ptrdiff_t>(syncing_));
+  unsynced_.erase(unsynced_.begin(), unsynced_.begin() + static_cast<std::ptrdiff_t>(std::exchange(syncing_, 0)));
+  const auto before = static_cast<Offset>(messages_.size());
+  for (const Unsynced& one : done) {
+    if (one.to == kNoNode) continue;
+    if (one.receipt) {
+      const Origin& origin = message_at(one.first).event.origin;
+      if (!one.is_void) ctx.record(kAcknowledgementKept, one.to, origin.operation, 0, one.first);
+      ctx.send(one.to, Confirmed{*one.receipt, true});
+      continue;
+    }
+    ctx.send(one.to, Produced{one.number, BrokerStatus::ok, one.first});
+    for (const BatchPtr& batch : log_.batches_from(static_cast<Offset>(messages_.size()))) {
+      if (batch->first >= one.end) break;
+      add(*batch);
+    }
+  }
+  for (Offset offset = before; offset < static_cast<Offset>(messages_.size()); ++offset) {
+    const Origin& origin = message_at(offset).event.origin;
+    ctx.record(kMessageStored, origin.client, origin.operation, place_of(0, offset), index(origin.client));
+  }
+  for (auto& [group, subscription] : subscriptions_) {
+    if (before == static_cast<Offset>(messages_.size())) break;
+    offer(ctx, group, subscription, before);
+    touch(group);
+  }
+  end_handler(ctx);
+}
+
+void HandoutTopic::offer(Context& ctx, NodeId group, Subscription& subscription, Offset from,
+                         const std::set<Offset>& acknowledged) {
+  for (auto offset = from; offset < static_cast<Offset>(messages_.size()); ++offset) {
+    if (acknowledged.contains(offset) || passes_by(offset)) continue;
+    const StoredEvent& message = message_at(offset).event;
+    if (subscription.settings.rules.keeps_order)
+      ctx.record(kLinedUp, group, message.origin.operation, message.key, offset);
+    subscription.delivery.offer(offset, ordering_key(message));
+  }
+}
+
+// A new subscription has what is published from now on.
+void HandoutTopic::on_subscribe(Context& ctx, NodeId subscriber, const Subscribe& subscribe) {
+  const Settings settings{subscribe.rules, subscribe.retention, subscribe.dead_letters_to, subscribe.is_pushed};
+  const auto [found, is_first] =
+      subscriptions_.try_emplace(subscribe.group, settings, static_cast<Offset>(messages_.size()), ctx.clock());
+  Subscription& subscription = found->second;
+  if (is_first) {
+    backlogs_.insert(0);
+    ctx.storage().append(kNewSubscriptions, NewSubscription{subscribe.group, {settings, subscription.begin}});
+  }
+  touch(subscribe.group);
+  if (subscribe.is_new)
+    for (const Delivery::Unanswered& one : subscription.delivery.leave(index(subscriber), ctx.clock()))
+      settle(ctx, subscription, one.handout, one.fate, true);
+  std::int64_t& capacity = subscription.capacities[subscriber];
+  if (!subscribe.is_pushed)
+    capacity = capacity_of(subscribe);
+  else if (capacity == 0)
+    capacity = kPushedFirst;
+  subscription.delivery.join(index(subscriber), capacity);
+}
+
+void HandoutTopic::on_acknowledge(Context& ctx, NodeId subscriber, const Acknowledge& acknowledge) {
+  const auto found = subscriptions_.find(acknowledge.group);
+  if (found == subscriptions_.end() || forgets(ctx, subscriber, acknowledge)) return;
+  Subscription& subscription = found->second;
+  touch(acknowledge.group);
+  Delivery& delivery = subscription.delivery;
+  using Verdict = Acknowledge::Verdict;
+  if (acknowledge.verdict == Verdict::extend) {
+    delivery.extend(acknowledge.receipt, acknowledge.deadline, ctx.clock());
+    return;
+  }
+  const Delivery::Fate fate = acknowledge.verdict == Verdict::ack
+                                  ? delivery.acknowledge(acknowledge.receipt)
+                                  : delivery.refuse(acknowledge.receipt, Delivery::Refusal::retry, ctx.clock());
+  settle(ctx, subscription, {acknowledge.receipt, index(subscriber), acknowledge.offset, 0, acknowledge.attempt}, fate,
+         false);
+  if (!subscription.settings.rules.is_exactly_once || acknowledge.verdict != Verdict::ack) return;
+  if (fate == Delivery::Fate::late) return ctx.send(subscriber, Confirmed{acknowledge.receipt, false});
+  ctx.storage().append(kAcknowledgements, KeptAcknowledgement{acknowledge.group, acknowledge.offset});
+  unsynced_.push_back({subscriber, 0, acknowledge.offset, acknowledge.offset + 1, acknowledge.receipt});
+}
+
+// All that is out is void: a receipt of an earlier hand-out stands for nothing any more.
+void HandoutTopic::on_seek(Context& ctx, NodeId subscriber, const Seek& seek) {
+  const auto found = subscriptions_.find(seek.group);
+  if (found == subscriptions_.end()) return;
+  Subscription& subscription = found->second;
+  touch(seek.group);
+  for (const auto& [node, capacity] : subscription.capacities)
+    for (const Delivery::Unanswered& one : subscription.delivery.leave(index(node), ctx.clock()))
+      tell(ctx, one.handout, one.fate, true);
+  const Instant since = ctx.clock() - std::min(seek.back, ctx.clock().since_start());
+  const auto first = std::partition_point(messages_.begin(), messages_.end(),
+                                          [&](const Message& message) { return message.published < since; });
+  subscription.delivery = Delivery(subscription.settings.rules, ctx.clock().nanoseconds());
+  subscription.begin = first - messages_.begin();
+  for (const auto& [node, capacity] : subscription.capacities) subscription.delivery.join(index(node), capacity);
+  ctx.record(kSought, subscriber, messages_.end() - first, seek.back.nanoseconds());
+  offer(ctx, seek.group, subscription, subscription.begin);
+  for (Unsynced& one : unsynced_) one.is_void = one.is_void || subscription.capacities.contains(one.to);
+  ctx.storage().append(kAcknowledgements, KeptAcknowledgement{seek.group, std::nullopt});
+  keep(ctx);
+  unsynced_.emplace_back();
+}
+
+// As many messages are pushed to an endpoint at once as it has done well with: one more after each that it has done,
+// half after each that it has not.
+void HandoutTopic::settle(Context& ctx, Subscription& subscription, const Delivery::Handout& handout,
+                          Delivery::Fate fate, bool was_silent) {
+  tell(ctx, handout, fate, was_silent);
+  if (const NodeId letters = subscription.settings.dead_letters_to;
+      fate == Delivery::Fate::parked && letters != kNoNode)
+    dead_letters_to(ctx, letters).send(ctx, message_at(handout.position).event);
+  if (!subscription.settings.is_pushed || fate == Delivery::Fate::late) return;
+  std::int64_t& window = subscription.capacities[NodeId{static_cast<std::uint32_t>(handout.consumer)}];
+  window = fate == Delivery::Fate::done ? window + 1 : std::max<std::int64_t>(1, window / 2);
+  subscription.delivery.join(handout.consumer, window);
+}
+
+void HandoutTopic::tell_acknowledged(Context& ctx, NodeId subscriber, const Acknowledge& acknowledge) const {
+  tell(ctx, {acknowledge.receipt, index(subscriber), acknowledge.offset, 0, acknowledge.attempt}, Delivery::Fate::done,
+       false);
+}
+
+void HandoutTopic::tell(Context& ctx, const Delivery::Handout& handout, Delivery::Fate fate, bool was_silent) const {
+  const Origin& origin = message_at(handout.position).event.origin;
+  const NodeId subscriber{static_cast<std::uint32_t>(handout.consumer)};
+  const auto record = [&](Name event, std::int64_t b) {
+    ctx.record(event, subscriber, origin.operation, b, handout.position);
+  };
+  if (fate == Delivery::Fate::done) return record(kAcknowledged, handout.attempt);
+  if (fate == Delivery::Fate::late) return;
+  record(kTakenBack, was_silent ? 1 : 0);
+  if (fate == Delivery::Fate::parked) record(kDeadLettered, handout.attempt);
+}
+
+void HandoutTopic::hand_out(Context& ctx, Subscription& subscription) {
+  while (const auto handout = subscription.delivery.hand_out(ctx.clock())) {
+    const StoredEvent& message = message_at(handout->position).event;
+    const NodeId subscriber{static_cast<std::uint32_t>(handout->consumer)};
+    ctx.record(kHandedOut, subscriber, message.origin.operation, handout->attempt, handout->position);
+    ctx.send(subscriber, Deliver{handout->receipt, handout->attempt, handout->position, message});
+  }
+}
+
+void HandoutTopic::drop_old(Context& ctx, NodeId group, Subscription& subscription) {
+  const Duration retention = subscription.settings.retention;
+  if (retention > ctx.clock().since_start()) return;
+  const auto first = std::partition_point(messages_.begin(), messages_.end(), [&](const Message& message) {
+    return message.published <= ctx.clock() - retention;
+  });
+  for (const Offset offset : subscription.delivery.drop(first - messages_.begin())) {
+    const Message& message = message_at(offset);
+    ctx.record(kExpired, group, message.event.origin.operation, (ctx.clock() - message.published).nanoseconds(),
+               offset);
+  }
+}
+
+Instant HandoutTopic::due_of(Context& ctx, const Subscription& subscription) const {
+  const Offset oldest = subscription.settled_to();
+  const Duration retention = subscription.settings.retention;
+  if (oldest >= static_cast<Offset>(messages_.size()) || retention >= Instant::max() - message_at(oldest).published)
+    return subscription.delivery.due();
+  // A message that is out is dropped when it comes back.
+  return std::min(subscription.delivery.due(),
+                  std::max(message_at(oldest).published + retention, ctx.clock() + kBetweenDrops));
+}
+
+DeadLetters& HandoutTopic::dead_letters_to(Context& ctx, NodeId topic) {
+  const auto [found, is_first] = dead_letters_.try_emplace(topic, topic);
+  if (is_first) found->second.start(ctx, {});
+  return found->second;
+}
+
+// What was put aside is kept before the subscription that has passed it.
+void HandoutTopic::keep(Context& ctx) {
+  KeptDeadLetters letters;
+  for (const auto& [topic, one] : dead_letters_) letters[topic] = one.unsent();
+  if (!letters.empty()) ctx.storage().write(kDeadLetters, std::move(letters));
+  KeptSubscriptions kept;
+  for (const auto& [group, one] : subscriptions_) kept[group] = {one.settings, one.settled_to()};
+  ctx.storage().write(kSubscriptions, std::move(kept));
+  ctx.storage().discard(kNewSubscriptions, ctx.storage().length(kNewSubscriptions));
+}
+
+std::int64_t HandoutTopic::longest_backlog() {
+  for (const NodeId group : touched_) {
+    Subscription& subscription = subscriptions_.at(group);
+    backlogs_.erase(backlogs_.find(subscription.backlog));
+    subscription.backlog = *backlogs_.insert(subscription.delivery.backlog());
+  }
+  return backlogs_.empty() ? 0 : *backlogs_.rbegin();
+}
+
+void HandoutTopic::end_handler(Context& ctx) {
+  watch_memory(ctx, longest_backlog());
+  for (const NodeId group : touched_) {
+    Subscription& subscription = subscriptions_.at(group);
+    hand_out(ctx, subscription);
+    dues_.erase({subscription.due, group});
+    subscription.due = due_of(ctx, subscription);
+    if (subscription.due != Instant::max()) dues_.insert({subscription.due, group});
+  }
+  ctx.expose(kBacklog, longest_backlog());
+  touched_.clear();
+  if (syncing_ == 0 && !unsynced_.empty()) {
+    keep(ctx);
+    ctx.storage().sync();
+    syncing_ = unsynced_.size();
+  }
+  if (dues_.empty())
+    ctx.cancel_timer(std::exchange(due_timer_, {}));
+  else
+    ctx.reset_timer(due_timer_, kHandoutsDue, std::max(Duration(), dues_.begin()->first - ctx.clock()));
+}
+
+}  // namespace orrery

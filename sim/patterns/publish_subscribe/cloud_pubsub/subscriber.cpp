@@ -1,0 +1,236 @@
+#include "patterns/publish_subscribe/cloud_pubsub/subscriber.h"
+
+#include <algorithm>
+#include <limits>
+
+#include "patterns/publish_subscribe/broker_events.h"
+#include "patterns/publish_subscribe/handout_events.h"
+#include "patterns/publish_subscribe/poison.h"
+#include "services/protocol/service_events.h"
+#include "services/protocol/stretched.h"
+#include "services/protocol/timer_key.h"
+
+namespace orrery {
+
+using namespace pubsub;
+
+namespace {
+
+constexpr Name kStreamDue{"stream-due"};          // the stream to the topic is renewed
+constexpr Name kLeasesDue{"leases-due"};          // deadlines are extended
+constexpr Name kMessageWorked{"message-worked"};  // the work on a message is over
+constexpr Name kAcknowledgeDue{"acknowledge-due"};
+constexpr Duration kStreamRenewal = Duration::seconds(5);
+
+}  // namespace
+
+const Parameters Subscriber::parameters{
+    {"subscribes_to", ParameterType::group_name, "", "topic",
+     "the topic (RabbitMQ: an exchange of the type fanout; SQS: a topic of SNS)"},
+    {"subscription", ParameterType::choice, "shared", "shared|own",
+     "whether its instances share the messages, or each has all of them (RabbitMQ and SQS: one queue, or one for "
+     "each)"},
+    {"delivery", ParameterType::choice, "pull", "pull|push",
+     "whether it asks for messages, or the topic calls it with each (RabbitMQ: basic.consume, no calls; SQS: "
+     "ReceiveMessage, calls by SNS)"},
+    {"service_time", ParameterType::distribution, "1ms", "0ms..24h", "work on one message"},
+    {"workers", ParameterType::integer, "1", "1..100000", "messages that it works on at once"},
+    {"max_outstanding", ParameterType::integer, "1000", "1..1000000000",
+     "messages that it has and has not answered for, at most: flow control, of pull alone (Cloud Pub/Sub's libraries: "
+     "1000; RabbitMQ: prefetch count; SQS: MaxNumberOfMessages of each request)"},
+    {"ack_deadline", ParameterType::duration, "10s", "1ms..10min",
+     "after which a message without an answer is handed out again (Cloud Pub/Sub: 10s..600s; RabbitMQ: "
+     "consumer_timeout, "
+     "30min; SQS: visibility timeout, 30s)"},
+    {"extends", ParameterType::duration, "60min", "0ms..24h",
+     "how long it asks for more time for a message that it holds; 0ms: never (Cloud Pub/Sub's libraries: 60min; "
+     "RabbitMQ: "
+     "no such thing; SQS: ChangeMessageVisibility)"},
+    {"extension", ParameterType::choice, "deadline", "deadline|learned",
+     "for how much it asks at a time: the deadline once more, or as long as 99 of 100 of its past messages took (Cloud "
+     "Pub/Sub's libraries: learned)"},
+    {"extension_max", ParameterType::duration, "10min", "1ms..1h",
+     "for how much at a time at most, where that is learned"},
+    {"exactly_once", ParameterType::boolean, "false", "",
+     "of pull alone: whether an acknowledgement is confirmed when it is kept, after which the message never comes "
+     "again "
+     "(RabbitMQ: no such thing; SQS: FIFO queues)"},
+    {"retry_backoff", ParameterType::duration_range, "0ms..0ms", "0ms..10min",
+     "pause before a message that failed is handed out again, longer each time (Cloud Pub/Sub: none, or 10s..600s; "
+     "RabbitMQ: a queue with a message TTL in between; SQS: the rest of the visibility timeout)"},
+    {"max_attempts", ParameterType::integer, "0", "0..100",
+     "attempts after which a message is put aside as a dead letter; 0: never (Cloud Pub/Sub: 5..100; RabbitMQ: "
+     "delivery-limit; SQS: maxReceiveCount)"},
+    {"dead_letters_to", ParameterType::group_name, "none", "topic",
+     "the topic that gets dead letters, so that somebody can subscribe to them; none: they are put aside and nobody "
+     "has "
+     "them (Cloud Pub/Sub: dead-letter topic; RabbitMQ: dead-letter exchange; SQS: dead-letter queue)"},
+    {"retention", ParameterType::duration, "168h", "1ms..744h",
+     "how long a message is kept that nobody acknowledges (Cloud Pub/Sub: 7 days; RabbitMQ: message TTL; SQS: "
+     "MessageRetentionPeriod, 4 days)"},
+    {"ordering", ParameterType::boolean, "false", "",
+     "whether messages of one key come one after the other, in order (Cloud Pub/Sub: ordering keys; RabbitMQ: single "
+     "active consumer; SQS: MessageGroupId)"},
+    {"ack_after", ParameterType::duration, "0ms", "0ms..1h",
+     "how long an acknowledgement waits to be sent with others; a crash loses it (RabbitMQ: multiple; SQS: "
+     "DeleteMessageBatch)"},
+    {"connection_of", ParameterType::group_name, "none", "publisher",
+     "a publisher of the same program whose connection it uses; none: it has its own (RabbitMQ: a connection with a "
+     "channel for each)"},
+    {"poison", ParameterType::percent, "0%", "", "of the keys, how many have messages that it can never do"},
+};
+const std::vector<Field> Subscriber::fields{kHeld};
+const std::vector<DomainEvent> Subscriber::events{kSubscribed, kMessageBegun, kWorkFailed, service::kEffectApplied};
+const std::vector<std::string_view> Subscriber::orders{kSeek.text()};
+
+std::unique_ptr<Node> Subscriber::make(const ParameterValues& values) { return std::make_unique<Subscriber>(values); }
+
+std::string Subscriber::contradiction(const ParameterValues& values) {
+  if (values.integer("workers") > values.integer("max_outstanding"))
+    return "workers must not exceed max_outstanding, or some never have anything to do";
+  if (values.word("delivery") == "push" && values.boolean("exactly_once"))
+    return "exactly_once: only of messages that are pulled, not of those that are pushed";
+  if (!values.has("dead_letters_to")) return {};
+  if (values.integer("max_attempts") == 0) return "dead_letters_to: with max_attempts: 0 there are none";
+  if (values.word("dead_letters_to") == values.word("subscribes_to"))
+    return "dead_letters_to: they would come back to the subscriber that cannot do them";
+  return {};
+}
+
+Subscriber::Subscriber(const ParameterValues& values)
+    : values_(values),
+      service_time_(values.distribution("service_time")),
+      workers_(values.integer("workers")),
+      outstanding_max_(values.integer("max_outstanding")),
+      rules_{values.duration("ack_deadline"), values.duration_range("retry_backoff"), values.integer("max_attempts"),
+             values.boolean("ordering"), values.boolean("exactly_once")},
+      extends_(values.duration("extends")),
+      acknowledges_after_(values.duration("ack_after")),
+      poison_(values.number("poison")),
+      is_pushed_(values.word("delivery") == "push"),
+      learns_(values.word("extension") == "learned") {}
+
+void Subscriber::on_start(Context& ctx) {
+  topic_ = ctx.group(values_.word("subscribes_to")).front();
+  subscription_ = values_.word("subscription") == "own" ? ctx.self() : ctx.peers().front();
+  ctx.record(kSubscribed, topic_);
+  subscribe(ctx, true);
+  if (extends_ > Duration() && !is_pushed_) lease_timer_ = ctx.set_timer(kLeasesDue, rules_.deadline / 2);
+  show(ctx);
+}
+
+void Subscriber::on_restart(Context& ctx) { on_start(ctx); }
+
+void Subscriber::subscribe(Context& ctx, bool is_new) {
+  const NodeId dead_letters_to =
+      values_.has("dead_letters_to") ? ctx.group(values_.word("dead_letters_to")).front() : kNoNode;
+  ctx.send(topic_, Subscribe{subscription_, rules_, outstanding_max_, values_.duration("retention"), dead_letters_to,
+                             is_pushed_, is_new});
+  for (const auto& [number, acknowledge] : unconfirmed_) ctx.send(topic_, acknowledge);
+  stream_timer_ = ctx.set_timer(kStreamDue, kStreamRenewal);
+}
+
+void Subscriber::on_message(Context& ctx, const Envelope& envelope) {
+  match(
+      envelope,
+      [&](const Deliver& delivered) {
+        const std::uint32_t slot = held_.add(delivered);
+        slots_[slot] = ctx.clock();
+        waiting_.push_back(slot);
+        take_up(ctx);
+      },
+      [&](const Confirmed& confirmed) { unconfirmed_.erase(confirmed.receipt.number); });
+  show(ctx);
+}
+
+void Subscriber::on_order(Context& ctx, const Order& order) {
+  ctx.send(topic_, Seek{subscription_, Duration::nanoseconds(order.value)});
+}
+
+void Subscriber::on_timer(Context& ctx, TimerId timer) {
+  if (timer == stream_timer_) {
+    subscribe(ctx, false);
+  } else if (timer == lease_timer_) {
+    extend(ctx);
+  } else if (const auto slot = working_.take(table_key(timer))) {
+    on_worked(ctx, *slot);
+  } else if (const auto done = answering_.take(table_key(timer))) {
+    answer(ctx, *done, Acknowledge::Verdict::ack);
+  }
+  show(ctx);
+}
+
+void Subscriber::take_up(Context& ctx) {
+  for (auto next = waiting_.begin(); busy_ < workers_ && next != waiting_.end();) {
+    const std::uint32_t slot = *next;
+    if (rules_.keeps_order && !keys_at_work_.insert(held_[slot].event.key).second) {
+      ++next;
+      continue;
+    }
+    next = waiting_.erase(next);
+    ++busy_;
+    const Deliver& delivered = held_[slot];
+    const Origin& origin = delivered.event.origin;
+    ctx.record(kMessageBegun, origin.client, origin.operation, place_of(0, delivered.offset), index(origin.client));
+    const Duration time = service_time_.sample_duration(ctx.random(service::kServiceTimeDraws));
+    working_.set(table_key(ctx.set_timer(kMessageWorked, stretched(time, ctx.service_slowness()))), slot);
+  }
+}
+
+void Subscriber::on_worked(Context& ctx, std::uint32_t slot) {
+  --busy_;
+  const Deliver& delivered = held_[slot];
+  const StoredEvent& event = delivered.event;
+  keys_at_work_.erase(event.key);
+  if (is_poison(event.key, poison_)) {
+    ctx.record(kWorkFailed, event.origin.client, event.origin.operation, delivered.attempt, index(event.origin.client));
+    answer(ctx, slot, Acknowledge::Verdict::nack);
+  } else {
+    ctx.record(service::kEffectApplied, event.origin.client, event.origin.operation,
+               idempotency_key(event.effect, index(subscription_)), index(event.origin.client));
+    if (acknowledges_after_ == Duration())
+      answer(ctx, slot, Acknowledge::Verdict::ack);
+    else
+      answering_.set(table_key(ctx.set_timer(kAcknowledgeDue, acknowledges_after_)), slot);
+  }
+  take_up(ctx);
+}
+
+void Subscriber::answer(Context& ctx, std::uint32_t slot, Acknowledge::Verdict verdict) {
+  const Deliver delivered = held_.take(slot);
+  if (learns_) held_for_.add((ctx.clock() - slots_.at(slot)).nanoseconds());
+  slots_.erase(slot);
+  const Acknowledge acknowledge = answer_to(delivered, verdict);
+  if (rules_.is_exactly_once && verdict == Acknowledge::Verdict::ack)
+    unconfirmed_[delivered.receipt.number] = acknowledge;
+  ctx.send(topic_, acknowledge);
+}
+
+Acknowledge Subscriber::answer_to(const Deliver& delivered, Acknowledge::Verdict verdict) const {
+  return {.group = subscription_,
+          .receipt = delivered.receipt,
+          .offset = delivered.offset,
+          .attempt = delivered.attempt,
+          .verdict = verdict,
+          .shares_connection = values_.has("connection_of")};
+}
+
+Duration Subscriber::extension() const {
+  if (!learns_) return rules_.deadline;
+  return std::clamp(Duration::nanoseconds(held_for_.quantile(Quantile{99, 100})), rules_.deadline,
+                    std::max(rules_.deadline, values_.duration("extension_max")));
+}
+
+void Subscriber::extend(Context& ctx) {
+  lease_timer_ = ctx.set_timer(kLeasesDue, rules_.deadline / 2);
+  for (const auto& [slot, since] : slots_) {
+    if (ctx.clock() - since >= extends_) continue;
+    Acknowledge more_time = answer_to(held_[slot], Acknowledge::Verdict::extend);
+    more_time.deadline = extension();
+    ctx.send(topic_, more_time);
+  }
+}
+
+void Subscriber::show(Context& ctx) { ctx.expose(kHeld, static_cast<std::int64_t>(slots_.size())); }
+
+}  // namespace orrery

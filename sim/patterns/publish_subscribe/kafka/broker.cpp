@@ -1,0 +1,294 @@
+// What a broker is told by its controller: who leads which partition.
+#include "patterns/publish_subscribe/kafka/broker.h"
+
+#include <algorithm>
+#include <deque>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "core/check.h"
+#include "patterns/publish_subscribe/broker_events.h"
+#include "patterns/publish_subscribe/kafka/broker_names.h"
+#include "patterns/publish_subscribe/kafka/cluster_machine.h"
+#include "services/calls/call_events.h"
+
+namespace orrery {
+
+using namespace pubsub;
+
+namespace {
+
+constexpr Name kPartitionCount{"partition-count"};
+
+}  // namespace
+
+const Parameters Broker::parameters{
+    {"partitions", ParameterType::integer, "1", "1..998",
+     "into which the topic is divided; a key belongs to one of them (Kafka's num.partitions: 1)"},
+    {"copies", ParameterType::integer, "1", "1..16",
+     "of each partition, that of its leader included (Kafka's replication factor: 1)"},
+    {"min_in_sync", ParameterType::integer, "1", "1..16",
+     "copies that must be in sync for a message or a position to be committed (Kafka's min.insync.replicas: 1)"},
+    {"unclean_election", ParameterType::boolean, "false", "",
+     "whether a copy that lacks committed messages may lead where no other is left (Kafka: false)"},
+    {"lag_max", ParameterType::duration, "30s", "1ms..1h",
+     "how long a copy may be behind its leader and count as in sync (Kafka's replica.lag.time.max.ms: 30s)"},
+    {"heartbeat", ParameterType::duration, "2s", "1ms..1h",
+     "how often it tells the controller that it lives (Kafka: 2s)"},
+    {"session", ParameterType::duration, "9s", "1ms..1h",
+     "silence after which the controller takes a broker for dead (Kafka: 9s)"},
+    {"fetch_wait", ParameterType::duration, "500ms", "1ms..1h",
+     "how long a consumer's question waits for messages (Kafka's fetch.max.wait.ms: 500ms)"},
+    {"initial_delay", ParameterType::duration, "3s", "0ms..1h",
+     "how long a new consumer group waits for further members (Kafka's group.initial.rebalance.delay.ms: 3s)"},
+    {"retention", ParameterType::duration, "none", "1ms..8760h",
+     "how long messages are kept, whoever has read them; none: for ever (Kafka's retention.ms: 7 days)"},
+    {"flush", ParameterType::duration, "1s", "1ms..1h",
+     "how often what was written goes to the disk; a crash loses what came since"},
+};
+const std::vector<Field> Broker::fields{kBrokerRole, kPartitionsLed};
+const std::vector<DomainEvent> Broker::events = calls::events_with(
+    {kPartitionLed, kCoordinates, kMessageStored, kMessagesDeleted, kCommittedTo, kLogCut, kInSyncChanged,
+     kRebalanceBegan, kRebalanceEnded, kMemberEvicted, kCommitRefused, kOffsetCommitted, kTransactionReached,
+     kTransactionMarked, kProducerBegan, kTransactionCommitted, kTransactionAborted});
+const std::vector<std::string_view> Broker::orders{kAddPartitions.text()};
+
+std::unique_ptr<Node> Broker::make(const ParameterValues& values) { return std::make_unique<Broker>(values); }
+
+std::string Broker::contradiction(const ParameterValues& values) {
+  if (values.calls().size() > 1) return "a broker calls its controller alone";
+  if (values.integer("copies") > 1 && values.calls().empty())
+    return "copies: brokers that replicate need a controller: calls: { GROUP: { timeout: 500ms, balance: leader } }";
+  if (values.integer("min_in_sync") > values.integer("copies"))
+    return fmt::format("min_in_sync ({}) must not exceed copies ({}), or nothing is ever on all of them",
+                       values.integer("min_in_sync"), values.integer("copies"));
+  if (values.duration("heartbeat") >= values.duration("session"))
+    return "heartbeat must be shorter than session, or brokers that are well are taken for dead";
+  return {};
+}
+
+Broker::Broker(const ParameterValues& values)
+    : cluster_{0, static_cast<std::int32_t>(values.integer("partitions")),
+               static_cast<std::int32_t>(values.integer("copies")), values.duration("session"),
+               values.boolean("unclean_election")},
+      in_sync_min_(static_cast<std::int32_t>(values.integer("min_in_sync"))),
+      lag_max_(values.duration("lag_max")),
+      fetch_wait_(values.duration("fetch_wait")),
+      heartbeat_(values.duration("heartbeat")),
+      flush_(values.duration("flush")),
+      retention_(values.has("retention") ? values.duration("retention") : Duration::max()),
+      initial_delay_(values.duration("initial_delay")) {
+  if (!values.calls().empty())
+    controller_ = std::make_unique<Caller>(0, values.calls().front(), static_cast<CallOwner&>(*this));
+}
+
+void Broker::on_start(Context& ctx) {
+  brokers_ = ctx.peers();
+  self_ = static_cast<BrokerPlace>(ctx.position());
+  last_question_ = last_marker_ = ctx.clock().nanoseconds();
+  if (controller_) controller_->start(ctx);
+  const auto* grown = ctx.storage().read<std::int32_t>(kPartitionCount);
+  grow(ctx, grown == nullptr ? cluster_.partitions : *grown);
+  flush_timer_ = ctx.set_timer(kFlush, flush_);
+  if (controller_) on_heartbeat(ctx);
+  show(ctx);
+}
+
+void Broker::on_restart(Context& ctx) { on_start(ctx); }
+
+// New partitions begin with what the disk has kept of them. Without a controller each has one copy, whose broker leads
+// it.
+void Broker::grow(Context& ctx, std::int32_t partitions) {
+  const auto brokers = static_cast<std::int32_t>(brokers_.size());
+  while (this->partitions() < partitions) {
+    const std::int32_t n = this->partitions();
+    PartitionLog& log =
+        partitions_.emplace_back(Replica(self_, brokers, std::min(in_sync_min_, brokers))).replica.log();
+    for (std::size_t at = 0; at < ctx.storage().length(log_name(n)); ++at)
+      log.copy(ctx.storage().shared_entry<MessageBatch>(log_name(n), at));
+    const BrokerPlace first = replica_of(n, 0, brokers);
+    if (!controller_) adopt(ctx, n, {first, 1, BrokerSet::of(first)});
+  }
+}
+
+void Broker::on_order(Context& ctx, const Order& order) {
+  if (controller_) {
+    ask_controller(ctx, {ClusterMachine::kCreatePartitions}, {ClusterMachine::kCreatePartitions, 0, order.value});
+  } else {
+    grow(ctx, static_cast<std::int32_t>(order.value));
+    ctx.storage().write(kPartitionCount, partitions());
+  }
+  show(ctx);
+}
+
+bool Broker::has_copy(std::int32_t n) const {
+  const auto brokers = static_cast<std::int32_t>(brokers_.size());
+  for (std::int32_t nth = 0; nth < cluster_.replicas; ++nth)
+    if (replica_of(n, nth, brokers) == self_) return true;
+  return false;
+}
+
+void Broker::on_message(Context& ctx, const Envelope& envelope) {
+  const NodeId from = envelope.from();
+  match(
+      envelope,  //
+      [&](const Produce& produce) { on_produce(ctx, from, produce); },
+      [&](const FetchMessages& fetch) { on_fetch(ctx, from, fetch); },
+      [&](const CopyLog& request) { on_copy(ctx, from, request); },
+      [&](const CopiedLog& copied) { on_copied(ctx, copied); },
+      [&](const AskMetadata&) {
+        Metadata metadata;
+        for (const Partition& one : partitions_) metadata.partitions.push_back(one.replica.leadership());
+        ctx.send(from, std::move(metadata));
+      },
+      [&](const JoinGroup& join) { on_join(ctx, from, join); }, [&](const LeaveGroup& leave) { on_leave(ctx, leave); },
+      [&](const GroupHeartbeat& beat) { on_group_heartbeat(ctx, from, beat); },
+      [&](const CommitOffsets& commit) { on_commit(ctx, from, commit); },
+      [&](const TransactionRequest& request) { on_transaction_request(ctx, from, request); },
+      [&](const WriteMarker& marker) { on_write_marker(ctx, from, marker); },
+      [&](const MarkerWritten& written) { on_marker_written(ctx, written); },
+      [&](const Metadata& metadata) {
+        for (auto& [topic, view] : views_)
+          if (view.is_of(from)) view.on_metadata(ctx, metadata);
+        write_markers(ctx);
+      },
+      [&](const ServiceAnswer& answer) { controller_->on_answer(ctx, answer); });
+  show(ctx);
+}
+
+void Broker::on_timer(Context& ctx, TimerId timer) {
+  if (timer == heartbeat_timer_) {
+    on_heartbeat(ctx);
+  } else if (timer == flush_timer_) {
+    ctx.storage().sync();
+    flush_timer_ = ctx.set_timer(kFlush, flush_);
+    delete_old(ctx);
+  } else if (timer == readers_timer_) {
+    readers_timer_ = {};
+    for (std::int32_t n = 0; n < partitions(); ++n) answer_readers(ctx, n);
+    await_readers(ctx);
+  } else if (timer == groups_timer_) {
+    groups_timer_ = {};
+    settle_groups(ctx);
+  } else if (timer == markers_timer_) {
+    markers_timer_ = {};
+    look_after_markers(ctx);
+  } else if (timer == transactions_timer_) {
+    transactions_timer_ = {};
+    for (const Transaction* expired : transactions_.expire(ctx.clock())) keep(ctx, *expired, [](Context&, bool) {});
+    await_transactions(ctx);
+  } else if (std::none_of(views_.begin(), views_.end(),
+                          [&](auto& entry) { return entry.second.on_timer(ctx, timer); }) &&
+             controller_) {
+    controller_->on_timer(ctx, timer);
+  }
+  show(ctx);
+}
+
+// What was on its way is lost: a follower asks again.
+void Broker::on_reset(Context& ctx, NodeId peer) {
+  if (controller_) controller_->on_reset(ctx, peer);
+  for (std::int32_t n = kCoordination; n < partitions(); ++n) {
+    const BrokerPlace leader = partition(n).replica.leadership().leader;
+    if (leader != kNobody && brokers_[static_cast<std::size_t>(leader)] == peer) copy(ctx, n);
+  }
+  for (auto& [topic, view] : views_)
+    if (view.is_of(peer)) view.refresh(ctx);
+  if (std::erase_if(markers_, [&](const auto& entry) { return entry.second.leader == peer; }) > 0) write_markers(ctx);
+  show(ctx);
+}
+
+void Broker::on_heartbeat(Context& ctx) {
+  heartbeat_timer_ = ctx.set_timer(kBrokerHeartbeat, heartbeat_);
+  const Name what = is_registered_ ? ClusterMachine::kBeat : ClusterMachine::kRegister;
+  Operation operation{what, self_, ctx.clock().nanoseconds()};
+  if (!is_registered_) {
+    Cluster::Settings settings = cluster_;
+    settings.brokers = static_cast<std::int32_t>(brokers_.size());
+    operation.body = StoredValue::of(settings);
+  }
+  ask_controller(ctx, {what}, std::move(operation));
+  for (std::int32_t n = kCoordination; n < partitions(); ++n) {
+    ask_for_in_sync(ctx, n);
+    // Nobody tells a follower that its leader's answer was lost.
+    if (partition(n).asked + cluster_.session <= ctx.clock()) copy(ctx, n);
+  }
+}
+
+void Broker::ask_for_in_sync(Context& ctx, std::int32_t n) {
+  Replica& replica = partition(n).replica;
+  if (!controller_ || !has_copy(n)) return;
+  const auto wanted = replica.wanted_in_sync(ctx.clock(), lag_max_);
+  if (!wanted) return;
+  const Leadership asked{self_, replica.leadership().epoch, *wanted};
+  ask_controller(ctx, {ClusterMachine::kSetInSync, n}, {ClusterMachine::kSetInSync, n, asked.packed()});
+}
+
+void Broker::ask_controller(Context& ctx, const Question& question, Operation operation) {
+  const OperationNumber number = ++last_question_;
+  const auto ticket = static_cast<std::uint64_t>(number);
+  questions_[ticket] = question;
+  const Origin origin{ctx.self(), number, static_cast<OperationNumber>(questions_.begin()->first) - 1};
+  controller_->call(
+      ctx, {.origin = origin, .idempotency_key = idempotency_key(origin), .operation = std::move(operation)}, ticket);
+}
+
+void Broker::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) {
+  const Question question = questions_.extract(ticket).mapped();
+  if (question.what == ClusterMachine::kDescribe) {
+    if (end.is_ok)
+      adopt(ctx, question.partition, Leadership::unpacked(end.result.value));
+    else
+      cluster_version_ = -1;  // the next heartbeat leads here again
+    return;
+  }
+  const auto describe = [&](std::int32_t n) {
+    ask_controller(ctx, {ClusterMachine::kDescribe, n}, {ClusterMachine::kDescribe, n});
+  };
+  if (question.what == ClusterMachine::kSetInSync) {
+    partition(question.partition).replica.forget_wanted();
+    return describe(question.partition);
+  }
+  if (!end.is_ok) return;
+  is_registered_ = true;
+  if (std::exchange(cluster_version_, end.result.value) == end.result.value) return;
+  grow(ctx, ClusterMachine::Version::unpacked(end.result.value).partitions);
+  for (std::int32_t n = kCoordination; n < partitions(); ++n) describe(n);
+}
+
+// The only way in which a broker begins or ceases to lead a partition.
+void Broker::adopt(Context& ctx, std::int32_t n, const Leadership& leadership) {
+  Replica& replica = partition(n).replica;
+  const Leadership before = replica.leadership();
+  const bool has_led = replica.leads();
+  if (leadership == before || !replica.adopt(leadership, ctx.clock())) return;
+  if (!has_copy(n)) return;
+  const bool is_new = leadership.epoch != before.epoch || leadership.leader != before.leader;
+  if (has_led && is_new) end_leadership(ctx, n);
+  if (!replica.leads()) return is_new ? copy(ctx, n) : void();
+  if (is_new && n == kCoordination) {
+    ctx.record(kCoordinates, kNoNode, leadership.epoch);
+    recall_coordination(ctx);
+  } else if (is_new) {
+    ctx.record(kPartitionLed, kNoNode, n, leadership.epoch, replica.log().end());
+  }
+  if (leadership.in_sync != before.in_sync && n != kCoordination)
+    ctx.record(kInSyncChanged, kNoNode, n, leadership.in_sync.size());
+  on_committed(ctx, n);
+  answer_copiers(ctx, n);
+}
+
+void Broker::show(Context& ctx) {
+  std::int64_t led = 0;
+  bool lags = false;
+  for (std::int32_t n = kCoordination; n < partitions(); ++n) {
+    const Replica& replica = partition(n).replica;
+    if (replica.leads() && n != kCoordination) ++led;
+    lags = lags || (has_copy(n) && !replica.leadership().in_sync.contains(self_));
+  }
+  ctx.expose(kPartitionsLed, led);
+  ctx.expose(kBrokerRole, led > 0 ? kLeading : lags ? kLagging : kCopying);
+}
+
+}  // namespace orrery

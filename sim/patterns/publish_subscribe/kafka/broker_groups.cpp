@@ -1,0 +1,199 @@
+// Consumer groups at the broker that coordinates them: the leader of the partition that holds their positions.
+#include <algorithm>
+#include <utility>
+
+#include "patterns/publish_subscribe/broker_events.h"
+#include "patterns/publish_subscribe/kafka/broker.h"
+#include "patterns/publish_subscribe/kafka/broker_names.h"
+
+namespace orrery {
+
+using namespace pubsub;
+
+namespace {
+
+constexpr TopicId kTopic = 0;  // a broker has one
+
+GroupStatus status_of(GroupCoordinator::Answer answer) { return static_cast<GroupStatus>(answer); }
+
+MessageBatch about_group(NodeId group, std::vector<std::pair<std::int64_t, std::int64_t>> entries) {
+  std::vector<StoredEvent> messages;
+  for (const auto& [key, value] : entries)
+    messages.push_back({.what = {}, .key = key, .value = value, .origin = {.client = group}});
+  MessageBatch batch;
+  batch.count = static_cast<std::int32_t>(messages.size());
+  batch.messages = std::make_shared<const std::vector<StoredEvent>>(std::move(messages));
+  return batch;
+}
+
+}  // namespace
+
+bool Broker::may_commit(GroupCoordinator::Answer answer) const { return answer == GroupCoordinator::Answer::ok; }
+
+// A new coordinator knows what its log says, also of what is not committed yet: it will be.
+void Broker::recall_coordination(Context& ctx) {
+  positions_.clear();
+  generations_.clear();
+  transactions_.clear();
+  for (const BatchPtr& batch : partition(kCoordination).replica.log().batches_from(0))
+    for (const StoredEvent& entry : *batch->messages) {
+      if (entry.what == kTransactionEntry) {
+        const Transaction& transaction = *entry.body.as<Transaction>();
+        transactions_.recall(transaction, ctx.clock());
+        if (transaction.state == Transaction::State::committing) take_positions(transaction);
+      } else if (entry.key == kGenerationKey)
+        generations_[entry.origin.client] = static_cast<std::int32_t>(entry.value);
+      else
+        positions_[entry.origin.client][static_cast<std::int32_t>(entry.key)] = entry.value;
+    }
+  const Offset end = partition(kCoordination).replica.log().end();
+  for (const auto& [producer, transaction] : transactions_.all())
+    if (transaction.is_ending())
+      await(ctx, kCoordination, end, [this, id = producer](Context& later, bool is_kept) {
+        if (is_kept) end_transaction(later, id);
+      });
+  await_transactions(ctx);
+}
+
+void Broker::take_positions(const Transaction& transaction) {
+  if (!transaction.positions) return;
+  for (const CommitOffsets::Position& position : transaction.positions->positions)
+    positions_[transaction.positions->group][position.partition] = position.next;
+}
+
+bool Broker::coordinates(Context& ctx, NodeId member_node, MemberId member) {
+  if (leads(kCoordination)) return true;
+  ctx.send(member_node, GroupAnswer{member, GroupStatus::not_coordinator});
+  return false;
+}
+
+void Broker::on_join(Context& ctx, NodeId node, const JoinGroup& join) {
+  if (!coordinates(ctx, node, join.member)) return;
+  auto found = groups_.find(join.group);
+  if (found == groups_.end()) {
+    GroupCoordinator::Settings settings = join.settings;
+    settings.initial_delay = initial_delay_;
+    found = groups_.emplace(join.group, Group{GroupCoordinator(settings, generations_[join.group]), {}, {}, 0}).first;
+  }
+  Group& group = found->second;
+  // A cooperative member has not noticed that it was evicted: others may have worked on its partitions since.
+  if (!join.subscription.owned.empty() && !group.coordinator.has(join.member))
+    return ctx.send(node, GroupAnswer{join.member, GroupStatus::unknown_member});
+  const bool was_gathering = group.coordinator.is_gathering();
+  group.nodes[join.member] = node;
+  group.partitions = std::max(group.partitions, join.partitions);
+  const auto generation = group.coordinator.join(join.member, join.subscription, ctx.clock());
+  note_gathering(ctx, join.group, group, was_gathering);
+  if (generation)
+    tell(ctx, join.group, *generation, join.member);
+  else
+    ctx.send(node, GroupAnswer{join.member, GroupStatus::rebalancing});
+  settle_groups(ctx);
+}
+
+void Broker::note_gathering(Context& ctx, NodeId id, Group& group, bool was_gathering) {
+  if (was_gathering || !group.coordinator.is_gathering()) return;
+  group.gathering_since = ctx.clock();
+  ctx.record(kRebalanceBegan, id, group.coordinator.generation());
+}
+
+void Broker::on_leave(Context& ctx, const LeaveGroup& leave) {
+  const auto group = groups_.find(leave.group);
+  if (group == groups_.end()) return;
+  const bool was_gathering = group->second.coordinator.is_gathering();
+  group->second.coordinator.leave(leave.member, ctx.clock());
+  note_gathering(ctx, leave.group, group->second, was_gathering);
+  settle_groups(ctx);
+}
+
+void Broker::on_group_heartbeat(Context& ctx, NodeId node, const GroupHeartbeat& beat) {
+  if (!coordinates(ctx, node, beat.member)) return;
+  const auto group = groups_.find(beat.group);
+  const GroupStatus status =
+      group == groups_.end()
+          ? GroupStatus::unknown_member
+          : status_of(group->second.coordinator.heartbeat(beat.member, beat.generation, ctx.clock()));
+  ctx.send(node, GroupAnswer{beat.member, status});
+}
+
+GroupCoordinator::Answer Broker::judge(Context& ctx, NodeId node, const CommitOffsets& commit) {
+  const auto group = groups_.find(commit.group);
+  const auto answer = group == groups_.end() ? GroupCoordinator::Answer::unknown_member
+                                             : group->second.coordinator.may_commit(commit.member, commit.generation);
+  if (!may_commit(answer)) {
+    ctx.record(kCommitRefused, node, commit.generation,
+               group == groups_.end() ? 0 : group->second.coordinator.generation());
+    return answer;
+  }
+  for (const CommitOffsets::Position& position : commit.positions)
+    ctx.record(kOffsetCommitted, node, commit.generation, place_of(position.partition, position.next),
+               index(commit.group));
+  return GroupCoordinator::Answer::ok;
+}
+
+void Broker::on_commit(Context& ctx, NodeId node, const CommitOffsets& commit) {
+  if (!coordinates(ctx, node, commit.member)) return;
+  if (const auto answer = judge(ctx, node, commit); answer != GroupCoordinator::Answer::ok)
+    return ctx.send(node, CommittedOffsets{commit.member, commit.number, status_of(answer)});
+  std::vector<std::pair<std::int64_t, std::int64_t>> entries;
+  for (const CommitOffsets::Position& position : commit.positions)
+    entries.emplace_back(position.partition, position.next);
+  const auto appended = append(ctx, kCoordination, about_group(commit.group, std::move(entries)));
+  await(ctx, kCoordination, appended.last + 1, [this, node, commit](Context& later, bool is_committed) {
+    if (is_committed)
+      for (const CommitOffsets::Position& position : commit.positions)
+        positions_[commit.group][position.partition] = position.next;
+    later.send(node, CommittedOffsets{commit.member, commit.number,
+                                      is_committed ? GroupStatus::ok : GroupStatus::not_coordinator});
+  });
+}
+
+void Broker::settle_groups(Context& ctx) {
+  Instant due = Instant::max();
+  for (auto& [id, group] : groups_) {
+    const bool was_gathering = group.coordinator.is_gathering();
+    const std::int32_t before = group.coordinator.generation();
+    const auto generation = group.coordinator.settle(ctx.clock(), {{kTopic, std::max(group.partitions, partitions())}});
+    for (const MemberId member : group.coordinator.take_evicted()) {
+      const auto node = group.nodes.extract(member);
+      ctx.record(kMemberEvicted, node.empty() ? kNoNode : node.mapped(), before);
+    }
+    note_gathering(ctx, id, group, was_gathering);
+    if (generation) begin_generation(ctx, id, group, *generation);
+    due = std::min(due, group.coordinator.due());
+  }
+  if (due == Instant::max()) return ctx.cancel_timer(std::exchange(groups_timer_, {}));
+  ctx.reset_timer(groups_timer_, kGroupsDue, std::max(Duration::nanoseconds(1), due - ctx.clock()));
+}
+
+void Broker::begin_generation(Context& ctx, NodeId id, Group& group, const GroupCoordinator::Generation& generation) {
+  generations_[id] = generation.number;
+  append(ctx, kCoordination, about_group(id, {{kGenerationKey, generation.number}}));
+  ctx.record(kRebalanceEnded, id, generation.number, static_cast<std::int64_t>(generation.assignment.size()),
+             (ctx.clock() - group.gathering_since).nanoseconds());
+  tell(ctx, id, generation, std::nullopt);
+}
+
+// Members hear of a generation when it is committed, and so are all positions that were taken before it.
+void Broker::tell(Context& ctx, NodeId id, const GroupCoordinator::Generation& generation,
+                  std::optional<MemberId> only) {
+  const Offset end = partition(kCoordination).replica.log().end();
+  await(ctx, kCoordination, end, [this, id, generation, only](Context& later, bool is_committed) {
+    const auto group = groups_.find(id);
+    if (!is_committed || group == groups_.end()) return;
+    const auto& committed = positions_[id];
+    for (const auto& [member, partitions] : shared_out(generation.assignment)) {
+      const auto node = group->second.nodes.find(member);
+      if ((only && *only != member) || node == group->second.nodes.end()) continue;
+      JoinedGroup joined{member, generation.number, {}};
+      for (const TopicPartition one : partitions) {
+        const auto position = committed.find(one.partition);
+        joined.partitions.push_back(
+            {one.partition, position == committed.end() ? FetchMessages::kLatest : position->second});
+      }
+      later.send(node->second, std::move(joined));
+    }
+  });
+}
+
+}  // namespace orrery

@@ -1,0 +1,85 @@
+#include "patterns/publish_subscribe/kafka/cluster.h"
+
+#include <algorithm>
+
+namespace orrery::pubsub {
+
+Cluster::Cluster(const Settings& settings) : settings_(settings), heard_(static_cast<std::size_t>(settings.brokers)) {
+  grow(settings.partitions);
+}
+
+void Cluster::grow(std::int32_t partitions) {
+  while (this->partitions() < partitions) {
+    const std::int32_t partition = this->partitions();
+    BrokerSet& in_sync = partitions_.emplace_back().in_sync;
+    for (std::int32_t n = 0; n < settings_.replicas; ++n)
+      in_sync = in_sync | BrokerSet::of(replica_of(partition, n, settings_.brokers));
+    ++version_;
+    if (began_) elect(partition);
+  }
+}
+
+void Cluster::begin(BrokerPlace broker, Instant now) {
+  if (alive_.contains(broker)) fence(broker);
+  beat(broker, now);
+}
+
+void Cluster::beat(BrokerPlace broker, Instant now) {
+  now_ = std::max(now_, now);
+  if (!began_) began_ = now_;
+  heard_[static_cast<std::size_t>(broker)] = now_;
+  alive_ = alive_ | BrokerSet::of(broker);
+  for (std::int32_t partition = kCoordination; partition < partitions(); ++partition)
+    if (leadership(partition).leader == kNobody) elect(partition);
+  for (BrokerPlace other = 0; other < settings_.brokers; ++other)
+    if (alive_.contains(other) && now_ - heard_[static_cast<std::size_t>(other)] > settings_.session) fence(other);
+}
+
+void Cluster::fence(BrokerPlace broker) {
+  alive_ = alive_ - BrokerSet::of(broker);
+  for (std::int32_t partition = kCoordination; partition < partitions(); ++partition) {
+    Leadership now = leadership(partition);
+    if (now.in_sync != BrokerSet::of(broker)) now.in_sync = now.in_sync - BrokerSet::of(broker);
+    const bool was_leader = now.leader == broker;
+    if (was_leader) now.leader = kNobody;
+    if (now == leadership(partition)) continue;
+    change(partition, now);
+    if (was_leader) elect(partition);
+  }
+}
+
+// The first in the order of the replicas that is in sync and alive. At the start the others wait for the preferred one.
+void Cluster::elect(std::int32_t partition) {
+  Leadership next = leadership(partition);
+  const bool is_first = next.epoch == 0;
+  if (is_first && !alive_.contains(replica_of(partition, 0, settings_.brokers)) && now_ - *began_ <= settings_.session)
+    return;
+  const auto choose = [&](BrokerSet among) {
+    for (std::int32_t n = 0; n < settings_.replicas && next.leader == kNobody; ++n)
+      if (const BrokerPlace broker = replica_of(partition, n, settings_.brokers); among.contains(broker))
+        next.leader = broker;
+  };
+  choose(next.in_sync & alive_);
+  if (next.leader == kNobody && settings_.allows_unclean) {
+    choose(alive_);
+    next.in_sync = next.leader == kNobody ? next.in_sync : BrokerSet::of(next.leader);
+  }
+  if (next.leader == kNobody) return;
+  ++next.epoch;
+  change(partition, next);
+}
+
+void Cluster::change(std::int32_t partition, const Leadership& to) {
+  partitions_[static_cast<std::size_t>(partition - kCoordination)] = to;
+  ++version_;
+}
+
+bool Cluster::set_in_sync(std::int32_t partition, std::int32_t epoch, BrokerSet in_sync) {
+  Leadership next = leadership(partition);
+  if (next.epoch != epoch || next.leader == kNobody) return false;
+  next.in_sync = (in_sync & alive_) | BrokerSet::of(next.leader);
+  if (next != leadership(partition)) change(partition, next);
+  return true;
+}
+
+}  // namespace orrery::pubsub

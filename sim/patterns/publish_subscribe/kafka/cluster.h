@@ -1,0 +1,62 @@
+// What the controller of a group of brokers decides, as a machine that a replicated log feeds: who is alive, who leads
+// each partition, and who is in sync with it. After Kafka's KRaft controller (KIP-500, KIP-497, KIP-631).
+//
+//   broker   fenced --heartbeat--> alive --silent for the session--> fenced
+//
+// A broker that is fenced, or comes back from a crash, leads nothing: the next of the partition's in-sync replicas
+// does, with an epoch higher by one. The last one that is in sync stays so, and its partition waits for it, unless an
+// unclean election may choose a replica that lacks committed records.
+//
+// Deviation: time is what the brokers' heartbeats say of their clocks, since a machine that a log feeds has none.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "core/time.h"
+#include "patterns/publish_subscribe/kafka/leadership.h"
+
+namespace orrery::pubsub {
+
+class Cluster {
+ public:
+  struct Settings {
+    std::int32_t brokers = 3;
+    std::int32_t partitions = 1;  // of the topic; there is another for what brokers coordinate
+    std::int32_t replicas = 3;
+    Duration session = Duration::seconds(9);  // broker.session.timeout.ms
+    bool allows_unclean = false;              // unclean.leader.election.enable
+  };
+  explicit Cluster(const Settings& settings);
+
+  // A broker begins, with what its disk has kept: it may lack the end of its logs.
+  void begin(BrokerPlace broker, Instant now);
+  void beat(BrokerPlace broker, Instant now);
+  // The leader of that epoch says who is in sync. False where it leads no more.
+  bool set_in_sync(std::int32_t partition, std::int32_t epoch, BrokerSet in_sync);
+  // The topic has so many partitions from now on, or more where it had more.
+  void grow(std::int32_t partitions);
+
+  const Leadership& leadership(std::int32_t partition) const {
+    return partitions_[static_cast<std::size_t>(partition - kCoordination)];
+  }
+  std::int32_t partitions() const { return static_cast<std::int32_t>(partitions_.size()) + kCoordination; }
+  std::int64_t version() const { return version_; }  // rises with every change of a leadership
+
+ private:
+  void note(BrokerPlace broker, Instant now);
+  void fence(BrokerPlace broker);
+  void elect(std::int32_t partition);
+  void change(std::int32_t partition, const Leadership& to);
+
+  Settings settings_;
+  std::vector<Leadership> partitions_;  // from kCoordination on
+  std::vector<Instant> heard_;          // by broker
+  BrokerSet alive_;
+  Instant now_;                   // the latest that a heartbeat said
+  std::optional<Instant> began_;  // when the first broker was heard
+  std::int64_t version_ = 0;
+};
+
+}  // namespace orrery::pubsub

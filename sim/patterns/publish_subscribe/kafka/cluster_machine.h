@@ -1,0 +1,47 @@
+// The controller's decisions as a machine that a replicated log feeds: brokers call it, and it tells each who leads
+// what.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "patterns/publish_subscribe/kafka/cluster.h"
+#include "services/data/state_machine.h"
+
+namespace orrery::pubsub {
+
+class ClusterMachine final : public StateMachine {
+ public:
+  // What all but `describe_partition` answer: it changes with every leadership, and with the number of partitions.
+  struct Version {
+    std::int64_t version = 0;
+    std::int32_t partitions = 0;
+    constexpr std::int64_t packed() const { return version << 16 | partitions; }
+    static constexpr Version unpacked(std::int64_t value) {
+      return {value >> 16, static_cast<std::int32_t>(value & 0xffff)};
+    }
+  };
+  // A broker begins. key: its place, value: its clock, body: Cluster::Settings, of which the first counts.
+  static constexpr Name kRegister{"register_broker"};
+  static constexpr Name kBeat{"broker_heartbeat"};  // as register_broker, without a body
+  // key: partition, value: Leadership::packed of the leader that asks, with the brokers that are to be in sync.
+  static constexpr Name kSetInSync{"alter_partition"};
+  static constexpr Name kCreatePartitions{"create_partitions"};  // value: how many the topic has from now on
+  static constexpr Name kDescribe{"describe_partition"};         // key: partition; answers its Leadership::packed
+
+  bool is_read(Name operation) const override { return operation == kDescribe; }
+  Result read(const Operation& operation) const override;
+  Result decide(const Operation& operation, std::vector<StoredEvent>& events) const override;
+  void evolve(const StoredEvent& event) override;
+  std::int64_t digest() const override;
+  // All of it: who leads a partition depends on who is alive, so that no part stands for itself.
+  Part part(const KeyTest& is_wanted = nullptr) const override;
+  void join(const StoredValue& part) override { cluster_ = *part.as<std::optional<Cluster>>(); }
+  void drop(const KeyTest& is_gone = nullptr) override;
+
+ private:
+  std::optional<Cluster> cluster_;  // nothing before the first broker
+};
+
+}  // namespace orrery::pubsub

@@ -1,0 +1,136 @@
+// How a consumer joins its group, learns its partitions and says how far it is.
+#include <algorithm>
+#include <utility>
+
+#include "patterns/publish_subscribe/broker_events.h"
+#include "patterns/publish_subscribe/kafka/consumer.h"
+#include "patterns/publish_subscribe/kafka/consumer_names.h"
+
+namespace orrery {
+
+using namespace pubsub;
+
+namespace {
+
+constexpr TopicId kOnlyTopic = 0;  // a broker has one topic
+
+}  // namespace
+
+// Only between two batches. An eager member gives all its partitions up before it asks for new ones; a cooperative one
+// goes on with them meanwhile.
+void Consumer::join(Context& ctx) {
+  if (view_.coordinator() == kNoNode) return view_.refresh(ctx);
+  // A repeated request may come too late for this generation: a new reason to join waits for the next.
+  if (std::exchange(membership_, Membership::joining) != Membership::joining) must_join_ = false;
+  if (!is_cooperative_) give_up_partitions(ctx);
+  GroupMember subscription{.topics = {kOnlyTopic}, .instance = {}, .generation = generation_};
+  if (values_.boolean("static_members")) subscription.instance = static_cast<std::int64_t>(ctx.position());
+  for (const auto& [partition, owned] : owned_) subscription.owned.insert({kOnlyTopic, partition});
+  was_answered_ = false;
+  ctx.send(view_.coordinator(),
+           JoinGroup{group_, member_, std::move(subscription), group_settings_, view_.partitions()});
+}
+
+void Consumer::give_up_partitions(Context& ctx) {
+  for (const auto& [partition, owned] : std::exchange(owned_, {}))
+    ctx.record(kPartitionGivenUp, kNoNode, partition, generation_);
+}
+
+// The coordinator goes on without this member: its partitions have other owners, or will have.
+void Consumer::lose_membership(Context& ctx) {
+  give_up_partitions(ctx);
+  membership_ = Membership::outside;
+  must_join_ = true;
+}
+
+void Consumer::on_group_timer(Context& ctx) {
+  group_timer_ = ctx.set_timer(kGroupHeartbeat, heartbeat_);
+  const Instant now = ctx.clock();
+  for (auto& [partition, owned] : owned_) {
+    if (owned.question == 0 || owned.asked + request_timeout_ > now) continue;
+    owned.question = 0;
+    view_.refresh(ctx);
+  }
+  // A coordinator that has forgotten the member may have lost its commit, too. New metadata repeats the commit.
+  if (!was_answered_ || (committing_ && membership_ == Membership::outside)) view_.refresh(ctx);
+  if (membership_ == Membership::outside) return poll(ctx);
+  if (commit_every_ > Duration()) poll(ctx);
+  if (membership_ == Membership::member && is_working_ && polled_ + poll_interval_max_ <= now) {
+    ctx.record(kStayedTooLong, kNoNode, static_cast<std::int64_t>(batch_.size()));
+    if (view_.coordinator() != kNoNode) ctx.send(view_.coordinator(), LeaveGroup{group_, member_});
+    return lose_membership(ctx);
+  }
+  was_answered_ = false;
+  if (membership_ == Membership::member && view_.coordinator() != kNoNode)
+    ctx.send(view_.coordinator(), GroupHeartbeat{group_, member_, generation_});
+}
+
+void Consumer::on_group_answer(Context& ctx, const GroupAnswer& answer) {
+  if (answer.member != member_) return;
+  was_answered_ = true;
+  if (answer.status == GroupStatus::not_coordinator) return view_.refresh(ctx);
+  const bool is_evicted = answer.status == GroupStatus::unknown_member && !owned_.empty();
+  if ((membership_ != Membership::member && !is_evicted) || answer.status == GroupStatus::ok) return;
+  if (answer.status == GroupStatus::rebalancing)
+    must_join_ = true;
+  else
+    lose_membership(ctx);
+  poll(ctx);
+}
+
+void Consumer::on_joined(Context& ctx, NodeId coordinator, const JoinedGroup& joined) {
+  if (joined.member != member_ || membership_ != Membership::joining || joined.generation <= generation_) return;
+  membership_ = Membership::member;
+  generation_ = joined.generation;
+  std::map<std::int32_t, Owned> before = std::exchange(owned_, {});
+  for (const JoinedGroup::Owned& one : joined.partitions) {
+    Owned& owned = owned_[one.partition];
+    if (auto kept = before.extract(one.partition); !kept.empty()) {
+      owned = std::move(kept.mapped());
+    } else {
+      const bool begins_at_start = one.committed == FetchMessages::kLatest && values_.word("from") == "earliest";
+      owned.position = owned.fetched = begins_at_start ? 0 : one.committed;
+    }
+    // What it keeps it may be working on: it goes on from the first message that is not done.
+    Offset from = owned.position;
+    for (const std::deque<Work>* undone : {&published_, &batch_})
+      for (const Work& work : *undone)
+        if (work.partition == one.partition) from = std::min(from, work.message.offset);
+    ctx.record(kPartitionTaken, coordinator, one.partition, generation_, from);
+  }
+  // What it has given up is handed out in a further rebalance (KIP-429).
+  for (const auto& [partition, owned] : before) ctx.record(kPartitionGivenUp, kNoNode, partition, generation_);
+  if (!before.empty()) must_join_ = true;
+  fetch_all(ctx);
+  poll(ctx);
+}
+
+void Consumer::commit(Context& ctx) {
+  if (to_commit_.empty()) return poll(ctx);
+  if (!published_.empty() && !commits_with_results() && !commits_first()) return;  // until it is known that they are
+  if (commits_with_results() && committing_) return;
+  committing_ = ++last_number_;
+  CommitOffsets commit{group_, member_, generation_, *committing_, {}};
+  for (const auto& [partition, next] : to_commit_) commit.positions.push_back({partition, next});
+  if (commits_with_results()) return producer_->commit(ctx, std::move(commit));
+  if (view_.coordinator() == kNoNode) return view_.refresh(ctx);
+  ctx.send(view_.coordinator(), std::move(commit));
+}
+
+void Consumer::on_committed(Context& ctx, const CommittedOffsets& committed) {
+  if (committing_ != committed.number) return;
+  if (committed.status == GroupStatus::not_coordinator) return view_.refresh(ctx);
+  committing_.reset();
+  to_commit_.clear();
+  committed_ = ctx.clock();
+  if (committed.status != GroupStatus::ok) {
+    // Others have its partitions by now: what it has not begun is theirs.
+    batch_.clear();
+    if (membership_ == Membership::member) lose_membership(ctx);
+    return poll(ctx);
+  }
+  if (commits_first()) return begin_next(ctx);
+  poll(ctx);
+}
+
+}  // namespace orrery

@@ -1,0 +1,125 @@
+#include "patterns/publish_subscribe/kafka/partition_log.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/check.h"
+
+namespace orrery::pubsub {
+
+PartitionLog::Appended PartitionLog::append(MessageBatch batch, std::int32_t leader_epoch, Instant now) {
+  const ProducerStates::Verdict verdict = producers_.judge(batch);
+  if (verdict.status == AppendStatus::duplicate)
+    return {verdict.status, verdict.first, verdict.first + batch.count - 1};
+  if (verdict.status != AppendStatus::ok) return {verdict.status};
+  batch.first = end();
+  batch.leader_epoch = leader_epoch;
+  batch.written = now;
+  const Appended appended{AppendStatus::ok, batch.first, batch.end() - 1};
+  add(std::make_shared<const MessageBatch>(std::move(batch)));
+  return appended;
+}
+
+void PartitionLog::copy(BatchPtr batch) {
+  ORRERY_CHECK(batch->first == end(), "a batch that follows the last");
+  add(std::move(batch));
+}
+
+void PartitionLog::add(BatchPtr added) {
+  const MessageBatch& batch = *added;
+  const bool begins = batch.kind == MessageBatch::Kind::transactional &&
+                      std::none_of(transactions_.begin() + static_cast<std::ptrdiff_t>(settled_), transactions_.end(),
+                                   [&](const Transaction& known) {
+                                     return known.producer == batch.producer.id && known.marker == kOpen;
+                                   });
+  if (begins) transactions_.push_back({batch.producer.id, batch.first});
+  if (const auto ended = producers_.add(batch))
+    for (Transaction& known : transactions_)
+      if (known.first == *ended) {
+        known.marker = batch.first;
+        known.is_aborted = batch.kind == MessageBatch::Kind::abort;
+      }
+  batches_.push_back(std::move(added));
+}
+
+void PartitionLog::truncate(Offset end) {
+  std::vector<BatchPtr> kept = std::move(batches_);
+  while (!kept.empty() && kept.back()->end() > end) kept.pop_back();
+  batches_.clear();
+  transactions_.clear();
+  settled_ = 0;
+  producers_.clear();
+  for (BatchPtr& batch : kept) add(std::move(batch));
+  high_watermark_ = std::min(high_watermark_, this->end());
+  deleted_ = std::min(deleted_, batches_.size());
+}
+
+void PartitionLog::delete_before(Instant written) {
+  while (deleted_ < batches_.size() && batches_[deleted_]->written < written &&
+         batches_[deleted_]->end() <= high_watermark_)
+    ++deleted_;
+}
+
+void PartitionLog::raise_high_watermark(Offset to) {
+  high_watermark_ = std::max(high_watermark_, std::min(to, end()));
+  while (settled_ < transactions_.size() && transactions_[settled_].marker < high_watermark_) ++settled_;
+}
+
+Offset PartitionLog::last_stable_offset() const {
+  for (std::size_t n = settled_; n < transactions_.size(); ++n)
+    if (transactions_[n].marker >= high_watermark_) return std::min(transactions_[n].first, high_watermark_);
+  return high_watermark_;
+}
+
+PartitionLog::EpochEnd PartitionLog::end_of_epoch(std::int32_t epoch) const {
+  const auto later = std::partition_point(batches_.begin(), batches_.end(),
+                                          [&](const BatchPtr& batch) { return batch->leader_epoch <= epoch; });
+  if (later == batches_.begin()) return {};
+  return {(*std::prev(later))->leader_epoch, (*std::prev(later))->end()};
+}
+
+std::size_t PartitionLog::position_of(Offset offset) const {
+  const auto found = std::partition_point(batches_.begin(), batches_.end(),
+                                          [&](const BatchPtr& batch) { return batch->end() <= offset; });
+  return static_cast<std::size_t>(found - batches_.begin());
+}
+
+std::vector<BatchPtr> PartitionLog::batches_from(Offset from, std::int64_t records_max) const {
+  std::vector<BatchPtr> found;
+  std::int64_t records = 0;
+  for (std::size_t n = position_of(from); n < batches_.size(); ++n) {
+    records += batches_[n]->count;
+    if (records > records_max && !found.empty()) break;
+    found.push_back(batches_[n]);
+  }
+  return found;
+}
+
+bool PartitionLog::is_aborted(const MessageBatch& batch) const {
+  if (batch.kind != MessageBatch::Kind::transactional) return false;
+  return std::any_of(transactions_.begin(), transactions_.end(), [&](const Transaction& known) {
+    return known.is_aborted && known.producer == batch.producer.id && known.first <= batch.first &&
+           batch.first < known.marker;
+  });
+}
+
+PartitionLog::Read PartitionLog::read(Offset from, Isolation isolation, std::int64_t records_max) const {
+  const bool hides_aborted = isolation == Isolation::read_committed;
+  const Offset limit = hides_aborted ? last_stable_offset() : high_watermark_;
+  Read read{{}, from};
+  for (std::size_t n = position_of(from); n < batches_.size() && batches_[n]->first < limit; ++n) {
+    const MessageBatch& batch = *batches_[n];
+    const bool is_hidden = batch.is_marker() || (hides_aborted && is_aborted(batch));
+    for (Offset offset = std::max(from, batch.first); offset < std::min(batch.end(), limit); ++offset) {
+      if (!is_hidden) {
+        if (static_cast<std::int64_t>(read.records.size()) == records_max) return read;
+        const auto place = static_cast<std::size_t>(offset - batch.first);
+        read.records.push_back({offset, batch.messages == nullptr ? nullptr : &(*batch.messages)[place]});
+      }
+      read.next = offset + 1;
+    }
+  }
+  return read;
+}
+
+}  // namespace orrery::pubsub

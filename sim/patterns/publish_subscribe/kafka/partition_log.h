@@ -1,0 +1,94 @@
+// The log of one partition at one replica: a leader appends what publishers send, followers copy it batch by batch and
+// cut off what the leader of a later epoch does not have. Consumers see it up to the high watermark, which every
+// in-sync replica has; with read_committed only up to the first transaction that is open.
+//
+// Deviation from Kafka: the replica itself leaves out aborted records; there the consumer does, by a list that comes
+// with what it has fetched.
+#pragma once
+
+#include <cstdint>
+#include <limits>
+#include <vector>
+
+#include "patterns/publish_subscribe/kafka/producer_states.h"
+#include "patterns/publish_subscribe/message_batch.h"
+
+namespace orrery::pubsub {
+
+enum class Isolation : std::uint8_t { read_uncommitted, read_committed };
+
+class PartitionLog {
+ public:
+  struct Appended {
+    AppendStatus status = AppendStatus::ok;
+    Offset first = 0, last = 0;  // of what is ok or a duplicate
+  };
+  // At the leader; it sets the batch's offset. `now` is the leader's clock.
+  Appended append(MessageBatch batch, std::int32_t leader_epoch, Instant now);
+  // At a follower: the next batch of the leader's log.
+  void copy(BatchPtr batch);
+  // Drops every batch that does not end at or before `end`; the high watermark falls to the new end where it was above.
+  void truncate(Offset end);
+
+  Offset end() const { return batches_.empty() ? 0 : batches_.back()->end(); }
+  // What lies before it was deleted: readers do not get it any more.
+  Offset begin() const { return deleted_ == batches_.size() ? end() : batches_[deleted_]->first; }
+  // Deletes committed batches that were written before that.
+  void delete_before(Instant written);
+  Offset high_watermark() const { return high_watermark_; }
+  // Of transactions that are open, or whose end is above the high watermark, the first begins here at the earliest.
+  Offset last_stable_offset() const;
+  // Never lowers it, and never goes beyond the end.
+  void raise_high_watermark(Offset to);
+
+  // Where the log of a replica whose last batch has this leader epoch may agree with this one at most: the end of that
+  // epoch here (KIP-101).
+  struct EpochEnd {
+    std::int32_t epoch = -1;  // the latest here that is not later than the one asked for
+    Offset end = 0;
+  };
+  EpochEnd end_of_epoch(std::int32_t epoch) const;
+  const BatchPtr& batch(std::size_t position) const { return batches_[position]; }
+  std::size_t batches() const { return batches_.size(); }
+  std::int32_t latest_epoch() const { return batches_.empty() ? -1 : batches_.back()->leader_epoch; }
+
+  // The batches from the one that holds `from` on, at most `records_max` records but at least one batch.
+  std::vector<BatchPtr> batches_from(Offset from, std::int64_t records_max = std::numeric_limits<Offset>::max()) const;
+
+  struct Record {
+    Offset offset = 0;
+    const StoredEvent* message = nullptr;  // nullptr where the batch came without messages
+  };
+  struct Read {
+    std::vector<Record> records;
+    Offset next = 0;  // from where to go on; beyond the last record where markers or aborted ones follow it
+  };
+  // What a consumer sees from `from` on, at most `records_max` records.
+  Read read(Offset from, Isolation isolation, std::int64_t records_max = std::numeric_limits<Offset>::max()) const;
+
+  // Whether the producer has a transaction open here.
+  bool has_open(std::int64_t producer) const { return producers_.has_open(producer); }
+  void expire_producers(Instant now, Duration after) { producers_.expire(now, after); }
+
+ private:
+  struct Transaction {
+    std::int64_t producer = 0;
+    Offset first = 0;
+    Offset marker = kOpen;
+    bool is_aborted = false;
+  };
+  static constexpr Offset kOpen = std::numeric_limits<Offset>::max();
+
+  void add(BatchPtr batch);
+  std::size_t position_of(Offset offset) const;  // of the batch that holds it, or the number of batches
+  bool is_aborted(const MessageBatch& batch) const;
+
+  std::vector<BatchPtr> batches_;          // those included that were deleted, for copies that lack them
+  std::size_t deleted_ = 0;                // so many of them, from the first on
+  std::vector<Transaction> transactions_;  // by their first offset
+  std::size_t settled_ = 0;                // transactions before this one end below the high watermark
+  Offset high_watermark_ = 0;
+  ProducerStates producers_;
+};
+
+}  // namespace orrery::pubsub

@@ -1,0 +1,303 @@
+#include "patterns/publish_subscribe/kafka/producer.h"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+#include "patterns/publish_subscribe/kafka/partitioner.h"
+#include "services/clients/client_events.h"
+
+namespace orrery::pubsub {
+namespace {
+
+constexpr Name kProducerDue{"producer-due"};
+
+Acks acks_of(const std::string& word) {
+  if (word == "none") return Acks::none;
+  return word == "leader" ? Acks::leader : Acks::all;
+}
+
+}  // namespace
+
+const std::vector<Parameter> Producer::parameters{
+    {"acks", ParameterType::choice, "all", "none|leader|all",
+     "what a message must have reached before it counts as published: nothing, the leader's log, or every copy that is "
+     "in sync (Kafka's acks 0, 1 and all)"},
+    {"idempotent", ParameterType::boolean, "true", "",
+     "with acks: all, batches are numbered, so that none is stored twice or out of order (Kafka: true)"},
+    {"linger", ParameterType::duration, "5ms", "0ms..1h", "how long a batch waits for more messages (Kafka: 5ms)"},
+    {"batch_size", ParameterType::size, "16KiB", "1B..1GiB", "a batch that is as large is sent at once (Kafka: 16KiB)"},
+    {"message_size", ParameterType::size, "128B", "1B..1GiB", "of a message, headers included"},
+    {"in_flight", ParameterType::integer, "5", "1..1000",
+     "batches of one partition that may be on their way at once; five at most where it is idempotent "
+     "(Kafka's max.in.flight.requests.per.connection: 5)"},
+    {"request_timeout", ParameterType::duration, "30s", "1ms..1h", "for the answer to one attempt (Kafka: 30s)"},
+    {"delivery_timeout", ParameterType::duration, "120s", "1ms..24h",
+     "after which a message is given up, whatever was tried (Kafka: 120s)"},
+    {"retry_backoff", ParameterType::duration_range, "100ms..1s", "0ms..1h",
+     "pause before an attempt is repeated, longer each time (Kafka: 100ms..1s)"},
+};
+
+Producer::Producer(const ParameterValues& values, Duration age_max, ProducerOwner& owner)
+    : acks_(acks_of(values.word("acks"))),
+      is_idempotent_(acks_ == Acks::all && values.boolean("idempotent")),
+      linger_(values.duration("linger")),
+      request_timeout_(values.duration("request_timeout")),
+      delivery_timeout_(values.duration("delivery_timeout")),
+      batch_size_(values.size("batch_size")),
+      message_size_(values.size("message_size")),
+      in_flight_max_(values.integer("in_flight")),
+      retry_{std::numeric_limits<std::int64_t>::max(), values.duration_range("retry_backoff"), Jitter::equal},
+      owner_(owner),
+      view_(request_timeout_, age_max) {}
+
+// Deviation: Kafka's brokers give out the ids. Here a node's lives are told apart by its clock.
+void Producer::start(Context& ctx, std::span<const NodeId> brokers, TopicView* coordinators) {
+  id_ = producer_id(ctx.self(), transactions_ ? 0 : ctx.clock().nanoseconds() / 1'000'000 + 1);
+  last_number_ = ctx.clock().nanoseconds();
+  view_.start(ctx, brokers);
+  if (transactions_) transactions_->start(ctx, coordinators == nullptr ? view_ : *coordinators);
+}
+
+void Producer::commit(Context& ctx, std::optional<CommitOffsets> positions) {
+  is_closed_ = true;
+  positions_ = std::move(positions);
+  for (Partition& one : partitions_)
+    if (!one.batches.empty()) one.batches.back().ready = std::min(one.batches.back().ready, ctx.clock());
+  work(ctx);
+}
+
+// Nothing of the transaction will be seen; the coordinator hears of it as the producer begins anew.
+void Producer::abort(Context& ctx, TransactionClient::Outcome outcome) {
+  for (Partition& one : partitions_) one = {};
+  waiting_.clear();
+  is_closed_ = is_committing_ = false;
+  owner_.on_transaction_ended(ctx, outcome);
+}
+
+void Producer::publish(Context& ctx, const StoredEvent& message) {
+  if (is_closed_)
+    later_.push_back(message);
+  else if (partitions_.empty())
+    waiting_.push_back(message);
+  else
+    place(ctx, message);
+  work(ctx);
+}
+
+void Producer::place(Context& ctx, const StoredEvent& message) {
+  const std::int32_t n = partition_of(message.key, view_.partitions());
+  std::deque<Batch>& batches = partitions_[static_cast<std::size_t>(n)].batches;
+  const Instant now = ctx.clock();
+  const bool is_open = !batches.empty() && batches.back().attempts == 0 && batches.back().ready > now;
+  if (!is_open) {
+    batches.emplace_back();
+    batches.back().ordinal = partitions_[static_cast<std::size_t>(n)].made++;
+    batches.back().ready = now + linger_;
+    batches.back().expires = now + delivery_timeout_;
+  }
+  Batch& batch = batches.back();
+  batch.messages.push_back(message);
+  if (static_cast<Bytes>(batch.messages.size() + 1) * message_size_ > batch_size_) batch.ready = now;
+}
+
+bool Producer::on_message(Context& ctx, const Envelope& envelope) {
+  return match(
+      envelope, [&](const Produced& produced) { on_produced(ctx, produced); },
+      [&](const Metadata& metadata) {
+        view_.on_metadata(ctx, metadata);
+        partitions_.resize(static_cast<std::size_t>(view_.partitions()));
+        place_waiting(ctx);
+        on_coordinators(ctx);
+        work(ctx);
+      },
+      [&](const TransactionAnswer& answer) {
+        const auto outcome = transactions_->on_answer(ctx, answer);
+        if (outcome == TransactionClient::Outcome::committed) {
+          is_closed_ = is_committing_ = false;
+          owner_.on_transaction_ended(ctx, outcome);
+        } else if (outcome != TransactionClient::Outcome::nothing) {
+          abort(ctx, outcome);
+        }
+        place_waiting(ctx);
+        work(ctx);
+      });
+}
+
+bool Producer::on_timer(Context& ctx, TimerId timer) {
+  if (view_.on_timer(ctx, timer) || (transactions_ && transactions_->on_timer(ctx, timer))) return true;
+  if (timer != timer_) return false;
+  timer_ = {};
+  work(ctx);
+  return true;
+}
+
+void Producer::on_reset(Context& ctx, NodeId peer) {
+  for (Partition& one : partitions_)
+    for (Batch& batch : one.batches)
+      if (batch.number != 0 && batch.asked == peer) fail(ctx, batch);
+  if (transactions_) transactions_->ask_again(ctx, peer);
+  work(ctx);
+}
+
+void Producer::work(Context& ctx) {
+  const Instant now = ctx.clock();
+  for (std::int32_t n = 0; n < static_cast<std::int32_t>(partitions_.size()); ++n) {
+    std::deque<Batch>& batches = partitions_[static_cast<std::size_t>(n)].batches;
+    while (!batches.empty() && batches.front().expires <= now)
+      end(ctx, n, 0, batches.front().attempts > 0 ? Outcome::info : Outcome::failed);
+    for (Batch& batch : batches) {
+      if (batch.attempts == 0) break;
+      if (batch.number != 0 && batch.late <= now) fail(ctx, batch);
+    }
+  }
+  if (transactions_) work_on_transaction(ctx);
+  for (std::int32_t n = 0; n < static_cast<std::int32_t>(partitions_.size()); ++n) send_ready(ctx, n);
+  await(ctx);
+}
+
+void Producer::work_on_transaction(Context& ctx) {
+  if (std::ranges::any_of(partitions_, &Partition::needs_epoch)) {
+    transactions_->give_up(ctx);
+    abort(ctx, TransactionClient::Outcome::aborted);
+    place_waiting(ctx);
+  }
+  if (!transactions_->is_open()) return;
+  for (Partition& one : partitions_)
+    if (one.epoch != transactions_->id().epoch) begin_epoch(one, transactions_->id().epoch);
+  const bool is_published =
+      waiting_.empty() && std::ranges::all_of(partitions_, [](const Partition& one) { return one.batches.empty(); });
+  if (is_closed_ && !is_committing_ && is_published) {
+    is_committing_ = true;
+    transactions_->commit(ctx, std::exchange(positions_, std::nullopt));
+  }
+}
+
+void Producer::place_waiting(Context& ctx) {
+  if (partitions_.empty()) return;
+  for (const StoredEvent& message : std::exchange(waiting_, {})) place(ctx, message);
+  if (is_closed_) return;
+  for (const StoredEvent& message : std::exchange(later_, {})) place(ctx, message);
+}
+
+void Producer::begin_epoch(Partition& partition, std::int32_t epoch) {
+  partition.needs_epoch = false;
+  partition.epoch = epoch;
+  partition.next_sequence = 0;
+  for (Batch& batch : partition.batches) batch.records.sequence = -1;
+}
+
+// In the order of the partition: what waits for a pause holds up those behind it, but not those that are on their way.
+void Producer::send_ready(Context& ctx, std::int32_t n) {
+  Partition& partition = partitions_[static_cast<std::size_t>(n)];
+  std::deque<Batch>& batches = partition.batches;
+  if (partition.needs_epoch) {
+    if (std::ranges::any_of(batches, [](const Batch& batch) { return batch.number != 0; })) return;
+    begin_epoch(partition, partition.epoch + 1);
+  }
+  std::int64_t under_way = 0;
+  for (std::size_t at = 0; at < batches.size() && under_way < in_flight_max_; ++at) {
+    Batch& batch = batches[at];
+    if (batch.number == 0) {
+      if (batch.ready > ctx.clock()) return;
+      // The leader must still recognise the oldest batch, should that be sent again.
+      if (is_idempotent_ &&
+          std::cmp_greater_equal(batch.ordinal - batches.front().ordinal, ProducerStates::kBatchesKept))
+        return;
+      if (view_.leader_of(n) == kNoNode) return view_.refresh(ctx);
+      if (transactions_ && !transactions_->covers(ctx, n)) return;
+      send(ctx, n, batch);
+      if (acks_ == Acks::none) {
+        end(ctx, n, at--, Outcome::ok);
+        continue;
+      }
+    }
+    ++under_way;
+  }
+}
+
+void Producer::send(Context& ctx, std::int32_t n, Batch& batch) {
+  Partition& partition = partitions_[static_cast<std::size_t>(n)];
+  MessageBatch& records = batch.records;
+  if (records.messages == nullptr) {
+    records.count = static_cast<std::int32_t>(batch.messages.size());
+    records.size = message_size_ * static_cast<Bytes>(batch.messages.size());
+    records.messages = std::make_shared<const std::vector<StoredEvent>>(batch.messages);
+    if (transactions_) records.kind = MessageBatch::Kind::transactional;
+  }
+  if (is_idempotent_ && records.sequence < 0) {
+    records.producer = {id_, partition.epoch};
+    records.sequence = partition.next_sequence;
+    const std::int32_t last = records.last_sequence();
+    partition.next_sequence = last == std::numeric_limits<std::int32_t>::max() ? 0 : last + 1;
+  }
+  batch.number = ++last_number_;
+  batch.asked = view_.leader_of(n);
+  batch.late = ctx.clock() + request_timeout_;
+  if (++batch.attempts > 1)
+    for (const StoredEvent& message : batch.messages)
+      ctx.record(client::kRetried, batch.asked, message.origin.operation, batch.attempts);
+  ctx.send(batch.asked, Produce{batch.number, n, acks_, records, kDefaultWireSize + records.size});
+}
+
+void Producer::on_produced(Context& ctx, const Produced& produced) {
+  for (std::int32_t n = 0; n < static_cast<std::int32_t>(partitions_.size()); ++n) {
+    std::deque<Batch>& batches = partitions_[static_cast<std::size_t>(n)].batches;
+    const auto found = std::find_if(batches.begin(), batches.end(),
+                                    [&](const Batch& batch) { return batch.number == produced.number; });
+    if (found == batches.end()) continue;
+    const auto place = static_cast<std::size_t>(found - batches.begin());
+    if (produced.status == BrokerStatus::ok) {
+      end(ctx, n, place, Outcome::ok);
+    } else {
+      // A gap that no batch on its way can close: the leader lacks what was acknowledged or given up.
+      if (produced.status == BrokerStatus::fenced || (produced.status == BrokerStatus::out_of_order && place == 0))
+        partitions_[static_cast<std::size_t>(n)].needs_epoch = true;
+      fail(ctx, *found);
+    }
+    return work(ctx);
+  }
+}
+
+void Producer::fail(Context& ctx, Batch& batch) {
+  batch.number = 0;
+  batch.ready = ctx.clock() + batch.backoff.next(retry_, ctx.random(client::kBackoffDraws));
+  view_.refresh(ctx);
+}
+
+void Producer::end(Context& ctx, std::int32_t n, std::size_t place, Outcome outcome) {
+  std::deque<Batch>& batches = partitions_[static_cast<std::size_t>(n)].batches;
+  const Batch batch = std::move(batches[place]);
+  batches.erase(batches.begin() + static_cast<std::ptrdiff_t>(place));
+  if (outcome != Outcome::ok && transactions_) partitions_[static_cast<std::size_t>(n)].needs_epoch = true;
+  for (const StoredEvent& message : batch.messages) {
+    if (outcome != Outcome::ok)
+      ctx.record(client::kGaveUp, batch.asked, message.origin.operation, batch.attempts,
+                 outcome == Outcome::info ? 1 : 0);
+    if (!transactions_) owner_.on_published(ctx, message.origin.operation, outcome);
+  }
+}
+
+// One timer for whatever is due first; of each partition that is among the batches that were sent and the one behind
+// them.
+void Producer::await(Context& ctx) {
+  Instant due = Instant::max();
+  for (const Partition& one : partitions_) {
+    if (!one.batches.empty()) due = std::min(due, one.batches.front().expires);
+    for (const Batch& batch : one.batches) {
+      if (batch.number != 0) {
+        due = std::min(due, batch.late);
+        continue;
+      }
+      // What is ready and was not sent waits for an answer, not for the time.
+      if (batch.ready > ctx.clock()) due = std::min(due, batch.ready);
+      if (batch.attempts == 0) break;
+    }
+  }
+  if (due == Instant::max()) return ctx.cancel_timer(std::exchange(timer_, {}));
+  if (timer_ != TimerId{} && timer_due_ == due) return;
+  timer_due_ = due;
+  ctx.reset_timer(timer_, kProducerDue, std::max(Duration(), due - ctx.clock()));
+}
+
+}  // namespace orrery::pubsub

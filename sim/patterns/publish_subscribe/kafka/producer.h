@@ -1,0 +1,123 @@
+// Sends messages to a topic in batches: a component of whoever publishes. After Kafka's producer (KIP-98, KIP-360).
+//
+//   collecting --linger over, or full--> waiting --sent--> in flight --acknowledged--> published
+//                                           ^                 | refused, or no answer in time
+//                                           +----- pause -----+
+//   older than the delivery timeout: given up
+//
+// An idempotent producer numbers its batches, so that the broker stores none twice and none before its predecessor.
+// Without that a batch that is sent again may come twice, or after later ones. Where the leader lacks a batch
+// that was given up or acknowledged, the numbers of that partition begin anew under the next epoch.
+//
+// With transactions nothing counts as published before commit(): what was published since the last one is then seen as
+// a whole, or, where any of it fails, not at all.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/context.h"
+#include "core/parameters.h"
+#include "patterns/publish_subscribe/kafka/broker_messages.h"
+#include "patterns/publish_subscribe/kafka/topic_view.h"
+#include "patterns/publish_subscribe/kafka/transaction_client.h"
+#include "services/calls/retry.h"
+
+namespace orrery::pubsub {
+
+class ProducerOwner {
+ public:
+  // Once for each message, unless it belongs to a transaction. It publishes nothing before it returns.
+  virtual void on_published(Context& ctx, OperationNumber operation, Outcome outcome) = 0;
+  // What was published up to commit(), or so far, is seen by readers of committed messages, or never will be.
+  virtual void on_transaction_ended(Context&, TransactionClient::Outcome) {}
+
+ protected:
+  ~ProducerOwner() = default;
+};
+
+class Producer {
+ public:
+  // Those of the nodes that hold one.
+  static const std::vector<Parameter> parameters;
+
+  // `values` has them. `age_max`: of what it knows of the topic.
+  Producer(const ParameterValues& values, Duration age_max, ProducerOwner& owner);
+  // To be called before start(): `topic` is the group of the brokers, `timeout` what a transaction may take.
+  void use_transactions(const std::string& topic, Duration timeout) {
+    transactions_.emplace(topic, timeout, request_timeout_);
+  }
+
+  // `coordinators`: of its transactions, where they are not those of the topic.
+  void start(Context& ctx, std::span<const NodeId> brokers, TopicView* coordinators = nullptr);
+  void publish(Context& ctx, const StoredEvent& message);
+  // Ends the transaction as soon as all of it is published; what comes meanwhile belongs to the next.
+  void commit(Context& ctx, std::optional<CommitOffsets> positions);
+  // Who coordinates has changed.
+  void on_coordinators(Context& ctx) {
+    if (transactions_) transactions_->ask_again(ctx, kNoNode);
+  }
+
+  bool on_message(Context& ctx, const Envelope& envelope);
+  bool on_timer(Context& ctx, TimerId timer);
+  void on_reset(Context& ctx, NodeId peer);
+
+ private:
+  struct Batch {
+    MessageBatch records;
+    std::vector<StoredEvent> messages;
+    std::int64_t number = 0;   // of the attempt that is in flight; 0: none is
+    std::int64_t ordinal = 0;  // among all batches of its partition
+    std::int32_t attempts = 0;
+    NodeId asked = kNoNode;
+    Instant ready;    // to be sent from then on: the linger or the pause is over
+    Instant late;     // of what is in flight: when no answer is expected any more
+    Instant expires;  // given up
+    Backoff backoff;
+  };
+  struct Partition {
+    std::deque<Batch> batches;
+    std::int64_t made = 0;  // batches so far
+    std::int32_t epoch = 0, next_sequence = 0;
+    bool needs_epoch = false;  // as soon as nothing is in flight; a transaction is aborted for it
+  };
+
+  void place(Context& ctx, const StoredEvent& message);
+  void place_waiting(Context& ctx);
+  void send_ready(Context& ctx, std::int32_t n);
+  void send(Context& ctx, std::int32_t n, Batch& batch);
+  void on_produced(Context& ctx, const Produced& produced);
+  void fail(Context& ctx, Batch& batch);
+  void end(Context& ctx, std::int32_t n, std::size_t place, Outcome outcome);
+  void work_on_transaction(Context& ctx);
+  static void begin_epoch(Partition& partition, std::int32_t epoch);
+  void abort(Context& ctx, TransactionClient::Outcome outcome);
+  void work(Context& ctx);
+  void await(Context& ctx);
+
+  const Acks acks_;
+  const bool is_idempotent_;
+  const Duration linger_, request_timeout_, delivery_timeout_;
+  const Bytes batch_size_, message_size_;
+  const std::int64_t in_flight_max_;
+  const RetryPolicy retry_;
+  ProducerOwner& owner_;
+
+  TopicView view_;
+  std::int64_t id_ = 0;
+  std::deque<StoredEvent> waiting_;  // until the partitions are known
+  std::deque<StoredEvent> later_;    // of the next transaction
+  std::optional<TransactionClient> transactions_;
+  bool is_closed_ = false;      // commit() was called
+  bool is_committing_ = false;  // and all is published
+  std::optional<CommitOffsets> positions_;
+  std::vector<Partition> partitions_;
+  std::int64_t last_number_ = 0;
+  TimerId timer_;
+  Instant timer_due_;
+};
+
+}  // namespace orrery::pubsub

@@ -1,0 +1,186 @@
+#include "patterns/publish_subscribe/mqtt/mqtt_broker.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "patterns/publish_subscribe/broker_events.h"
+#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
+
+namespace orrery {
+
+using namespace pubsub;
+
+namespace {
+
+constexpr Name kSessionsDue{"sessions-due"};  // a connection has been silent for too long, or a session or will is due
+
+// Section 3.1.2.10: one and a half times the keep-alive; 0 turns it off.
+Instant silent_until(Instant heard, Duration keep_alive) {
+  return keep_alive == Duration() ? Instant::max() : heard + keep_alive * 3 / 2;
+}
+
+}  // namespace
+
+const Parameters MqttBroker::parameters{
+    {"max_queued", ParameterType::integer, "1000", "0..1000000000",
+     "messages of QoS 1 and 2 that wait for a client, those under way not counted; what comes when so many do is "
+     "dropped (Mosquitto's max_queued_messages: 1000)"},
+};
+const std::vector<DomainEvent> MqttBroker::events{kMessageStored,   kQueued,    kNotQueued,     kSentOn,
+                                                  kClientConnected, kTakenOver, kConnectionLost};
+
+std::unique_ptr<Node> MqttBroker::make(const ParameterValues& values) { return std::make_unique<MqttBroker>(values); }
+
+void MqttBroker::on_message(Context& ctx, const Envelope& envelope) {
+  const NodeId from = envelope.from();
+  const auto known = [&](const auto& packet, const auto& act) {
+    if (const auto client = client_of(ctx, from, packet.connection))
+      act(*client);
+    else
+      ctx.send(from, MqttDisconnect{packet.connection});
+  };
+  match(
+      envelope,  //
+      [&](const MqttConnect& connect) { on_connect(ctx, from, connect); },
+      [&](const MqttPublish& publish) { known(publish, [&](ClientId client) { on_publish(ctx, client, publish); }); },
+      [&](const MqttAck& ack) { known(ack, [&](ClientId client) { on_ack(ctx, client, ack); }); },
+      [&](const MqttSubscribe& subscribe) {
+        known(subscribe, [&](ClientId client) {
+          MqttPackets packets;
+          sessions_.subscribe(client, subscribe.filter, subscribe.options, packets);
+          ctx.send(from, MqttAck{subscribe.connection, MqttAck::Kind::suback, 0});
+          send(ctx, packets);
+        });
+      },
+      [&](const MqttPing& ping) { known(ping, [&](ClientId) { ctx.send(from, MqttPong{ping.connection}); }); });
+  await(ctx);
+}
+
+std::optional<ClientId> MqttBroker::client_of(Context& ctx, NodeId node, std::int64_t connection) {
+  const auto client = clients_.find(node);
+  if (client == clients_.end()) return {};
+  const auto found = connections_.find(client->second);
+  if (found == connections_.end() || found->second.node != node || found->second.number != connection) return {};
+  found->second.heard = ctx.clock();
+  return client->second;
+}
+
+void MqttBroker::on_connect(Context& ctx, NodeId node, const MqttConnect& connect) {
+  const auto former = connections_.find(connect.client);
+  if (former != connections_.end()) {
+    const Connection ended = former->second;
+    connections_.erase(former);
+    if (ended.node != node) {
+      ctx.record(kTakenOver, ended.node, 0, connect.client);
+      ctx.send(ended.node, MqttDisconnect{ended.number, true});
+    }
+  }
+  MqttPackets packets;
+  const auto connected = sessions_.connect(connect.client, connect.how, ctx.clock(), packets);
+  connections_[connect.client] = {node, connect.connection, connect.keep_alive, ctx.clock()};
+  watch(ctx, silent_until(ctx.clock(), connect.keep_alive));
+  clients_[node] = connect.client;
+  nodes_[connect.client] = node;
+  ctx.record(kClientConnected, node, connected.session_present ? 1 : 0, connect.client);
+  ctx.send(node, MqttConnack{connect.connection, connected.session_present});
+  send(ctx, packets);
+}
+
+void MqttBroker::on_publish(Context& ctx, ClientId client, const MqttPublish& publish) {
+  const Origin& origin = publish.publication->message.origin;
+  if (!publish.is_duplicate)
+    ctx.record(kMessageStored, origin.client, origin.operation, place_of(0, published_++), index(origin.client));
+  MqttPackets packets;
+  sessions_.publish(client, publish.id, *publish.publication, packets);
+  if (publish.qos > 0) {
+    const auto kind = publish.qos == 1 ? MqttAck::Kind::puback : MqttAck::Kind::pubrec;
+    ctx.send(connections_.at(client).node, MqttAck{publish.connection, kind, publish.id});
+  }
+  send(ctx, packets);
+}
+
+void MqttBroker::on_ack(Context& ctx, ClientId client, const MqttAck& ack) {
+  MqttPackets packets;
+  if (ack.kind == MqttAck::Kind::pubrel) {
+    sessions_.release(client, ack.id, packets);
+    ctx.send(connections_.at(client).node, MqttAck{ack.connection, MqttAck::Kind::pubcomp, ack.id});
+  } else {
+    using Ack = MqttSessions::Ack;
+    sessions_.acknowledge(client,
+                          ack.kind == MqttAck::Kind::puback   ? Ack::puback
+                          : ack.kind == MqttAck::Kind::pubrec ? Ack::pubrec
+                                                              : Ack::pubcomp,
+                          ack.id, packets);
+  }
+  send(ctx, packets);
+}
+
+void MqttBroker::note_queued(Context& ctx) {
+  for (const auto& [client, qos, publication, is_dropped] : sessions_.take_given())
+    if (const Origin& origin = publication->message.origin; origin.operation != 0)
+      ctx.record(is_dropped ? kNotQueued : kQueued, nodes_.at(client), origin.operation, qos, client);
+}
+
+void MqttBroker::send(Context& ctx, const MqttPackets& packets) {
+  note_queued(ctx);
+  for (const MqttPacket& packet : packets) {
+    const auto found = connections_.find(packet.to);
+    if (found == connections_.end() || (packet.is_duplicate && !sends_again())) continue;
+    const auto& [node, number, keep_alive, heard] = found->second;
+    if (packet.kind == MqttPacket::Kind::pubrel) {
+      ctx.send(node, MqttAck{number, MqttAck::Kind::pubrel, packet.id});
+      continue;
+    }
+    if (const OperationNumber operation = packet.publication->message.origin.operation; operation != 0)
+      ctx.record(kSentOn, node, operation, packet.qos, packet.is_duplicate ? 1 : 0);
+    ctx.send(node,
+             MqttPublish{number, packet.id, packet.qos, packet.is_duplicate, packet.is_retained, packet.publication});
+  }
+}
+
+void MqttBroker::lose(Context& ctx, ClientId client) {
+  const auto connection = connections_.extract(client);
+  ctx.record(kConnectionLost, connection.mapped().node);
+  MqttPackets packets;
+  sessions_.lose(client, ctx.clock(), packets);
+  send(ctx, packets);
+  watch(ctx, sessions_.next_due());
+}
+
+void MqttBroker::on_reset(Context& ctx, NodeId peer) {
+  std::vector<ClientId> ended;
+  for (const auto& [client, connection] : connections_)
+    if (connection.node == peer) ended.push_back(client);
+  for (const ClientId client : ended) lose(ctx, client);
+  await(ctx);
+}
+
+void MqttBroker::on_timer(Context& ctx, TimerId timer) {
+  if (timer != timer_) return;
+  timer_ = {};
+  std::vector<ClientId> silent;
+  for (const auto& [client, connection] : connections_)
+    if (silent_until(connection.heard, connection.keep_alive) <= ctx.clock()) silent.push_back(client);
+  for (const ClientId client : silent) lose(ctx, client);
+  MqttPackets packets;
+  sessions_.pass_time(ctx.clock(), packets);
+  send(ctx, packets);
+  await(ctx);
+}
+
+// Every packet moves a deadline: the timer stays where it is, and looks again when it fires.
+void MqttBroker::await(Context& ctx) {
+  if (timer_ != TimerId{}) return;
+  Instant due = sessions_.next_due();
+  for (const auto& [client, connection] : connections_)
+    due = std::min(due, silent_until(connection.heard, connection.keep_alive));
+  watch(ctx, due);
+}
+
+void MqttBroker::watch(Context& ctx, Instant due) {
+  if (due == Instant::max() || (timer_ != TimerId{} && timer_due_ <= due)) return;
+  timer_due_ = due;
+  ctx.reset_timer(timer_, kSessionsDue, std::max(Duration::nanoseconds(1), due - ctx.clock()));
+}
+
+}  // namespace orrery

@@ -1,0 +1,120 @@
+#include "patterns/registry.h"
+
+#include <algorithm>
+#include <map>
+#include <vector>
+
+#include "core/check.h"
+#include "kit/measure_traffic.h"
+
+namespace orrery {
+
+namespace {
+
+template <class Row>
+void append(std::vector<Row>& all, std::span<const Row> more) {
+  all.insert(all.end(), more.begin(), more.end());
+}
+
+}  // namespace
+
+const Pattern* find_pattern(std::string_view name) {
+  for (const Pattern* pattern : patterns())
+    if (pattern->name == name) return pattern;
+  return nullptr;
+}
+
+std::span<const NodeKind> node_kinds() {
+  static const std::vector<NodeKind> kinds = [] {
+    std::vector<NodeKind> all;
+    for (const Pattern* pattern : patterns()) append(all, pattern->kinds);
+    return all;
+  }();
+  return kinds;
+}
+
+const NodeKind* find_node_kind(std::string_view name) {
+  for (const NodeKind& kind : node_kinds())
+    if (kind.name == name) return &kind;
+  return nullptr;
+}
+
+std::vector<std::unique_ptr<Checker>> make_checkers(const NodeKind& kind, const CheckedGroup& group) {
+  std::vector<std::unique_ptr<Checker>> checkers;
+  if (kind.make_checkers) checkers = kind.make_checkers(group);
+  for (const Pattern* pattern : patterns()) {
+    if (pattern->make_checkers == nullptr) continue;
+    for (auto& checker : pattern->make_checkers(group)) checkers.push_back(std::move(checker));
+  }
+  return checkers;
+}
+
+std::span<const FaultVerb> fault_verbs() {
+  static const std::vector<FaultVerb> verbs = [] {
+    std::vector<FaultVerb> all;
+    append(all, general_verbs());
+    for (const Pattern* pattern : patterns()) append(all, pattern->orders);
+    return all;
+  }();
+  return verbs;
+}
+
+const FaultVerb* find_fault_verb(std::string_view name) {
+  for (const FaultVerb& verb : fault_verbs())
+    if (verb.name.text() == name) return &verb;
+  return nullptr;
+}
+
+const DomainEvent* find_event(NameId event) {
+  static const std::map<NameId, const DomainEvent*> events = [] {
+    std::map<NameId, const DomainEvent*> all;
+    for (const NodeKind& kind : node_kinds())
+      for (const DomainEvent& one : kind.events) all.emplace(one.id(), &one);
+    return all;
+  }();
+  const auto found = events.find(event);
+  return found == events.end() ? nullptr : found->second;
+}
+
+const MessageType* find_message(NameId message) {
+  static const std::map<NameId, const MessageType*> messages = [] {
+    std::map<NameId, const MessageType*> all;
+    for (const NodeKind& kind : node_kinds())
+      for (const MessageType* one : kind.messages) all.emplace(one->name.id(), one);
+    return all;
+  }();
+  const auto found = messages.find(message);
+  return found == messages.end() ? nullptr : found->second;
+}
+
+std::span<const MetricFamily* const> metric_families() {
+  static const std::vector<const MetricFamily*> families = [] {
+    std::vector<const MetricFamily*> all;
+    for (const Pattern* pattern : patterns()) all.insert(all.end(), pattern->metrics.begin(), pattern->metrics.end());
+    all.push_back(&traffic_metrics);
+    return all;
+  }();
+  return families;
+}
+
+std::vector<const Metric*> metrics() {
+  std::vector<const Metric*> all;
+  for (const MetricFamily* family : metric_families())
+    for (const Metric& metric : family->metrics) all.push_back(&metric);
+  return all;
+}
+
+const Metric* find_metric(std::string_view name) {
+  for (const Metric* metric : metrics())
+    if (metric->name == name) return metric;
+  return nullptr;
+}
+
+const MetricFamily& family_of(const Metric& metric) {
+  for (const MetricFamily* family : metric_families())
+    for (const Metric& one : family->metrics)
+      if (&one == &metric) return *family;
+  check_failed("a metric that a pattern declares", __FILE__, __LINE__);
+}
+
+}  // namespace orrery

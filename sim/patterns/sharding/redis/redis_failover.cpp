@@ -1,0 +1,229 @@
+// How the nodes of a Redis Cluster watch one another, and how a replica takes its master's place: the Redis Cluster
+// specification, "Fault Tolerance".
+#include <algorithm>
+
+#include "patterns/sharding/redis/redis_shard.h"
+#include "patterns/sharding/sharding_events.h"
+
+namespace orrery {
+
+using namespace sharding;
+
+namespace {
+
+constexpr Name kCampaignAgain{"failover_delay"}, kCampaignDraws{"failover-delay"};
+constexpr Duration kSyncTimeout = Duration::seconds(60);  // repl-timeout
+
+// The keys of a slot that is lost by gossip are left where they are.
+std::int64_t no_keys(std::int64_t /*slot*/) { return 0; }
+
+}  // namespace
+
+std::vector<std::int32_t> RedisShard::masters() const {
+  std::set<std::int32_t> owners;
+  for (std::int64_t slot = 0; slot < keyspace_.pieces; ++slot) owners.insert(slots_->owner(slot));
+  return {owners.begin(), owners.end()};
+}
+
+// clusterCron: pings whoever was not heard for half of the node timeout, and looks who has failed.
+void RedisShard::tick(Context& ctx) {
+  if (!slots_) return;
+  const Instant now = ctx.clock();
+  if (health_.has_failed(master_)) on_failed(ctx, master_);
+  if (syncing_since_ && now - *syncing_since_ >= kSyncTimeout) ask_for_sync(ctx);
+  const std::vector<std::int32_t> owners = masters();
+  std::size_t heard = 0;
+  bool is_covered = true, hears_replicas = true;
+  for (std::int32_t node = 0; node < static_cast<std::int32_t>(peers_.size()); ++node) {
+    if (node == number_) continue;
+    const auto [pinged, is_first] = pinged_.try_emplace(node, now);
+    if (is_first || now - pinged->second >= node_timeout_ / 2) {
+      pinged->second = now;
+      health_.ping(node, now);
+      ctx.send(node_of(node), make_beat(ctx, false));
+    }
+    if (shard_of(node) == shard_of(number_) && health_.is_suspected(node, now)) hears_replicas = false;
+    if (health_.agree(node, owners, now) && health_.fail(node, now)) {
+      ctx.record(kFailureAgreed, node_of(node));
+      for (const NodeId peer : peers_)
+        if (peer != self_ && is_master()) ctx.send(peer, ClusterFail{node});
+      on_failed(ctx, node);
+    }
+  }
+  for (const std::int32_t owner : owners) {
+    if (!health_.is_suspected(owner, now)) ++heard;
+    is_covered = is_covered && !health_.has_failed(owner);
+  }
+  // A master that hears neither its replicas nor most masters may have been replaced.
+  if (now >= writable_from_ && (hears_replicas || heard > owners.size() / 2)) ask_for_orphans(ctx);
+  const bool was_down = std::exchange(is_down_, !is_covered || heard <= owners.size() / 2 || now < writable_from_);
+  if (was_down != is_down_ && is_master()) ctx.record(is_down_ ? kClusterDown : kClusterUp, kNoNode);
+}
+
+ClusterBeat RedisShard::make_beat(Context& ctx, bool is_answer) const {
+  ClusterBeat beat;
+  beat.is_answer = is_answer;
+  beat.master = master_;
+  beat.offset = is_master() ? promoted_at_ : offset(ctx);
+  if (is_master()) beat.claim = std::make_shared<const RedisSlots::Claim>(slots_->claim());
+  for (std::int32_t node = 0; node < static_cast<std::int32_t>(peers_.size()); ++node)
+    if (health_.is_suspected(node, ctx.clock())) beat.suspects.push_back(node);
+  return beat;
+}
+
+void RedisShard::tell_claim(Context& ctx) const {
+  const auto beat = ctx.pack(make_beat(ctx, true));
+  for (const NodeId peer : peers_)
+    if (peer != self_) ctx.send(peer, beat);
+}
+
+void RedisShard::on_beat(Context& ctx, NodeId from, const ClusterBeat& beat) {
+  if (!slots_) return;
+  const std::int32_t sender = number_of(from);
+  health_.hear(sender, ctx.clock(), beat.is_answer, owns_any(sender));
+  if (beat.master == sender) health_.hear_suspects(sender, beat.suspects, ctx.clock());
+  masters_of_[sender] = beat.master;
+  offsets_[sender] = beat.offset;
+  if (beat.claim) {
+    for (const RedisSlots::Claim& newer : slots_->hear(*beat.claim, no_keys).corrections) correct(ctx, from, newer);
+    if (is_successor(*beat.claim)) become_replica(ctx, sender, beat.offset);
+  } else if (sender == master_ && beat.master == number_ && beat.offset == 0) {
+    // The master has lost its disk, and follows this node as at the start.
+    campaign_ = slots_->begin_epoch();
+    become_master(ctx);
+  }
+  if (!beat.is_answer) ctx.send(from, make_beat(ctx, true));
+}
+
+void RedisShard::correct(Context& ctx, NodeId node, const RedisSlots::Claim& claim) {
+  ctx.send(node, ClusterUpdate{claim, claim.node == number_ ? promoted_at_ : offsets_[claim.node]});
+}
+
+void RedisShard::on_update(Context& ctx, NodeId, const ClusterUpdate& update) {
+  if (!slots_) return;
+  slots_->hear(update.claim, no_keys, true);
+  weigh_anew();
+  if (is_successor(update.claim)) become_replica(ctx, update.claim.node, update.offset);
+}
+
+// Of two masters of a shard the one with the later epoch stays.
+bool RedisShard::is_successor(const RedisSlots::Claim& claim) const {
+  if (shard_of(claim.node) != shard_of(number_) || claim.node == number_ || claim.node == master_) return false;
+  return is_replica(master_) || claim.epoch > slots_->claim_of(master_).epoch;
+}
+
+bool RedisShard::owns_any(std::int32_t node) const {
+  for (std::int64_t slot = 0; slot < keyspace_.pieces; ++slot)
+    if (slots_->owner(slot) == node) return true;
+  return false;
+}
+
+// The replicas of a failed master wait before they campaign, so that the others hear of the failure; whoever has more
+// of its data waits less.
+void RedisShard::on_failed(Context& ctx, std::int32_t node) {
+  health_.fail(node, ctx.clock());
+  if (is_master() || node != master_ || campaign_timer_ != TimerId{}) return;
+  std::int64_t rank = 0;
+  for (const auto& [other, offset] : offsets_)
+    if (other != node && masters_of_[other] == master_ && offset > this->offset(ctx)) ++rank;
+  const Duration drawn = Duration::milliseconds(ctx.random(kCampaignDraws).between(0, 500));
+  campaign_timer_ = ctx.set_timer(kCampaignAgain, Duration::milliseconds(500) + drawn + Duration::seconds(rank));
+}
+
+void RedisShard::campaign(Context& ctx) {
+  campaign_timer_ = {};
+  campaign_ = 0;
+  if (is_master() || !health_.has_failed(master_)) return;
+  campaign_ = slots_->begin_epoch();
+  votes_.clear();
+  ctx.record(kPromotionAsked, node_of(master_), campaign_);
+  const auto claim = std::make_shared<const RedisSlots::Claim>(slots_->claim_of(master_));
+  for (const NodeId peer : peers_)
+    if (peer != self_) ctx.send(peer, AskPromotion{master_, campaign_, claim});
+  // Votes count for two node timeouts, two seconds at least; then it waits as long again.
+  campaign_timer_ = ctx.set_timer(kCampaignAgain, std::max(node_timeout_ * 2, Duration::seconds(2)) * 2);
+}
+
+// One vote an epoch, for a master that this one takes for failed, too, and not twice for one master in a short time.
+void RedisShard::on_promotion_asked(Context& ctx, NodeId from, const AskPromotion& asked) {
+  if (!slots_) return;
+  slots_->hear_epoch(asked.epoch);
+  if (!is_master() || !owns_any(number_) || asked.epoch <= voted_epoch_ || !health_.has_failed(asked.master)) return;
+  // The replica would take back a slot that has moved.
+  if (const auto newer = slots_->correction_of(*asked.claim)) return correct(ctx, from, *newer);
+  const auto last = voted_for_.find(asked.master);
+  if (last != voted_for_.end() && ctx.clock() - last->second < node_timeout_ * 2) return;
+  voted_epoch_ = asked.epoch;
+  voted_for_[asked.master] = ctx.clock();
+  ctx.send(from, PromotionVote{asked.epoch});
+}
+
+void RedisShard::on_vote(Context& ctx, NodeId from, const PromotionVote& vote) {
+  if (campaign_ == 0 || vote.epoch != campaign_) return;
+  votes_.insert(number_of(from));
+  if (votes_.size() > masters().size() / 2) become_master(ctx);
+}
+
+void RedisShard::become_master(Context& ctx) {
+  const std::int32_t before = std::exchange(master_, number_);
+  slots_->take_over(before, std::exchange(campaign_, 0));
+  ctx.cancel_timer(std::exchange(campaign_timer_, TimerId{}));
+  promoted_at_ = offset(ctx);
+  syncing_since_.reset();
+  ctx.record(kPromoted, node_of(before), slots_->epoch(), promoted_at_);
+  keep_slots(ctx);
+  weigh_anew();
+  tell_claim(ctx);
+  if (!moving_) begin(ctx);
+}
+
+// What it has written since the other took over, or had not sent by then, is lost.
+void RedisShard::become_replica(Context& ctx, std::int32_t master, std::int64_t its_offset) {
+  if (is_master()) ctx.record(kWritesLost, node_of(master), writes_among_last(ctx, offset(ctx) - its_offset));
+  master_ = master;
+  end_move(ctx);
+  for (std::int64_t slot = 0; slot < keyspace_.pieces; ++slot) {
+    close_slot(slot);
+    if (slots_->owner(slot) == number_) slots_->assign(slot, master, 0);
+  }
+  keep_slots(ctx);
+  weigh_anew();
+  ask_for_sync(ctx);
+}
+
+void RedisShard::on_kept(Context& ctx, const Written& written, Bytes size) {
+  if (keyspace_.replicas == 1 || !slots_ || !is_master()) return;
+  if (!written.events.empty()) ctx.record(kWriteStreamed, kNoNode, offset(ctx));
+  ReplicaStream stream{offset(ctx), StoredValue::of(written)};
+  stream.size += size;
+  for (const auto& [slot, progress] : gone_) stream.gone[slot] = {progress.batches, progress.moved};
+  for (const auto& [node, master] : masters_of_)
+    if (master == number_ && node != number_) ctx.send(node_of(node), stream);
+}
+
+void RedisShard::on_stream(Context& ctx, const ReplicaStream& stream) {
+  if (!slots_ || is_master() || syncing_since_ || stream.offset <= offset(ctx)) return;
+  if (stream.offset != offset(ctx) + 1) return ask_for_sync(ctx);
+  const Written& written = *stream.written.as<Written>();
+  data_.take_in(written);
+  gone_.clear();
+  for (const auto& [slot, progress] : stream.gone) gone_[slot] = {progress.first, progress.second};
+  keep(ctx, written, stream.size);
+}
+
+void RedisShard::ask_for_sync(Context& ctx) {
+  syncing_since_ = ctx.clock();
+  ctx.send(node_of(master_), AskSync{});
+}
+
+void RedisShard::on_full_sync(Context& ctx, const FullSync& sync) {
+  if (is_master()) return;
+  Written written{.gone = [](std::int64_t) { return true; }, .part = sync.part};
+  data_.take_in(written);
+  keep(ctx, written, sync.size);
+  offset_base_ = sync.offset - log_length(ctx);
+  syncing_since_.reset();
+  keep_slots(ctx);
+}
+
+}  // namespace orrery

@@ -1,0 +1,122 @@
+// What those who call services show of their calls. In every event a is the number of the client's operation that the
+// call is made for, and c, where nothing else is said, that client.
+#pragma once
+
+#include <initializer_list>
+#include <string_view>
+#include <vector>
+
+#include "core/context.h"
+#include "services/calls/breaker/breaker_events.h"
+
+namespace orrery::calls {
+
+// An attempt is sent. peer: to whom, b: which attempt of its call it is, from 1.
+inline constexpr DomainEvent kAttempted{"attempted", Tone::plain, Weight::detail,
+                                        "asks {peer} for operation {a}: attempt {b}"};
+// An attempt that has no answer yet sends a further try. peer: to whom, b: which attempt it belongs to.
+inline constexpr DomainEvent kHedged{"hedged", Tone::undecided, Weight::detail,
+                                     "asks {peer} for operation {a} as well: attempt {b} has no answer yet"};
+// The one that was asked named another. peer: who is asked now, b: which attempt this belongs to.
+inline constexpr DomainEvent kRedirected{"redirected", Tone::plain, Weight::detail,
+                                         "asks {peer} for operation {a}[: {from} does not lead]"};
+// No further attempt is made, and the call has failed unless a fallback follows. peer: who was asked last, b: attempts
+// made, those that a policy refused included; 0: it was too late for any. c: 1 where it may have taken effect.
+inline constexpr DomainEvent kGaveUp{
+    "gave_up", Tone::failing, Weight::detail,
+    "gives operation {a} up after {b} attempt{s}[; the last was not answered within {unanswered}]"};
+// A fallback answers in place of the target. b: attempts made.
+inline constexpr DomainEvent kFellBack{"fell_back", Tone::undecided, Weight::detail,
+                                       "falls back for operation {a} after {b} attempt{s}"};
+// Of a client: its operation ends ok, with a fallback for a part of the answer. It comes right before the operation's
+// `ok`.
+inline constexpr DomainEvent kPartAnswered{"part_answered", Tone::undecided, Weight::detail,
+                                           "has an answer to operation {a} that is not full"};
+
+// As kBreakerRefused, by another policy of the caller's own.
+inline constexpr DomainEvent kThrottleRefused{"throttle_refused", Tone::failing, Weight::detail,
+                                              "keeps attempt {b} for operation {a} back: it throttles itself"};
+inline constexpr DomainEvent kRateLimitRefused{"rate_limit_refused", Tone::failing, Weight::detail,
+                                               "keeps attempt {b} for operation {a} back: it is beyond its rate limit"};
+// at once, or after it had waited
+inline constexpr DomainEvent kBulkheadRefused{
+    "bulkhead_refused", Tone::failing, Weight::detail,
+    "keeps attempt {b} for operation {a} back: its bulkhead has no place in time"};
+// of a proxy: at once, or after it had waited
+inline constexpr DomainEvent kLimitRefused{
+    "limit_refused", Tone::failing, Weight::detail,
+    "keeps attempt {b} for operation {a} back: its limits have no place in time"};
+// every instance is out of order
+inline constexpr DomainEvent kNoHost{"no_host", Tone::failing, Weight::detail,
+                                     "has nobody to send attempt {b} for operation {a} to"};
+// An attempt waits at a rate limit, a bulkhead or a proxy's limits; told once where it waits at several. b: which
+// attempt it is.
+inline constexpr DomainEvent kQueued{"queued", Tone::plain, Weight::detail,
+                                     "has attempt {b} for operation {a} wait for its turn"};
+// A retry that all else allows is within the retry budget: it counts as under way from now on. Or it is beyond. peer:
+// who was asked last, b: attempts made.
+inline constexpr DomainEvent kRetryAdmitted{"retry_admitted", Tone::plain, Weight::detail,
+                                            "is to retry operation {a}: it is within its retry budget"};
+inline constexpr DomainEvent kBudgetRefused{"budget_refused", Tone::failing, Weight::detail,
+                                            "does not retry operation {a}: its retry budget is used up"};
+// The cache answers; nothing is asked. b: how old the answer is, in nanoseconds.
+inline constexpr DomainEvent kCacheHit{"cache_hit", Tone::plain, Weight::detail,
+                                       "knows the answer to operation {a} already"};
+
+// Of a host among those that are called. peer: the host, a: an OutlierReason, b: how many are ejected now.
+inline constexpr DomainEvent kHostEjected{"host_ejected", Tone::failing, Weight::story,
+                                          "ejects {peer}[: {a|it failed too often in a row|it succeeds far less often "
+                                          "than the others|too many of its requests fail}]"};
+inline constexpr DomainEvent kHostRestored{
+    "host_restored", Tone::serving, Weight::story,
+    "takes {peer} back[: {a||||its time away is over|a health check found it well}]"};
+// So few hosts are in order that all are called again, or no longer. peer: an instance of the group, a: hosts in order,
+// b: of how many.
+inline constexpr DomainEvent kPanicBegan{"panic_began", Tone::failing, Weight::story,
+                                         "goes into panic mode: with only {a} of {b} healthy it asks all"};
+inline constexpr DomainEvent kPanicEnded{"panic_ended", Tone::serving, Weight::story,
+                                         "leaves panic mode: {a} of {b} are healthy"};
+
+inline constexpr Name kTimeout{"timeout"};    // of an attempt, or the deadline of its call where that is earlier
+inline constexpr Name kPause{"retry-pause"};  // before a further attempt
+inline constexpr Name kTurn{"turn"};          // of a rate limit, or of the patience with a bulkhead
+inline constexpr Name kHedge{"hedge"};        // a further try of an attempt that has no answer yet
+inline constexpr Name kOutlierInterval{"outlier-interval"};  // hosts are judged and taken back
+
+inline constexpr Name kBackoffDraws{"backoff"};  // the random stream of the pauses
+inline constexpr Name kBalanceDraws{"balance"};  // of the choice among endpoints
+inline constexpr Name kThrottleDraws{"throttle"};
+
+// The events above and those of breakers, for the table of node kinds.
+inline constexpr DomainEvent kEvents[] = {kAttempted,       kHedged,
+                                          kRedirected,      kGaveUp,
+                                          kFellBack,        kBreakerRefused,
+                                          kThrottleRefused, kRateLimitRefused,
+                                          kBulkheadRefused, kLimitRefused,
+                                          kNoHost,          kQueued,
+                                          kRetryAdmitted,   kBudgetRefused,
+                                          kCacheHit,        kBreakerForcedOpen,
+                                          kBreakerDisabled, kBreakerMetricsOnly,
+                                          kBreakerReset,    kBreakerReached,
+                                          kBreakerOpened,   kBreakerProbing,
+                                          kBreakerReopened, kBreakerOverdue,
+                                          kBreakerClosed,   kBreakerHeard,
+                                          kBreakerReleased, kHostEjected,
+                                          kHostRestored,    kPanicBegan,
+                                          kPanicEnded};
+// Those events and the events of the node's own.
+inline std::vector<DomainEvent> events_with(std::initializer_list<DomainEvent> own) {
+  std::vector<DomainEvent> all(own);
+  all.insert(all.end(), std::begin(kEvents), std::end(kEvents));
+  return all;
+}
+// The orders to breakers, and those of the node's own.
+inline std::vector<std::string_view> orders_with(std::initializer_list<Name> own) {
+  std::vector<std::string_view> all;
+  for (const Name order : own) all.push_back(order.text());
+  for (const Name order : {kForceBreakerOpen, kDisableBreaker, kMeasureOnly, kResetBreaker})
+    all.push_back(order.text());
+  return all;
+}
+
+}  // namespace orrery::calls

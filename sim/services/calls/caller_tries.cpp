@@ -1,0 +1,201 @@
+// Whom the tries of an attempt go to, and how they end: balance, hedges, hosts that are ejected.
+#include <algorithm>
+#include <utility>
+
+#include "core/check.h"
+#include "services/calls/call_events.h"
+#include "services/calls/caller.h"
+
+namespace orrery {
+
+using namespace calls;
+
+void Caller::make_hosts(Context& ctx) {
+  group_ = ctx.group(target_);
+  ORRERY_CHECK(!group_.empty(), "a group to call that has members");
+  hosts_.emplace(stack_->panic_threshold, target_, group_.size(), stack_->weights);
+  balancer_ = make_balancer(stack_->balance, ctx.position());
+  if (stack_->breaker) {
+    const std::size_t count = has_own_breakers() ? group_.size() : 1;
+    for (std::size_t i = 0; i < count; ++i)
+      breakers_.push_back({owner_.breakers().add(ctx, *stack_->breaker, group_[i])});
+  }
+  if (stack_->outlier_detection) {
+    outliers_.emplace(*stack_->outlier_detection);
+    outlier_timer_ = ctx.set_timer(kOutlierInterval, outliers_->settings().interval);
+  }
+}
+
+// Another than those that had a try of the call before, where it can be found.
+std::optional<HostId> Caller::pick_host(Context& ctx, const Open& call) {
+  if (const NodeId node = owner_.route(call.request); node != kNoNode) return host_of(node);
+  const std::span<const HostId> tried(call.tried.data(), std::min(call.tried_count, kTriedMax));
+  const std::uint64_t key = key_hash(static_cast<std::uint64_t>(call.request.operation.key));
+  RandomStream& random = ctx.random(kBalanceDraws);
+  if (tried.empty()) return balancer_->pick(key, *hosts_, random);
+  return pick_other(*balancer_, key, *hosts_, random, tried);
+}
+
+std::optional<HostId> Caller::take_host(Context& ctx, Open& call) {
+  if (!has_own_breakers()) return pick_host(ctx, call);
+  if (!hosts_->is_eligible(*call.host)) {
+    tell_breaker(ctx, call, std::nullopt);
+    pass_breaker(ctx, call);
+  }
+  return std::exchange(call.host, std::nullopt);
+}
+
+void Caller::send_try(Context& ctx, std::uint32_t slot, HostId host, Instant since, const Redirect* redirect) {
+  Open& call = open_[slot];
+  const CallRequest& request = call.request;
+  const NodeId node = node_of(host);
+  hosts_->on_call_begin(host);
+  ++tries_under_way_;
+  call.tries.push_back({++last_number_, host, since});
+  call.tried[call.tried_count++ % kTriedMax] = host;
+  ++call.tries_made;
+  call.asked_last = node;
+  const DomainEvent& event = redirect != nullptr ? kRedirected : call.tries_made == 1 ? kAttempted : kHedged;
+  ctx.record(event, node, request.origin.operation, call.attempt, index(request.origin.client));
+  ctx.send(node, ServiceCall{{last_number_, slot, number_},
+                             request.origin,
+                             request.idempotency_key,
+                             request.operation,
+                             call.attempt_until - ctx.clock(),
+                             call.attempt,
+                             request.size,
+                             redirect != nullptr && !redirect->is_lasting});
+  plan_hedge(ctx, slot);
+}
+
+// Instances that send a call in circles have nobody who serves it, and one that names itself or a stranger is no help.
+void Caller::follow_redirect(Context& ctx, std::uint32_t slot, std::size_t n, const Redirect& redirect) {
+  Open& call = open_[slot];
+  const NodeId asked = node_of(call.tries[n].host);
+  owner_.on_redirect(ctx, call.request, asked, redirect);
+  const bool is_known = std::find(group_.begin(), group_.end(), redirect.node) != group_.end();
+  const bool leads_on = is_known && redirect.node != asked && hosts_->is_member(host_of(redirect.node)) &&
+                        ++call.redirects <= group_.size();
+  if (!leads_on) {
+    balancer_->learn(call.tries[n].host, false);
+    return fail_try(ctx, slot, n, AttemptOutcome::rejected, Failure::refused, false);
+  }
+  const HostId host = host_of(redirect.node);
+  balancer_->learn(host, true);
+  drop_try(ctx, call, n, std::nullopt);
+  const bool has_place = limits_ == nullptr || limits_->try_enter();
+  if (has_place && (!has_own_breakers() || try_host(ctx, host)))
+    return send_try(ctx, slot, host, ctx.clock(), &redirect);
+  if (has_place && limits_ != nullptr) limits_->leave();
+  if (call.tries.empty()) fail_attempt(ctx, slot, AttemptOutcome::rejected, Failure::overflow);
+}
+
+void Caller::plan_hedge(Context& ctx, std::uint32_t slot) {
+  Open& call = open_[slot];
+  const bool may_hedge =
+      stack_->hedge && stack_->hedge->delay && static_cast<std::int64_t>(call.tries_made) <= stack_->hedge->hedges_max;
+  if (may_hedge) call.hedge_timer = set_timer(ctx, kHedge, *stack_->hedge->delay, {slot, Wakes::hedge});
+}
+
+// A node that was paused may come to it when the attempt's time is over.
+bool Caller::hedge(Context& ctx, std::uint32_t slot) {
+  Open& call = open_[slot];
+  if (call.attempt_until <= ctx.clock()) return false;
+  const std::optional<HostId> host = pick_host(ctx, call);
+  if (!host || (limits_ != nullptr && !limits_->try_enter())) return false;
+  if (!call.hedged->try_hedge(*hedge_allowance_)) {
+    if (limits_ != nullptr) limits_->leave();
+    return false;
+  }
+  if (has_own_breakers() && !try_host(ctx, *host)) {
+    if (limits_ != nullptr) limits_->leave();
+    return false;
+  }
+  send_try(ctx, slot, *host, ctx.clock());
+  return true;
+}
+
+void Caller::drop_try(Context& ctx, Open& call, std::size_t n, std::optional<AttemptOutcome> outcome) {
+  const Try over = call.tries[n];
+  call.tries[n] = call.tries.back();
+  call.tries.pop_back();
+  hosts_->on_call_end(over.host);
+  --tries_under_way_;
+  if (limits_ != nullptr) limits_->leave();
+  if (has_own_breakers()) end_at_host(ctx, over.host, outcome, ctx.clock() - over.since);
+  if (outliers_ && outcome) on_host_result(ctx, over.host, *outcome);
+  if (outcome && *outcome != AttemptOutcome::ok) owner_.on_failed_try(ctx, call.request, node_of(over.host));
+}
+
+// An attempt has failed when the last of its tries has.
+void Caller::fail_try(Context& ctx, std::uint32_t slot, std::size_t n, AttemptOutcome outcome, Failure failure,
+                      bool may_have_effect) {
+  Open& call = open_[slot];
+  call.may_have_effect |= may_have_effect;
+  balancer_->learn(call.tries[n].host, false);
+  drop_try(ctx, call, n, outcome);
+  if (!call.tries.empty()) return;
+  fail_attempt(ctx, slot, outcome, failure);
+}
+
+void Caller::on_host_result(Context& ctx, HostId host, AttemptOutcome outcome) {
+  if (const auto change = outliers_->on_result(*hosts_, host, outcome != AttemptOutcome::ok, ctx.clock()))
+    tell_outlier(ctx, *change);
+}
+
+void Caller::on_outlier_interval(Context& ctx) {
+  for (const OutlierChange& change : outliers_->on_interval(*hosts_, ctx.clock())) tell_outlier(ctx, change);
+  outlier_timer_ = ctx.set_timer(kOutlierInterval, outliers_->settings().interval);
+}
+
+void Caller::tell_outlier(Context& ctx, const OutlierChange& change) {
+  if (is_retired_) return;
+  ctx.record(change.is_ejected ? kHostEjected : kHostRestored, node_of(change.host),
+             static_cast<std::int64_t>(change.reason), hosts_->ejected_count());
+  show_mode(ctx);
+}
+
+HostId Caller::host_of(NodeId instance) const {
+  const auto returned = std::find(returned_.rbegin(), returned_.rend(), instance);
+  if (returned != returned_.rend())
+    return static_cast<HostId>(static_cast<std::ptrdiff_t>(group_.size()) + (returned_.rend() - returned) - 1);
+  const auto found = std::find(group_.begin(), group_.end(), instance);
+  ORRERY_CHECK(found != group_.end(), "an instance of the group that is called");
+  return static_cast<HostId>(found - group_.begin());
+}
+
+void Caller::on_membership(Context& ctx, NodeId instance, bool is_member) {
+  const HostId host = host_of(instance);
+  if (hosts_->is_member(host) == is_member) return;
+  if (is_member) {
+    hosts_->add(hosts_->name(host), hosts_->weight(host));
+    returned_.push_back(instance);
+    if (has_own_breakers()) breakers_.push_back({owner_.breakers().add(ctx, *stack_->breaker, instance)});
+    if (has_own_breakers() && is_retired_) owner_.breakers().retire(ctx, breakers_.back().id);
+  } else {
+    hosts_->remove(host);
+    if (has_own_breakers()) retire_breaker(ctx, breakers_[index(host)]);
+  }
+  show_mode(ctx);
+}
+
+void Caller::on_health(Context& ctx, NodeId instance, bool is_healthy) {
+  const HostId host = host_of(instance);
+  if (!is_healthy) {
+    hosts_->fail_health_check(host);
+  } else {
+    hosts_->pass_health_check(host);
+    if (outliers_)
+      if (const auto change = outliers_->on_health_check_passed(*hosts_, host)) tell_outlier(ctx, *change);
+  }
+  show_mode(ctx);
+}
+
+void Caller::show_mode(Context& ctx) {
+  if (is_retired_ || hosts_->mode() == mode_told_) return;
+  mode_told_ = hosts_->mode();
+  ctx.record(mode_told_ == SetMode::panic ? kPanicBegan : kPanicEnded, group_.front(), hosts_->healthy_count(),
+             static_cast<std::int64_t>(hosts_->members().size()));
+}
+
+}  // namespace orrery

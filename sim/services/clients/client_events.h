@@ -1,0 +1,32 @@
+// What a client shows of itself: the names of its field, events and timers. In every event a is the operation's number
+// (Record::a of `invoked`).
+#pragma once
+
+#include "services/calls/call_events.h"
+
+namespace orrery::client {
+
+// Whom it asks first.
+inline constexpr Field kLeaderBelieved{"leader_believed", ValueType::node};
+
+// A further attempt is made. peer: who is asked, b: which attempt it is, 2 or more.
+inline constexpr DomainEvent kRetried{"retried", Tone::undecided, Weight::detail,
+                                      "tries operation {a} again at {peer}[ after {waited}]: attempt {b}"};
+using calls::kGaveUp;
+using calls::kRedirected;
+// The operation was meant to begin earlier, but the client was paused. b: by how much, in nanoseconds of its clock. It
+// comes right after the operation's `invoked`; latency is counted from the intended start.
+inline constexpr DomainEvent kStartedLate{"started_late", Tone::paused, Weight::detail,
+                                          "begins operation {a} late: it was held up"};
+// A timer of a clock that drifts fires up to a few nanoseconds late; only what is later than this was held up.
+inline constexpr Duration kLateness = Duration::microseconds(1);
+
+inline constexpr Name kArrival{"arrival"};  // an operation of an open loop begins
+inline constexpr Name kThought{"thought"};  // a user of a closed loop has thought
+using calls::kPause;
+using calls::kTimeout;
+inline constexpr Name kDeadline{"deadline"};  // of all attempts
+
+using calls::kBackoffDraws;
+
+}  // namespace orrery::client

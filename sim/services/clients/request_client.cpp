@@ -1,0 +1,130 @@
+#include "services/clients/request_client.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "kit/client_records.h"
+#include "kit/store_operations.h"
+#include "services/calls/call_events.h"
+#include "services/clients/client_events.h"
+#include "services/clients/workload.h"
+#include "services/data/accounts.h"
+
+namespace orrery {
+
+const Parameters RequestClient::parameters{
+    {"arrivals", ParameterType::form, "poisson rate=100/s", "", "when operations begin", &arrival_forms},
+    {"operation", ParameterType::name, "request", "", "what its operations are called, where no trace says so"},
+    {"value", ParameterType::integer, "0", "0..1000000000",
+     "what each of them brings along, such as the amount of a deposit; of a mix its deposits and withdrawals alone"},
+    {"mix", ParameterType::shares, "none", "get|put|add|create|delete|get-many|count|deposit|withdraw",
+     "of a client whose calls reach a store: how many of its operations read, write, add 1, create or delete, read many "
+     "keys at once or count all, or pay into an account and out of it; none: all are `operation`"},
+    {"many", ParameterType::integer, "10", "1..10000", "neighbouring keys that a get-many of its mix reads"},
+    {"session", ParameterType::boolean, "false", "",
+     "with a `mix`: whether each of its reads asks for the version at least that it has seen of the key, or written"},
+    {"keys", ParameterType::form, "uniform items=1000", "", "what the operations are about", &key_forms},
+    {"request_size", ParameterType::size, "128B", "1B..1GiB",
+     "of a request on the wire, headers included, where no trace says so"},
+};
+const std::vector<Field> RequestClient::fields{calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone,
+                                               calls::kProbesFailed};
+const std::vector<DomainEvent> RequestClient::events = calls::events_with({calls::kPartAnswered, client::kStartedLate});
+
+const std::vector<std::string_view> RequestClient::orders = calls::orders_with({});
+
+std::unique_ptr<Node> RequestClient::make(const ParameterValues& values) {
+  return std::make_unique<RequestClient>(values);
+}
+
+std::string RequestClient::contradiction(const ParameterValues& values) {
+  const auto calls = values.calls();
+  if (calls.empty())
+    return "a client calls a group at least: say which and how with calls: { GROUP: { timeout: ... } }";
+  for (const Call& call : calls)
+    if (call.policies.integer("times") != 1) return "a client makes one call for each operation: leave out 'times'";
+  return {};
+}
+
+RequestClient::RequestClient(const ParameterValues& values)
+    : values_(values),
+      operation_(values_.word("operation")),
+      mix_(values_.has("mix") ? std::optional(values_.shares("mix")) : std::nullopt),
+      has_session_(values.boolean("session")),
+      request_size_(values.size("request_size")),
+      pacer_(values.form("arrivals")) {
+  for (const Call& call : values.calls())
+    callers_.push_back(
+        std::make_unique<Caller>(static_cast<std::uint32_t>(callers_.size()), call, static_cast<CallOwner&>(*this)));
+}
+
+void RequestClient::on_start(Context& ctx) {
+  keys_.emplace(values_.form("keys"), static_cast<std::int64_t>(ctx.position()),
+                static_cast<std::int64_t>(ctx.peers().size()));
+  for (const auto& caller : callers_) caller->start(ctx);
+  serial_ = ctx.clock().nanoseconds();
+  pacer_.start(ctx);
+}
+
+void RequestClient::on_message(Context& ctx, const Envelope& envelope) {
+  match(envelope, [&](const ServiceAnswer& answer) { callers_.at(answer.to.caller)->on_answer(ctx, answer); });
+}
+
+void RequestClient::on_timer(Context& ctx, TimerId timer) {
+  if (const auto beginning = pacer_.on_timer(ctx, timer)) return invoke(ctx, *beginning);
+  for (const auto& caller : callers_)
+    if (caller->on_timer(ctx, timer)) return;
+}
+
+void RequestClient::on_order(Context& ctx, const Order& order) {
+  for (const auto& caller : callers_) caller->on_order(ctx, order);
+}
+
+void RequestClient::on_reset(Context& ctx, NodeId peer) {
+  for (const auto& caller : callers_) caller->on_reset(ctx, peer);
+}
+
+void RequestClient::invoke(Context& ctx, const Pacer::Beginning& beginning) {
+  Operation operation;
+  if (mix_) {
+    operation = workload::next_operation(ctx, *mix_, *keys_, ++serial_);
+    if (operation.what == store_operations::kGetMany) operation.value = values_.integer("many");
+    const std::int64_t* seen = seen_.find(static_cast<std::uint64_t>(operation.key));
+    if (has_session_ && seen != nullptr && operation.what == workload::kGet) operation.expected = *seen;
+    if (operation.what == accounts::kDeposit || operation.what == accounts::kWithdraw)
+      operation.value = values_.integer("value");
+  } else {
+    operation.what = operation_;
+    operation.key = keys_->next(ctx.random(workload::kKeys), ++serial_);
+    operation.value = values_.integer("value");
+  }
+  const Trace::Arrival* const recorded = beginning.recorded;
+  if (recorded != nullptr && !recorded->operation.empty()) operation.what = Name(recorded->operation);
+  const OperationNumber number = ctx.invoke(operation.what, operation.key, operation.value);
+  pacer_.on_begun(ctx, number);
+  if (const Duration late = ctx.clock() - beginning.intended; late > client::kLateness)
+    ctx.record(client::kStartedLate, kNoNode, number, late.nanoseconds());
+  if (mix_) open_.insert(number);
+  const Origin origin{ctx.self(), number, mix_ ? *open_.begin() - 1 : 0};
+  const Bytes size = recorded != nullptr && recorded->size != 0 ? recorded->size : request_size_;
+  const auto groups = static_cast<std::int64_t>(callers_.size());
+  callers_[static_cast<std::size_t>(KeyShare::group_of(operation.key, groups))]->call(
+      ctx, {origin, idempotency_key(origin), operation, size, Duration::max()}, static_cast<std::uint64_t>(number));
+}
+
+void RequestClient::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) {
+  const auto number = static_cast<std::int64_t>(ticket);
+  if (end.is_ok && !end.is_full) ctx.record(calls::kPartAnswered, kNoNode, number, end.attempts, index(ctx.self()));
+  open_.erase(number);
+  if (has_session_ && end.is_ok) {
+    const auto key = static_cast<std::uint64_t>(end.key);
+    const std::int64_t* seen = seen_.find(key);
+    if (seen == nullptr || *seen < end.result.version) seen_.set(key, end.result.version);
+  }
+  const Outcome outcome = end.is_ok ? Outcome::ok : end.may_have_effect ? Outcome::info : Outcome::failed;
+  ctx.complete(number, outcome, end.is_ok ? end.result.value : 0, end.is_ok ? end.result.version : 0);
+  pacer_.on_end(ctx, number);
+}
+
+}  // namespace orrery

@@ -1,0 +1,52 @@
+// What a client of a key-value service does: which operations, and on which keys. Its `arrivals` are the Pacer's.
+#pragma once
+
+#include <cstdint>
+
+#include "core/context.h"
+#include "core/parameters.h"
+#include "kit/client_records.h"
+#include "services/clients/arrivals.h"
+#include "services/clients/client_events.h"
+#include "services/clients/keys.h"
+#include "services/protocol/operation.h"
+
+namespace orrery {
+
+namespace workload {
+
+using client_history::kAdd;
+using client_history::kGet;
+using client_history::kPut;
+
+// The streams of random numbers, and so what of a workload changes no draw of the rest.
+using client::kArrival;
+inline constexpr Name kThink{"think"};
+inline constexpr Name kMix{"mix"};
+inline constexpr Name kKeys{"keys"};
+
+// Of a client: arrivals, keys, mix, request_size.
+extern const Parameters parameters;
+
+// `serial` numbers the client's operations, each once. What a put writes no other put of the run writes, so that a read
+// tells which put it saw.
+Operation next_operation(Context& ctx, const Shares& mix, const Keys& keys, std::int64_t serial);
+
+}  // namespace workload
+
+class Workload {
+ public:
+  // `position` (from 0) of `clients` clients that share the keys. `values` has workload::parameters.
+  Workload(const ParameterValues& values, std::int64_t position, std::int64_t clients);
+
+  Bytes request_size() const { return request_size_; }
+  // As workload::next_operation.
+  Operation next(Context& ctx, std::int64_t serial) const;
+
+ private:
+  Keys keys_;
+  Shares mix_;
+  Bytes request_size_;
+};
+
+}  // namespace orrery

@@ -1,0 +1,61 @@
+// Accounts between which money moves, in whole coins. No balance is ever below 0.
+//
+//   deposit ------> deposited            + balance
+//   withdraw -----> withdrawn            - balance; refused where it is too low
+//   send ---------> sent                 - balance; refused where it is too low: the money is on its way
+//   receive ------> received             + balance; refused by a closed account
+//   take_back ----> returned             + balance: what was sent comes back, also to a closed account
+//   close --------> closed               no deposit and nothing sent is taken any more
+//
+// Of all accounts together: balances + money on its way = deposited - withdrawn.
+#pragma once
+
+#include <span>
+
+#include "core/observed.h"
+#include "kit/client_records.h"
+#include "services/data/entities.h"
+
+namespace orrery {
+
+namespace accounts {
+
+inline constexpr Name kGet = client_history::kGet, kDeposit{"deposit"}, kWithdraw{"withdraw"}, kSend{"send"},
+                      kReceive{"receive"}, kTakeBack{"take_back"}, kClose{"close"};
+inline constexpr Name kOperations[] = {kGet, kDeposit, kWithdraw, kSend, kReceive, kTakeBack, kClose};
+
+// As a store records them. peer: the writer, a: the account, b: its version, c: coins.
+inline constexpr DomainEvent kDeposited{"deposited", Tone::plain, Weight::detail,
+                                        "writes: {c} coin{s} paid into account {a}"};
+inline constexpr DomainEvent kWithdrawn{"withdrawn", Tone::plain, Weight::detail,
+                                        "writes: {c} coin{s} taken out of account {a}"};
+inline constexpr DomainEvent kSent{"sent", Tone::plain, Weight::detail, "writes: {c} coin{s} sent from account {a}"};
+inline constexpr DomainEvent kReceived{"received", Tone::plain, Weight::detail,
+                                       "writes: {c} coin{s} received by account {a}"};
+inline constexpr DomainEvent kReturned{"returned", Tone::undecided, Weight::detail,
+                                       "writes: {c} coin{s} returned to account {a}"};
+inline constexpr DomainEvent kClosed{"closed", Tone::plain, Weight::detail, "writes: account {a} closed"};
+inline constexpr DomainEvent kEvents[] = {kDeposited, kWithdrawn, kSent, kReceived, kReturned, kClosed};
+
+struct Account {
+  std::int64_t balance = 0;
+  bool is_closed = false;
+  std::int64_t digest() const { return Digest().add(balance).add(is_closed).value(); }
+};
+
+}  // namespace accounts
+
+class Accounts final : public Entities<accounts::Account> {
+ public:
+  bool is_read(Name operation) const override { return operation == accounts::kGet; }
+  // The balance.
+  Result read(const Operation& operation) const override;
+  // Answers the balance that it leaves; `conflict` where the rules refuse it, and then there is no event. The value of
+  // an event is its amount.
+  Result decide(const Operation& operation, std::vector<StoredEvent>& events) const override;
+
+ private:
+  void apply(accounts::Account& account, const StoredEvent& event) override;
+};
+
+}  // namespace orrery

@@ -1,0 +1,53 @@
+// What a store keeps: a machine, and which calls it has decided. Both are replicated, moved and fed together, so that a
+// call is known again wherever its entity is by then.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "services/data/effects.h"
+#include "services/data/state_machine.h"
+
+namespace orrery {
+
+class Data {
+ public:
+  // Of another's data: what it replaces here, then what comes.
+  struct Change {
+    StateMachine::KeyTest gone = {};
+    std::optional<StoredValue> part = {};
+    std::vector<StoredEvent> events = {};
+  };
+  // Asks a replicated store to take a Change in: the body.
+  static constexpr Name kTakeIn{"take-in"};
+
+  explicit Data(std::unique_ptr<StateMachine> machine) : machine_(std::move(machine)) {}
+
+  const StateMachine& machine() const { return *machine_; }
+  const Effects& effects() const { return effects_; }
+
+  // Carries the call out, whether it was decided before or not. The events that it brings about are added to `events`.
+  Result carry_out(const Origin& origin, IdempotencyKey effect, const Operation& operation,
+                   std::vector<StoredEvent>& events);
+  // What another has carried out.
+  void evolve(const StoredEvent& event);
+  void take_in(const Change& change);
+  // The client has its answers to all its operations up to origin.answered_to.
+  void forget(const Origin& origin) { effects_.forget(origin); }
+
+  // As of StateMachine, with the effects.
+  StateMachine::Part part(const StateMachine::KeyTest& is_wanted = nullptr) const;
+  void join(const StoredValue& part);
+  void drop(const StateMachine::KeyTest& is_gone = nullptr);
+
+ private:
+  struct Part {
+    StoredValue machine;
+    Effects effects;
+  };
+  std::unique_ptr<StateMachine> machine_;
+  Effects effects_;
+};
+
+}  // namespace orrery

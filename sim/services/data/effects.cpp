@@ -1,0 +1,99 @@
+#include "services/data/effects.h"
+
+#include <algorithm>
+
+namespace orrery {
+
+namespace {
+constexpr Bytes kClientSize = 16;  // a client and the number of an operation
+constexpr Bytes kEffectSize = 16;  // the number of an operation and a value
+}  // namespace
+
+std::size_t Effects::count_before(const Client& client, OperationNumber operation) {
+  std::size_t low = 0;
+  std::size_t high = client.effects.size();
+  while (low < high) {
+    const std::size_t middle = (low + high) / 2;
+    if (client.effects[middle].operation < operation)
+      low = middle + 1;
+    else
+      high = middle;
+  }
+  return low;
+}
+
+const Effects::Effect* Effects::find(const Client& client, OperationNumber operation, IdempotencyKey key) {
+  for (std::size_t place = count_before(client, operation);
+       place < client.effects.size() && client.effects[place].operation == operation; ++place)
+    if (client.effects[place].key == key) return &client.effects[place];
+  return nullptr;
+}
+
+bool Effects::has(const Origin& origin, IdempotencyKey key) const {
+  const auto client = clients_.find(origin.client);
+  if (client == clients_.end()) return false;
+  return origin.operation <= client->second.forgotten_to || find(client->second, origin.operation, key) != nullptr;
+}
+
+std::optional<Result> Effects::answer(const Origin& origin, IdempotencyKey key) const {
+  const auto client = clients_.find(origin.client);
+  if (client == clients_.end()) return std::nullopt;
+  const Effect* known = find(client->second, origin.operation, key);
+  return known == nullptr ? std::nullopt : std::optional(known->answer);
+}
+
+void Effects::remember(const Origin& origin, IdempotencyKey key, std::int64_t entity, const Result& answer) {
+  add(clients_[origin.client], {origin.operation, key, entity, answer});
+}
+
+void Effects::add(Client& client, const Effect& effect) {
+  auto& effects = client.effects;
+  // Operations mostly take effect in the order of their numbers.
+  std::size_t place = effects.size();
+  while (place > 0 && effects[place - 1].operation > effect.operation) --place;
+  for (std::size_t same = place; same > 0 && effects[same - 1].operation == effect.operation; --same)
+    if (effects[same - 1].key == effect.key) {
+      effects[same - 1] = effect;
+      return;
+    }
+  effects.insert(place, effect);
+}
+
+void Effects::forget(const Origin& origin) {
+  if (origin.answered_to == 0) return;
+  Client& client = clients_[origin.client];
+  client.forgotten_to = std::max(client.forgotten_to, origin.answered_to);
+  while (!client.effects.empty() && client.effects.front().operation <= client.forgotten_to) client.effects.pop_front();
+}
+
+Effects Effects::part(const StateMachine::KeyTest& is_wanted) const {
+  Effects part;
+  for (const auto& [node, client] : clients_) {
+    Client& its = part.clients_[node];
+    its.forgotten_to = client.forgotten_to;
+    for (std::size_t i = 0; i < client.effects.size(); ++i)
+      if (is_wanted(client.effects[i].entity)) its.effects.push_back(client.effects[i]);
+  }
+  return part;
+}
+
+void Effects::join(const Effects& part) {
+  for (const auto& [node, theirs] : part.clients_) {
+    Client& client = clients_[node];
+    for (std::size_t i = 0; i < theirs.effects.size(); ++i) add(client, theirs.effects[i]);
+    forget({node, 0, theirs.forgotten_to});
+  }
+}
+
+void Effects::drop(const StateMachine::KeyTest& is_gone) {
+  *this = part([&](std::int64_t entity) { return !is_gone(entity); });
+}
+
+Bytes Effects::size() const {
+  Bytes size = 0;
+  for (const auto& [node, client] : clients_)
+    size += kClientSize + kEffectSize * static_cast<Bytes>(client.effects.size());
+  return size;
+}
+
+}  // namespace orrery

@@ -1,0 +1,56 @@
+// Which calls of which clients' operations were decided, and what they were answered: what makes an effect happen
+// exactly once, however often and on whatever way its call arrives (Raft dissertation, section 6.3).
+#pragma once
+
+#include <map>
+#include <optional>
+
+#include "core/ids.h"
+#include "core/ring.h"
+#include "services/data/state_machine.h"
+#include "services/protocol/service_call.h"
+
+namespace orrery {
+
+// Part of the state that it guards: of a replicated store it changes by what the log holds and by nothing else. A
+// value, to be copied into snapshots. A call is known by its IdempotencyKey; `origin` says until when it is to be
+// remembered.
+class Effects {
+ public:
+  // True also where the answer is forgotten: who has its answer asks no more, so that this is a late copy.
+  bool has(const Origin& origin, IdempotencyKey key) const;
+  // Nothing where the call was not decided or its answer is forgotten.
+  std::optional<Result> answer(const Origin& origin, IdempotencyKey key) const;
+  // The call about `entity` was decided: it took effect, or met a conflict. The latest answer is kept.
+  void remember(const Origin& origin, IdempotencyKey key, std::int64_t entity, const Result& answer);
+  // The client has its answers to all its operations up to origin.answered_to.
+  void forget(const Origin& origin);
+
+  // Those about the wanted entities; what a client has its answers to is forgotten in every part.
+  Effects part(const StateMachine::KeyTest& is_wanted) const;
+  void join(const Effects& part);
+  void drop(const StateMachine::KeyTest& is_gone);
+
+  // On a disk and on the wire.
+  Bytes size() const;
+
+ private:
+  struct Effect {
+    OperationNumber operation = 0;
+    IdempotencyKey key = 0;
+    std::int64_t entity = 0;
+    Result answer;
+  };
+  struct Client {
+    OperationNumber forgotten_to = 0;
+    Ring<Effect> effects;  // by operation; all are greater than forgotten_to
+  };
+  static void add(Client& client, const Effect& effect);
+  // How many effects are of operations before this one.
+  static std::size_t count_before(const Client& client, OperationNumber operation);
+  static const Effect* find(const Client& client, OperationNumber operation, IdempotencyKey key);
+
+  std::map<NodeId, Client> clients_;
+};
+
+}  // namespace orrery

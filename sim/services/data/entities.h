@@ -1,0 +1,61 @@
+// What machines that keep entities by key have in common: accounts, orders. A machine adds its rules: what an operation
+// leads to (decide) and what an event changes (apply).
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "services/data/state_machine.h"
+#include "services/protocol/digest.h"
+
+namespace orrery {
+
+// State: default-constructible, copyable, with `std::int64_t digest() const`.
+template <class State>
+class Entities : public StateMachine {
+ public:
+  void evolve(const StoredEvent& event) final {
+    Entity& entity = entities_[event.key];
+    entity.version = event.version;
+    apply(entity.state, event);
+  }
+  Part part(const KeyTest& is_wanted = nullptr) const final {
+    std::map<std::int64_t, Entity> wanted;
+    for (const auto& [key, entity] : entities_)
+      if (!is_wanted || is_wanted(key)) wanted.emplace_hint(wanted.end(), key, entity);
+    const auto size = static_cast<Bytes>(wanted.size()) * kEntitySize;
+    return {StoredValue::of(std::move(wanted)), size};
+  }
+  void join(const StoredValue& part) final {
+    for (const auto& [key, entity] : *part.as<std::map<std::int64_t, Entity>>()) entities_[key] = entity;
+  }
+  void drop(const KeyTest& is_gone = nullptr) final {
+    std::erase_if(entities_, [&](const auto& entity) { return !is_gone || is_gone(entity.first); });
+  }
+  std::int64_t digest() const final {
+    Digest digest;
+    for (const auto& [key, entity] : entities_) digest.add(key).add(entity.version).add(entity.state.digest());
+    return digest.value();
+  }
+
+ protected:
+  struct Entity {
+    State state;
+    std::int64_t version = 0;
+  };
+  static constexpr Bytes kEntitySize = 32;
+
+  virtual void apply(State& state, const StoredEvent& event) = 0;
+  // An entity that was never written is as a new one.
+  Entity entity(std::int64_t key) const {
+    const auto found = entities_.find(key);
+    return found == entities_.end() ? Entity() : found->second;
+  }
+
+ private:
+  std::map<std::int64_t, Entity> entities_;
+};
+
+}  // namespace orrery

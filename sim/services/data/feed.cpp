@@ -1,0 +1,112 @@
+#include "services/data/feed.h"
+
+#include <algorithm>
+
+#include "core/check.h"
+
+namespace orrery {
+
+namespace {
+constexpr Name kNoNews{"no-news"};
+constexpr Name kFetchLate{"fetch-late"};
+}  // namespace
+
+void Feed::grow_to(Context& ctx, std::int64_t end, std::int64_t settled) {
+  ORRERY_CHECK(end >= end_ && settled >= settled_, "a feed that only grows");
+  end_ = end;
+  settled_ = settled;
+  std::erase_if(waiting_, [&](const Waiting& waiting) {
+    if (waiting.fetch.from >= end_for(waiting.fetch)) return false;
+    ctx.cancel_timer(waiting.timer);
+    answer(ctx, waiting.reader, waiting.fetch);
+    return true;
+  });
+}
+
+// A reader that asks anew does not wait for its former answer.
+void Feed::on_fetch(Context& ctx, NodeId reader, const Fetch& fetch) {
+  std::erase_if(waiting_, [&](const Waiting& waiting) {
+    if (waiting.reader != reader || waiting.fetch.reader != fetch.reader) return false;
+    ctx.cancel_timer(waiting.timer);
+    return true;
+  });
+  if (fetch.from < end_for(fetch) || fetch.wait == Duration()) return answer(ctx, reader, fetch);
+  waiting_.push_back({reader, fetch, ctx.set_timer(kNoNews, fetch.wait)});
+}
+
+bool Feed::on_timer(Context& ctx, TimerId timer) {
+  const auto found =
+      std::find_if(waiting_.begin(), waiting_.end(), [&](const Waiting& waiting) { return waiting.timer == timer; });
+  if (found == waiting_.end()) return false;
+  const Waiting waiting = *found;
+  waiting_.erase(found);
+  answer(ctx, waiting.reader, waiting.fetch);
+  return true;
+}
+
+void Feed::answer(Context& ctx, NodeId reader, const Fetch& fetch) const {
+  const std::int64_t from = std::max(fetch.from, first_);
+  const std::int64_t count = std::clamp<std::int64_t>(end_for(fetch) - from, 0, fetch.max);
+  Page page;
+  for (const std::int64_t hole : fetch.holes) read_(ctx, hole, 1, page);
+  if (count > 0) read_(ctx, from, count, page);
+  ctx.send(reader, Fetched{fetch.from, from + count, end_,
+                           std::make_shared<const std::vector<StoredEvent>>(std::move(page.events)), fetch.reader,
+                           std::move(page.places), first_});
+}
+
+void FeedHoles::follow(std::int64_t next, const std::vector<FeedPlace>& places, Instant clock, Instant wall_clock) {
+  if (rule_.at != Rule::At::remember) return;
+  for (const FeedPlace& place : places) {
+    if (place.position < next) {
+      since_.erase(place.position);
+      continue;
+    }
+    const bool looks_old = rule_.goes_by_event && wall_clock - place.begun > rule_.limit;
+    for (; next < place.position; ++next)
+      if (!looks_old) since_.emplace_hint(since_.end(), next, clock);
+    ++next;
+  }
+  std::erase_if(since_, [&](const auto& hole) { return clock - hole.second > rule_.limit; });
+}
+
+std::vector<std::int64_t> FeedHoles::positions() const {
+  std::vector<std::int64_t> positions;
+  for (const auto& [position, since] : since_) positions.push_back(position);
+  return positions;
+}
+
+void FeedReader::start(Context& ctx, NodeId source, std::int64_t position, FeedHoles holes) {
+  holes_ = std::move(holes);
+  start(ctx, source, position);
+}
+
+void FeedReader::start(Context& ctx, NodeId source, std::int64_t position) {
+  source_ = source;
+  position_ = position;
+  end_ = std::max(end_, position);
+  ask(ctx);
+}
+
+void FeedReader::ask(Context& ctx) {
+  const bool is_settled = holes_.rule().at == FeedHoles::Rule::At::wait;
+  ctx.send(source_, Fetch{position_, max_, wait_, is_settled, number_, holes_.positions()});
+  ctx.reset_timer(late_, kFetchLate, wait_ + wait_);
+}
+
+Fetched::Events FeedReader::on_fetched(Context& ctx, NodeId from, const Fetched& fetched) {
+  if (from != source_ || fetched.reader != number_ || fetched.from != position_) return nullptr;
+  holes_.follow(position_, fetched.places, ctx.clock(), ctx.wall_clock());
+  position_ = fetched.next;
+  end_ = std::max(end_, fetched.end);
+  ask(ctx);
+  return fetched.events;
+}
+
+bool FeedReader::on_timer(Context& ctx, TimerId timer) {
+  if (timer != late_) return false;
+  ask(ctx);
+  return true;
+}
+
+}  // namespace orrery

@@ -1,0 +1,53 @@
+// A store of whole numbers by key. A key never written reads 0 and has version 0.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "core/flat_table.h"
+#include "kit/client_records.h"
+#include "services/data/state_machine.h"
+
+namespace orrery {
+
+// The operations: `get`; `put`, which answers the value that it wrote; `add`, which answers the value that it left.
+// `create` writes under the next free key, which the store counts itself, and answers the key; where that key is taken
+// there is a conflict, and the count goes on (as PostgreSQL's sequences, which no transaction takes back). Any other is
+// a bug. Numbers wrap around at 64 bits. The events are called as the operation that brought them about.
+class KeyValueStore : public StateMachine {
+ public:
+  static constexpr Name kGet = client_history::kGet, kPut = client_history::kPut, kAdd = client_history::kAdd;
+  static constexpr Name kCreate = client_history::kCreate;
+  // Under it stands the key that was drawn last.
+  static constexpr std::int64_t kCounter = -1;
+
+  static std::vector<Name> operations() { return {kGet, kPut, kAdd, kCreate}; }
+
+  // `bytes_per_key` (> 0): what a key and its value take in a part.
+  explicit KeyValueStore(Bytes bytes_per_key) : bytes_per_key_(bytes_per_key) {}
+
+  bool is_read(Name operation) const override { return operation == kGet; }
+  Result read(const Operation& operation) const override;
+  Result decide(const Operation& operation, std::vector<StoredEvent>& events) const override;
+  void evolve(const StoredEvent& event) override { write({event.key, event.value, event.version}); }
+  std::int64_t digest() const override { return static_cast<std::int64_t>(digest_); }
+  Part part(const KeyTest& is_wanted = nullptr) const override;
+  void join(const StoredValue& part) override;
+  void drop(const KeyTest& is_gone = nullptr) override;
+
+ private:
+  struct Row {
+    std::int64_t key, value, version;
+  };
+  Result create(const Operation& operation, std::vector<StoredEvent>& events) const;
+  static std::uint64_t digest_of(const Row& row);
+  Row row_of(std::int64_t key) const;
+  void write(const Row& row);
+
+  const Bytes bytes_per_key_;
+  std::vector<Row> rows_;            // in the order of their first write
+  FlatTable<std::uint32_t> places_;  // by key
+  std::uint64_t digest_ = 0;         // the sum of the digests of all keys and values, so that a write costs no walk
+};
+
+}  // namespace orrery

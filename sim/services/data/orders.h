@@ -1,0 +1,66 @@
+// Orders of a shop. The first version of the shop took the money with the order and wrote one event in whole euros; the
+// second takes orders first and payments later, and writes cents.
+//
+//   version 1:  place --> bought --ship--> shipped
+//   version 2:  place --> placed --pay--> paid --ship--> shipped
+//                            +--cancel--> cancelled
+//
+// An event that the machine does not know leaves an order as it is; upcast() makes the old one into new ones.
+#pragma once
+
+#include <span>
+#include <vector>
+
+#include "core/observed.h"
+#include "kit/client_records.h"
+#include "services/data/entities.h"
+
+namespace orrery {
+
+namespace orders {
+
+inline constexpr Name kGet = client_history::kGet, kPlace{"place"}, kPay{"pay"}, kShip{"ship"}, kCancel{"cancel"};
+inline constexpr Name kOperations[] = {kGet, kPlace, kPay, kShip, kCancel};
+
+// As a store records them. peer: the writer, a: the order, b: its version, c: euros of `bought`, cents of the others.
+inline constexpr DomainEvent kBought{"bought", Tone::plain, Weight::detail,
+                                     "writes: order {a} placed and paid, {c} euro{s}"};
+inline constexpr DomainEvent kPlaced{"placed", Tone::plain, Weight::detail, "writes: order {a} placed, {c} cents"};
+inline constexpr DomainEvent kPaid{"paid", Tone::plain, Weight::detail, "writes: order {a} paid, {c} cents"};
+inline constexpr DomainEvent kShipped{"shipped", Tone::serving, Weight::detail, "writes: order {a} shipped"};
+inline constexpr DomainEvent kCancelled{"cancelled", Tone::undecided, Weight::detail, "writes: order {a} cancelled"};
+inline constexpr DomainEvent kEvents[] = {kBought, kPlaced, kPaid, kShipped, kCancelled};
+
+enum class Stage : std::uint8_t { none, placed, paid, shipped, cancelled };
+
+struct OrderState {
+  Stage stage = Stage::none;
+  std::int64_t amount = 0;  // in the machine's unit
+  std::int64_t digest() const { return Digest().add(static_cast<std::int64_t>(stage)).add(amount).value(); }
+};
+
+// `bought` as the second version would have written it: `placed` and `paid`. Others as they are.
+std::vector<StoredEvent> upcast(const StoredEvent& event);
+
+}  // namespace orders
+
+class Orders final : public Entities<orders::OrderState> {
+ public:
+  // `version` 1 or 2: of the shop. `card_limit` (euros): a payment above it is refused.
+  explicit Orders(std::int64_t version = 2, std::int64_t card_limit = 1000)
+      : version_(version), card_limit_(card_limit) {}
+
+  bool is_read(Name operation) const override { return operation == orders::kGet; }
+  // The stage.
+  Result read(const Operation& operation) const override;
+  // `place` has the amount in euros as its value. What the order's stage does not allow is answered `conflict`, without
+  // an event.
+  Result decide(const Operation& operation, std::vector<StoredEvent>& events) const override;
+
+ private:
+  void apply(orders::OrderState& order, const StoredEvent& event) override;
+
+  const std::int64_t version_, card_limit_;
+};
+
+}  // namespace orrery

@@ -1,0 +1,182 @@
+#include "services/data/store.h"
+
+#include <algorithm>
+#include <limits>
+
+#include "services/protocol/store_events.h"
+
+namespace orrery {
+
+using namespace store;
+
+namespace {
+constexpr Name kLog{"events"};
+constexpr Name kTelling{"telling-of-changes"};
+constexpr Name kConfirmed{"confirmed-by-followers"};
+}  // namespace
+
+void Store::recall(Context& ctx) {
+  recalled_ = static_cast<std::int64_t>(ctx.storage().length(kLog));
+  std::int64_t events = 0;
+  for (std::int64_t entry = 0; entry < recalled_; ++entry) {
+    const Kept& kept = ctx.storage().entry<Kept>(kLog, static_cast<std::size_t>(entry));
+    if (kept.batch) {
+      redo(kept);
+      continue;
+    }
+    data_.evolve(kept.event);
+    place(kept.place, entry);
+    ++events;
+  }
+  // What was under way at the crash is no more.
+  std::replace(places_.begin(), places_.end(), kOpen, kHole);
+  if (recalled_ > 0) ctx.record(kRecalled, kNoNode, events);
+  if (!rules_.has_outbox) feed_.forget_to(static_cast<std::int64_t>(places_.size()));
+  if (const auto* confirmed = ctx.storage().read<Confirmed>(kConfirmed)) forget_confirmed(*confirmed);
+  outbox_.recall(ctx);
+  publish(ctx);
+}
+
+bool Store::on_message(Context& ctx, const Envelope& envelope) {
+  return outbox_.on_message(ctx, envelope) ||
+         match(
+             envelope, [&](const Fetch& fetch) { feed_.on_fetch(ctx, envelope.from(), fetch); },
+             [&](const ConfirmRead& confirm) { on_confirm(ctx, envelope.from(), confirm); });
+}
+
+void Store::on_confirm(Context& ctx, NodeId follower, const ConfirmRead& confirm) {
+  const auto* kept = ctx.storage().read<Confirmed>(kConfirmed);
+  Confirmed confirmed = kept == nullptr ? Confirmed() : *kept;
+  confirmed[follower] = std::max(confirmed[follower], confirm.to);
+  forget_confirmed(confirmed);
+  ctx.storage().write(kConfirmed, std::move(confirmed), kDefaultWireSize);
+  ctx.storage().sync();
+}
+
+// What the slowest of them needs is kept.
+void Store::forget_confirmed(const Confirmed& confirmed) {
+  std::int64_t least = std::numeric_limits<std::int64_t>::max();
+  for (const auto& [follower, position] : confirmed) least = std::min(least, position);
+  feed_.forget_to(least);
+}
+
+std::optional<std::int64_t> Store::begin(Context& ctx) {
+  if (!rules_.numbers_at_begin) return {};
+  return take_position(ctx);
+}
+
+std::int64_t Store::take_position(Context& ctx) {
+  const auto position = static_cast<std::int64_t>(places_.size());
+  places_.push_back(kOpen);
+  begun_.push_back(ctx.wall_clock());
+  return position;
+}
+
+void Store::give_up(std::optional<std::int64_t> position) {
+  if (position) places_[static_cast<std::size_t>(*position)] = kHole;
+}
+
+Result Store::carry_out(Context& ctx, const Origin& origin, IdempotencyKey effect, const Operation& operation,
+                        std::optional<std::int64_t> position) {
+  events_.clear();
+  Result result;
+  if (machine().is_read(operation.what)) {
+    result = machine().read(operation);
+  } else if (data_.effects().has(origin, effect)) {
+    result = data_.effects().answer(origin, effect).value_or(Result(AnswerStatus::expired));
+  } else {
+    result = data_.carry_out(origin, effect, operation, events_);
+    data_.forget(origin);
+  }
+  // A later change of an entity never has an earlier position: a row is locked while its change has a number.
+  const std::int64_t* latest = position ? latest_.find(static_cast<std::uint64_t>(operation.key)) : nullptr;
+  if (events_.empty() || (latest != nullptr && *latest > *position)) give_up(std::exchange(position, {}));
+  for (const StoredEvent& event : events_) {
+    const std::int64_t at = position ? *std::exchange(position, {}) : take_position(ctx);
+    const FeedPlace where{at, begun_[static_cast<std::size_t>(at)]};
+    place(where, recalled_ + static_cast<std::int64_t>(disk_.latest()));
+    if (rules_.numbers_at_begin) latest_.set(static_cast<std::uint64_t>(event.key), at);
+    ctx.storage().append(kLog, Kept{where, event}, kStoredEventSize);
+    disk_.wrote();
+    ctx.record(kStored, origin.client, at, origin.operation, event.key);
+  }
+  return result;
+}
+
+BatchTaken Store::join(Context& ctx, NodeId source, const CopyBatch& batch) {
+  const auto verdict = copies_.judge(source, batch);
+  if (verdict == CopiesTaken::Verdict::first || verdict == CopiesTaken::Verdict::next) {
+    Kept joined;
+    joined.source = source;
+    joined.batch = std::make_shared<const CopyBatch>(batch);
+    redo(joined);
+    ctx.storage().append(kLog, joined, batch.size);
+    disk_.wrote();
+  }
+  return copies_.answer(source, batch);
+}
+
+// Of an earlier copy nothing need be dropped: no key leaves a store, and the later one has them all.
+void Store::redo(const Kept& joined) {
+  if (joined.batch->changes == nullptr) {
+    data_.join(joined.batch->part);
+  } else {
+    for (const StoredEvent& event : *joined.batch->changes) data_.evolve(event);
+  }
+  copies_.take(joined.source, *joined.batch);
+}
+
+void Store::place(const FeedPlace& place, std::int64_t entry) {
+  const auto position = static_cast<std::size_t>(place.position);
+  if (position >= places_.size()) {
+    places_.resize(position + 1, kOpen);
+    begun_.resize(position + 1);
+  }
+  places_[position] = entry;
+  begun_[position] = place.begun;
+}
+
+void Store::sync(Context& ctx) {
+  disk_.begin_sync(ctx);
+  if (rules_.numbers_at_begin) publish(ctx);
+}
+
+void Store::on_synced(Context& ctx, SyncId sync) {
+  disk_.on_synced(sync);
+  publish(ctx);
+}
+
+void Store::publish(Context& ctx) {
+  const auto count = static_cast<std::int64_t>(places_.size());
+  const auto is_visible = [&](std::int64_t position) {
+    const std::int64_t entry = places_[static_cast<std::size_t>(position)];
+    return entry >= 0 && entry < durable_entries();
+  };
+  for (std::int64_t position = end_; position < count; ++position)
+    if (is_visible(position)) end_ = position + 1;
+  while (settled_ < end_ && (places_[static_cast<std::size_t>(settled_)] == kHole || is_visible(settled_))) ++settled_;
+  if (rules_.delay == Duration()) return feed_.grow_to(ctx, end_, settled_);
+  if (!untold_.empty() && untold_.back().end == end_ && untold_.back().settled == settled_) return;
+  untold_.push_back({ctx.clock() + rules_.delay, end_, settled_});
+  if (untold_.size() == 1) telling_ = ctx.set_timer(kTelling, rules_.delay);
+}
+
+bool Store::on_timer(Context& ctx, TimerId timer) {
+  if (timer != telling_) return feed_.on_timer(ctx, timer);
+  for (; !untold_.empty() && untold_.front().due <= ctx.clock(); untold_.pop_front())
+    feed_.grow_to(ctx, untold_.front().end, untold_.front().settled);
+  if (!untold_.empty()) telling_ = ctx.set_timer(kTelling, untold_.front().due - ctx.clock());
+  return true;
+}
+
+void Store::read(Context& ctx, std::int64_t from, std::int64_t count, Feed::Page& page) const {
+  for (std::int64_t position = from; position < from + count; ++position) {
+    const std::int64_t entry = places_[static_cast<std::size_t>(position)];
+    if (entry < 0 || entry >= durable_entries()) continue;
+    const Kept& kept = ctx.storage().entry<Kept>(kLog, static_cast<std::size_t>(entry));
+    page.events.push_back(kept.event);
+    page.places.push_back(kept.place);
+  }
+}
+
+}  // namespace orrery

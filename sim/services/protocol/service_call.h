@@ -1,0 +1,89 @@
+// The one request and the one answer among groups, and whose operation they are for: a call has an operation on whose
+// behalf it is made, perhaps several services away, and a time by which its answer is of use.
+#pragma once
+
+#include <cstdint>
+
+#include "core/message.h"
+#include "services/protocol/digest.h"
+#include "services/protocol/operation.h"
+
+namespace orrery {
+
+// The client's operation that a call is made for, at whatever depth: the number is Record::a of its `invoked`.
+struct Origin {
+  NodeId client = kNoNode;
+  OperationNumber operation = 0;
+  // The client has its answers to all its operations up to this one, and asks for none of them again.
+  OperationNumber answered_to = 0;
+};
+
+// Names what a call is to bring about: the same for every attempt, at any layer, at one call of one operation, and
+// different for any two calls of it.
+using IdempotencyKey = std::int64_t;
+
+inline IdempotencyKey idempotency_key(Origin origin) {
+  return Digest().add(index(origin.client)).add(origin.operation).value();
+}
+// Of the n-th call (from 0) that is made to carry out the one with the key `parent`.
+inline IdempotencyKey idempotency_key(IdempotencyKey parent, std::int64_t n) {
+  return Digest().add(parent).add(n).value();
+}
+
+// Where a caller finds what an answer is about; it comes back as it was sent.
+struct ReturnAddress {
+  std::int64_t number = 0;   // of the try: no number comes twice from one node, not even after a crash
+  std::uint32_t slot = 0;    // of the call
+  std::uint32_t caller = 0;  // of the node's callers
+};
+
+struct ServiceCall {
+  static constexpr Name name{"Call"};
+  ReturnAddress from;
+  Origin origin;
+  IdempotencyKey idempotency_key = 0;
+  Operation operation = {};
+  // Nobody waits any longer for the answer. As gRPC's grpc-timeout it is a time left, not an instant: no two clocks
+  // need agree; what the message takes on its way is not counted.
+  Duration left = Duration::max();
+  std::int32_t attempt = 1;  // 1 is the first
+  Bytes size = kDefaultWireSize;
+  bool is_asking = false;  // sent here by a redirect that holds for it alone: Redis' ASKING
+
+  void describe(Description& out) const {
+    out.add("number", origin.operation);
+    out.add("attempt", static_cast<std::int64_t>(attempt));
+    if (left != Duration::max()) out.add("left", left);
+    out.add("operation", operation.what.text());
+    out.add("key", operation.key);
+    if (operation.value != 0) out.add("value", operation.value);
+    if (operation.expected != kAnyVersion) out.add("expected", operation.expected);
+  }
+  Bytes wire_size() const { return size; }
+};
+
+struct ServiceAnswer {
+  static constexpr Name name{"Answer"};
+  static constexpr MessageLook look = MessageLook::reply;
+  static constexpr Said refusals[] = {
+      {"status", "failed"}, {"status", "rejected"}, {"status", "expired"}, {"status", "conflict"}};
+  ReturnAddress to;
+  Result result = {};
+  bool is_full = true;      // false: a fallback stands in for a part of it
+  bool has_effect = false;  // of what is not ok: something that it needs may have been done
+  Bytes size = kDefaultWireSize;
+  // Of what was rejected: by a limit of the proxy's own, and a proxy that hears it does not try again (Envoy's header
+  // x-envoy-overloaded).
+  bool is_overloaded = false;
+
+  void describe(Description& out) const {
+    out.add("status", name_of(result.status).text());
+    if (result.value != 0) out.add("value", result.value);
+    if (result.version != 0) out.add("version", result.version);
+    out.add("full", is_full);
+    if (is_overloaded) out.add("overloaded", true);
+  }
+  Bytes wire_size() const { return size; }
+};
+
+}  // namespace orrery

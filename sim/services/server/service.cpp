@@ -1,0 +1,362 @@
+#include "services/server/service.h"
+
+#include "core/check.h"
+#include "kit/client_records.h"
+#include "services/calls/call_events.h"
+#include "services/calls/policies.h"
+#include "services/data/key_value.h"
+#include "services/protocol/health_probe.h"
+#include "services/protocol/service_events.h"
+#include "services/protocol/store_events.h"
+#include "services/protocol/stretched.h"
+#include "services/protocol/timer_key.h"
+
+namespace orrery {
+
+using namespace service;
+
+const Parameters Service::parameters{
+    {"workers", ParameterType::integer, "1", "1..1000000", "requests that are worked on at once"},
+    {"service_time", ParameterType::distribution, "5ms", "0ns..24h",
+     "how long a worker works on a request, the calls that it makes not counted"},
+    {"queue.limit", ParameterType::integer, "none", "0..1000000",
+     "requests that may wait for a worker; one that comes when so many do is rejected; none: any number"},
+    {"queue.discipline", ParameterType::choice, "fifo", "fifo|lifo|codel",
+     "who is next: the first to come, the last to come, or the first with CoDel (RFC 8289) to reject some when waiting "
+     "lasts"},
+    {"queue.drop_expired", ParameterType::boolean, "false", "",
+     "whether a request whose caller waits no longer is thrown away when its turn comes"},
+    {"queue.target", ParameterType::duration, "5ms", "1us..24h", "of codel: waiting that is acceptable"},
+    {"queue.interval", ParameterType::duration, "100ms", "1us..24h",
+     "of codel: how long waiting must be above the target before it rejects"},
+    {"error_rate", ParameterType::percent, "0%", "", "of the requests that were worked on, how many fail"},
+    {"calling", ParameterType::choice, "chain", "chain|fan-out|by-key",
+     "the calls that a request needs: one after the other, all at once, or one of them alone, by the key, so that each "
+     "group has its share of the keys"},
+    {"hold_worker", ParameterType::boolean, "true", "",
+     "whether a worker waits for the answers to its calls, as a thread does, or works on something else meanwhile"},
+    {"effects", ParameterType::boolean, "false", "",
+     "whether what a request asks for leaves an effect in the world, such as a charge"},
+    {"idempotent", ParameterType::boolean, "false", "",
+     "whether it recognises a request that has had its effect, and answers without having it again"},
+    {"remembers", ParameterType::duration, "24h", "1us..8760h", "how long it recognises one"},
+    {"answer_size", ParameterType::size, "128B", "1B..1GiB", "of an answer on the wire, headers included"},
+    {"data", ParameterType::choice, "none", "none|key-value",
+     "what it keeps on its disk: each instance its own; it answers when what it did is durable"},
+    {"data_size", ParameterType::size, "none", "1B..1GiB",
+     "of a service with `data`: how much there was before the run, so that a copy takes its time; none: it began "
+     "empty"},
+    {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min",
+     "of a service with `data`: how long a sync of the disk takes"},
+    {"feed.numbers", ParameterType::choice, "at-commit", "at-commit|at-begin",
+     "of a service with `data`: when a change has its place among those that others follow; at-begin, as from a "
+     "sequence "
+     "of the database, it may come to light after later ones"},
+    {"feed.delay", ParameterType::duration, "0ms", "0ns..1h",
+     "how long after a change is on the disk followers are told of it, as where it is published afterwards"},
+    {"feed.outbox", ParameterType::boolean, "true", "",
+     "whether changes are kept for followers with the data; otherwise they are told once, and a crash may come before"},
+};
+const std::vector<Field> Service::fields{
+    kQueueLength,       kBusyWorkers,        kInFlight, calls::kBreaker, calls::kProbesPermitted,
+    calls::kProbesDone, calls::kProbesFailed};
+const std::vector<DomainEvent> Service::events =
+    calls::events_with({kQueueFull, kCodelDropped, kRequestExpired, kErrorAnswered, kEffectApplied, kEffectKnown,
+                        store::kStored, store::kRecalled, store::kPartCopied});
+
+namespace {
+
+constexpr Bytes kBytesPerKey = 128;
+
+}  // namespace
+
+const std::vector<std::string_view> Service::orders = calls::orders_with({});
+
+std::vector<Name> Service::answers(const ParameterValues& values) {
+  if (values.word("data") == "none") return {};
+  return KeyValueStore::operations();
+}
+
+std::unique_ptr<Node> Service::make(const ParameterValues& values) { return std::make_unique<Service>(values); }
+
+std::string Service::contradiction(const ParameterValues& values) {
+  if (values.word("calling") == "by-key")
+    for (const Call& call : values.calls())
+      if (call.policies.integer("times") != 1)
+        return "calling: by-key makes one call for each request: leave out 'times'";
+  return contradiction_of_calls(values.calls());
+}
+
+Service::Service(const ParameterValues& values)
+    : values_(values),
+      workers_(values.integer("workers")),
+      service_time_(values.distribution("service_time")),
+      error_rate_(values.number("error_rate")),
+      drops_expired_(values.boolean("queue.drop_expired")),
+      calls_all_at_once_(values.word("calling") == "fan-out"),
+      calls_by_key_(values.word("calling") == "by-key"),
+      holds_worker_(values.boolean("hold_worker")),
+      has_effects_(values.boolean("effects")),
+      is_idempotent_(values.boolean("idempotent")),
+      answer_size_(values.size("answer_size")),
+      queue_(values),
+      memory_{values.duration("remembers"), {}, {}} {
+  if (values_.declared().find("data") != nullptr && values_.word("data") != "none")
+    store_ = std::make_unique<Store>(std::make_unique<KeyValueStore>(kBytesPerKey),
+                                     Store::FeedRules{values_.word("feed.numbers") == "at-begin",
+                                                      values_.boolean("feed.outbox"), values_.duration("feed.delay")});
+  if (store_) copy_ = std::make_unique<StoreCopy>(*store_, values_.has("data_size") ? values_.size("data_size") : 0);
+  for (const orrery::Call& call : values_.calls()) {
+    const std::size_t position = callers_.size();
+    callers_.push_back(
+        std::make_unique<Caller>(static_cast<std::uint32_t>(position), call, static_cast<CallOwner&>(*this)));
+    plan_.insert(plan_.end(), static_cast<std::size_t>(call.policies.integer("times")), position);
+  }
+}
+
+void Service::on_start(Context& ctx) {
+  for (const auto& caller : callers_) caller->start(ctx);
+  if (store_) store_->recall(ctx);
+  end_handler(ctx);
+}
+
+void Service::on_message(Context& ctx, const Envelope& envelope) {
+  const bool is_mine = match(
+      envelope, [&](const ServiceCall& call) { on_call(ctx, envelope.from(), call); },
+      [&](const ServiceAnswer& answer) { callers_.at(answer.to.caller)->on_answer(ctx, answer); },
+      [&](const HealthProbe& probe) {
+        ctx.send(envelope.from(), HealthReport{probe.number, !ctx.random(kHealthDraws).chance(ctx.outage())});
+      },
+      [&](const CopyKeys& asked) {
+        if (copy_) copy_->on_asked(ctx, envelope.from(), asked);
+      },
+      [&](const CopyBatch& batch) {
+        if (copy_) copy_->on_batch(ctx, envelope.from(), batch);
+      },
+      [&](const BatchTaken& taken) {
+        if (copy_) copy_->on_taken(ctx, envelope.from(), taken);
+      });
+  if (!is_mine && store_) store_->on_message(ctx, envelope);
+  end_handler(ctx);
+}
+
+void Service::on_timer(Context& ctx, TimerId timer) {
+  if (const auto slot = served_.take(table_key(timer))) {
+    on_served(ctx, *slot);
+  } else if (!(store_ && (store_->on_timer(ctx, timer) || copy_->on_timer(ctx, timer)))) {
+    for (const auto& caller : callers_)
+      if (caller->on_timer(ctx, timer)) break;
+  }
+  end_handler(ctx);
+}
+
+void Service::on_order(Context& ctx, const Order& order) {
+  for (const auto& caller : callers_) caller->on_order(ctx, order);
+}
+
+void Service::on_reset(Context& ctx, NodeId peer) {
+  if (store_) store_->on_reset(peer);
+  for (const auto& caller : callers_) caller->on_reset(ctx, peer);
+  end_handler(ctx);
+}
+
+// An outage answers before anything is queued: the process is there, and what it stands on is not.
+void Service::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
+  const auto client = static_cast<std::int64_t>(index(call.origin.client));
+  if (const double outage = ctx.outage(); outage > 0 && ctx.random(kOutageDraws).chance(outage)) {
+    ctx.record(kErrorAnswered, from, call.origin.operation, 1, client);
+    return refuse(ctx, from, call, AnswerStatus::failed);
+  }
+  if (busy_ >= workers_ && queue_.is_full()) {
+    ctx.record(kQueueFull, from, call.origin.operation, static_cast<std::int64_t>(queue_.size()), client);
+    return refuse(ctx, from, call, AnswerStatus::rejected);
+  }
+  const std::uint32_t slot = requests_.acquire();
+  Request& request = requests_[slot];
+  request = Request();
+  request.from = from;
+  request.to = call.from;
+  request.origin = call.origin;
+  request.idempotency_key = call.idempotency_key;
+  request.operation = call.operation;
+  if (call.left != Duration::max()) request.deadline = ctx.clock() + call.left;
+  queue_.push(slot, ctx.clock());
+  take_up(ctx);
+}
+
+void Service::take_up(Context& ctx) {
+  while (busy_ < workers_) {
+    const Instant now = ctx.clock();
+    const auto next = queue_.take(now);
+    if (!next) return;
+    const std::uint32_t slot = next->waiting.request;
+    const std::int64_t waited = (now - next->waiting.since).nanoseconds();
+    if (next->is_dropped) {
+      tell(ctx, kCodelDropped, requests_[slot], waited);
+      answer(ctx, slot, AnswerStatus::rejected);
+    } else if (drops_expired_ && now >= requests_[slot].deadline) {
+      tell(ctx, kRequestExpired, requests_[slot], waited);
+      answer(ctx, slot, AnswerStatus::expired);
+    } else {
+      begin(ctx, slot);
+    }
+  }
+}
+
+void Service::begin(Context& ctx, std::uint32_t slot) {
+  Request& request = requests_[slot];
+  if (is_idempotent_ && memory_.knows(request.idempotency_key, ctx.clock())) {
+    tell(ctx, kEffectKnown, request, request.idempotency_key);
+    return answer(ctx, slot, AnswerStatus::ok);
+  }
+  request.has_worker = true;
+  if (store_ && !store_->machine().is_read(request.operation.what)) request.position = store_->begin(ctx);
+  ++busy_;
+  ++in_flight_;
+  const Duration time = stretched(service_time_.sample_duration(ctx.random(kServiceTimeDraws)), ctx.service_slowness());
+  served_.set(table_key(ctx.set_timer(kServed, time)), slot);
+}
+
+void Service::on_served(Context& ctx, std::uint32_t slot) {
+  Request& request = requests_[slot];
+  if (error_rate_ > 0 && ctx.random(kErrorDraws).chance(error_rate_)) {
+    tell(ctx, kErrorAnswered, request);
+    request.has_failed = true;
+    return finish(ctx, slot);
+  }
+  if (plan_.empty()) return finish(ctx, slot);
+  if (!holds_worker_) free_worker(request);
+  call_next(ctx, slot);
+  if (!holds_worker_) take_up(ctx);
+}
+
+// Of a chain the next call, of a fan-out all of them. A call may end before it returns: then the request goes on from
+// here, and not from on_call_end, so that no chain of such calls piles up. Calls of other requests may end meanwhile,
+// those that waited for the same caller, and these requests go on within it.
+void Service::call_next(Context& ctx, std::uint32_t slot) {
+  Request& request = requests_[slot];
+  while (request.begun < calls_needed() && !(request.has_failed && !calls_all_at_once_)) {
+    const std::size_t n = request.begun++;
+    ++request.pending;
+    CallRequest call;
+    call.origin = request.origin;
+    call.idempotency_key = idempotency_key(request.idempotency_key, static_cast<std::int64_t>(n));
+    call.operation = request.operation;
+    if (request.deadline != Instant::max()) call.left = request.deadline - ctx.clock();
+    request.is_calling = true;
+    const auto groups = static_cast<std::int64_t>(callers_.size());
+    const std::size_t caller =
+        calls_by_key_ ? static_cast<std::size_t>(KeyShare::group_of(request.operation.key, groups)) : plan_[n];
+    callers_[caller]->call(ctx, call, slot);
+    request.is_calling = false;
+    if (request.pending > 0 && !calls_all_at_once_) return;
+  }
+  if (request.pending == 0) finish(ctx, slot);
+}
+
+void Service::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) {
+  const auto slot = static_cast<std::uint32_t>(ticket);
+  Request& request = requests_[slot];
+  --request.pending;
+  if (end.is_ok || end.is_conflict()) request.result = end.result;
+  request.is_full = request.is_full && end.is_full;
+  if (!end.is_ok) request.has_failed = true;
+  request.has_effect = request.has_effect || end.is_ok || end.may_have_effect;
+  if (request.is_calling) return;
+  if (request.begun == calls_needed() && request.pending > 0) return;
+  call_next(ctx, slot);
+}
+
+void Service::finish(Context& ctx, std::uint32_t slot) {
+  Request& request = requests_[slot];
+  if (!request.has_failed && has_effects_) apply_effect(ctx, request);
+  if (request.has_worker) free_worker(request);
+  --in_flight_;
+  if (!request.has_failed) {
+    serve(ctx, slot);
+    return take_up(ctx);
+  }
+  if (store_) store_->give_up(request.position);
+  answer(ctx, slot, request.result.status == AnswerStatus::conflict ? AnswerStatus::conflict : AnswerStatus::failed);
+  take_up(ctx);
+}
+
+void Service::serve(Context& ctx, std::uint32_t slot) {
+  if (!store_) return answer(ctx, slot, AnswerStatus::ok);
+  Request& request = requests_[slot];
+  request.result = store_->carry_out(ctx, request.origin, request.idempotency_key, request.operation, request.position);
+  copy_->on_written(store_->written());
+  const bool is_write = !store_->machine().is_read(request.operation.what);
+  request.has_effect = is_write && request.result.status == AnswerStatus::ok;
+  unanswered_.push_back({store_->latest(), slot, request.result.status});
+  answer_what_is_durable(ctx);
+}
+
+// In the order in which they were carried out. A read waits too: what it saw might not survive a crash.
+void Service::answer_what_is_durable(Context& ctx) {
+  while (!unanswered_.empty() && may_be_told(unanswered_.front().write)) {
+    const Unanswered next = unanswered_.front();
+    unanswered_.pop_front();
+    answer(ctx, next.slot, next.status);
+  }
+}
+
+void Service::on_synced(Context& ctx, SyncId sync) {
+  if (!store_) return;
+  store_->on_synced(ctx, sync);
+  copy_->on_synced(ctx);
+  answer_what_is_durable(ctx);
+  end_handler(ctx);
+}
+
+// Another attempt at the same may have had its effect while this one was worked on.
+void Service::apply_effect(Context& ctx, const Request& request) {
+  const Instant now = ctx.clock();
+  const bool is_known = is_idempotent_ && memory_.knows(request.idempotency_key, now);
+  tell(ctx, is_known ? kEffectKnown : kEffectApplied, request, request.idempotency_key);
+  if (is_idempotent_ && !is_known) memory_.add(request.idempotency_key, now);
+}
+
+void Service::answer(Context& ctx, std::uint32_t slot, AnswerStatus status) {
+  const Request& request = requests_[slot];
+  ctx.send(request.from, ServiceAnswer{request.to,
+                                       {status, request.result.value, request.result.version, request.result.redirect},
+                                       request.is_full,
+                                       request.has_effect,
+                                       answer_size_});
+  requests_.release(slot);
+}
+
+void Service::refuse(Context& ctx, NodeId from, const ServiceCall& call, AnswerStatus status) {
+  ctx.send(from, ServiceAnswer{call.from, status, true, false, answer_size_});
+}
+
+void Service::free_worker(Request& request) {
+  request.has_worker = false;
+  --busy_;
+}
+
+void Service::tell(Context& ctx, Name event, const Request& request, std::int64_t b) {
+  ctx.record(event, request.from, request.origin.operation, b, index(request.origin.client));
+}
+
+// What changes and changes back within a handler is no change.
+void Service::end_handler(Context& ctx) {
+  if (store_) store_->sync(ctx);
+  ctx.expose(kQueueLength, static_cast<std::int64_t>(queue_.size()));
+  ctx.expose(kBusyWorkers, busy_);
+  if (!holds_worker_) ctx.expose(kInFlight, in_flight_);
+}
+
+bool Service::Memory::knows(IdempotencyKey key, Instant now) {
+  for (; !order.empty() && now - order.front().first > keeps; order.pop_front())
+    keys.take(static_cast<std::uint64_t>(order.front().second));
+  return keys.contains(static_cast<std::uint64_t>(key));
+}
+
+void Service::Memory::add(IdempotencyKey key, Instant now) {
+  order.emplace_back(now, key);
+  keys.set(static_cast<std::uint64_t>(key), true);
+}
+
+}  // namespace orrery
