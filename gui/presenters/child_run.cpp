@@ -4,6 +4,7 @@
 #include <QDir>
 #include <QFileInfo>
 
+#include "core/installation.h"
 #include "run_file/run_file.h"
 
 namespace orrery::gui {
@@ -41,7 +42,7 @@ ChildRun::~ChildRun() { cancel(); }
 QString ChildRun::programBesideThis() {
   const QString named = qEnvironmentVariable("ORRERY_PROGRAM");
   if (!named.isEmpty()) return named;
-  return QDir(QCoreApplication::applicationDirPath()).absoluteFilePath(QStringLiteral("../sim/cli/orrery"));
+  return QString::fromStdString(command_program().string());
 }
 
 QString ChildRun::path() const { return folder_.filePath(QStringLiteral("run.orrery")); }

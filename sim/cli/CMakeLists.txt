@@ -2,7 +2,6 @@
 orrery_library(cli
   LINKS orrery_run
   PRIVATE_LINKS orrery_experiment orrery_export orrery_run_file orrery_services CLI11::CLI11)
-target_compile_definitions(orrery_cli PRIVATE ORRERY_VERSION="${PROJECT_VERSION}")
 
 add_executable(orrery main.cpp)
 target_link_libraries(orrery PRIVATE orrery_cli)

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "cli/help_formatter.h"
+#include "core/installation.h"
 
 namespace orrery::cli {
 
@@ -158,7 +159,7 @@ std::span<const ScriptCommand> script_commands() { return kScriptCommands; }
 
 CommandGrammar::CommandGrammar() : app_(kAbout, "orrery") {
   app_.set_help_flag("-h,--help", "Say what there is, and leave");
-  app_.set_version_flag("--version", "orrery " ORRERY_VERSION, "Say the version, and leave");
+  app_.set_version_flag("--version", fmt::format("orrery {}", program_version()), "Say the version, and leave");
   app_.footer(kExamples);
   app_.require_subcommand(0, 1);
   app_.formatter(std::make_shared<HelpFormatter>());

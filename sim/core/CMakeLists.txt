@@ -1,3 +1,12 @@
 orrery_library(core
   LINKS fmt::fmt tl::expected
   PRIVATE_LINKS PkgConfig::sleef)
+
+set(version ${CMAKE_CURRENT_BINARY_DIR}/version.cpp)
+add_custom_target(orrery_version BYPRODUCTS ${version} VERBATIM
+  COMMAND ${CMAKE_COMMAND} -DSOURCE_DIR=${PROJECT_SOURCE_DIR} -DVERSION=${PROJECT_VERSION} -DOUTPUT=${version}
+          -P ${CMAKE_CURRENT_SOURCE_DIR}/version.cmake)
+target_sources(orrery_core PRIVATE ${version})
+
+# Marks the build tree, and leads its programs to the scenarios (installation.h).
+file(CREATE_LINK ${PROJECT_SOURCE_DIR}/scenarios ${PROJECT_BINARY_DIR}/source-scenarios SYMBOLIC)

@@ -163,6 +163,7 @@ constexpr Key kScenario[] = {
     required_value("orrery", integer, "", "the version of this format: 1"),
     required_value("title", text, "", "what it shows, in one line"),
     shaped("patterns", Shape::words, "the patterns that it shows"),
+    shaped("terms", Shape::words, "Glossary terms that the scenario teaches; search finds it by them"),
     value("story", text, "", "", "what happens and why, for the one who watches"),
     shaped("result", Shape::sentence, "what came of the run, in a sentence that its figures complete"),
     required_value("run_for", duration, "1ns..2222h", "how long the run is, in virtual time"),

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "core/installation.h"
 #include "core/value_text.h"
 #include "scenario/text_file.h"
 #include "scenario/yaml_tree.h"
@@ -60,6 +61,8 @@ void read_head(LibraryEntry& entry) {
   if (const YamlEntry* story = root->find("story")) entry.story = story->value.text;
   if (const YamlEntry* patterns = root->find("patterns"))
     for (const YamlNode& pattern : patterns->value.items) entry.patterns.push_back(pattern.text);
+  if (const YamlEntry* terms = root->find("terms"))
+    for (const YamlNode& term : terms->value.items) entry.terms.push_back(term.text);
   if (const YamlEntry* system = root->find("system"))
     for (const YamlEntry& group : system->value.entries)
       if (const YamlEntry* kind = group.value.find("kind");
@@ -103,7 +106,7 @@ std::string siblings_text(std::string_view name, const std::vector<File>& files)
 
 std::string library_directory() {
   const char* given = std::getenv("ORRERY_SCENARIOS");
-  return given != nullptr && *given != '\0' ? given : ORRERY_SCENARIO_DIR;
+  return given != nullptr && *given != '\0' ? given : shipped_scenarios().string();
 }
 
 LibraryEntry read_library_entry(const std::string& path) {

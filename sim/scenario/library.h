@@ -20,9 +20,10 @@ struct LibraryEntry {
   std::string story = {};
   std::vector<std::string> kinds = {};  // of its nodes, each once
   std::size_t length = 0;               // of its text, in bytes: the longer the more there is to understand
+  std::vector<std::string> terms = {};  // of the glossary
 };
 
-// The environment variable ORRERY_SCENARIOS where it is set, otherwise the directory of the source tree.
+// The environment variable ORRERY_SCENARIOS where it is set, otherwise the scenarios shipped with the program.
 std::string library_directory();
 // Of any scenario file; its name is its path.
 LibraryEntry read_library_entry(const std::string& path);

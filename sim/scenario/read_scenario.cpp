@@ -45,6 +45,7 @@ void read_head(LoadContext& load, const Fields& fields, Scenario& out) {
       load.reporter.error(place, fmt::format("patterns: {}", name.error().text));
     out.patterns.push_back(pattern);
   }
+  for (const auto& [term, place] : fields.words("terms")) out.terms.push_back(term);
 }
 
 }  // namespace

@@ -92,6 +92,7 @@ struct Scenario {
   // Of a figure of another variant than the one applied only `text` and `variant` are there.
   Sentence result;
   std::vector<std::string> patterns;
+  std::vector<std::string> terms;  // of the glossary
   Duration run_for;
   std::string variant;                                         // the one applied; empty where there are none
   std::vector<std::pair<std::string, std::string>> overrides;  // what --set changed
