@@ -45,7 +45,7 @@ SlowMotion slowMotionOf(const run_file::RunFile& file, const Show& show) {
 std::vector<FacadeSystems> facadesIn(const Scenario& scenario) {
   std::vector<FacadeSystems> facades;
   for (const Group& group : scenario.groups) {
-    if (group.kind->name != "facade") continue;
+    if (!group.kind->migrates_routes) continue;
     FacadeSystems& facade = facades.emplace_back();
     facade.group = group.name;
     for (const Call& call : group.values.calls()) facade.systems.push_back(call.target);

@@ -55,11 +55,8 @@ std::string missing_call(const ExportOptions& options) {
 std::vector<std::string> steps_of_plan(const Scenario& scenario, std::string_view facade) {
   std::vector<std::string> steps;
   for (const Group& group : scenario.groups) {
-    if (group.kind->name != "migration" || group.values.word("facades") != facade) continue;
-    std::string plan = group.values.word("plan");
-    std::replace(plan.begin(), plan.end(), ',', ' ');
-    for (const std::string_view step : words(plan))
-      if (step == "shadow" || step.ends_with('%')) steps.emplace_back(step);
+    if (group.kind->rollout_steps == nullptr) continue;
+    for (std::string& step : group.kind->rollout_steps(group.values, facade)) steps.push_back(std::move(step));
   }
   return steps;
 }
@@ -86,7 +83,7 @@ std::vector<ExportedCall> routes_of_facade(const ExportOptions& options, const S
   std::vector<ExportedCall> routes;
   const Group* facade = nullptr;
   for (const Group& group : scenario.groups) {
-    if (group.kind->name != "facade") continue;
+    if (!group.kind->migrates_routes) continue;
     if (facade != nullptr) return {};
     facade = &group;
   }

@@ -81,5 +81,7 @@ constexpr Standing standing_of(const Field& field, std::int64_t value) {
 
 // The field whose words selectors know: `leader of server`.
 inline constexpr Name kRoleField{"role"};
+// The role that `leader of` selects and that the story follows, in any node kind.
+inline constexpr Name kLeaderRole{"leader"};
 
 }  // namespace orrery

@@ -1,11 +1,14 @@
 #include "export/stored_events.h"
 
+#include "patterns/registry.h"
+
 namespace orrery::run_file {
 
 std::vector<NodeId> event_stores(const RunFile& run) {
   std::vector<NodeId> stores;
   for (std::uint32_t i = 0; i < run.info().nodes.size(); ++i)
-    if (run.info().nodes[i].kind == "event-store") stores.push_back(NodeId{i});
+    if (const NodeKind* kind = find_node_kind(run.info().nodes[i].kind); kind != nullptr && kind->has_event_log)
+      stores.push_back(NodeId{i});
   return stores;
 }
 

@@ -18,7 +18,7 @@ std::vector<std::string_view> roles_of(const NodeKind& kind) {
 
 bool can_lead(const NodeKind& kind) {
   const auto roles = roles_of(kind);
-  return std::find(roles.begin(), roles.end(), "leader") != roles.end();
+  return std::find(roles.begin(), roles.end(), kLeaderRole.text()) != roles.end();
 }
 
 }  // namespace orrery

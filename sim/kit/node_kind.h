@@ -66,6 +66,14 @@ struct NodeKind {
   std::function<std::vector<Name>(const ParameterValues&)> answers = nullptr;
   std::vector<std::string_view> orders = {};  // an operator's, that its on_order carries out
   bool is_configurable = false;               // its on_configure changes the policies of its calls
+  bool is_single = false;                     // a group has exactly one node
+  std::string_view calls_only = {};           // the only kind that it can call; empty: any kind that serves
+  bool is_read_replica = false;               // it serves reads from data that it receives asynchronously
+  bool has_event_log = false;                 // `orrery replay` can fold the events that it records
+  bool migrates_routes = false;               // its first call goes to the legacy system, the others to replacements
+  // The steps ("shadow", "5%") during which it has the group `router` use both the legacy and the new system.
+  std::vector<std::string> (*rollout_steps)(const ParameterValues& values, std::string_view router) = nullptr;
+  std::vector<std::string_view> main_settings = {};  // parameter paths that `describe` lists first
 };
 
 template <Message... Ms>

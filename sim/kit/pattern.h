@@ -9,6 +9,7 @@
 #include "faults/fault.h"
 #include "kit/metric.h"
 #include "kit/node_kind.h"
+#include "kit/pattern_narrator.h"
 
 namespace orrery {
 
@@ -39,6 +40,7 @@ struct Pattern {
   std::span<const FaultVerb> orders = {};  // what an operator can tell its nodes, as verbs of faults
   // Asked of every group, whatever its kind: what the pattern holds against it beside the checkers of the kind.
   std::vector<std::unique_ptr<Checker>> (*make_checkers)(const CheckedGroup& group) = nullptr;
+  std::unique_ptr<PatternNarrator> (*make_narrator)(const RunInfo& info) = nullptr;
 };
 
 }  // namespace orrery

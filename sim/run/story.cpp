@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include "faults/selector.h"
-#include "patterns/leader_election/election_events.h"
 #include "patterns/registry.h"
 #include "run/phrase_text.h"
 #include "run/state_text.h"
@@ -56,7 +55,8 @@ Story::Story(Weight least, Listener listener)
 
 void Story::on_start(const RunInfo& info) {
   info_ = &info;
-  lost_candidacy_.emplace(info);
+  for (const Pattern* pattern : patterns())
+    if (pattern->make_narrator != nullptr) narrators_.push_back(pattern->make_narrator(info));
   leads_.assign(info.nodes.size(), false);
   std::map<std::string_view, std::uint32_t> known;
   for (const RunInfo::NodeInfo& node : info.nodes) {
@@ -67,7 +67,10 @@ void Story::on_start(const RunInfo& info) {
   }
   outages_.emplace(group_of_, clock_);
   retries_.emplace(info, group_of_);
-  const auto is_copy = [](const RunInfo::NodeInfo& node) { return node.kind == "read-model"; };
+  const auto is_copy = [](const RunInfo::NodeInfo& node) {
+    const NodeKind* kind = find_node_kind(node.kind);
+    return kind != nullptr && kind->is_read_replica;
+  };
   if (std::any_of(info.nodes.begin(), info.nodes.end(), is_copy)) read_ages_.emplace();
   missed_.assign(leadership_.size(), 0);
 }
@@ -78,7 +81,7 @@ void Story::on_batch(const RecordBatch& batch) {
     // Who leads is told when an instant is over: a leader that hands over at once leaves no gap.
     if (leadership_changed_ && record.time != now_) tell_leadership(now_);
     if (record.time != now_) hand_on_last();
-    tell_lost(lost_candidacy_->settle(record));
+    for (const auto& narrator : narrators_) tell_derived(narrator->settle(record));
     for (const Outages::Told& told : outages_->settle(record.time)) tell_outage(told);
     tell_retries(record.time);
     now_ = record.time;
@@ -89,15 +92,16 @@ void Story::on_batch(const RecordBatch& batch) {
     follow_leadership(record);
     follow_read(record);
     retries_->follow(record);
-    lost_candidacy_->follow(record, *info_->recent);
+    for (const auto& narrator : narrators_) narrator->follow(record, *info_->recent);
     if (const auto told = outages_->follow(record)) tell_outage(*told);
   }
 }
 
 void Story::on_finish(Instant end) {
-  tell_lost(lost_candidacy_->settle());
+  for (const auto& narrator : narrators_) tell_derived(narrator->settle());
   if (leadership_changed_) tell_leadership(now_);
   for (const Outages::Told& told : outages_->settle(end)) tell_outage(told);
+  tell_retries(end);
   tell_missed(end);
   hand_on_last();
 }
@@ -265,7 +269,7 @@ void Story::tell_detail(const Record& record, const Description* description) {
 void Story::follow_leadership(const Record& record) {
   const bool role_shown = record.kind == RecordKind::state && record.name == kRoleField.id();
   if (!role_shown && record.kind != RecordKind::crashed) return;
-  const bool leads_now = role_shown && as_name(record.a) == election::kLeader.id();
+  const bool leads_now = role_shown && as_name(record.a) == kLeaderRole.id();
   if (leads_[index(record.node)] == leads_now) return;
   leads_[index(record.node)] = leads_now;
   Leadership& group = leadership_[group_of_[index(record.node)]];
@@ -296,7 +300,8 @@ const std::string& Story::group_name(std::size_t group) const {
 
 void Story::tell_retries(Instant now) {
   for (const Retries::Told& told : retries_->settle(now))
-    hand_on({now, group_name(told.group), told.is_over ? Tone::serving : Tone::undecided, Weight::story, told.text});
+    hand_on({told.time, group_name(told.group), told.is_over ? Tone::serving : Tone::undecided, Weight::story,
+             told.text});
 }
 
 void Story::tell_outage(const Outages::Told& told) {
@@ -304,8 +309,8 @@ void Story::tell_outage(const Outages::Told& told) {
            told.text});
 }
 
-void Story::tell_lost(const std::optional<LostCandidacy::Told>& lost) {
-  if (lost) hand_on({lost->time, node_name(lost->node), Tone::serving, Weight::story, lost->text});
+void Story::tell_derived(const std::optional<PatternNarrator::Told>& told) {
+  if (told) hand_on({told->time, node_name(told->node), Tone::serving, Weight::story, told->text});
 }
 
 void Story::follow_read(const Record& record) {

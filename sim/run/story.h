@@ -3,14 +3,15 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "core/observed.h"
 #include "core/sink.h"
+#include "kit/pattern_narrator.h"
 #include "kit/story_clock.h"
-#include "patterns/leader_election/lost_candidacy.h"
 #include "services/metrics/outages.h"
 #include "services/metrics/reached_rates.h"
 #include "services/metrics/read_ages.h"
@@ -77,7 +78,7 @@ class Story final : public Sink {
   const std::string& group_name(std::size_t group) const;
   void tell_retries(Instant now);
   void tell_outage(const Outages::Told& told);
-  void tell_lost(const std::optional<LostCandidacy::Told>& lost);
+  void tell_derived(const std::optional<PatternNarrator::Told>& told);
   // Clients that do not find what they have written themselves: the first of a group, and at the end how many there were.
   void follow_read(const Record& record);
   void tell_missed(Instant end);
@@ -102,7 +103,7 @@ class Story final : public Sink {
   std::vector<std::uint32_t> group_of_;  // by node: position in leadership_
   std::vector<Leadership> leadership_;
   std::vector<bool> leads_;  // by node
-  std::optional<LostCandidacy> lost_candidacy_;
+  std::vector<std::unique_ptr<PatternNarrator>> narrators_;
   std::optional<Outages> outages_;
   ReachedRates reached_rates_;
   std::optional<Retries> retries_;

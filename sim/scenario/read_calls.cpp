@@ -73,12 +73,13 @@ class CallReader {
                                      entry_.key, called->name, who_serves));
   }
 
-  // What brokers ask for no other kind answers.
   bool is_asked_in_vain(const NodeKind& called) {
-    if (group_.kind == nullptr || group_.kind->name != "broker" || called.name == "controller") return false;
+    if (group_.kind == nullptr || group_.kind->calls_only.empty() || called.name == group_.kind->calls_only)
+      return false;
     load_.reporter.error(
         entry_.key_place,
-        fmt::format("brokers call a group of the kind controller; '{}' is of the kind {}", entry_.key, called.name));
+        fmt::format("a {} can only call a group of kind {}; '{}' is of kind {}", group_.kind->name,
+                    group_.kind->calls_only, entry_.key, called.name));
     return true;
   }
 

@@ -124,9 +124,6 @@ std::string_view general_key_meant(std::string_view key) {
   return name_meant(key, names);
 }
 
-// Whoever names a group of these kinds means its only node.
-constexpr std::string_view kAlone[] = {"event-store", "topic", "mqtt-broker"};
-
 class GroupReader {
  public:
   // `groups` are all entries of the system.
@@ -174,8 +171,7 @@ class GroupReader {
   void read_places(const Fields& fields, ReadGroup& read) {
     read.group.count = static_cast<int>(fields.value<std::int64_t>("count").value_or(1));
     const NodeKind* kind = read.group.kind;
-    if (read.group.count > 1 && kind != nullptr &&
-        std::find(std::begin(kAlone), std::end(kAlone), kind->name) != std::end(kAlone))
+    if (read.group.count > 1 && kind != nullptr && kind->is_single)
       load_.reporter.error(fields.place_of("count"),
                            fmt::format("{}: one node of kind '{}' stands for the whole service: "
                                        "leave 'count' out",

@@ -8,27 +8,21 @@
 #include <vector>
 
 #include "core/observed.h"
-#include "core/recent_records.h"
-#include "core/sink.h"
+#include "kit/pattern_narrator.h"
 
 namespace orrery {
 
-class LostCandidacy {
+class LostCandidacy final : public PatternNarrator {
  public:
   explicit LostCandidacy(const RunInfo& info) : info_(&info), terms_(info.nodes.size()) {}
 
-  struct Told {
-    Instant time;
-    NodeId node = kNoNode;
-    std::string text;
-  };
   // Before the Record is told: what the Records before it amount to. The handler that lets a candidate give up shows
   // its role first and its term after it, so that its Records have to be over.
-  std::optional<Told> settle(const Record& next);
+  std::optional<Told> settle(const Record& next) override;
   // The same once there is no Record more.
-  std::optional<Told> settle();
+  std::optional<Told> settle() override;
   // Takes a Record in. `recent` holds it and those before it.
-  void follow(const Record& record, const RecentRecords& recent);
+  void follow(const Record& record, const RecentRecords& recent) override;
 
  private:
   struct Lost {

@@ -7,6 +7,7 @@
 #include "patterns/leader_election/exactly_once.h"
 #include "patterns/leader_election/leader_completeness.h"
 #include "patterns/leader_election/leadership_metrics.h"
+#include "patterns/leader_election/lost_candidacy.h"
 #include "patterns/leader_election/log_matching.h"
 #include "patterns/leader_election/measured_raft.h"
 #include "patterns/leader_election/membership_orders.h"
@@ -135,7 +136,10 @@ const Pattern& leader_election_pattern() {
                  "were one copy of the data"}},
       .kinds = kinds(),
       .metrics = {&leadership_metrics},
-      .orders = kOrders};
+      .orders = kOrders,
+      .make_narrator = [](const RunInfo& info) -> std::unique_ptr<PatternNarrator> {
+        return std::make_unique<LostCandidacy>(info);
+      }};
   return pattern;
 }
 

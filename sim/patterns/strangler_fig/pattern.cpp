@@ -1,4 +1,7 @@
 // Strangler fig: a system is replaced part by part, while people use it.
+#include <algorithm>
+
+#include "core/words.h"
 #include "kit/pattern.h"
 #include "kit/linearizability.h"
 #include "patterns/strangler_fig/change_capture.h"
@@ -40,6 +43,16 @@ std::vector<std::unique_ptr<Checker>> facade_checkers(const CheckedGroup& group)
   return checkers;
 }
 
+std::vector<std::string> rollout_steps(const ParameterValues& values, std::string_view router) {
+  std::vector<std::string> steps;
+  if (values.word("facades") != router) return steps;
+  std::string plan = values.word("plan");
+  std::replace(plan.begin(), plan.end(), ',', ' ');
+  for (const std::string_view step : words(plan))
+    if (step == "shadow" || step.ends_with('%')) steps.emplace_back(step);
+  return steps;
+}
+
 const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
       {.name = "facade",
@@ -55,7 +68,8 @@ const std::vector<NodeKind>& kinds() {
        .serves = true,
        .calls = true,
        .chooses = true,
-       .orders = Facade::orders},
+       .orders = Facade::orders,
+       .migrates_routes = true},
       {.name = "migration",
        .pattern = "strangler-fig",
        .help = "moves the routes of facades to the new services, step by step, as its plan and its guards say",
@@ -65,7 +79,8 @@ const std::vector<NodeKind>& kinds() {
        .messages = message_types<RouteNews, Drain>(),
        .make = Migration::make,
        .contradiction = Migration::contradiction,
-       .orders = Migration::orders},
+       .orders = Migration::orders,
+       .rollout_steps = rollout_steps},
       {.name = "change-capture",
        .pattern = "strangler-fig",
        .help = "writes every change of one system's data to the other one: backfill, live changes and the way back",

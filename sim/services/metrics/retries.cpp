@@ -33,22 +33,28 @@ Retries::Attempt& Retries::kept(const Record& attempt) {
 std::vector<Retries::Told> Retries::settle(Instant now) {
   std::vector<Told> told;
   if (now < span_end_) return told;
+  // After kCalmSpans empty spans, further empty ones change nothing.
+  for (int spans = 0; spans <= kCalmSpans && span_end_ <= now; ++spans) close_span(told);
+  span_end_ = Instant::at(kSpan * (now.since_start() / kSpan + 1));
+  return told;
+}
+
+void Retries::close_span(std::vector<Told>& told) {
   for (std::size_t i = 0; i < followed_.size(); ++i) {
     Group& group = followed_[i];
     const bool has_few = group.again * kFew < std::max(group.calls, std::int64_t{1});
     group.calm_spans = has_few ? group.calm_spans + 1 : 0;
     if (!group.is_told && group.again >= kLeast && group.again * kMany >= group.calls) {
       group.is_told = true;
-      told.push_back({i, false, again_text(group)});
+      told.push_back({span_end_, i, false, again_text(group)});
     } else if (group.is_told && group.calm_spans == kCalmSpans) {
       group.is_told = false;
-      told.push_back({i, true, "hardly has to retry any more"});
+      told.push_back({span_end_, i, true, "hardly has to retry any more"});
     }
     group.calls = group.again = 0;
     group.blamed.clear();
   }
-  span_end_ = Instant::at(kSpan * (now.since_start() / kSpan + 1));
-  return told;
+  span_end_ = span_end_ + kSpan;
 }
 
 std::string Retries::again_text(const Group& group) const {

@@ -24,6 +24,7 @@ class Retries {
   Retries(const RunInfo& info, const std::vector<std::uint32_t>& groups);
 
   struct Told {
+    Instant time;  // the end of the span
     std::size_t group = 0;
     bool is_over = false;
     std::string text;
@@ -48,6 +49,7 @@ class Retries {
     int calm_spans = 0;                 // in a row
     bool is_told = false;
   };
+  void close_span(std::vector<Told>& told);
   Attempt& kept(const Record& attempt);
   std::string again_text(const Group& group) const;
 
