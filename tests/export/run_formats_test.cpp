@@ -9,6 +9,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "support/browser.h"
 #include "support/command.h"
 #include "support/traced_run.h"
 
@@ -258,21 +259,13 @@ TEST_CASE("the page of a part of a run begins with what was so before it") {
 }
 
 TEST_CASE("the page plays in a browser: it goes to the event that its address names and says why", "[chromium]") {
-  const std::string browser = "/usr/bin/chromium";
-  if (!std::filesystem::exists(browser)) {
-    WARN("there is no " << browser << ": the page was not opened");
-    return;
-  }
+  if (test::skip_without_browser()) return;
   const Exported run("leader-election/leader-crash", "3s");
   std::ofstream(run.directory.file("run.html")) << run.text(write_html);
   const auto elected = run.file->events_of(RecordKind::event, name_id("became_leader"), RecordId{1}, 2);
   REQUIRE(elected.size() == 2);
   const auto id = static_cast<std::uint64_t>(elected[1].record.id);
-  const auto shown = run_command(
-      browser, {"--headless", "--no-sandbox", "--disable-gpu", "--user-data-dir=" + run.directory.file("profile"),
-                "--dump-dom", "file://" + run.directory.file("run.html") + "#" + std::to_string(id)});
-  REQUIRE(shown.exit_code == 0);
-  const std::string& page = shown.out;
+  const std::string page = test::rendered_page(run.directory.file("run.html"), "1366,768", "#" + std::to_string(id));
   CHECK(page.find("<title>The leader crashes</title>") != std::string::npos);
   CHECK(page.find("Why? From the first cause on") != std::string::npos);
   CHECK(page.find("timer election-timeout goes off") != std::string::npos);

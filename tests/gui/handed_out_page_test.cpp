@@ -12,14 +12,13 @@
 #include "models/glyphs.h"
 #include "models/served.h"
 #include "patterns/key_space.h"
+#include "support/browser.h"
 #include "views/window/hand_out.h"
 
 namespace orrery::gui {
 namespace {
 
 using Json = nlohmann::json;
-
-constexpr const char* kBrowser = "/usr/bin/chromium";
 
 // What an expression is worth on the run's page, asked in a browser.
 Json askPage(const test::MadeRun& run, const run_file::RunFile& file, const std::string& size,
@@ -30,15 +29,12 @@ Json askPage(const test::MadeRun& run, const run_file::RunFile& file, const std:
   page << "<pre id=said></pre><script>document.getElementById('said').textContent = JSON.stringify(" << expression
        << R"().replace(/[<>&\u007f-\uffff]/g, c => "\\u" + c.charCodeAt(0).toString(16).padStart(4, "0"));</script>)";
   page.close();
-  const test::Outcome shown =
-      test::run_command(kBrowser, {"--headless", "--no-sandbox", "--disable-gpu", "--window-size=" + size,
-                                   "--user-data-dir=" + run.path() + ".d", "--dump-dom", "file://" + path});
-  REQUIRE(shown.exit_code == 0);
+  const std::string shown = test::rendered_page(path, size);
   const std::string opening = "<pre id=\"said\">";
-  const std::size_t begin = shown.out.find(opening);
+  const std::size_t begin = shown.find(opening);
   REQUIRE(begin != std::string::npos);
   const std::size_t from = begin + opening.size();
-  return Json::parse(shown.out.substr(from, shown.out.find("</pre>", from) - from));
+  return Json::parse(shown.substr(from, shown.find("</pre>", from) - from));
 }
 
 // What the window shows of a node.
@@ -59,10 +55,7 @@ Json shownJson(const NodeGlyph& glyph, const std::vector<RequestEnd>& requests) 
 }
 
 TEST_CASE("the page says of every event, sentence, cause and node what the window says", "[chromium]") {
-  if (!std::filesystem::exists(kBrowser)) {
-    WARN("there is no " << kBrowser << ": the page was not opened");
-    return;
-  }
+  if (test::skip_without_browser()) return;
   for (const char* scenario : {"leader-election/leader-crash", "circuit-breaker/first-trip"}) {
     INFO(scenario);
     const test::MadeRun run(scenario, {"--until", "3s"});
@@ -113,7 +106,7 @@ TEST_CASE("the page says of every event, sentence, cause and node what the windo
 
 TEST_CASE("on the page one counts the votes, each under way for a second, and sees why a breaker opened",
           "[chromium]") {
-  if (!std::filesystem::exists(kBrowser)) return;
+  if (test::skip_without_browser()) return;
   const test::MadeRun election("leader-election/first-election"), trip("circuit-breaker/first-trip");
   const Json votes = askPage(election, election.session()->file(), "1366,768", R"({
     seen: messages.filter(i => kinds[kind[i]].look.startsWith("vote") && time[i] <= notes.find(one => one.tone === "in-charge").time)
@@ -141,7 +134,7 @@ TEST_CASE("on the page one counts the votes, each under way for a second, and se
 }
 
 TEST_CASE("the page shows data on its way between the same shards as the window", "[chromium]") {
-  if (!std::filesystem::exists(kBrowser)) return;
+  if (test::skip_without_browser()) return;
   const test::MadeRun run("sharding/add-a-shard", {"--variant", "modulo", "--until", "3.5s"});
   const auto session = run.session();
   const auto moves = KeySpace(session->file()).movesAt(Instant::at(Duration::seconds(3)));
