@@ -24,9 +24,9 @@ constexpr EventType event_type(const Event& event) {
 }
 constexpr std::uint32_t event_version(const Event& event) { return event.tag >> kTypeBits; }
 
-class EventHandler {
+class FabricHandler {
  public:
-  virtual ~EventHandler() = default;
+  virtual ~FabricHandler() = default;
   virtual void on_event(const Event& event) = 0;
   // Time does not move on (kEndlessInstant): the run is to be stopped. The fabric handles nothing more.
   virtual void on_endless_instant() {}
@@ -38,7 +38,7 @@ class Fabric final : public EventSource {
   // client that was paused may begin a million missed operations at once.
   static constexpr std::uint64_t kEndlessInstant = 3'000'000;
 
-  explicit Fabric(EventHandler& handler) : handler_(handler) {}
+  explicit Fabric(FabricHandler& handler) : handler_(handler) {}
 
   Instant now() const override { return Instant::nanoseconds(now_); }
   void drain(Instant limit) override;
@@ -71,7 +71,7 @@ class Fabric final : public EventSource {
  private:
   static constexpr std::uint64_t kFirstOrdinary = std::uint64_t{1} << 40;  // urgent events count from 0
 
-  EventHandler& handler_;
+  FabricHandler& handler_;
   EventQueue queue_;
   std::int64_t now_ = 0;
   std::uint64_t sequence_ = kFirstOrdinary;

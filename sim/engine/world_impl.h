@@ -23,7 +23,7 @@ namespace orrery {
 
 class WorldContext;
 
-class WorldImpl final : public World, EventHandler, NetworkClient, PlatformListener {
+class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformListener {
  public:
   WorldImpl(WorldConfig config, std::unique_ptr<Platform> platform, std::vector<HostIndex> hosts);
   ~WorldImpl() override;
@@ -119,7 +119,7 @@ class WorldImpl final : public World, EventHandler, NetworkClient, PlatformListe
 
   static std::vector<NodeSlot> place(const std::vector<HostIndex>& hosts);
 
-  // EventHandler, NetworkClient, PlatformListener
+  // FabricHandler, NetworkClient, PlatformListener
   void on_event(const Event& event) override;
   void on_endless_instant() override { platform_->stop(); }
   void drop(const Letter& letter, Name reason) override;

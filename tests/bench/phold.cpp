@@ -23,7 +23,7 @@ struct Later {
 };
 
 // The fabric with a handler that does what the bare heap's loop does, and asks the platform for each delay.
-class PholdFabric final : public EventHandler, public PlatformListener {
+class PholdFabric final : public FabricHandler, public PlatformListener {
  public:
   PholdFabric(Platform& platform, std::uint32_t nodes) : platform_(platform), nodes_(nodes), draws_(nodes) {
     for (std::uint32_t node = 0; node < nodes; ++node) send(node, node);

@@ -12,7 +12,7 @@ namespace {
 constexpr Name kCell{"cell"};
 constexpr Name kLog{"log"};
 
-class OneDisk : public EventHandler {
+class OneDisk : public FabricHandler {
  public:
   explicit OneDisk(std::uint64_t seed = 1)
       : disk(fabric, NodeId{0}, Distribution::constant(2e-3), 1e6, RandomStream(seed, 1), RandomStream(seed, 2)) {}

@@ -73,7 +73,7 @@ TEST_CASE(
 
 namespace {
 
-class Collector : public EventHandler {
+class Collector : public FabricHandler {
  public:
   void on_event(const Event& event) override {
     slots.push_back(event.slot);

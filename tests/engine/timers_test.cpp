@@ -47,7 +47,7 @@ class NaiveTimers {
   std::uint64_t count_ = 0;
 };
 
-class OneNode : public EventHandler {
+class OneNode : public FabricHandler {
  public:
   void on_event(const Event& event) override {
     if (timers.owner_if_due(event) == kNoNode) return;
