@@ -11,7 +11,7 @@
 
 #include "kit/checked_nodes.h"
 #include "kit/checker.h"
-#include "services/metrics/request_ages.h"
+#include "patterns/ambassador/request_ages.h"
 
 namespace orrery {
 

@@ -9,7 +9,7 @@
 #include "kit/checker.h"
 #include "patterns/ambassador/ambassador_events.h"
 #include "services/calls/call_events.h"
-#include "services/metrics/request_ages.h"
+#include "patterns/ambassador/request_ages.h"
 
 namespace orrery {
 

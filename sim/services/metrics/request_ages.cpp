@@ -1,4 +1,4 @@
-#include "services/metrics/request_ages.h"
+#include "patterns/ambassador/request_ages.h"
 
 #include <algorithm>
 
