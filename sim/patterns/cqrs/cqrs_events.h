@@ -13,42 +13,42 @@ inline constexpr Field kHoles{"holes"};
 // A change is in the view. peer: its source, a: how many changes of the entity the view has taken in, b: the entity, c:
 // its version at the source.
 inline constexpr DomainEvent kProjected{"projected", Tone::plain, Weight::detail,
-                                        "shows version {c} of {b}, as {peer} has written it"};
+                                        "applies version {c} of entity {b} from {peer}"};
 // The same of a view that is built anew and not served yet.
 inline constexpr DomainEvent kProjectedAnew{"projected_anew", Tone::plain, Weight::detail,
-                                            "has version {c} of {b} in its new view"};
+                                            "applies version {c} of entity {b} to the view being rebuilt"};
 // It cannot show a change: it tries again, or goes on without it. peer: the source, a: the entity, b: the version.
 inline constexpr DomainEvent kNotShown{"change_failed", Tone::failing, Weight::detail,
-                                       "cannot show version {b} of {a}, as {peer} has written it"};
+                                       "fails to apply version {b} of entity {a} from {peer}"};
 // After a crash the view goes on where its checkpoint says. a: the position.
 inline constexpr DomainEvent kResumed{"projection_resumed", Tone::plain, Weight::story,
-                                      "goes on from its checkpoint, event {a}"};
+                                      "resumes from its checkpoint at position {a}"};
 // A reader asked for a version that the view does not have yet. peer: who asks, a: the number of the operation, b: the
 // version that there is, c: the client.
 inline constexpr DomainEvent kTooOld{"view_too_old", Tone::undecided, Weight::detail,
-                                     "has only version {b} of what operation {a} asks for"};
+                                     "is too stale for operation {a}: has only version {b}"};
 // A view is built anew from the first event on, beside the one that is served; and takes its place. a: its position, b:
 // that of the one it replaces.
 inline constexpr DomainEvent kRebuildBegan{"rebuild_began", Tone::undecided, Weight::story,
-                                           "begins to build its view anew, beside the one that it serves"};
+                                           "starts rebuilding its view while serving the old one"};
 inline constexpr DomainEvent kRebuildEnded{"rebuild_ended", Tone::serving, Weight::story,
-                                           "serves the view that was built anew, up to event {a}"};
+                                           "switches to the rebuilt view at position {a}"};
 // The router sent a read elsewhere, because the view was too old. peer: who was asked, a: the number of the operation.
 inline constexpr DomainEvent kAskedElsewhere{"read_elsewhere", Tone::undecided, Weight::detail,
-                                             "asks elsewhere for operation {a}: {peer} is behind"};
+                                             "reroutes operation {a}: {peer} is stale"};
 
 // A relay begins. peer: the store whose changes it passes on, a: the first node of the topic.
-inline constexpr DomainEvent kRelayBegan{"relay_began", Tone::plain, Weight::detail, "passes on what {peer} writes"};
+inline constexpr DomainEvent kRelayBegan{"relay_began", Tone::plain, Weight::detail, "starts relaying changes from {peer}"};
 // The topic has a change. peer: the store, a: its position there, b: the entity, c: its version.
 inline constexpr DomainEvent kRelayed{"relayed", Tone::plain, Weight::detail,
-                                      "has published version {c} of {b}, as {peer} has written it"};
+                                      "publishes version {c} of entity {b} from {peer}"};
 // A relay lets the store delete what it has read. peer: the store, a: up to which position, b: the position that the
 // relay has on its disk.
 inline constexpr DomainEvent kReadConfirmed{"read_confirmed", Tone::plain, Weight::detail,
-                                            "tells {peer} that events before {a} can be deleted"};
+                                            "confirms that {peer} may delete its log before position {a}"};
 // It cannot go on. peer: the store, a: the position that it needs, b: the oldest that there is.
 inline constexpr DomainEvent kPositionGone{"position_gone", Tone::failing, Weight::story,
-                                           "needs event {a} of {peer}, and the oldest that is left is {b}"};
+                                           "needs position {a}, but the log of {peer} now starts at {b}"};
 
 inline constexpr Name kRebuild{"rebuild"};  // an operator's order
 

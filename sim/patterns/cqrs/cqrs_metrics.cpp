@@ -15,50 +15,45 @@ constexpr Metric kOfProjection[] = {
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
      .help =
-         "from the instant at which a change was carried out at its source to the instant from which on a view "
-         "shows it; a sample for each change and view, and at the end of the run one for the first that a view does "
-         "not show yet",
+         "Time from a write at the source until a read model serves it. One sample per change and read model, plus one for the oldest change still unapplied when the run ends",
      .summary = "p50 p99 max",
      .by_phase = "p99"},
     {.name = "catch_up_time",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "from the instant at which a view was back after a crash to the first at which it showed all that it knew "
-             "of; a sample for each time that it was behind"},
+     .help = "Time from a read model's restart until it has applied its backlog; one sample per restart with a backlog"},
     {.name = "holes_remembered",
      .unit = MetricUnit::count,
-     .help = "the most positions that a view had passed at one time and still expected a change at; each is a part of "
-             "the position that it writes down"},
+     .help = "Peak number of sequence gaps (missing log positions) that a read model tracked and stored in its checkpoint"},
 };
 
 constexpr Metric kOfViews[] = {
     {.name = "changes_shown",
      .unit = MetricUnit::count,
-     .help = "changes that views took in, those of views that were built anew included",
+     .help = "Changes that read models applied to the views they serve; replay during a rebuild is not counted",
      .counts = {cqrs::kProjected}},
     {.name = "queries_too_early",
      .unit = MetricUnit::count,
-     .help = "queries for a version that the view did not have in time",
+     .help = "Queries that a read model refused because it did not reach the requested version in time",
      .counts = {cqrs::kTooOld}},
 };
 
 constexpr Metric kOfRelays[] = {
     {.name = "changes_relayed",
      .unit = MetricUnit::count,
-     .help = "changes that relays have brought to a topic; one that was brought twice counts twice",
+     .help = "Changes that relays published to a topic, including duplicates",
      .counts = {cqrs::kRelayed},
      .summary = "figure"},
     {.name = "vain_reads",
      .unit = MetricUnit::count,
-     .help = "how often a relay asked for changes that the store had deleted",
+     .help = "Relay fetches that failed because the store had already deleted that part of its log",
      .counts = {cqrs::kPositionGone}},
 };
 
 constexpr Metric kOfBacklogs[] = {
     {.name = "unrelayed_changes",
      .unit = MetricUnit::count,
-     .help = "the most changes at one time that a store had written and no relay had brought to the topic: so many the "
-             "store has to keep for them",
+     .help = "Peak relay backlog: changes written to the store but not yet published, which the store must retain",
      .summary = "figure",
      .by_phase = "figure"},
 };
@@ -72,9 +67,9 @@ bool is_read_model(const NodeKind& kind) {
 
 }  // namespace
 
-constinit const MetricFamily projection_metrics{"views of other groups' data", is_read_model, kOfProjection,
+constinit const MetricFamily projection_metrics{"read models", is_read_model, kOfProjection,
                                                 make_measure<ProjectionMeasure>};
-constinit const MetricFamily view_metrics{"views of other groups' data", is_read_model, kOfViews};
+constinit const MetricFamily view_metrics{"read models", is_read_model, kOfViews};
 constinit const MetricFamily relay_metrics{"changes to relay", is_relay, kOfRelays};
 constinit const MetricFamily backlog_metrics{"changes to relay", is_relay, kOfBacklogs, make_measure<BacklogMeasure>};
 

@@ -43,9 +43,9 @@ std::vector<std::unique_ptr<Checker>> relay_checkers(const CheckedGroup& group) 
 std::string contradiction_of_source(std::string_view parameter, const ParameterValues& named) {
   const bool is_service = named.declared().find("data") != nullptr;
   if (parameter == "follows" && is_service && named.word("data") == "none")
-    return "follows: the group that is followed keeps no `data`";
+    return "follows: the source group stores no data; set its `data`";
   if (parameter == "subscribes_to" && named.integer("partitions") > 1)
-    return "subscribes_to: a read-model reads a topic of one partition, so that it has one position in it";
+    return "subscribes_to: a read-model can only read a topic with one partition";
   return {};
 }
 
@@ -53,7 +53,7 @@ std::string contradiction_of_source(std::string_view parameter, const ParameterV
 std::string contradiction_of_relay(std::string_view parameter, const ParameterValues& named) {
   const bool is_service = parameter == "follows" && named.declared().find("feed.outbox") != nullptr;
   if (is_service && !named.boolean("feed.outbox"))
-    return "follows: the group that is followed has no outbox, so that there is nothing to relay";
+    return "follows: the source group has no outbox to relay; set its `feed.outbox` to true";
   return contradiction_of_source(parameter, named);
 }
 
@@ -61,7 +61,7 @@ const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
       {.name = "read-model",
        .pattern = "cqrs",
-       .help = "a service that answers queries from a view of another group's data, and follows its changes",
+       .help = "Serves queries from a view that it updates asynchronously from a store's changes or from a topic",
        .parameters = &ReadModel::parameters(),
        .fields = ReadModel::fields(),
        .events = ReadModel::events(),
@@ -75,22 +75,23 @@ const std::vector<NodeKind>& kinds() {
        .weakens_reads = true,
        .calls = true,
        .orders = ReadModel::orders(),
-       .is_read_replica = true},
+       .is_read_replica = true,
+.main_settings = {"follows", "subscribes_to", "projection.time", "projection.checkpoint", "projection.gaps", "projection.repeated"}},
       {.name = "relay",
        .pattern = "cqrs",
-       .help = "passes the changes of a store on to a topic: from its outbox, or by change capture from its log",
+       .help = "Publishes a store's changes to a topic, by polling a transactional outbox or by change data capture",
        .parameters = &Relay::parameters(),
        .events = Relay::events,
        .messages = message_types<TakeUnsent, MarkSent, Fetch, ConfirmRead, pubsub::Produce, pubsub::AskMetadata>(),
        .make = Relay::make,
        .make_checkers = relay_checkers,
        .contradiction = Relay::contradiction,
-       .tie_contradiction = contradiction_of_relay},
+       .tie_contradiction = contradiction_of_relay,
+.main_settings = {"follows", "publishes_to", "reads", "shares", "poll", "save_every"}},
       {.name = "query-router",
        .pattern = "cqrs",
        .help =
-           "sends commands to the group that decides and queries to copies of its data, and knows what to do where a "
-           "copy is behind its reader",
+           "Sends commands to the write model and queries to read models, and handles reads that would be stale",
        .parameters = &QueryRouter::parameters,
        .fields = QueryRouter::fields,
        .events = QueryRouter::events,
@@ -100,7 +101,8 @@ const std::vector<NodeKind>& kinds() {
        .serves = true,
        .weakens_reads = true,
        .calls = true,
-       .orders = QueryRouter::orders}};
+       .orders = QueryRouter::orders,
+.main_settings = {"primary", "reads", "on_stale", "max_wait"}}};
   return kinds;
 }
 
@@ -114,7 +116,7 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &kNoOptions,
-              .help = "has read models build their view anew, from the first change on, beside the one that they serve",
+              .help = "Admin command: read models replay all changes into a new view, and serve the old view until the new one catches up",
               .strike = strike_rebuild,
               .may_draw = runs,
               .order = cqrs::kRebuild,
@@ -127,26 +129,15 @@ const Pattern& cqrs_pattern() {
       .name = "cqrs",
       .explanation =
           {.title = "CQRS: command query responsibility segregation",
-           .everyday = "A library has one catalogue in which the librarian enters every book, and printed lists by "
-                       "author and by "
-                       "subject on every floor. Readers look at the lists and never disturb the librarian; a book that "
-                       "came this "
-                       "morning is not in them yet.",
+           .everyday = "A restaurant has one line for ordering and another for pick-up. Each line is staffed for its own job, but an order that was just placed takes a moment to reach the pick-up counter.",
            .does =
-               "One model takes commands, checks them and decides. Others follow its changes and answer queries, each "
-               "in the shape that its readers need. The two sides have their own data and their own machines.",
-           .good_for = "systems that are read far more often than written, or whose questions look nothing like their "
-                       "rules: shops, timelines, reports.",
+               "A write model validates and executes commands. Read models apply its changes asynchronously and serve queries. The two sides have separate data and scale independently.",
+           .good_for = "systems with far more reads than writes, or whose queries need a different data layout: product catalogues, timelines, reports.",
            .costs =
-               "Between the two sides lies a distance: a reader may not find what he has just written. The way from "
-               "one to the other must lose nothing, double nothing and be made anew when the view changes.",
+               "Read models are eventually consistent, so a client may not see its own write. Projections must not lose or duplicate changes, and must be rebuilt when their schema changes.",
            .systems =
-               "Projections of Marten, Axon and EventStoreDB, change capture with Debezium into Elasticsearch, read "
-               "replicas of PostgreSQL and MongoDB with causal sessions.",
+               "Projections in Marten, Axon and EventStoreDB; change data capture with Debezium into Elasticsearch; PostgreSQL read replicas; MongoDB causal sessions.",
            .first = "cqrs/my-own-order"},
-      .terms = {{"projection",
-                 "a view that is made for reading, and kept up to date from the changes of the side that writes"},
-                {"stale", "said of a read that misses a write which was acknowledged before the read began"}},
       .kinds = kinds(),
       .metrics = {&projection_metrics, &view_metrics, &relay_metrics, &backlog_metrics},
       .orders = kOrders};

@@ -16,13 +16,12 @@ bool is_command(const Operation& operation) { return operation.what != client_hi
 }  // namespace
 
 const Parameters QueryRouter::parameters{
-    {"primary", ParameterType::group_name, "", "", "which of the two groups that it calls takes the commands"},
-    {"reads", ParameterType::choice, "copies", "copies|primary", "who answers the queries"},
-    {"when_old", ParameterType::choice, "another", "any|wait|another|primary",
-     "what it does where a copy is behind what the reader has seen: nothing; have the copy wait, ask the other copies, "
-     "or neither, and then ask the primary"},
-    {"patience", ParameterType::duration, "50ms", "1us..1h", "of when_old: wait: how long a copy waits at most"},
-    {"answer_size", ParameterType::size, "128B", "1B..1GiB", "of an answer on the wire, headers included"},
+    {"primary", ParameterType::group_name, "", "", "Group that executes commands (the write model); must be one of the two groups in `calls`"},
+    {"reads", ParameterType::choice, "copies", "copies|primary", "Where queries are sent. copies: to the read models; primary: to the write model"},
+    {"on_stale", ParameterType::choice, "another", "any|wait|another|primary",
+     "Action when a read model lacks a version that the client's session has seen. any: return the stale value; wait: wait up to max_wait, then query the primary; another: try the other read models, then the primary; primary: query the primary immediately"},
+    {"max_wait", ParameterType::duration, "50ms", "1us..1h", "Maximum time that a query waits for a read model to catch up, with on_stale: wait"},
+    {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},
 };
 const std::vector<DomainEvent> QueryRouter::events = calls::events_with({kAskedElsewhere});
 const std::vector<Field> QueryRouter::fields{calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone,
@@ -33,23 +32,23 @@ std::string QueryRouter::contradiction(const ParameterValues& values) {
   const auto calls = values.calls();
   const auto is_primary = [&](const Call& call) { return call.target == values.word("primary"); };
   if (calls.size() != 2 || std::none_of(calls.begin(), calls.end(), is_primary))
-    return "a query-router calls two groups: the `primary` and the copies";
+    return "a query-router must call exactly two groups: the `primary` and the read models";
   for (const Call& call : calls)
-    if (call.policies.integer("times") != 1) return "a query-router makes one call for each request: leave out 'times'";
+    if (call.policies.integer("times") != 1) return "a query-router makes one call per request: remove 'times'";
   return contradiction_of_calls(calls);
 }
 
 QueryRouter::QueryRouter(const ParameterValues& values)
     : values_(values),
       when_old_([&] {
-        const std::string& word = values.word("when_old");
+        const std::string& word = values.word("on_stale");
         return word == "any"       ? WhenOld::any
                : word == "wait"    ? WhenOld::wait
                : word == "another" ? WhenOld::another
                                    : WhenOld::primary;
       }()),
       asks_primary_(values.word("reads") == "primary"),
-      patience_(values.duration("patience")),
+      patience_(values.duration("max_wait")),
       answer_size_(values.size("answer_size")) {
   for (const Call& call : values_.calls()) {
     (call.target == values_.word("primary") ? primary_ : copies_) = callers_.size();

@@ -15,31 +15,26 @@ constexpr Name kWhich{"which-view"};
 
 constexpr Parameter kRows[] = {
     {"follows", ParameterType::group_name, "none", "service|event-store",
-     "the group whose changes it shows: services with `data`, or an event store"},
+     "Source of changes: a service group with `data`, or an event store; none: use `subscribes_to` instead"},
     {"subscribes_to", ParameterType::group_name, "none", "broker",
-     "the brokers of the topic that it shows, in place of `follows`"},
-    {"projection.time", ParameterType::distribution, "100us", "0ns..1h", "how long it takes to show a change"},
-    {"projection.batch", ParameterType::integer, "100", "1..100000", "changes at most that it writes at once"},
+     "Broker group whose topic supplies the changes; none: use `follows` instead"},
+    {"projection.time", ParameterType::distribution, "100us", "0ns..1h", "Processing time to apply one change to the view"},
+    {"projection.batch", ParameterType::integer, "100", "1..100000", "Maximum number of changes applied in one write to the view"},
     {"projection.checkpoint", ParameterType::choice, "with-view", "with-view|after-view|before-view",
-     "when it writes down how far it has come: in one write with the view; or apart, and a crash may come between: "
-     "then "
-     "changes are shown twice (after-view) or never (before-view)"},
-    {"projection.holes", ParameterType::choice, "wait", "wait|skip|remember",
-     "what it does at a position whose change is not there: stops before it until its transaction has ended; reads on "
-     "and never sees it; or reads on, remembers the position and looks there again"},
-    {"projection.hole_limit", ParameterType::duration, "none", "1ms..8760h",
-     "of holes: remember: after which it expects nothing there any more"},
-    {"projection.hole_clock", ParameterType::choice, "reader", "reader|writer",
-     "how old a hole is: as long as the reader has known of it, or as the event behind it says, which bears the time "
-     "at "
-     "which its transaction began"},
+     "When the projection saves its log position. with-view: atomically with the view; after-view: afterwards, so a crash can apply changes twice; before-view: first, so a crash can lose changes"},
+    {"projection.gaps", ParameterType::choice, "wait", "wait|skip|remember",
+     "Action at a gap in the source's sequence numbers. wait: stop until the open transaction ends; skip: continue and miss that change; remember: continue and recheck the gap later"},
+    {"projection.gap_timeout", ParameterType::duration, "none", "1ms..8760h",
+     "Age at which a tracked sequence gap is abandoned, with gaps: remember; none: never (Axon: gapTimeout)"},
+    {"projection.gap_clock", ParameterType::choice, "reader", "reader|writer",
+     "How the age of a sequence gap is measured. reader: since the read model first saw the gap; writer: since the transaction of the event after the gap began"},
     {"projection.repeated", ParameterType::choice, "taken", "taken|ignored",
-     "what it does with a change that comes again, as from a topic: takes it for another, or knows it by its version"},
-    {"projection.poison", ParameterType::integer, "none", "0..", "the entity whose changes it can never show"},
+     "Handling of a change that is delivered twice. taken: apply it again; ignored: detect the duplicate by its version and drop it"},
+    {"projection.poison_key", ParameterType::integer, "none", "0..", "Key of an entity whose changes always fail to apply (poison events); none: no change fails"},
     {"projection.on_poison", ParameterType::choice, "stop", "stop|skip",
-     "whether it then tries again and again, and shows nothing that came later, or goes on without them"},
+     "Action when a change fails to apply. stop: retry forever, blocking all later changes; skip: drop the change and continue"},
     {"partitioned", ParameterType::boolean, "false", "",
-     "whether each instance shows its share of the entities alone, and sends who asks for others to the right one"},
+     "Partition the entities across the instances; each instance redirects queries for other keys to their owner"},
 };
 }  // namespace
 
@@ -82,7 +77,7 @@ const std::vector<std::string_view>& ReadModel::orders() {
 
 std::string ReadModel::contradiction(const ParameterValues& values) {
   if (values.has("follows") == values.has("subscribes_to"))
-    return "a read-model follows a store or subscribes to a topic: give one of 'follows' and 'subscribes_to'";
+    return "a read-model needs one source: set exactly one of 'follows' and 'subscribes_to'";
   return Service::contradiction(values);
 }
 
@@ -96,13 +91,13 @@ Projector::Rules ReadModel::rules(Context& ctx) const {
   rules.batch = values().integer("projection.batch");
   rules.time = values().distribution("projection.time");
   rules.ignores_repeated = values().word("projection.repeated") == "ignored";
-  if (values().has("projection.poison")) rules.poison = values().integer("projection.poison");
+  if (values().has("projection.poison_key")) rules.poison = values().integer("projection.poison_key");
   rules.skips_poison = values().word("projection.on_poison") == "skip";
   using At = FeedHoles::Rule::At;
-  const std::string& holes = values().word("projection.holes");
+  const std::string& holes = values().word("projection.gaps");
   rules.holes.at = holes == "wait" ? At::wait : holes == "skip" ? At::skip : At::remember;
-  if (values().has("projection.hole_limit")) rules.holes.limit = values().duration("projection.hole_limit");
-  rules.holes.goes_by_event = values().word("projection.hole_clock") == "writer";
+  if (values().has("projection.gap_timeout")) rules.holes.limit = values().duration("projection.gap_timeout");
+  rules.holes.goes_by_event = values().word("projection.gap_clock") == "writer";
   if (values().boolean("partitioned"))
     rules.keys = {static_cast<std::int64_t>(ctx.peers().size()), static_cast<std::int64_t>(ctx.position())};
   return rules;

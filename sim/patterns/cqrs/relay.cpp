@@ -19,25 +19,23 @@ constexpr Duration kFeedWait = Duration::milliseconds(500), kPatience = Duration
 
 constexpr Parameter kRelayRows[] = {
     {"follows", ParameterType::group_name, "", "service|event-store",
-     "the group whose changes it passes on: services with `data`, or an event store"},
+     "Source of the changes to publish: a service group with `data`, or an event store"},
     {"publishes_to", ParameterType::group_name, "", "broker|topic",
-     "the brokers that keep the topic, or the topic itself"},
+     "Broker or topic group that the relay publishes to"},
     {"reads", ParameterType::choice, "outbox", "outbox|capture",
-     "what it reads: the changes that the store has marked as unsent, or the store's log"},
+     "How the relay finds changes. outbox: poll the store's unsent messages; capture: tail the store's log (change data capture, as in Debezium)"},
     {"shares", ParameterType::choice, "entities", "entities|messages|nothing",
-     "how several instances share the work: each has its entities; each takes and locks what is next; or not at all, "
-     "so "
-     "that each passes on everything"},
-    {"time", ParameterType::distribution, "100us", "0ns..1h", "work on a change before it is published"},
-    {"batch", ParameterType::integer, "100", "1..100000", "changes at most that it takes at once"},
-    {"poll", ParameterType::duration, "100ms", "1ms..24h", "of an outbox: how often it looks for unsent changes"},
+     "How several relays divide the work. entities: each owns a subset of the keys; messages: each locks the next unsent batch; nothing: every relay publishes every change"},
+    {"time", ParameterType::distribution, "100us", "0ns..1h", "Processing time per change before it is published"},
+    {"batch", ParameterType::integer, "100", "1..100000", "Maximum number of changes fetched in one request (Debezium: max.batch.size)"},
+    {"poll", ParameterType::duration, "100ms", "1ms..24h", "Interval between polls for unsent messages, with reads: outbox"},
     {"lock", ParameterType::duration, "30s", "1ms..24h",
-     "of shares: messages: how long a relay has to pass on what it has taken, until another may take it"},
-    {"save_every", ParameterType::duration, "1s", "1ms..24h", "of a capture: how often it writes its position down"},
+     "Time for which a relay locks an outbox batch before another relay may take it, with shares: messages"},
+    {"save_every", ParameterType::duration, "1s", "1ms..24h", "Interval between checkpoints of the relay's log position, with reads: capture (Kafka Connect: offset.flush.interval.ms)"},
     {"confirm_every", ParameterType::duration, "none", "1ms..24h",
-     "of a capture: how often it tells the store what can be deleted; none: never"},
+     "Interval at which the relay reports how much of its log the store may delete, with reads: capture; none: never"},
     {"confirms", ParameterType::choice, "saved", "saved|published",
-     "of a capture: what it takes for done: what is before the position on its disk, or all that it has published"},
+     "Position up to which the store may delete its log, with reads: capture. saved: the relay's last checkpoint; published: the last published change, which is unsafe if the relay restarts"},
 };
 
 }  // namespace
@@ -56,7 +54,7 @@ const std::vector<DomainEvent> Relay::events{kRelayBegan,   kRelayed,         kR
 
 std::string Relay::contradiction(const ParameterValues& values) {
   if (values.word("reads") == "capture" && values.word("shares") == "messages")
-    return "shares: messages: only what lies in an outbox can be locked; a capture shares entities, or nothing";
+    return "shares: messages requires reads: outbox; with reads: capture, use entities or nothing";
   return {};
 }
 

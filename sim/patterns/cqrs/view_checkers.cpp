@@ -24,7 +24,7 @@ void EntityOrder::on_batch(const RecordBatch& batch) {
     std::int64_t& latest = versions_[*view][entity];
     if (version < latest)
       violate(record,
-              fmt::format("{} takes version {} of {} after version {}", views_.name(*view), version, entity, latest));
+              fmt::format("{} applies version {} of entity {} after version {}", views_.name(*view), version, entity, latest));
     latest = version;
   }
 }
@@ -35,7 +35,7 @@ void RebuiltIsLive::on_batch(const RecordBatch& batch) {
     if (!view || record.kind != RecordKind::event || record.name != kRebuildEnded.id()) continue;
     exercise();
     if (record.a < record.b)
-      violate(record, fmt::format("{} serves a view that was built anew up to event {}, in place of one up to {}",
+      violate(record, fmt::format("{} switches to a rebuilt view at position {}, but the old view was at {}",
                                   views_.name(*view), record.a, record.b));
   }
 }
@@ -54,7 +54,7 @@ void QueriesChangeNothing::on_batch(const RecordBatch& batch) {
     else
       continue;
     if (queries_.contains(cause))
-      violate(record, fmt::format("{} stores a change for operation {}, which only asks", stores_.name(record.node),
+      violate(record, fmt::format("{} stores a change for operation {}, which is a query", stores_.name(record.node),
                                   cause.second));
   }
 }
@@ -128,7 +128,7 @@ void ConfirmedIsKept::on_batch(const RecordBatch& batch) {
     exercise();
     const std::int64_t confirmed = record.a, kept = record.b;
     if (confirmed > kept)
-      violate(record, fmt::format("{} lets events before {} be deleted, and would go on from {} after a crash",
+      violate(record, fmt::format("{} allows the log before position {} to be deleted, but would resume from {} after a crash",
                                   relays_.name(record.node), confirmed, kept));
   }
 }

@@ -20,8 +20,8 @@ class EntityOrder final : public Checker {
  public:
   explicit EntityOrder(std::vector<NodeId> views) : views_(std::move(views)), versions_(views_.size()) {}
   std::string name() const override { return "entity-order"; }
-  std::string claim() const override { return "a view takes the changes of an entity in their order"; }
-  std::string counts() const override { return "every change that a view takes in"; }
+  std::string claim() const override { return "A read model applies each entity's changes in version order"; }
+  std::string counts() const override { return "every change that a read model applies"; }
   void on_start(const RunInfo& info) override { views_.on_start(info); }
   bool reads_traffic() const override { return false; }
   void on_batch(const RecordBatch& batch) override;
@@ -37,8 +37,8 @@ class RebuiltIsLive final : public Checker {
  public:
   explicit RebuiltIsLive(std::vector<NodeId> views) : views_(std::move(views)) {}
   std::string name() const override { return "rebuilt-is-live"; }
-  std::string claim() const override { return "a view that was built anew shows no less than the one it replaces"; }
-  std::string counts() const override { return "every view that takes another's place"; }
+  std::string claim() const override { return "A rebuilt view replaces the old view only after catching up with it"; }
+  std::string counts() const override { return "every switch to a rebuilt view"; }
   void on_start(const RunInfo& info) override { views_.on_start(info); }
   bool reads_traffic() const override { return false; }
   void on_batch(const RecordBatch& batch) override;
@@ -52,8 +52,8 @@ class QueriesChangeNothing final : public Checker {
  public:
   explicit QueriesChangeNothing(std::vector<NodeId> stores) : stores_(std::move(stores)) {}
   std::string name() const override { return "queries-change-nothing"; }
-  std::string claim() const override { return "no change of a store is due to a query"; }
-  std::string counts() const override { return "every query that is answered"; }
+  std::string claim() const override { return "A query never modifies the store"; }
+  std::string counts() const override { return "every successful query"; }
   void on_start(const RunInfo& info) override { stores_.on_start(info); }
   bool reads_traffic() const override { return false; }
   void on_batch(const RecordBatch& batch) override;
@@ -74,10 +74,10 @@ class ChangesArrive final : public Checker {
   ChangesArrive(Name arrival, std::vector<NodeId> carriers, std::vector<NodeId> stores, bool share);
   std::string name() const override { return is_of_relays_ ? "all-relayed" : "all-shown"; }
   std::string claim() const override {
-    return is_of_relays_ ? "every change that a store has committed reaches the topic in the end"
-                         : "every change that a store has committed is shown in the end";
+    return is_of_relays_ ? "Every committed change is eventually published to the topic"
+                         : "Every committed change is eventually applied to the read model";
   }
-  std::string counts() const override { return "every change that had time to arrive, at a quiet end of the run"; }
+  std::string counts() const override { return "every change old enough to have arrived, if the run ends with a fault-free period"; }
   void on_start(const RunInfo& info) override {
     carriers_.on_start(info);
     stores_.on_start(info);
@@ -110,8 +110,8 @@ class ConfirmedIsKept final : public Checker {
  public:
   explicit ConfirmedIsKept(std::vector<NodeId> relays) : relays_(std::move(relays)) {}
   std::string name() const override { return "confirmed-is-kept"; }
-  std::string claim() const override { return "a relay confirms no position that it has not on its own disk"; }
-  std::string counts() const override { return "every position that is confirmed"; }
+  std::string claim() const override { return "A relay never lets the store delete log entries beyond the relay's own durable checkpoint"; }
+  std::string counts() const override { return "every position that a relay confirms"; }
   void on_start(const RunInfo& info) override { relays_.on_start(info); }
   bool reads_traffic() const override { return false; }
   void on_batch(const RecordBatch& batch) override;

@@ -12,7 +12,7 @@ ViewIsFold::ViewIsFold(std::vector<NodeId> views, std::vector<NodeId> sources)
     : views_(std::move(views)), sources_(std::move(sources)), stored_(sources_.size()), shown_(views_.size()) {}
 
 std::string ViewIsFold::claim() const {
-  return "a view shows each change of its source once, and none that it has passed is missing";
+  return "A read model has applied every source change up to its current position exactly once";
 }
 
 void ViewIsFold::on_batch(const RecordBatch& batch) {
@@ -45,9 +45,9 @@ void ViewIsFold::check_count(std::size_t number, const Record& record) {
   exercise();
   const std::int64_t changes = record.a, entity = record.b, version = record.c;
   if (changes == version || !told_of_.insert({number, entity}).second) return;
-  violate(record, fmt::format("{} has taken {} change{} of {} in when it shows version {}: one was {}",
+  violate(record, fmt::format("{} has applied {} change{} to entity {} at version {}: a change was {}",
                               views_.name(number), changes, changes == 1 ? "" : "s", entity, version,
-                              changes > version ? "shown twice" : "never shown"));
+                              changes > version ? "applied twice" : "missed"));
 }
 
 // What was written last may come yet.
@@ -66,7 +66,7 @@ void ViewIsFold::on_finish(Instant end) {
       if (shown == view.versions.end() || std::max(shown->second, std::int64_t{kept}) >= passed ||
           !told_of_.insert({number, entity}).second)
         continue;
-      violate(view.latest, fmt::format("{} ends with version {} of {}, and has passed version {}", views_.name(number),
+      violate(view.latest, fmt::format("{} ends with version {} of entity {}, although it has read past version {}", views_.name(number),
                                        shown->second, entity, passed));
     }
   }

@@ -22,7 +22,7 @@ class ViewIsFold final : public Checker {
 
   std::string name() const override { return "view-is-fold"; }
   std::string claim() const override;
-  std::string counts() const override { return "every change that a view takes in"; }
+  std::string counts() const override { return "every change that a read model applies"; }
   void on_start(const RunInfo& info) override { views_.on_start(info); }
   bool reads_traffic() const override { return false; }
   void on_batch(const RecordBatch& batch) override;

@@ -18,25 +18,25 @@ constexpr Duration kSubscribeEvery = Duration::seconds(1);
 }  // namespace
 
 const Parameters EventHandler::parameters{
-    {"follows", ParameterType::group_name, "", "event-store", "the event store whose events it handles"},
-    {"begins", ParameterType::choice, "first", "first|now",
-     "where a new subscription begins: with the first event that there ever was, or with the next"},
-    {"begins_at", ParameterType::duration, "0s", "0s..8760h", "when it is deployed: until then it does nothing"},
-    {"service_time", ParameterType::distribution, "5ms", "0ns..24h", "what an event takes, commands not counted"},
-    {"room", ParameterType::integer, "10", "1..1000000", "events that it may have at once; it works on one"},
+    {"follows", ParameterType::group_name, "", "event-store", "Event store group that the handler subscribes to"},
+    {"start_from", ParameterType::choice, "earliest", "earliest|latest",
+     "Start position of a new subscription. earliest: the first event in the log; latest: the next event appended (KurrentDB: startFrom)"},
+    {"begins_at", ParameterType::duration, "0s", "0s..8760h", "Simulated time at which the handler is deployed and first subscribes"},
+    {"service_time", ParameterType::distribution, "5ms", "0ns..24h", "Processing time per event, excluding any command that the handler sends"},
+    {"max_in_flight", ParameterType::integer, "10", "1..1000000", "Maximum unacknowledged events per handler; the handler processes them one at a time"},
     {"idempotent", ParameterType::boolean, "true", "",
-     "whether it recognises an event that has had its effect, as long as it runs, and has none again"},
-    {"poison", ParameterType::integer, "none", "0..", "the stream whose events it can never handle"},
+     "Skip the side effect of an event that this handler has already processed; a crash erases this memory"},
+    {"poison_key", ParameterType::integer, "none", "0..", "Key of a stream whose events always fail in this handler (poison events); none: no event fails"},
     {"poison_time", ParameterType::duration, "none", "0ns..24h",
-     "how long it takes to find that out; none: as long as any event"},
+     "Time that the handler spends on a poison event before failing; none: the normal service_time"},
     {"on_poison", ParameterType::choice, "retry", "retry|park|skip",
-     "what it answers to an event that it cannot handle"},
+     "Response to a poison event. retry: request redelivery; park: move it to the parked (dead-letter) list; skip: drop it"},
     {"answers", ParameterType::choice, "after", "after|before",
-     "when it says that an event is done: when it is, or when it comes"},
+     "When an event is acknowledged. after: after processing (at-least-once); before: on receipt (at-most-once)"},
     {"compensates", ParameterType::boolean, "true", "",
-     "of a process: whether it makes up for what was done where the next step is refused"},
+     "Send a compensating command, such as a refund, when a step of a saga is rejected"},
     {"entities", ParameterType::integer, "100", "1..1000000000",
-     "of transfers: how many accounts there are; what one sends is for the next, and of the last one for the first"},
+     "Number of accounts in transfer sagas: account N transfers to account N + 1, and the last account to the first"},
 };
 const std::vector<Field> EventHandler::fields = [] {
   std::vector<Field> fields{kReading,           kPosition,           calls::kBreaker, calls::kProbesPermitted,
@@ -53,14 +53,14 @@ std::unique_ptr<Node> EventHandler::make(const ParameterValues& values) {
 
 std::string EventHandler::contradiction(const ParameterValues& values) {
   if (values.calls().size() > 1)
-    return "an event-handler leads its processes by calls to one group of command handlers";
+    return "an event-handler can call at most one group of command handlers";
   return contradiction_of_calls(values.calls());
 }
 
 EventHandler::EventHandler(const ParameterValues& values)
     : values_(values),
       entities_(values.integer("entities")),
-      poison_(values.has("poison") ? std::optional(values.integer("poison")) : std::nullopt),
+      poison_(values.has("poison_key") ? std::optional(values.integer("poison_key")) : std::nullopt),
       answers_first_(values.word("answers") == "before") {
   if (!values_.calls().empty())
     caller_ = std::make_unique<Caller>(0, values_.calls().front(), static_cast<CallOwner&>(*this));
@@ -78,7 +78,7 @@ void EventHandler::on_start(Context& ctx) {
 
 // Whoever does not hear from the store asks again: it may have been down.
 void EventHandler::subscribe(Context& ctx, bool is_first) {
-  ctx.send(store_, Subscribe{subscription_, values_.integer("room"), values_.word("begins") == "now", is_first});
+  ctx.send(store_, Subscribe{subscription_, values_.integer("max_in_flight"), values_.word("start_from") == "latest", is_first});
   subscribe_ = ctx.set_timer(kSubscribeAgain, kSubscribeEvery);
 }
 

@@ -19,64 +19,64 @@ inline constexpr Field kReading{"reading", ValueType::name, kReadingWords};
 // A store refuses events because their stream has moved on. peer: who wrote them, a: the version that they expected, b:
 // the stream's, c: the stream.
 inline constexpr DomainEvent kAppendConflicted{"append_conflicted", Tone::undecided, Weight::detail,
-                                               "refuses {peer}'s event for {c}: it expected version {a}, not {b}"};
+                                               "rejects {peer}'s append to stream {c}: expected version {a}, found {b}"};
 // It has the events already, from an earlier attempt. peer: who sent them again, a: their last version, c: the stream.
 inline constexpr DomainEvent kAppendRepeated{"append_repeated", Tone::plain, Weight::detail,
-                                             "has {peer}'s event for {c} already, as version {a}"};
+                                             "deduplicates {peer}'s append to stream {c} at version {a}"};
 // It comes back after a crash. a: the events on its disk; whatever was recorded after them is lost. b: their digest.
 inline constexpr DomainEvent kLogRecovered{"log_recovered", Tone::plain, Weight::story,
-                                           "finds {a} event{s} on its disk"};
+                                           "recovers {a} event{s} from disk"};
 // peer: who made it, a: the stream, b: its version, c: the digest of the state.
 inline constexpr DomainEvent kSnapshotKept{"snapshot_kept", Tone::plain, Weight::detail,
-                                           "keeps a snapshot of {a} at version {b}"};
+                                           "stores a snapshot of stream {a} at version {b}"};
 // Old events of a stream are removed. a: the stream, b: the oldest version that is left, c: how many are gone.
 inline constexpr DomainEvent kTruncated{"truncated", Tone::plain, Weight::detail,
-                                        "removes {c} event{s} of {a}: version {b} is the oldest now"};
+                                        "truncates stream {a} before version {b}, deleting {c} event{s}"};
 // A stream is closed for good: its events are removed, and it takes no more. a: the stream, c: how many are gone.
 inline constexpr DomainEvent kBuried{"buried", Tone::failing, Weight::story,
-                                     "closes {a} for good, and removes its {c} event{s}"};
+                                     "permanently deletes stream {a} and its {c} event{s}"};
 
 // A subscription begins, or goes on after a crash. peer: the event handler that asked first, a: the position, b: the
 // events before the end of the log that it is about to read.
 inline constexpr DomainEvent kSubscriptionBegan{"subscription_began", Tone::plain, Weight::detail,
-                                                "begins to hand events out to {peer}, from position {a}"};
+                                                "starts delivering events to {peer} from position {a}"};
 // peer: the event handler that failed, a: the event's position, b: the attempt that is to come.
 inline constexpr DomainEvent kEventRetried{"event_retried", Tone::undecided, Weight::detail,
-                                           "will hand event {a} out again: {peer} has not handled it"};
+                                           "schedules redelivery of event {a}: {peer} did not acknowledge it"};
 // a: the event's position, b: after how many attempts.
 inline constexpr DomainEvent kEventParked{"event_parked", Tone::failing, Weight::story,
-                                          "parks event {a} after {b} attempt{s} with {peer}"};
+                                          "parks event {a} after {b} attempt{s}, the last by {peer}"};
 // Events were removed before the subscription had them. peer: the first of its event handlers, a: how many.
 inline constexpr DomainEvent kEventsMissed{"events_missed", Tone::failing, Weight::detail,
-                                           "has no more {a} event{s} that {peer} was to handle"};
+                                           "cannot deliver {a} deleted event{s} to {peer}"};
 // An answer about an event comes after its time. a: the event's position.
 inline constexpr DomainEvent kAnswerLate{"answer_late", Tone::undecided, Weight::detail,
-                                         "ignores what {peer} says of event {a}: its time was over"};
+                                         "ignores {peer}'s response to event {a}: the deadline has passed"};
 
 // A command handler has read what it is to decide about. a: events read, b: how long it took in nanoseconds, c: the
 // stream.
 inline constexpr DomainEvent kAggregateLoaded{"aggregate_loaded", Tone::plain, Weight::detail,
-                                              "has read {c}: {a} event{s}"};
+                                              "loads {a} event{s} of stream {c}"};
 // a: the number of the client's operation, b: how often now, c: the stream.
 inline constexpr DomainEvent kDecidedAgain{"decided_again", Tone::undecided, Weight::detail,
-                                           "reads {c} again, since somebody else wrote to it first"};
+                                           "reloads stream {c} after a version conflict"};
 // A command has come again, and the events say what it led to. peer: who sent it, a: the number of the client's
 // operation, c: the stream.
 inline constexpr DomainEvent kCommandRecognised{"command_recognised", Tone::plain, Weight::detail,
-                                                "finds in the events that operation {a} was carried out before"};
+                                                "detects that operation {a} was already executed"};
 // The events that would be needed are gone. c: the stream.
 inline constexpr DomainEvent kRebuildFailed{"rebuild_failed", Tone::failing, Weight::detail,
-                                            "cannot rebuild {c}: its first events are gone, and no snapshot fits"};
+                                            "cannot load stream {c}: it is truncated and has no usable snapshot"};
 
 // a: the event's position, b: how many events lay between it and the end of the log, c: its stream.
-inline constexpr DomainEvent kEventHandled{"event_handled", Tone::plain, Weight::detail, "has handled event {a}"};
+inline constexpr DomainEvent kEventHandled{"event_handled", Tone::plain, Weight::detail, "finishes processing event {a}"};
 // An event leads to something: an effect in the world, or a command. a: the event's position, b: 1 for a command, c:
 // the stream that it is about.
-inline constexpr DomainEvent kActedOn{"acted_on", Tone::plain, Weight::detail, "acts on event {a}"};
+inline constexpr DomainEvent kActedOn{"acted_on", Tone::plain, Weight::detail, "triggers a side effect or command for event {a}"};
 // The command that an event led to was refused, and another makes up for what had been done. a: the event's position,
 // c: its stream.
 inline constexpr DomainEvent kCompensated{"compensated", Tone::undecided, Weight::story,
-                                          "undoes what event {a} began with {c}: the next step was refused"};
+                                          "compensates event {a} of stream {c}: the next step was rejected"};
 
 inline constexpr Name kRead{"read"};                     // the disk has read a stream
 inline constexpr Name kDecided{"decided"};               // a command handler has made up its mind

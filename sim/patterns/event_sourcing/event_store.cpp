@@ -35,13 +35,12 @@ std::vector<DomainEvent> with_stored_events(std::vector<DomainEvent> own) {
 
 const Parameters EventStore::parameters = with_subscriptions({
     {"read_time", ParameterType::duration, "10us", "0ns..1s",
-     "what an event takes that is read from the disk to load a stream; one stream is read at a time"},
-    {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min", "how long a sync of the disk takes"},
+     "Disk read time per event when a stream is loaded; the store reads one stream at a time"},
+    {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min", "Duration of one disk sync (fsync)"},
     {"history", ParameterType::choice, "kept", "kept|since-snapshot",
-     "whether the events before a stream's snapshot are kept, or removed"},
+     "Event retention. kept: retain every event; since-snapshot: delete the events that a stream's latest snapshot covers"},
     {"number_step", ParameterType::integer, "1", "1..1000",
-     "by how much the numbers rise by which others follow its events: of a cluster of three databases each uses every "
-     "third"},
+     "Increment between the global sequence numbers of events; values above 1 leave permanent gaps (MySQL: auto_increment_increment)"},
 });
 const std::vector<Field> EventStore::fields{kLogEnd};
 const std::vector<DomainEvent> EventStore::events = with_stored_events(

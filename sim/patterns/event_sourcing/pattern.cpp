@@ -43,8 +43,7 @@ const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
       {.name = "event-store",
        .pattern = "event-sourcing",
-       .help = "a log of events that is never changed, with a stream for each entity; it hands events out to those who "
-               "follow it",
+       .help = "Append-only event log with one stream per aggregate and persistent subscriptions, modelled on KurrentDB",
        .parameters = &EventStore::parameters,
        .fields = EventStore::fields,
        .events = EventStore::events,
@@ -54,10 +53,11 @@ const std::vector<NodeKind>& kinds() {
        .make_checkers = checkers_of_store,
        .orders = EventStore::orders,
        .is_single = true,
-       .has_event_log = true},
+       .has_event_log = true,
+.main_settings = {"read_time", "history", "delivery.deadline", "delivery.max_attempts", "delivery.ordering"}},
       {.name = "command-handler",
        .pattern = "event-sourcing",
-       .help = "decides on commands by the events of an entity, and stores what follows from the decision",
+       .help = "Executes commands: loads an aggregate from its events, validates the command and appends new events",
        .parameters = &CommandHandler::parameters,
        .events = CommandHandler::events,
        .messages = message_types<event_sourcing::LoadStream, event_sourcing::AppendEvents, event_sourcing::KeepSnapshot,
@@ -70,12 +70,12 @@ const std::vector<NodeKind>& kinds() {
              const auto operations = event_domain(values.word("data")).operations;
              return std::vector<Name>(operations.begin(), operations.end());
            },
-       .orders = CommandHandler::orders},
+       .orders = CommandHandler::orders,
+.main_settings = {"store", "data", "expects", "conflicts", "event_ids", "snapshot_every"}},
       {.name = "event-handler",
        .pattern = "event-sourcing",
        .help =
-           "handles the events of a store: has an effect in the world for each or, where it calls command handlers, "
-           "leads processes such as transfers",
+           "Subscribes to an event store and performs a side effect per event; with `calls`, acts as a process manager that runs sagas",
        .parameters = &EventHandler::parameters,
        .fields = EventHandler::fields,
        .events = EventHandler::events,
@@ -84,7 +84,8 @@ const std::vector<NodeKind>& kinds() {
        .make_checkers = checkers_of_event_handlers,
        .contradiction = EventHandler::contradiction,
        .calls = true,
-       .orders = EventHandler::orders}};
+       .orders = EventHandler::orders,
+.main_settings = {"follows", "start_from", "service_time", "max_in_flight", "idempotent", "compensates"}}};
   return kinds;
 }
 
@@ -94,8 +95,7 @@ constexpr FaultVerb kOrders[] = {
               .lasting = false,
               .options = &kNoOptions,
               .help =
-                  "installs the next version of the program on command handlers: they write events and snapshots of "
-                  "the latest schema from then on",
+                  "Admin command: upgrade command handlers, which then write events and snapshots in the latest schema",
               .strike = event_sourcing::strike_upgrade,
               .may_draw = runs,
               .order = event_sourcing::kUpgrade,
@@ -104,7 +104,7 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &kNoOptions,
-              .help = "tells event stores to hand out again what they have parked",
+              .help = "Admin command: the event store redelivers its parked (dead-lettered) events",
               .strike = event_sourcing::strike_replay_parked,
               .may_draw = runs,
               .order = event_sourcing::kReplayParked,
@@ -113,8 +113,7 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &event_sourcing::truncate_options,
-              .help = "removes the oldest events of a stream from event stores; without a snapshot of them nobody can "
-                      "rebuild the entity",
+              .help = "Admin command: delete the oldest events of a stream; the aggregate then loads only if a snapshot covers them",
               .strike = event_sourcing::strike_truncate_stream,
               .may_draw = runs,
               .order = event_sourcing::kTruncateStream,
@@ -123,7 +122,7 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &event_sourcing::bury_options,
-              .help = "removes a stream from event stores for good: it takes no event any more",
+              .help = "Admin command: permanently delete a stream, so that later appends are rejected (KurrentDB: hard delete)",
               .strike = event_sourcing::strike_bury_stream,
               .may_draw = runs,
               .order = event_sourcing::kBuryStream,
@@ -137,23 +136,15 @@ const Pattern& event_sourcing_pattern() {
       .explanation =
           {.title = "Event sourcing",
            .everyday =
-               "A bank does not rub out your balance and write a new one. It keeps every payment, and the balance is "
-               "their sum; whoever doubts it adds them up again.",
+               "In a journal you add an entry for everything that happens and never erase one. Reading from the first page shows how things stood on any day.",
            .does =
-               "Everything that happens to an entity is appended to its stream and never changed. To decide about it "
-               "one replays the stream; to write one says which version one has seen, and is refused if somebody else "
-               "was first. Others follow the log and act on it.",
+               "Every change to an aggregate is appended to its stream as an immutable event. A command handler replays the stream to get the current state, and appends only if the version has not changed. Subscribers react to new events.",
            .good_for =
-               "data whose history matters: money, orders, whatever is audited. Any earlier state can be looked at "
-               "again, and a new view of the past can be built later.",
-           .costs = "Streams grow, so that loading needs snapshots. Events that were written years ago must still be "
-                    "understood. Whoever reads the log is behind it, and a mistake can be made up for but not removed.",
+               "data that needs an audit log, such as payments and orders. Any past state can be reconstructed, and new read models can be built from old events.",
+           .costs = "Long streams need snapshots, and old event schemas must stay readable. Subscribers lag behind the log. An incorrect event can be compensated but not edited.",
            .systems =
-               "KurrentDB (EventStoreDB), Axon, Marten, Akka Persistence; in another trade git, whose commits are "
-               "events.",
+               "KurrentDB (EventStoreDB), Axon, Marten, Akka Persistence. Git also stores an immutable history.",
            .first = "event-sourcing/two-writers"},
-      .terms = {{"fold", "computing the state of an entity by applying its events in order"},
-                {"upcaster", "a function that turns an event of an old form into the present form when it is read"}},
       .kinds = kinds(),
       .metrics = {&store_metrics, &command_handler_metrics, &event_handler_metrics},
       .orders = kOrders};

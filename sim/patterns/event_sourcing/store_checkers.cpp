@@ -45,7 +45,7 @@ void UnchangedPast::on_store(const Record& record, RecordedLog::Change change) {
   Digest past;
   for (const RecordedEvent& kept : log()) past.add(digest_of(kept.event));
   if (past.value() != record.b)
-    violate(record, fmt::format("{} finds other events on its disk than it has stored", store_name(record)));
+    violate(record, fmt::format("{} recovers events that differ from those it stored", store_name(record)));
 }
 
 void FaithfulSnapshots::on_store(const Record& record, RecordedLog::Change change) {
@@ -62,7 +62,7 @@ void FaithfulSnapshots::on_store(const Record& record, RecordedLog::Change chang
         fold.digests[static_cast<std::size_t>(record.b) - 1] == record.c)
       return;
   violate(record,
-          fmt::format("the snapshot of stream {} at version {} is not what its events make", record.a, record.b));
+          fmt::format("the snapshot of stream {} at version {} differs from a replay of its events", record.a, record.b));
 }
 
 void FaithfulSnapshots::fold(const StoredEvent& event) {
@@ -91,7 +91,7 @@ void SoundEntities::on_store(const Record& record, RecordedLog::Change change) {
   const std::string fault = domain.fault(entity.read(event.key));
   if (!fault.empty())
     violate(record,
-            fmt::format("with event {} ({}) stream {} {}", log().size() - 1, event.what.text(), event.key, fault));
+            fmt::format("after event {} ({}), stream {} {}", log().size() - 1, event.what.text(), event.key, fault));
 }
 
 Aggregate& SoundEntities::entity_of(const StoredEvent& event) {
@@ -110,7 +110,7 @@ void ConservedMoney::on_store(const Record& record, RecordedLog::Change change) 
   const StoredEvent& event = log().back().event;
   if (event.what == accounts::kReceived || event.what == accounts::kReturned) exercise();
   if (const std::int64_t left = take(event); left < 0)
-    violate(record, fmt::format("{} coins reach account {} that nobody has sent, or that had arrived already", -left,
+    violate(record, fmt::format("an amount of {} is credited to account {} but was never sent, or was already credited", -left,
                                 event.key));
 }
 
@@ -142,7 +142,7 @@ void CommandsOnce::on_store(const Record& record, RecordedLog::Change change) {
     const Operation operation{event.origin.client, event.origin.operation};
     stored_.insert(operation);
     if (!led_to_.insert({operation.first, operation.second, event.what.id(), event.key}).second)
-      violate(record, fmt::format("{} leads to `{}` in stream {} a second time", text(operation), event.what.text(),
+      violate(record, fmt::format("{} appends `{}` to stream {} a second time", text(operation), event.what.text(),
                                   event.key));
   }
 }
@@ -160,7 +160,7 @@ void CommandsOnce::on_other(const Record& record) {
   exercise();
   acknowledged_.insert(operation);
   if (!stored_.contains(operation))
-    violate(record, fmt::format("{} is acknowledged, though no event says so", text(operation)));
+    violate(record, fmt::format("{} is acknowledged but has no stored event", text(operation)));
 }
 
 std::string CommandsOnce::text(const Operation& operation) const {
@@ -177,11 +177,11 @@ void EffectsOnce::on_other(const Record& record) {
   if (record.name == service::kEffectApplied.id()) {
     exercise();
     if (!effects_.insert(record.b).second)
-      violate(record, fmt::format("{} has the effect of an event that had it before", handlers_.name(record.node)));
+      violate(record, fmt::format("{} repeats the side effect of an event", handlers_.name(record.node)));
   }
   if (record.name == kActedOn.id() && record.a < began_at_)
     violate(record,
-            fmt::format("{} acts on event {}, which was stored before it came", handlers_.name(record.node), record.a));
+            fmt::format("{} acts on event {}, which was stored before the handler subscribed", handlers_.name(record.node), record.a));
 }
 
 }  // namespace orrery

@@ -41,8 +41,8 @@ class DenseVersions final : public LogChecker {
  public:
   using LogChecker::LogChecker;
   std::string name() const override { return "dense-versions"; }
-  std::string claim() const override { return "the versions of a stream rise by one, and no two events have the same"; }
-  std::string counts() const override { return "every event that is stored"; }
+  std::string claim() const override { return "The versions in an event stream are consecutive, with no gaps or duplicates"; }
+  std::string counts() const override { return "every stored event"; }
 
  private:
   void on_store(const Record& record, RecordedLog::Change change) override;
@@ -54,8 +54,8 @@ class UnchangedPast final : public LogChecker {
  public:
   using LogChecker::LogChecker;
   std::string name() const override { return "unchanged-past"; }
-  std::string claim() const override { return "what was stored is never changed by what comes later"; }
-  std::string counts() const override { return "every time that a store reads its log again"; }
+  std::string claim() const override { return "The events that a store recovers after a crash are identical to those it wrote"; }
+  std::string counts() const override { return "every recovery of an event store"; }
 
  private:
   void on_store(const Record& record, RecordedLog::Change change) override;
@@ -66,7 +66,7 @@ class FaithfulSnapshots final : public LogChecker {
  public:
   using LogChecker::LogChecker;
   std::string name() const override { return "faithful-snapshots"; }
-  std::string claim() const override { return "a snapshot is what all events up to its version make"; }
+  std::string claim() const override { return "A snapshot equals the state obtained by replaying the stream up to the snapshot's version"; }
   std::string counts() const override { return "every snapshot"; }
 
  private:
@@ -85,9 +85,9 @@ class SoundEntities final : public LogChecker {
   using LogChecker::LogChecker;
   std::string name() const override { return "sound-entities"; }
   std::string claim() const override {
-    return "every event was decided on the state before it: no balance falls below 0";
+    return "No event breaks its aggregate's business rule: an account balance never falls below 0";
   }
-  std::string counts() const override { return "every event that is stored"; }
+  std::string counts() const override { return "every stored account event"; }
 
  private:
   void on_store(const Record& record, RecordedLog::Change change) override;
@@ -103,9 +103,9 @@ class ConservedMoney final : public LogChecker {
   using LogChecker::LogChecker;
   std::string name() const override { return "conserved-money"; }
   std::string claim() const override {
-    return "what leaves one account arrives once, there or back: no transfer makes money";
+    return "Transfers never create money: a debited amount is credited or refunded at most once";
   }
-  std::string counts() const override { return "every arrival"; }
+  std::string counts() const override { return "every credit or refund of a transfer"; }
 
  private:
   using Transfer = std::tuple<NodeId, OperationNumber>;
@@ -122,9 +122,9 @@ class CommandsOnce final : public LogChecker {
       : LogChecker(std::move(store)), clients_(std::move(clients)) {}
   std::string name() const override { return "commands-once"; }
   std::string claim() const override {
-    return "a command leads to its events once at most, and has done so when it is acknowledged";
+    return "A command's events are stored at most once, and those of an acknowledged command are never missing";
   }
-  std::string counts() const override { return "every command that leads to events, and every acknowledgement"; }
+  std::string counts() const override { return "every command that appends events, and every acknowledgement"; }
   void on_start(const RunInfo& info) override {
     LogChecker::on_start(info);
     clients_.on_start(info);
@@ -151,9 +151,9 @@ class EffectsOnce final : public LogChecker {
       : LogChecker(std::move(store)), handlers_(std::move(handlers)) {}
   std::string name() const override { return "effects-once"; }
   std::string claim() const override {
-    return "an event has its effect once, and a replay of the past has none: handlers act on what happens after them";
+    return "A handler group performs an event's side effect at most once, and never for events older than its subscription";
   }
-  std::string counts() const override { return "every effect of an event"; }
+  std::string counts() const override { return "every side effect of an event"; }
   void on_start(const RunInfo& info) override {
     LogChecker::on_start(info);
     handlers_.on_start(info);

@@ -21,9 +21,9 @@ struct StreamOrder {
   std::int64_t number() const { return stream * (kKeepMax + 1) + keep; }
 };
 inline constexpr Parameter kStreamOption{"stream", ParameterType::integer, "", "0..1000000000000",
-                                         "the entity whose events it is about"};
+                                         "Key of the aggregate whose event stream is affected"};
 inline const Parameters truncate_options{
-    kStreamOption, {"keep", ParameterType::integer, "", "1..999999", "how many of its latest events stay"}};
+    kStreamOption, {"keep", ParameterType::integer, "", "1..999999", "Number of most recent events to retain"}};
 inline const Parameters bury_options{kStreamOption};
 
 inline FaultUndo tell(FaultEffects& effects, const FaultHit& hit, Name order, std::int64_t value = 0) {

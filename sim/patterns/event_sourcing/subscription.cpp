@@ -9,28 +9,28 @@ namespace orrery::event_sourcing {
 std::vector<Parameter> subscription_parameters() {
   return {
       {"delivery.deadline", ParameterType::duration, "30s", "1ms..24h",
-       "how long an event handler may take until the event is handed out again"},
-      {"delivery.retries", ParameterType::integer, "10", "0..1000000",
-       "how often an event is handed out again before it is parked"},
-      {"delivery.pause", ParameterType::duration_range, "0ms..0ms", "0ms..24h",
-       "before an event is handed out again; it doubles each time"},
-      {"delivery.in_order", ParameterType::boolean, "false", "",
-       "whether the events of a stream wait for those before them"},
-      {"delivery.buffer", ParameterType::integer, "500", "1..1000000", "events that are read ahead of the handlers"},
+       "Time that a handler has to acknowledge an event before it is redelivered (KurrentDB: messageTimeout)"},
+      {"delivery.max_attempts", ParameterType::integer, "11", "1..1000001",
+       "Maximum deliveries of an event, including the first, before it is parked (KurrentDB: maxRetryCount + 1)"},
+      {"delivery.retry_backoff", ParameterType::duration_range, "0ms..0ms", "0ms..24h",
+       "Initial and maximum delay before an event is redelivered; the delay doubles with each attempt"},
+      {"delivery.ordering", ParameterType::boolean, "false", "",
+       "Process each stream in order: an event waits for the earlier events of its stream"},
+      {"delivery.buffer", ParameterType::integer, "500", "1..1000000", "Maximum events that a subscription reads ahead of its handlers"},
       {"delivery.late_answers", ParameterType::choice, "ignored", "ignored|obeyed",
-       "what an event handler's answer counts for when its time was over"},
+       "Handling of a handler's response after the delivery deadline. ignored: discard it; obeyed: act on it, which can park an event twice"},
       {"delivery.checkpoint_events", ParameterType::integer, "10", "1..1000000",
-       "by how many events the position must have moved before it is written down"},
+       "Number of processed events that triggers a checkpoint of the subscription's position"},
       {"delivery.checkpoint_after", ParameterType::duration, "2s", "1ms..24h",
-       "after which time it is written down if it has moved at all"},
+       "Maximum time before a subscription's progress is checkpointed, even if checkpoint_events is not reached"},
   };
 }
 
 SubscriptionRules::SubscriptionRules(const ParameterValues& values) {
   delivery.deadline = values.duration("delivery.deadline");
-  delivery.pause = values.duration_range("delivery.pause");
-  delivery.failures_max = values.integer("delivery.retries") + 1;
-  delivery.keeps_order = values.boolean("delivery.in_order");
+  delivery.pause = values.duration_range("delivery.retry_backoff");
+  delivery.failures_max = values.integer("delivery.max_attempts");
+  delivery.keeps_order = values.boolean("delivery.ordering");
   buffered_max = values.integer("delivery.buffer");
   checkpoint_events = values.integer("delivery.checkpoint_events");
   checkpoint_after = values.duration("delivery.checkpoint_after");

@@ -23,15 +23,14 @@ constexpr Duration kRetryPause = Duration::milliseconds(100);
 
 const Parameters ChangeCapture::parameters{
     {"lag", ParameterType::distribution, "20ms", "0ns..24h",
-     "how long a change is on its way before it is written to the other side, translation included"},
+     "Replication delay before a captured change is written to the other system, including translation"},
     {"reverse", ParameterType::boolean, "true", "",
-     "whether what the new services write comes back to the old system, so that one can go back to it"},
+     "Also replicate writes from the new services to the legacy system, so that a rollback loses no data"},
     {"counter_lead", ParameterType::integer, "1000", "0..1000000000",
-     "how far beyond the last key that one store has drawn the other one begins to draw its own; 0: the counter is not "
-     "copied, as by PostgreSQL's logical replication, and begins at 1"},
+     "How far the new store's id sequence is set ahead of the legacy store's; 0: the sequence is not replicated and starts at 1, as with PostgreSQL logical replication"},
     {"backfill.batch", ParameterType::size, "1MiB", "1KiB..1GiB",
-     "of what the old system holds at first, so much is copied at once"},
-    {"backfill.pause", ParameterType::duration, "0ns", "0ns..24h", "between two batches, to leave room for users"},
+     "Amount of existing legacy data copied in one backfill batch"},
+    {"backfill.pause", ParameterType::duration, "0ns", "0ns..24h", "Pause between backfill batches, which leaves capacity for user requests"},
 };
 const std::vector<Field> ChangeCapture::fields{kChangesOpen, calls::kBreaker, calls::kProbesPermitted,
                                                calls::kProbesDone, calls::kProbesFailed};
@@ -45,7 +44,7 @@ std::unique_ptr<Node> ChangeCapture::make(const ParameterValues& values) {
 
 std::string ChangeCapture::contradiction(const ParameterValues& values) {
   if (values.calls().size() < 2)
-    return "a change-capture calls the old system first and then the new services, as the facade does";
+    return "a change-capture needs at least two calls: the legacy system, then the new services in the facade's order";
   return contradiction_of_calls(values.calls());
 }
 

@@ -36,38 +36,35 @@ Share share_of(double fraction) { return std::llround(fraction * static_cast<dou
 
 const Parameters Facade::parameters{
     {"overhead", ParameterType::distribution, "200us", "0ns..24h",
-     "what the facade itself takes for a request, before it gives it on"},
+     "Processing time that the facade adds to each request before forwarding it"},
     {"users.first", ParameterType::integer, "0", "0..1000000000",
-     "users from 0 on, such as the staff, who ask for the new system by a header: they have it as soon as others do"},
+     "Number of early-access users, such as staff, who are included in every canary step; they have the lowest user ids"},
     {"users.together", ParameterType::integer, "1", "1..1000000000",
-     "users who change sides at once, such as those of one company: the id of their group is split, not their own"},
+     "Number of users per cohort, such as a tenant; a canary routes a whole cohort to the same system"},
     {"translation.time", ParameterType::distribution, "0ns", "0ns..24h",
-     "what it takes to put a request to a new service into that one's terms (anti-corruption layer)"},
+     "Time to translate a request into a new service's model (anti-corruption layer)"},
     {"translation.wrong", ParameterType::percent, "0%", "",
-     "of all entities, always the same ones, those that a new service gets wrong"},
+     "Percentage of entities for which a new service returns incorrect responses; always the same entities"},
     {"translation.wrong_above", ParameterType::size, "none", "1B..1GiB",
-     "requests larger than this are got wrong by a new service; none: size does not matter"},
+     "Request size above which a new service returns incorrect responses; none: size has no effect"},
     {"shadow.copies", ParameterType::choice, "beside", "beside|next-waits|in-line",
-     "when users wait for copies: never, as with Envoy; with their next request on the connection, as with nginx's "
-     "mirror; with every answer, as with Scientist"},
-    {"shadow.sample", ParameterType::percent, "100%", "", "of the reads of a shadowed route, how many are copied"},
+     "How shadow requests delay users. beside: not at all (Envoy); next-waits: the next request on the connection waits for them (nginx mirror); in-line: the response waits for them (Scientist)"},
+    {"shadow.sample", ParameterType::percent, "100%", "", "Percentage of reads that are mirrored to the new service while a route is in the shadow stage"},
     {"shadow.control", ParameterType::percent, "100%", "",
-     "of the copied reads, how many the old system is asked a second time, to know its noise (Diffy)"},
-    {"shadow.at_once", ParameterType::integer, "1024", "1..1000000",
-     "copied requests under way at once; of one beyond no copy is made"},
+     "Percentage of mirrored reads also sent to the legacy system a second time, to measure how often its own responses differ (Diffy)"},
+    {"shadow.max_in_flight", ParameterType::integer, "1024", "1..1000000",
+     "Maximum shadow requests in flight; further requests are not mirrored"},
     {"shadow.largest", ParameterType::size, "none", "1B..1GiB",
-     "requests larger than this are not copied, as with Envoy, which copies what fits its buffer; none: all are"},
+     "Largest request that is mirrored, like Envoy's request buffer limit; none: no limit"},
     {"dual_writes", ParameterType::choice, "none", "none|waited-for|in-background",
-     "whether writes of a route go to both systems while both are in use, one after the other and without a retry of "
-     "the second, and whether users wait for both"},
+     "Repeat each write in the other system while a route is migrating; a failed second write is not repaired. none: off; waited-for: respond after both writes; in-background: respond after the first"},
     {"noise", ParameterType::percent, "0%", "",
-     "of any two answers to one request, how many differ though nothing is wrong: a time of day, a list in no order"},
+     "Probability that two correct responses to one request differ, for example in a timestamp"},
     {"captures", ParameterType::group_name, "none", "change-capture",
-     "who keeps the data of both systems alike; none: they keep none, or whoever moves finds what is there"},
+     "Change-capture group that keeps the legacy and new data in sync; none: cutovers do not wait for data"},
     {"fencing", ParameterType::boolean, "true", "",
-     "with `captures`: whether requests bear the epoch of their route, so that a store refuses them once it knows a "
-     "later one"},
-    {"answer_size", ParameterType::size, "128B", "1B..1GiB", "of an answer on the wire, headers included"},
+     "Attach the route's epoch to each request as a fencing token, so that stores reject facades with stale routes; applies only with `captures`"},
+    {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},
 };
 const std::vector<Field> Facade::fields{
     kOpen, kMoved, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone, calls::kProbesFailed};
@@ -81,11 +78,10 @@ std::unique_ptr<Node> Facade::make(const ParameterValues& values) { return std::
 std::string Facade::contradiction(const ParameterValues& values) {
   if (values.calls().size() < 2)
     return fmt::format(
-        "a facade calls the old system first and then the new services, one for each route, found {}: say which with "
-        "calls: {{ OLD: {{ timeout: ... }}, NEW: {{ timeout: ... }} }}",
+        "a facade calls the legacy system first and then one new service per route, found {}: use calls: {{ OLD: {{ timeout: ... }}, NEW: {{ timeout: ... }} }}",
         values.calls().empty() ? "no call" : "one call");
   for (const Call& call : values.calls())
-    if (call.policies.integer("times") != 1) return "a facade makes one call for each request: leave out 'times'";
+    if (call.policies.integer("times") != 1) return "a facade makes one call per request: remove 'times'";
   return contradiction_of_calls(values.calls());
 }
 
@@ -111,7 +107,7 @@ Facade::Facade(const ParameterValues& values)
       sample_(values.number("shadow.sample")),
       control_sample_(values.number("shadow.control")),
       noise_(values.number("noise")),
-      copies_max_(values.integer("shadow.at_once")),
+      copies_max_(values.integer("shadow.max_in_flight")),
       copied_size_max_(values.has("shadow.largest") ? std::optional(values.size("shadow.largest")) : std::nullopt),
       bears_epochs_(values.has("captures") && values.boolean("fencing")),
       answer_size_(values.size("answer_size")) {

@@ -57,7 +57,7 @@ const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
       {.name = "facade",
        .pattern = "strangler-fig",
-       .help = "stands before an old system and the services that replace it, and gives each request to one of them",
+       .help = "Proxy that routes each request to the legacy system or to the new service that replaces that part of it",
        .parameters = &Facade::parameters,
        .fields = Facade::fields,
        .events = Facade::events,
@@ -69,10 +69,11 @@ const std::vector<NodeKind>& kinds() {
        .calls = true,
        .chooses = true,
        .orders = Facade::orders,
-       .migrates_routes = true},
+       .migrates_routes = true,
+.main_settings = {"captures", "dual_writes", "shadow.copies", "shadow.sample", "fencing"}},
       {.name = "migration",
        .pattern = "strangler-fig",
-       .help = "moves the routes of facades to the new services, step by step, as its plan and its guards say",
+       .help = "Rollout controller that moves a facade's routes to new services step by step, and rolls back when checks fail",
        .parameters = &Migration::parameters,
        .fields = Migration::fields,
        .events = Migration::events,
@@ -80,10 +81,11 @@ const std::vector<NodeKind>& kinds() {
        .make = Migration::make,
        .contradiction = Migration::contradiction,
        .orders = Migration::orders,
-       .rollout_steps = rollout_steps},
+       .rollout_steps = rollout_steps,
+.main_settings = {"plan", "interval", "max_concurrent", "guards.requests", "guards.errors", "guards.latency"}},
       {.name = "change-capture",
        .pattern = "strangler-fig",
-       .help = "writes every change of one system's data to the other one: backfill, live changes and the way back",
+       .help = "Keeps legacy and new data in sync: backfills existing data, then replicates changes in both directions",
        .parameters = &ChangeCapture::parameters,
        .fields = ChangeCapture::fields,
        .events = ChangeCapture::events,
@@ -92,10 +94,11 @@ const std::vector<NodeKind>& kinds() {
        .contradiction = ChangeCapture::contradiction,
        .calls = true,
        .chooses = true,
-       .orders = ChangeCapture::orders},
+       .orders = ChangeCapture::orders,
+.main_settings = {"lag", "reverse", "backfill.batch", "backfill.pause"}},
       {.name = "reconciler",
        .pattern = "strangler-fig",
-       .help = "looks through the data of both systems, counts what has drifted apart, and mends it",
+       .help = "Scans the legacy and new stores for entities that differ (data drift), and optionally repairs them",
        .parameters = &Reconciler::parameters,
        .fields = Reconciler::fields,
        .events = Reconciler::events,
@@ -104,7 +107,8 @@ const std::vector<NodeKind>& kinds() {
        .contradiction = Reconciler::contradiction,
        .calls = true,
        .chooses = true,
-       .orders = Reconciler::orders}};
+       .orders = Reconciler::orders,
+.main_settings = {"entities", "every", "repair", "recheck_after"}}};
   return kinds;
 }
 
@@ -113,7 +117,7 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &set_route_options,
-              .help = "the controller puts `route` into a state, and leaves it there until it is released",
+              .help = "Admin command: the migration controller moves `route` to `state` and holds it there until release-route",
               .strike = strike_set_route,
               .may_draw = runs,
               .objection = objection_to_route_order,
@@ -123,7 +127,7 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &release_route_options,
-              .help = "the controller goes on with `route` by its plan, from where it stands",
+              .help = "Admin command: the migration controller resumes the rollout plan of `route` from its current step",
               .strike = strike_release_route,
               .may_draw = runs,
               .objection = objection_to_route_order,
@@ -137,20 +141,13 @@ const Pattern& strangler_fig_pattern() {
       .name = "strangler-fig",
       .explanation =
           {.title = "Strangler fig",
-           .everyday = "A railway station is rebuilt while trains run: platform by platform, with signs that tell each "
-                       "traveller where to go today, and the old platform is torn down when nobody needs it any more.",
-           .does = "A facade stands before the old system and gives each request to it or to a new service. Route by "
-                   "route the new one first answers copies that are only compared, then a few users, then all; at any "
-                   "time it can go back.",
-           .good_for = "replacing a system that cannot be switched off, in steps that are small enough to be undone.",
-           .costs = "Both systems run side by side for a long time, their data must be kept alike, and every request "
-                    "goes through the facade.",
+           .everyday = "A strangler fig grows around a host tree, branch by branch, until it stands on its own and the host is gone.",
+           .does = "A facade routes each request to the legacy system or to a new service. One route at a time, the new service receives shadow traffic, then a canary percentage of the users, then all of them. A failed check rolls the route back.",
+           .good_for = "replacing a system that cannot be taken offline, in small reversible steps.",
+           .costs = "Both systems run in parallel for a long time, their data must stay in sync, and every request depends on the facade.",
            .systems = "nginx's split_clients and mirror, Envoy's request mirroring, GitHub's Scientist, Twitter's "
                       "Diffy, Flagger.",
            .first = "strangler-fig/whole-shop"},
-      .terms = {{"canary",
-                 "a small share of the users that is sent to a new service first, so that its faults hurt few"},
-                {"backfill", "copying the data that was there before changes began to be written to both systems"}},
       .kinds = kinds(),
       .metrics = {&facade_metrics, &reconciler_metrics, &migration_metrics},
       .orders = kOrders};

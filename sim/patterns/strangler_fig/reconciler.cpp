@@ -17,14 +17,12 @@ constexpr std::uint64_t kMending = 2;
 }  // namespace
 
 const Parameters Reconciler::parameters{
-    {"entities", ParameterType::integer, "1000", "1..1000000000", "the keys that it looks through, from 0, in turn"},
-    {"every", ParameterType::duration, "5ms", "1us..24h", "how often it looks at one"},
-    {"patience", ParameterType::duration, "500ms", "0ns..24h",
-     "how long it waits before it looks again at one that differs: a write may be between its two halves; 0ns: it "
-     "believes the first look"},
-    {"mends", ParameterType::choice, "newer", "newer|absent|nothing",
-     "what it does about an entity that differs: it writes the greater version over the other; or only what one side "
-     "lacks altogether, as a backfill that inserts what is absent; or it only counts"},
+    {"entities", ParameterType::integer, "1000", "1..1000000000", "Number of keys that the reconciler scans in a loop, starting at key 0"},
+    {"every", ParameterType::duration, "5ms", "1us..24h", "Interval between the comparison of one key and the next"},
+    {"recheck_after", ParameterType::duration, "500ms", "0ns..24h",
+     "Delay before a mismatch is checked again, to rule out a write still in flight; 0ns: report drift immediately"},
+    {"repair", ParameterType::choice, "newer", "newer|absent|nothing",
+     "How an entity that differs between the systems is repaired. newer: the higher version overwrites the other; absent: only insert missing entities; nothing: only count the drift"},
 };
 const std::vector<Field> Reconciler::fields{kDrifted, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone,
                                             calls::kProbesFailed};
@@ -35,7 +33,7 @@ std::unique_ptr<Node> Reconciler::make(const ParameterValues& values) { return s
 
 std::string Reconciler::contradiction(const ParameterValues& values) {
   if (values.calls().size() < 2)
-    return "a reconciler calls the old system first and then the new services, as the facade does";
+    return "a reconciler needs at least two calls: the legacy system, then the new services in the facade's order";
   return contradiction_of_calls(values.calls());
 }
 
@@ -43,8 +41,8 @@ Reconciler::Reconciler(const ParameterValues& values)
     : values_(values),
       entities_(values.integer("entities")),
       every_(values.duration("every")),
-      patience_(values.duration("patience")),
-      mends_(values.word("mends")) {
+      patience_(values.duration("recheck_after")),
+      mends_(values.word("repair")) {
   for (const Call& call : values_.calls())
     callers_.push_back(
         std::make_unique<Caller>(static_cast<std::uint32_t>(callers_.size()), call, static_cast<CallOwner&>(*this)));

@@ -12,7 +12,7 @@ namespace orrery::strangler {
 
 namespace {
 
-constexpr Parameter kRouteOption{"route", ParameterType::name, "", "", "the group of the new service that it leads to"};
+constexpr Parameter kRouteOption{"route", ParameterType::name, "", "", "Route to change, identified by the group name of its new service"};
 
 FaultUndo order_each(FaultEffects& effects, const FaultHit& hit, Name order, std::int64_t value) {
   for (const NodeId node : hit.nodes) effects.world().order(node, {order, hit.peer, value});
@@ -23,8 +23,8 @@ FaultUndo order_each(FaultEffects& effects, const FaultHit& hit, Name order, std
 
 const Parameters set_route_options{
     kRouteOption,
-    {"state", ParameterType::choice, "", "legacy|shadow|canary|primary|retired", "where the route is to stand"},
-    {"share", ParameterType::percent, "10%", "0.01%..99.99%", "of a canary: the users whom the new system answers"}};
+    {"state", ParameterType::choice, "", "legacy|shadow|canary|primary|retired", "Target stage. legacy: old system only; shadow: mirror reads; canary: `share` of the users; primary: all users, with the legacy system on standby; retired: no standby"},
+    {"share", ParameterType::percent, "10%", "0.01%..99.99%", "Percentage of users routed to the new service, with state: canary"}};
 const Parameters release_route_options{kRouteOption};
 
 FaultUndo strike_set_route(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
@@ -43,7 +43,7 @@ std::string objection_to_route_order(const FaultEffects& effects, const FaultHit
   if (std::any_of(hit.nodes.begin(), hit.nodes.end(),
                   [&](NodeId node) { return world.is_up(node) && !effects.is_paused(node); }))
     return {};
-  return fmt::format("{} is down or paused, and hears no order", world.node_name(hit.nodes.front()));
+  return fmt::format("{} is down or paused and cannot receive admin commands", world.node_name(hit.nodes.front()));
 }
 
 }  // namespace orrery::strangler

@@ -38,7 +38,7 @@ void OneAnswer::on_batch(const RecordBatch& batch) {
       if (!facade) continue;
       exercise();
       if (--open_[*facade] < 0)
-        violate(record, fmt::format("{} has sent more answers than it had requests", facades_.name(*facade)));
+        violate(record, fmt::format("{} has sent more responses than it received requests", facades_.name(*facade)));
     }
   }
 }
@@ -54,9 +54,9 @@ void CopyWithoutEffect::on_batch(const RecordBatch& batch) {
       if (is_event(record, kCopied))
         copies_.insert({record.peer, NodeId{static_cast<std::uint32_t>(record.c)}, record.a});
     } else if (is_event(record, service::kEffectApplied) && keys_.contains(record.b)) {
-      violate(record, fmt::format("{} has carried out a copy of operation {}", facades_.name(record.node), record.a));
+      violate(record, fmt::format("{} performs a side effect for the shadow request of operation {}", facades_.name(record.node), record.a));
     } else if (is_event(record, store::kStored) && copies_.contains({record.node, record.peer, record.b})) {
-      violate(record, fmt::format("{} has stored a copy of operation {}", facades_.name(record.node), record.b));
+      violate(record, fmt::format("{} stores a write for the shadow request of operation {}", facades_.name(record.node), record.b));
     }
   }
 }
@@ -68,7 +68,7 @@ void CopyDelaysNobody::on_batch(const RecordBatch& batch) {
     if (record.kind != RecordKind::event || !facades_.position(record.node)) continue;
     if (record.name == kCompared.id()) exercise();
     if (record.name == kHeldUp.id())
-      violate(record, fmt::format("operation {} waited {} for a copy at {}", record.a,
+      violate(record, fmt::format("operation {} waited {} for a shadow request at {}", record.a,
                                   to_text(Duration::nanoseconds(record.b)), facades_.name(record.node)));
   }
 }
@@ -112,8 +112,7 @@ void UsersStay::on_batch(const RecordBatch& batch) {
       if (is_one_epoch ? other.side != now.side
                        : earlier.side == Side::new_system && later.side == Side::old_system &&
                              later.route.step.share >= earlier.route.step.share)
-        violate(record, fmt::format("user {} of {} is sent to the {} system, and was with the other one while it had "
-                                    "{} of the users",
+        violate(record, fmt::format("user {} of route {} is sent to the {} system, but was sent to the other system at rollout step {}",
                                     passed->user, passed_.name(passed->service),
                                     now.side == Side::new_system ? "new" : "old", to_text(other.route.step)));
     }
@@ -154,7 +153,7 @@ void SharesHold::on_finish(Instant) {
         std::max(0.0, std::abs(static_cast<double>(users.moved.size()) - expected) - 1 - static_cast<double>(unseen));
     if (off * off > 25 * expected * (1 - share))
       violate(users.latest,
-              fmt::format("{} has {} of {} users, and should have {}", passed_.name(step.first), users.moved.size(),
+              fmt::format("{} serves {} of {} users, but its canary percentage is {}", passed_.name(step.first), users.moved.size(),
                           users.all.size(), to_text(Step::at(Stage::canary, step.second))));
   }
 }
@@ -165,7 +164,7 @@ void RetiredIsSilent::on_batch(const RecordBatch& batch) {
     if (!passed || passed->route.step.stage != Stage::retired) continue;
     exercise();
     if (passed->side == Side::old_system)
-      violate(record, fmt::format("{} sends operation {} to the old system, which is retired for {}",
+      violate(record, fmt::format("{} sends operation {} to the legacy system, which is retired for route {}",
                                   passed_.name(record.node), record.a, passed_.name(passed->service)));
   }
 }
@@ -199,10 +198,10 @@ void OneRecord::check_write(const Record& record) {
   const bool is_new = is_among(user, route.share);
   const std::string& group = stores_.group(*place);
   if (is_new != is_among(user, route.next))
-    violate(record, fmt::format("{} takes a write of user {}, whose data are on their way to another system", group,
+    violate(record, fmt::format("{} accepts a write from user {} during that user's cutover", group,
                                 stores_.user_of(entity)));
   else if (is_new != (*place > 0))
-    violate(record, fmt::format("{} takes a write of user {}, whose data are in the {} system", group,
+    violate(record, fmt::format("{} accepts a write from user {}, whose data is owned by the {} system", group,
                                 stores_.user_of(entity), is_new ? "new" : "old"));
 }
 
@@ -251,7 +250,7 @@ void BothSidesAgree::compare(std::size_t route, const Record& at, const IsWanted
     exercise();
     if (!sides_.differ(entity)) continue;
     const RoutedStores& stores = sides_.stores();
-    return violate(at, fmt::format("{} and {} hold different data of user {}", stores.group(0), stores.group(route + 1),
+    return violate(at, fmt::format("{} and {} hold different data for user {}", stores.group(0), stores.group(route + 1),
                                    stores.user_of(entity)));
   }
 }

@@ -22,8 +22,8 @@ class OneAnswer final : public Checker {
   // `callers` are the nodes that call the facades.
   OneAnswer(std::vector<NodeId> facades, std::vector<NodeId> callers);
   std::string name() const override { return "one-answer"; }
-  std::string claim() const override { return "a user gets one answer to a request, whatever was copied for it"; }
-  std::string counts() const override { return "every answer of a facade"; }
+  std::string claim() const override { return "A facade never sends more responses than it received requests, even when it mirrors them"; }
+  std::string counts() const override { return "every response from a facade"; }
   void on_start(const RunInfo& info) override;
   void on_batch(const RecordBatch& batch) override;
 
@@ -37,8 +37,8 @@ class CopyWithoutEffect final : public Checker {
  public:
   explicit CopyWithoutEffect(std::vector<NodeId> facades);
   std::string name() const override { return "copy-without-effect"; }
-  std::string claim() const override { return "a copy that is made to compare answers has no effect in any system"; }
-  std::string counts() const override { return "every copy"; }
+  std::string claim() const override { return "A shadow request has no side effects in either system"; }
+  std::string counts() const override { return "every shadow request"; }
   void on_start(const RunInfo& info) override { facades_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
 
@@ -58,7 +58,7 @@ class CopyDelaysNobody final : public Checker {
  public:
   explicit CopyDelaysNobody(std::vector<NodeId> facades);
   std::string name() const override { return "copy-delays-nobody"; }
-  std::string claim() const override { return "no user waits for a copy that is made beside his request"; }
+  std::string claim() const override { return "With asynchronous mirroring (shadow.copies: beside), no user request waits for a shadow request"; }
   std::string counts() const override { return "every comparison"; }
   void on_start(const RunInfo& info) override { facades_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
@@ -97,9 +97,9 @@ class UsersStay final : public Checker {
   UsersStay(std::vector<NodeId> facades, std::size_t routes) : passed_(std::move(facades), routes) {}
   std::string name() const override { return "users-stay"; }
   std::string claim() const override {
-    return "a user who has come to the new system stays there as long as its share does not shrink";
+    return "A user routed to the new service stays there unless the canary percentage is reduced";
   }
-  std::string counts() const override { return "every further request of a user"; }
+  std::string counts() const override { return "every request from a returning user"; }
   void on_start(const RunInfo& info) override { passed_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
 
@@ -121,7 +121,7 @@ class SharesHold final : public Checker {
       : passed_(std::move(facades), routes), audience_(audience) {}
   std::string name() const override { return "shares-hold"; }
   std::string claim() const override {
-    return "the new system has its share of a route's users, within what chance makes of it";
+    return "The fraction of users routed to a canary matches the configured percentage, within sampling error";
   }
   std::string counts() const override { return "every canary step with enough users"; }
   void on_start(const RunInfo& info) override { passed_.on_start(info); }
@@ -143,8 +143,8 @@ class RetiredIsSilent final : public Checker {
  public:
   RetiredIsSilent(std::vector<NodeId> facades, std::size_t routes) : passed_(std::move(facades), routes) {}
   std::string name() const override { return "retired-is-silent"; }
-  std::string claim() const override { return "a facade sends the old system nothing of a route that has left it"; }
-  std::string counts() const override { return "every request of a retired route"; }
+  std::string claim() const override { return "A facade sends no request to the legacy system once the route is retired"; }
+  std::string counts() const override { return "every request on a retired route"; }
   void on_start(const RunInfo& info) override { passed_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
 
@@ -158,8 +158,8 @@ class OneRecord final : public Checker {
  public:
   OneRecord(RoutedStores stores, Audience audience) : stores_(std::move(stores)), audience_(audience) {}
   std::string name() const override { return "one-record"; }
-  std::string claim() const override { return "at any moment one system alone takes the writes of a user"; }
-  std::string counts() const override { return "every write that a user asked for"; }
+  std::string claim() const override { return "Only one system, legacy or new, accepts a given user's writes at any time"; }
+  std::string counts() const override { return "every write by a user"; }
   void on_start(const RunInfo& info) override { stores_.on_start(info.nodes); }
   bool reads_traffic() const override { return false; }
   void on_batch(const RecordBatch& batch) override;
@@ -189,7 +189,7 @@ class BothSidesAgree final : public Checker {
   BothSidesAgree(RoutedStores stores, Audience audience) : sides_(std::move(stores)), audience_(audience) {}
   std::string name() const override { return "both-sides-agree"; }
   std::string claim() const override {
-    return "both systems have the same data of a user who changes sides, and of all once it is quiet";
+    return "The legacy and new systems hold the same data for a user at cutover, and for all users after a quiet period";
   }
   std::string counts() const override { return "every entity that is compared"; }
   void on_start(const RunInfo& info) override { sides_.on_start(info.nodes); }

@@ -11,44 +11,42 @@ namespace {
 constexpr Metric kOfFacades[] = {
     {.name = "new_share",
      .unit = MetricUnit::percent,
-     .help = "of the requests that a facade gave on, those that went to a new service; copies do not count",
+     .help = "Percentage of requests that the facade routed to a new service, excluding shadow requests",
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "copies",
      .unit = MetricUnit::count,
-     .help = "copies of requests that a facade made for a new service",
+     .help = "Shadow requests that the facade sent to new services",
      .counts = {kCopied}},
     {.name = "copies_left_out",
      .unit = MetricUnit::count,
-     .help = "requests to a shadowed route of which no copy was made: they were too large, or too many were under way",
+     .help = "Requests not mirrored because they were too large or too many shadow requests were in flight",
      .counts = {kTooLargeToCopy, kTooManyCopies},
      .summary = "figure"},
     {.name = "answers_differ",
      .unit = MetricUnit::percent,
-     .help = "of the requests that both systems answered, those that they answered differently; undefined without any",
+     .help = "Mismatch rate: percentage of compared requests for which the legacy and new responses differed; undefined without comparisons",
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "answer_noise",
      .unit = MetricUnit::percent,
-     .help = "of the requests that the old system answered twice, those that it answered differently itself; undefined "
-             "without any",
+     .help = "Noise rate: percentage of requests sent twice to the legacy system whose two responses differed; undefined without such requests",
      .summary = "figure"},
     {.name = "wrong_answers",
      .unit = MetricUnit::count,
-     .help = "answers that users got from a new service and that the old system would not have given",
+     .help = "Incorrect responses that users received from a new service",
      .counts = {kWronglyAnswered},
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "held_up_by_copies",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "how long users waited for copies, of those who did: for their answers, or until their next request was "
-             "taken; at that instant",
+     .help = "Delay that shadow requests added to user requests; one sample per delayed request",
      .samples = {kHeldUp, &Record::b},
      .summary = "p99"},
     {.name = "half_written",
      .unit = MetricUnit::count,
-     .help = "writes that a facade was to make in both systems and that only one of them carried out",
+     .help = "Dual writes that succeeded in the first system but failed or timed out in the second",
      .counts = {kHalfWritten},
      .summary = "figure"},
 };
@@ -56,7 +54,7 @@ constexpr Metric kOfFacades[] = {
 constexpr Metric kOfReconcilers[] = {
     {.name = "drift_found",
      .unit = MetricUnit::count,
-     .help = "times that a reconciler found an entity with other values in the old and in the new system",
+     .help = "Mismatches that a reconciler found between the legacy and new data; an unrepaired entity counts again in every scan",
      .counts = {kDriftFound},
      .summary = "figure",
      .by_phase = "figure"},
@@ -65,7 +63,7 @@ constexpr Metric kOfReconcilers[] = {
 constexpr Metric kOfControllers[] = {
     {.name = "rollbacks",
      .unit = MetricUnit::count,
-     .help = "routes that a controller took back to the old system",
+     .help = "Times the migration controller rolled a route back to the legacy system",
      .counts = {kRolledBack},
      .summary = "figure"},
 };
@@ -100,12 +98,12 @@ class RoutesMeasure final : public EventMeasure {
 
 }  // namespace
 
-constinit const MetricFamily facade_metrics{"routes that are shared out",
+constinit const MetricFamily facade_metrics{"routes to legacy and new systems",
                                             [](const NodeKind& kind) { return kind.name == "facade"; }, kOfFacades,
                                             make_measure<RoutesMeasure>};
 constinit const MetricFamily reconciler_metrics{
-    "data of two systems to compare", [](const NodeKind& kind) { return kind.name == "reconciler"; }, kOfReconcilers};
+    "data to reconcile", [](const NodeKind& kind) { return kind.name == "reconciler"; }, kOfReconcilers};
 constinit const MetricFamily migration_metrics{
-    "routes that move", [](const NodeKind& kind) { return kind.name == "migration"; }, kOfControllers};
+    "routes to migrate", [](const NodeKind& kind) { return kind.name == "migration"; }, kOfControllers};
 
 }  // namespace orrery::strangler

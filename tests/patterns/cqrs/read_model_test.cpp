@@ -24,7 +24,7 @@ system:
     keys: uniform items=20
     mix: { get: 50%, put: 20%, add: 30% }
     calls: { front: { timeout: 300ms, retry: { max_attempts: 5, backoff: 20ms..200ms } } }
-  front: { kind: query-router, primary: stock, when_old: WHEN_OLD, calls: { stock: { timeout: 100ms }, page: { timeout: 200ms } } }
+  front: { kind: query-router, primary: stock, on_stale: WHEN_OLD, calls: { stock: { timeout: 100ms }, page: { timeout: 200ms } } }
   stock: { kind: service, data: key-value, workers: 8, service_time: exponential mean=5ms, feed: { numbers: at-begin } }
   page: { kind: read-model, count: 2, PARTITIONED follows: stock, workers: 8, service_time: 1ms,
           projection: { time: exponential mean=3ms }, disk: { sync: uniform 5ms..15ms } }

@@ -97,7 +97,7 @@ TEST_CASE("a plan names steps that only go forward") {
   CHECK(next_step(*plan, Step::at(Stage::canary, 1000)) == Step::at(Stage::canary, 2500));
   CHECK_FALSE(next_step(*plan, Step::at(Stage::retired)));
   for (const Step& step : *plan) CHECK(Step::from_number(step.number()) == step);
-  CHECK(read_plan("25%, 10%").error() == "'10%' after '25%' is no step forward");
+  CHECK(read_plan("25%, 10%").error() == "'10%' cannot follow '25%': each step must advance the rollout");
   CHECK(read_plan("shadow, canary").error() ==
         "expected legacy, shadow, a share of the users from 0.01% to 99.99%, primary or retired, found 'canary'");
   CHECK_FALSE(read_plan("100%"));

@@ -29,7 +29,7 @@ system:
     calls: { shop: { timeout: 500ms }, cart: { timeout: 500ms }, search: { timeout: 500ms } }
   migration:
     kind: migration
-    at_once: 2
+    max_concurrent: 2
     plan: shadow, 10%, 40%, retired
     guards: { good: 2, comparisons: 50, requests: 20, differences: { tolerated: 50% } }
   capture:
@@ -61,8 +61,8 @@ system:
   migration:
     kind: migration
     interval: 200ms
-    at_once: 2
-    patience: 400ms
+    max_concurrent: 2
+    cutover_timeout: 400ms
     retry_after: 500ms
     plan: 10%, 20%, 30%, 40%, 50%, 60%, 70%, 80%, 90%, primary
     guards: { good: 2, requests: 5, errors: 10% }
