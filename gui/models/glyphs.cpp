@@ -7,7 +7,6 @@
 
 #include "models/run_scenario.h"
 #include "models/served.h"
-#include "patterns/leader_election/election_events.h"
 #include "run_file/looks.h"
 
 namespace orrery::gui {
@@ -32,7 +31,7 @@ double loadOfShare(std::int64_t percent) { return std::sqrt(static_cast<double>(
 }  // namespace
 
 GlyphReader::GlyphReader(const run_file::RunFile& file, const Marks& marks)
-    : file_(file), marks_(marks), ballots_(file) {
+    : file_(file), marks_(marks), decorators_(nodeDecorators(file)) {
   for (const run_file::Link& link : file.links())
     if (setSizeOf(link) > 0) setSizes_[link.from] = static_cast<std::int64_t>(setSizeOf(link));
 }
@@ -76,12 +75,7 @@ NodeGlyph GlyphReader::glyphOf(NodeId id, const run_file::Frame& frame) const {
       if (load.empty() && shown->value > 0) load = run_file::caption_of(file_.info(), field, shown->value);
     }
   }
-  glyph.ballots = ballots_.of(id, frame);
-  // A pre-candidate only asks whether it could win.
-  if (!glyph.ballots.empty() && glyph.caption != election::kPreCandidate.text())
-    glyph.caption +=
-        fmt::format(", {} of {} votes", std::count(glyph.ballots.begin(), glyph.ballots.end(), Ballot::granted),
-                    glyph.ballots.size());
+  for (const auto& decorator : decorators_) decorator->decorate(glyph, id, frame);
   if (waiting) glyph.load = loadOf(*waiting);
   if (!share.empty() && glyph.standing == Standing::serving) glyph.caption = share;
   if (glyph.caption.empty()) glyph.caption = load;

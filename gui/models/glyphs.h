@@ -8,11 +8,14 @@
 #include <vector>
 
 #include "core/observed.h"
-#include "models/ballots.h"
 #include "models/marks.h"
+#include "models/pattern_hooks.h"
 #include "run_file/frame.h"
 
 namespace orrery::gui {
+
+// Of one who may vote, in their order; the candidate itself is one of them.
+enum class Ballot : std::uint8_t { open, granted, refused };
 
 struct NodeGlyph {
   Standing standing = Standing::serving;
@@ -57,7 +60,7 @@ class GlyphReader {
   const run_file::RunFile& file_;
   const Marks& marks_;
   std::map<std::string, std::int64_t> setSizes_;  // by group
-  mutable BallotReader ballots_;                  // keeps what it has counted
+  std::vector<std::unique_ptr<NodeDecorator>> decorators_;
 };
 
 }  // namespace orrery::gui

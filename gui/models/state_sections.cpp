@@ -2,10 +2,10 @@
 #include <map>
 
 #include "models/marks.h"
+#include "models/pattern_hooks.h"
 #include "models/qt_text.h"
 #include "models/ribbon.h"
 #include "models/state.h"
-#include "patterns/log_on_disk.h"
 #include "run/state_text.h"
 #include "run_file/looks.h"
 
@@ -107,7 +107,7 @@ DiskMoment lastSync(const Moment& moment, NodeId node) {
 
 StateSection diskOf(const Moment& moment, NodeId node) {
   const DiskMoment disk = lastSync(moment, node);
-  StateSection section{StateModel::tr("Disk"), logOnDisk(moment, node, disk.covered)};
+  StateSection section{StateModel::tr("Disk"), diskRows(moment, node, disk.covered)};
   if (disk.sync) {
     const Record& sync = disk.sync->record;
     section.rows.push_back({StateModel::tr("last sync"),

@@ -14,7 +14,7 @@ RouteShares::RouteShares(const run_file::RunFile& file) : file_(file) {
 }
 
 void RouteShares::refresh() {
-  if (isEmpty()) return;
+  if (facades_.empty()) return;
   constexpr std::size_t kMost = 100'000;
   const RecordId first = changes_.empty() ? RecordId{1} : next(changes_.back().event);
   for (const run_file::Event& event : file_.events_of(RecordKind::event, strangler::kRouteSet.id(), first, kMost))

@@ -5,25 +5,19 @@
 #include <string>
 #include <vector>
 
+#include "models/pattern_hooks.h"
 #include "models/run_scenario.h"
 
 namespace orrery::gui {
 
-struct RouteShare {
-  double share = 0;    // of the users of its route; on the way to the old system, of all routes
-  bool isNew = false;  // the way leads to a new service
-};
-
 // Refers to the file, which must outlive it.
-class RouteShares {
+class RouteShares final : public LinkDecorator {
  public:
   explicit RouteShares(const run_file::RunFile& file);
   // Reads what came since.
-  void refresh();
-  bool isEmpty() const { return facades_.empty(); }
-  const std::vector<FacadeSystems>& facades() const { return facades_; }
+  void refresh() override;
   // Nothing where no facade gives requests on this way.
-  std::optional<RouteShare> between(NodeId from, NodeId to, RecordId now) const;
+  std::optional<RouteShare> between(NodeId from, NodeId to, RecordId now) const override;
 
  private:
   struct Change {

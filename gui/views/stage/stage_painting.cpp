@@ -69,8 +69,7 @@ void StageScene::paint(QPainter& painter, double pixelRatio, Duration animation)
                        port_.toPixels(layerPort_.toPlace({port_.size().width(), port_.size().height()})));
     painter.drawPixmap(where, layer_, QRectF(layer_.rect()));
   }
-  paintShares(painter);
-  paintMoves(painter);
+  paintDecorations(painter);
   placeMessages();
   paintWalls(painter);
   paintPassing(painter, pixelRatio, animation);
@@ -83,8 +82,7 @@ void StageScene::paint(QPainter& painter, double pixelRatio, Duration animation)
 
 void StageScene::paintDirectly(QPainter& painter, Duration animation) {
   paintLayer(painter);
-  paintShares(painter);
-  paintMoves(painter);
+  paintDecorations(painter);
   placeMessages();
   paintWalls(painter);
   paintPassing(painter, 1, animation);
@@ -95,15 +93,21 @@ void StageScene::paintDirectly(QPainter& painter, Duration animation) {
   paintFaults(painter);
 }
 
-void StageScene::paintShares(QPainter& painter) {
-  if (shares_.isEmpty()) return;
-  shares_.refresh();
+void StageScene::paintDecorations(QPainter& painter) {
+  for (const auto& decorator : decorators_) {
+    decorator->refresh();
+    paintShares(painter, *decorator);
+    paintMoves(painter, *decorator);
+  }
+}
+
+void StageScene::paintShares(QPainter& painter, const LinkDecorator& decorator) {
   painter.save();
   painter.setRenderHint(QPainter::Antialiasing);
   std::map<std::size_t, double> largest;
   for (const StageLayout::Edge& edge : layout_.edges) {
     const NodeId from = shown_[edge.from], to = shown_[edge.to];
-    const auto way = shares_.between(from, to, session_.event());
+    const auto way = decorator.between(from, to, session_.event());
     if (!way) continue;
     double& share = largest[edge.to];
     share = std::max(share, way->share);
@@ -118,9 +122,8 @@ void StageScene::paintShares(QPainter& painter) {
     grown_[slot] = kSmallest + (1 - kSmallest) * std::ceil(share * kSteps) / kSteps;
 }
 
-void StageScene::paintMoves(QPainter& painter) {
-  keys_.update();
-  for (const auto& [giver, taker] : keys_.movesAt(session_.time())) {
+void StageScene::paintMoves(QPainter& painter, const LinkDecorator& decorator) {
+  for (const auto& [giver, taker, owner] : decorator.movesAt(session_.time())) {
     if (!way(giver, taker)) continue;
     const QPointF from = *pixelsOf(giver), to = *pixelsOf(taker);
     // Between neighbours there is no room for a straight arrow: it swings out, on a ring to the inside.
@@ -130,7 +133,7 @@ void StageScene::paintMoves(QPainter& painter) {
     const QPointF bend = (from + to) / 2 + aside / length * std::max(0.0, 3.8 * reach - length / 2);
     const auto rimOf = [&](QPointF node) { return node + (bend - node) * reach / QLineF(node, bend).length(); };
     paintMove(painter, {rimOf(from), rimOf(to)}, bend, messageSize() * 0.6,
-              Look::instance().ofOwner(keys_.placeInGroup(giver)));
+              Look::instance().ofOwner(owner));
   }
 }
 

@@ -43,9 +43,9 @@ StageScene::StageScene(RunSession& session, const Marks& marks, const Show& show
       hidden_(show.hide.begin(), show.hide.end()),
       glyphs_(session.file(), marks),
       reader_(session.file(), marks),
-      shares_(session.file()),
-      keys_(session.file()),
+      decorators_(linkDecorators(session.file())),
       served_(session.file()) {
+  if (const auto scenario = run_file::scenario_of(session.file())) centre_ = centreOf(facadesIn(*scenario));
   sprites_.resize(session.file().info().nodes.size());
   layOutAnew();
 }
@@ -85,7 +85,7 @@ const std::string& StageScene::nameOf(NodeId shown) const {
 
 void StageScene::layOutAnew() {
   LayoutInput all = layoutInputOf(session_.file(), show_.layout, port_.aspect());
-  all.centre = centreOf(shares_.facades());
+  all.centre = centre_;
   LayoutInput input = all;
   input.nodes.clear();
   shown_.clear();

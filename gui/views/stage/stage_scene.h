@@ -17,9 +17,8 @@
 #include "models/hidden.h"
 #include "models/layout.h"
 #include "models/message_reader.h"
+#include "models/pattern_hooks.h"
 #include "models/served.h"
-#include "patterns/key_space.h"
-#include "patterns/route_shares.h"
 #include "presenters/force_job.h"
 #include "scenario/scenario.h"
 #include "views/stage/stage_labels.h"
@@ -144,10 +143,11 @@ class StageScene {
   // A group whose nodes have no room for labels has its name once, under the lowest of them.
   void paintGroupNames(QPainter& painter) const;
   void paintNodes(QPainter& painter, double pixelRatio, bool directly);
+  void paintDecorations(QPainter& painter);
   // Where a facade gives requests on, its links are as wide as their share, and whom they lead to is as large.
-  void paintShares(QPainter& painter);
+  void paintShares(QPainter& painter, const LinkDecorator& decorator);
   // From a shard that gives data away to the one that takes it, for as long as that lasts.
-  void paintMoves(QPainter& painter);
+  void paintMoves(QPainter& painter, const LinkDecorator& decorator);
   void paintWalls(QPainter& painter) const;
   void paintFaults(QPainter& painter) const;
   double widthBesideNodes(double left, double top, double bottom) const;
@@ -165,8 +165,8 @@ class StageScene {
   MessageReader reader_;
   StageViewPort port_;
   StageLayout layout_;
-  RouteShares shares_;
-  KeySpace keys_;
+  std::string centre_;  // the group that the others surround, if any
+  std::vector<std::unique_ptr<LinkDecorator>> decorators_;
   mutable ServedReader served_;  // keeps what it has counted
   ForceJob force_;
   std::vector<NodeId> forcedFor_;            // the nodes that force_ places

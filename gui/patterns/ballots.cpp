@@ -1,8 +1,10 @@
-#include "models/ballots.h"
+#include "patterns/ballots.h"
 
 #include <algorithm>
 #include <bit>
 #include <optional>
+
+#include <fmt/format.h>
 
 #include "patterns/leader_election/election_events.h"
 #include "patterns/leader_election/log_events.h"
@@ -24,6 +26,15 @@ std::optional<std::int64_t> termOf(const run_file::Event& event) {
 }
 
 }  // namespace
+
+void BallotReader::decorate(NodeGlyph& glyph, NodeId node, const run_file::Frame& frame) {
+  glyph.ballots = of(node, frame);
+  // A pre-candidate only asks whether it could win.
+  if (!glyph.ballots.empty() && glyph.caption != election::kPreCandidate.text())
+    glyph.caption +=
+        fmt::format(", {} of {} votes", std::count(glyph.ballots.begin(), glyph.ballots.end(), Ballot::granted),
+                    glyph.ballots.size());
+}
 
 std::vector<Ballot> BallotReader::of(NodeId node, const run_file::Frame& frame) {
   const run_file::NodeState& state = frame.state.nodes.at(index(node));

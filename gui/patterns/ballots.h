@@ -5,23 +5,21 @@
 #include <vector>
 
 #include "models/event_blocks.h"
-#include "run_file/frame.h"
+#include "models/glyphs.h"
 
 namespace orrery::gui {
 
-// Of one who may vote, in their order; the candidate itself is one of them.
-enum class Ballot : std::uint8_t { open, granted, refused };
-
-class BallotReader {
+class BallotReader final : public NodeDecorator {
  public:
   // The file must outlive this.
   explicit BallotReader(const run_file::RunFile& file) : events_(file) {}
 
+  void decorate(NodeGlyph& glyph, NodeId node, const run_file::Frame& frame) override;
+
+ private:
   // Of a node that stands for election, and of one that has just won for as long as that took. Empty for all others.
   // May throw SqliteError.
   std::vector<Ballot> of(NodeId node, const run_file::Frame& frame);
-
- private:
   // What was counted so far, to go on from there.
   struct Count {
     RecordId began{}, read{};
