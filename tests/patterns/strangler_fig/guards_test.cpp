@@ -99,7 +99,7 @@ TEST_CASE("a plan names steps that only go forward") {
   for (const Step& step : *plan) CHECK(Step::from_number(step.number()) == step);
   CHECK(read_plan("25%, 10%").error() == "'10%' cannot follow '25%': each step must advance the rollout");
   CHECK(read_plan("shadow, canary").error() ==
-        "expected legacy, shadow, a share of the users from 0.01% to 99.99%, primary or retired, found 'canary'");
+        "expected legacy, shadow, a percentage of users from 0.01% to 99.99%, primary or retired, found 'canary'");
   CHECK_FALSE(read_plan("100%"));
   CHECK_FALSE(read_plan(""));
 }
