@@ -54,7 +54,7 @@ std::optional<Plan> make_plan(const RunOptions& options) {
   if (!options.until.empty()) {
     const auto until = read_duration(options.until);
     if (!until || *until < Duration()) {
-      complain(until ? fmt::format("--until needs a time of the run, found {}", in_quotes(options.until))
+      complain(until ? fmt::format("--until needs a simulated time such as 2.5s, found {}", in_quotes(options.until))
                      : in_our_words("--until", until.error().text),
                "run");
       return std::nullopt;
@@ -188,7 +188,7 @@ ExitCode report_error(const RunError& error, const RunOptions& options, const Sc
     case RunError::Kind::died:
       complain(error.text);
       complain(
-          fmt::format("this is a bug in Orrery; to see it again: {}", replay_command(options, scenario, options.seed)));
+          fmt::format("this is a bug in Orrery; to reproduce it: {}", replay_command(options, scenario, options.seed)));
       return ExitCode::bug;
   }
   return ExitCode::bug;
@@ -233,7 +233,7 @@ void print_json(const RunOptions& options, const Plan& plan, const Outline& outl
   const nlohmann::ordered_json json{{"scenario", plan.scenarios.front().name},
                                     {"seed", options.seed},
                                     {"verdict", verdict_text(verdict)},
-                                    {"result", sentence_text(outline.sentence, results)},
+                                    {"result", sentence_text(outline.sentence, results, all_held(comparisons))},
                                     {"runs", std::move(runs)},
                                     {"comparisons", comparisons_json(comparisons)}};
   print(json.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n");

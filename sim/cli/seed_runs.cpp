@@ -61,7 +61,7 @@ class Tally {
   void add(std::uint64_t seed, const RunError& error) {
     ++runs_;
     const bool is_bug = error.kind == RunError::Kind::died;
-    add(kBrokenOff, !is_bug ? "the run ends as it should" : "the run survives", seed, Verdict::failed,
+    add(kBrokenOff, !is_bug ? "the run completes" : "the run does not crash", seed, Verdict::failed,
         error.text.substr(0, error.text.find('\n')));
     looked_at_.push_back(seed);
     code_ = worse(code_, is_bug ? ExitCode::bug : ExitCode::bad_input);
@@ -148,7 +148,7 @@ std::string Tally::rows_text(const Paint& paint) const {
 std::string Tally::replays_text(const SeedRuns& all) const {
   std::string text;
   for (std::size_t i = 0; i < std::min(looked_at_.size(), kReplaysShown); ++i)
-    text += fmt::format("  again: {}\n", all.replay(scenario_, looked_at_[i]));
+    text += fmt::format("  reproduce: {}\n", all.replay(scenario_, looked_at_[i]));
   return text;
 }
 
@@ -225,7 +225,7 @@ std::string short_text(const SeedRuns& runs, const std::vector<Tally>& tallies, 
   if (!runs.quiet && has_medians) {
     std::vector<RunResult> results;
     for (const Medians& one : medians) results.push_back(one.result());
-    const std::string sentence = sentence_text(runs.outline.sentence, results);
+    const std::string sentence = sentence_text(runs.outline.sentence, results, looked_at.empty());
     if (!sentence.empty())
       head = wrapped(fmt::format("Median of {} seeds: {}", seeds, sentence), page().width, "") + "\n";
     constexpr std::size_t kFigureLines = 8;
@@ -245,7 +245,7 @@ std::string short_text(const SeedRuns& runs, const std::vector<Tally>& tallies, 
     if (runs.quiet && rows[i].held_everywhere) break;
     const bool is_last = i + 1 == rows.size();
     if (lines(text) + lines(rows[i].text) + (is_last ? 0 : 1) + lines(tail) > kEndLines) {
-      text += fmt::format("  {} more{}; --metrics tells them\n", rows.size() - i,
+      text += fmt::format("  {} more{}; --metrics lists them\n", rows.size() - i,
                           rows[i].held_everywhere ? " held at every seed" : "");
       break;
     }

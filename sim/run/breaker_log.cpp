@@ -35,7 +35,7 @@ void BreakerLog::on_event(const Record& event) {
   if (open == open_.end()) {
     if (!is_opened) return;
     open_.emplace(breaker, findings_.size());
-    const std::string why = is_forced ? "by order" : reached_rates_.text(event).value_or("");
+    const std::string why = is_forced ? "by admin command" : reached_rates_.text(event).value_or("");
     findings_.push_back({info_.nodes[index(event.node)].name, callee_of(event), event.time, why, {}, 0});
   } else if (is_closed) {
     findings_[open->second].closed = event.time;

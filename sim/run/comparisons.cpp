@@ -36,7 +36,8 @@ Finding judge(const Expectation& expectation, const RunResult* result, const Run
   const ComparedFigure* ours = find_figure(result, expectation.line);
   const ComparedFigure* theirs = find_figure(other, expectation.line);
   const std::string bounds = bounds_text(expectation);
-  if (ours == nullptr || theirs == nullptr) return {Verdict::undecided, fmt::format("not both were run ({})", bounds)};
+  if (ours == nullptr || theirs == nullptr)
+    return {Verdict::undecided, fmt::format("needs both variants ({})", bounds)};
   std::string text = fmt::format("{} against {}", ours->text, theirs->text);
   if (!ours->figure || !theirs->figure || (*ours->figure == 0 && *theirs->figure == 0))
     return {Verdict::undecided, fmt::format("{} ({})", text, bounds)};
@@ -63,6 +64,11 @@ std::vector<ExpectationFinding> find_comparisons(std::span<const Scenario> scena
   std::vector<ExpectationFinding> findings;
   for (auto& [line, finding] : found) findings.push_back(std::move(finding));
   return findings;
+}
+
+bool all_held(std::span<const ExpectationFinding> comparisons) {
+  return std::all_of(comparisons.begin(), comparisons.end(),
+                     [](const ExpectationFinding& found) { return found.finding.verdict == Verdict::held; });
 }
 
 }  // namespace orrery

@@ -14,4 +14,6 @@ namespace orrery {
 std::vector<ExpectationFinding> find_comparisons(std::span<const Scenario> scenarios,
                                                  std::span<const RunResult> results);
 
+bool all_held(std::span<const ExpectationFinding> comparisons);
+
 }  // namespace orrery

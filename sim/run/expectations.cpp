@@ -55,10 +55,10 @@ bool allows(const Expectation& expectation, MetricUnit unit, double figure) {
 Finding find_violation(const InvariantFinding& invariant) {
   if (invariant.breach_count == 0)
     return {invariant.exercised == 0 ? Verdict::undecided : Verdict::failed,
-            fmt::format("not violated in {} tests", invariant.exercised)};
+            fmt::format("not violated in {} checks", invariant.exercised)};
   const InvariantFinding::Breach& first = invariant.breaches.front();
   return {Verdict::held,
-          fmt::format("{} in {} tests, first at {}, {}{}",
+          fmt::format("{} in {} checks, first at {}, {}{}",
                       invariant.breach_count == 1 ? "once" : fmt::format("{} times", invariant.breach_count),
                       invariant.exercised, kTurnClock.text(first.time), first.node.empty() ? "" : first.node + ": ",
                       first.text)};
@@ -82,11 +82,11 @@ Finding find_invariants(const Expectation& expectation, const std::vector<Invari
       ++never_exercised;
   }
   if (!broken.empty()) return {Verdict::failed, "violated: " + broken};
-  if (!doubtful.empty()) return {Verdict::undecided, "could not be judged throughout: " + doubtful};
-  if (!all && never_exercised == meant) return {Verdict::undecided, "it had nothing to check in this run"};
+  if (!doubtful.empty()) return {Verdict::undecided, "could not be fully checked: " + doubtful};
+  if (!all && never_exercised == meant) return {Verdict::undecided, "not exercised in this run"};
   if (meant == 0) return {Verdict::held, "this run has no invariants"};
   if (never_exercised > 0)
-    return {Verdict::held, fmt::format("{} held, {} had nothing to check", meant - never_exercised, never_exercised)};
+    return {Verdict::held, fmt::format("{} held, {} not exercised", meant - never_exercised, never_exercised)};
   return {Verdict::held, fmt::format("{} held", meant)};
 }
 

@@ -70,18 +70,18 @@ tl::expected<RunResult, RunError> understand(const std::string& text, int status
     const int signal = WTERMSIG(status);
     if (signal == SIGPIPE)
       return tl::unexpected(RunError{RunError::Kind::output_closed, "the output was closed", signal});
-    if (signal == SIGXCPU) return tl::unexpected(stopped("the run took more processor time than it was given", signal));
+    if (signal == SIGXCPU) return tl::unexpected(stopped("the run exceeded its CPU time limit", signal));
     if (is_own_fault(signal))
       return tl::unexpected(
           died(fmt::format("the run was killed by signal {} ({})", signal, ::strsignal(signal)), signal));
     return tl::unexpected(
-        stopped(fmt::format("the run was ended from outside by signal {} ({}){}", signal, ::strsignal(signal),
-                            signal == SIGKILL ? ": somebody did it, or the system, for want of memory" : ""),
+        stopped(fmt::format("the run was terminated externally by signal {} ({}){}", signal, ::strsignal(signal),
+                            signal == SIGKILL ? ": by a user or by the out-of-memory killer" : ""),
                 signal));
   }
   const Json json = Json::parse(text, nullptr, false);
   if (json.is_discarded() || !json.is_object())
-    return tl::unexpected(died(fmt::format("the run broke off with exit code {}", WEXITSTATUS(status))));
+    return tl::unexpected(died(fmt::format("the run aborted with exit code {}", WEXITSTATUS(status))));
   if (json.contains("error")) return tl::unexpected(RunError{RunError::Kind::input, json["error"].get<std::string>()});
   auto result = result_from_json(json["result"]);
   if (!result) return tl::unexpected(died("the run's result cannot be read: " + result.error()));
@@ -107,13 +107,14 @@ struct Running {
 tl::expected<Running, RunError> start(const RunBody& body) {
   std::fflush(nullptr);
   int pipe[2];
-  if (::pipe(pipe) != 0) return tl::unexpected(stopped(fmt::format("no pipe for the run: {}", std::strerror(errno))));
+  if (::pipe(pipe) != 0)
+    return tl::unexpected(stopped(fmt::format("cannot create a pipe for the run: {}", std::strerror(errno))));
   const pid_t child = ::fork();
   if (child < 0) {
     const std::string why = std::strerror(errno);
     ::close(pipe[0]);
     ::close(pipe[1]);
-    return tl::unexpected(stopped("no process for the run: " + why));
+    return tl::unexpected(stopped("cannot start a process for the run: " + why));
   }
   if (child == 0) {
     ::close(pipe[0]);

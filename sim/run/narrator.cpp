@@ -35,9 +35,9 @@ void Narrator::on_batch(const RecordBatch& batch) {
 void Narrator::on_finish(Instant end) {
   story_.on_finish(end);
   if (line_limit_ != 0 && lines_ > line_limit_)
-    pending_ += fmt::format("  ... and {} lines more (--trace FILE keeps them, orrery log FILE tells them)\n",
+    pending_ += fmt::format("  ... and {} more lines (--trace FILE records them, orrery log FILE prints them)\n",
                             lines_ - line_limit_);
-  pending_ += paint_.faint(time_text(end) + (end < planned_end_ ? "  the run breaks off" : "  the run ends")) + '\n';
+  pending_ += paint_.faint(time_text(end) + (end < planned_end_ ? "  the run aborts" : "  the run ends")) + '\n';
   writer_(pending_);
   pending_.clear();
 }

@@ -61,18 +61,39 @@ std::string claim_in_words(Expectation figure) {
   return fmt::format("{} during \"{}\"", claim_text(figure), fault);
 }
 
-// Of a variant that is run alone, its figures in a sentence about several: "Lost messages of mailer: 31; handled again
-// of mailer: 0." Nothing where the sentence has none of it.
-std::optional<Sentence> variant_sentence(const Scenario& scenario) {
-  Sentence sentence;
-  for (const Expectation& figure : scenario.result.figures) {
-    if (figure.variant != scenario.variant) continue;
-    sentence.texts.push_back(fmt::format("{}{}: ", sentence.texts.empty() ? "" : "; ", claim_in_words(figure)));
-    sentence.figures.push_back(figure);
+// Figures without any claim: "Lost messages of mailer: 31 (before) and 0 (after); lag of mailer: 2 (after)."
+Sentence figures_only(const std::vector<Expectation>& figures, bool names_variants) {
+  if (figures.empty()) return {};
+  const auto continues = [&](std::size_t i) {
+    return i > 0 && i < figures.size() && claim_in_words(figures[i]) == claim_in_words(figures[i - 1]);
+  };
+  Sentence sentence{{""}, figures};
+  for (std::size_t i = 0; i < figures.size(); ++i) {
+    if (continues(i))
+      sentence.texts.back() += continues(i + 1) ? ", " : " and ";
+    else
+      sentence.texts.back() += fmt::format("{}{}: ", i == 0 ? "" : "; ", claim_in_words(figures[i]));
+    sentence.texts.push_back(names_variants ? fmt::format(" ({})", figures[i].variant) : "");
   }
-  if (sentence.figures.empty()) return std::nullopt;
-  sentence.texts.emplace_back(".");
+  sentence.texts.back() += ".";
   return sentence;
+}
+
+// The figures of a variant that runs alone, from a sentence about several. Nothing if the sentence has none of them.
+std::optional<Sentence> variant_sentence(const Scenario& scenario) {
+  std::vector<Expectation> figures = scenario.result.figures;
+  std::erase_if(figures, [&](const Expectation& figure) { return figure.variant != scenario.variant; });
+  if (figures.empty()) return std::nullopt;
+  return figures_only(figures, false);
+}
+
+// The author's prose describes the scenario as written, and only its expectations vouch for it. A user who overrides
+// `result` has written the sentence for the changed run.
+bool supports_claims(const RunResult& result) {
+  const bool is_as_written =
+      result.overrides.empty() || std::any_of(result.overrides.begin(), result.overrides.end(),
+                                              [](const auto& set) { return set.first == "result"; });
+  return is_as_written && result.end >= result.planned_end && verdict_of(result) == Verdict::held;
 }
 
 // "Success rate of browser from 12 s to 30 s: 2% (without-breaker) and 100% (with-breaker)."
@@ -81,18 +102,9 @@ Sentence general_sentence(std::span<const Scenario> scenarios, const std::vector
   // What is expected of one variant tells it from the others.
   const auto telling =
       std::find_if(expected.begin(), expected.end(), [](const Expectation& figure) { return !figure.variant.empty(); });
-  Expectation figure = telling == expected.end() ? expected.front() : *telling;
-  Sentence sentence{{fmt::format("{}: ", claim_in_words(figure))}, {}};
-  for (std::size_t i = 0; i < scenarios.size(); ++i) {
-    const bool is_last = i + 1 == scenarios.size();
-    figure.variant = scenarios[i].variant;
-    sentence.figures.push_back(figure);
-    sentence.texts.push_back(fmt::format("{}{}", scenarios.size() == 1 ? "" : fmt::format(" ({})", figure.variant),
-                                         is_last                     ? "."
-                                         : i + 2 == scenarios.size() ? " and "
-                                                                     : ", "));
-  }
-  return sentence;
+  std::vector<Expectation> figures(scenarios.size(), telling == expected.end() ? expected.front() : *telling);
+  for (std::size_t i = 0; i < scenarios.size(); ++i) figures[i].variant = scenarios[i].variant;
+  return figures_only(figures, scenarios.size() > 1);
 }
 
 // With at most so many decimals, and no 0 at the end of them.
@@ -112,7 +124,7 @@ std::string spoken(MetricUnit unit, double figure) {
       if (percent > 99) return short_number(std::floor(percent * 10 + 1e-9) / 10, 1) + "%";
       return short_number(percent, percent < 1 ? 2 : percent < 10 ? 1 : 0) + "%";
     }
-    case MetricUnit::rate: return short_number(figure, figure < 10 ? 1 : 0) + " a second";
+    case MetricUnit::rate: return short_number(figure, figure < 10 ? 1 : 0) + " per second";
     case MetricUnit::ratio: return short_number(figure, 2);
     default: return figure_text(unit, figure);
   }
@@ -142,8 +154,8 @@ std::string completed(const Sentence& sentence, std::span<const RunResult> resul
     ORRERY_CHECK(result != results.end() && i < result->told.size(), "a run of every variant that a sentence names");
     const MetricFinding& metric = result->told[i];
     if (!metric.figure && result->end < result->planned_end)
-      return fmt::format("The run ended too early to tell the {}.", in_words(metric));
-    if (!metric.figure) return fmt::format("Nothing was measured that would give the {}.", in_words(metric));
+      return fmt::format("The run ended too early to measure the {}.", in_words(metric));
+    if (!metric.figure) return fmt::format("Nothing was measured for the {}.", in_words(metric));
     text += told_figure(metric, sentence.texts[i + 1]) + sentence.texts[i + 1];
   }
   // A figure may begin the sentence.
@@ -169,10 +181,13 @@ Outline outline_of(std::span<const Scenario> scenarios) {
   return outline;
 }
 
-std::string sentence_text(const Sentence& sentence, std::span<const RunResult> results) {
-  if (sentence.texts.empty()) return {};
-  const bool names_variants = std::any_of(sentence.figures.begin(), sentence.figures.end(),
+std::string sentence_text(const Sentence& written, std::span<const RunResult> results, bool other_checks_held) {
+  const bool names_variants = std::any_of(written.figures.begin(), written.figures.end(),
                                           [](const Expectation& figure) { return !figure.variant.empty(); });
+  const Sentence sentence = other_checks_held && std::all_of(results.begin(), results.end(), supports_claims)
+                                ? written
+                                : figures_only(written.figures, names_variants && results.size() > 1);
+  if (sentence.texts.empty()) return {};
   if (names_variants || results.size() == 1 || sentence.figures.empty()) return completed(sentence, results);
   std::string text;
   for (const RunResult& result : results)
@@ -181,6 +196,7 @@ std::string sentence_text(const Sentence& sentence, std::span<const RunResult> r
 }
 
 std::string joined_sentence_text(const Sentence& sentence, std::span<const RunResult> alone) {
+  if (!std::all_of(alone.begin(), alone.end(), supports_claims)) return {};
   RunResult joined;
   std::map<std::string, std::size_t> taken;  // figures, by variant
   for (const Expectation& figure : sentence.figures) {

@@ -24,7 +24,9 @@ Outline outline_of(std::span<const Scenario> scenarios);
 
 // The sentence with its figures, without a newline. A figure of no variant in particular is told of each. Where one was
 // not measured the sentence says that instead.
-std::string sentence_text(const Sentence& sentence, std::span<const RunResult> results);
+// If a run was changed or cut short, or any check did not hold, the text has the figures only and none of the claims.
+// `other_checks_held` covers what `results` cannot show: comparisons between variants, and other seeds.
+std::string sentence_text(const Sentence& written, std::span<const RunResult> results, bool other_checks_held = true);
 
 // A sentence about several variants, of runs that were made one at a time. Empty where one of them is missing.
 std::string joined_sentence_text(const Sentence& sentence, std::span<const RunResult> alone);

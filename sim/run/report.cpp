@@ -56,7 +56,7 @@ std::string breaches_text(const std::vector<InvariantFinding::Breach>& breaches,
   return text;
 }
 
-// What was never put to the test takes one line, whatever it is.
+// What was never exercised takes one line, whatever it is.
 std::string invariants_text(const std::vector<InvariantFinding>& invariants, const Paint& paint, const Page& page) {
   std::string text;
   std::string untested;
@@ -68,17 +68,17 @@ std::string invariants_text(const std::vector<InvariantFinding>& invariants, con
     const std::string tests = times_text(invariant.exercised);
     if (invariant.breach_count > 0)
       line(invariant.breach_is_expected ? Verdict::undecided : Verdict::failed, "violated", invariant.name,
-           fmt::format("violated {} in {} tests{}", times_text(invariant.breach_count), invariant.exercised,
+           fmt::format("violated {} in {} checks{}", times_text(invariant.breach_count), invariant.exercised,
                        invariant.breach_is_expected ? ", as expected" : ""));
     else if (invariant.doubt_count > 0)
-      line(Verdict::undecided, "undecided", invariant.name, "not judged throughout; put to the test " + tests);
+      line(Verdict::undecided, "undecided", invariant.name, "not fully checked; exercised " + tests);
     else if (invariant.exercised > 0)
-      line(Verdict::held, "held", invariant.name, "put to the test " + tests);
+      line(Verdict::held, "held", invariant.name, "exercised " + tests);
     else
       untested += (untested.empty() ? "" : ", ") + invariant.name;
     text += breaches_text(invariant.breaches, page) + breaches_text(invariant.doubts, page);
   }
-  if (!untested.empty()) line(Verdict::undecided, "untested", untested, "had nothing to check in this run");
+  if (!untested.empty()) line(Verdict::undecided, "untested", untested, "not exercised in this run");
   return text;
 }
 
@@ -87,7 +87,7 @@ std::string verdict_sentence(const RunResult& result) {
   switch (verdict_of(result)) {
     case Verdict::held: return "all held";
     case Verdict::failed: return "failed: an expectation or an invariant did not hold";
-    case Verdict::undecided: return "undecided: the run does not tell";
+    case Verdict::undecided: return "undecided: the run has too little evidence";
   }
   return "";
 }
@@ -99,7 +99,7 @@ std::string titled(const Paint& paint, std::string_view title, const std::string
 }  // namespace
 
 std::string report_text(const RunResult& result, const Paint& paint, const Page& page) {
-  std::string text = titled(paint, "Metrics of the whole run, its start included", metrics_text(result.metrics));
+  std::string text = titled(paint, "Metrics of the whole run, including start-up", metrics_text(result.metrics));
   const std::span<const RunResult> alone(&result, 1);
   text += titled(paint, "By phase", phases_text(alone, page));
   text += titled(paint, "Breakers", breakers_text(alone, page));

@@ -7,6 +7,7 @@
 
 #include "core/value_text.h"
 #include "kit/story_clock.h"
+#include "run/comparisons.h"
 #include "run/report_phases.h"
 #include "run/text_table.h"
 
@@ -115,7 +116,7 @@ std::string judged_text(const std::vector<Judged>& rows, std::size_t variant_cou
     const bool is_last = i + 1 == rows.size();
     if (line_count(text) + line_count(line) + (is_last ? 0 : 1) > lines_max) {
       const bool all_held = rows[i].verdict == Verdict::held;
-      return text + fmt::format("  {} more{}; --metrics tells them\n", rows.size() - i, all_held ? " that held" : "");
+      return text + fmt::format("  {} more{}; --metrics lists them\n", rows.size() - i, all_held ? " that held" : "");
     }
     text += line;
   }
@@ -180,7 +181,7 @@ std::string topics_text(std::span<const RunResult> results, std::size_t lines_ma
 std::string end_text(const Outline& outline, std::span<const RunResult> results,
                      std::span<const ExpectationFinding> comparisons, const Paint& paint, const Page& page) {
   std::string head;
-  std::string sentence = sentence_text(outline.sentence, results);
+  std::string sentence = sentence_text(outline.sentence, results, all_held(comparisons));
   for (std::size_t at = 0; at < sentence.size();) {
     const std::size_t end = std::min(sentence.find('\n', at), sentence.size());
     head += wrapped(std::string_view(sentence).substr(at, end - at), page.width, "");

@@ -125,7 +125,7 @@ std::string errors_of(const FaultInjector& injector, const Scenario& scenario) {
   std::string errors;
   for (std::size_t i = 0; i < injector.errors().size(); ++i) {
     const Fault& fault = *injector.missed()[i];
-    errors += error_in(scenario, injector.errors()[i], "with 'optional: true' a fault may hit nothing",
+    errors += error_in(scenario, injector.errors()[i], "with 'optional: true' a fault is allowed to match no node",
                        {0, fault.line, fault.column});
   }
   return errors;
@@ -207,7 +207,7 @@ std::string find_platform_error(const Scenario& scenario) {
     if (placement.host.empty() || std::find(hosts.begin(), hosts.end(), placement.host) != hosts.end()) continue;
     const Group& group = group_named(scenario, placement.group);
     return error_in(scenario,
-                    fmt::format("node '{}' lives on host '{}', which the platform does not have; its hosts are: {}",
+                    fmt::format("node '{}' is placed on host '{}', which the platform does not have; its hosts are: {}",
                                 placement.node, placement.host, one_of(hosts)),
                     did_you_mean(placement.host, hosts), {0, group.on_line, group.on_column});
   }

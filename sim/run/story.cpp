@@ -42,8 +42,8 @@ std::string order_text(const Record& order, const RunInfo& info) {
   const Record* origin = info.recent->origin(order);
   for (const RunInfo::FaultInfo& fault : info.faults)
     if (origin != nullptr && name_id(fault.id) == origin->name && !fault.options.empty())
-      return fmt::format("is told: {} ({})", what, fault.options);
-  return fmt::format("is told: {}{}{}", what,
+      return fmt::format("receives admin command {} ({})", what, fault.options);
+  return fmt::format("receives admin command {}{}{}", what,
                      order.peer == kNoNode ? "" : fmt::format(" {}", info.nodes[index(order.peer)].name),
                      order.a == 0 ? "" : fmt::format(", {}", order.a));
 }
@@ -114,18 +114,17 @@ void Story::tell(const Record& record, const Description* description) {
     case RecordKind::event: return tell_event(record);
     case RecordKind::crashed:
       return say(record, Tone::down, Weight::story,
-                 fmt::format("crashes{}", record.b == 0 ? ""
-                                          : record.b == 1
-                                              ? ", and 1 write was not on its disk yet"
-                                              : fmt::format(", and {} writes were not on its disk yet", record.b)));
+                 fmt::format("crashes{}", record.b == 0   ? ""
+                                          : record.b == 1 ? " with 1 unsynced write"
+                                                          : fmt::format(" with {} unsynced writes", record.b)));
     case RecordKind::restarted:
       return say(record, Tone::serving, Weight::story,
-                 record.a == 1 ? "is back, with what its disk kept" : "is back, with an empty disk");
+                 record.a == 1 ? "restarts from its disk" : "restarts with an empty disk");
     case RecordKind::ordered: return say(record, Tone::plain, Weight::story, order_text(record, *info_));
     case RecordKind::paused: return say(record, Tone::paused, Weight::story, "is paused");
     case RecordKind::resumed:
       return say(record, Tone::serving, Weight::story,
-                 fmt::format("goes on{}", record.a == 0 ? "" : fmt::format(", with a backlog of {} events", record.a)));
+                 fmt::format("resumes{}", record.a == 0 ? "" : fmt::format(", with a backlog of {} events", record.a)));
     default:
       if (least_ == Weight::detail) tell_detail(record, description);
   }
@@ -152,11 +151,11 @@ void Story::tell_fault(const Record& record, const Description* whom) {
   const std::string_view id = name(record.name);
   const bool is_named = id != verb && !id.starts_with("fault-") && !id.starts_with("break-");
   const FaultVerb* declared = find_fault_verb(verb);
-  const std::string what =
-      declared == nullptr || declared->told.empty() ? fmt::format("order {} for", verb) : std::string(declared->told);
+  const std::string what = declared == nullptr || declared->told.empty() ? fmt::format("admin command {} for", verb)
+                                                                         : std::string(declared->told);
   std::string text = record.kind == RecordKind::fault_ended ? "end of the " : "";
   if (record.kind == RecordKind::fault_began && record.b == 0)
-    text = fmt::format("{} aims at {} and hits nothing", verb, fault.link.empty() ? fault.target : fault.link);
+    text = fmt::format("{} has no effect: nothing matches {}", verb, fault.link.empty() ? fault.target : fault.link);
   else
     text += fmt::format("{} {}", what, whom != nullptr ? whom_text(*whom) : first_hit_text(record));
   std::vector<std::string> asides;
@@ -247,9 +246,8 @@ void Story::tell_detail(const Record& record, const Description* description) {
     case RecordKind::dropped:
       return detail(fmt::format("x- {}  {}{}  lost: {}", node_name(record.peer), name(record.name), content,
                                 name(as_name(record.c))));
-    case RecordKind::reset: return detail(fmt::format("gives up its stream to {}", node_name(record.peer)));
-    case RecordKind::timer_fired:
-      return detail(fmt::format("timer {} goes off after {}", name(record.name), ago(record)));
+    case RecordKind::reset: return detail(fmt::format("resets its connection to {}", node_name(record.peer)));
+    case RecordKind::timer_fired: return detail(fmt::format("timer {} fires after {}", name(record.name), ago(record)));
     case RecordKind::state: {
       const auto type = ValueType{record.c};
       return detail(fmt::format("{} = {}", name(record.name), state_text(*info_, record.a, type)));
@@ -261,7 +259,7 @@ void Story::tell_detail(const Record& record, const Description* description) {
       return detail(fmt::format("operation {}: {} {} {}", record.a, name(record.name), record.b, record.c));
     case RecordKind::ok: return detail(fmt::format("operation {}: ok {}", record.a, record.c));
     case RecordKind::failed: return detail(fmt::format("operation {}: failed", record.a));
-    case RecordKind::info: return detail(fmt::format("operation {}: nobody knows whether it took effect", record.a));
+    case RecordKind::info: return detail(fmt::format("operation {}: outcome unknown", record.a));
     default: return;
   }
 }
@@ -317,14 +315,14 @@ void Story::follow_read(const Record& record) {
   if (!read_ages_) return;
   const std::optional<ReadAge> read = read_ages_->follow(record);
   if (read && read->misses_own && ++missed_[group_of_[index(record.node)]] == 1)
-    say(record, Tone::undecided, Weight::story, "reads, and does not find what it has written itself");
+    say(record, Tone::undecided, Weight::story, "gets a stale read that misses its own write");
 }
 
 void Story::tell_missed(Instant end) {
   for (std::size_t group = 0; group < missed_.size(); ++group)
     if (missed_[group] > 1)
       hand_on({end, group_name(group), Tone::undecided, Weight::story,
-               fmt::format("{} reads in all did not find what their reader had written", missed_[group])});
+               fmt::format("had {} reads in total that violated read-your-writes", missed_[group])});
 }
 
 void Story::hand_on(StoryLine line) {

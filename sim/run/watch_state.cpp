@@ -52,7 +52,7 @@ std::string StateWatch::text(const Seen& seen, const RunInfo& info) const {
   if (seen.shown)
     return fmt::format("{} had {} {} since {}", who, field_.text(),
                        state_text(info, seen.shown->value, seen.shown->type), since);
-  if (seen.is_up) return fmt::format("{} had shown no {} since {}", who, field_.text(), since);
+  if (seen.is_up) return fmt::format("{} had reported no {} since {}", who, field_.text(), since);
   return fmt::format("{} was down since {}", who, since);
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "run/comparisons.h"
 #include "run/outline.h"
 #include "scenario/loader.h"
 
@@ -46,10 +47,17 @@ std::string closing_sentence(const RunFile& file, const Scenario& scenario, std:
   const auto origin_of = [](const RunFile& run) {
     return std::tie(run.head().source, run.head().seed, run.head().overrides);
   };
-  for (const RunFile& other : others)
-    if (origin_of(other) == origin_of(file))
-      if (auto its = result_alone(other, scenario.result)) all.push_back(*std::move(its));
-  if (std::string joined = joined_sentence_text(scenario.result, all); !joined.empty()) return joined;
+  std::vector<Scenario> variants{scenario};
+  for (const RunFile& other : others) {
+    if (origin_of(other) != origin_of(file)) continue;
+    auto its = result_alone(other, scenario.result);
+    auto variant = scenario_of(other);
+    if (!its || !variant) continue;
+    all.push_back(*std::move(its));
+    variants.push_back(*std::move(variant));
+  }
+  if (all_held(find_comparisons(variants, all)))
+    if (std::string joined = joined_sentence_text(scenario.result, all); !joined.empty()) return joined;
   const Sentence sentence = outline_of({&scenario, 1}).sentence;
   const bool is_of_this =
       std::ranges::equal(sentence.figures, result->told, {}, &Expectation::subject, &MetricFinding::name);

@@ -64,7 +64,7 @@ TEST_CASE("a share is all or none only where it is, and is cut and not rounded n
 }
 
 TEST_CASE("a figure is said in its unit, and what never came as never") {
-  CHECK(said("It gave {goodput of user}.", {"goodput", "", "user", 308.2}) == "It gave 308 a second.");
+  CHECK(said("It gave {goodput of user}.", {"goodput", "", "user", 308.2}) == "It gave 308 per second.");
   CHECK(said("{attempts_per_operation of user} tries.", {"attempts_per_operation", "", "user", 1.5}) == "1.5 tries.");
   CHECK(said("Well after: {time_to_recover of user}.",
              {"time_to_recover", "", "user", std::numeric_limits<double>::infinity()}) == "Well after: never.");
@@ -72,7 +72,22 @@ TEST_CASE("a figure is said in its unit, and what never came as never") {
 
 TEST_CASE("a sentence with a figure that was not measured says that instead") {
   CHECK(said("Half took {p50 latency of user}.", {"latency", "p50", "user", std::nullopt}) ==
-        "Nothing was measured that would give the p50 latency of user.");
+        "Nothing was measured for the p50 latency of user.");
+}
+
+TEST_CASE("a run that was changed, cut short or failed prints the figures of its sentence and none of the claims") {
+  const Scenario one = scenario("result: The shop recovered and served {success_rate of user} of the requests.\n");
+  const Sentence sentence = outline_of({&one, 1}).sentence;
+  RunResult run = ended("", {{"success_rate", "", "user", 0.5}});
+  REQUIRE(sentence_text(sentence, {&run, 1}) == "The shop recovered and served 50% of the requests.");
+  bool other_checks_held = true;
+  SECTION("changed") { run.overrides = {{"system.shop.workers", "1"}}; }
+  SECTION("cut short") { run.end = Instant::at(5_s); }
+  SECTION("failed") { run.expectations.push_back({"a claim", 1, {Verdict::failed, ""}}); }
+  SECTION("undecided") { run.expectations.push_back({"a claim", 1, {Verdict::undecided, ""}}); }
+  SECTION("failed against another variant") { other_checks_held = false; }
+  CHECK(sentence_text(sentence, {&run, 1}, other_checks_held) == "Success rate of user: 50%.");
+  CHECK(sentence_text({{"The shop recovered."}, {}}, {&run, 1}, other_checks_held).empty());
 }
 
 TEST_CASE("a sentence that names variants is told once, another of each variant") {
@@ -103,7 +118,7 @@ TEST_CASE(
       "  - { metric: success_rate, of: user, during: 10s..20s, at_least: 90%, variant: hedged }\n";
   const Scenario alone = scenario("expect:\n  - { metric: goodput, of: user, at_least: 1/s }\n");
   const RunResult run = ended("", {{"goodput", "", "user", 12.3}});
-  CHECK(sentence_text(outline_of({&alone, 1}).sentence, {&run, 1}) == "Goodput of user: 12 a second.");
+  CHECK(sentence_text(outline_of({&alone, 1}).sentence, {&run, 1}) == "Goodput of user: 12 per second.");
 
   const std::vector<Scenario> variants{scenario(kVariants + expected, "patient"),
                                        scenario(kVariants + expected, "hedged")};
