@@ -1,7 +1,9 @@
+#include <cstdlib>
 #include <string>
 #include <vector>
 
 #include <QApplication>
+#include <QIcon>
 #include <QSettings>
 #include <QTemporaryDir>
 #include <QTimer>
@@ -13,6 +15,22 @@
 #include "views/common/text_equivalent.h"
 #include "views/window/main_window.h"
 #include "window_command.h"
+
+namespace {
+
+// Qt aborts when it cannot connect to a display. That is a usage error, and not a crash.
+void exitWithoutDisplay(QtMsgType type, const QMessageLogContext&, const QString& message) {
+  static std::string warnings;
+  if (type == QtWarningMsg) warnings += "Qt: " + message.toStdString() + "\n";
+  if (type != QtFatalMsg) return;
+  orrery::cli::complain_text(
+      "orrery gui: cannot open a display. Use a desktop session or `ssh -X`.\n"
+      "Without a display, add --screenshot FILE.png, or play a run in a browser: `orrery export RUN --to html`.\n" +
+      warnings);
+  std::_Exit(orrery::gui::kBadInput);
+}
+
+}  // namespace
 
 int main(int argc, char** argv) {
   using namespace orrery;
@@ -27,7 +45,11 @@ int main(int argc, char** argv) {
   // A picture needs no display, and is the same with one.
   if (isPicture) qputenv("QT_QPA_PLATFORM", "offscreen");
   int nothing = 1;
+  qInstallMessageHandler(exitWithoutDisplay);
   QApplication application(nothing, argv);
+  qInstallMessageHandler(nullptr);
+  QApplication::setDesktopFileName(QStringLiteral("orrery"));
+  QApplication::setWindowIcon(QIcon::fromTheme(QStringLiteral("orrery")));
   QApplication::setOrganizationName(QStringLiteral("Orrery"));
   QApplication::setApplicationName(QStringLiteral("orrery"));
   QSettings::setDefaultFormat(QSettings::IniFormat);

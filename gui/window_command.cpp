@@ -19,14 +19,13 @@ namespace orrery::gui {
 
 namespace {
 
-constexpr const char* kAbout =
-    "Opens the window: the gallery of scenarios, a scenario that is run for it, or a run file that was kept.";
+constexpr const char* kAbout = "Opens the scenario gallery, a scenario or a recorded run file in the window.";
 constexpr const char* kExamples =
     "Examples:\n"
     "  orrery gui                                       choose a scenario\n"
     "  orrery gui leader-election/leader-crash          run it and watch\n"
-    "  orrery gui crash.orrery --seek 2s                a run that was kept with `orrery run --trace`\n"
-    "  orrery gui crash.orrery --compare calm.orrery    two runs side by side, and where they part\n"
+    "  orrery gui crash.orrery --seek 2s                a run recorded with `orrery run --trace`\n"
+    "  orrery gui crash.orrery --compare calm.orrery    two runs side by side, and where they diverge\n"
     "  orrery gui crash.orrery --seek 2.16s --screenshot election.png --size 1920x1080\n"
     "  orrery gui crash.orrery --seek 1.9s --until 2.4s --gif crash.gif --view stage --size 640x400";
 
@@ -74,30 +73,28 @@ struct Texts {
 };
 
 void declare(CLI::App& app, Texts& texts, WindowCommand& command) {
-  app.add_option("subject", texts.subject, "A scenario's name, a scenario file, or a run file; none: the gallery");
-  app.add_option("--seed", texts.seed, "Of a scenario: which chances to draw (default 1)")->type_name("N");
-  app.add_option("--variant", texts.variant, "Of a scenario: run this variant (default: its first)")->type_name("ID");
+  app.add_option("subject", texts.subject, "A scenario id, a scenario file or a run file (default: the gallery)");
+  app.add_option("--seed", texts.seed, "Random seed of the scenario (default 1)")->type_name("N");
+  app.add_option("--variant", texts.variant, "Variant of the scenario to run (default: the first)")->type_name("ID");
   app.add_option("--set", texts.set, "Change a value of the scenario first; may be repeated")
       ->type_name("PATH=VALUE")
       ->expected(1)
       ->take_all();
-  app.add_option("--compare", texts.compare, "Of a run file: show this other one beside it, under one playhead")
-      ->type_name("RUN");
+  app.add_option("--compare", texts.compare, "Show this second run file side by side with the first")->type_name("RUN");
   app.add_option("--seek", texts.seek, "Show this moment of the run, such as 3.2s")->type_name("TIME");
   app.add_option("--view", texts.view, "Bring this view to the front")->type_name("NAME");
-  app.add_option("--screenshot", texts.screenshot,
-                 "Write a picture and leave: PNG of the window, or SVG of the stage alone")
+  app.add_option("--screenshot", texts.screenshot, "Write a PNG of the window, or an SVG of the stage, and exit")
       ->type_name("FILE");
-  app.add_option("--gif", texts.gif,
-                 "Write a film of the passage from --seek to --until and leave: of the window, or of --view alone")
+  app.add_option("--gif", texts.gif, "Write an animation of the window, or of --view, from --seek to --until, and exit")
       ->type_name("FILE");
-  app.add_option("--until", texts.until, "Where a film ends, such as 2.4s")->type_name("TIME");
-  app.add_option("--size", texts.size, "Of the window, or of the film, in pixels, such as 1920x1080")->type_name("WxH");
-  app.add_flag("--dark", command.dark, "Light on dark");
-  app.add_flag("--present", command.present, "In presentation mode: larger, and with few panels");
+  app.add_option("--until", texts.until, "End time of the animation, such as 2.4s")->type_name("TIME");
+  app.add_option("--size", texts.size, "Size of the window or animation in pixels, such as 1920x1080")
+      ->type_name("WxH");
+  app.add_flag("--dark", command.dark, "Use the dark theme");
+  app.add_flag("--present", command.present, "Start in presentation mode: larger text and fewer panels");
   app.footer(kExamples);
   app.formatter(std::make_shared<cli::HelpFormatter>());
-  app.set_help_flag("-h,--help", "Say what there is, and leave");
+  app.set_help_flag("-h,--help", "Print this help and exit");
 }
 
 std::string findRunFileError(const std::string& path) {
@@ -122,12 +119,12 @@ std::string findSubjectError(const WindowCommand& command, const Texts& texts) {
 
 // What is wrong with what is said of a film; empty where nothing is.
 std::string findFilmError(const WindowCommand& command, const Texts& texts) {
-  if (texts.gif.empty()) return texts.until.empty() ? "" : "--until is where a film ends, and needs --gif";
+  if (texts.gif.empty()) return texts.until.empty() ? "" : "--until requires --gif";
   if (!texts.gif.ends_with(".gif"))
     return fmt::format("--gif needs a file that ends with .gif, found {}", in_quotes(texts.gif));
-  if (!texts.screenshot.empty()) return "--gif and --screenshot write two files: ask for one of them";
-  if (texts.subject.empty() || texts.view == "gallery") return "--gif films a run: name a scenario or a run file";
-  if (!command.until) return "--gif needs --until, where the film ends";
+  if (!texts.screenshot.empty()) return "--gif and --screenshot cannot be combined";
+  if (texts.subject.empty() || texts.view == "gallery") return "--gif requires a scenario or a run file";
+  if (!command.until) return "--gif needs --until, the end time of the animation";
   if (*command.until <= command.seek.value_or(Instant::start())) return "--until needs a time later than --seek";
   return {};
 }
@@ -189,12 +186,12 @@ tl::expected<WindowCommand, CommandError> readCommand(const std::vector<std::str
     return refusal(
         fmt::format("--screenshot needs a file that ends with .png or .svg, found {}", in_quotes(texts.screenshot)));
   if (!texts.compare.empty() && !command.isRunFile)
-    return refusal("--compare is of two run files: keep a run with `orrery run --trace FILE`");
-  if (!texts.compare.empty() && !texts.gif.empty()) return refusal("--gif films one run, not two beside each other");
+    return refusal("--compare requires two run files: record them with `orrery run --trace FILE`");
+  if (!texts.compare.empty() && !texts.gif.empty()) return refusal("--gif and --compare cannot be combined");
   if (const std::string wrong = findFilmError(command, texts); !wrong.empty()) return refusal(wrong);
   for (const char* option : {"--seed", "--variant", "--set"})
     if (app.count(option) > 0 && (command.isRunFile || texts.subject.empty()))
-      return refusal(fmt::format("{} is of a scenario: a run file has its own already", option));
+      return refusal(fmt::format("{} requires a scenario: a run file is already recorded", option));
   if (const std::string wrong = findSubjectError(command, texts); !wrong.empty())
     return tl::unexpected(CommandError{wrong, kBadInput});
   return command;

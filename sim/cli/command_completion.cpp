@@ -37,7 +37,7 @@ _orrery() {
   candidates=(${candidates:#})
   (( ${#candidates} )) && compadd -a candidates || _files
 }
-compdef _orrery orrery ./orrery
+if [[ $funcstack[1] == _orrery ]]; then _orrery "$@"; else compdef _orrery orrery ./orrery; fi
 )script";
 
 constexpr const char* kFish = R"script(function __orrery_complete

@@ -20,6 +20,8 @@ struct ScriptCommand {
   const char* arguments;
 };
 std::span<const ScriptCommand> script_commands();
+// Why this installation cannot run the command; empty if it can. Help and completion omit such commands.
+std::string_view why_unavailable(std::string_view command);
 
 // What was asked on the command line; texts that are not checked yet end in `text`.
 struct Asked {
@@ -36,6 +38,7 @@ struct Asked {
   std::string jobs_text;
   std::string color_text = "auto";
   std::string word;
+  std::string search;           // of list
   std::string drawn_seed_text;  // of describe
   std::string limit_text;       // of log
   std::optional<std::uint64_t> drawn_seed;

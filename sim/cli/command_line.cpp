@@ -78,6 +78,10 @@ ExitCode help(const std::string& command) {
     print(all.app().help());
     return ExitCode::held;
   }
+  if (const std::string_view reason = why_unavailable(command); !reason.empty()) {
+    complain(reason, command);
+    return ExitCode::bad_input;
+  }
   const std::vector<std::string> known = command_names();
   if (std::find(known.begin(), known.end(), command) == known.end()) {
     complain(fmt::format("unknown command {}{}", in_quotes(command), suggestion(command, {known.begin(), known.end()})),
@@ -91,7 +95,8 @@ ExitCode help(const std::string& command) {
 std::vector<std::string> command_names() {
   const CommandGrammar grammar;
   std::vector<std::string> names;
-  for (const CLI::App* command : grammar.app().get_subcommands({})) names.push_back(command->get_name());
+  for (const CLI::App* command : grammar.app().get_subcommands({}))
+    if (!command->get_group().empty()) names.push_back(command->get_name());
   return names;
 }
 

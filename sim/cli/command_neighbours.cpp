@@ -8,20 +8,16 @@
 #include <fmt/format.h>
 
 #include "cli/commands.h"
+#include "core/installation.h"
 
 namespace orrery::cli {
 
 namespace {
 
-// A program that was built in the same build directory, by its place in there. Comes back only where that fails.
-ExitCode hand_on(const char* place, const char* command, const char* what, const std::vector<std::string>& arguments) {
-  std::error_code failed;
-  const std::filesystem::path self = std::filesystem::read_symlink("/proc/self/exe", failed);
-  // <build>/sim/cli/orrery
-  const std::string program = (self.parent_path().parent_path().parent_path() / place).string();
-  if (failed || !std::filesystem::exists(program, failed)) {
-    complain(fmt::format("{} not built ({} is missing); `./orrery {}` builds and runs it", what, program, command),
-             command);
+// Replaces this process by another of Orrery's programs. Returns only on failure.
+ExitCode hand_on(const std::string& program, const char* command, const std::vector<std::string>& arguments) {
+  if (std::error_code failed; !std::filesystem::exists(program, failed)) {
+    complain(fmt::format("{} is missing; `./orrery {}` builds and runs it", program, command), command);
     return ExitCode::bad_input;
   }
   std::vector<char*> argv{const_cast<char*>(program.c_str())};
@@ -35,11 +31,9 @@ ExitCode hand_on(const char* place, const char* command, const char* what, const
 }  // namespace
 
 ExitCode bench(const std::vector<std::string>& arguments) {
-  return hand_on("tests/bench/orrery_bench", "bench", "the benchmark program is", arguments);
+  return hand_on(build_directory() / "tests/bench/orrery_bench", "bench", arguments);
 }
 
-ExitCode gui(const std::vector<std::string>& arguments) {
-  return hand_on("gui/orrery-window", "gui", "the window is", arguments);
-}
+ExitCode gui(const std::vector<std::string>& arguments) { return hand_on(window_program(), "gui", arguments); }
 
 }  // namespace orrery::cli

@@ -62,7 +62,7 @@ struct BatchOptions {
 ExitCode batch(const BatchOptions& options);
 
 // `what` is empty (everything) or one of list_topics().
-ExitCode list(const std::string& what);
+ExitCode list(const std::string& topic, const std::string& search);
 std::vector<std::string> list_topics();
 
 // `seed`: also what a scenario's nemesis draws for it.

@@ -44,11 +44,10 @@ std::string read_jobs(const std::string& text, unsigned& jobs) {
 }
 
 std::string check_seeds(const CLI::App& command, Asked& asked) {
-  if (asked.run.seeds.empty()) return asked.jobs_text.empty() ? "" : "--jobs makes sense with --seeds alone";
+  if (asked.run.seeds.empty()) return asked.jobs_text.empty() ? "" : "--jobs requires --seeds";
   if (std::string wrong = check_range(asked.run.seeds); !wrong.empty()) return wrong;
   if (command.count("--seed") > 0) return "--seed and --seeds contradict each other";
-  if (command.count("--verbose") > 0)
-    return "--seeds and --verbose contradict each other: of many runs only the results are told";
+  if (command.count("--verbose") > 0) return "--seeds and --verbose contradict each other: a sweep prints results only";
   if (!asked.run.trace.empty()) return "--seeds and --trace contradict each other: a run file holds one run";
   return read_jobs(asked.jobs_text, asked.run.jobs);
 }
@@ -64,13 +63,13 @@ std::string check_batch(Asked& asked) {
   const BatchOptions& batch = asked.batch;
   if (std::string wrong = batch.seeds.empty() ? "" : check_range(batch.seeds); !wrong.empty()) return wrong;
   if (!batch.part.empty() && !read_part(batch.part))
-    return fmt::format("--part needs one of so many, such as 2/8, found {}", in_quotes(batch.part));
+    return fmt::format("--part needs K/N, such as 2/8, found {}", in_quotes(batch.part));
   if (!batch.part.empty() && !batch.merge.empty())
-    return "--part contradicts --merge: a part is run, or parts are put together";
+    return "--part contradicts --merge: either run a part or merge parts";
   if (!batch.launcher.empty()) {
     if (std::string wrong = check_word("--launcher needs", batch.launcher, {"slurm"}); !wrong.empty()) return wrong;
-    if (!batch.part.empty()) return "--part and --launcher contradict each other: a part is run here, alone";
-    if (batch.json) return "--json and --launcher contradict each other: runs are gathered, and not told one by one";
+    if (!batch.part.empty()) return "--part and --launcher contradict each other: a part runs locally";
+    if (batch.json) return "--json and --launcher contradict each other: a launcher does not report single runs";
   }
   return read_jobs(asked.jobs_text, asked.batch.jobs);
 }
@@ -107,10 +106,9 @@ std::string check_values(CommandGrammar& grammar) {
   if (command->get_name() != "run") return {};
   if (asked.run.quiet && asked.run.verbose) return "--quiet and --verbose contradict each other";
   if (!asked.run.as.empty() && asked.run.scenario != "-")
-    return fmt::format("--as makes sense with - alone, for a scenario from standard input; {} is read as what it is",
-                       in_quotes(asked.run.scenario));
+    return fmt::format("--as requires - (standard input) as the scenario, found {}", in_quotes(asked.run.scenario));
   if (asked.run.json && asked.run.verbose)
-    return "--json and --verbose contradict each other: the document holds no full account";
+    return "--json and --verbose contradict each other: the JSON result has no event log";
   if (std::string wrong = check_seeds(*command, asked); !wrong.empty()) return wrong;
   return read_seed(asked.seed_text, asked.run.seed);
 }

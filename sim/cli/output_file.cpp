@@ -43,12 +43,12 @@ std::string regular_file(const std::string& path) {
 tl::expected<OutputFile, std::string> OutputFile::open(const std::string& path, const std::string& input) {
   if (path.empty()) return OutputFile({}, {});
   if (is_same_file(path, input))
-    return tl::unexpected(fmt::format("-o {} is the file that is read: name another", path));
+    return tl::unexpected(fmt::format("-o {} is the input file: choose another name", path));
   OutputFile output(path, regular_file(path));
   const bool is_replaced = !output.replaced_.empty();
   if (is_replaced && is_same_file(output.partial(), input))
-    return tl::unexpected(fmt::format(
-        "-o {} is written as {} at first, and that is the file that is read: name another", path, output.partial()));
+    return tl::unexpected(fmt::format("-o {} uses the temporary file {}, which is the input file: choose another name",
+                                      path, output.partial()));
   if (is_replaced) ::unlink(output.partial().c_str());
   output.file_.reset(is_replaced ? std::fopen(output.partial().c_str(), "wbx") : std::fopen(path.c_str(), "wb"));
   if (output.file_ == nullptr) return tl::unexpected(fmt::format("{} cannot be written", path));
@@ -69,11 +69,11 @@ tl::expected<void, std::string> OutputFile::finish() {
   ok_ = std::fclose(file_.release()) == 0 && ok_;
   if (replaced_.empty()) {
     if (ok_) return {};
-    return tl::unexpected(fmt::format("{} could not be written whole", path_));
+    return tl::unexpected(fmt::format("{} could not be written completely", path_));
   }
   if (ok_ && std::rename(partial().c_str(), replaced_.c_str()) == 0) return {};
   ::unlink(partial().c_str());
-  return tl::unexpected(fmt::format("{} could not be written whole, and was left as it was", path_));
+  return tl::unexpected(fmt::format("{} could not be written completely, and was left unchanged", path_));
 }
 
 }  // namespace orrery::cli

@@ -64,8 +64,8 @@ TEST_CASE("bad usage names the nearest thing that is known, on standard error al
       {{"run", "leader-election/first-election", "--seeds", "1..3", "-v"}, "--seeds and --verbose contradict"},
       {{"run", "leader-election/first-election", "--seeds", "1..3", "--jobs", "0"},
        "--jobs needs a whole number from 1"},
-      {{"run", "leader-election/first-election", "--jobs", "2"}, "--jobs makes sense with --seeds alone"},
-      {{"run", "leader-election/first-election", "--as", "mine.yaml"}, "orrery run: --as makes sense with - alone"},
+      {{"run", "leader-election/first-election", "--jobs", "2"}, "--jobs requires --seeds"},
+      {{"run", "leader-election/first-election", "--as", "mine.yaml"}, "orrery run: --as requires -"},
       {{"run", "-", "--as", ""}, "orrery run: --as needs a value: --as FILE"},
       {{"list", "kind"}, "(did you mean 'kinds'?)"},
       {{"describe", "raftt"}, "(did you mean 'raft'?)"},
@@ -132,7 +132,7 @@ TEST_CASE("the script answers help and slips without a build, and knows the comm
     CHECK(orrery_command({"help", name}).exit_code == 0);
     CHECK(ask({"help", name}).exit_code == 0);
   }
-  CHECK(known == 21);
+  CHECK(known == 24);
   CHECK(ask({"sweep", "--help"}).out == help.out);
   const std::vector<std::pair<std::vector<std::string>, std::string>> slips = {
       {{"rum"}, "orrery: unknown command 'rum'\n"},
