@@ -30,59 +30,59 @@ inline constexpr DomainEvent kPartitionLed{"partition_led", Tone::in_charge, Wei
                                            "leads partition {a} in epoch {b}"};
 // It leads the partition in which brokers keep what they coordinate. a: epoch.
 inline constexpr DomainEvent kCoordinates{"coordinates", Tone::in_charge, Weight::story,
-                                          "coordinates the consumer groups in epoch {a}"};
+                                          "becomes the group coordinator in epoch {a}"};
 // A leader has a message in its log. peer: who published it there, a: the client's operation, b: its place, c: the
 // client.
 inline constexpr DomainEvent kMessageStored{"message_stored", Tone::plain, Weight::detail,
-                                            "has {peer}'s message {a} in its log"};
+                                            "appends {peer}'s message {a} to its log"};
 // They are older than the topic keeps them, whoever has read them. a: partition, b: how many, c: the offset of the
 // first that is left.
 inline constexpr DomainEvent kMessagesDeleted{"messages_deleted", Tone::plain, Weight::detail,
-                                              "deletes {b} message{s} of partition {a}, which are too old"};
+                                              "deletes {b} expired message{s} from partition {a}"};
 // A follower drops the end of its log: the leader of a later epoch does not have it. a: partition, b: records dropped,
 // c: the new end.
 inline constexpr DomainEvent kLogCut{"log_cut", Tone::failing, Weight::story,
-                                     "drops the last {b} record{s} of partition {a}: the new leader lacks them"};
+                                     "truncates {b} record{s} from partition {a} to match the new leader"};
 // Every copy that is in sync has the log up to here. a: partition, b: the high watermark.
 inline constexpr DomainEvent kCommittedTo{"committed_to", Tone::plain, Weight::detail,
-                                          "has partition {a} committed up to {b}"};
+                                          "advances the high watermark of partition {a} to {b}"};
 // The controller has agreed on who is in sync. a: partition, b: how many are, the leader included.
 inline constexpr DomainEvent kInSyncChanged{"in_sync_changed", Tone::plain, Weight::detail,
-                                            "has {b} replica{s} in sync for partition {a}"};
+                                            "has {b} in-sync replica{s} for partition {a}"};
 
 // Of the coordinator of a consumer group. peer: a member, or the first node of the group.
 // a: the generation that ends.
 inline constexpr DomainEvent kRebalanceBegan{"rebalance_began", Tone::undecided, Weight::story,
-                                             "begins to share the partitions out anew after generation {a}"};
+                                             "starts a rebalance after generation {a}"};
 // a: generation, b: members, c: how long the rebalance took, in nanoseconds.
 inline constexpr DomainEvent kRebalanceEnded{"rebalance_ended", Tone::serving, Weight::story,
-                                             "has shared the partitions out among {b} member{s}: generation {a}"};
+                                             "completes the rebalance: generation {a} has {b} member{s}"};
 // a: the generation that it was of.
 inline constexpr DomainEvent kMemberEvicted{"member_evicted", Tone::failing, Weight::story,
-                                            "takes {peer} for dead: it was silent for its session"};
+                                            "evicts {peer} from its group: session timeout"};
 // peer: the member, a: the generation that it believes in, b: the one at hand.
 inline constexpr DomainEvent kCommitRefused{"commit_refused", Tone::failing, Weight::story,
-                                            "refuses {peer}'s commit: its partitions have other owners by now"};
+                                            "rejects {peer}'s offset commit: the group has rebalanced"};
 // peer: the member, a: generation, b: the place from which the group goes on, c: the first node of the group.
 inline constexpr DomainEvent kOffsetCommitted{"offset_committed", Tone::plain, Weight::detail,
-                                              "takes {peer}'s position down"};
+                                              "commits {peer}'s offset"};
 
 // A leader has the first message of a producer's transaction. peer: the producer, a: partition, b: its place.
 inline constexpr DomainEvent kTransactionReached{"transaction_reached", Tone::undecided, Weight::detail,
-                                                 "has a message of {peer}'s open transaction in partition {a}"};
+                                                 "appends the first message of {peer}'s transaction to partition {a}"};
 // The transaction is over there. peer: the producer, a: partition, b: the place of the marker, c: 1 where it holds.
 inline constexpr DomainEvent kTransactionMarked{"transaction_marked", Tone::plain, Weight::detail,
                                                 "marks {peer}'s transaction in partition {a} as {c|aborted|committed}"};
 // Of the coordinator: a producer of transactions begins, and nothing of an earlier life of it is open any more. peer:
 // the producer, a: its epoch.
 inline constexpr DomainEvent kProducerBegan{"producer_began", Tone::plain, Weight::detail,
-                                            "lets {peer} begin its transactions, in epoch {a}"};
+                                            "registers {peer} as a transactional producer, epoch {a}"};
 // Of the coordinator: from now on it holds, everywhere or nowhere. peer: the producer, a: partitions that it has
 // written to, b: how long it was open, in nanoseconds, c: its number; a later coordinator may say it again.
 inline constexpr DomainEvent kTransactionCommitted{"transaction_committed", Tone::serving, Weight::detail,
                                                    "commits {peer}'s transaction"};
 inline constexpr DomainEvent kTransactionAborted{"transaction_aborted", Tone::failing, Weight::story,
-                                                 "aborts {peer}'s transaction: it was given up, or open for too long"};
+                                                 "aborts {peer}'s transaction, which was abandoned or timed out"};
 
 inline constexpr Word kConsuming{"consuming"};
 inline constexpr Word kJoining{"joining", Standing::undecided};
@@ -92,29 +92,30 @@ inline constexpr Word kMemberships[] = {kConsuming, kJoining, kOutside};
 inline constexpr Field kMembership{"membership", ValueType::name, kMemberships};
 inline constexpr Field kGeneration{"generation", ValueType::integer, {}, Shown::as_epoch};
 // Committed messages of its partitions that it has not begun, as far as it knows.
-inline constexpr Field kLag{"lag", ValueType::integer, {}, Shown::as_load, "{} behind"};
+inline constexpr Field kLag{"lag", ValueType::integer, {}, Shown::as_load, "lag {}"};
 
 // peer: the coordinator, a: partition, b: generation, c: the offset from which it goes on; -1: whatever comes next.
 inline constexpr DomainEvent kPartitionTaken{"partition_taken", Tone::serving, Weight::detail,
-                                             "has partition {a} in generation {b}"};
+                                             "is assigned partition {a} in generation {b}"};
 // a: partition, b: the generation in which it had it.
 inline constexpr DomainEvent kPartitionGivenUp{"partition_given_up", Tone::undecided, Weight::detail,
-                                               "gives partition {a} up"};
+                                               "releases partition {a}"};
 // Where it was to go on the topic has deleted the messages. a: partition, b: how many it passes by, c: from where it
 // goes on.
-inline constexpr DomainEvent kPositionDeleted{
-    "position_deleted", Tone::failing, Weight::story,
-    "passes {b} message{s} of partition {a} by: they were deleted before it had read them"};
+inline constexpr DomainEvent kPositionDeleted{"position_deleted", Tone::failing, Weight::story,
+                                              "skips {b} message{s} of partition {a}: its offset is past retention"};
 // Its work on a message begins. peer: who published it, a: the client's operation, b: its place, c: the client.
-inline constexpr DomainEvent kMessageBegun{"message_begun", Tone::plain, Weight::detail, "begins {peer}'s message {a}"};
+inline constexpr DomainEvent kMessageBegun{"message_begun", Tone::plain, Weight::detail,
+                                           "starts processing {peer}'s message {a}"};
 // The services that it calls have done what the message asks for; without such the consumer has the effect itself
 // (effect_applied). As message_begun.
-inline constexpr DomainEvent kMessageDone{"message_done", Tone::plain, Weight::detail, "has done {peer}'s message {a}"};
+inline constexpr DomainEvent kMessageDone{"message_done", Tone::plain, Weight::detail,
+                                          "finishes processing {peer}'s message {a}"};
 // It has published what came of a message, in a transaction: done when that is committed. As message_begun.
 inline constexpr DomainEvent kResultPublished{"result_published", Tone::plain, Weight::detail,
-                                              "has published what came of {peer}'s message {a}"};
+                                              "publishes the result of {peer}'s message {a}"};
 // The work that it has begun takes longer than a member may stay away. a: messages that are left of it.
 inline constexpr DomainEvent kStayedTooLong{"stayed_too_long", Tone::failing, Weight::story,
-                                            "leaves its group: it has worked for too long without asking for more"};
+                                            "leaves its group: processing exceeded max_poll_interval"};
 
 }  // namespace orrery::pubsub

@@ -31,14 +31,15 @@ std::string DeliveryPromise::name() const {
 
 std::string DeliveryPromise::claim() const {
   constexpr std::string_view kClaims[] = {
-      "a group that commits its position before the work does no message twice",
-      "a group that commits its position after the work passes no message by undone",
-      "a group that commits its position in one transaction with its results has one result of each message"};
+      "A consumer group that commits offsets before processing never processes a message twice",
+      "A consumer group that commits offsets after processing never skips an unprocessed message",
+      "A consumer group that commits offsets and results in one transaction produces exactly one committed result per "
+      "message"};
   return std::string(kClaims[static_cast<std::size_t>(promise_)]);
 }
 
 std::string DeliveryPromise::counts() const {
-  return promise_ == Promise::at_least_once ? "partitions that went from one owner to the next" : "messages done";
+  return promise_ == Promise::at_least_once ? "partition assignments" : "messages processed";
 }
 
 void DeliveryPromise::on_start(const RunInfo& info) {
@@ -58,8 +59,8 @@ void DeliveryPromise::on_batch(const RecordBatch& batch) {
       exercise();
       const NodeId member = consumers_.position(record.node) ? record.node : record.peer;
       if (is_repeated)
-        violate(record, fmt::format("{} does message {} again: the group had done it before", consumers_.name(member),
-                                    message->operation));
+        violate(record, fmt::format("{} processes message {}, which its group has already processed",
+                                    consumers_.name(member), message->operation));
     }
   }
 }
@@ -70,7 +71,7 @@ void DeliveryPromise::on_taken(const Record& taken) {
   const DeliveryAccount::Passed passed = account_.passed(partition, checked_[partition]);
   checked_[partition] = passed.up_to;
   for (const DeliveryAccount::Message* message : passed.left_out)
-    violate(taken, fmt::format("{} goes on behind message {} of partition {}, which nobody has done",
+    violate(taken, fmt::format("{} skips message {} of partition {}, which no consumer has processed",
                                consumers_.name(taken.node), message->operation, partition));
 }
 
@@ -84,7 +85,7 @@ void PartitionOrder::on_batch(const RecordBatch& batch) {
     if (!begun.insert(offset).second) continue;
     exercise();
     if (is_late)
-      violate(record, fmt::format("{} begins message {} of partition {}, and the group had begun one behind it",
+      violate(record, fmt::format("{} starts message {} of partition {} after its group started a later one",
                                   consumers_.name(record.node), record.a, partition_in(record.b)));
   }
 }
@@ -103,14 +104,14 @@ void OneOwner::take(const Record& taken) {
   exercise();
   const NodeId owner = owners_.try_emplace({taken.b, taken.a}, taken.node).first->second;
   if (owner != taken.node)
-    violate(taken, fmt::format("{} takes partition {} in generation {}, in which {} has it",
+    violate(taken, fmt::format("{} takes partition {} in generation {}, but {} already owns it",
                                consumers_.name(taken.node), taken.a, taken.b, consumers_.name(owner)));
 }
 
 void OneOwner::commit(const Record& committed) {
   const std::int64_t generation = generations_[committed.node];
   if (committed.a != generation)
-    violate(committed, fmt::format("{} commits a position of generation {} in generation {}",
+    violate(committed, fmt::format("{} commits an offset from generation {} in generation {}",
                                    consumers_.name(committed.peer), committed.a, generation));
 }
 
@@ -144,7 +145,7 @@ void CommittedReads::on_begun(const Record& begun) {
     if (one.producer != publisher || offset < one.first || one.marker < offset) continue;
     exercise();
     if (one.marker == kOpen || !one.is_committed)
-      violate(begun, fmt::format("{} begins message {}, whose transaction {}", consumers_.name(begun.node), begun.a,
+      violate(begun, fmt::format("{} processes message {}, whose transaction {}", consumers_.name(begun.node), begun.a,
                                  one.marker == kOpen ? "is open" : "was aborted"));
   }
 }
@@ -189,12 +190,12 @@ void HandOuts::on_event(const Record& event, std::size_t subscriber) {
 void HandOuts::hand_out(const Record& handed_out, std::size_t subscriber, Message& message) {
   exercise();
   if (message.state != State::free)
-    violate(handed_out, fmt::format("{} is handed message {}, which {}", subscribers_.name(subscriber), handed_out.a,
-                                    message.state == State::out ? "is handed out already" : "was acknowledged"));
+    violate(handed_out, fmt::format("{} is sent message {}, which {}", subscribers_.name(subscriber), handed_out.a,
+                                    message.state == State::out ? "is still outstanding" : "was acknowledged"));
   message = {State::out, subscriber};
   if (outstanding_max_ > 0 && ++outstanding_[subscriber] > outstanding_max_)
-    violate(handed_out, fmt::format("{} has {} messages, and its flow control allows {}", subscribers_.name(subscriber),
-                                    outstanding_[subscriber], outstanding_max_));
+    violate(handed_out, fmt::format("{} has {} unacknowledged messages, but its flow control limit is {}",
+                                    subscribers_.name(subscriber), outstanding_[subscriber], outstanding_max_));
 }
 
 NoneLeftOut::NoneLeftOut(std::vector<NodeId> subscribers, NodeId topic, bool has_own)
@@ -219,7 +220,7 @@ void NoneLeftOut::hand_out(const Record& handed_out, Subscription& subscription)
   exercise();
   for (std::int64_t passed = next; passed < offset; ++passed)
     if (!subscription.expired.contains(passed))
-      violate(handed_out, fmt::format("message {} at offset {} is handed out to {}, and the one at offset {} never was",
+      violate(handed_out, fmt::format("message {} at offset {} is delivered to {}, but offset {} was skipped",
                                       handed_out.a, offset, subscribers_.name(handed_out.peer), passed));
   subscription.next = offset + 1;
 }
@@ -270,7 +271,7 @@ void KeyOrder::hand_out(const Record& handed_out, std::int64_t offset, Line& lin
       std::find_if(line.begin(), line.end(), [](const auto& message) { return message.second == State::waiting; });
   if (!line.empty() && line.begin()->first < offset) exercise();
   if (first != line.end() && first->first < offset)
-    violate(handed_out, fmt::format("{} is handed message {}, and an earlier one of its key waits",
+    violate(handed_out, fmt::format("{} is sent message {} before an earlier message with the same key",
                                     subscribers_.name(handed_out.peer), handed_out.a));
   line[offset] = State::out;
 }
@@ -317,8 +318,9 @@ void SessionsKept::judge(Instant now) {
   if (faults_ > 0) return;
   for (auto& [name, session] : sessions_) {
     if (!session.owes || now - std::max(quiet_since_, session.owes->time) < kPatience) continue;
-    violate(*session.owes, fmt::format("{} is connected again, and message {}, which its session holds, does not come",
-                                       clients_.name(session.owes->peer), session.expected.front().operation));
+    violate(*session.owes,
+            fmt::format("{} has reconnected but does not receive message {}, which is queued in its session",
+                        clients_.name(session.owes->peer), session.expected.front().operation));
     session.owes.reset();
   }
 }
@@ -332,15 +334,14 @@ void SessionsKept::on_received(const Record& received) {
                                   [&](const Queued& one) { return one.operation == received.a; });
   if (found == session.expected.end()) {
     if (const auto before = session.received.find(received.a); before != session.received.end() && before->second == 2)
-      violate(received,
-              fmt::format("{} has message {} again, which is of QoS 2", clients_.name(received.node), received.a));
+      violate(received, fmt::format("{} receives QoS 2 message {} twice", clients_.name(received.node), received.a));
     return;
   }
   // With QoS 1 a message may come again while a second copy of it, from its publisher, waits further back.
   if (found != session.expected.begin() && found->qos == 1 && session.received.contains(received.a)) return;
   exercise();
   for (auto passed = session.expected.begin(); passed != found; ++passed)
-    violate(received, fmt::format("{} has message {}, and message {} before it never came",
+    violate(received, fmt::format("{} receives message {} but never received the earlier message {}",
                                   clients_.name(received.node), received.a, passed->operation));
   session.received[received.a] = found->qos;
   session.expected.erase(session.expected.begin(), std::next(found));
@@ -365,11 +366,12 @@ void CommittedIsKept::on_event(const Record& event) {
   if (event.name != kPartitionLed.id()) return;
   if (event.b > 1) exercise();
   if (event.c >= committed) return;
-  const std::string text = fmt::format("{} leads partition {} with a log up to {}, and {} messages were committed",
-                                       brokers_.name(event.node), event.a, event.c, committed);
+  const std::string text =
+      fmt::format("{} leads partition {} with a log that ends at offset {}, but {} messages were committed",
+                  brokers_.name(event.node), event.a, event.c, committed);
   // Nobody else was left: the last copy in sync had lost the end of its log.
   if (has_lost_writes_[*brokers_.position(event.node)])
-    doubt(event, text + "; its crash had cost it what was not on its disk");
+    doubt(event, text + "; the broker lost writes in a crash");
   else
     violate(event, text);
   committed = event.c;

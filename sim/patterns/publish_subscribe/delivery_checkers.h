@@ -44,9 +44,9 @@ class PartitionOrder final : public Checker {
   explicit PartitionOrder(std::vector<NodeId> consumers) : consumers_(std::move(consumers)) {}
   std::string name() const override { return "partition-order"; }
   std::string claim() const override {
-    return "a group begins the messages of a partition, and so those of a key, in the order of its log";
+    return "A consumer group starts processing the messages of each partition in offset order";
   }
-  std::string counts() const override { return "messages begun for the first time"; }
+  std::string counts() const override { return "messages processed for the first time"; }
   void on_start(const RunInfo& info) override { consumers_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
 
@@ -61,9 +61,10 @@ class OneOwner final : public Checker {
   explicit OneOwner(std::vector<NodeId> consumers) : consumers_(std::move(consumers)) {}
   std::string name() const override { return "partition-owner"; }
   std::string claim() const override {
-    return "in a generation of a consumer group each partition has one owner, who alone commits its position";
+    return "In each generation of a consumer group, a partition has one owner, and offset commits from other "
+           "generations are rejected";
   }
-  std::string counts() const override { return "partitions taken"; }
+  std::string counts() const override { return "partition assignments"; }
   void on_start(const RunInfo& info) override { consumers_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
 
@@ -84,9 +85,9 @@ class CommittedReads final : public Checker {
       : consumers_(std::move(consumers)), brokers_(std::move(brokers)) {}
   std::string name() const override { return "committed-reads"; }
   std::string claim() const override {
-    return "a group that reads committed messages begins none of a transaction that is open or aborted";
+    return "A read-committed consumer never processes a message from an open or aborted transaction";
   }
-  std::string counts() const override { return "messages of transactions that were begun"; }
+  std::string counts() const override { return "transactional messages processed"; }
   void on_start(const RunInfo& info) override { consumers_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
 
@@ -113,10 +114,10 @@ class HandOuts final : public Checker {
   HandOuts(std::vector<NodeId> subscribers, NodeId topic, std::int64_t outstanding_max, bool has_own);
   std::string name() const override { return "hand-outs"; }
   std::string claim() const override {
-    return "a subscriber never has more messages than its flow control allows, nor one that another has or has "
-           "acknowledged";
+    return "A topic never exceeds a subscriber's flow control limit, and never delivers a message that is still "
+           "outstanding or already acknowledged (a seek or a topic crash can undo acknowledgements)";
   }
-  std::string counts() const override { return "messages handed out"; }
+  std::string counts() const override { return "deliveries"; }
   void on_start(const RunInfo& info) override { subscribers_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
 
@@ -145,9 +146,9 @@ class NoneLeftOut final : public Checker {
   NoneLeftOut(std::vector<NodeId> subscribers, NodeId topic, bool has_own);
   std::string name() const override { return "none-left-out"; }
   std::string claim() const override {
-    return "a subscription is handed every message that was published since it began, or drops it as too old";
+    return "A subscription receives every message published after it was created, except messages that expire";
   }
-  std::string counts() const override { return "messages handed out for the first time"; }
+  std::string counts() const override { return "first deliveries"; }
   void on_start(const RunInfo& info) override { subscribers_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
 
@@ -171,9 +172,12 @@ class KeyOrder final : public Checker {
   KeyOrder(std::vector<NodeId> subscribers, NodeId topic, bool has_own);
   std::string name() const override { return "key-order"; }
   std::string claim() const override {
-    return "a subscriber is handed a message only when it has all earlier ones of its key, or they are settled";
+    return "With ordering enabled, a topic delivers a message only after all earlier messages with the same key were "
+           "delivered, dead-lettered or expired";
   }
-  std::string counts() const override { return "messages handed out behind others of their key"; }
+  std::string counts() const override {
+    return "deliveries made while an earlier message with the same key is unacknowledged";
+  }
   void on_start(const RunInfo& info) override { subscribers_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
 
@@ -203,9 +207,10 @@ class SessionsKept final : public Checker {
   explicit SessionsKept(std::vector<NodeId> clients) : clients_(std::move(clients)) {}
   std::string name() const override { return "sessions-kept"; }
   std::string claim() const override {
-    return "while its session lasts a client gets each message of QoS 1 at least once, of QoS 2 once, in order";
+    return "Within an MQTT session, the client receives queued messages in order: at least once at QoS 1 and exactly "
+           "once at QoS 2";
   }
-  std::string counts() const override { return "messages of QoS 1 and 2 that came to clients"; }
+  std::string counts() const override { return "QoS 1 and QoS 2 messages received by clients"; }
   void on_start(const RunInfo& info) override { clients_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
   void on_finish(Instant end) override;
@@ -239,9 +244,9 @@ class CommittedIsKept final : public Checker {
   explicit CommittedIsKept(std::vector<NodeId> brokers);
   std::string name() const override { return "committed-is-kept"; }
   std::string claim() const override {
-    return "every leader of a partition has all messages that an earlier one had committed (KIP-101)";
+    return "A new partition leader has every message that earlier leaders committed (Kafka's KIP-101)";
   }
-  std::string counts() const override { return "leaders that took over"; }
+  std::string counts() const override { return "partition leader changes"; }
   void on_start(const RunInfo& info) override { brokers_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
 

@@ -10,51 +10,51 @@ inline constexpr Name kSeek{"seek"};  // an operator's order; its value: how far
 // Messages that a topic has for its slowest subscription, those included that are handed out.
 inline constexpr Field kBacklog{"backlog", ValueType::integer, {}, Shown::as_load, "{} in backlog"};
 // Messages that a subscriber has and has not acknowledged.
-inline constexpr Field kHeld{"held", ValueType::integer, {}, Shown::as_load, "{} held"};
+inline constexpr Field kHeld{"held", ValueType::integer, {}, Shown::as_load, "{} unacked"};
 
 // Of a topic; peer: the subscriber, a: the client's operation, c: the offset, which tells two copies of a message
 // apart. b: which attempt it is, from 1.
 inline constexpr DomainEvent kHandedOut{"handed_out", Tone::plain, Weight::detail,
-                                        "hands message {a} out to {peer}: attempt {b}"};
+                                        "delivers message {a} to {peer}, attempt {b}"};
 // Of a subscription that keeps the order: the message has its place behind the others of its key. peer: the first of
 // the subscribers, b: the key.
 inline constexpr DomainEvent kLinedUp{"lined_up", Tone::plain, Weight::detail,
-                                      "lines message {a} up for {peer}, behind the others of key {b}"};
+                                      "queues message {a} for {peer} under ordering key {b}"};
 // It is acknowledged in time, and never handed out again.
 inline constexpr DomainEvent kAcknowledged{"acknowledged", Tone::serving, Weight::detail,
-                                           "has {peer}'s acknowledgement of message {a}"};
+                                           "receives {peer}'s acknowledgement of message {a}"};
 // With exactly-once delivery: the acknowledgement is on the disk, and outlasts a crash.
 inline constexpr DomainEvent kAcknowledgementKept{"acknowledgement_kept", Tone::plain, Weight::detail,
-                                                  "has kept {peer}'s acknowledgement of message {a}"};
+                                                  "persists {peer}'s acknowledgement of message {a}"};
 // The subscriber sends it back, or is silent until its deadline: it will be handed out again. b: 1 where it was silent.
-inline constexpr DomainEvent kTakenBack{
-    "taken_back", Tone::undecided, Weight::detail,
-    "takes message {a} back from {peer}[: {b|it was refused|its deadline is over}]"};
+inline constexpr DomainEvent kTakenBack{"taken_back", Tone::undecided, Weight::detail,
+                                        "requeues message {a} from {peer}[: {b|negative acknowledgement|lease ended}]"};
 // It has failed too often. b: attempts.
 inline constexpr DomainEvent kDeadLettered{"dead_lettered", Tone::failing, Weight::story,
-                                           "puts message {a} aside: {b} attempt{s} have failed"};
+                                           "dead-letters message {a} after {b} failed attempt{s}"};
 
 // Of a topic: another one has a message that this one put aside. peer: that topic, a: the client's operation, c: the
 // client.
 inline constexpr DomainEvent kDeadLetterKept{"dead_letter_kept", Tone::undecided, Weight::detail,
-                                             "has message {a} kept by {peer}, where dead letters go"};
+                                             "stores message {a} in the dead-letter topic {peer}"};
 
 // Nobody has acknowledged it for as long as the subscription keeps messages. b: how long it was kept, in nanoseconds.
 inline constexpr DomainEvent kExpired{"expired", Tone::failing, Weight::detail,
-                                      "drops message {a}: {peer} has not acknowledged it in time"};
+                                      "drops message {a}: retention expired before {peer} acknowledged it"};
 // The subscription goes on elsewhere. peer: the subscriber that asked for it, a: messages that are handed out from now
 // on, b: how far back it went, in nanoseconds.
 inline constexpr DomainEvent kSought{"sought", Tone::undecided, Weight::story,
-                                     "hands {a} message{s} out anew: {peer} has asked for it"};
+                                     "replays {a} message{s} after a seek by {peer}"};
 // More messages wait than its memory allows: it reads nothing more from connections that publish. a: messages.
 inline constexpr DomainEvent kAlarmBegan{"alarm_began", Tone::failing, Weight::story,
-                                         "stops reading from whoever publishes: {a} messages fill its memory"};
-inline constexpr DomainEvent kAlarmEnded{"alarm_ended", Tone::serving, Weight::story, "reads from publishers again"};
+                                         "raises a memory alarm at {a} messages and blocks publishers"};
+inline constexpr DomainEvent kAlarmEnded{"alarm_ended", Tone::serving, Weight::story,
+                                         "clears the memory alarm and unblocks publishers"};
 
 // Of a subscriber. peer: the topic.
 inline constexpr DomainEvent kSubscribed{"subscribed", Tone::serving, Weight::detail, "subscribes to {peer}"};
 // peer: who published it, a: the client's operation, b: the attempt, c: the client.
 inline constexpr DomainEvent kWorkFailed{"work_failed", Tone::failing, Weight::detail,
-                                         "cannot do what message {a} asks for: attempt {b}"};
+                                         "fails to process message {a}, attempt {b}"};
 
 }  // namespace orrery::pubsub

@@ -28,7 +28,7 @@ namespace {
 
 std::vector<std::unique_ptr<Checker>> broker_checkers(const CheckedGroup& group) {
   std::vector<std::unique_ptr<Checker>> checkers;
-  if (group.values->integer("copies") > 1 && !group.values->boolean("unclean_election"))
+  if (group.values->integer("replication_factor") > 1 && !group.values->boolean("unclean_election"))
     checkers.push_back(std::make_unique<CommittedIsKept>(group.nodes));
   return checkers;
 }
@@ -84,7 +84,8 @@ NodeKind controller_kind() {
   NodeKind kind = raft;
   kind.name = "controller";
   kind.pattern = "publish-subscribe";
-  kind.help = "a server of the group that names the leaders of partitions: Raft, with the brokers' cluster as its data";
+  kind.help =
+      "Member of a Raft group that monitors brokers and elects partition leaders, like a Kafka KRaft controller";
   kind.make = [](const ParameterValues& values) -> std::unique_ptr<Node> {
     return std::make_unique<Raft>(values, std::make_unique<ClusterMachine>());
   };
@@ -106,7 +107,8 @@ const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
       {.name = "broker",
        .pattern = "publish-subscribe",
-       .help = "a broker of a topic with partitions, after Kafka: it keeps copies, leads some, and coordinates groups",
+       .help = "Kafka-style broker that stores and replicates partitions and coordinates consumer groups; each broker "
+               "group hosts one topic",
        .parameters = &Broker::parameters,
        .fields = Broker::fields,
        .events = Broker::events,
@@ -118,19 +120,22 @@ const std::vector<NodeKind>& kinds() {
        .contradiction = Broker::contradiction,
        .calls = true,
        .orders = Broker::orders,
-       .calls_only = "controller"},
+       .calls_only = "controller",
+       .main_settings = {"partitions", "replication_factor", "min_in_sync", "unclean_election", "retention"}},
       {.name = "publisher",
        .pattern = "publish-subscribe",
-       .help = "a client that publishes messages to a topic, and knows nobody who reads them",
+       .help = "Producer that publishes keyed messages to a topic, with batching, retries and optional transactions",
        .parameters = &Publisher::parameters,
        .events = Publisher::events,
        .messages = message_types<Produce, AskMetadata, TransactionRequest>(),
        .make = Publisher::make,
        .contradiction = Publisher::contradiction,
-       .has_operations = true},
+       .has_operations = true,
+       .main_settings = {"publishes_to", "arrivals", "keys", "acks", "idempotent"}},
       {.name = "consumer",
        .pattern = "publish-subscribe",
-       .help = "a member of a consumer group: its instances share the partitions of a topic and work on the messages",
+       .help = "Kafka-style consumer; its instances form a consumer group that divides a topic's partitions and "
+               "commits offsets",
        .parameters = &Consumer::parameters,
        .fields = Consumer::fields,
        .events = Consumer::events,
@@ -140,20 +145,25 @@ const std::vector<NodeKind>& kinds() {
        .make_checkers = consumer_checkers,
        .contradiction = Consumer::contradiction,
        .calls = true,
-       .orders = Consumer::orders},
+       .orders = Consumer::orders,
+       .main_settings = {"subscribes_to", "start_from", "service_time", "commit", "assignor", "max_attempts",
+                         "dead_letters_to"}},
       controller_kind(),
       {.name = "topic",
        .pattern = "publish-subscribe",
-       .help = "a topic that hands its messages out and waits for acknowledgements, after Google Cloud Pub/Sub",
+       .help = "Topic that delivers each message to every subscription and redelivers it until acknowledged, like "
+               "Google Cloud Pub/Sub",
        .parameters = &HandoutTopic::parameters,
        .fields = HandoutTopic::fields,
        .events = HandoutTopic::events,
        .messages = message_types<Metadata, Produced, Deliver, Confirmed, Produce, AskMetadata>(),
        .make = HandoutTopic::make,
-       .is_single = true},
+       .is_single = true,
+       .main_settings = {"memory", "disk.sync"}},
       {.name = "subscriber",
        .pattern = "publish-subscribe",
-       .help = "takes messages from a topic, works on them and acknowledges each; its instances share a subscription",
+       .help = "Cloud Pub/Sub-style subscriber that receives messages from a topic, processes them and acknowledges "
+               "each one",
        .parameters = &Subscriber::parameters,
        .fields = Subscriber::fields,
        .events = Subscriber::events,
@@ -161,18 +171,21 @@ const std::vector<NodeKind>& kinds() {
        .make = Subscriber::make,
        .make_checkers = subscriber_checkers,
        .contradiction = Subscriber::contradiction,
-       .orders = Subscriber::orders},
+       .orders = Subscriber::orders,
+       .main_settings = {"subscribes_to", "service_time", "max_outstanding", "ack_deadline", "max_attempts",
+                         "dead_letters_to", "ordering"}},
       {.name = "mqtt-broker",
        .pattern = "publish-subscribe",
-       .help = "a broker of MQTT 5: topics with levels, sessions, retained messages, wills, shared subscriptions",
+       .help = "MQTT 5 broker with topic filters, sessions, retained messages, last wills and shared subscriptions",
        .parameters = &MqttBroker::parameters,
        .events = MqttBroker::events,
        .messages = message_types<MqttConnack, MqttDisconnect, MqttPublish, MqttAck, MqttPong>(),
        .make = MqttBroker::make,
-       .is_single = true},
+       .is_single = true,
+       .main_settings = {"max_queued"}},
       {.name = "mqtt-client",
        .pattern = "publish-subscribe",
-       .help = "a client of an MQTT broker, such as a device or a dashboard: it publishes, subscribes, or both",
+       .help = "MQTT client, such as a device or a dashboard, that publishes, subscribes or both",
        .parameters = &MqttClient::parameters,
        .fields = MqttClient::fields,
        .events = MqttClient::events,
@@ -180,12 +193,13 @@ const std::vector<NodeKind>& kinds() {
        .make = MqttClient::make,
        .make_checkers = mqtt_checkers,
        .contradiction = MqttClient::contradiction,
-       .has_operations = true}};
+       .has_operations = true,
+       .main_settings = {"connects_to", "topic", "filter", "qos", "retain", "session_expiry"}}};
   return kinds;
 }
 
 const Parameters add_partitions_options{
-    {"partitions", ParameterType::integer, "", "1..998", "how many partitions the topic has from then on"}};
+    {"partitions", ParameterType::integer, "", "1..998", "New total number of partitions in the topic"}};
 
 // Each broker hears it; without a controller they must all know.
 FaultUndo strike_add_partitions(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
@@ -198,13 +212,14 @@ FaultUndo strike_add_partitions(FaultEffects& effects, const FaultHit& hit, cons
 std::string objection_to_partitions(const FaultEffects& effects, const FaultHit& hit) {
   const WorldControl& world = effects.world();
   for (const NodeId node : world.group(group_of_instance(world.node_name(hit.nodes.front()))))
-    if (!runs(effects, node)) return fmt::format("{} is down or paused, and hears no order", world.node_name(node));
+    if (!runs(effects, node))
+      return fmt::format("{} is down or paused and cannot receive the admin command", world.node_name(node));
   return {};
 }
 
-const Parameters seek_options{{"back", ParameterType::duration, "", "0ms..744h",
-                               "how far: what was published since then comes again; 0ms: nothing, all that waits is "
-                               "passed by"}};
+const Parameters seek_options{
+    {"back", ParameterType::duration, "", "0ms..744h",
+     "How far to rewind: messages published within this period are redelivered; 0ms: skip the whole backlog"}};
 
 // One of those that share a subscription speaks for all.
 FaultUndo strike_seek(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
@@ -217,7 +232,7 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &seek_options,
-              .help = "lets the subscription of a subscriber go back: it has messages again that it has acknowledged",
+              .help = "Rewind a subscriber's subscription to an earlier time, which replays acknowledged messages",
               .strike = strike_seek,
               .may_draw = runs,
               .order = kSeek,
@@ -226,7 +241,7 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &add_partitions_options,
-              .help = "divides the topic of brokers into more partitions: keys go to others from then on",
+              .help = "Increase the number of partitions of a broker group's topic, which remaps keys to partitions",
               .strike = strike_add_partitions,
               .may_draw = runs,
               .objection = objection_to_partitions,
@@ -238,32 +253,20 @@ constexpr FaultVerb kOrders[] = {
 const Pattern& publish_subscribe_pattern() {
   static const Pattern pattern{
       .name = "publish-subscribe",
-      .explanation =
-          {.title = "Publish and subscribe",
-           .everyday =
-               "A newspaper prints what happened and does not ask who reads it. Readers subscribe, each gets every "
-               "issue, and whoever was away finds them in the letterbox.",
-           .does = "Publishers send messages to a topic. Brokers keep them, and every subscription gets them all: its "
-                   "consumers share the work, say how far they are, and go on from there after a crash.",
-           .good_for =
-               "telling many services of one event without knowing them, and letting those that are slow or away catch "
-               "up later.",
-           .costs =
-               "A message arrives later, perhaps twice, and in order only within its key. Whoever commits before the "
-               "work loses messages in a crash; whoever commits after it does them again.",
-           .systems = "Apache Kafka, Google Cloud Pub/Sub, RabbitMQ, Amazon SNS and SQS, and MQTT for devices.",
-           .first = "publish-subscribe/commit-before-or-after"},
-      .terms =
-          {{"offset",
-            "the number of a message in its partition. A consumer group commits the offset at which it will go on"},
-           {"rebalance",
-            "the sharing out of a topic's partitions among the members of a consumer group, whenever a member comes or "
-            "goes"},
-           {"generation",
-            "the number of a consumer group's latest rebalance. Commits of a member of an earlier generation are "
-            "refused"},
-           {"dead-letter", "a message that has failed too often, and is put aside so that others get their turn"},
-           {"idempotent", "having the same effect whether it is done once or several times"}},
+      .explanation = {.title = "Publish-subscribe",
+                      .everyday = "Like newspaper delivery: the publisher prints each issue without knowing its "
+                                  "readers, and every subscriber receives a copy to read when convenient.",
+                      .does = "Producers publish messages to a topic. A broker stores them and delivers them to every "
+                              "subscription. The consumers of one subscription divide the work, and record their "
+                              "progress with offsets or acknowledgements so that they can resume after a crash.",
+                      .good_for = "Notifying many services of an event without coupling the producer to them, and "
+                                  "letting slow or offline consumers catch up.",
+                      .costs =
+                          "Delivery is asynchronous and usually ordered only per key. A consumer that crashes loses "
+                          "messages if it commits before processing, and repeats them if it commits afterwards.",
+                      .systems =
+                          "Apache Kafka, Google Cloud Pub/Sub, RabbitMQ, Amazon SNS and SQS, and MQTT for devices.",
+                      .first = "publish-subscribe/commit-before-or-after"},
       .kinds = kinds(),
       .metrics = {&subscription_metrics},
       .orders = kOrders};

@@ -25,27 +25,28 @@ std::vector<Parameter> with_producer(std::vector<Parameter> own) {
 
 const Parameters Publisher::parameters{with_producer({
     {"publishes_to", ParameterType::group_name, "", "broker|topic",
-     "the brokers that keep the topic, or the topic itself"},
-    {"arrivals", ParameterType::form, "poisson rate=100/s", "", "when messages are published", &arrival_forms},
+     "Destination of the messages: a group of kind broker or topic"},
+    {"arrivals", ParameterType::form, "poisson rate=100/s", "",
+     "Arrival process that determines when messages are published", &arrival_forms},
     {"keys", ParameterType::form, "uniform items=1000", "",
-     "what they are about; messages of one key go to one partition, in order", &key_forms},
+     "Distribution of message keys; messages with the same key go to the same partition", &key_forms},
     {"transaction", ParameterType::duration, "0ms", "0ms..1h",
-     "the messages of so long are one transaction, which brokers alone have: readers of committed messages see all of "
-     "them or none; 0ms: each is on its own"},
+     "Period whose messages are committed as one atomic transaction; requires a destination of kind broker; 0ms: no "
+     "transactions"},
     {"transaction_timeout", ParameterType::duration, "60s", "1ms..15min",
-     "after which a transaction whose publisher is silent is aborted (Kafka's transaction.timeout.ms: 60s)"},
+     "Time after which the coordinator aborts a transaction that is still open (Kafka's transaction.timeout.ms: 60s)"},
     {"metadata_age", ParameterType::duration, "5min", "1ms..24h",
-     "how old what it knows of the partitions may be: it hears of new ones as late (Kafka's metadata.max.age.ms: "
-     "5min)"},
+     "Interval between metadata refreshes, which discover new partitions (Kafka's metadata.max.age.ms: 5min)"},
 })};
 const std::vector<DomainEvent> Publisher::events{client::kRetried, client::kGaveUp, client::kStartedLate};
 
 std::unique_ptr<Node> Publisher::make(const ParameterValues& values) { return std::make_unique<Publisher>(values); }
 
 std::string Publisher::contradiction(const ParameterValues& values) {
-  if (values.form("arrivals").name == "sessions") return "a publisher has no sessions: its arrivals are open or closed";
+  if (values.form("arrivals").name == "sessions")
+    return "a publisher does not support arrivals: sessions; use open-loop or closed-loop arrivals";
   if (values.duration("transaction") > Duration() && (values.word("acks") != "all" || !values.boolean("idempotent")))
-    return "transaction: it needs acks: all and idempotent: true";
+    return "transaction requires acks: all and idempotent: true";
   return {};
 }
 

@@ -20,62 +20,56 @@ namespace {
 constexpr Metric kOfSubscriptions[] = {
     {.name = "handled",
      .unit = MetricUnit::count,
-     .help = "messages that the group has done what they ask for, counted each time that it did",
+     .help = "Messages processed by the group, including duplicates",
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "handled_again",
      .unit = MetricUnit::count,
-     .help =
-         "of these, those that the group had done before, at any time of the run: the second and every further time",
+     .help = "Duplicates: times that the group processed a message that it had already processed earlier in the run",
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "out_of_order",
      .unit = MetricUnit::count,
-     .help = "messages that the group has done for the first time after a later one of the same publisher and key",
+     .help = "Messages first processed after a later message with the same publisher and key",
      .summary = "figure"},
     {.name = "lost_messages",
      .unit = MetricUnit::count,
-     .help =
-         "acknowledged messages that the group will never do: a later owner of the partition began behind them, they "
-         "were deleted unread, or no log has them; of the whole run up to its end, whatever the window",
+     .help = "Successfully published messages that the group will never process because they were skipped, expired or "
+             "lost by the broker; always covers the whole run",
      .summary = "figure",
      .is_final = true},
     {.name = "delivery_time",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "from the publisher's beginning to the first time that the group has done what the message asks for; at "
-             "the instant when it is done",
+     .help = "End-to-end latency from publishing a message until the group first finishes processing it",
      .summary = "p50 p99",
      .by_phase = "p99"},
     {.name = "lag",
      .unit = MetricUnit::count,
      .form = MetricForm::histogram,
-     .help = "messages of a partition behind the one that is begun, at that instant: how far the group is behind its "
-             "topic",
+     .help = "Consumer lag: messages waiting in the partition when processing of one starts",
      .summary = "max",
      .by_phase = "max"},
     {.name = "lag_time",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help =
-         "how long a message has been in the log when the group begins it; at the end of the run also of the oldest "
-         "that nobody has begun",
+     .help = "Consumer lag as time: how long a message waits in the log before processing starts; includes the oldest "
+             "message still waiting when the run ends",
      .summary = "max",
      .by_phase = "max"},
     {.name = "rebalance_time",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "how long the coordinator took to share the partitions out anew, from the first sign to the next "
-             "generation; a sample for each rebalance, at its end"},
+     .help = "Duration of each consumer group rebalance, measured by the coordinator"},
     {.name = "abandoned_time",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "from the crash of a subscriber to the instant when the topic takes a message back that it had",
+     .help = "Time from a subscriber's crash until the topic requeues a message that the subscriber held",
      .summary = "max"},
     {.name = "unowned_time",
      .unit = MetricUnit::duration,
-     .help =
-         "time during which a partition had no owner that is up, after it had its first; summed over the partitions",
+     .help = "Time during which partitions had no running consumer after their first assignment, summed over all "
+             "partitions",
      .summary = "figure",
      .by_phase = "figure"},
 };
@@ -180,7 +174,7 @@ bool subscribes(const NodeKind& kind) {
 
 }  // namespace
 
-constinit const MetricFamily subscription_metrics{"messages to handle", subscribes, kOfSubscriptions,
+constinit const MetricFamily subscription_metrics{"messages to process", subscribes, kOfSubscriptions,
                                                   make_measure<SubscriptionMeasure>};
 
 }  // namespace orrery

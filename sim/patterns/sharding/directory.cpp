@@ -21,34 +21,38 @@ constexpr Name kKept{"directory"}, kPauseOver{"pause_between_moves"};
 }  // namespace
 
 const Parameters ShardDirectory::parameters{
-    {"shards", ParameterType::group_name, "", "shard|replica-shard", "whose data it places"},
-    {"placement", ParameterType::form, "ring points=160", "", "which shard has which part of the keys",
+    {"shards", ParameterType::group_name, "", "shard|replica-shard",
+     "Group of shards whose data this directory assigns"},
+    {"placement", ParameterType::form, "ring points=160", "", "Strategy that assigns chunks of the key space to shards",
      &placement_forms},
-    {"pieces", ParameterType::integer, "256", "1..16384",
-     "into how many the key space is cut; each moves as one. 16384 hash slots are those of Redis Cluster"},
+    {"chunks", ParameterType::integer, "256", "1..16384",
+     "Number of chunks into which the key space is divided; a chunk is the unit of migration (Redis Cluster: 16384 "
+     "hash slots)"},
     {"load_max", ParameterType::number, "none", "1..100",
-     "of a ring and of rendezvous: no shard has more pieces than so many times the mean; none: no bound"},
+     "Maximum chunks per shard as a multiple of the mean, for ring and rendezvous placement (bounded loads); none: no "
+     "limit"},
     {"members", ParameterType::integer, "none", "1..1000000",
-     "how many of the shards have data from the start; the others wait to be added; none: all"},
+     "Number of shards that own data at the start; the rest wait for an add-shard command; none: all shards"},
     {"items", ParameterType::integer, "10000", "0..1000000000000",
-     "keys that have a value from the start: 1, 2, 3 ..."},
+     "Number of keys that exist at the start, numbered from 1"},
     {"span", ParameterType::integer, "none", "1..1000000000000",
-     "of `ranges`: the highest key that the first cut into pieces reckons with; higher ones lie with it; none: "
-     "`items`"},
-    {"value_size", ParameterType::size, "1KiB", "1B..1GiB", "of each of these values"},
-    {"large.key", ParameterType::integer, "none", "1..1000000000000", "a key whose value is of another size"},
-    {"large.size", ParameterType::size, "100MiB", "1B..1024GiB", "of that value"},
+     "Highest key covered by the initial chunks of `ranges` placement; higher keys go to the last chunk; none: the "
+     "value of `items`"},
+    {"value_size", ParameterType::size, "1KiB", "1B..1GiB", "Size of each stored value"},
+    {"large.key", ParameterType::integer, "none", "1..1000000000000",
+     "Key whose value has the size large.size instead of value_size; none: no such key"},
+    {"large.size", ParameterType::size, "100MiB", "1B..1024GiB", "Size of the value stored under large.key"},
     {"keys_per_tag", ParameterType::integer, "1", "1..1000000",
-     "keys that share a hash tag, such as the items of a cart, and so lie together"},
+     "Number of consecutive keys that share a hash tag and are therefore stored on the same shard"},
     {"range_max", ParameterType::size, "none", "1B..1GiB",
-     "of `ranges`: a range that outgrows it is split, and the balancer moves data while two shards differ by three "
-     "times this, as MongoDB's does, where it is 128 MiB; none: every shard gets as many pieces as any other, whatever "
-     "is in them"},
+     "Size above which a chunk of `ranges` placement is split; chunks migrate while two shards differ by three times "
+     "this size; none: balance by chunk count (MongoDB's chunk size: 128MiB)"},
     {"balancer", ParameterType::choice, "own", "own|others",
-     "with a range_max, who says what moves: the directory itself, or nodes of the kind shard-balancer"},
-    {"moves.at_once", ParameterType::integer, "none", "1..1000000",
-     "ranges that move at the same time, one for each shard at most; none: half as many as there are shards"},
-    {"moves.pause", ParameterType::duration, "0ns", "0ns..24h", "after each move, before the next one begins"},
+     "Component that plans migrations when range_max is set. own: the directory; others: nodes of kind shard-balancer"},
+    {"moves.max_concurrent", ParameterType::integer, "none", "1..1000000",
+     "Maximum concurrent chunk migrations; each shard takes part in at most one; none: half the number of shards"},
+    {"moves.pause", ParameterType::duration, "0ns", "0ns..24h",
+     "Delay after a chunk migration before the next one starts"},
 };
 const std::vector<Field> ShardDirectory::fields{kMapEpoch};
 const std::vector<DomainEvent> ShardDirectory::events{
@@ -62,9 +66,9 @@ std::unique_ptr<Node> ShardDirectory::make(const ParameterValues& values) {
 std::string ShardDirectory::contradiction(const ParameterValues& values) {
   const std::string_view placement = values.form("placement").name;
   if (values.has("load_max") && placement != "ring" && placement != "rendezvous")
-    return fmt::format("load_max bounds a ring and rendezvous hashing; {} deals its pieces out evenly", placement);
+    return fmt::format("load_max requires placement ring or rendezvous, found {}", placement);
   if (values.has("range_max") && placement != "ranges")
-    return fmt::format("range_max is for the placement 'ranges': {} places pieces whatever is in them", placement);
+    return fmt::format("range_max requires placement ranges, found {}", placement);
   return {};
 }
 
@@ -72,10 +76,10 @@ ShardDirectory::ShardDirectory(const ParameterValues& values)
     : group_(values.word("shards")),
       placement_(values.form("placement"), values.has("load_max") ? values.number("load_max") : 0),
       initial_members_(values.has("members") ? values.integer("members") : 0),
-      moves_max_(values.has("moves.at_once") ? values.integer("moves.at_once") : 0),
+      moves_max_(values.has("moves.max_concurrent") ? values.integer("moves.max_concurrent") : 0),
       pause_(values.duration("moves.pause")),
       balances_(values.word("balancer") == "own"),
-      keyspace_{.pieces = values.integer("pieces"),
+      keyspace_{.pieces = values.integer("chunks"),
                 .is_ordered = placement_.is_ordered(),
                 .items = values.integer("items"),
                 .value_size = values.size("value_size"),

@@ -32,7 +32,7 @@ const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
       {.name = "shard",
        .pattern = "sharding",
-       .help = "keeps the keys of some ranges, and hands ranges over to others while they are in use",
+       .help = "Server that stores part of the key space and migrates chunks to other shards while serving requests",
        .parameters = &Shard::parameters,
        .fields = Shard::fields,
        .events = Shard::events,
@@ -45,10 +45,11 @@ const std::vector<NodeKind>& kinds() {
        .contradiction = Shard::contradiction,
        .serves = true,
        .answers = answers_of_shards,
-       .orders = Shard::orders},
+       .orders = Shard::orders,
+       .main_settings = {"directory", "service_time", "hand_over", "replication_factor", "copy.batch", "copy.speed"}},
       {.name = "replica-shard",
        .pattern = "sharding",
-       .help = "one of the nodes that keep a shard together, by a log that they agree on (Raft)",
+       .help = "Member of a replica set that stores one shard and replicates it with Raft",
        .parameters = &ReplicaShard::parameters(),
        .fields = ReplicaShard::fields(),
        .events = ReplicaShard::events(),
@@ -61,10 +62,12 @@ const std::vector<NodeKind>& kinds() {
        .contradiction = Raft::contradiction,
        .serves = true,
        .answers = answers_of_shards,
-       .orders = ReplicaShard::orders()},
+       .orders = ReplicaShard::orders(),
+       .main_settings = {"directory", "replication_factor", "copy.batch"}},
       {.name = "shard-router",
        .pattern = "sharding",
-       .help = "passes each call on to the shard that has the key, by a map that may be out of date",
+       .help = "Router that forwards each request to the shard that owns the key, using a cached shard map (MongoDB: "
+               "mongos)",
        .parameters = &ShardRouter::parameters,
        .fields = ShardRouter::fields,
        .events = ShardRouter::events,
@@ -73,23 +76,27 @@ const std::vector<NodeKind>& kinds() {
        .contradiction = ShardRouter::contradiction,
        .serves = true,
        .calls = true,
-       .orders = ShardRouter::orders},
+       .orders = ShardRouter::orders,
+       .main_settings = {"directory", "refresh"}},
       {.name = "shard-directory",
        .pattern = "sharding",
-       .help = "says which shard has which part of the keys, and has parts moved where shards come and go",
+       .help = "Directory that stores the shard map and starts migrations when shards are added or removed (MongoDB: "
+               "config server)",
        .parameters = &ShardDirectory::parameters,
        .fields = ShardDirectory::fields,
        .events = ShardDirectory::events,
        .messages = message_types<MapTold, RangeTold, BalanceTold, OrdersKept, OrphanedRanges>(),
        .make = ShardDirectory::make,
        .make_checkers = directory_checkers,
-       .contradiction = ShardDirectory::contradiction},
+       .contradiction = ShardDirectory::contradiction,
+       .main_settings = {"shards", "placement", "chunks", "members", "items", "value_size"}},
       {.name = "shard-balancer",
        .pattern = "sharding",
-       .help = "has ranges moved from full shards to empty ones, by what it sees of them now and then",
+       .help = "Balancer that periodically requests chunk migrations from the fullest shards to the emptiest",
        .parameters = &ShardBalancer::parameters,
        .messages = message_types<AskBalance, AskMove>(),
-       .make = ShardBalancer::make}};
+       .make = ShardBalancer::make,
+       .main_settings = {"directory", "every"}}};
   return kinds;
 }
 
@@ -98,7 +105,7 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &kNoOptions,
-              .help = "the directory gives the shards their part of the data, which moves there",
+              .help = "Add the target shard to the cluster and migrate its portion of the data to it",
               .strike = strike_add_shard,
               .may_draw = runs,
               .objection = objection_to_shard_order,
@@ -108,7 +115,7 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &kNoOptions,
-              .help = "the directory has the shards emptied, and then lets them go",
+              .help = "Drain the target shard by migrating its data to the others, then remove it from the cluster",
               .strike = strike_remove_shard,
               .may_draw = runs,
               .objection = objection_to_shard_order,
@@ -118,7 +125,7 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &kNoOptions,
-              .help = "the shards will not come back: others take their part over, without the data",
+              .help = "Abandon a permanently failed shard: its chunks are reassigned and its data is lost",
               .strike = strike_give_up_shard,
               .may_draw = is_any,
               .objection = objection_to_shard_order,
@@ -128,7 +135,7 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &range_options,
-              .help = "the directory has the range with the key moved to the shard",
+              .help = "Migrate the chunk that contains the given key to the target shard",
               .strike = strike_move_range,
               .may_draw = runs,
               .objection = objection_to_shard_order,
@@ -138,7 +145,7 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &range_options,
-              .help = "the directory splits the range with the key before it, whichever shard has it",
+              .help = "Split the chunk that contains the given key, so that a new chunk starts at that key",
               .strike = strike_split_range,
               .may_draw = runs,
               .objection = objection_to_shard_order,
@@ -150,28 +157,17 @@ constexpr FaultVerb kOrders[] = {
 const Pattern& sharding_pattern() {
   static const Pattern pattern{
       .name = "sharding",
-      .explanation =
-          {.title = "Sharding",
-           .everyday = "A library outgrows its house, so the books are spread over several. A catalogue says which "
-                       "shelves stand where. When a house is added some shelves are carried over, one by one, while "
-                       "people go on borrowing.",
-           .does =
-               "The keys are cut into pieces, and each piece lies on one shard. Routers send every request to the "
-               "shard that has its key. Where a shard comes or goes pieces are copied to their new owner while they "
-               "are read and written, and change hands in a short pause.",
-           .good_for = "more data, or more load, than one machine can take.",
-           .costs = "Moving data takes bandwidth and time from users' requests. What lies together can be asked for "
-                    "together; all else has to ask several shards. One hot key cannot be divided.",
-           .systems = "MongoDB, Redis Cluster, Cassandra, DynamoDB, HBase, Vitess, and memcached by its clients.",
-           .first = "sharding/add-a-shard"},
-      .terms =
-          {{"epoch",
-            "the version of a map of owners. Every change has a higher epoch, so that old news never replaces newer"},
-           {"slot",
-            "one of the 16,384 parts into which Redis Cluster hashes its keys; a slot has one master, and moves as a "
-            "whole"},
-           {"resharding",
-            "moving data among shards while it is in use, because shards come, go or are unequally full"}},
+      .explanation = {.title = "Sharding",
+                      .everyday = "Like slicing a pizza that is too large for one plate: each plate holds a few "
+                                  "slices, and when another plate arrives, some slices move onto it.",
+                      .does = "The key space is divided into chunks, and each chunk belongs to one shard. Routers "
+                              "forward each request to the shard that owns its key. When a shard is added or removed, "
+                              "chunks migrate while in use, with a short pause at the cutover.",
+                      .good_for = "Data sets or request rates that exceed the capacity of one machine.",
+                      .costs = "Migration competes with requests for bandwidth and server time. A query that spans "
+                               "shards waits for the slowest one. A single hot key cannot be split.",
+                      .systems = "MongoDB, Redis Cluster, Cassandra, DynamoDB, HBase, Vitess and memcached clients.",
+                      .first = "sharding/add-a-shard"},
       .kinds = kinds(),
       .metrics = {&sharding_metrics, &router_metrics, &move_metrics},
       .orders = kOrders};

@@ -21,10 +21,13 @@ constexpr Bytes kCommandSize = 128;
 const Parameters& ReplicaShard::parameters() {
   static const Parameters all = [] {
     std::vector<Parameter> list{
-        {"directory", ParameterType::group_name, "", "shard-directory", "who says which shard has what"},
-        {"replicas", ParameterType::integer, "3", "1..100", "nodes that make up a shard, in their order in the group"},
-        {"copy.batch", ParameterType::size, "1MiB", "1B..1GiB", "of a range that moves, sent and logged in one piece"},
-        {"copy.pause", ParameterType::duration, "0ns", "0ns..24h", "between two batches"}};
+        {"directory", ParameterType::group_name, "", "shard-directory",
+         "Shard directory that stores the map from chunks to shards"},
+        {"replication_factor", ParameterType::integer, "3", "1..100",
+         "Number of nodes per replica set; consecutive nodes of the group form one shard"},
+        {"copy.batch", ParameterType::size, "1MiB", "1B..1GiB",
+         "Size of each batch in which a migrating chunk is sent and written to the Raft log"},
+        {"copy.pause", ParameterType::duration, "0ns", "0ns..24h", "Delay between two batches of a chunk migration"}};
     list.insert(list.end(), Raft::parameters.begin(), Raft::parameters.end());
     return Parameters(std::move(list));
   }();
@@ -66,7 +69,7 @@ std::unique_ptr<Node> ReplicaShard::make(const ParameterValues& values) {
 ReplicaShard::ReplicaShard(const ParameterValues& values, OwnedStore* machine)
     : Raft(values, std::unique_ptr<StateMachine>(machine)),
       directory_name_(values.word("directory")),
-      replicas_(values.integer("replicas")),
+      replicas_(values.integer("replication_factor")),
       copy_rules_{
           .batch = values.size("copy.batch"), .pause = values.duration("copy.pause"), .patience = Duration::seconds(1)},
       store_(*machine),

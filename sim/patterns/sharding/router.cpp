@@ -27,9 +27,10 @@ bool is_divided(const Operation& operation) {
 }  // namespace
 
 const Parameters ShardRouter::parameters{
-    {"directory", ParameterType::group_name, "", "shard-directory", "who says which shard has what"},
+    {"directory", ParameterType::group_name, "", "shard-directory",
+     "Shard directory that stores the map from chunks to shards"},
     {"refresh", ParameterType::duration, "none", "1ms..8760h",
-     "how often it asks for a newer map; none: it learns from shards that send calls on, and asks when calls fail"},
+     "Interval between refreshes of the cached shard map; none: update the map only after redirects and failed calls"},
 };
 const std::vector<Field> ShardRouter::fields{kMapEpoch, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone,
                                              calls::kProbesFailed};
@@ -41,11 +42,10 @@ std::unique_ptr<Node> ShardRouter::make(const ParameterValues& values) { return 
 std::string ShardRouter::contradiction(const ParameterValues& values) {
   if (values.calls().size() != 1)
     return fmt::format(
-        "a shard-router stands before one group of shards, found {}: say which with calls: {{ GROUP: {{ "
-        "timeout: ... }} }}",
+        "a shard-router must call exactly one group of shards, found {}: use calls: {{ GROUP: {{ timeout: ... }} }}",
         values.calls().empty() ? "none" : fmt::format("{}", values.calls().size()));
   if (values.calls().front().policies.integer("times") != 1)
-    return "a shard-router makes one call for each request: leave out 'times'";
+    return "a shard-router forwards each request once: remove 'times'";
   return {};
 }
 

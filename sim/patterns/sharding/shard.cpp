@@ -20,35 +20,39 @@ constexpr Bytes kCellSize = 64;
 }  // namespace
 
 const Parameters Shard::parameters{
-    {"directory", ParameterType::group_name, "", "shard-directory", "who says which shard has what"},
+    {"directory", ParameterType::group_name, "", "shard-directory",
+     "Shard directory that stores the map from chunks to shards"},
     {"hand_over", ParameterType::choice, "mongodb", "mongodb|redis",
-     "how ranges change hands: copied while they are written, and then paused for a moment, or key by key as the hash "
-     "slots of a Redis Cluster, which acknowledges writes before they are safe"},
-    {"replicas", ParameterType::integer, "1", "1..100",
-     "with hand_over: redis, how many nodes make up a shard, in their order in the group: a master and its replicas"},
+     "Migration protocol. mongodb: copy a chunk while it is in use, then pause briefly to cut over; redis: move keys "
+     "in blocking steps, and use Redis Cluster's asynchronous replication and failover"},
+    {"replication_factor", ParameterType::integer, "1", "1..100",
+     "Number of nodes per shard: a master followed by its replicas; values above 1 require hand_over: redis"},
     {"node_timeout", ParameterType::duration, "15s", "10ms..1h",
-     "with hand_over: redis, after how long without an answer a node suspects another"},
-    {"workers", ParameterType::integer, "1", "1..1000000", "requests, and batches of copies, that it works on at once"},
-    {"service_time", ParameterType::distribution, "100us", "0ns..24h", "how long a worker works on a request"},
+     "Time without a response after which a Redis node suspects that another has failed (Redis's cluster-node-timeout: "
+     "15s)"},
+    {"workers", ParameterType::integer, "1", "1..1000000",
+     "Number of requests and migration batches that a shard processes concurrently"},
+    {"service_time", ParameterType::distribution, "100us", "0ns..24h", "Time for a worker to process one request"},
     {"queue.limit", ParameterType::integer, "none", "0..1000000",
-     "requests that may wait for a worker; one that comes when so many do is rejected; none: any number"},
-    {"answer_size", ParameterType::size, "128B", "1B..1GiB", "of an answer on the wire, headers included"},
-    {"copy.batch", ParameterType::size, "1MiB", "1B..1GiB", "of a range that moves, sent and taken in one piece"},
-    {"copy.pause", ParameterType::duration, "0ns", "0ns..24h", "between two batches"},
+     "Maximum requests waiting for a worker; further requests are rejected; none: no limit"},
+    {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},
+    {"copy.batch", ParameterType::size, "1MiB", "1B..1GiB", "Size of each batch in which a migrating chunk is sent"},
+    {"copy.pause", ParameterType::duration, "0ns", "0ns..24h", "Delay between two batches of a chunk migration"},
     {"copy.speed", ParameterType::bandwidth, "none", "1B/s..",
-     "how fast a worker reads a batch, or takes it in, and does nothing else meanwhile; none: in no time"},
+     "Rate at which a worker reads or applies a migration batch, serving no requests meanwhile; none: instantly"},
     {"delete_after", ParameterType::duration, "15min", "0ns..8760h",
-     "when a range that was handed over is deleted: until then old reads may go on. 15 min in MongoDB up to 8.1"},
+     "Delay before a shard deletes its orphaned copy of a migrated chunk (MongoDB's orphanCleanupDelaySecs)"},
     {"counts", ParameterType::choice, "owned", "owned|held",
-     "what a count adds up: the records that the shard owns, or all that lie on it, copies of what moves among them"},
+     "Records included in a count query. owned: only those that the shard owns; held: all that it stores, including "
+     "orphaned and incoming copies"},
     {"fetch_time", ParameterType::duration, "1us", "0ns..1s",
-     "for each record that has to be looked at, to know whose it is; what is held an index tells in no time"},
+     "Time per record to check ownership during a count query; applies when counts is set to owned"},
     {"memory", ParameterType::size, "none", "1B..",
-     "for data; what does not fit in is read from the disk; none: all fits"},
+     "Memory available for a shard's data; the excess is read from disk; none: unlimited"},
     {"disk_time", ParameterType::distribution, "5ms", "0ns..1min",
-     "what a request takes longer that finds its record on the disk alone"},
+     "Extra time for a request whose record must be read from disk"},
     {"compacts", ParameterType::boolean, "true", "",
-     "whether data that is deleted makes room in memory; false: it leaves holes between records that stay"},
+     "Whether deleting migrated data frees memory; false: fragmentation keeps the memory in use"},
 };
 std::unique_ptr<Node> Shard::make(const ParameterValues& values) {
   if (values.word("hand_over") == "redis") return std::make_unique<RedisShard>(values);
@@ -57,10 +61,10 @@ std::unique_ptr<Node> Shard::make(const ParameterValues& values) {
 
 std::string Shard::contradiction(const ParameterValues& values) {
   const bool is_redis = values.word("hand_over") == "redis";
-  if (!is_redis && values.integer("replicas") > 1)
-    return "replicas are for hand_over: redis; the kind replica-shard keeps copies by a log that they agree on";
+  if (!is_redis && values.integer("replication_factor") > 1)
+    return "replication_factor above 1 requires hand_over: redis; for Raft replication use kind: replica-shard";
   if (is_redis && values.integer("workers") != 1)
-    return "with hand_over: redis a shard does one thing at a time: leave out 'workers'";
+    return "a shard with hand_over: redis is single-threaded: remove 'workers'";
   return {};
 }
 

@@ -9,8 +9,9 @@ constexpr Name kRound{"balancer_round"};
 }  // namespace
 
 const Parameters ShardBalancer::parameters{
-    {"directory", ParameterType::group_name, "", "shard-directory", "who says which shard has what"},
-    {"every", ParameterType::duration, "10s", "1ms..24h", "between two rounds"},
+    {"directory", ParameterType::group_name, "", "shard-directory",
+     "Shard directory that stores the map from chunks to shards"},
+    {"every", ParameterType::duration, "10s", "1ms..24h", "Interval between balancing rounds"},
 };
 
 void ShardBalancer::on_start(Context& ctx) {

@@ -38,7 +38,8 @@ FaultUndo strike_give_up_shard(FaultEffects& effects, const FaultHit& hit, const
   return order_each(effects, hit, sharding::kGiveUpShard);
 }
 
-const Parameters range_options{{"key", ParameterType::integer, "", "1..1000000000000", "that lies in the range"}};
+const Parameters range_options{{"key", ParameterType::integer, "", "1..1000000000000",
+                                "Key that identifies the chunk to move, or the point at which to split"}};
 
 FaultUndo strike_move_range(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
   return order_each(effects, hit, sharding::kMoveRange, options.integer("key"));
@@ -50,7 +51,7 @@ FaultUndo strike_split_range(FaultEffects& effects, const FaultHit& hit, const P
 
 std::string objection_to_shard_order(const FaultEffects& effects, const FaultHit& hit) {
   if (hit.nodes.empty() || hearer_beside(effects, hit.nodes.front()) != kNoNode) return {};
-  return fmt::format("nobody of the group of {} is there to hear the order",
+  return fmt::format("no node in the group of {} is running to receive the admin command",
                      effects.world().node_name(hit.nodes.front()));
 }
 

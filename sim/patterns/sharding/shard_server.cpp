@@ -28,7 +28,7 @@ constexpr std::size_t kLogMax = 4096;  // entries; then the log is folded into a
 ShardServer::ShardServer(const ParameterValues& values)
     : data_(std::make_unique<KeyValueStore>(kRowSize)),
       directory_name_(values.word("directory")),
-      replicas_(values.integer("replicas")),
+      replicas_(values.integer("replication_factor")),
       workers_(values.integer("workers")),
       service_time_(values.distribution("service_time")),
       queue_max_(values.has("queue.limit") ? values.integer("queue.limit") : -1),

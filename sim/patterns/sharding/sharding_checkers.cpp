@@ -45,7 +45,7 @@ std::vector<std::unique_ptr<Checker>> shard_checkers(const CheckedGroup& group) 
 }
 
 std::vector<std::unique_ptr<Checker>> replica_shard_checkers(const CheckedGroup& group) {
-  const std::int64_t replicas = group.values->integer("replicas");
+  const std::int64_t replicas = group.values->integer("replication_factor");
   std::vector<std::unique_ptr<Checker>> checkers;
   checkers.push_back(std::make_unique<BytesReconcile>(group.nodes));
   checkers.push_back(std::make_unique<RedirectsBounded>(group.clients, group.nodes.size()));
@@ -69,7 +69,7 @@ std::vector<std::unique_ptr<Checker>> directory_checkers(const CheckedGroup& gro
   if (!group.values->has("range_max")) checkers.push_back(std::make_unique<NeedlessMoves>(group.nodes));
   if (group.values->has("load_max"))
     checkers.push_back(
-        std::make_unique<LoadBound>(group.nodes, group.values->number("load_max"), group.values->integer("pieces")));
+        std::make_unique<LoadBound>(group.nodes, group.values->number("load_max"), group.values->integer("chunks")));
   return checkers;
 }
 
@@ -92,8 +92,8 @@ void OneOwner::on_batch(const RecordBatch& batch) {
     }
     // A node of a replica set may come late to what its set had in the log while the key was its own.
     if (replicas_ > 1 && record.c <= latest) continue;
-    violate(record, fmt::format("{} writes version {} of key {}, but {} has it by epoch {}", shards_.name(record.node),
-                                record.c, record.a, shards_.name(entry.owner), entry.epoch));
+    violate(record, fmt::format("{} writes version {} of key {}, but {} owns the key since epoch {}",
+                                shards_.name(record.node), record.c, record.a, shards_.name(entry.owner), entry.epoch));
   }
 }
 
@@ -123,8 +123,9 @@ void NothingLost::on_batch(const RecordBatch& batch) {
       open.erase(found);
       if (expected > 0) exercise();
       if (record.b < expected || (!is_read && record.b == expected))
-        violate(record, fmt::format("{} {} version {} of key {}, but version {} was acknowledged before it asked",
-                                    clients_.name(*client), is_read ? "reads" : "writes", record.b, key, expected));
+        violate(record,
+                fmt::format("{} {} version {} of key {}, but version {} was acknowledged before the request began",
+                            clients_.name(*client), is_read ? "reads" : "writes", record.b, key, expected));
       std::int64_t* latest = acknowledged_.find(static_cast<std::uint64_t>(key));
       if (latest == nullptr)
         acknowledged_.set(static_cast<std::uint64_t>(key), record.b);
@@ -147,9 +148,9 @@ void OnceOverMoves::on_batch(const RecordBatch& batch) {
       exercise();
       const auto key = static_cast<std::uint64_t>(record.b);
       if (const NodeId* by = done_.find(key))
-        violate(record, fmt::format("{} carries out operation {} of {}, which {} has carried out before",
-                                    shards_.name(record.node), record.a,
-                                    shards_.name(NodeId{static_cast<std::uint32_t>(record.c)}), shards_.name(*by)));
+        violate(record,
+                fmt::format("{} applies operation {} of {}, which {} has already applied", shards_.name(record.node),
+                            record.a, shards_.name(NodeId{static_cast<std::uint32_t>(record.c)}), shards_.name(*by)));
       done_.set(key, record.node);
       unsynced_[record.node].push_back({record.time, record.b});
     }
@@ -164,7 +165,7 @@ void BytesReconcile::on_batch(const RecordBatch& batch) {
     exercise();
     const auto sent = sent_.find({record.peer, {record.b, record.c}});
     if (sent == sent_.end() || sent->second != record.a)
-      violate(record, fmt::format("{} takes in {} bytes of {}, which has sent {}", shards_.name(record.node), record.a,
+      violate(record, fmt::format("{} applies {} bytes from {}, which sent {}", shards_.name(record.node), record.a,
                                   shards_.name(record.peer), sent == sent_.end() ? 0 : sent->second));
     if (sent != sent_.end()) sent_.erase(sent);
   }
@@ -182,11 +183,11 @@ void NeedlessMoves::on_batch(const RecordBatch& batch) {
       exercise();
       const std::int64_t change = change_of(record);
       if (map_.owner(record.a) == record.peer)
-        violate(record, fmt::format("positions {} to {} move to {}, where they are", record.a, record.b,
+        violate(record, fmt::format("range {}..{} migrates to {}, which already owns it", record.a, record.b,
                                     directories_.name(record.peer)));
       else if (std::exchange(moved_.try_emplace(record.a, -1).first->second, change) == change)
-        violate(record,
-                fmt::format("positions {} to {} move a second time, though no shard came or went", record.a, record.b));
+        violate(record, fmt::format("range {}..{} migrates a second time, although no shard was added or removed",
+                                    record.a, record.b));
     }
     map_.learn({{record.a, record.b}, record.peer, kNoNode, record.c});
   }
@@ -222,7 +223,7 @@ void LoadBound::judge(const Record& record) {
   const double mean = static_cast<double>(pieces_) / static_cast<double>(held.size());
   for (const auto& [shard, count] : held)
     if (static_cast<double>(count) > std::ceil(load_max_ * mean))
-      violate(record, fmt::format("{} has {} pieces; with {} shards {} are allowed", directories_.name(shard), count,
+      violate(record, fmt::format("{} owns {} chunks; with {} shards the limit is {}", directories_.name(shard), count,
                                   held.size(), std::ceil(load_max_ * mean)));
 }
 
@@ -244,8 +245,8 @@ void RedirectsBounded::on_batch(const RecordBatch& batch) {
     if (const Attempt* known = latest_.find(key)) attempt = *known;
     if (attempt.number != record.b) attempt = {record.b, 0};
     if (++attempt.redirects > redirects_max_)
-      violate(record, fmt::format("attempt {} at operation {} is sent on for the {}th time", record.b, record.a,
-                                  attempt.redirects));
+      violate(record,
+              fmt::format("attempt {} of operation {} is redirected {} times", record.b, record.a, attempt.redirects));
     latest_.set(key, attempt);
   }
 }

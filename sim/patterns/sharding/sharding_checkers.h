@@ -30,9 +30,9 @@ class OneOwner final : public Checker {
       : shards_(std::move(shards)), directories_(std::move(directories)), replicas_(replicas) {}
   std::string name() const override { return "one-owner"; }
   std::string claim() const override {
-    return "each key has one owner in each epoch, and nobody else writes it once the directory has given it away";
+    return "Only the shard that owns a key in the directory's current shard map writes that key";
   }
-  std::string counts() const override { return "every write that a shard carries out"; }
+  std::string counts() const override { return "writes applied by shards"; }
   void on_start(const RunInfo& info) override {
     shards_.on_start(info);
     directories_.on_start(info);
@@ -55,9 +55,9 @@ class NothingLost final : public Checker {
   explicit NothingLost(std::vector<NodeId> clients, KeyShare keys = {});
   std::string name() const override { return "nothing-lost"; }
   std::string claim() const override {
-    return "no acknowledged write is lost: later operations see its version of the key, or a later one";
+    return "No acknowledged write is lost: later operations on the key see that version or a newer one";
   }
-  std::string counts() const override { return "every answer about a key that was written and acknowledged before"; }
+  std::string counts() const override { return "responses for keys with an earlier acknowledged write"; }
   void on_start(const RunInfo& info) override { clients_.on_start(info); }
   bool reads_traffic() const override { return false; }
   void on_batch(const RecordBatch& batch) override;
@@ -79,9 +79,9 @@ class OnceOverMoves final : public Checker {
   explicit OnceOverMoves(std::vector<NodeId> shards) : shards_(std::move(shards)) {}
   std::string name() const override { return "once-over-moves"; }
   std::string claim() const override {
-    return "no write is carried out twice, also where its key changes hands between two attempts";
+    return "No write is applied twice, even if its key migrates to another shard between two attempts";
   }
-  std::string counts() const override { return "every write that a shard carries out"; }
+  std::string counts() const override { return "writes applied by shards"; }
   void on_start(const RunInfo& info) override { shards_.on_start(info); }
   bool reads_traffic() const override { return false; }
   void on_batch(const RecordBatch& batch) override;
@@ -101,8 +101,11 @@ class BytesReconcile final : public Checker {
  public:
   explicit BytesReconcile(std::vector<NodeId> shards) : shards_(std::move(shards)) {}
   std::string name() const override { return "bytes-reconcile"; }
-  std::string claim() const override { return "of every copy as many bytes arrive as left, and none twice"; }
-  std::string counts() const override { return "every batch that a shard takes in"; }
+  std::string claim() const override {
+    return "Every migration batch that a shard applies has the size that was sent, and is applied at most once per "
+           "send";
+  }
+  std::string counts() const override { return "migration batches applied"; }
   void on_start(const RunInfo& info) override { shards_.on_start(info); }
   bool reads_traffic() const override { return false; }
   void on_batch(const RecordBatch& batch) override;
@@ -119,9 +122,10 @@ class NeedlessMoves final : public Checker {
   explicit NeedlessMoves(std::vector<NodeId> directories) : directories_(std::move(directories)) {}
   std::string name() const override { return "no-needless-move"; }
   std::string claim() const override {
-    return "only what is to have another shard moves, and it moves once for each change of the shards";
+    return "A chunk never migrates to its current owner, and migrates at most once each time a shard is added or "
+           "removed";
   }
-  std::string counts() const override { return "every range that is given to another shard"; }
+  std::string counts() const override { return "changes of chunk ownership"; }
   void on_start(const RunInfo& info) override { directories_.on_start(info); }
   bool reads_traffic() const override { return false; }
   void on_batch(const RecordBatch& batch) override;
@@ -147,8 +151,8 @@ class LoadBound final : public Checker {
   LoadBound(std::vector<NodeId> directories, double load_max, std::int64_t pieces)
       : directories_(std::move(directories)), load_max_(load_max), pieces_(pieces) {}
   std::string name() const override { return "load-bound"; }
-  std::string claim() const override { return "no shard has more pieces than load_max times the mean, rounded up"; }
-  std::string counts() const override { return "every time that all pieces lie where they should"; }
+  std::string claim() const override { return "No shard owns more chunks than load_max times the mean, rounded up"; }
+  std::string counts() const override { return "placements checked before and after resharding"; }
   void on_start(const RunInfo& info) override { directories_.on_start(info); }
   bool reads_traffic() const override { return false; }
   void on_batch(const RecordBatch& batch) override;
@@ -168,8 +172,10 @@ class RedirectsBounded final : public Checker {
   RedirectsBounded(std::vector<NodeId> callers, std::size_t shards)
       : callers_(std::move(callers)), redirects_max_(static_cast<std::int64_t>(shards)) {}
   std::string name() const override { return "redirects-bounded"; }
-  std::string claim() const override { return "no attempt is sent on more often than there are shards"; }
-  std::string counts() const override { return "every request that is sent on"; }
+  std::string claim() const override {
+    return "No request attempt is redirected more times than there are shard nodes";
+  }
+  std::string counts() const override { return "redirects"; }
   void on_start(const RunInfo& info) override { callers_.on_start(info); }
   bool reads_traffic() const override { return false; }
   void on_batch(const RecordBatch& batch) override;

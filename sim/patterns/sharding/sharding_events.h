@@ -19,30 +19,28 @@ inline constexpr Field kMoving{"hand_over", ValueType::name, kMovingWords, Shown
 
 // The directory, beside the events of services/data/shard_map.h: peer: a shard, c: the epoch from which it holds.
 inline constexpr DomainEvent kMoveCancelled{"move_cancelled", Tone::plain, Weight::detail,
-                                            "leaves positions {a} to {b} where they are: {peer} is not to have them"};
+                                            "cancels the migration of range {a}..{b} to {peer}"};
 // peer: the balancer that asked for it.
-inline constexpr DomainEvent kMoveRefused{"move_refused", Tone::undecided, Weight::detail,
-                                          "leaves positions {a} to {b} where they are, whatever {peer} says: one of "
-                                          "the two shards moves data already, or the "
-                                          "map has changed since"};
+inline constexpr DomainEvent kMoveRefused{
+    "move_refused", Tone::undecided, Weight::detail,
+    "rejects {peer}'s request to migrate range {a}..{b}: shards busy or map outdated"};
 // peer: the owner, c: where the second half begins.
 inline constexpr DomainEvent kRangeSplit{"range_split", Tone::plain, Weight::detail,
-                                         "splits positions {a} to {b} of {peer} at {c}"};
+                                         "splits {peer}'s range {a}..{b} at {c}"};
 inline constexpr DomainEvent kSplitRefused{"split_refused", Tone::undecided, Weight::detail,
-                                           "cannot split positions {a} to {b} of {peer}"};
+                                           "cannot split {peer}'s range {a}..{b}"};
 // a: pieces that are to move, b: of how many, c: the share in percent.
 inline constexpr DomainEvent kReshardingBegan{"resharding_began", Tone::undecided, Weight::story,
-                                              "begins to move {a} of {b} pieces of the data: {c}%"};
+                                              "starts resharding: {a} of {b} chunks ({c}%) must migrate"};
 inline constexpr DomainEvent kReshardingEnded{"resharding_ended", Tone::serving, Weight::story,
-                                              "has moved {a} piece{s}: every shard has what it is to have"};
-inline constexpr DomainEvent kShardAdded{"shard_added", Tone::serving, Weight::story, "takes {peer} in"};
-inline constexpr DomainEvent kShardDrained{"shard_drained", Tone::undecided, Weight::story, "begins to empty {peer}"};
+                                              "finishes resharding after migrating {a} chunk{s}"};
+inline constexpr DomainEvent kShardAdded{"shard_added", Tone::serving, Weight::story, "adds {peer} to the cluster"};
+inline constexpr DomainEvent kShardDrained{"shard_drained", Tone::undecided, Weight::story, "starts draining {peer}"};
 inline constexpr DomainEvent kShardRemoved{"shard_removed", Tone::down, Weight::story,
-                                           "lets {peer} go: nothing is left on it"};
+                                           "removes the drained {peer} from the cluster"};
 // c: the epoch by which others have all its pieces.
-inline constexpr DomainEvent kShardGivenUp{
-    "shard_given_up", Tone::failing, Weight::story,
-    "gives {peer} up: {a} piece{s} of the data are lost, and begin anew elsewhere"};
+inline constexpr DomainEvent kShardGivenUp{"shard_given_up", Tone::failing, Weight::story,
+                                           "abandons {peer} and reassigns its {a} chunk{s} without the data"};
 // Why an operator's order is not carried out; c of the event.
 enum class Refused : std::int64_t {
   only_the_last_can_go,
@@ -57,64 +55,62 @@ enum class Refused : std::int64_t {
 };
 inline constexpr DomainEvent kOrderRefused{
     "shard_order_refused", Tone::failing, Weight::story,
-    "does not do that with {peer}: {c|this placement numbers its shards, and only the last one can go|it has its part "
-    "of the data already|it has no part of the data: add-shard gives it one|nobody else would have the data|it has the "
-    "key already, or is about to|one of the two shards moves data already|this placement computes where each key lies; "
-    "ranges and slots can be moved|ranges are cut where the directory has a range_max|a range begins there already, or "
-    "it is on its way}"};
+    "rejects the admin command for {peer}: {c|this placement can remove only the last shard|the shard is already a "
+    "member|the shard is not a member; use add-shard first|the last remaining shard cannot be removed|the shard "
+    "already owns the key or is receiving it|the source or target is busy with another migration|manual moves require "
+    "placement ranges or slots|splitting requires range_max and shards with hand_over: mongodb|a range already starts "
+    "at that key, or the range is migrating}"};
 
 // A shard: c is the epoch, of `released` the time for which the range was paused.
 inline constexpr DomainEvent kTookOver{"range_taken_over", Tone::in_charge, Weight::detail,
-                                       "serves positions {a} to {b}, epoch {c}"};
+                                       "starts serving range {a}..{b}, epoch {c}"};
 inline constexpr DomainEvent kHandedOver{"range_handed_over", Tone::plain, Weight::detail,
-                                         "has handed positions {a} to {b} over to {peer}"};
+                                         "transfers ownership of range {a}..{b} to {peer}"};
 inline constexpr DomainEvent kPaused{"range_paused", Tone::paused, Weight::detail,
-                                     "holds requests for positions {a} to {b} back: {peer} takes over"};
+                                     "pauses requests for range {a}..{b} during the cutover to {peer}"};
 // A write is done: a: the key, b: its position, c: the version that it has made.
 inline constexpr DomainEvent kStored{"stored", Tone::plain, Weight::detail, "writes version {c} of key {a}"};
 // Half of a shard's requests and more are for one key. a: its position, b: the key, c: the share in percent.
 inline constexpr DomainEvent kKeyHot{"key_hot", Tone::failing, Weight::story,
-                                     "has {c}% of its requests for key {b} alone: no split can part them"};
+                                     "has a hot key: {c}% of its requests are for key {b}"};
 inline constexpr DomainEvent kKeyCooled{"key_cooled", Tone::plain, Weight::detail,
-                                        "has requests for other keys than {b} again"};
+                                        "no longer sees key {b} as a hot key"};
 // a: bytes, b: the copy, c: the batch.
-inline constexpr DomainEvent kBatchSent{"batch_sent", Tone::plain, Weight::detail, "sends {peer} {a} bytes of a copy"};
+inline constexpr DomainEvent kBatchSent{"batch_sent", Tone::plain, Weight::detail,
+                                        "sends a migration batch of {a} bytes to {peer}"};
 inline constexpr DomainEvent kBatchReceived{"batch_received", Tone::plain, Weight::detail,
-                                            "has taken {a} bytes of {peer}'s copy in"};
+                                            "applies a migration batch of {a} bytes from {peer}"};
 // a: the client's operation, b: the position, c: the client. peer: who has it, as far as the shard knows.
 inline constexpr DomainEvent kMisrouted{"misrouted", Tone::undecided, Weight::detail,
-                                        "sends operation {a} on to {peer}, who has position {b}"};
+                                        "redirects operation {a} to {peer}, the owner of key position {b}"};
 
 // A router has asked all shards how many records they have. a: the client's operation, b: the sum.
-inline constexpr DomainEvent kCounted{"counted", Tone::plain, Weight::detail, "has counted {b} record{s}"};
+inline constexpr DomainEvent kCounted{"counted", Tone::plain, Weight::detail, "counts {b} record{s} across all shards"};
 
 // A node of a Redis Cluster. a: the size in MB of a key that is much larger than the others.
 inline constexpr DomainEvent kLargeKeyMoves{"large_key_moves", Tone::slow, Weight::story,
-                                            "sends {peer} a key of {a} MB in one piece, and answers nobody meanwhile"};
+                                            "blocks while migrating a key of {a} MB to {peer}"};
 // a: how long it did nothing else, in nanoseconds.
 inline constexpr DomainEvent kStalled{"keys_migrated", Tone::slow, Weight::detail,
-                                      "has sent keys to {peer}, and answered nobody meanwhile"};
+                                      "finishes a blocking migration of keys to {peer}"};
 inline constexpr DomainEvent kFailureAgreed{"failure_agreed", Tone::failing, Weight::detail,
-                                            "takes {peer} for failed: most masters do"};
+                                            "marks {peer} as failed: a majority of masters agree"};
 inline constexpr DomainEvent kPromotionAsked{"promotion_asked", Tone::undecided, Weight::story,
-                                             "asks the masters to let it take the place of {peer}, epoch {a}"};
+                                             "requests votes to replace {peer} as master, epoch {a}"};
 // b: the offset up to which it has that master's stream.
 inline constexpr DomainEvent kPromoted{"promoted", Tone::in_charge, Weight::story,
-                                       "takes the place of {peer}, epoch {a}"};
+                                       "is promoted to master in place of {peer}, epoch {a}"};
 inline constexpr DomainEvent kWriteStreamed{"write_streamed", Tone::plain, Weight::detail,
-                                            "passes a write on to its replicas, at offset {a}"};
+                                            "streams a write to its replicas at offset {a}"};
 inline constexpr DomainEvent kSlotsClaimed{"slots_claimed", Tone::undecided, Weight::story,
-                                           "claims {a} slot{s} that nobody serves: their keys may be lost"};
-inline constexpr DomainEvent kWritesLost{
-    "writes_lost", Tone::failing, Weight::story,
-    "follows {peer}, which has taken its place, and gives up {a} write{s} that it had acknowledged"};
-inline constexpr DomainEvent kCameBack{
-    "came_back_from_disk", Tone::undecided, Weight::story,
-    "has what was on its disk: what it acknowledged in the last second before may be lost"};
+                                           "claims {a} unserved slot{s}, whose keys may be lost"};
+inline constexpr DomainEvent kWritesLost{"writes_lost", Tone::failing, Weight::story,
+                                         "becomes a replica of {peer} and discards {a} acknowledged write{s}"};
+inline constexpr DomainEvent kCameBack{"came_back_from_disk", Tone::undecided, Weight::story,
+                                       "recovers from disk; the last second of acknowledged writes may be lost"};
 inline constexpr DomainEvent kClusterDown{
     "cluster_down", Tone::failing, Weight::story,
-    "refuses all requests: a part of the data has nobody, or it cannot reach most "
-    "of the masters"};
+    "rejects all requests: a slot has no master, or most masters are unreachable"};
 inline constexpr DomainEvent kClusterUp{"cluster_up", Tone::serving, Weight::story, "serves requests again"};
 
 // Orders, beside those of services/data/shard_map.h; peer: the shard that they are about, value: the key whose range is to

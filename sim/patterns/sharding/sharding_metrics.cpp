@@ -19,35 +19,31 @@ namespace {
 constexpr Metric kOfShards[] = {
     {.name = "misrouted",
      .unit = MetricUnit::count,
-     .help = "requests that came to a shard that does not have their key, and were sent on",
+     .help = "Requests that were redirected because they reached a shard that does not own their key",
      .counts = kMisrouted,
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "range_pause",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "for how long a range that changed hands answered nobody: from the pause at its old owner until that one "
-             "heard that the other has it; one sample for each range",
+     .help = "Cutover pause of each migrated chunk: from the old owner blocking requests until it learns that "
+             "ownership has changed",
      .samples = {kHandedOver, &Record::c},
      .summary = "p50 max"},
     {.name = "copied_bytes",
      .unit = MetricUnit::bytes,
-     .help = "sent to other shards in copies of ranges; what was sent twice counts twice",
+     .help = "Bytes sent to other shards in chunk migrations, including retransmissions",
      .summary = "figure"},
     {.name = "stall",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "with hand_over: redis, for how long a node answered nobody while it sent keys to another",
+     .help = "Time for which a Redis node is blocked by one step of a key migration",
      .samples = {kStalled, &Record::a},
      .summary = "max"},
-    {.name = "promotions",
-     .unit = MetricUnit::count,
-     .help = "with hand_over: redis, replicas that took their master's place",
-     .counts = kPromoted},
+    {.name = "promotions", .unit = MetricUnit::count, .help = "Redis replicas promoted to master", .counts = kPromoted},
     {.name = "writes_lost",
      .unit = MetricUnit::count,
-     .help = "with hand_over: redis, writes that a master has acknowledged, and that the replica which takes its place "
-             "lacks"},
+     .help = "Writes that a Redis master acknowledged but that the replica promoted in its place never received"},
 };
 
 class ShardingMeasure final : public EventMeasure {
@@ -93,7 +89,7 @@ constexpr Metric kOfRouters[] = {
     {.name = "counted",
      .unit = MetricUnit::count,
      .form = MetricForm::histogram,
-     .help = "how many records the shards had together, for each count of all",
+     .help = "Total number of records returned by each count query across all shards",
      .samples = {kCounted, &Record::b},
      .summary = "max"},
 };
@@ -101,22 +97,21 @@ constexpr Metric kOfRouters[] = {
 constexpr Metric kOfDirectories[] = {
     {.name = "ranges_moved",
      .unit = MetricUnit::count,
-     .help = "ranges that the directory ordered to move to another shard",
+     .help = "Chunk migrations started by the directory",
      .counts = kMoveOrdered,
      .summary = "figure"},
     {.name = "moves_refused",
      .unit = MetricUnit::count,
-     .help = "moves that a balancer asked for, and that the directory did not order",
+     .help = "Chunk migrations that a balancer requested and the directory rejected",
      .counts = kMoveRefused},
     {.name = "moved_share",
      .unit = MetricUnit::percent,
-     .help =
-         "of the pieces of the key space, how many had to move when shards came or went; the mean of all such changes",
+     .help = "Percentage of chunks that must migrate when a shard is added or removed, averaged over all such changes",
      .summary = "figure"},
     {.name = "share_spread",
      .unit = MetricUnit::ratio,
-     .help = "the largest share of the key space that a shard has, whatever lies in it, by the mean of those that have "
-             "any; at the end of the window",
+     .help = "Imbalance at the end of the measured period: the largest shard's portion of the key space divided by the "
+             "mean; 1 is perfectly even",
      .summary = "figure"},
 };
 
@@ -160,11 +155,12 @@ bool is_kind(const NodeKind& kind, std::string_view name) { return kind.name == 
 }  // namespace
 
 constinit const MetricFamily sharding_metrics{
-    "ranges of the data", [](const NodeKind& kind) { return is_kind(kind, "shard") || is_kind(kind, "replica-shard"); },
-    kOfShards, make_measure<ShardingMeasure>};
+    "chunks of sharded data",
+    [](const NodeKind& kind) { return is_kind(kind, "shard") || is_kind(kind, "replica-shard"); }, kOfShards,
+    make_measure<ShardingMeasure>};
 constinit const MetricFamily router_metrics{
-    "counts of all records", [](const NodeKind& kind) { return is_kind(kind, "shard-router"); }, kOfRouters};
-constinit const MetricFamily move_metrics{"shards to place the data on",
+    "cross-shard count queries", [](const NodeKind& kind) { return is_kind(kind, "shard-router"); }, kOfRouters};
+constinit const MetricFamily move_metrics{"shard map",
                                           [](const NodeKind& kind) { return is_kind(kind, "shard-directory"); },
                                           kOfDirectories, make_measure<MovedMeasure>};
 

@@ -27,7 +27,7 @@ system:
     kind: broker
     count: 3
     partitions: 4
-    copies: 3
+    replication_factor: 3
     heartbeat: 100ms
     session: 500ms
     initial_delay: 100ms
@@ -36,7 +36,7 @@ system:
     kind: consumer
     count: 3
     subscribes_to: broker
-    from: earliest
+    start_from: earliest
     commit: COMMIT
     service_time: 10ms
     poll_max: 20
@@ -68,7 +68,7 @@ system:
     workers: 2
     max_outstanding: 5
     ack_deadline: 200ms
-    extends: 0ms
+    max_lease: 0ms
 faults:
   - { at: 3s, crash: packer-2, for: 2s }
   - { at: 6s, crash: orders, for: 500ms }
@@ -86,7 +86,7 @@ system:
     kind: consumer
     count: 3
     subscribes_to: orders
-    from: earliest
+    start_from: earliest
     isolation: read-committed
     publishes_to: invoices
     commit: with-results
@@ -97,7 +97,7 @@ system:
     transaction_timeout: 1500ms
     request_timeout: 500ms
   invoices: { kind: broker, partitions: 3, initial_delay: 100ms }
-  post: { kind: consumer, subscribes_to: invoices, from: earliest, isolation: read-committed }
+  post: { kind: consumer, subscribes_to: invoices, start_from: earliest, isolation: read-committed }
 faults:
   - { at: 3s, crash: biller-2, for: 4s }
   - { at: 5s, pause: biller-1, for: 3s }
@@ -115,17 +115,17 @@ system:
     kind: consumer
     count: 2
     subscribes_to: orders
-    from: FROM
+    start_from: FROM
     service_time: 5ms
     poll_max: 20
     session: 1s
     heartbeat: 200ms
-    poison: 2%
+    poison_rate: 2%
     max_attempts: 3
     retry_backoff: 5ms..10ms
     dead_letters_to: unreadable
   unreadable: { kind: broker, initial_delay: 100ms }
-  clerk: { kind: consumer, subscribes_to: unreadable, from: earliest }
+  clerk: { kind: consumer, subscribes_to: unreadable, start_from: earliest }
 faults:
   - { every: 7s, crash: biller-1, for: 1500ms }
   - { at: 12s, crash: biller, for: 6s }
@@ -167,7 +167,7 @@ system:
     service_time: exponential mean=15ms
     workers: 3
     ack_deadline: 200ms
-    extends: 0ms
+    max_lease: 0ms
 faults:
   - { at: 3s, crash: packer-2, for: 2s }
   - { at: 6s, crash: orders, for: 500ms }

@@ -21,7 +21,7 @@ struct Directory {
                      std::string_view pieces = "4")
       : run(std::vector<std::string>(shards + 1, "node")),
         values(ShardDirectory::parameters,
-               {{"shards", "shard"}, {"members", members}, {"pieces", pieces}, {"placement", placement}}),
+               {{"shards", "shard"}, {"members", members}, {"chunks", pieces}, {"placement", placement}}),
         node(run, NodeId{shards}, [this] { return std::make_unique<ShardDirectory>(values); }) {
     for (std::uint32_t shard = 0; shard < shards; ++shard) node.ctx.groups["shard"].push_back(NodeId{shard});
     node.start();

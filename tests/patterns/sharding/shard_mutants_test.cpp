@@ -43,7 +43,7 @@ system:
     directory: directory
     calls: { shard: { deadline: 2s, timeout: 100ms, retry: { max_attempts: 30, backoff: 5ms..50ms, jitter: full } } }
   shard: { kind: SHARD, directory: directory, copy: { batch: 8KiB } }
-  directory: { kind: shard-directory, shards: shard, members: 3, placement: slots, pieces: 16, items: 1000, value_size: 1KiB }
+  directory: { kind: shard-directory, shards: shard, members: 3, placement: slots, chunks: 16, items: 1000, value_size: 1KiB }
 faults:
   - { at: 500ms, add-shard: LAST }
   - { at: 2s, remove-shard: shard-1 }
@@ -61,7 +61,7 @@ std::string under_load(std::string_view faults = {}, std::string_view shard = "s
 constexpr std::string_view kNemesis =
     "nemesis: { profile: hostile, during: 300ms..3500ms, of: shard and router and directory, rate: 300/min, lasts: "
     "20ms..300ms }\n";
-constexpr std::string_view kReplicas = "replica-shard, count: 12, replicas: 3";
+constexpr std::string_view kReplicas = "replica-shard, count: 12, replication_factor: 3";
 
 }  // namespace
 

@@ -26,10 +26,10 @@ constexpr Duration kBetweenDrops = Duration::seconds(1);
 
 const Parameters HandoutTopic::parameters{
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min",
-     "how long it takes until a message is kept"},
+     "Time to sync a published message to disk before the topic acknowledges it"},
     {"memory", ParameterType::integer, "0", "0..1000000000",
-     "messages that may wait; with more it stops reading from connections on which somebody publishes; 0: no limit "
-     "(RabbitMQ's memory alarm, vm_memory_high_watermark)"},
+     "Backlog, in messages, above which the topic raises a memory alarm and blocks publishing connections; 0: no limit "
+     "(RabbitMQ: vm_memory_high_watermark)"},
 };
 const std::vector<Field> HandoutTopic::fields{kBacklog};
 const std::vector<DomainEvent> HandoutTopic::events{

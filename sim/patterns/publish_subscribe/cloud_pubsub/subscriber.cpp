@@ -26,58 +26,56 @@ constexpr Duration kStreamRenewal = Duration::seconds(5);
 
 const Parameters Subscriber::parameters{
     {"subscribes_to", ParameterType::group_name, "", "topic",
-     "the topic (RabbitMQ: an exchange of the type fanout; SQS: a topic of SNS)"},
+     "Topic to receive messages from (RabbitMQ: a fanout exchange; AWS: an SNS topic)"},
     {"subscription", ParameterType::choice, "shared", "shared|own",
-     "whether its instances share the messages, or each has all of them (RabbitMQ and SQS: one queue, or one for "
-     "each)"},
+     "How instances subscribe. shared: they compete for the messages of one subscription; own: each has its own "
+     "subscription and receives every message"},
     {"delivery", ParameterType::choice, "pull", "pull|push",
-     "whether it asks for messages, or the topic calls it with each (RabbitMQ: basic.consume, no calls; SQS: "
-     "ReceiveMessage, calls by SNS)"},
-    {"service_time", ParameterType::distribution, "1ms", "0ms..24h", "work on one message"},
-    {"workers", ParameterType::integer, "1", "1..100000", "messages that it works on at once"},
+     "Delivery mode. pull: the subscriber limits deliveries with max_outstanding; push: the topic sets the pace, "
+     "sending more after successes and fewer after failures"},
+    {"service_time", ParameterType::distribution, "1ms", "0ms..24h", "Time to process one message"},
+    {"workers", ParameterType::integer, "1", "1..100000",
+     "Number of messages that each instance processes concurrently"},
     {"max_outstanding", ParameterType::integer, "1000", "1..1000000000",
-     "messages that it has and has not answered for, at most: flow control, of pull alone (Cloud Pub/Sub's libraries: "
-     "1000; RabbitMQ: prefetch count; SQS: MaxNumberOfMessages of each request)"},
+     "Flow control for pull delivery: maximum unacknowledged messages per instance (Cloud Pub/Sub client libraries: "
+     "1000; RabbitMQ: prefetch count)"},
     {"ack_deadline", ParameterType::duration, "10s", "1ms..10min",
-     "after which a message without an answer is handed out again (Cloud Pub/Sub: 10s..600s; RabbitMQ: "
-     "consumer_timeout, "
-     "30min; SQS: visibility timeout, 30s)"},
-    {"extends", ParameterType::duration, "60min", "0ms..24h",
-     "how long it asks for more time for a message that it holds; 0ms: never (Cloud Pub/Sub's libraries: 60min; "
-     "RabbitMQ: "
-     "no such thing; SQS: ChangeMessageVisibility)"},
+     "Time after which the topic redelivers an unacknowledged message (Cloud Pub/Sub: 10s..600s; RabbitMQ: "
+     "consumer_timeout, 30min; SQS: visibility timeout, 30s)"},
+    {"max_lease", ParameterType::duration, "60min", "0ms..24h",
+     "Total time for which a pull subscriber keeps extending a message's acknowledgement deadline; 0ms: no extensions "
+     "(Cloud Pub/Sub client libraries: 60min; SQS: ChangeMessageVisibility)"},
     {"extension", ParameterType::choice, "deadline", "deadline|learned",
-     "for how much it asks at a time: the deadline once more, or as long as 99 of 100 of its past messages took (Cloud "
-     "Pub/Sub's libraries: learned)"},
+     "Length of each acknowledgement deadline extension. deadline: ack_deadline; learned: the 99th percentile of past "
+     "times to acknowledge, as in the Cloud Pub/Sub client libraries"},
     {"extension_max", ParameterType::duration, "10min", "1ms..1h",
-     "for how much at a time at most, where that is learned"},
+     "Maximum length of one deadline extension when extension is set to learned"},
     {"exactly_once", ParameterType::boolean, "false", "",
-     "of pull alone: whether an acknowledgement is confirmed when it is kept, after which the message never comes "
-     "again "
-     "(RabbitMQ: no such thing; SQS: FIFO queues)"},
+     "Whether the topic persists and confirms each acknowledgement, so that a confirmed message is never redelivered; "
+     "requires pull delivery (Cloud Pub/Sub: exactly-once delivery)"},
     {"retry_backoff", ParameterType::duration_range, "0ms..0ms", "0ms..10min",
-     "pause before a message that failed is handed out again, longer each time (Cloud Pub/Sub: none, or 10s..600s; "
-     "RabbitMQ: a queue with a message TTL in between; SQS: the rest of the visibility timeout)"},
+     "Minimum and maximum backoff before a failed message is redelivered; 0ms..0ms: immediately (Cloud Pub/Sub: "
+     "immediately, or a retry policy that defaults to 10s..600s)"},
     {"max_attempts", ParameterType::integer, "0", "0..100",
-     "attempts after which a message is put aside as a dead letter; 0: never (Cloud Pub/Sub: 5..100; RabbitMQ: "
+     "Maximum delivery attempts before a message is dead-lettered; 0: unlimited (Cloud Pub/Sub: 5..100; RabbitMQ: "
      "delivery-limit; SQS: maxReceiveCount)"},
     {"dead_letters_to", ParameterType::group_name, "none", "topic",
-     "the topic that gets dead letters, so that somebody can subscribe to them; none: they are put aside and nobody "
-     "has "
-     "them (Cloud Pub/Sub: dead-letter topic; RabbitMQ: dead-letter exchange; SQS: dead-letter queue)"},
+     "Dead-letter topic for messages that reach max_attempts; none: discard them (RabbitMQ: dead-letter exchange; SQS: "
+     "dead-letter queue)"},
     {"retention", ParameterType::duration, "168h", "1ms..744h",
-     "how long a message is kept that nobody acknowledges (Cloud Pub/Sub: 7 days; RabbitMQ: message TTL; SQS: "
-     "MessageRetentionPeriod, 4 days)"},
+     "Time for which the subscription retains an unacknowledged message (Cloud Pub/Sub: 7 days; RabbitMQ: message TTL; "
+     "SQS: MessageRetentionPeriod, 4 days)"},
     {"ordering", ParameterType::boolean, "false", "",
-     "whether messages of one key come one after the other, in order (Cloud Pub/Sub: ordering keys; RabbitMQ: single "
-     "active consumer; SQS: MessageGroupId)"},
+     "Whether messages with the same key are processed one at a time, in publish order (Cloud Pub/Sub: ordering keys; "
+     "SQS: MessageGroupId)"},
     {"ack_after", ParameterType::duration, "0ms", "0ms..1h",
-     "how long an acknowledgement waits to be sent with others; a crash loses it (RabbitMQ: multiple; SQS: "
-     "DeleteMessageBatch)"},
+     "Delay between processing a message and acknowledging it, which models batched acknowledgements; a crash loses "
+     "the unsent ones (SQS: DeleteMessageBatch)"},
     {"connection_of", ParameterType::group_name, "none", "publisher",
-     "a publisher of the same program whose connection it uses; none: it has its own (RabbitMQ: a connection with a "
-     "channel for each)"},
-    {"poison", ParameterType::percent, "0%", "", "of the keys, how many have messages that it can never do"},
+     "Publisher whose connection this subscriber shares, so that a memory alarm also blocks its acknowledgements; "
+     "none: a separate connection (RabbitMQ: two channels on one connection)"},
+    {"poison_rate", ParameterType::percent, "0%", "",
+     "Percentage of keys whose messages always fail processing (poison messages)"},
 };
 const std::vector<Field> Subscriber::fields{kHeld};
 const std::vector<DomainEvent> Subscriber::events{kSubscribed, kMessageBegun, kWorkFailed, service::kEffectApplied};
@@ -87,13 +85,13 @@ std::unique_ptr<Node> Subscriber::make(const ParameterValues& values) { return s
 
 std::string Subscriber::contradiction(const ParameterValues& values) {
   if (values.integer("workers") > values.integer("max_outstanding"))
-    return "workers must not exceed max_outstanding, or some never have anything to do";
+    return "workers must not exceed max_outstanding, or some workers are always idle";
   if (values.word("delivery") == "push" && values.boolean("exactly_once"))
-    return "exactly_once: only of messages that are pulled, not of those that are pushed";
+    return "exactly_once requires delivery: pull";
   if (!values.has("dead_letters_to")) return {};
-  if (values.integer("max_attempts") == 0) return "dead_letters_to: with max_attempts: 0 there are none";
+  if (values.integer("max_attempts") == 0) return "dead_letters_to requires max_attempts of at least 1";
   if (values.word("dead_letters_to") == values.word("subscribes_to"))
-    return "dead_letters_to: they would come back to the subscriber that cannot do them";
+    return "dead_letters_to must name a different topic from subscribes_to";
   return {};
 }
 
@@ -104,9 +102,9 @@ Subscriber::Subscriber(const ParameterValues& values)
       outstanding_max_(values.integer("max_outstanding")),
       rules_{values.duration("ack_deadline"), values.duration_range("retry_backoff"), values.integer("max_attempts"),
              values.boolean("ordering"), values.boolean("exactly_once")},
-      extends_(values.duration("extends")),
+      extends_(values.duration("max_lease")),
       acknowledges_after_(values.duration("ack_after")),
-      poison_(values.number("poison")),
+      poison_(values.number("poison_rate")),
       is_pushed_(values.word("delivery") == "push"),
       learns_(values.word("extension") == "learned") {}
 

@@ -25,27 +25,32 @@ constexpr Name kPartitionCount{"partition-count"};
 
 const Parameters Broker::parameters{
     {"partitions", ParameterType::integer, "1", "1..998",
-     "into which the topic is divided; a key belongs to one of them (Kafka's num.partitions: 1)"},
-    {"copies", ParameterType::integer, "1", "1..16",
-     "of each partition, that of its leader included (Kafka's replication factor: 1)"},
+     "Number of partitions in the topic; each key maps to one partition (Kafka's num.partitions: 1)"},
+    {"replication_factor", ParameterType::integer, "1", "1..16",
+     "Number of replicas of each partition, including the leader (Kafka's default.replication.factor: 1)"},
     {"min_in_sync", ParameterType::integer, "1", "1..16",
-     "copies that must be in sync for a message or a position to be committed (Kafka's min.insync.replicas: 1)"},
+     "Minimum number of in-sync replicas required to commit a message or an offset (Kafka's min.insync.replicas: 1)"},
     {"unclean_election", ParameterType::boolean, "false", "",
-     "whether a copy that lacks committed messages may lead where no other is left (Kafka: false)"},
+     "Whether an out-of-sync replica may become leader when no in-sync replica is available, which can lose committed "
+     "messages (Kafka's unclean.leader.election.enable: false)"},
     {"lag_max", ParameterType::duration, "30s", "1ms..1h",
-     "how long a copy may be behind its leader and count as in sync (Kafka's replica.lag.time.max.ms: 30s)"},
+     "Time for which a follower may lag before it is removed from the in-sync replicas (Kafka's "
+     "replica.lag.time.max.ms: 30s)"},
     {"heartbeat", ParameterType::duration, "2s", "1ms..1h",
-     "how often it tells the controller that it lives (Kafka: 2s)"},
+     "Interval between a broker's heartbeats to the controller (Kafka's broker.heartbeat.interval.ms: 2s)"},
     {"session", ParameterType::duration, "9s", "1ms..1h",
-     "silence after which the controller takes a broker for dead (Kafka: 9s)"},
+     "Time without a heartbeat after which the controller declares a broker failed (Kafka's broker.session.timeout.ms: "
+     "9s)"},
     {"fetch_wait", ParameterType::duration, "500ms", "1ms..1h",
-     "how long a consumer's question waits for messages (Kafka's fetch.max.wait.ms: 500ms)"},
+     "Maximum time for which a consumer's fetch request waits for new messages (Kafka's fetch.max.wait.ms: 500ms)"},
     {"initial_delay", ParameterType::duration, "3s", "0ms..1h",
-     "how long a new consumer group waits for further members (Kafka's group.initial.rebalance.delay.ms: 3s)"},
+     "Time for which a new consumer group waits for more members before its first rebalance (Kafka's "
+     "group.initial.rebalance.delay.ms: 3s)"},
     {"retention", ParameterType::duration, "none", "1ms..8760h",
-     "how long messages are kept, whoever has read them; none: for ever (Kafka's retention.ms: 7 days)"},
+     "Age at which messages are deleted, whether consumed or not; none: never (Kafka's retention.ms: 7 days)"},
     {"flush", ParameterType::duration, "1s", "1ms..1h",
-     "how often what was written goes to the disk; a crash loses what came since"},
+     "Interval between flushes of the log to disk; a crash can lose unflushed writes (Kafka's flush.ms, by default "
+     "left to the operating system)"},
 };
 const std::vector<Field> Broker::fields{kBrokerRole, kPartitionsLed};
 const std::vector<DomainEvent> Broker::events = calls::events_with(
@@ -57,20 +62,21 @@ const std::vector<std::string_view> Broker::orders{kAddPartitions.text()};
 std::unique_ptr<Node> Broker::make(const ParameterValues& values) { return std::make_unique<Broker>(values); }
 
 std::string Broker::contradiction(const ParameterValues& values) {
-  if (values.calls().size() > 1) return "a broker calls its controller alone";
-  if (values.integer("copies") > 1 && values.calls().empty())
-    return "copies: brokers that replicate need a controller: calls: { GROUP: { timeout: 500ms, balance: leader } }";
-  if (values.integer("min_in_sync") > values.integer("copies"))
-    return fmt::format("min_in_sync ({}) must not exceed copies ({}), or nothing is ever on all of them",
-                       values.integer("min_in_sync"), values.integer("copies"));
+  if (values.calls().size() > 1) return "a broker can call only one group, its controller";
+  if (values.integer("replication_factor") > 1 && values.calls().empty())
+    return "replication_factor above 1 requires a controller: add calls: { GROUP: { timeout: 500ms, balance: leader } "
+           "}";
+  if (values.integer("min_in_sync") > values.integer("replication_factor"))
+    return fmt::format("min_in_sync ({}) must not exceed replication_factor ({})", values.integer("min_in_sync"),
+                       values.integer("replication_factor"));
   if (values.duration("heartbeat") >= values.duration("session"))
-    return "heartbeat must be shorter than session, or brokers that are well are taken for dead";
+    return "heartbeat must be shorter than session, or healthy brokers time out";
   return {};
 }
 
 Broker::Broker(const ParameterValues& values)
     : cluster_{0, static_cast<std::int32_t>(values.integer("partitions")),
-               static_cast<std::int32_t>(values.integer("copies")), values.duration("session"),
+               static_cast<std::int32_t>(values.integer("replication_factor")), values.duration("session"),
                values.boolean("unclean_election")},
       in_sync_min_(static_cast<std::int32_t>(values.integer("min_in_sync"))),
       lag_max_(values.duration("lag_max")),

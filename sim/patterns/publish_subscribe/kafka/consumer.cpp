@@ -34,44 +34,55 @@ bool is_among(std::span<const NodeId> brokers, NodeId node) {
 }  // namespace
 
 const Parameters Consumer::parameters{
-    {"subscribes_to", ParameterType::group_name, "", "broker", "the brokers of the topic"},
-    {"from", ParameterType::choice, "latest", "earliest|latest",
-     "where a group begins that has committed nothing, or whose position was deleted meanwhile (Kafka's "
-     "auto.offset.reset: latest)"},
-    {"service_time", ParameterType::distribution, "1ms", "0ms..24h", "work on one message, before any calls"},
+    {"subscribes_to", ParameterType::group_name, "", "broker", "Broker group that hosts the topic to consume"},
+    {"start_from", ParameterType::choice, "latest", "earliest|latest",
+     "Where to start when the group has no valid committed offset. earliest: the oldest retained message; latest: the "
+     "next new message (Kafka's auto.offset.reset: latest)"},
+    {"service_time", ParameterType::distribution, "1ms", "0ms..24h",
+     "Time to process one message, excluding calls to other services"},
     {"commit", ParameterType::choice, "after", "before|after|with-results",
-     "whether the position is committed before the work on a batch, after it, or in one transaction with its results"},
+     "When offsets are committed. before: before processing a batch (at-most-once); after: after processing "
+     "(at-least-once); with-results: in one transaction with the published results (exactly-once)"},
     {"commit_every", ParameterType::duration, "0ms", "0ms..1h",
-     "of commit: after: how long positions wait to be committed together; 0ms: each batch has its own commit (Kafka's "
+     "Interval between offset commits when commit is set to after; 0ms: commit after every batch (Kafka's "
      "auto.commit.interval.ms: 5s)"},
     {"publishes_to", ParameterType::group_name, "none", "broker",
-     "the brokers of the topic that gets what comes of each message"},
+     "Broker group to which the consumer publishes one result per processed message; none: publish no results"},
     {"transaction_timeout", ParameterType::duration, "60s", "1ms..15min",
-     "after which a transaction whose consumer is silent is aborted (Kafka's transaction.timeout.ms: 60s)"},
-    {"poll_max", ParameterType::integer, "500", "1..1000000", "messages in a batch (Kafka's max.poll.records: 500)"},
+     "Time after which the coordinator aborts a transaction that is still open (Kafka's transaction.timeout.ms: 60s)"},
+    {"poll_max", ParameterType::integer, "500", "1..1000000",
+     "Maximum number of messages in one polled batch (Kafka's max.poll.records: 500)"},
     {"max_poll_interval", ParameterType::duration, "5min", "1ms..24h",
-     "a consumer that works longer on a batch leaves its group; the others wait as long for it (Kafka: 5min)"},
+     "Maximum time to process a batch before the consumer leaves its group; also the longest that a rebalance waits "
+     "for a member (Kafka's max.poll.interval.ms: 5min)"},
     {"session", ParameterType::duration, "45s", "1ms..1h",
-     "silence after which the coordinator takes a member for dead (Kafka's session.timeout.ms: 45s)"},
-    {"heartbeat", ParameterType::duration, "3s", "1ms..1h", "how often a member makes itself heard (Kafka: 3s)"},
+     "Time without a heartbeat after which the coordinator evicts a consumer from its group (Kafka's "
+     "session.timeout.ms: 45s)"},
+    {"heartbeat", ParameterType::duration, "3s", "1ms..1h",
+     "Interval between a consumer's heartbeats to the group coordinator (Kafka's heartbeat.interval.ms: 3s)"},
     {"assignor", ParameterType::choice, "range", "range|round-robin|sticky|cooperative-sticky",
-     "how the members share the partitions; with cooperative-sticky they go on consuming meanwhile"},
+     "How partitions are assigned to consumers. range: in contiguous blocks; round-robin: in turn; sticky: with as few "
+     "moves as possible; cooperative-sticky: like sticky, but only partitions that move are paused (Kafka's "
+     "partition.assignment.strategy)"},
     {"static_members", ParameterType::boolean, "false", "",
-     "whether an instance that comes back within its session takes its former place (Kafka's group.instance.id)"},
+     "Whether a consumer that restarts within its session timeout gets its partitions back without a rebalance "
+     "(Kafka's group.instance.id)"},
     {"isolation", ParameterType::choice, "read-uncommitted", "read-uncommitted|read-committed",
-     "whether messages of open and aborted transactions are seen (Kafka: read-uncommitted)"},
-    {"poison", ParameterType::percent, "0%", "", "of the keys, how many have messages that it can never do"},
+     "Visibility of transactional messages. read-uncommitted: all are visible; read-committed: those of open and "
+     "aborted transactions are hidden (Kafka's isolation.level)"},
+    {"poison_rate", ParameterType::percent, "0%", "",
+     "Percentage of keys whose messages always fail processing (poison messages)"},
     {"max_attempts", ParameterType::integer, "0", "0..1000000",
-     "attempts at a message after which it puts it aside and goes on; 0: it never does, and what lies behind the "
-     "message waits (Spring: 10)"},
+     "Maximum attempts at a poison message before it is dead-lettered; 0: retry forever, which blocks later messages "
+     "(Spring Kafka: 10)"},
     {"retry_backoff", ParameterType::duration_range, "1s..1s", "1ms..10min",
-     "pause before it tries a message again that failed, longer each time"},
+     "Minimum and maximum backoff between attempts at a poison message"},
     {"dead_letters_to", ParameterType::group_name, "none", "broker",
-     "the brokers of the topic that gets what it puts aside; none: nobody has it"},
-    {"request_timeout", ParameterType::duration, "30s", "1ms..1h", "for the answer of a broker (Kafka: 30s)"},
+     "Broker group that hosts the dead-letter topic for messages that reach max_attempts; none: discard them"},
+    {"request_timeout", ParameterType::duration, "30s", "1ms..1h",
+     "Time to wait for a broker's response (Kafka's request.timeout.ms: 30s)"},
     {"metadata_age", ParameterType::duration, "5min", "1ms..24h",
-     "how old what it knows of the partitions may be: it hears of new ones as late (Kafka's metadata.max.age.ms: "
-     "5min)"},
+     "Interval between metadata refreshes, which discover new partitions (Kafka's metadata.max.age.ms: 5min)"},
 };
 const std::vector<Field> Consumer::fields{
     kMembership, kLag, kGeneration, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone, calls::kProbesFailed};
@@ -84,18 +95,18 @@ std::unique_ptr<Node> Consumer::make(const ParameterValues& values) { return std
 
 std::string Consumer::contradiction(const ParameterValues& values) {
   if (values.duration("heartbeat") >= values.duration("session"))
-    return "heartbeat must be shorter than session, or members that are well are taken for dead";
+    return "heartbeat must be shorter than session, or healthy consumers time out";
   if (values.word("commit") != "after" && values.duration("commit_every") > Duration())
-    return "commit_every: only positions that are committed after the work can wait";
+    return "commit_every requires commit: after";
   if (values.word("commit") == "with-results" && !values.has("publishes_to"))
-    return "commit: with-results: it needs publishes_to, the topic that gets the results";
+    return "commit: with-results requires publishes_to, the topic that receives the results";
   if (values.has("publishes_to") && values.word("publishes_to") == values.word("subscribes_to"))
-    return "publishes_to: results in the topic that it subscribes to would come back for ever";
+    return "publishes_to must differ from subscribes_to, or the consumer processes its own results forever";
   if (!values.has("dead_letters_to")) return {};
-  if (values.integer("max_attempts") == 0) return "dead_letters_to: with max_attempts: 0 there are none";
+  if (values.integer("max_attempts") == 0) return "dead_letters_to requires max_attempts of at least 1";
   for (const std::string_view other : {"subscribes_to", "publishes_to"})
     if (values.has(other) && values.word("dead_letters_to") == values.word(other))
-      return fmt::format("dead_letters_to: give them a topic of their own, not that of {}", other);
+      return fmt::format("dead_letters_to must name a different topic from {}", other);
   return {};
 }
 
@@ -114,7 +125,7 @@ Consumer::Consumer(const ParameterValues& values)
       poll_max_(values.integer("poll_max")),
       isolation_(values.word("isolation") == "read-committed" ? Isolation::read_committed
                                                               : Isolation::read_uncommitted),
-      poison_(values.number("poison")),
+      poison_(values.number("poison_rate")),
       retry_{values.integer("max_attempts"), values.duration_range("retry_backoff"), Jitter::none},
       view_(request_timeout_, values.duration("metadata_age")) {
   for (const Call& call : values_.calls())
@@ -228,7 +239,7 @@ void Consumer::on_fetched(Context& ctx, const FetchedMessages& fetched) {
   // Where the leader's log is shorter than what was read it goes on at its end (KIP-320).
   Offset next = fetched.next;
   if (fetched.status == BrokerStatus::offset_out_of_range && owned.fetched < fetched.begin) {
-    if (values_.word("from") == "latest") next = fetched.end;
+    if (values_.word("start_from") == "latest") next = fetched.end;
     ctx.record(kPositionDeleted, kNoNode, fetched.partition, next - owned.fetched, next);
   }
   if (owned.position == FetchMessages::kLatest || fetched.status == BrokerStatus::offset_out_of_range)

@@ -88,7 +88,7 @@ void Consumer::on_joined(Context& ctx, NodeId coordinator, const JoinedGroup& jo
     if (auto kept = before.extract(one.partition); !kept.empty()) {
       owned = std::move(kept.mapped());
     } else {
-      const bool begins_at_start = one.committed == FetchMessages::kLatest && values_.word("from") == "earliest";
+      const bool begins_at_start = one.committed == FetchMessages::kLatest && values_.word("start_from") == "earliest";
       owned.position = owned.fetched = begins_at_start ? 0 : one.committed;
     }
     // What it keeps it may be working on: it goes on from the first message that is not done.

@@ -21,21 +21,26 @@ Acks acks_of(const std::string& word) {
 
 const std::vector<Parameter> Producer::parameters{
     {"acks", ParameterType::choice, "all", "none|leader|all",
-     "what a message must have reached before it counts as published: nothing, the leader's log, or every copy that is "
-     "in sync (Kafka's acks 0, 1 and all)"},
+     "When a publish succeeds. none: once sent; leader: once in the partition leader's log; all: once on every in-sync "
+     "replica (Kafka's acks: 0, 1 and all)"},
     {"idempotent", ParameterType::boolean, "true", "",
-     "with acks: all, batches are numbered, so that none is stored twice or out of order (Kafka: true)"},
-    {"linger", ParameterType::duration, "5ms", "0ms..1h", "how long a batch waits for more messages (Kafka: 5ms)"},
-    {"batch_size", ParameterType::size, "16KiB", "1B..1GiB", "a batch that is as large is sent at once (Kafka: 16KiB)"},
-    {"message_size", ParameterType::size, "128B", "1B..1GiB", "of a message, headers included"},
+     "Whether batches carry sequence numbers, so that retries cannot duplicate or reorder them; applies only with "
+     "acks: all (Kafka's enable.idempotence: true)"},
+    {"linger", ParameterType::duration, "5ms", "0ms..1h",
+     "Time for which the producer waits for more messages before sending a batch (Kafka's linger.ms: 5ms)"},
+    {"batch_size", ParameterType::size, "16KiB", "1B..1GiB",
+     "Size at which a batch is sent without waiting for more messages (Kafka's batch.size: 16KiB)"},
+    {"message_size", ParameterType::size, "128B", "1B..1GiB", "Size of one message, including headers"},
     {"in_flight", ParameterType::integer, "5", "1..1000",
-     "batches of one partition that may be on their way at once; five at most where it is idempotent "
-     "(Kafka's max.in.flight.requests.per.connection: 5)"},
-    {"request_timeout", ParameterType::duration, "30s", "1ms..1h", "for the answer to one attempt (Kafka: 30s)"},
+     "Maximum unacknowledged batches per partition; an idempotent producer uses at most 5 (Kafka's "
+     "max.in.flight.requests.per.connection: 5)"},
+    {"request_timeout", ParameterType::duration, "30s", "1ms..1h",
+     "Time to wait for a broker's response before retrying (Kafka's request.timeout.ms: 30s)"},
     {"delivery_timeout", ParameterType::duration, "120s", "1ms..24h",
-     "after which a message is given up, whatever was tried (Kafka: 120s)"},
+     "Total time allowed to publish a message, including retries (Kafka's delivery.timeout.ms: 120s)"},
     {"retry_backoff", ParameterType::duration_range, "100ms..1s", "0ms..1h",
-     "pause before an attempt is repeated, longer each time (Kafka: 100ms..1s)"},
+     "Minimum and maximum backoff between publish attempts (Kafka's retry.backoff.ms and retry.backoff.max.ms: "
+     "100ms..1s)"},
 };
 
 Producer::Producer(const ParameterValues& values, Duration age_max, ProducerOwner& owner)

@@ -23,8 +23,8 @@ Instant silent_until(Instant heard, Duration keep_alive) {
 
 const Parameters MqttBroker::parameters{
     {"max_queued", ParameterType::integer, "1000", "0..1000000000",
-     "messages of QoS 1 and 2 that wait for a client, those under way not counted; what comes when so many do is "
-     "dropped (Mosquitto's max_queued_messages: 1000)"},
+     "Maximum QoS 1 and 2 messages queued per client, excluding those in flight; further messages are dropped "
+     "(Mosquitto's max_queued_messages: 1000)"},
 };
 const std::vector<DomainEvent> MqttBroker::events{kMessageStored,   kQueued,    kNotQueued,     kSentOn,
                                                   kClientConnected, kTakenOver, kConnectionLost};

@@ -27,27 +27,36 @@ constexpr Name kAnnounce{"announce"};
 }  // namespace
 
 const Parameters MqttClient::parameters{
-    {"connects_to", ParameterType::group_name, "", "mqtt-broker", "the broker"},
-    {"topic", ParameterType::text, "none", "", "what it publishes to; its own number takes the place of `{n}`"},
-    {"arrivals", ParameterType::form, "poisson rate=1/s", "", "when it publishes, where it has a topic",
-     &arrival_forms},
+    {"connects_to", ParameterType::group_name, "", "mqtt-broker", "MQTT broker to connect to"},
+    {"topic", ParameterType::text, "none", "",
+     "Topic to publish to, in which `{n}` stands for the client's instance number; none: do not publish"},
+    {"arrivals", ParameterType::form, "poisson rate=1/s", "",
+     "Arrival process that determines when the client publishes to its topic", &arrival_forms},
     {"retain", ParameterType::boolean, "false", "",
-     "whether the broker keeps the latest of its messages, and gives it to whoever subscribes later"},
-    {"filter", ParameterType::text, "none", "", "what it subscribes to: home/+/door, home/#, $share/group/jobs"},
+     "Whether the broker retains the last message on the client's topic and sends it to each new subscriber"},
+    {"filter", ParameterType::text, "none", "",
+     "Topic filter to subscribe to, such as home/+/door, home/# or $share/group/jobs; none: do not subscribe"},
     {"qos", ParameterType::integer, "1", "0..2",
-     "how its messages travel: once at most, once at least, or exactly once between it and the broker"},
-    {"clean_start", ParameterType::boolean, "false", "", "whether it wants nothing of an earlier session"},
+     "Quality of service between client and broker. 0: at most once; 1: at least once; 2: exactly once"},
+    {"clean_start", ParameterType::boolean, "false", "",
+     "Whether the client discards its previous session each time it connects (MQTT's Clean Start)"},
     {"session_expiry", ParameterType::duration, "0ms", "0ms..8760h",
-     "how long the broker keeps its subscriptions and messages after its connection has ended"},
+     "Time for which the broker stores the client's subscriptions and messages after a disconnect; 0ms: the session "
+     "ends with the connection"},
     {"receive_maximum", ParameterType::integer, "20", "1..65535",
-     "messages of QoS 1 and 2 that may be on their way to it at once (Mosquitto: 20)"},
-    {"keep_alive", ParameterType::duration, "60s", "1ms..18h", "how often it makes itself heard"},
-    {"reconnect_after", ParameterType::duration, "1s", "1ms..1h", "pause before it connects anew"},
-    {"name", ParameterType::choice, "own", "own|shared|new",
-     "by which the broker knows it: each its own, one for all instances, or a new one after each start"},
+     "Maximum unacknowledged QoS 1 and 2 messages in flight to the client (Mosquitto's max_inflight_messages: 20)"},
+    {"keep_alive", ParameterType::duration, "60s", "1ms..18h",
+     "Interval between the client's pings; the broker disconnects a client that is silent for 1.5 intervals"},
+    {"reconnect_after", ParameterType::duration, "1s", "1ms..1h",
+     "Delay before the client reconnects after losing its connection"},
+    {"client_id", ParameterType::choice, "own", "own|shared|new",
+     "MQTT client ID. own: a stable ID per instance; shared: one ID for all instances; new: a fresh ID after each "
+     "restart"},
     {"announces", ParameterType::boolean, "false", "",
-     "whether it says on its topic that it is online, and leaves a will that says the opposite"},
-    {"will_delay", ParameterType::duration, "0ms", "0ms..24h", "how long the broker waits with its will"},
+     "Whether the client publishes its status instead of regular messages: 'online' on connecting, and 'offline' as "
+     "its last will"},
+    {"will_delay", ParameterType::duration, "0ms", "0ms..24h",
+     "Delay between a lost connection and the broker publishing the client's last will (MQTT's Will Delay Interval)"},
 };
 const std::vector<Field> MqttClient::fields{kConnection, kAnnounced};
 const std::vector<DomainEvent> MqttClient::events{kMessageBegun, service::kEffectApplied, client::kRetried};
@@ -56,12 +65,14 @@ std::unique_ptr<Node> MqttClient::make(const ParameterValues& values) { return s
 
 std::string MqttClient::contradiction(const ParameterValues& values) {
   const std::string &topic = values.word("topic"), &filter = values.word("filter");
-  if (topic == "none" && filter == "none") return "an mqtt-client publishes or subscribes: give it a topic or a filter";
-  if (topic != "none" && !is_valid_topic(topic)) return fmt::format("topic: '{}' has a wildcard or is empty", topic);
+  if (topic == "none" && filter == "none")
+    return "an mqtt-client requires a topic to publish to, a filter to subscribe to, or both";
+  if (topic != "none" && !is_valid_topic(topic))
+    return fmt::format("topic: '{}' must not be empty or contain the wildcards + and #", topic);
   if (filter != "none" && !is_valid_filter(filter))
-    return fmt::format("filter: '{}' is none: + stands for a whole level, # for all that follow", filter);
-  if (values.boolean("retain") && topic == "none") return "retain: it needs a topic whose latest message is kept";
-  if (values.boolean("announces") && topic == "none") return "announces: it needs a topic to say it on";
+    return fmt::format("filter: '{}' is invalid: + must be a whole level, and # must be the whole last level", filter);
+  if (values.boolean("retain") && topic == "none") return "retain requires a topic";
+  if (values.boolean("announces") && topic == "none") return "announces requires a topic";
   return {};
 }
 
@@ -78,7 +89,7 @@ MqttClient::MqttClient(const ParameterValues& values)
 
 void MqttClient::on_start(Context& ctx) {
   broker_ = ctx.group(values_.word("connects_to")).front();
-  const std::string& name = values_.word("name");
+  const std::string& name = values_.word("client_id");
   client_ = name == "shared" ? index(ctx.peers().front()) : index(ctx.self());
   if (name == "new") client_ += (ctx.clock().nanoseconds() / 1'000'000 + 1) << 32;
   connection_ = ctx.clock().nanoseconds();

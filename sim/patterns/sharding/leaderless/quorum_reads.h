@@ -21,10 +21,10 @@ class QuorumReads final : public Checker {
 
   std::string name() const override { return "quorum-reads"; }
   std::string claim() const override {
-    return "where R + W > N, a read answers the latest version that was acknowledged before it began, or a later one "
-           "(Gifford 1979)";
+    return "If read and write quorums overlap (R + W > N), a read returns a version at least as new as the last one "
+           "acknowledged before the read began (Gifford 1979)";
   }
-  std::string counts() const override { return "every read that is answered"; }
+  std::string counts() const override { return "successful reads"; }
   void on_start(const RunInfo& info) override { clients_.on_start(info); }
   bool reads_traffic() const override { return false; }
   void on_batch(const RecordBatch& batch) override {
@@ -66,8 +66,8 @@ class QuorumReads final : public Checker {
     const bool is_gone = record.b == 0 && deleted != deleted_.end() && deleted->second == operation.acknowledged;
     if (record.b >= operation.acknowledged || is_gone) return;
     const bool was_deleted = deleted != deleted_.end() && deleted->second == operation.acknowledged;
-    violate(record, clients_.name(record.node) + " reads key " + std::to_string(operation.key) + " as it was at " +
-                        time_of(record.b) + ", and it had been " + (was_deleted ? "deleted" : "written") + " at " +
+    violate(record, clients_.name(record.node) + " reads key " + std::to_string(operation.key) + " as of " +
+                        time_of(record.b) + ", but the key was " + (was_deleted ? "deleted" : "written") + " at " +
                         time_of(operation.acknowledged));
   }
 

@@ -24,36 +24,43 @@ const std::vector<DomainEvent> QuorumStore::events{quorum::kJoins,    quorum::kL
                                                    quorum::kReturned, sharding::kPlaced, sharding::kMoveOrdered};
 
 const Parameters QuorumStore::parameters{
-    {"copies", ParameterType::integer, "3", "1..1000", "N: how many nodes keep each key; all where there are fewer"},
-    {"reads", ParameterType::integer, "2", "1..1000", "R: how many of them a read waits for"},
-    {"writes", ParameterType::integer, "2", "1..1000", "W: how many of them a write waits for"},
-    {"timeout", ParameterType::duration, "1s", "1us..1h", "how long a node waits for them"},
+    {"replication_factor", ParameterType::integer, "3", "1..1000",
+     "Number of nodes that store each key (N), limited to the number of nodes on the ring"},
+    {"reads", ParameterType::integer, "2", "1..1000",
+     "Read quorum (R): number of replicas that must respond to a read"},
+    {"writes", ParameterType::integer, "2", "1..1000",
+     "Write quorum (W): number of replicas that must acknowledge a write"},
+    {"timeout", ParameterType::duration, "1s", "1us..1h",
+     "Time for which the coordinating node waits for a quorum before the request fails"},
     {"time.write", ParameterType::distribution, "0ms", "0ns..1h",
-     "from the decision to write to the arrival at a copy, beside the network: W of the PBS model, as the next are A, "
-     "R "
-     "and S"},
-    {"time.written", ParameterType::distribution, "0ms", "0ns..1h", "the way of an acknowledgement back"},
-    {"time.read", ParameterType::distribution, "0ms", "0ns..1h", "the way of a question"},
-    {"time.row", ParameterType::distribution, "0ms", "0ns..1h", "the way of its answer back"},
+     "Extra delay of a write from the coordinator to a replica (W in the probabilistically bounded staleness model)"},
+    {"time.written", ParameterType::distribution, "0ms", "0ns..1h",
+     "Extra delay of a write acknowledgement from a replica to the coordinator"},
+    {"time.read", ParameterType::distribution, "0ms", "0ns..1h",
+     "Extra delay of a read request from the coordinator to a replica"},
+    {"time.row", ParameterType::distribution, "0ms", "0ns..1h",
+     "Extra delay of a read response from a replica to the coordinator"},
     {"members", ParameterType::integer, "none", "1..1000000",
-     "how many of the group, the first ones, are on the ring from the start; none: all"},
-    {"value_size", ParameterType::size, "64B", "1B..1GiB", "of a row, where rows are copied"},
+     "Number of nodes on the ring at the start; the rest wait for an add-shard command; none: all nodes"},
+    {"value_size", ParameterType::size, "64B", "1B..1GiB", "Size of one row when rows are streamed between nodes"},
     {"grace", ParameterType::duration, "none", "1ms..8760h",
-     "how long the marker of a deletion is kept; 10 days in Cassandra; none: for ever"},
+     "Age at which a tombstone (the record of a delete) is purged; none: never (Cassandra's gc_grace_seconds: 10 "
+     "days)"},
     {"repair", ParameterType::duration, "none", "1ms..8760h",
-     "how often a node sends its rows to those that share them; none: never"},
-    {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min", "how long a sync of the disk takes"},
+     "Interval between anti-entropy repairs, in which a node sends its rows to their other replicas; none: no repair"},
+    {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min", "Time to sync writes to disk"},
 };
 
 std::string QuorumStore::contradiction(const ParameterValues& values) {
   for (const std::string_view quorum : {"reads", "writes"})
-    if (values.integer(quorum) > values.integer("copies"))
-      return fmt::format("{} ({}) must not be above copies ({})", quorum, values.text(quorum), values.text("copies"));
+    if (values.integer(quorum) > values.integer("replication_factor"))
+      return fmt::format("{} ({}) must not exceed replication_factor ({})", quorum, values.text(quorum),
+                         values.text("replication_factor"));
   return {};
 }
 
 QuorumStore::QuorumStore(const ParameterValues& values)
-    : copies_(values.integer("copies")),
+    : copies_(values.integer("replication_factor")),
       reads_(values.integer("reads")),
       writes_(values.integer("writes")),
       initial_members_(values.has("members") ? values.integer("members") : 0),

@@ -136,16 +136,15 @@ namespace quorum {
 inline constexpr Field kRingShare{"ring_share", ValueType::integer, {}, Shown::as_load, "{}% of the ring"};
 // A node joins or leaves. a: the epoch of the ring.
 inline constexpr DomainEvent kJoins{"joins_ring", Tone::undecided, Weight::story,
-                                    "joins the ring: writes go to it from now on, and rows are copied"};
+                                    "starts joining the ring: receives writes while rows are streamed to it"};
 inline constexpr DomainEvent kLeaves{"leaves_ring", Tone::undecided, Weight::story,
-                                     "leaves the ring: writes go to those after it from now on, and rows are copied"};
+                                     "starts leaving the ring: its rows are streamed to their new owners"};
 // a: members, b: 1 where the node is one of them.
 inline constexpr DomainEvent kChanged{"ring_changed", Tone::serving, Weight::story,
-                                      "has {b|left|joined} the ring, which has {a} node{s} now"};
+                                      "finishes {b|leaving|joining} the ring, which now has {a} node{s}"};
 // Of one repair. a: how many.
-inline constexpr DomainEvent kReturned{
-    "deleted_rows_returned", Tone::failing, Weight::story,
-    "takes {a} deleted row{s} back from {peer}: the marker{s} that said so had been dropped"};
+inline constexpr DomainEvent kReturned{"deleted_rows_returned", Tone::failing, Weight::story,
+                                       "resurrects {a} deleted row{s} from {peer}: tombstone{s} already purged"};
 }  // namespace quorum
 
 class QuorumStore : public Node {
