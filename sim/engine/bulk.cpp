@@ -29,7 +29,7 @@ ActivityId as_id(const void* data) { return ActivityId{reinterpret_cast<std::uin
 
 Bulk::Bulk(const std::vector<s4u::Host*>& hosts, Routes& routes, LinkTable& links)
     : hosts_(hosts), routes_(routes), links_(links) {
-  ORRERY_CHECK(current_bulk == nullptr, "one set of bulk activities a process");
+  ORRERY_CHECK(current_bulk == nullptr, "one set of bulk activities per process");
   current_bulk = this;
   static bool listening = false;
   if (std::exchange(listening, true)) return;

@@ -72,7 +72,7 @@ void Disk::append_entry(NameId name, StoredValue value, Bytes size) {
 
 void Disk::truncate(Name name, std::size_t length) {
   Log& known = log(name.id());
-  ORRERY_CHECK(length >= known.first && length <= known.length(), "a log to be cut to a length that it has");
+  ORRERY_CHECK(length >= known.first && length <= known.length(), "a truncation point inside the log");
   const auto from = known.entries.begin() + static_cast<std::ptrdiff_t>(length - known.first);
   Undo undo{Undo::Kind::truncate, name.id(), {}, {from, known.entries.end()}, known.first};
   known.entries.erase(from, known.entries.end());

@@ -75,7 +75,7 @@ std::string platform_spec_error(const PlatformSpec& spec) {
   const std::uint32_t first = paths.zone_of(spec.hosts.front());
   for (const HostSpec& host : spec.hosts)
     if (!paths.joined(first, paths.zone_of(host)))
-      return fmt::format("no links lead from zone '{}' to zone '{}'", spec.hosts.front().zone, host.zone);
+      return fmt::format("no route from zone '{}' to zone '{}'", spec.hosts.front().zone, host.zone);
   return {};
 }
 

@@ -123,8 +123,8 @@ std::string check(const Tags& tags, const Attribute& attribute) {
     while (!one.empty() && is_blank(one.front())) one.remove_prefix(1);
     while (!one.empty() && is_blank(one.back())) one.remove_suffix(1);
     if (!is_bare(one)) continue;
-    return fmt::format("{}: {}=\"{}\" has no unit: write {}{}, say", tags.line_of(attribute.value), attribute.name,
-                       attribute.value, one, figure->example);
+    return fmt::format("{}: {}=\"{}\" has no unit: write {}{}, for example", tags.line_of(attribute.value),
+                       attribute.name, attribute.value, one, figure->example);
   }
   return {};
 }
@@ -142,11 +142,11 @@ std::string unnamed_mistake(std::string_view xml) {
   bool is_over = false;
   for (Tags tags(xml); tags.next();) {
     if (is_over)
-      return fmt::format("{}: <{}> stands behind the end of the platform", tags.line_of(tags.name()), tags.name());
+      return fmt::format("{}: <{}> appears after the end of the platform", tags.line_of(tags.name()), tags.name());
     is_over = tags.name() == "/platform";
     const std::string_view from = tags.value("src");
     if (tags.name() == "route" && !from.empty() && from == tags.value("dst"))
-      return fmt::format("{}: a route from '{}' to itself, which its zone's routing does not take",
+      return fmt::format("{}: the zone's routing does not support a route from '{}' to itself",
                          tags.line_of(tags.name()), from);
   }
   return {};

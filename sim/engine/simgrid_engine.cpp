@@ -84,7 +84,7 @@ std::string host_error(const s4u::Host& host) {
       return fmt::format("host '{}': its speed must be above 0, found {}", host.get_name(),
                          host.get_pstate_speed(state));
   if (host.get_core_count() < 1)
-    return fmt::format("host '{}': it must have a core, found {}", host.get_name(), host.get_core_count());
+    return fmt::format("host '{}': at least one core is required, found {}", host.get_name(), host.get_core_count());
   for (const s4u::Disk* disk : host.get_disks())
     for (const double bandwidth : {disk->get_read_bandwidth(), disk->get_write_bandwidth()})
       if (!is_positive(bandwidth))
@@ -95,8 +95,7 @@ std::string host_error(const s4u::Host& host) {
 
 std::string link_error(const s4u::Link& link) {
   if (link.get_sharing_policy() == s4u::Link::SharingPolicy::WIFI)
-    return fmt::format("link '{}' is a Wi-Fi link, whose rates are no bandwidth: Orrery does not take these",
-                       link.get_name());
+    return fmt::format("link '{}' is a Wi-Fi link, which Orrery does not support", link.get_name());
   if (!is_positive(link.get_bandwidth()))
     return fmt::format("link '{}': its bandwidth must be above 0, found {}", link.get_name(), link.get_bandwidth());
   if (!std::isfinite(link.get_latency()) || link.get_latency() < 0)
@@ -107,7 +106,7 @@ std::string link_error(const s4u::Link& link) {
 }  // namespace
 
 s4u::Engine& make_simgrid_engine() {
-  ORRERY_CHECK(!s4u::Engine::has_instance(), "one SimGrid engine a process");
+  ORRERY_CHECK(!s4u::Engine::has_instance(), "one SimGrid engine per process");
   // A critical message is all that SimGrid says: it is about to abort. Nothing is torn down at exit: a run's process
   // ends with its result.
   static std::array<std::string, 4> words{"orrery", "--log=root.thresh:critical", "--log=root.fmt:%m%n",

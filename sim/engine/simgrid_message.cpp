@@ -66,15 +66,16 @@ constexpr std::array kRewordings{
     Rewording{"Not a valid model!",
               "unknown routing; expected Full, Floyd, Dijkstra, DijkstraCache, Cluster, Vivaldi or None"},
     Rewording{"Non-WIFI links must use only 1 bandwidth",
-              "a link with several bandwidths is a Wi-Fi link: Orrery does not take these"},
-    Rewording{"input in flex scanner failed", "it cannot be read"},
+              "a link with several bandwidths is a Wi-Fi link, which Orrery does not support"},
+    Rewording{"input in flex scanner failed", "the file cannot be read"},
     Rewording{"stod", "expected a number (in the file or in a profile that it names)"},
     Rewording{"stoi", "expected a whole number of at most nine digits"},
     Rewording{"Impossible to create host", "the platform has a second root zone: put one zone around all the others"},
     Rewording{"THIS FILE IS TOO OLD",
               "the platform's version is too old; expected version=\"4.1\" (simgrid_update_xml converts)"},
     Rewording{"BIG FAT WARNING", "the platform has no version; expected version=\"4.1\" (simgrid_update_xml converts)"},
-    Rewording{"Segmentation fault", "SimGrid crashes on it: expected one zone or cluster with a host at least"},
+    Rewording{"Segmentation fault",
+              "SimGrid crashed while loading the file; expected one zone or cluster with at least one host"},
 };
 
 struct Element {
@@ -94,11 +95,11 @@ constexpr std::array kElements{
 
 // What would be valid where the parser of the XML says only what is not.
 std::string hint_of(std::string_view text) {
-  if (starts_with(text, "Unexpected character `<'")) return "a tag that is misspelt, or has no place here";
+  if (starts_with(text, "Unexpected character `<'")) return "a tag is misspelt or not allowed here";
   if (!starts_with(text, "Bad attribute")) return {};
   for (const Element& element : kElements)
     if (text.find(fmt::format("in `{}' element", element.name)) != std::string_view::npos)
-      return fmt::format("a {} has {}", element.name, element.attributes);
+      return fmt::format("a {} has the attributes {}", element.name, element.attributes);
   return {};
 }
 
@@ -117,7 +118,7 @@ std::string platform_file_error(std::string_view file, std::string_view loaded, 
 
   // Of a profile SimGrid tells the line alone.
   const bool of_a_profile = text.find(": Invalid trace: ") != std::string_view::npos;
-  std::string what = of_a_profile ? fmt::format("a profile that it names, line {}", text) : std::string(text);
+  std::string what = of_a_profile ? fmt::format("in a referenced profile, line {}", text) : std::string(text);
   for (const Rewording& rewording : kRewordings)
     if (starts_with(text, rewording.beginning)) what = rewording.meaning;
   if (const std::string hint = hint_of(text); !hint.empty()) {
@@ -129,7 +130,7 @@ std::string platform_file_error(std::string_view file, std::string_view loaded, 
   what.resize(std::min(what.size(), what.find(" (path=")));
   for (char& c : what)
     if (static_cast<unsigned char>(c) < ' ' || c == '\x7f') c = '?';
-  if (what.empty()) what = "SimGrid refuses it without a word";
+  if (what.empty()) what = "SimGrid rejected the file without an error message";
   return line > 0 ? fmt::format("{}:{}: {}", file, line, what) : fmt::format("{}: {}", file, what);
 }
 

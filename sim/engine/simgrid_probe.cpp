@@ -160,7 +160,7 @@ std::string unreadable(const std::string& path) {
   if (access(path.c_str(), R_OK) != 0) return fmt::format("cannot be read ({})", std::strerror(errno));
   const std::uintmax_t size = std::filesystem::file_size(path, error);
   if (size > kPlatformFileLimit)
-    return fmt::format("{} bytes are more than a platform file may have ({})", size, kPlatformFileLimit);
+    return fmt::format("the file has {} bytes; the limit for a platform file is {}", size, kPlatformFileLimit);
   return {};
 }
 
@@ -188,7 +188,7 @@ tl::expected<std::vector<std::string>, std::string> probe_platform_file(const st
 
   const Ending ending = run_child(path, seconds);
   if (WIFSIGNALED(ending.status) && WTERMSIG(ending.status) == SIGALRM)
-    return tl::unexpected(fmt::format("{}: SimGrid is not done with it after {} s", path, seconds));
+    return tl::unexpected(fmt::format("{}: SimGrid did not finish loading the file within {} s", path, seconds));
 
   const std::string loaded = std::filesystem::absolute(path);
   const std::string& told = ending.report;

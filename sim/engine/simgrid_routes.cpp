@@ -106,7 +106,7 @@ class FileRoutes final : public Routes {
   void find(Pair& pair, HostIndex from, HostIndex to) {
     pair.known = true;
     if (!is_routed(from, to)) {
-      ORRERY_CHECK(from == to, "a pair of hosts that check_route has let pass");
+      ORRERY_CHECK(from == to, "a pair of hosts that check_route accepted");
       pair.quiet = {kLoopbackLatency, kLoopbackBandwidth};
       return;
     }

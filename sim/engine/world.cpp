@@ -52,7 +52,7 @@ tl::expected<std::unique_ptr<World>, std::string> World::create(WorldConfig conf
     const HostIndex* host = (*platform)->find_host(node.host);
     if (host == nullptr)
       return tl::unexpected(
-          fmt::format("node '{}' lives on host '{}', which the platform does not have", node.name, node.host));
+          fmt::format("node '{}' is placed on host '{}', which is not in the platform", node.name, node.host));
     hosts.push_back(*host);
   }
   return std::make_unique<WorldImpl>(std::move(config), std::move(*platform), std::move(hosts));
@@ -79,7 +79,7 @@ WorldImpl::WorldImpl(WorldConfig config, std::unique_ptr<Platform> platform, std
       context_(std::make_unique<WorldContext>(*this)) {
   for (std::uint32_t i = 0; i < nodes_.size(); ++i) {
     std::vector<NodeId>& group = groups_[info_.nodes[i].group];
-    ORRERY_CHECK(group.empty() || index(group.back()) + 1 == i, "the nodes of a group to stand together");
+    ORRERY_CHECK(group.empty() || index(group.back()) + 1 == i, "the nodes of a group to have consecutive ids");
     group.push_back(NodeId{i});
     nodes_[i].peers = &group;
   }
@@ -113,10 +113,10 @@ RunEnd WorldImpl::run() {
   const Record* const latest = log_.latest();
   const NodeId node = latest == nullptr ? kNoNode : latest->node;
   return {now(),
-          fmt::format("time stands still at {}: {} events at one instant, the latest {} (does something answer at once "
-                      "whoever asks again at once?)",
+          fmt::format("simulated time stopped advancing at {}: {} events at one instant, the latest {} (check for a "
+                      "request loop with no delay)",
                       to_text(now()), Fabric::kEndlessInstant,
-                      node == kNoNode ? "of no node" : fmt::format("at '{}'", node_name(node))),
+                      node == kNoNode ? "outside any node" : fmt::format("at '{}'", node_name(node))),
           node};
 }
 

@@ -118,7 +118,7 @@ bool FaultInjector::aim(Watched& watched, FaultHit& hit) {
   hit.to = std::move(ends.to);
   hit.nodes = both_sides(hit);
   if (hit.nodes.size() > 1) return makes_sense(fault, hit);
-  report(fault, fmt::format("'{}' joins no two nodes", link.text()));
+  report(fault, fmt::format("'{}' does not connect two different nodes", link.text()));
   return false;
 }
 
@@ -137,9 +137,9 @@ bool FaultInjector::aim_at_peer(Watched& watched, FaultHit& hit) {
 
 bool FaultInjector::is_there(const Fault& fault, const std::vector<NodeId>& nodes, const Selector& selector) {
   if (nodes.empty())
-    report(fault, draws(selector)
-                      ? fmt::format("'{}' finds no node that {} would change", selector.text(), fault.verb->name.text())
-                      : fmt::format("'{}' matches no node", selector.text()));
+    report(fault, draws(selector) ? fmt::format("'{}' matches no node that {} would affect", selector.text(),
+                                                fault.verb->name.text())
+                                  : fmt::format("'{}' matches no node", selector.text()));
   return !nodes.empty();
 }
 

@@ -20,7 +20,7 @@ tl::unexpected<std::string> because(std::string reason) { return tl::unexpected<
 Found plus(Instant base, const InstantExpression& expression) {
   std::int64_t sum = 0;
   if (__builtin_add_overflow(base.nanoseconds(), expression.offset.nanoseconds(), &sum))
-    return because(fmt::format("'{}' is later than any run can be", expression.text()));
+    return because(fmt::format("'{}' exceeds the maximum simulation time", expression.text()));
   if (sum < 0) return because(fmt::format("'{}' is before the start of the run", expression.text()));
   return Instant::nanoseconds(sum);
 }
@@ -37,12 +37,12 @@ tl::expected<Instant, std::string> FaultTimes::find(const InstantExpression& exp
         fmt::format("there is no fault {}{}", in_quotes(expression.fault), suggestion(expression.fault, ids)));
   }
   if (repeats_[known->second])
-    return because(fmt::format("the fault '{}' strikes again and again: it has no one instant", expression.fault));
+    return because(fmt::format("the fault '{}' repeats, so it cannot be used as a point in time", expression.fault));
   const Times& times = times_[known->second];
   if (!expression.fault_end) return plus(times.strike, expression);
   if (!times.end)
     return because(
-        fmt::format("the fault '{0}' has no 'for' and no 'during', so that '{0}.end' means nothing", expression.fault));
+        fmt::format("the fault '{0}' has neither 'for' nor 'during', so '{0}.end' is undefined", expression.fault));
   return plus(*times.end, expression);
 }
 
@@ -100,7 +100,7 @@ class FaultTimesResolver {
     const Found end = find(schedule.when.end);
     if (!end) return because(end.error());
     if (*end <= *begin)
-      return because(fmt::format("the window '{}' ends at {}, and begins no earlier, at {}", schedule.when.text(),
+      return because(fmt::format("the window '{}' ends at {}, which is not after its start at {}", schedule.when.text(),
                                  duration_text(end->since_start()), duration_text(begin->since_start())));
     if (schedule.kind == FaultSchedule::Kind::during) return FaultTimes::Times{*begin, *end};
     return from(*begin + draw_(fault, *end - *begin), fault);
@@ -123,9 +123,9 @@ class FaultTimesResolver {
     return times_.find(expression);
   }
 
-  // "these faults wait for one another: a -> b -> a"
+  // "the times of these faults form a cycle: a -> b -> a"
   std::string circle_text(std::size_t first) const {
-    std::string text = "these faults wait for one another: ";
+    std::string text = "the times of these faults form a cycle: ";
     for (auto i = std::find(path_.begin(), path_.end(), first); i != path_.end(); ++i) text += faults_[*i].id + " -> ";
     return text + faults_[first].id;
   }

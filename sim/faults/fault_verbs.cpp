@@ -223,33 +223,41 @@ std::string objection_to_bridge(const FaultEffects& effects, const FaultHit& hit
   const WorldControl& world = effects.world();
   const std::string_view group = group_of_instance(world.node_name(hit.nodes.front()));
   for (const NodeId node : hit.nodes)
-    if (group_of_instance(world.node_name(node)) != group) return "a bridge stands within one group";
+    if (group_of_instance(world.node_name(node)) != group) return "all bridge nodes must belong to the same group";
   if (rest_of_group(world, hit).size() >= 2) return {};
-  return fmt::format("a bridge joins two halves of its group, and fewer than two of '{}' are left", group);
+  return fmt::format("a bridge needs at least two other nodes in group '{}' to partition", group);
 }
 
 std::string objection_to_partition(const FaultEffects&, const FaultHit& hit) {
   return hit.from == hit.to ? "both sides are the same nodes" : "";
 }
 
-const Parameters kDisk{{"disk", ParameterType::choice, "keep", "keep|lose", "what becomes of what the disk holds"}};
-const Parameters kSlow{
-    {"what", ParameterType::choice, "service", "service|cpu|disk|network", "what is slowed down"},
-    {"factor", ParameterType::number, "", "0.001..1000000", "how many times as long everything takes"}};
-const Parameters kOverload{
-    {"factor", ParameterType::number, "3", "0.001..1000000", "how many times as much load is offered"}};
-const Parameters kOutage{{"rate", ParameterType::percent, "100%", "", "of the requests, how many get an error"}};
-const Parameters kIsolate{{"direction", ParameterType::choice, "both", "both|in|out", "which messages do not pass"}};
-const Parameters kProbability{{"probability", ParameterType::percent, "", "", "chance for each message"}};
-const Parameters kDelay{{"by", ParameterType::distribution, "", "0ns..", "extra latency of each message"}};
+const Parameters kDisk{
+    {"disk", ParameterType::choice, "keep", "keep|lose",
+     "Disk contents after the restart: keep preserves synced data; lose starts the node with an empty disk"}};
+const Parameters kSlow{{"what", ParameterType::choice, "service", "service|cpu|disk|network",
+                        "Resource to slow down: service (request processing time), cpu, disk or network"},
+                       {"factor", ParameterType::number, "", "0.001..1000000",
+                        "Slowdown factor: 2 makes each operation take twice as long"}};
+const Parameters kOverload{{"factor", ParameterType::number, "3", "0.001..1000000",
+                            "Factor by which the clients' request rate is multiplied"}};
+const Parameters kOutage{
+    {"rate", ParameterType::percent, "100%", "", "Percentage of requests that fail with an error"}};
+const Parameters kIsolate{{"direction", ParameterType::choice, "both", "both|in|out",
+                           "Messages to block: in (to the node), out (from the node) or both"}};
+const Parameters kProbability{
+    {"probability", ParameterType::percent, "", "", "Probability that the fault affects a given message"}};
+const Parameters kDelay{{"by", ParameterType::distribution, "", "0ns..", "Latency added to each message"}};
 const Parameters kReorder{
-    {"probability", ParameterType::percent, "", "", "chance that a datagram is held back"},
-    {"by", ParameterType::distribution, "uniform 1ms..10ms", "0ns..", "how long it is held back"}};
-const Parameters kBandwidth{{"limit", ParameterType::bandwidth, "", "1B/s..", "what is left for each pair of nodes"}};
-const Parameters kSkew{
-    {"by", ParameterType::duration, "", "-8760h..8760h", "how far the wall clock jumps ahead; negative: back"}};
+    {"probability", ParameterType::percent, "", "",
+     "Probability that a datagram is delayed so that later ones can overtake it"},
+    {"by", ParameterType::distribution, "uniform 1ms..10ms", "0ns..", "Delay added to each reordered datagram"}};
+const Parameters kBandwidth{
+    {"limit", ParameterType::bandwidth, "", "1B/s..", "Bandwidth available to each pair of nodes during the fault"}};
+const Parameters kSkew{{"by", ParameterType::duration, "", "-8760h..8760h",
+                        "Offset added to the wall clock; a negative value sets the clock back"}};
 const Parameters kDrift{{"ppm", ParameterType::number, "", "-100000..100000",
-                         "parts per million by which the clocks run fast; negative: slow"}};
+                         "Clock rate error in parts per million: positive runs fast, negative runs slow"}};
 
 FaultUndo strike_configure(FaultEffects& effects, const FaultHit& hit, const ParameterValues&) {
   for (const NodeId node : hit.nodes) effects.configure(node, hit.set);
@@ -262,7 +270,7 @@ constexpr std::array kVerbs = {
               .target = FaultTarget::nodes,
               .lasting = true,
               .options = &kDisk,
-              .help = "the process dies with all that it held in memory; it restarts when the fault ends",
+              .help = "Crashes the selected nodes, which lose their in-memory state and restart when the fault ends",
               .strike = strike_crash,
               .may_draw = is_up},
     FaultVerb{.name = "restart",
@@ -270,27 +278,27 @@ constexpr std::array kVerbs = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &kDisk,
-              .help = "starts nodes that are down",
+              .help = "Restarts the selected nodes if they are down",
               .strike = strike_restart,
               .may_draw = is_down,
               .example = "each server"},
-    FaultVerb{
-        .name = "rolling-restart",
-        .told = "rolling restart of",
-        .target = FaultTarget::nodes,
-        .lasting = true,
-        .options = &rolling_restart_options,
-        .help = "the nodes restart one after another, in their order; it is over when the last is back, and `for` and "
-                "`during` can only cut it short",
-        .strike = strike_rolling_restart,
-        .may_draw = is_up,
-        .takes = rolling_restart_takes},
+    FaultVerb{.name = "rolling-restart",
+              .told = "rolling restart of",
+              .target = FaultTarget::nodes,
+              .lasting = true,
+              .options = &rolling_restart_options,
+              .help = "Restarts the selected nodes one at a time, in order. The fault ends when the last node is back, "
+                      "or earlier if `for` or `during` expires",
+              .strike = strike_rolling_restart,
+              .may_draw = is_up,
+              .takes = rolling_restart_takes},
     FaultVerb{.name = "pause",
               .told = "pause of",
               .target = FaultTarget::nodes,
               .lasting = true,
               .options = &kNoOptions,
-              .help = "the process stands still; timers and messages wait until it goes on",
+              .help = "Suspends the selected nodes, like a long garbage collection pause; timers and messages wait "
+                      "until the nodes resume",
               .strike = strike_pause,
               .may_draw = runs},
     FaultVerb{.name = "slow",
@@ -298,7 +306,7 @@ constexpr std::array kVerbs = {
               .target = FaultTarget::nodes,
               .lasting = true,
               .options = &kSlow,
-              .help = "something takes several times as long",
+              .help = "Slows down the request processing, CPU, disk or network of the selected nodes by a factor",
               .strike = strike_slow,
               .may_draw = is_up,
               .disturbs = true},
@@ -307,8 +315,8 @@ constexpr std::array kVerbs = {
               .target = FaultTarget::nodes,
               .lasting = true,
               .options = &kOverload,
-              .help = "clients offer several times their load: an open loop's arrivals come, and a closed loop's "
-                      "thinking goes, that much faster",
+              .help = "Multiplies the load from the selected clients: open-loop clients send faster, and closed-loop "
+                      "clients have shorter think times",
               .strike = strike_overload,
               .may_draw = is_up,
               .needs_load = true,
@@ -318,26 +326,26 @@ constexpr std::array kVerbs = {
               .target = FaultTarget::nodes,
               .lasting = true,
               .options = &kOutage,
-              .help = "services answer requests with an error, at once and without working on them",
+              .help = "Makes the selected services return errors immediately, without processing the requests",
               .strike = strike_outage,
               .may_draw = is_up,
               .needs_calls = true,
               .example = "any service"},
     FaultVerb{.name = "stall",
-              .told = "stalled disk of",
+              .told = "disk stall on",
               .target = FaultTarget::nodes,
               .lasting = true,
               .options = &kNoOptions,
-              .help = "the disk completes no sync until the fault ends",
+              .help = "Stalls the disks of the selected nodes: no fsync completes until the fault ends",
               .strike = strike_stall,
               .may_draw = has_live_disk,
               .disturbs = true},
     FaultVerb{.name = "skew",
-              .told = "clock jump at",
+              .told = "clock skew at",
               .target = FaultTarget::nodes,
               .lasting = true,
               .options = &kSkew,
-              .help = "the wall clock jumps, and jumps back when the fault ends",
+              .help = "Shifts the wall clocks of the selected nodes by a fixed offset until the fault ends",
               .strike = strike_skew,
               .may_draw = is_up},
     FaultVerb{.name = kDriftVerb,
@@ -345,7 +353,7 @@ constexpr std::array kVerbs = {
               .target = FaultTarget::nodes,
               .lasting = true,
               .options = &kDrift,
-              .help = "the clocks run too fast or too slow",
+              .help = "Makes the clocks of the selected nodes run fast or slow",
               .strike = strike_drift,
               .may_draw = is_up,
               .disturbs = true},
@@ -354,65 +362,67 @@ constexpr std::array kVerbs = {
               .target = FaultTarget::nodes,
               .lasting = true,
               .options = &kIsolate,
-              .help = "each of the nodes is cut off from every other node of the scenario",
+              .help = "Disconnects each selected node from every other node in the scenario",
               .strike = strike_isolate,
               .may_draw = is_up,
               .disturbs = true},
     FaultVerb{.name = "bridge",
-              .told = "partition that is bridged by",
+              .told = "partial partition bridged by",
               .target = FaultTarget::nodes,
               .lasting = true,
               .options = &kNoOptions,
-              .help = "the rest of the group falls into two halves that see the nodes hit, but not each other",
+              .help = "Creates a partial partition: the rest of the group splits into two halves that can reach the "
+                      "selected nodes but not each other",
               .strike = strike_bridge,
               .may_draw = is_up,
               .objection = objection_to_bridge,
               .disturbs = true},
-    FaultVerb{.name = "partition",
-              .told = "partition on",
-              .target = FaultTarget::link,
-              .lasting = true,
-              .options = &kNoOptions,
-              .help = "nothing passes: <-> both ways, -> one way; a stream retries ever more seldom, so that after a "
-                      "long partition it is silent for up to `network: { stream: { retransmit_limit: ... } }` more",
-              .strike = strike_partition,
-              .may_draw = is_up,
-              .objection = objection_to_partition,
-              .disturbs = true,
-              .example = "server-1 and server-2 <-> others of server"},
+    FaultVerb{
+        .name = "partition",
+        .told = "partition on",
+        .target = FaultTarget::link,
+        .lasting = true,
+        .options = &kNoOptions,
+        .help = "Blocks messages between two sets of nodes, in both directions (<->) or one (->). Streams retransmit "
+                "with backoff, so delivery can resume up to network.stream.retransmit_limit after the partition heals",
+        .strike = strike_partition,
+        .may_draw = is_up,
+        .objection = objection_to_partition,
+        .disturbs = true,
+        .example = "server-1 and server-2 <-> others of server"},
     FaultVerb{.name = "loss",
-              .told = "loss of messages on",
+              .told = "message loss on",
               .target = FaultTarget::link,
               .lasting = true,
               .options = &kProbability,
-              .help = "messages are lost",
+              .help = "Drops messages on the selected links at random; streams retransmit them, datagrams are lost",
               .strike = strike_loss,
               .may_draw = is_up,
               .disturbs = true},
     FaultVerb{.name = "delay",
-              .told = "delay of messages on",
+              .told = "message delay on",
               .target = FaultTarget::link,
               .lasting = true,
               .options = &kDelay,
-              .help = "messages take longer",
+              .help = "Adds latency to every message on the selected links",
               .strike = strike_delay,
               .may_draw = is_up,
               .disturbs = true},
     FaultVerb{.name = "duplicate",
-              .told = "duplication of messages on",
+              .told = "message duplication on",
               .target = FaultTarget::link,
               .lasting = true,
               .options = &kProbability,
-              .help = "datagrams arrive twice",
+              .help = "Delivers randomly chosen datagrams twice on the selected links",
               .strike = strike_duplicate,
               .may_draw = is_up,
               .disturbs = true},
     FaultVerb{.name = "reorder",
-              .told = "reordering of messages on",
+              .told = "message reordering on",
               .target = FaultTarget::link,
               .lasting = true,
               .options = &kReorder,
-              .help = "datagrams are held back and overtaken",
+              .help = "Delays randomly chosen datagrams on the selected links so that they arrive out of order",
               .strike = strike_reorder,
               .may_draw = is_up,
               .disturbs = true},
@@ -421,17 +431,17 @@ constexpr std::array kVerbs = {
               .target = FaultTarget::link,
               .lasting = true,
               .options = &kBandwidth,
-              .help = "less bandwidth is left",
+              .help = "Limits the bandwidth of the selected links",
               .strike = strike_bandwidth,
               .may_draw = is_up,
               .disturbs = true},
     FaultVerb{.name = "configure",
-              .told = "new configuration of",
+              .told = "reconfiguration of",
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &kNoOptions,
-              .help = "an operator sets policies of the nodes' calls, as `set` says; calls that have begun end under "
-                      "those that they began with, and the newest hold after a restart too",
+              .help = "Changes the call policies of the selected nodes to the values in `set`. Calls in flight keep "
+                      "their old policies, and the change survives restarts",
               .strike = strike_configure,
               .may_draw = runs,
               .needs_configuration = true,

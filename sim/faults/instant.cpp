@@ -37,12 +37,11 @@ Sum split_sum(std::string_view text) {
 std::string read_fault(std::string_view base, InstantExpression& instant) {
   const std::size_t point = std::min(base.find('.'), base.size());
   const std::string_view rest = base.substr(point);
-  if (!rest.empty() && rest != kEnd)
-    return fmt::format("behind a fault's id stands nothing or .end, not {}", in_quotes(rest));
+  if (!rest.empty() && rest != kEnd) return fmt::format("only .end may follow a fault id, not {}", in_quotes(rest));
   instant.fault = base.substr(0, point);
   instant.fault_end = !rest.empty();
   const bool plain = instant.fault.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == std::string::npos;
-  if (instant.fault.empty() || !plain) return fmt::format("{} is neither a duration nor a fault's id", in_quotes(base));
+  if (instant.fault.empty() || !plain) return fmt::format("{} is neither a duration nor a fault id", in_quotes(base));
   return {};
 }
 
@@ -62,7 +61,7 @@ Read<InstantExpression> read_instant(std::string_view text) {
   InstantExpression instant;
   const auto wrong = [&](std::string_view why) { return tl::unexpected(unexpected(kInstant, text, why)); };
   const std::string_view whole = trimmed(text);
-  if (whole.empty()) return wrong("it is empty");
+  if (whole.empty()) return wrong("the value is empty");
   const Sum sum = split_sum(whole);
   if (begins_as_number(sum.base) || sum.base.starts_with('-')) {
     const auto since_start = read_duration(sum.base);
@@ -74,10 +73,10 @@ Read<InstantExpression> read_instant(std::string_view text) {
   if (sum.base.size() < whole.size()) {
     const auto change = read_duration(sum.change);
     if (!change) return tl::unexpected(change.error());
-    if (*change < Duration()) return wrong("one sign is enough");
+    if (*change < Duration()) return wrong("the offset must have only one sign");
     std::int64_t offset = 0;
     const std::int64_t step = sum.minus ? -change->nanoseconds() : change->nanoseconds();
-    if (__builtin_add_overflow(instant.offset.nanoseconds(), step, &offset)) return wrong("it is too large");
+    if (__builtin_add_overflow(instant.offset.nanoseconds(), step, &offset)) return wrong("the value is too large");
     instant.offset = Duration::nanoseconds(offset);
   }
   if (instant.fault.empty() && instant.offset < Duration()) return wrong("the run begins at 0s");
@@ -87,14 +86,14 @@ Read<InstantExpression> read_instant(std::string_view text) {
 Read<WindowExpression> read_window(std::string_view text) {
   const std::size_t dots = text.find("..");
   if (dots == std::string_view::npos)
-    return tl::unexpected(unexpected(kWindow, text, "the two ends are joined by '..'"));
+    return tl::unexpected(unexpected(kWindow, text, "separate the start and the end with '..'"));
   const auto begin = read_instant(text.substr(0, dots));
   if (!begin) return tl::unexpected(begin.error());
   const auto end = read_instant(text.substr(dots + 2));
   if (!end) return tl::unexpected(end.error());
   const bool same_base = begin->fault == end->fault && begin->fault_end == end->fault_end;
   if (same_base && begin->offset >= end->offset)
-    return tl::unexpected(unexpected(kWindow, text, "it ends no later than it begins"));
+    return tl::unexpected(unexpected(kWindow, text, "the end must be after the start"));
   return WindowExpression{*begin, *end};
 }
 

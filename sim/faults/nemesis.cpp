@@ -245,7 +245,7 @@ class NemesisDraw {
 
   void set(Fault& fault, std::string_view option, const std::string& text) {
     const auto done = fault.options.set(option, text);
-    ORRERY_CHECK(done.has_value(), "a nemesis to draw what the verb allows");
+    ORRERY_CHECK(done.has_value(), "a nemesis to choose valid fault options");
   }
   void set_options(Fault& fault) {
     const std::string_view kind = fault.verb->name.text();
@@ -265,7 +265,7 @@ class NemesisDraw {
     if (kind == "loss" || kind == "duplicate" || kind == "reorder") set(fault, "probability", chance(kind));
     if (kind == "delay") {
       const auto done = fault.options.set_value("by", values.distribution("delay"), values.text("delay"));
-      ORRERY_CHECK(done.has_value(), "a nemesis to delay as the verb allows");
+      ORRERY_CHECK(done.has_value(), "a nemesis to choose a valid delay");
     }
     if (kind == "bandwidth") set(fault, "limit", std::string(values.text("bandwidth")));
     if (kind == "skew") set(fault, "by", duration_text(values.duration("skew") / 4 * signed_quarters()));

@@ -7,20 +7,29 @@ namespace orrery {
 
 const Parameters nemesis_parameters{
     {"rate", ParameterType::rate, "20/min", "0.01/h..1000/s",
-     "how often it strikes on average; the times between are exponential"},
-    {"lasts", ParameterType::duration_range, "200ms..3s", "1ms..1h", "how long a fault lasts, at most to the end"},
+     "Average rate at which the nemesis injects faults, at exponentially distributed intervals"},
+    {"lasts", ParameterType::duration_range, "200ms..3s", "1ms..1h",
+     "Range of the duration of each random fault; all faults end when the nemesis stops"},
     {"leaders", ParameterType::percent, "25%", "",
-     "chance that a fault on one node aims at a leader, if it can have one"},
-    {"disk", ParameterType::choice, "keep", "keep|lose", "what becomes of a crashed node's disk; lose breaks promises"},
-    {"slow", ParameterType::number, "10", "1..1000", "how many times as long things take where it slows them, at most"},
-    {"loss", ParameterType::percent, "20%", "", "chance that a message is lost, at most"},
-    {"delay", ParameterType::distribution, "uniform 1ms..50ms", "0ns..", "extra latency of each message"},
-    {"duplicate", ParameterType::percent, "10%", "", "chance that a datagram arrives twice, at most"},
-    {"reorder", ParameterType::percent, "20%", "", "chance that a datagram is held back, at most"},
-    {"bandwidth", ParameterType::bandwidth, "1Mbit/s", "1B/s..", "what is left for each pair of nodes"},
-    {"skew", ParameterType::duration, "100ms", "4ns..24h", "how far a wall clock jumps, ahead or back, at most"},
+     "Probability that a single-node fault targets a current leader, if there is one"},
+    {"disk", ParameterType::choice, "keep", "keep|lose",
+     "Disk contents after a random crash: keep preserves synced data; lose erases the disk, which can violate safety "
+     "invariants"},
+    {"slow", ParameterType::number, "10", "1..1000", "Maximum slowdown factor of a random `slow` fault"},
+    {"loss", ParameterType::percent, "20%", "",
+     "Maximum probability of dropping a message during a random `loss` fault"},
+    {"delay", ParameterType::distribution, "uniform 1ms..50ms", "0ns..",
+     "Latency added to each message during a random `delay` fault"},
+    {"duplicate", ParameterType::percent, "10%", "",
+     "Maximum probability of delivering a datagram twice during a random `duplicate` fault"},
+    {"reorder", ParameterType::percent, "20%", "",
+     "Maximum probability of delaying a datagram during a random `reorder` fault"},
+    {"bandwidth", ParameterType::bandwidth, "1Mbit/s", "1B/s..",
+     "Bandwidth available to each pair of nodes during a random `bandwidth` fault"},
+    {"skew", ParameterType::duration, "100ms", "4ns..24h",
+     "Maximum wall clock offset, forwards or backwards, of a random `skew` fault"},
     {"drift", ParameterType::number, "200", "0..100000",
-     "parts per million by which clocks run fast or slow, at most"}};
+     "Maximum clock rate error of a random `drift` fault, in parts per million"}};
 
 namespace {
 
@@ -28,7 +37,7 @@ namespace {
 const std::vector<NemesisProfile>& profiles() {
   static const std::vector<NemesisProfile> table{
       {"calm",
-       "a good day: short pauses, slow spells and a poor link; nothing dies",
+       "Mild faults: short pauses, slowdowns and unreliable links, but no crashes",
        {"pause", "slow", "loss", "delay", "duplicate", "reorder"},
        {{"rate", "6/min"},
         {"lasts", "100ms..1s"},
@@ -39,12 +48,12 @@ const std::vector<NemesisProfile>& profiles() {
         {"duplicate", "2%"},
         {"reorder", "5%"}}},
       {"rough",
-       "a bad day: crashes, partitions, clocks that go wrong",
+       "Moderate faults, including crashes, network partitions, disk stalls and clock errors",
        {"crash", "pause", "slow", "stall", "skew", "drift", "isolate", "partition", "loss", "delay", "duplicate",
         "reorder", "bandwidth"},
        {}},
       {"hostile",
-       "everything at once, and at the leader by preference; what was synced is still kept",
+       "Frequent, severe and overlapping faults that often target the leader; synced data still survives crashes",
        {"crash", "pause", "slow", "stall", "skew", "drift", "isolate", "bridge", "partition", "loss", "delay",
         "duplicate", "reorder", "bandwidth"},
        {{"rate", "60/min"},

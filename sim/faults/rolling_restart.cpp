@@ -6,8 +6,8 @@ namespace orrery {
 
 // With these ranges even 100,000 nodes take less than the longest Duration.
 const Parameters rolling_restart_options{
-    {"down", ParameterType::duration, "1s", "1ns..1h", "how long each node is down"},
-    {"gap", ParameterType::duration, "1s", "0ns..1h", "from the return of one node to the end of the next"}};
+    {"down", ParameterType::duration, "1s", "1ns..1h", "Downtime of each node during the rolling restart"},
+    {"gap", ParameterType::duration, "1s", "0ns..1h", "Time between restarting one node and stopping the next"}};
 
 namespace {
 

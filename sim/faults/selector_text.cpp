@@ -61,7 +61,7 @@ std::string in_small_letters(Words words) {
     if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
   const std::vector<std::string_view> small_words = words_of(small);
   if (small == before || !std::all_of(small_words.begin(), small_words.end(), is_word)) return {};
-  return fmt::format("did you mean '{}'? names are in small letters", small);
+  return fmt::format("did you mean '{}'? names are lower case", small);
 }
 
 // Names of instances that stand side by side, in any of the ways in which a list is written elsewhere.
@@ -83,7 +83,7 @@ std::string reordered(Words words) {
   std::vector<std::string_view> names;
   if (words.size() > 1 && (words[0] == "the" || words[0] == "a"))
     return words.size() == 2 ? fmt::format("did you mean '{} of GROUP', such as '{} of server'?", words[1], words[1])
-                             : fmt::format("without '{}'", words[0]);
+                             : fmt::format("remove '{}'", words[0]);
   for (const std::string_view word : words) {
     if (is_extreme(word) && extreme.empty()) {
       extreme = word;
@@ -92,7 +92,8 @@ std::string reordered(Words words) {
     }
   }
   if (!extreme.empty() && names.size() == 1)
-    return fmt::format("which field? '{} FIELD of {}', such as '{} term of {}'", extreme, names[0], extreme, names[0]);
+    return fmt::format("missing field name: write '{} FIELD of {}', such as '{} term of {}'", extreme, names[0],
+                       extreme, names[0]);
   if (!extreme.empty() && names.size() == 2 && !is_instance(names[1]))
     return fmt::format("did you mean '{} {} of {}'?", extreme, names[0], names[1]);
   if (extreme.empty() && words.size() == 2 && names.size() == 2 && pick_length(words) == 0 && !is_instance(words[1]))
@@ -115,7 +116,7 @@ Read<Selector> read_term(Words words, std::string_view text) {
     words = words.first(words.size() - 2);
   }
   if (words.size() == 1 && is_instance(words[0])) {
-    if (has_zone) return wrong(fmt::format("'{}' is one instance already", words[0]));
+    if (has_zone) return wrong(fmt::format("'{}' already names a single instance", words[0]));
     selector.instance = words[0];
     return selector;
   }
@@ -137,7 +138,7 @@ Read<Selector> read_term(Words words, std::string_view text) {
     at += 2;
   }
   if (left() != 1) return wrong();
-  if (is_instance(words[at])) return wrong(fmt::format("'{}' is one instance already", words[at]));
+  if (is_instance(words[at])) return wrong(fmt::format("'{}' already names a single instance", words[at]));
   const Read<std::string> group = read_name(words[at]);
   if (!group) return wrong();
   selector.group = *group;
@@ -222,7 +223,7 @@ Read<LinkSelector> read_link_selector(std::string_view text) {
     link.from = std::move(*from);
     link.to = std::move(*to);
     if (says_others(link.from) && says_others(link.to))
-      return tl::unexpected(unexpected("a link of which one side alone says 'others'", text));
+      return tl::unexpected(unexpected("a link with 'others' on at most one side", text));
     return link;
   }
   return tl::unexpected(

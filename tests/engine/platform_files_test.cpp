@@ -78,18 +78,19 @@ TEST_CASE("a platform file that is no XML, or no platform, is refused with its l
 
 TEST_CASE("what SimGrid crashes on, or refuses in words about its parser, is told with its line") {
   CHECK(error_in(platform_text(kPair + kRoute + "</zone>") + "<host id=\"c\" speed=\"1Gf\"/>\n") ==
-        "10: <host> stands behind the end of the platform");
+        "10: <host> appears after the end of the platform");
   std::string nearest = kPair;
   nearest.replace(nearest.find("Full"), 4, "Dijkstra");
   CHECK(error_in(platform_text(nearest + "<route src=\"a\" dst=\"a\"><link_ctn id=\"l\"/></route>\n" + kRoute +
-                               "</zone>")) == "7: a route from 'a' to itself, which its zone's routing does not take");
+                               "</zone>")) == "7: the zone's routing does not support a route from 'a' to itself");
 }
 
 TEST_CASE("what SimGrid's parser refuses is told with its line") {
   CHECK(error_in(platform_text(kPair + "<foo/></zone>")) ==
-        "7: Unexpected character `<': `</zone>' expected; a tag that is misspelt, or has no place here");
+        "7: Unexpected character `<': `</zone>' expected; a tag is misspelt or not allowed here");
   CHECK(error_in(platform_text(zone("<host id=\"h\" sped=\"1Gf\"/>"))) ==
-        "4: Bad attribute `sped' in `host' element start tag; a host has id, speed, core, coordinates, pstate, "
+        "4: Bad attribute `sped' in `host' element start tag; a host has the attributes id, speed, core, coordinates, "
+        "pstate, "
         "availability_file, speed_file and state_file");
   CHECK(error_in(platform_text(zone("<host speed=\"1Gf\"/>"))) ==
         "4: Required attribute `id' not set for `host' element.");
@@ -131,7 +132,7 @@ TEST_CASE("a profile that is missing or wrong is refused with the line that name
   CHECK(error_of(folder.write("w.xml", platform_text(zone(host("speed=\"1Gf\" state_file=\"words.txt\""))))) ==
         "4: expected a number (in the file or in a profile that it names)");
   CHECK(error_of(folder.write("u.xml", platform_text(zone(host("speed=\"1Gf\" state_file=\"unsorted.txt\""))))) ==
-        "4: a profile that it names, line 3: Invalid trace: Events must be sorted, but time 5 > time 3.");
+        "4: in a referenced profile, line 3: Invalid trace: Events must be sorted, but time 5 > time 3.");
 }
 
 TEST_CASE("figures that SimGrid takes in silence though no run can use them are refused") {
@@ -179,12 +180,11 @@ TEST_CASE("a platform without host, with two roots, or with Wi-Fi is refused") {
   CHECK_THAT(error_in(platform_text("<zone id=\"y\" routing=\"Full\"></zone>" + zone(host("speed=\"1Gf\"")))),
              Catch::Contains(" the platform has a second root zone: put one zone around all the others"));
   CHECK(error_in(platform_text(link("bandwidth=\"54MBps,36MBps\" latency=\"0ms\" sharing_policy=\"WIFI\""))) ==
-        "4: a link with several bandwidths is a Wi-Fi link: Orrery does not take these");
+        "4: a link with several bandwidths is a Wi-Fi link, which Orrery does not support");
   CHECK(error_in(platform_text(zone("<prop id=\"access_point\" value=\"ap\"/>" + host("speed=\"1Gf\"") +
                                         "<router id=\"ap\"/><link id=\"w\" bandwidth=\"54MBps\" latency=\"0ms\" "
                                         "sharing_policy=\"WIFI\"/>",
-                                    "WIFI"))) ==
-        " link 'w' is a Wi-Fi link, whose rates are no bandwidth: Orrery does not take these");
+                                    "WIFI"))) == " link 'w' is a Wi-Fi link, which Orrery does not support");
 }
 
 TEST_CASE("what is no readable file of a fair size is refused before SimGrid sees it") {
@@ -195,7 +195,7 @@ TEST_CASE("what is no readable file of a fair size is refused before SimGrid see
   CHECK(error_of(folder.write("code.so", "")) == " a shared library; expected an XML file");
   const std::string huge = folder.write("huge.xml", "");
   std::filesystem::resize_file(huge, kPlatformFileLimit + 1);
-  CHECK(error_of(huge) == " 67108865 bytes are more than a platform file may have (67108864)");
+  CHECK(error_of(huge) == " the file has 67108865 bytes; the limit for a platform file is 67108864");
 }
 
 TEST_CASE("a file that may not be read is refused") {
@@ -220,7 +220,7 @@ TEST_CASE("a platform that takes too long is given up") {
   in_child([&] {
     const auto probed = probe_platform_file(path, 1);
     REQUIRE(!probed);
-    REQUIRE(probed.error() == path + ": SimGrid is not done with it after 1 s");
+    REQUIRE(probed.error() == path + ": SimGrid did not finish loading the file within 1 s");
   });
 }
 

@@ -54,7 +54,7 @@ TEST_CASE("a network that cannot be built is refused in the scenario's terms") {
   CHECK(error_after([](S& s) {
           s.links.push_back({"middle", "east", {}, 1});
         }) == "two links join zones 'middle' and 'east'");
-  CHECK(error_after([](S& s) { s.links.pop_back(); }) == "no links lead from zone 'east' to zone 'west'");
+  CHECK(error_after([](S& s) { s.links.pop_back(); }) == "no route from zone 'east' to zone 'west'");
 }
 
 TEST_CASE("zones are joined by the least latency, then by the fewest links") {

@@ -177,6 +177,6 @@ TEST_CASE("a stream over a link that is off waits and goes on, but a datagram is
 TEST_CASE("a node on a host that the platform lacks is refused by name") {
   in_child([] {
     TestWorld world(1, on(two_zones(), {"nowhere"}));
-    CHECK(world.run(1_s).error == "node 'node-1' lives on host 'nowhere', which the platform does not have");
+    CHECK(world.run(1_s).error == "node 'node-1' is placed on host 'nowhere', which is not in the platform");
   });
 }

@@ -251,7 +251,7 @@ TEST_CASE("two nodes that answer each other without delay end the run with a cle
   world.node(0).started = [](Context& ctx) { ctx.set_timer("again", 0_s); };
   world.node(0).timer = [](Context& ctx, TimerId) { ctx.set_timer("again", 0_s); };
   const RunEnd end = world.run(1_s);
-  CHECK(end.error.find("time stands still at 0.000 s") != std::string::npos);
+  CHECK(end.error.find("simulated time stopped advancing at 0.000 s") != std::string::npos);
   CHECK(end.node == kA);
 }
 

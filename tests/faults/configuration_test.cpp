@@ -101,5 +101,6 @@ TEST_CASE("to set the breakers of nodes that are all down or paused makes no sen
   const FaultyWorld faulty(world, {fault("down", "at 1s", "crash", "payments"), made});
   world.run();
   CHECK(faulty.errors() ==
-        std::vector<std::string>{"the fault 'a' at 2 s: payments-1 is down or paused, and hears no order"});
+        std::vector<std::string>{
+            "the fault 'a' at 2 s: payments-1 is down or paused and cannot receive the admin command"});
 }

@@ -71,9 +71,10 @@ TEST_CASE("a fault that hits nothing is an error that names it, its instant and 
                                    fault("alone", "at 3s", "partition", "server-1 <-> server-1")});
   world.run();
   CHECK(world.log().empty());
-  CHECK(faulty.errors() == Log{"the fault 'leader-dies' at 1.5 s: 'leader of server' matches no node",
-                               "the fault 'cut' at 2 s: 'leader of server' matches no node",
-                               "the fault 'alone' at 3 s: 'server-1 <-> server-1' joins no two nodes"});
+  CHECK(faulty.errors() ==
+        Log{"the fault 'leader-dies' at 1.5 s: 'leader of server' matches no node",
+            "the fault 'cut' at 2 s: 'leader of server' matches no node",
+            "the fault 'alone' at 3 s: 'server-1 <-> server-1' does not connect two different nodes"});
   CHECK(faulty.error_calls() == 3);
 }
 
@@ -171,7 +172,7 @@ TEST_CASE("a draw that finds no node to change is an error") {
   FakeWorld world({{"server", 1}});
   const FaultyWorld faulty(world, {fault("a", "at 1s", "crash", "server"), fault("b", "at 2s", "crash", "any server")});
   world.run();
-  CHECK(faulty.errors() == Log{"the fault 'b' at 2 s: 'any server' finds no node that crash would change"});
+  CHECK(faulty.errors() == Log{"the fault 'b' at 2 s: 'any server' matches no node that crash would affect"});
 }
 
 TEST_CASE("a bridge without two halves and a partition between the same nodes are errors when they strike") {
@@ -186,8 +187,8 @@ TEST_CASE("a bridge without two halves and a partition between the same nodes ar
   world.run();
   CHECK(world.log() == Log{"1s d began: bridge server-1"});
   CHECK(faulty.errors() ==
-        Log{"the fault 'a' at 1 s: a bridge joins two halves of its group, and fewer than two of 'server' are left",
-            "the fault 'b' at 1 s: a bridge stands within one group",
+        Log{"the fault 'a' at 1 s: a bridge needs at least two other nodes in group 'server' to partition",
+            "the fault 'b' at 1 s: all bridge nodes must belong to the same group",
             "the fault 'c' at 1 s: both sides are the same nodes"});
 }
 

@@ -81,23 +81,23 @@ TEST_CASE("one fault more shifts no instant of another") {
 
 TEST_CASE("faults that wait for one another are an error that names the circle") {
   CHECK(error_of({crash("a", "at b + 1s"), crash("b", "at c"), crash("c", "at a.end for 1s")}, 2) ==
-        "these faults wait for one another: a -> b -> c -> a");
-  CHECK(error_of({crash("a", "at a + 1s")}) == "these faults wait for one another: a -> a");
+        "the times of these faults form a cycle: a -> b -> c -> a");
+  CHECK(error_of({crash("a", "at a + 1s")}) == "the times of these faults form a cycle: a -> a");
 }
 
 TEST_CASE("a reference that means no instant is an error") {
   CHECK(error_of({crash("b", "at leader-dys"), crash("leader-dies", "at 1s")}) ==
         "there is no fault 'leader-dys' (did you mean 'leader-dies'?)");
   CHECK(error_of({crash("b", "at often"), crash("often", "every 1s")}) ==
-        "the fault 'often' strikes again and again: it has no one instant");
+        "the fault 'often' repeats, so it cannot be used as a point in time");
   CHECK(error_of({crash("b", "at a.end"), crash("a", "at 1s")}) ==
-        "the fault 'a' has no 'for' and no 'during', so that 'a.end' means nothing");
+        "the fault 'a' has neither 'for' nor 'during', so 'a.end' is undefined");
 }
 
 TEST_CASE("a fault never strikes before the run, nor in a window that is over before it begins") {
   CHECK(error_of({crash("b", "at a - 2s"), crash("a", "at 1s")}) == "'a - 2s' is before the start of the run");
   CHECK(error_of({crash("b", "during a..3s"), crash("a", "at 4s")}) ==
-        "the window 'a..3s' ends at 3s, and begins no earlier, at 4s");
+        "the window 'a..3s' ends at 3s, which is not after its start at 4s");
 }
 
 TEST_CASE("what only some draws of a window would bring about is an error whatever the seed") {

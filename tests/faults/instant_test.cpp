@@ -39,8 +39,8 @@ TEST_CASE("what is no instant is refused with a reason") {
   CHECK(error_of("leader-dies + 5") ==
         "expected a duration such as 150ms, found '5' (a unit is missing: ns, us, ms, s, min, h)");
   CHECK(error_of("leader-dies.begin") ==
-        "expected an instant such as 2s or leader-dies.end + 500ms, found 'leader-dies.begin' (behind a fault's id "
-        "stands nothing or .end, not '.begin')");
+        "expected an instant such as 2s or leader-dies.end + 500ms, found 'leader-dies.begin' (only .end may "
+        "follow a fault id, not '.begin')");
   CHECK(error_of("1s - 2s") ==
         "expected an instant such as 2s or leader-dies.end + 500ms, found '1s - 2s' (the run begins at 0s)");
   for (const char* text : {"", " ", "-1s", "+ 1s", "a +", "a + b", "a + -1s", "Leader", "a b", ".end", "a - ",

@@ -77,7 +77,7 @@ TEST_CASE("what is no selector is refused") {
     INFO(text);
     CHECK_FALSE(read_selector(text).has_value());
   }
-  CHECK(reread("any server-1").find("'server-1' is one instance already") != std::string::npos);
+  CHECK(reread("any server-1").find("'server-1' already names a single instance") != std::string::npos);
   CHECK(reread("0 server").find("the number must be at least 1") != std::string::npos);
 }
 
@@ -99,8 +99,8 @@ TEST_CASE("words in the wrong order are answered with the right order") {
   CHECK(hint("term most server") == "(did you mean 'most term of server'?)");
   CHECK(hint("most term server") == "(did you mean 'most term of server'?)");
   CHECK(hint("least of commit_index server") == "(did you mean 'least commit_index of server'?)");
-  CHECK(hint("most of server") == "(which field? 'most FIELD of server', such as 'most term of server')");
-  CHECK(hint("most server") == "(which field? 'most FIELD of server', such as 'most term of server')");
+  CHECK(hint("most of server") == "(missing field name: write 'most FIELD of server', such as 'most term of server')");
+  CHECK(hint("most server") == "(missing field name: write 'most FIELD of server', such as 'most term of server')");
   CHECK(hint("leader server") == "(did you mean 'leader of server'?)");
   CHECK(hint("server, client") == "");
   Selector selector;

@@ -13,7 +13,8 @@ AccessLogTotals::AccessLogTotals(std::vector<NodeId> proxies)
     : proxies_(std::move(proxies)), totals_(proxies_.size()) {}
 
 std::string AccessLogTotals::claim() const {
-  return "the access log's totals equal the statistics, class by class, and every request is active or ended";
+  return "An ambassador's request counters match its access log for each outcome, and every request is either active "
+         "or completed";
 }
 
 void AccessLogTotals::on_batch(const RecordBatch& batch) {
@@ -61,8 +62,8 @@ void AccessLogTotals::hold(const Record& record, std::size_t position, std::stri
                            std::int64_t logged) {
   exercise();
   if (shown == logged) return;
-  violate(record,
-          fmt::format("{} shows {} as {}, and its access log says {}", proxies_.name(position), what, shown, logged));
+  violate(record, fmt::format("{} reports {} as {}, but its access log counts {}", proxies_.name(position), what, shown,
+                              logged));
 }
 
 std::int64_t AccessLogTotals::active(const Totals& totals) {

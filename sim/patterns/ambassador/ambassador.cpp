@@ -18,20 +18,21 @@ namespace {
 
 constexpr Parameter kRows[] = {
     {"overhead", ParameterType::distribution, "100us", "0ns..24h",
-     "what the proxy itself takes for a request, before it gives it on"},
+     "Latency that the proxy adds to each request before forwarding it"},
     {"work", ParameterType::number, "0", "0..1000000",
-     "Mflop that a request costs its host's processor, where it competes with all that computes there"},
+     "CPU work per request, in Mflop; the proxy shares the processor with all other work on its host"},
     {"limits.connections", ParameterType::integer, "1024", "1..1000000",
-     "tries under way at once, retries and hedges among them (Envoy's max_connections); an attempt beyond waits"},
+     "Maximum number of connections to the backends, each carrying one attempt, retry or hedged request; further "
+     "attempts wait (Envoy: max_connections)"},
     {"limits.pending", ParameterType::integer, "1024", "0..1000000",
-     "attempts that may wait for a connection (max_pending_requests); one beyond is turned away"},
+     "Maximum number of attempts waiting for a connection; the proxy rejects further attempts (Envoy: "
+     "max_pending_requests)"},
     {"limits.requests", ParameterType::integer, "1024", "1..1000000",
-     "tries under way at once where connections carry several (max_requests); an attempt beyond is turned away"},
+     "Maximum number of requests in flight to the backends; the proxy rejects further attempts (Envoy: max_requests)"},
     {"limits.retries", ParameterType::integer, "3", "1..1000000",
-     "retries under way at once, their pauses included (max_retries), where the call has no retry_budget; one beyond "
-     "is "
-     "not made"},
-    {"answer_size", ParameterType::size, "128B", "1B..1GiB", "of an answer on the wire, headers included"},
+     "Maximum number of concurrent retries, including those in backoff; applies only if the call has no retry_budget "
+     "(Envoy: max_retries)"},
+    {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},
 };
 constexpr double kFlopInMflop = 1e6;
 
@@ -78,13 +79,12 @@ std::string Ambassador::contradiction(const ParameterValues& values) {
   const auto calls = values.calls();
   if (calls.size() != 1)
     return fmt::format(
-        "an ambassador stands before one group, found {}: say which with calls: {{ GROUP: {{ timeout: "
-        "... }} }}",
+        "an ambassador must call exactly one group, found {}: specify it with calls: {{ GROUP: {{ timeout: ... }} }}",
         calls.empty() ? "none" : fmt::format("{}", calls.size()));
   if (calls.front().policies.integer("times") != 1)
-    return "an ambassador makes one call for each request: leave out 'times'";
+    return "an ambassador makes one call for each request: remove 'times'";
   if (values.has("health_check") && values.duration("health_check.timeout") > values.duration("health_check.interval"))
-    return fmt::format("health_check.timeout ({}) must not be above health_check.interval ({}), or checks pile up",
+    return fmt::format("health_check.timeout ({}) must not exceed health_check.interval ({})",
                        values.text("health_check.timeout"), values.text("health_check.interval"));
   return {};
 }

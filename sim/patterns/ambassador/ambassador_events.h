@@ -21,24 +21,24 @@ inline constexpr Field kHealthyEndpoints{"healthy_endpoints"};
 
 // The access log. A request came in; peer: from whom.
 inline constexpr DomainEvent kAccepted{"accepted", Tone::plain, Weight::detail,
-                                       "takes {peer}'s request for operation {a}"};
+                                       "accepts {peer}'s request for operation {a}"};
 // It is given on; peer: from whom it is, b: how long it was held here, in nanoseconds.
 inline constexpr DomainEvent kForwarded{"forwarded", Tone::plain, Weight::detail,
-                                        "gives {peer}'s request for operation {a} on"};
+                                        "forwards {peer}'s request for operation {a}"};
 // Its end, which is answered at the same instant: one of these for each kAccepted. peer: the endpoint whose answer
 // ended it, or none; b: attempts made; c: how long it was here, in nanoseconds.
 // well
 inline constexpr DomainEvent kAnswered{"proxy_answered", Tone::plain, Weight::detail,
-                                       "answers operation {a} after {b} attempt{s}"};
+                                       "responds to operation {a} after {b} attempt{s}"};
 // 500 or 503: the endpoints failed it, or there are none
 inline constexpr DomainEvent kProxyFailed{"proxy_failed", Tone::failing, Weight::detail,
                                           "fails operation {a} after {b} attempt{s}"};
 // 504: the route's timeout, or the last attempt's
 inline constexpr DomainEvent kProxyTimedOut{"proxy_timed_out", Tone::failing, Weight::detail,
-                                            "fails operation {a}: no answer in time in {b} attempt{s}"};
+                                            "fails operation {a}: timed out after {b} attempt{s}"};
 // 503: a limit or a policy turned it away
 inline constexpr DomainEvent kProxyOverflowed{"proxy_overflowed", Tone::failing, Weight::detail,
-                                              "turns operation {a} away: a limit is reached"};
+                                              "rejects operation {a}: limit reached"};
 
 // Those ends, and the fields that count them, in the same order.
 inline constexpr DomainEvent kEnds[] = {kAnswered, kProxyFailed, kProxyTimedOut, kProxyOverflowed};
@@ -58,27 +58,26 @@ inline std::optional<std::size_t> end_of(const Record& record) {
 inline constexpr std::int64_t kBreakerChanged = 2;
 inline constexpr std::int64_t kBudgetChanged = 4;
 inline constexpr DomainEvent kPoliciesSet{"policies_set", Tone::plain, Weight::detail,
-                                          "goes by its policies: at most {b} attempt{s} a request"};
+                                          "applies its policies: at most {b} attempt{s} per request"};
 // They contradict one another: those before are kept.
 inline constexpr DomainEvent kPoliciesRefused{"policies_refused", Tone::plain, Weight::story,
-                                              "keeps its policies: those that it is given contradict one another"};
+                                              "rejects the configuration update: conflicting policies"};
 // How often since it started; shown from the first time on.
 using orrery::kUpdatesRejected;
 
 // Endpoints, in peer. They begin as members in good health.
 // so many in a row that it is believed to be down
-inline constexpr DomainEvent kCheckFailed{"health_check_failed", Tone::down, Weight::story,
-                                          "finds {peer} down, and sends it nothing more"};
+inline constexpr DomainEvent kCheckFailed{"health_check_failed", Tone::down, Weight::story, "marks {peer} unhealthy"};
 // so many in a row that it is believed to be up
-inline constexpr DomainEvent kCheckPassed{"health_check_passed", Tone::serving, Weight::story, "finds {peer} up again"};
+inline constexpr DomainEvent kCheckPassed{"health_check_passed", Tone::serving, Weight::story, "marks {peer} healthy"};
 inline constexpr DomainEvent kEndpointAdded{"endpoint_added", Tone::serving, Weight::story,
-                                            "has {peer} among its endpoints again"};
+                                            "adds {peer} back to its endpoints"};
 inline constexpr DomainEvent kEndpointRemoved{"endpoint_removed", Tone::plain, Weight::story,
-                                              "has {peer} among its endpoints no longer"};
+                                              "removes {peer} from its endpoints"};
 
 // a: the weight by which it gets its share of the calls from now on.
 inline constexpr DomainEvent kEndpointWeighed{"endpoint_weighed", Tone::plain, Weight::story,
-                                              "sends {peer} its share of the calls by weight {a}"};
+                                              "sets the load-balancing weight of {peer} to {a}"};
 
 // An operator's orders (faults/configuration.h); peer: which endpoint.
 inline constexpr Name kAddEndpoint{"add-endpoint"};

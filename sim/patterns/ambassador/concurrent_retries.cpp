@@ -14,8 +14,8 @@ ConcurrentRetries::ConcurrentRetries(std::vector<NodeId> proxies, const CheckedB
     : proxies_(std::move(proxies)), budget_(budget), state_(proxies_.size()) {}
 
 std::string ConcurrentRetries::claim() const {
-  return "no more retries are under way at an ambassador than its budget allows: so many, or a share of the requests "
-         "that are active (Envoy, max_retries and retry_budget)";
+  return "An ambassador's concurrent retries never exceed its retry budget, which is a fixed number or a percentage of "
+         "active requests (Envoy: max_retries, retry_budget)";
 }
 
 void ConcurrentRetries::on_batch(const RecordBatch& batch) {
@@ -60,7 +60,7 @@ void ConcurrentRetries::admit(const Record& record, std::size_t position) {
   const std::int64_t limit = std::max(budget_.most, of_active);
   const auto under_way = static_cast<std::int64_t>(proxy.under_way.size());
   if (under_way <= limit) return;
-  violate(record, fmt::format("{} has {} retries under way, of {} requests, and at most {} are allowed",
+  violate(record, fmt::format("{} has {} retries in flight for {} requests, but at most {} are allowed",
                               proxies_.name(position), under_way, proxy.active, limit));
 }
 

@@ -11,8 +11,8 @@ EligibleEndpoints::EligibleEndpoints(std::vector<NodeId> proxies)
     : proxies_(std::move(proxies)), state_(proxies_.size()) {}
 
 std::string EligibleEndpoints::claim() const {
-  return "an ambassador calls an endpoint that it believes to be down, or has ejected, only in panic, and one that was "
-         "removed never (Envoy, panic threshold and outlier detection)";
+  return "An ambassador never calls a removed endpoint, and calls an unhealthy or ejected endpoint only in panic mode "
+         "(Envoy: panic threshold, outlier detection)";
 }
 
 void EligibleEndpoints::on_batch(const RecordBatch& batch) {
@@ -49,9 +49,9 @@ void EligibleEndpoints::send(const Record& record, std::size_t position) {
   if (proxy.removed.contains(record.peer)) {
     violate(record, what + ", which was removed");
   } else if (proxy.down.contains(record.peer) && !proxy.is_in_panic) {
-    violate(record, what + ", which it believes to be down, and is not in panic");
+    violate(record, what + ", which is marked unhealthy, outside panic mode");
   } else if (proxy.ejected.contains(record.peer) && !proxy.is_in_panic) {
-    violate(record, what + ", which it has ejected, and is not in panic");
+    violate(record, what + ", which is ejected, outside panic mode");
   }
 }
 

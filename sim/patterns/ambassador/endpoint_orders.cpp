@@ -7,14 +7,14 @@ namespace {
 
 constexpr Parameter kEndpoint{
     "endpoint", ParameterType::text, "", "",
-    "which instance of the group that the nodes call: backend-3, or a selector that picks one "
-    "such as `any backend`"};
+    "Backend instance to change, such as backend-3, or a selector that picks one, such as `any backend`"};
 
 }  // namespace
 
 const Parameters endpoint_options{kEndpoint};
-const Parameters weight_options{
-    kEndpoint, {"weight", ParameterType::integer, "", "1..1000", "its share of the calls, by the sum of all weights"}};
+const Parameters weight_options{kEndpoint,
+                                {"weight", ParameterType::integer, "", "1..1000",
+                                 "New load-balancing weight of the endpoint, relative to the sum of all weights"}};
 
 namespace {
 

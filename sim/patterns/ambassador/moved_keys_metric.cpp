@@ -11,11 +11,9 @@ namespace {
 constexpr Metric kOfMovedKeys[] = {
     {.name = "moved_keys",
      .unit = MetricUnit::percent,
-     .help = "of the keys that a caller asked for both before the window and in it, and whose endpoint before the "
-             "window it still calls in the window, the share that another endpoint serves in it: of each key the last "
-             "endpoint before the window against the first one in it, by first attempts, retries and hedges aside; "
-             "each caller has keys of its own; undefined for a window from the start of the run, and where no key was "
-             "asked for both times"},
+     .help = "Percentage of keys that the load balancer remapped although their previous endpoint is still in use. "
+             "Compares each key's last endpoint before the measurement window with its first endpoint in the window, "
+             "per caller, ignoring retries and hedged requests. Undefined if no key was requested in both periods"},
 };
 
 }  // namespace

@@ -16,7 +16,7 @@ constexpr Name kAnswer{"Answer"};
 OneResponse::OneResponse(std::vector<NodeId> proxies, std::vector<NodeId> callers)
     : proxies_(std::move(proxies)), callers_(std::move(callers)), counts_(proxies_.size()) {}
 
-std::string OneResponse::claim() const { return "an ambassador gives no request a second response"; }
+std::string OneResponse::claim() const { return "An ambassador sends at most one response per request"; }
 
 void OneResponse::on_start(const RunInfo& info) {
   proxies_.on_start(info);
@@ -33,7 +33,7 @@ void OneResponse::on_batch(const RecordBatch& batch) {
     exercise();
     Counts& counts = counts_[*sender];
     if (++counts.answers > counts.ended)
-      violate(record, fmt::format("{} has sent {} answers for {} requests that it has ended", proxies_.name(*sender),
+      violate(record, fmt::format("{} has sent {} responses for {} completed requests", proxies_.name(*sender),
                                   counts.answers, counts.ended));
   }
 }
@@ -44,8 +44,8 @@ void OneResponse::read_proxy(const Record& record, std::size_t position) {
   Counts& counts = counts_[position];
   if (record.kind == RecordKind::event && record.name == kAccepted.id()) ++counts.accepted;
   if (end_of(record) && ++counts.ended > counts.accepted)
-    violate(record, fmt::format("{} has ended {} requests and accepted {}", proxies_.name(position), counts.ended,
-                                counts.accepted));
+    violate(record, fmt::format("{} has completed {} requests but accepted only {}", proxies_.name(position),
+                                counts.ended, counts.accepted));
 }
 
 }  // namespace orrery

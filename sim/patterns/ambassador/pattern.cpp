@@ -49,7 +49,8 @@ const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
       {.name = "ambassador",
        .pattern = "ambassador",
-       .help = "a proxy beside its application: it calls a remote service for it, under policies of its own",
+       .help = "A sidecar proxy, like Envoy, that forwards an application's requests to a remote service and applies "
+               "timeouts, retries, load balancing and health checks",
        .parameters = &Ambassador::parameters,
        .fields = Ambassador::fields,
        .events = Ambassador::events,
@@ -60,7 +61,8 @@ const std::vector<NodeKind>& kinds() {
        .serves = true,
        .calls = true,
        .orders = Ambassador::orders,
-       .is_configurable = true}};
+       .is_configurable = true,
+       .main_settings = {"overhead", "health_check", "limits.connections", "limits.pending", "limits.retries"}}};
   return kinds;
 }
 
@@ -69,25 +71,26 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &endpoint_options,
-              .help = "the nodes send no further calls to `endpoint`",
+              .help = "Removes the backend named by `endpoint` from the load balancers of the selected ambassadors",
               .strike = strike_remove_endpoint,
               .may_draw = runs,
               .order = ambassador::kRemoveEndpoint,
               .example = "ambassador"},
-    FaultVerb{.name = "add-endpoint",
-              .target = FaultTarget::nodes,
-              .lasting = false,
-              .options = &endpoint_options,
-              .help = "the nodes send calls to `endpoint` again, after it was removed",
-              .strike = strike_add_endpoint,
-              .may_draw = runs,
-              .order = ambassador::kAddEndpoint,
-              .example = "ambassador"},
+    FaultVerb{
+        .name = "add-endpoint",
+        .target = FaultTarget::nodes,
+        .lasting = false,
+        .options = &endpoint_options,
+        .help = "Adds the removed backend named by `endpoint` back to the load balancers of the selected ambassadors",
+        .strike = strike_add_endpoint,
+        .may_draw = runs,
+        .order = ambassador::kAddEndpoint,
+        .example = "ambassador"},
     FaultVerb{.name = "weigh-endpoint",
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &weight_options,
-              .help = "the nodes send `endpoint` its share of the calls by another weight, while it is a member",
+              .help = "Sets the load-balancing weight of the backend named by `endpoint` in the selected ambassadors",
               .strike = strike_weigh_endpoint,
               .may_draw = runs,
               .order = ambassador::kWeighEndpoint,
@@ -98,26 +101,19 @@ constexpr FaultVerb kOrders[] = {
 const Pattern& ambassador_pattern() {
   static const Pattern pattern{
       .name = "ambassador",
-      .explanation =
-          {.title = "Ambassador",
-           .everyday =
-               "An assistant who makes one's phone calls: he knows the numbers, tries again when the line is busy, "
-               "calls a colleague when nobody answers, and one goes on with one's own work.",
-           .does = "A proxy runs beside the application. The application calls it as if it were the remote service; "
-                   "the proxy "
-                   "chooses an endpoint, retries, hedges, limits and checks the health of the endpoints.",
-           .good_for =
-               "the same policies for applications in many languages, changed while they run, without touching their "
-               "code.",
-           .costs = "Every request takes one hop more. When the ambassador dies its application is cut off, and "
-                    "retries that "
-                    "nobody bounds can bring the service down.",
-           .systems = "Envoy as the sidecar of Istio, Linkerd's proxy, and HAProxy or nginx beside an application.",
-           .first = "ambassador/slow-replica",
-           .also = "sidecar, proxy, service mesh, load balancer, outlier detection"},
-      .terms = {{"sidecar", "a proxy on the same host as the application whose calls it makes"},
-                {"ejection",
-                 "taking an endpoint that stands out by its failures out of the load balancer for a while"}},
+      .explanation = {.title = "Ambassador",
+                      .everyday = "A personal assistant makes your phone calls: the assistant looks up the number, "
+                                  "redials when the line is busy and tries another contact if there is no reply.",
+                      .does = "A sidecar proxy runs on the application's host. The application calls the proxy as if "
+                              "it were the remote service. The proxy handles load balancing, timeouts, retries, hedged "
+                              "requests and health checks.",
+                      .good_for = "Applying the same network policies to applications in any language, and updating "
+                                  "those policies without changing or restarting the applications.",
+                      .costs = "Every request takes an extra hop. If the proxy crashes, its application cannot reach "
+                               "the service. Retries without a budget can overload the service.",
+                      .systems =
+                          "Envoy (the sidecar of Istio), Linkerd's proxy, and HAProxy or nginx deployed as a sidecar.",
+                      .first = "ambassador/slow-replica"},
       .kinds = kinds(),
       .metrics = {&proxy_metrics, &moved_keys_metrics},
       .orders = kOrders};

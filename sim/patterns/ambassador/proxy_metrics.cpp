@@ -15,42 +15,44 @@ namespace {
 constexpr Metric kOfProxies[] = {
     {.name = "downstream_requests",
      .unit = MetricUnit::count,
-     .help = "requests that came to an ambassador from its application, every attempt of the application's on its own",
+     .help =
+         "Number of requests that an ambassador received from applications, including the applications' own retries",
      .counts = {kAccepted},
      .summary = "figure"},
     {.name = "upstream_requests",
      .unit = MetricUnit::count,
-     .help = "requests that an ambassador sent to endpoints: retries and hedges count, health checks do not",
+     .help = "Number of requests that an ambassador sent to backends, including retries and hedged requests but not "
+             "health checks",
      .counts = {kAttempted, kHedged},
      .summary = "figure"},
     {.name = "upstream_ratio",
      .unit = MetricUnit::ratio,
-     .help = "upstream_requests by downstream_requests; undefined where none came",
+     .help = "Load amplification by an ambassador: upstream_requests divided by downstream_requests; undefined if no "
+             "request arrived",
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "upstream_retries",
      .unit = MetricUnit::count,
-     .help = "upstream_requests that were retries",
+     .help = "Number of retries that an ambassador sent to backends",
      .summary = "figure"},
     {.name = "proxy_overflows",
      .unit = MetricUnit::count,
-     .help =
-         "requests that an ambassador answered with an error because a limit of its own or a policy turned them away",
+     .help = "Number of requests that an ambassador rejected because of one of its limits or call policies",
      .counts = {kProxyOverflowed},
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "proxy_timeouts",
      .unit = MetricUnit::count,
-     .help = "requests that an ambassador answered with an error because the route's timeout ran out, or that of the "
-             "last attempt",
+     .help =
+         "Number of requests that an ambassador failed because the route timeout or the last attempt's timeout expired",
      .counts = {kProxyTimedOut},
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "proxy_overhead",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "from the arrival of a request at an ambassador to its being given on: the proxy's own cost, without what "
-             "its attempts then wait for a connection; of requests that were given on, at that instant",
+     .help =
+         "Time from a request's arrival at an ambassador until it is forwarded, excluding any wait for a connection",
      .samples = {kForwarded, &Record::b},
      .summary = "p50 p99"},
 };
@@ -75,7 +77,7 @@ class ProxiesMeasure final : public EventMeasure {
 
 }  // namespace
 
-constinit const MetricFamily proxy_metrics{"requests to pass on",
+constinit const MetricFamily proxy_metrics{"requests to forward",
                                            [](const NodeKind& kind) { return kind.pattern == "ambassador"; },
                                            kOfProxies, make_measure<ProxiesMeasure>};
 

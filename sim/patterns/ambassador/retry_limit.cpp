@@ -13,7 +13,7 @@ RetryLimit::RetryLimit(std::vector<NodeId> proxies, std::int64_t attempts_max)
     : proxies_(std::move(proxies)), at_start_(attempts_max), state_(proxies_.size(), Proxy{attempts_max, {}}) {}
 
 std::string RetryLimit::claim() const {
-  return "an ambassador makes at most one attempt and its retries at a request (Envoy, num_retries)";
+  return "An ambassador makes no more attempts per request than retry.max_attempts allows (Envoy: num_retries)";
 }
 
 void RetryLimit::on_batch(const RecordBatch& batch) {
@@ -47,13 +47,13 @@ void RetryLimit::attempt(const Record& record, std::size_t position) {
   const auto found = state_[position].open.find(record.a);
   if (record.b > 1) exercise();
   if (found == state_[position].open.end()) {
-    violate(record,
-            fmt::format("{} makes an attempt at operation {}, which is not at it", proxies_.name(position), record.a));
+    violate(record, fmt::format("{} makes an attempt at operation {}, which is not an active request",
+                                proxies_.name(position), record.a));
     return;
   }
   Open& open = found->second;
   if (++open.made > open.allowed || record.b > open.most)
-    violate(record, fmt::format("{} makes attempt {} at operation {}, and at most {} are allowed",
+    violate(record, fmt::format("{} makes attempt {} at operation {}, but at most {} are allowed",
                                 proxies_.name(position), record.b, record.a, open.most));
 }
 

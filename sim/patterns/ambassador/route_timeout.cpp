@@ -17,7 +17,8 @@ RouteTimeout::RouteTimeout(std::vector<NodeId> proxies, Duration timeout)
     : proxies_(std::move(proxies)), at_start_(timeout), state_(proxies_.size(), Proxy{timeout, {}}) {}
 
 std::string RouteTimeout::claim() const {
-  return "no request is at an ambassador for longer than the route's timeout (Envoy, route timeout)";
+  return "An ambassador completes every request within the route timeout, which is the call's `deadline` (Envoy: route "
+         "timeout)";
 }
 
 void RouteTimeout::on_start(const RunInfo& info) { proxies_.on_start(info); }
@@ -72,7 +73,7 @@ void RouteTimeout::hold(const Open& open, const Record& end, std::size_t positio
   exercise();
   const Duration took = end.time - open.accepted.time;
   if (took <= open.timeout) return;
-  violate(end, fmt::format("operation {} is at {} for {}, and the route's timeout is {}", end.a,
+  violate(end, fmt::format("operation {} stays at {} for {}, but the route timeout is {}", end.a,
                            proxies_.name(position), duration_text(took), duration_text(open.timeout)));
 }
 

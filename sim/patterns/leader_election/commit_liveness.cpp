@@ -16,9 +16,9 @@ CommitLiveness::CommitLiveness(std::vector<NodeId> nodes, Duration bound)
     : nodes_(std::move(nodes)), bound_(bound), health_(nodes_.size()), last_(nodes_.size()) {}
 
 std::string CommitLiveness::claim() const {
-  if (bound_ == Duration::max()) return "not judged: election timeouts without spread bound nothing";
-  return "a majority that is up, connected and undisturbed commits what is appended within " + to_text(bound_) +
-         ": twice the bound of election-liveness";
+  if (bound_ == Duration::max()) return "Not checked: a fixed election timeout gives no bound on the time to commit";
+  return "A running, connected and fault-free majority commits each appended entry within " + to_text(bound_) +
+         " (twice the bound of election-liveness)";
 }
 
 void CommitLiveness::on_batch(const RecordBatch& batch) {
@@ -72,7 +72,7 @@ void CommitLiveness::expire() {
   at.time = deadline_;
   exercise();
   violate(at, "nothing is committed beyond entry " + std::to_string(committed_) + " within " + to_text(bound_) +
-                  " of " + to_text(judged_from_) + ", though a majority was up and undisturbed");
+                  " of " + to_text(judged_from_) + ", although a majority was running without faults");
   deadline_ = Instant::max();
 }
 

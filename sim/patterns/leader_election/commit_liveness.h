@@ -27,7 +27,7 @@ class CommitLiveness final : public Checker {
   std::string name() const override { return "commit-liveness"; }
   std::string claim() const override;
   std::string counts() const override {
-    return "every entry that is committed, and every wait that grows longer than the bound";
+    return "each committed entry, and each wait for a commit that exceeds the bound";
   }
   void on_start(const RunInfo& info) override { nodes_.on_start(info); }
   bool reads_traffic() const override { return false; }

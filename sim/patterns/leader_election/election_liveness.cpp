@@ -18,9 +18,10 @@ ElectionLiveness::ElectionLiveness(std::vector<NodeId> nodes, Duration bound)
     : nodes_(std::move(nodes)), bound_(bound), health_(nodes_.size()) {}
 
 std::string ElectionLiveness::claim() const {
-  if (bound_ == Duration::max()) return "not judged: election timeouts without spread bound nothing";
-  return "a majority that is up, connected and undisturbed has a leader within " + to_text(bound_) +
-         ": 5 x high x (1 + low / (high - low)) of the election timeout";
+  if (bound_ == Duration::max())
+    return "Not checked: a fixed election timeout gives no bound on the time to elect a leader";
+  return "A running, connected and fault-free majority elects a leader within " + to_text(bound_) +
+         "; for an election timeout of low..high, the bound is 5 x high x (1 + low / (high - low))";
 }
 
 void ElectionLiveness::on_batch(const RecordBatch& batch) {
@@ -57,7 +58,7 @@ void ElectionLiveness::expire() {
   at.time = deadline_;
   exercise();
   violate(at, "no leader within " + to_text(bound_) + " of " + to_text(judged_from_) +
-                  ", though a majority was up and undisturbed");
+                  ", although a majority was running without faults");
   since_.reset();
   deadline_ = Instant::max();
 }

@@ -7,7 +7,7 @@ namespace orrery {
 ElectionSafety::ElectionSafety(std::vector<NodeId> nodes) : nodes_(std::move(nodes)), views_(nodes_.size()) {}
 
 std::string ElectionSafety::claim() const {
-  return "at most one leader is elected in a term (Raft, figure 3: election safety)";
+  return "At most one leader is elected in a term (Raft paper, figure 3: election safety)";
 }
 
 void ElectionSafety::on_batch(const RecordBatch& batch) {

@@ -9,7 +9,8 @@ ExactlyOnce::ExactlyOnce(std::vector<NodeId> servers, std::vector<NodeId> client
     : servers_(std::move(servers)), clients_(std::move(clients)), keys_(keys), open_(clients_.size()) {}
 
 std::string ExactlyOnce::claim() const {
-  return "a request takes effect once at most, and has taken effect when it is acknowledged (Raft, section 8)";
+  return "A Raft cluster executes each client request at most once, and before acknowledging it (Raft paper, section "
+         "8)";
 }
 
 void ExactlyOnce::on_start(const RunInfo& info) {
@@ -63,7 +64,7 @@ void ExactlyOnce::skip(const Record& record) {
   const auto effect = effects_.find(request);
   if (effect != effects_.end() && effect->second < record.a) return;
   violate(record, servers_.name(record.node) + " skips " + text(request) + " at entry " + std::to_string(record.a) +
-                      " as a duplicate, though no entry before it has carried it out");
+                      " as a duplicate, although no earlier entry executed it");
   if (is_first) effects_.erase(request);
 }
 
@@ -73,9 +74,9 @@ void ExactlyOnce::judge() {
   pending_.reset();
   const std::int64_t effect = effects_.at(pending.request);
   if (effect == pending.applied.a) return;
-  violate(pending.applied, servers_.name(pending.applied.node) + " carries out " + text(pending.request) +
-                               " at entry " + std::to_string(pending.applied.a) + ", and entry " +
-                               std::to_string(effect) + " had done so");
+  violate(pending.applied, servers_.name(pending.applied.node) + " executes " + text(pending.request) + " at entry " +
+                               std::to_string(pending.applied.a) + ", although entry " + std::to_string(effect) +
+                               " already executed it");
 }
 
 void ExactlyOnce::take_client(const Record& record, std::size_t client) {
@@ -93,7 +94,7 @@ void ExactlyOnce::take_client(const Record& record, std::size_t client) {
   exercise();
   const Request request{record.node, record.a};
   if (effects_.contains(request)) return;
-  violate(record, text(request) + " is acknowledged, though no server has carried it out");
+  violate(record, text(request) + " is acknowledged, although no server has executed it");
 }
 
 std::string ExactlyOnce::text(const Request& request) const {

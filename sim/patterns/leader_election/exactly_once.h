@@ -26,7 +26,7 @@ class ExactlyOnce final : public Checker {
   std::string name() const override { return "exactly-once"; }
   std::string claim() const override;
   std::string counts() const override {
-    return "every request that a server applies, and every update that is acknowledged to a client";
+    return "each request that a server applies, and each update acknowledged to a client";
   }
   void on_start(const RunInfo& info) override;
   bool reads_traffic() const override { return false; }

@@ -8,7 +8,7 @@ namespace orrery {
 LeaderCompleteness::LeaderCompleteness(std::vector<NodeId> nodes) : nodes_(std::move(nodes)), logs_(nodes_.size()) {}
 
 std::string LeaderCompleteness::claim() const {
-  return "what is committed is in the log of every leader of a later term (Raft, figure 3: leader completeness)";
+  return "A committed entry is in the log of every leader of a later term (Raft paper, figure 3: leader completeness)";
 }
 
 void LeaderCompleteness::on_batch(const RecordBatch& batch) {
@@ -26,8 +26,8 @@ void LeaderCompleteness::on_batch(const RecordBatch& batch) {
 void LeaderCompleteness::commit(const Record& record, std::size_t server) {
   const LogEntry log = logs_.last(server);
   if (record.a > log.index) {
-    violate(record, nodes_.name(server) + " takes entry " + std::to_string(record.a) +
-                        " for committed, though its log ends with entry " + std::to_string(log.index));
+    violate(record, nodes_.name(server) + " marks entry " + std::to_string(record.a) +
+                        " as committed, although its log ends with entry " + std::to_string(log.index));
     return;
   }
   const LogEntry entry = logs_.tree().at(log, record.a);
@@ -37,8 +37,8 @@ void LeaderCompleteness::commit(const Record& record, std::size_t server) {
     const bool agrees = before.last.index <= entry.index ? holds(entry, before.last) : holds(before.last, entry);
     if (!agrees)
       violate(record, nodes_.name(server) + " commits up to entry " + std::to_string(record.a) +
-                          " a log without entry " + std::to_string(before.last.index) + " of term " +
-                          std::to_string(before.entry_term) + ", which was committed before");
+                          ", but its log lacks entry " + std::to_string(before.last.index) + " of term " +
+                          std::to_string(before.entry_term) + ", which was committed earlier");
   }
   // A leader that learns late of what a later one has committed too adds nothing.
   const auto after = committed_.upper_bound(record.b);

@@ -16,29 +16,27 @@ namespace {
 constexpr Metric kOfLeaders[] = {
     {.name = "leaderless_time",
      .unit = MetricUnit::duration,
-     .help = "time during which no node that is up has the role leader, summed over the window; with start-up, so that "
-             "the run begins leaderless; a leader that is cut off or paused counts as a leader until its role changes "
-             "or it crashes",
+     .help = "Total time during which no running node is leader, including the time before the first election. A "
+             "partitioned or paused leader counts as leader until it steps down or crashes",
      .summary = "figure"},
     {.name = "elections",
      .unit = MetricUnit::count,
-     .help = "elections won: how often a node became leader, the first election of the run included",
+     .help = "Number of elections won, including the first election of the run",
      .summary = "figure"},
     {.name = "campaigns",
      .unit = MetricUnit::count,
-     .help = "elections begun: how often a node became a candidate, whether or not it won",
+     .help = "Number of times a node became a candidate, whether or not it won the election",
      .summary = "figure"},
     {.name = "split_votes",
      .unit = MetricUnit::count,
-     .help = "terms in which two nodes or more campaigned and none won before a campaign of a later term began; it "
-             "counts at the instant of that later campaign",
+     .help = "Number of terms with two or more candidates and no winner, each counted when an election for a later "
+             "term starts",
      .summary = "figure"},
     {.name = "election_time",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "from the loss of the last leader (its crash or its stepping down) to the next leader; one sample for "
-             "each election that ended a time without leader, at the instant it is won; the first election of the run "
-             "is measured from the start of the run",
+     .help = "Time from the loss of the last leader (by crashing or stepping down) until a new leader is elected. The "
+             "first election is measured from the start of the run",
      .summary = "p50 max"},
 };
 

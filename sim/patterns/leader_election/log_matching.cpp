@@ -7,7 +7,8 @@ namespace orrery {
 LogMatching::LogMatching(std::vector<NodeId> nodes) : nodes_(std::move(nodes)), logs_(nodes_.size()) {}
 
 std::string LogMatching::claim() const {
-  return "logs that hold an entry of the same index and term are equal up to it (Raft, figure 3: log matching)";
+  return "If two logs contain an entry with the same index and term, they are identical up to that entry (Raft paper, "
+         "figure 3: log matching)";
 }
 
 void LogMatching::on_batch(const RecordBatch& batch) {
@@ -25,18 +26,18 @@ void LogMatching::report(const Record& record, std::size_t server, LogEntry last
   const std::string entry = "entry " + std::to_string(record.a) + " of term " + std::to_string(record.b);
   switch (clash) {
     case ServerLogs::Clash::other_content:
-      violate(record, nodes_.name(server) + " holds " + entry + " with another content than a log before it");
+      violate(record, nodes_.name(server) + " holds " + entry + " with different content than another log");
       return;
     case ServerLogs::Clash::other_predecessor:
       violate(record,
-              nodes_.name(server) + " holds " + entry + ", as another log does, after other entries than there");
+              nodes_.name(server) + " holds " + entry + ", as another log does, but the preceding entries differ");
       return;
     case ServerLogs::Clash::not_next:
       violate(record, nodes_.name(server) + " appends " + entry + " to a log that ends with entry " +
                           std::to_string(last.index));
       return;
     case ServerLogs::Clash::never_appended:
-      violate(record, nodes_.name(server) + " goes on from " + entry + ", which no log has held");
+      violate(record, nodes_.name(server) + " resumes from " + entry + ", which was never in any log");
       return;
   }
 }

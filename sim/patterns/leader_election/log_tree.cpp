@@ -43,7 +43,7 @@ std::optional<LogEntry> LogTree::find(std::int64_t index, std::int64_t term) con
 }
 
 LogEntry LogTree::at(LogEntry entry, std::int64_t index) const {
-  ORRERY_CHECK(index >= 0 && index <= entry.index, "a place inside the log");
+  ORRERY_CHECK(index >= 0 && index <= entry.index, "an index inside the log");
   if (index == 0) return {};
   if (index < first_) return {index, LogEntry::kUnknown};
   while (entry.index > index) {

@@ -26,12 +26,12 @@ std::optional<LostCandidacy::Told> LostCandidacy::settle(const Record& next) {
 std::optional<LostCandidacy::Told> LostCandidacy::settle() {
   if (!lost_) return std::nullopt;
   const Lost lost = *std::exchange(lost_, std::nullopt);
-  std::string text = fmt::format("gives up its candidacy in term {}", lost.term);
+  std::string text = fmt::format("abandons its candidacy in term {}", lost.term);
   if (lost.heard != kNoNode) {
     const std::string& who = info_->nodes[index(lost.heard)].name;
     const std::int64_t term = terms_[index(lost.role.node)];
     text +=
-        term > lost.term ? fmt::format(": {} knows of term {}", who, term) : fmt::format(": {} leads that term", who);
+        term > lost.term ? fmt::format(": {} reports term {}", who, term) : fmt::format(": {} leads that term", who);
   }
   return Told{lost.role.time, lost.role.node, std::move(text)};
 }

@@ -7,10 +7,11 @@ namespace orrery {
 const Parameters& MeasuredRaft::all_parameters() {
   static const Parameters all = [] {
     std::vector<Parameter> list(Raft::parameters.begin(), Raft::parameters.end());
-    list.push_back({"short_logs", ParameterType::integer, "2", "0..1000000",
-                    "how many of the servers, the first ones, have logs too short to be elected by the others"});
+    list.push_back(
+        {"short_logs", ParameterType::integer, "2", "0..1000000",
+         "Number of servers, counted from the first, whose logs are too short to win the other servers' votes"});
     list.push_back({"campaign_sync", ParameterType::distribution, "2ms", "0ms..1min",
-                    "how long a candidate's own vote takes to be on its disk; any other vote takes disk.sync"});
+                    "Time a candidate takes to persist its own vote; all other votes take disk.sync"});
     return Parameters(std::move(list));
   }();
   return all;

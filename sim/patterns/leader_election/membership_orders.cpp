@@ -10,10 +10,9 @@
 
 namespace orrery {
 
-const Parameters transfer_options{
-    {"to", ParameterType::text, "none", "",
-     "who is to lead: an instance, or a selector that picks one such as `any follower of server`; `none` leaves the "
-     "choice to the leader"}};
+const Parameters transfer_options{{"to", ParameterType::text, "none", "",
+                                   "New leader: an instance, or a selector that picks one, such as `any follower of "
+                                   "server`; `none` lets the current leader choose"}};
 
 namespace {
 
@@ -45,7 +44,8 @@ FaultUndo strike_transfer(FaultEffects& effects, const FaultHit& hit, const Para
 
 std::string objection_to_transfer(const FaultEffects& effects, const FaultHit& hit) {
   if (std::any_of(hit.nodes.begin(), hit.nodes.end(), [&](NodeId node) { return hears(effects, node); })) return {};
-  return fmt::format("{} is down or paused, and hears no order", effects.world().node_name(hit.nodes.front()));
+  return fmt::format("{} is down or paused and cannot receive the admin command",
+                     effects.world().node_name(hit.nodes.front()));
 }
 
 FaultUndo strike_join(FaultEffects& effects, const FaultHit& hit, const ParameterValues&) {
@@ -61,7 +61,8 @@ FaultUndo strike_leave(FaultEffects& effects, const FaultHit& hit, const Paramet
 std::string objection_to_change(const FaultEffects& effects, const FaultHit& hit) {
   for (const NodeId node : hit.nodes)
     if (leaders_beside(effects, node).empty())
-      return fmt::format("no leader of '{}' is there to hear the order", group_name(effects.world(), node));
+      return fmt::format("group '{}' has no running leader to receive the admin command",
+                         group_name(effects.world(), node));
   return {};
 }
 

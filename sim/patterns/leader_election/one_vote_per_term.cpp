@@ -7,7 +7,7 @@ namespace orrery {
 OneVotePerTerm::OneVotePerTerm(std::vector<NodeId> nodes) : nodes_(std::move(nodes)), votes_(nodes_.size()) {}
 
 std::string OneVotePerTerm::claim() const {
-  return "a server votes for at most one candidate in a term, across restarts (Raft, section 5.2)";
+  return "A server votes for at most one candidate in a term, even across restarts (Raft paper, section 5.2)";
 }
 
 void OneVotePerTerm::on_batch(const RecordBatch& batch) {

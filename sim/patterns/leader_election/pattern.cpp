@@ -44,7 +44,8 @@ const std::vector<NodeKind>& kinds() {
     const NodeKind raft{
         .name = "raft",
         .pattern = "leader-election",
-        .help = "a server of Raft: a key-value store, replicated by a log of an elected leader's",
+        .help =
+            "A Raft server, as in etcd: the group elects a leader, which replicates a key-value store through a log",
         .parameters = &Raft::parameters,
         .fields = Raft::fields,
         .events = Raft::events,
@@ -56,11 +57,16 @@ const std::vector<NodeKind>& kinds() {
         .contradiction = Raft::contradiction,
         .serves = true,
         .answers = [](const ParameterValues&) { return KeyValueStore::operations(); },
-        .orders = Raft::orders};
+        .orders = Raft::orders,
+        .main_settings = {"election_timeout", "heartbeat", "pre_vote", "check_quorum", "reads", "disk.sync",
+                          "snapshot_after"}};
     NodeKind measured = raft;
     measured.name = "measured-raft";
-    measured.help = "a server of Raft as its paper measures elections: some logs are too short to be elected";
+    measured.help =
+        "A Raft server set up for the election benchmark of the Raft paper (figure 16), in which some servers have "
+        "logs too short to be elected";
     measured.parameters = &MeasuredRaft::all_parameters();
+    measured.main_settings = {"short_logs", "campaign_sync", "election_timeout", "heartbeat", "disk.sync"};
     measured.make = MeasuredRaft::make;
     return std::vector{raft, measured};
   }();
@@ -68,21 +74,23 @@ const std::vector<NodeKind>& kinds() {
 }
 
 constexpr FaultVerb kOrders[] = {
-    FaultVerb{.name = "transfer",
-              .target = FaultTarget::nodes,
-              .lasting = false,
-              .options = &transfer_options,
-              .help = "orders the nodes to hand their leadership over, to `to` or to whom they choose",
-              .strike = strike_transfer,
-              .may_draw = runs,
-              .objection = objection_to_transfer,
-              .order = raft::kTransferLeadership,
-              .example = "leader of server"},
+    FaultVerb{
+        .name = "transfer",
+        .target = FaultTarget::nodes,
+        .lasting = false,
+        .options = &transfer_options,
+        .help = "Makes the selected Raft leader transfer leadership to the server named by `to` (etcdctl move-leader)",
+        .strike = strike_transfer,
+        .may_draw = runs,
+        .objection = objection_to_transfer,
+        .order = raft::kTransferLeadership,
+        .example = "leader of server"},
     FaultVerb{.name = "join",
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &kNoOptions,
-              .help = "orders the leader of the group to make the nodes members",
+              .help = "Makes the Raft leader add the selected servers to the cluster once their logs have caught up "
+                      "(etcdctl member add)",
               .strike = strike_join,
               .may_draw = runs,
               .objection = objection_to_change,
@@ -92,7 +100,8 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &kNoOptions,
-              .help = "orders the leader of the group to remove the nodes, itself perhaps, from its members",
+              .help = "Makes the Raft leader remove the selected servers from the cluster; a leader can remove itself "
+                      "(etcdctl member remove)",
               .strike = strike_leave,
               .may_draw = is_any,
               .objection = objection_to_change,
@@ -104,36 +113,20 @@ constexpr FaultVerb kOrders[] = {
 const Pattern& leader_election_pattern() {
   static const Pattern pattern{
       .name = "leader-election",
-      .explanation =
-          {.title = "Leader election",
-           .everyday =
-               "A class elects its speaker. Each pupil has one vote a ballot, and more than half of the class must "
-               "agree, so there are never two speakers at once. When the speaker falls ill the others notice the "
-               "silence and vote again.",
-           .does =
-               "Several servers agree on one of them that leads. The leader alone takes writes, puts them into a log "
-               "and sends it to the others; what a majority has kept is committed and survives the loss of any "
-               "minority.",
-           .good_for =
-               "data that must not be lost and must not be decided twice: configuration, locks, the metadata of "
-               "databases and schedulers.",
-           .costs = "Each write waits for a majority. For the time between the loss of a leader and the next election "
-                    "nobody writes, and without a majority nobody does at all.",
-           .systems = "Raft in etcd (Kubernetes), Consul, CockroachDB and Kafka's KRaft; ZooKeeper's Zab and Google's "
-                      "Paxos in Chubby do the same in other ways.",
-           .first = "leader-election/first-election",
-           .also = "consensus, quorum, Raft, Paxos, replicated log, split brain"},
-      .terms = {{"term",
-                 "a numbered period with at most one leader. Every election begins a new term, and a server that hears "
-                 "of a higher term gives way"},
-                {"quorum",
-                 "enough nodes that any two such sets have a node in common; in Raft a majority of the servers"},
-                {"candidate",
-                 "a server that has heard no leader for its election timeout, and asks the others for their votes"},
-                {"follower", "a server that copies the leader's log, and votes in elections"},
-                {"linearizable",
-                 "every operation seems to take effect at one instant between its request and its answer, as if there "
-                 "were one copy of the data"}},
+      .explanation = {.title = "Leader election",
+                      .everyday =
+                          "A class elects a representative. Each student has one vote and the winner needs a majority, "
+                          "so a ballot cannot have two winners. If the representative leaves, the class votes again.",
+                      .does = "A cluster of servers elects one leader. The leader appends writes to a log and "
+                              "replicates the log to the followers. An entry is committed once a majority has stored "
+                              "it, so it survives the failure of any minority.",
+                      .good_for = "Data that must be durable and strongly consistent: configuration, locks, and the "
+                                  "metadata of databases and schedulers.",
+                      .costs = "Each write waits for a majority. The cluster is unavailable between a leader's failure "
+                               "and the next election, and whenever no majority is connected.",
+                      .systems = "etcd (Kubernetes), Consul, CockroachDB and Kafka's KRaft use Raft. ZooKeeper uses "
+                                 "Zab, and Chubby uses Paxos.",
+                      .first = "leader-election/first-election"},
       .kinds = kinds(),
       .metrics = {&leadership_metrics},
       .orders = kOrders,

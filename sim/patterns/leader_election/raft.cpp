@@ -246,7 +246,7 @@ void Raft::keep_promises(Context& ctx) {
 
 std::size_t Raft::search_position_of(NodeId peer) const {
   const auto found = std::lower_bound(group_.begin(), group_.end(), peer);
-  ORRERY_CHECK(found != group_.end() && *found == peer, "a server of the own group");
+  ORRERY_CHECK(found != group_.end() && *found == peer, "a server in the same group");
   return static_cast<std::size_t>(found - group_.begin());
 }
 

@@ -13,38 +13,38 @@ using namespace replicated_log;
 // In every event a is the term that it belongs to.
 // Asks whether an election could be won. a: the term that it would begin.
 inline constexpr DomainEvent kPreVoteStarted{"pre_vote_started", Tone::undecided, Weight::detail,
-                                             "asks whether it could win term {a}"};
+                                             "requests pre-votes for term {a}"};
 // No candidate won in time, most often because the votes were split. b: votes this candidate held.
 inline constexpr DomainEvent kCampaignTimedOut{"campaign_timed_out", Tone::undecided, Weight::story,
-                                               "did not win term {a}[ within {waited}]: {b} vote{s}, no majority"};
+                                               "fails to win term {a}[ within {waited}]: {b} vote{s}, no majority"};
 // A leader has heard of a later term. a: the term it led, b: the later term, peer: who told.
 inline constexpr DomainEvent kSteppedDown{"stepped_down", Tone::serving, Weight::story,
-                                          "steps down from term {a}: {peer} knows of term {b}"};
+                                          "steps down from term {a}: {peer} reports term {b}"};
 // A leader has not heard a majority for an election timeout, and steps down. b: members heard, itself included.
 inline constexpr DomainEvent kQuorumLost{"quorum_lost", Tone::serving, Weight::story,
-                                         "steps down from term {a}: it hears only {b} member{s}, itself included"};
+                                         "steps down from term {a}: only {b} member{s} reachable, including itself"};
 // A leader that was removed has committed the configuration without it, and steps down.
 inline constexpr DomainEvent kLeftCluster{"left_cluster", Tone::serving, Weight::story,
-                                          "steps down from term {a}: it is no member any more"};
+                                          "steps down from term {a}: removed from the cluster"};
 
 // peer: who is to lead.
 inline constexpr DomainEvent kTransferStarted{"transfer_started", Tone::undecided, Weight::story,
-                                              "hands the leadership of term {a} over to {peer}"};
+                                              "starts transferring leadership of term {a} to {peer}"};
 inline constexpr DomainEvent kTransferAborted{"transfer_aborted", Tone::in_charge, Weight::story,
-                                              "keeps the leadership: {peer} did not take it"};
+                                              "aborts the leadership transfer to {peer}"};
 
 // A server that is to be added has come so close to the leader's log that it can be. peer: which, b: rounds it took.
 inline constexpr DomainEvent kCaughtUp{"caught_up", Tone::plain, Weight::story,
-                                       "finds {peer} caught up after {b} round{s}"};
+                                       "brings {peer} up to date in {b} replication round{s}"};
 // A server is not added: it did not catch up. peer: which, b: rounds begun.
 inline constexpr DomainEvent kChangeAborted{"change_aborted", Tone::plain, Weight::story,
-                                            "gives up the change of membership: {peer} after {b} round{s}"};
+                                            "aborts the membership change for {peer} after {b} catch-up round{s}"};
 // The configuration of the latest change is committed. b: its index, c: members.
 inline constexpr DomainEvent kChangeCommitted{"change_committed", Tone::plain, Weight::story,
-                                              "has committed the change of membership: {peer}"};
+                                              "commits the membership change for {peer}"};
 // An order that this server cannot carry out: it does not lead, another is under way, or it would change nothing.
 // peer: whom the order is about.
-inline constexpr DomainEvent kOrderRefused{"order_refused", Tone::plain, Weight::story, "cannot do as it is told"};
+inline constexpr DomainEvent kOrderRefused{"order_refused", Tone::plain, Weight::story, "rejects the admin command"};
 
 // A follower lacks what is discarded and is sent a snapshot. peer: which, b: the last index that it covers, c: bytes.
 inline constexpr DomainEvent kSnapshotSent{"snapshot_sent", Tone::plain, Weight::story,

@@ -54,7 +54,7 @@ void Log::append(Storage& storage, EntryPtr entry) {
 }
 
 void Log::truncate(Storage& storage, LogIndex last) {
-  ORRERY_CHECK(last >= base_.index && last <= last_index(), "a log to be cut where it has entries");
+  ORRERY_CHECK(last >= base_.index && last <= last_index(), "a truncation point inside the log");
   storage.truncate(kLog, position_of(last + 1));
   entries_.resize(offset_of(last + 1));
   last_ = last;

@@ -6,47 +6,57 @@ namespace orrery {
 
 const Parameters Raft::parameters{
     {"election_timeout", ParameterType::duration_range, "150ms..300ms", "1ms..1h",
-     "silence after which a server campaigns, drawn anew at every reset"},
-    {"heartbeat", ParameterType::duration, "50ms", "100us..1h", "how often a leader makes itself heard"},
+     "Time a server waits without a message from a leader before starting an election, sampled from this range at "
+     "every reset (etcd: --election-timeout)"},
+    {"heartbeat", ParameterType::duration, "50ms", "100us..1h",
+     "Interval between the leader's heartbeats to its followers (etcd: --heartbeat-interval)"},
     {"transport", ParameterType::choice, "stream", "stream|datagram",
-     "how messages travel: ordered and reliable like TCP, or each on its own like UDP"},
-    {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min", "how long a sync of the disk takes"},
+     "Transport between servers: stream is ordered and reliable, like TCP; datagram can lose, duplicate and reorder "
+     "messages, like UDP"},
+    {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min",
+     "Time to flush the write-ahead log to disk (fsync)"},
     {"pre_vote", ParameterType::boolean, "false", "",
-     "ask whether an election could be won before beginning it (dissertation 9.6; etcd's server: true)"},
+     "Enable PreVote: a server starts an election only after a majority has indicated that it would grant its vote "
+     "(Raft dissertation 9.6; enabled in etcd)"},
     {"check_quorum", ParameterType::boolean, "false", "",
-     "a leader that hears no majority steps down, and votes are refused while a leader is heard (dissertation 6.2 and "
-     "4.2.3; etcd's server: true)"},
-    {"batch.entries", ParameterType::integer, "1024", "1..1000000", "most entries in one message"},
+     "Enable CheckQuorum: a leader that loses contact with a majority steps down, and a server in contact with a "
+     "leader refuses to vote (Raft dissertation 6.2 and 4.2.3; enabled in etcd)"},
+    {"batch.entries", ParameterType::integer, "1024", "1..1000000",
+     "Maximum number of log entries in one AppendEntries message"},
     {"batch.bytes", ParameterType::size, "1MiB", "1B..1GiB",
-     "most bytes of entries in one message, but for a single larger one (etcd's server: 1MiB)"},
+     "Maximum total size of the entries in one AppendEntries message; a larger entry is sent alone (etcd: "
+     "MaxSizePerMsg)"},
     {"pipeline", ParameterType::integer, "256", "1..1000000",
-     "most messages with entries on their way to a follower (dissertation 10.2.1; etcd's example: 256); 1 waits for "
-     "each answer"},
+     "Maximum number of unacknowledged batches of entries in flight to each follower; 1 disables pipelining (etcd: "
+     "MaxInflightMsgs)"},
     {"snapshot_after", ParameterType::integer, "0", "0..1000000000",
-     "entries applied since the last snapshot after which the next is taken (chapter 5; etcd's server: 100000); 0 "
-     "takes none"},
+     "Number of applied entries after which a server takes a snapshot and compacts its log; 0 disables snapshots "
+     "(etcd: --snapshot-count)"},
     {"snapshot_retry", ParameterType::duration, "10s", "1ms..1h",
-     "after how long a snapshot that a follower does not confirm is sent again"},
-    {"bytes_per_key", ParameterType::size, "128B", "1B..1GiB", "what a key and its value take in a snapshot"},
+     "Time the leader waits for a follower to acknowledge a snapshot before resending it"},
+    {"bytes_per_key", ParameterType::size, "128B", "1B..1GiB", "Size of one key and its value in a snapshot"},
     {"reads", ParameterType::choice, "read-index", "log|read-index|lease",
-     "how reads are kept linearizable: as entries of the log, by a round of heartbeats (dissertation 6.4; etcd's "
-     "default), or by trust in a recent round and the clock (6.4.1)"},
+     "How the leader serves linearizable reads: log replicates each read as a log entry; read-index confirms "
+     "leadership with a round of heartbeats (etcd's default); lease responds locally while the leader's lease is "
+     "valid"},
     {"clock_drift_bound", ParameterType::percent, "1%", "0%..100%",
-     "by how much one server's clock may outrun another's while leases stay safe: a lease is the least election "
-     "timeout over 1 + this"},
+     "Largest difference between server clock rates that lease reads tolerate. A lease lasts the minimum election "
+     "timeout divided by (1 + this value)"},
     {"initial_members", ParameterType::integer, "0", "0..1000000",
-     "how many of the group, the first ones, are members at the start (chapter 4); 0: all"},
+     "Number of servers, counted from the first, that are cluster members at the start; 0 means all. The admin command "
+     "`join` adds the others"},
     {"catch_up_rounds", ParameterType::integer, "10", "1..1000",
-     "rounds in which a new server must have caught up before it is added (dissertation 4.2.1: 10)"},
+     "Maximum number of replication rounds for a joining server to catch up before the leader aborts the membership "
+     "change (Raft dissertation 4.2.1)"},
 };
 
 std::string Raft::contradiction(const ParameterValues& values) {
   if (values.duration("heartbeat") >= values.duration_range("election_timeout").low)
     return "heartbeat (" + std::string(values.text("heartbeat")) +
            ") must be shorter than the low end of election_timeout (" + std::string(values.text("election_timeout")) +
-           "), or servers campaign against a leader that is well";
+           "), or followers start elections while the leader is healthy";
   if (values.word("reads") == "lease" && !values.boolean("check_quorum"))
-    return "reads: lease needs check_quorum: true, or a majority may vote for another leader while a lease runs";
+    return "reads: lease needs check_quorum: true, or a majority could elect another leader before the lease expires";
   return {};
 }
 

@@ -96,7 +96,7 @@ void Raft::fulfil(Context& ctx, const FinishSnapshot& promise) {
 // Whoever lacks what the log no longer has. It goes by itself and not in the stream of the small messages, where a
 // heartbeat would have to wait until all of it has passed.
 void Raft::send_snapshot(Context& ctx, NodeId follower, Progress& progress) {
-  ORRERY_CHECK(snapshot_ != nullptr, "a snapshot of what the log no longer has");
+  ORRERY_CHECK(snapshot_ != nullptr, "a snapshot that covers the compacted entries");
   ctx.send(follower, InstallSnapshot{term(), snapshot_}, Transport::datagram);
   ctx.record(kSnapshotSent, follower, term(), snapshot_->last.index, snapshot_->size);
   progress.on_snapshot_sent(snapshot_->last.index, ctx.clock());

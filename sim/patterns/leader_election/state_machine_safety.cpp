@@ -10,7 +10,7 @@ namespace orrery {
 StateMachineSafety::StateMachineSafety(std::vector<NodeId> nodes) : nodes_(std::move(nodes)), servers_(nodes_.size()) {}
 
 std::string StateMachineSafety::claim() const {
-  return "servers apply the same committed entries in the same order (Raft, figure 3: state machine safety)";
+  return "All servers apply the same committed entries in the same order (Raft paper, figure 3: state machine safety)";
 }
 
 void StateMachineSafety::on_batch(const RecordBatch& batch) {
@@ -55,7 +55,7 @@ void StateMachineSafety::apply(const Record& record, std::size_t position) {
     violate(record, nodes_.name(position) + " applies " + entry + " after entry " + std::to_string(server.applied));
   server.applied = record.a;
   if (record.a > committed_)
-    violate(record, nodes_.name(position) + " applies " + entry + " before any leader takes it for committed");
+    violate(record, nodes_.name(position) + " applies " + entry + " before any leader has committed it");
   // After a gap there is nothing to compare with, nor to keep.
   if (record.a == first_ + static_cast<std::int64_t>(applied_.size())) applied_.emplace_back();
   std::optional<Applied>* place = place_of(record.a);
@@ -80,7 +80,7 @@ void StateMachineSafety::compare_snapshot(const Record& record, std::size_t posi
   exercise();
   if ((*known)->digest == record.c) return;
   violate(record, nodes_.name(position) + "'s snapshot up to entry " + std::to_string(index) +
-                      " is not the state that " + nodes_.name((*known)->server) + " was in after it");
+                      " differs from the state of " + nodes_.name((*known)->server) + " after that entry");
 }
 
 std::optional<StateMachineSafety::Applied>* StateMachineSafety::place_of(std::int64_t index) {

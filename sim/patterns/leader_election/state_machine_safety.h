@@ -22,7 +22,9 @@ class StateMachineSafety final : public Checker {
 
   std::string name() const override { return "state-machine-safety"; }
   std::string claim() const override;
-  std::string counts() const override { return "every entry, or snapshot, that a second server applies after a first"; }
+  std::string counts() const override {
+    return "each entry or snapshot that a server applies after another server has applied it";
+  }
   void on_start(const RunInfo& info) override { nodes_.on_start(info); }
   bool reads_traffic() const override { return false; }
   void on_batch(const RecordBatch& batch) override;

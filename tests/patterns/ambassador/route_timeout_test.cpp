@@ -39,7 +39,7 @@ TEST_CASE("of requests of one operation none that ends too late is excused by an
   for (const Duration when : {0_s, 500_ms}) stream.at(when).event(1, ambassador::kAccepted, {kOperation});
   for (const Duration when : {1200_ms, 1500_ms}) stream.at(when).event(1, ambassador::kEnds[0], {kOperation, 1});
   REQUIRE(checker.violations().size() == 1);
-  CHECK(checker.violations()[0].text == "operation 7 is at n1 for 1.2s, and the route's timeout is 1s");
+  CHECK(checker.violations()[0].text == "operation 7 stays at n1 for 1.2s, but the route timeout is 1s");
 }
 
 }  // namespace orrery::test

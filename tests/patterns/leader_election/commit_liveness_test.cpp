@@ -43,7 +43,7 @@ TEST_CASE("an entry that is not committed within the bound breaks commit livenes
   group.at(10_s).appends(1, 4, 1).ends();
   REQUIRE(group.checker.violations().size() == 1);
   CHECK(group.checker.violations()[0].text ==
-        "nothing is committed beyond entry 1 within 1.00 s of 2.000 s, though a majority was up and undisturbed");
+        "nothing is committed beyond entry 1 within 1.00 s of 2.000 s, although a majority was running without faults");
   CHECK(group.checker.violations()[0].time == Instant::at(3_s));
 }
 

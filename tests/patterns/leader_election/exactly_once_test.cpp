@@ -47,7 +47,7 @@ TEST_CASE("a duplicate that is carried out again breaks the claim") {
   ServersAndClients group;
   group.stream.applies(1, 1, 0, 3, 7).applies(1, 2, 0, 3, 7);
   CHECK(group.checker.violations().empty());  // it may yet be skipped
-  CHECK(group.only_violation() == "n1 carries out request 7 of n3 at entry 2, and entry 1 had done so");
+  CHECK(group.only_violation() == "n1 executes request 7 of n3 at entry 2, although entry 1 already executed it");
 }
 
 TEST_CASE("a duplicate carried out in the midst of a handler is found") {
@@ -61,7 +61,7 @@ TEST_CASE("what is skipped must have been carried out before") {
   ServersAndClients group;
   group.stream.applies(1, 1, 0, 3, 7).skips(1, 1, 3, 7);
   CHECK(group.only_violation() ==
-        "n1 skips request 7 of n3 at entry 1 as a duplicate, though no entry before it has carried it out");
+        "n1 skips request 7 of n3 at entry 1 as a duplicate, although no earlier entry executed it");
 }
 
 TEST_CASE("what one server carries out another must not skip") {
@@ -77,7 +77,7 @@ TEST_CASE("an update that is acknowledged has been carried out") {
   group.stream.completes(3, 7, RecordKind::ok).invokes(4, 8, client_history::kAdd, 1, 5);
   CHECK(group.checker.violations().empty());
   group.stream.completes(4, 8, RecordKind::ok, 10);
-  CHECK(group.only_violation() == "request 8 of n4 is acknowledged, though no server has carried it out");
+  CHECK(group.only_violation() == "request 8 of n4 is acknowledged, although no server has executed it");
   CHECK(group.checker.violations()[0].node == NodeId{3});
 }
 

@@ -67,13 +67,13 @@ TEST_CASE("a commitment that leaves out what was committed before breaks leader 
   CommittedLog group;
   group.stream.appends(3, 2, 2).commits(3, 2, 2);
   CHECK(group.only_violation() ==
-        "n3 commits up to entry 2 a log without entry 2 of term 1, which was committed before");
+        "n3 commits up to entry 2, but its log lacks entry 2 of term 1, which was committed earlier");
 }
 
 TEST_CASE("what is not in the leader's log is not committed") {
   CommittedLog group;
   group.stream.commits(1, 3, 1);
-  CHECK(group.only_violation() == "n1 takes entry 3 for committed, though its log ends with entry 2");
+  CHECK(group.only_violation() == "n1 marks entry 3 as committed, although its log ends with entry 2");
 }
 
 TEST_CASE("a committed entry that crashes have taken back is missed in the next leader") {

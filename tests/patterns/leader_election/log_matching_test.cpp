@@ -35,7 +35,7 @@ TEST_CASE("logs that part match where the terms differ") {
 TEST_CASE("entries of one index and term with different contents break log matching") {
   ThreeLogs group;
   group.stream.appends(1, 1, 1, 10).appends(2, 1, 1, 11);
-  CHECK(group.only_violation() == "n2 holds entry 1 of term 1 with another content than a log before it");
+  CHECK(group.only_violation() == "n2 holds entry 1 of term 1 with different content than another log");
   CHECK(group.checker.violations()[0].node == NodeId{1});
   CHECK(group.checker.violations()[0].invariant == "log-matching");
 }
@@ -43,7 +43,7 @@ TEST_CASE("entries of one index and term with different contents break log match
 TEST_CASE("an entry that was accepted without looking at the one before it breaks log matching") {
   ThreeLogs group;
   group.stream.appends(1, 1, 1).appends(1, 2, 3).appends(2, 1, 2).appends(2, 2, 3);
-  CHECK(group.only_violation() == "n2 holds entry 2 of term 3, as another log does, after other entries than there");
+  CHECK(group.only_violation() == "n2 holds entry 2 of term 3, as another log does, but the preceding entries differ");
 }
 
 TEST_CASE("a difference far below the first equal entry is found") {
@@ -103,7 +103,7 @@ TEST_CASE("a truncation that the disk has not kept may bring back a tail as long
 TEST_CASE("a disk that comes back with an entry that nobody has held breaks log matching") {
   ThreeLogs group;
   group.stream.appends(1, 1, 1).comes_back(1, 1, 4);
-  CHECK(group.only_violation() == "n1 goes on from entry 1 of term 4, which no log has held");
+  CHECK(group.only_violation() == "n1 resumes from entry 1 of term 4, which was never in any log");
 }
 
 TEST_CASE("a log goes on from the snapshot that was installed") {
@@ -112,7 +112,7 @@ TEST_CASE("a log goes on from the snapshot that was installed") {
   group.stream.installs_snapshot(2, 3, 2).appends(2, 4, 2);
   CHECK(group.checker.violations().empty());
   group.stream.installs_snapshot(3, 3, 9);
-  CHECK(group.only_violation() == "n3 goes on from entry 3 of term 9, which no log has held");
+  CHECK(group.only_violation() == "n3 resumes from entry 3 of term 9, which was never in any log");
 }
 
 TEST_CASE("an installed snapshot keeps the tail that follows upon its last entry, and no other") {

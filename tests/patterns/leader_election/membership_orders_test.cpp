@@ -93,7 +93,8 @@ TEST_CASE("a change of members that no leader hears is an error, unless it is op
     CHECK(world.log() == Log{"1s p began: pause server-2"});
     CHECK(faulty.error_calls() == (optional ? 0 : 1));
     CHECK(faulty.errors() ==
-          (optional ? Log{} : Log{"the fault 'a' at 2 s: no leader of 'server' is there to hear the order"}));
+          (optional ? Log{}
+                    : Log{"the fault 'a' at 2 s: group 'server' has no running leader to receive the admin command"}));
   }
 }
 
@@ -106,9 +107,9 @@ TEST_CASE("an order to one that is down or paused, and to hand over to nobody, a
     return faulty.errors();
   };
   CHECK(error_of(fault("p", "at 1s", "crash", "server-2"), "none") ==
-        Log{"the fault 'a' at 2 s: server-2 is down or paused, and hears no order"});
+        Log{"the fault 'a' at 2 s: server-2 is down or paused and cannot receive the admin command"});
   CHECK(error_of(fault("p", "at 1s", "pause", "server-2"), "none") ==
-        Log{"the fault 'a' at 2 s: server-2 is down or paused, and hears no order"});
+        Log{"the fault 'a' at 2 s: server-2 is down or paused and cannot receive the admin command"});
   CHECK(error_of(fault("p", "at 1s", "skew", "client-1", {{"by", "1s"}}), "any server") ==
-        Log{"the fault 'a' at 2 s: 'any server' finds no node that transfer would change"});
+        Log{"the fault 'a' at 2 s: 'any server' matches no node that transfer would affect"});
 }

@@ -57,7 +57,7 @@ TEST_CASE("an entry left out breaks state machine safety, as does one applied ag
 TEST_CASE("an entry applied before it is committed breaks state machine safety") {
   AppliedLog group;
   group.stream.applies(1, 3, 300).applies(1, 4, 400);
-  CHECK(group.only_violation() == "n1 applies entry 4 before any leader takes it for committed");
+  CHECK(group.only_violation() == "n1 applies entry 4 before any leader has committed it");
 }
 
 TEST_CASE("after a restart all entries are applied again") {
@@ -76,13 +76,13 @@ TEST_CASE("after a restart entries are applied from the snapshot on") {
 TEST_CASE("a restart with another state than the snapshot's breaks state machine safety") {
   AppliedLog group;
   group.stream.comes_back(1, 3, 1, 2, 222);
-  CHECK(group.only_violation() == "n1's snapshot up to entry 2 is not the state that n1 was in after it");
+  CHECK(group.only_violation() == "n1's snapshot up to entry 2 differs from the state of n1 after that entry");
 }
 
 TEST_CASE("a snapshot of another state breaks state machine safety, taken or installed") {
   AppliedLog group;
   group.stream.installs_snapshot(3, 2, 1, 201);
-  CHECK(group.only_violation() == "n3's snapshot up to entry 2 is not the state that n1 was in after it");
+  CHECK(group.only_violation() == "n3's snapshot up to entry 2 differs from the state of n1 after that entry");
   group.stream.takes_snapshot(1, 1, 1, 101);
   CHECK(group.checker.violations().size() == 2);
 }
