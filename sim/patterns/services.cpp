@@ -38,7 +38,7 @@ std::vector<std::unique_ptr<Checker>> service_checkers(const CheckedGroup& group
 std::vector<std::unique_ptr<Checker>> quorum_checkers(const CheckedGroup& group) {
   std::vector<std::unique_ptr<Checker>> checkers;
   const ParameterValues& values = *group.values;
-  if (group.has_plain_ways && values.integer("reads") + values.integer("writes") > values.integer("copies"))
+  if (group.has_plain_ways && values.integer("reads") + values.integer("writes") > values.integer("replication_factor"))
     checkers.push_back(std::make_unique<QuorumReads>(group.origins));
   return checkers;
 }
@@ -47,7 +47,8 @@ const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
       {.name = "kv-client",
        .pattern = "services",
-       .help = "a client of a replicated key-value service: it follows the leader, retries, and keeps a history",
+       .help = "Client of a replicated key-value store: sends operations to the leader, follows redirects, retries, "
+               "and records a history for consistency checks",
        .parameters = &KvClient::parameters,
        .fields = KvClient::fields,
        .events = KvClient::events,
@@ -56,12 +57,12 @@ const std::vector<NodeKind>& kinds() {
        .contradiction = KvClient::contradiction,
        .has_operations = true,
        .calls = true,
-       .calls_by_own_rules = true},
+       .calls_by_own_rules = true,
+       .main_settings = {"arrivals", "keys", "mix"}},
       {.name = "client",
        .pattern = "services",
-       .help = "a client of services: it offers load of many shapes, calls a group, or several that share its keys, "
-               "and keeps a "
-               "history",
+       .help = "Load generator: sends operations to one group, or partitions them by key across several groups, and "
+               "records their outcomes",
        .parameters = &RequestClient::parameters,
        .fields = RequestClient::fields,
        .events = RequestClient::events,
@@ -72,10 +73,12 @@ const std::vector<NodeKind>& kinds() {
        .has_operations = true,
        .calls = true,
        .divides_keys = [](const ParameterValues&) { return true; },
-       .orders = RequestClient::orders},
+       .orders = RequestClient::orders,
+       .main_settings = {"arrivals", "keys", "mix", "session"}},
       {.name = "service",
        .pattern = "services",
-       .help = "a service: workers behind a queue, which call further services where a request needs them",
+       .help = "Generic server with a request queue and a worker pool; can call downstream services and store "
+               "key-value data",
        .parameters = &Service::parameters,
        .fields = Service::fields,
        .events = Service::events,
@@ -88,11 +91,12 @@ const std::vector<NodeKind>& kinds() {
        .calls = true,
        .divides_keys = [](const ParameterValues& values) { return values.word("calling") == "by-key"; },
        .answers = Service::answers,
-       .orders = Service::orders},
+       .orders = Service::orders,
+       .main_settings = {"workers", "service_time", "queue.limit", "error_rate", "calling", "data"}},
       {.name = "quorum-store",
        .pattern = "services",
-       .help = "a node of a store without a leader: reads and writes wait for some of the copies, as in Dynamo and "
-               "Cassandra",
+       .help =
+           "Node of a leaderless replicated store with configurable read and write quorums, as in Dynamo and Cassandra",
        .parameters = &QuorumStore::parameters,
        .fields = QuorumStore::fields,
        .events = QuorumStore::events,
@@ -106,7 +110,8 @@ const std::vector<NodeKind>& kinds() {
            [](const ParameterValues&) {
              return std::vector<Name>{KeyValueStore::kGet, KeyValueStore::kPut, store_operations::kDelete};
            },
-       .orders = {sharding::kAddShard.text(), sharding::kRemoveShard.text()}}};
+       .orders = {sharding::kAddShard.text(), sharding::kRemoveShard.text()},
+       .main_settings = {"replication_factor", "reads", "writes", "grace", "repair"}}};
   return kinds;
 }
 

@@ -30,7 +30,7 @@ TEST_CASE("a timeout above the deadline is refused, one as long as it is not") {
   const auto contradiction = [](std::string_view timeout, std::string_view deadline) {
     return contradiction_of_policies(ParameterValues(call_policies, {{"timeout", timeout}, {"deadline", deadline}}));
   };
-  CHECK(contradiction("2s", "1s") == "timeout (2s) must not be above deadline (1s), which would never let it run out");
+  CHECK(contradiction("2s", "1s") == "timeout (2s) must not exceed deadline (1s)");
   CHECK(contradiction("1s", "1s").empty());
   CHECK(contradiction_of_policies(ParameterValues(call_policies, {{"timeout", "2s"}})).empty());
 }
@@ -47,18 +47,18 @@ TEST_CASE("policies that contradict one another are refused, with the reason") {
     INFO(text);
     return text.find(part) != std::string::npos;
   };
-  CHECK(says({{"retry_budget", "limit max=1"}}, "there is no retry"));
-  CHECK(says({{"retry.max_attempts", "2"}, {"idempotent", "false"}}, "never try again"));
+  CHECK(says({{"retry_budget", "limit max=1"}}, "retry_budget requires retry"));
+  CHECK(says({{"retry.max_attempts", "2"}, {"idempotent", "false"}}, "retry has no effect"));
   CHECK(says({{"retry.on", "5yy"}}, "5yy"));
   CHECK(says({{"weights", "0 0"}, {"balance", "maglev"}}, "from 1 to 1000, found '0'"));
-  CHECK(says({{"weights", "1 2"}}, "say nothing to the balance round-robin"));
-  CHECK(says({{"breaker.window.calls", "10"}, {"breaker.min_calls", "11"}}, "must not be above"));
+  CHECK(says({{"weights", "1 2"}}, "have no effect with balance round-robin"));
+  CHECK(says({{"breaker.window.calls", "10"}, {"breaker.min_calls", "11"}}, "must not exceed"));
   CHECK(says({{"hedge.delay", "1s"}}, "must be below timeout"));
-  CHECK(says({{"order", "timeout retry"}}, "timeout stays in its place"));
+  CHECK(says({{"order", "timeout retry"}}, "timeout cannot be moved"));
   CHECK(says({{"order", "breaker retry"}}, "the call has no breaker"));
   CHECK(
-      says({{"breaker.per", "caller"}, {"bulkhead.max_pending", "1"}, {"order", "bulkhead"}}, "where breaker stands"));
-  CHECK(says({{"breaker.per", "endpoint"}, {"retry.max_attempts", "2"}, {"order", "breaker retry"}}, "per endpoint"));
+      says({{"breaker.per", "caller"}, {"bulkhead.max_pending", "1"}, {"order", "bulkhead"}}, "must include breaker"));
+  CHECK(says({{"breaker.per", "endpoint"}, {"retry.max_attempts", "2"}, {"order", "breaker retry"}}, "per-endpoint"));
   CHECK(reason({{"breaker.per", "target"}, {"retry.max_attempts", "2"}, {"order", "breaker retry"}}).empty());
 }
 
@@ -69,9 +69,9 @@ TEST_CASE("the client of a replicated store refuses what it does not carry out")
     return contradiction_of_operation_policies(policies);
   };
   CHECK(reason("retry.jitter", "none").empty());
-  CHECK(reason("breaker.per", "caller").find("no use for 'breaker'") != std::string::npos);
-  CHECK(reason("retry.on", "reset").find("no use for 'retry.on'") != std::string::npos);
-  CHECK(reason("balance", "maglev").find("no use for 'balance'") != std::string::npos);
+  CHECK(reason("breaker.per", "caller").find("does not support 'breaker'") != std::string::npos);
+  CHECK(reason("retry.on", "reset").find("does not support 'retry.on'") != std::string::npos);
+  CHECK(reason("balance", "maglev").find("does not support 'balance'") != std::string::npos);
 }
 
 TEST_CASE("the effective stack of a call goes from the outside in, as its order has it") {

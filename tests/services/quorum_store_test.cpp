@@ -23,7 +23,7 @@ system:
     keys: uniform items=20
     mix: { get: 50%, put: 50% }
     calls: { store: { timeout: 300ms, balance: random, retry: { max_attempts: 4, backoff: 5ms..50ms } } }
-  store: { kind: quorum-store, count: 5, copies: 3, timeout: 100ms, time: { write: exponential mean=5ms }, reads: )" +
+  store: { kind: quorum-store, count: 5, replication_factor: 3, timeout: 100ms, time: { write: exponential mean=5ms }, reads: )" +
          std::to_string(reads) + ", writes: " + std::to_string(writes) + R"( }
 faults:
   - { every: 1s, crash: any store, for: 500ms }
@@ -31,7 +31,7 @@ faults:
 }
 
 // Four of six nodes are on the ring, and a change of it takes a second or two.
-std::string changing_ring(const std::string& rest, const std::string& quorums = "copies: 3") {
+std::string changing_ring(const std::string& rest, const std::string& quorums = "replication_factor: 3") {
   return R"(orrery: 1
 title: The ring changes
 run_for: 20s
@@ -127,7 +127,8 @@ expect:
 }
 
 TEST_CASE("a ring that sends no writes to a joining node is caught") {
-  const std::string text = changing_ring("faults: [{ at: 2s, add-shard: store-5 }]", "copies: 3, reads: 1, writes: 3");
+  const std::string text =
+      changing_ring("faults: [{ at: 2s, add-shard: store-5 }]", "replication_factor: 3, reads: 1, writes: 3");
   CHECK(broken<QuorumStore>("store", text, true).empty());
   CHECK(broken<WritesToOldOwners>("store", text) == Names{"quorum-reads"});
 }

@@ -148,11 +148,11 @@ TEST_CASE("a client that was held up says how late each operation begins") {
   CHECK(!client.node.recorded(kStartedLate));
 }
 
-TEST_CASE("a client calls a group at least, and makes one call for each operation") {
+TEST_CASE("a client must call at least one group, and makes one call for each operation") {
   const ParameterValues none(RequestClient::parameters);
-  CHECK(RequestClient::contradiction(none).starts_with("a client calls a group at least"));
+  CHECK(RequestClient::contradiction(none).starts_with("a client must call at least one group"));
   CHECK(RequestClient::contradiction(values_of("constant rate=10/s")).empty());
   ParameterValues twice(RequestClient::parameters);
   twice.add_call({"target", ParameterValues(call_policies, {{"timeout", "1s"}, {"times", "2"}})});
-  CHECK(RequestClient::contradiction(twice) == "a client makes one call for each operation: leave out 'times'");
+  CHECK(RequestClient::contradiction(twice) == "a client makes one call per operation: remove 'times'");
 }

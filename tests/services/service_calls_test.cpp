@@ -201,8 +201,11 @@ TEST_CASE("every attempt at a call has its key, and no two calls of an operation
 }
 
 TEST_CASE("an idempotent service has an effect once, and answers for it as often as it is asked") {
-  ServiceFixture service(service_values(
-      {{"workers", "2"}, {"service_time", "10ms"}, {"effects", "true"}, {"idempotent", "true"}, {"remembers", "1s"}}));
+  ServiceFixture service(service_values({{"workers", "2"},
+                                         {"service_time", "10ms"},
+                                         {"effects", "true"},
+                                         {"idempotent", "true"},
+                                         {"idempotency_ttl", "1s"}}));
   service.ask(1);
   service.ask(1);
   service.node.fire(kServed);

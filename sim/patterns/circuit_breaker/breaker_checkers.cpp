@@ -17,8 +17,8 @@ void BreakerChecker::on_batch(const RecordBatch& batch) {
 }
 
 std::string BreakerEdges::claim() const {
-  return "a breaker goes from closed to open, from open to half-open, and from there to closed or open again, and into "
-         "another state by order alone";
+  return "A circuit breaker only moves from closed to open, from open to half-open, and from half-open to closed or "
+         "open; any other transition requires an admin command";
 }
 
 void BreakerEdges::judge(const Record& record, const BreakerFollower::Step& step) {
@@ -27,41 +27,41 @@ void BreakerEdges::judge(const Record& record, const BreakerFollower::Step& step
     require(step.breaker->state == state, record, text);
   };
   switch (step.what) {
-    case What::opened: return from(State::closed, "opened, and was not closed before");
-    case What::probing: return from(State::open, "began to probe, and was not open before");
+    case What::opened: return from(State::closed, "opened from a state other than closed");
+    case What::probing: return from(State::open, "became half-open from a state other than open");
     case What::reopened:
-    case What::overdue: return from(State::half_open, "opened again, and was not half-open before");
-    case What::closed: return from(State::half_open, "closed, and was not half-open before");
-    case What::set: return from(step.to, "changed as by order, and nobody has ordered it");
+    case What::overdue: return from(State::half_open, "reopened from a state other than half-open");
+    case What::closed: return from(State::half_open, "closed from a state other than half-open");
+    case What::set: return from(step.to, "made a manual transition without an admin command");
     default: return;
   }
 }
 
 std::string BreakerBlocks::claim() const {
-  return "no attempt is sent while a breaker is open, forced open or not, none refused while it admits all, and no "
-         "attempt counts twice";
+  return "An open or forced-open circuit breaker lets no attempt through; a closed, disabled or metrics-only breaker "
+         "rejects none; and no attempt is counted twice";
 }
 
 void BreakerBlocks::judge(const Record& record, const BreakerFollower::Step& step) {
   const BreakerFollower::Breaker& breaker = *step.breaker;
   const CheckedBreaker& settings = *breaker.settings;
   if (settings.lets_attempts && breaker.heard > breaker.sent)
-    require(false, record, "heard of more attempts than were sent");
+    require(false, record, "recorded more outcomes than attempts sent");
   const bool admits_all =
       breaker.state == State::closed || breaker.state == State::disabled || breaker.state == State::metrics_only;
   if (step.what == What::refused && settings.per != CheckedBreaker::Per::endpoint) {
     exercise();
-    require(!admits_all, record, "refused an attempt while it was closed, disabled or only measured");
+    require(!admits_all, record, "rejected an attempt while closed, disabled or metrics-only");
   }
   if (step.what != What::sent || step.had_waited || admits_all) return;
   exercise();
-  require(breaker.state != State::open, record, "is open, and an attempt was sent");
-  require(breaker.state != State::forced_open, record, "is forced open, and an attempt was sent");
+  require(breaker.state != State::open, record, "is open, but an attempt was sent");
+  require(breaker.state != State::forced_open, record, "is forced open, but an attempt was sent");
 }
 
 std::string HalfOpenPermits::claim() const {
-  return "in half-open no more than the permitted probes are out, and none of their permits is lost: where nothing is "
-         "under way none of them is refused";
+  return "A half-open circuit breaker sends at most the permitted number of probe calls, and never rejects a call "
+         "while no probe is in flight (no permit leaks)";
 }
 
 // What was let through before half-open may still be under way, and what waits at a gate further in: both excuse it.
@@ -72,18 +72,18 @@ void HalfOpenPermits::judge(const Record& record, const BreakerFollower::Step& s
   if (step.what == What::sent && !step.had_waited) {
     exercise();
     require(breaker.permits_taken + 1 - breaker.permits_returned <= settings.half_open_calls, record,
-            "is half-open, and more probes are out than it permits: " + std::to_string(settings.half_open_calls));
+            "is half-open and sent more probes than its limit of " + std::to_string(settings.half_open_calls));
   }
   const bool counts_all = settings.lets_attempts && settings.per != CheckedBreaker::Per::endpoint;
   if (step.what != What::refused || !counts_all) return;
   exercise();
   require(breaker.sent > breaker.heard || follower().has_waiting(record.node), record,
-          "is half-open and refuses an attempt, and no probe is out");
+          "is half-open and rejected an attempt with no probe in flight");
 }
 
 std::string BreakerWindow::claim() const {
-  return "a breaker counts what a recount of its calls does, and opens or closes as their rates say, never on fewer "
-         "calls than the minimum";
+  return "A circuit breaker's sliding window matches an independent recount of its calls, and the breaker opens or "
+         "closes only as its thresholds and minimum number of calls require";
 }
 
 // Hystrix opens at a snapshot of its health, and from half-open by one call alone. A snapshot that a pause has delayed
@@ -99,14 +99,16 @@ void BreakerWindow::judge(const Record& record, const BreakerFollower::Step& ste
   const std::int64_t slow = record.c % calls::kEndpointsOwn;
   require(record.a == counts.calls && record.b == counts.failed && slow == counts.slow, record,
           "counts " + std::to_string(record.a) + " calls, " + std::to_string(record.b) + " failed and " +
-              std::to_string(slow) + " slow, and a recount " + std::to_string(counts.calls) + ", " +
+              std::to_string(slow) + " slow, but a recount gives " + std::to_string(counts.calls) + ", " +
               std::to_string(counts.failed) + " and " + std::to_string(counts.slow));
   const bool is_by_rates = breaker.settings->judges_calls || (step.what == What::opened && !breaker.was_paused);
   if (!is_by_rates) return;
-  require(counts.calls >= BreakerFollower::calls_min(breaker), record, "came to a verdict on too few calls");
+  require(counts.calls >= BreakerFollower::calls_min(breaker), record,
+          "changed state before the minimum number of calls");
   if (counts.calls == 0) return;
   const bool is_reached = BreakerFollower::reaches_threshold(*breaker.settings, counts);
-  require(is_reached == (step.what != What::closed), record, "came to a verdict that its rates do not say");
+  require(is_reached == (step.what != What::closed), record,
+          "changed state contrary to its failure and slow-call rates");
 }
 
 }  // namespace orrery

@@ -16,36 +16,34 @@ namespace {
 constexpr Metric kOfBreakers[] = {
     {.name = "trips",
      .unit = MetricUnit::count,
-     .help = "how often a breaker went from closed to open; that probes open it again does not count",
+     .help = "Number of times a circuit breaker went from closed to open; reopening from half-open is not counted",
      .summary = "figure",
      .policy = "breaker"},
     {.name = "false_trips",
      .unit = MetricUnit::count,
-     .help = "trips while the callee had no fault: none was in force that hit any instance of the group that is called "
-             "(of an endpoint's own breaker: that endpoint), lay on a link between the caller and one of them, or "
-             "isolated the caller; a breaker that several groups share is held against every fault. A callee that "
-             "fails because of what it calls in turn has no fault of its own",
+     .help = "Circuit breaker trips while no injected fault affected the called group (for a per-endpoint breaker, "
+             "that instance) or the network path to it. A fault further downstream does not justify a trip, except for "
+             "a breaker shared by several groups, where any active fault does",
      .summary = "figure",
      .policy = "breaker"},
     {.name = "breaker_open_time",
      .unit = MetricUnit::duration,
-     .help = "time in the window during which breakers refused all calls, open or forced open by order, summed over "
-             "all breakers of the nodes; a crash of the node ends it",
+     .help = "Time that circuit breakers spent open or forced open, summed over all breakers of the selected nodes; a "
+             "node's crash ends its open period",
      .summary = "figure",
      .by_phase = "figure",
      .policy = "breaker"},
     {.name = "time_to_trip",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "from the latest beginning of a fault that the callee has, as false_trips says, to the trip; one sample "
-             "for each trip that is not false, at its instant; the latest is taken also where the fault began before "
-             "the window",
+     .help = "Time from the start of the most recent active fault on the called group until the circuit breaker opens; "
+             "one sample per trip, excluding false trips",
      .summary = "p50",
      .policy = "breaker"},
     {.name = "reopening_rate",
      .unit = MetricUnit::percent,
-     .help = "of all times that the probes of a half-open breaker came to a verdict in the window, the share that "
-             "opened it again; undefined where they never did"},
+     .help = "Percentage of completed half-open trials that reopened the circuit breaker instead of closing it; "
+             "undefined if no trial completed"},
 };
 
 }  // namespace

@@ -11,10 +11,11 @@
 namespace orrery {
 
 const Parameters breaker_order_options{
-    {"call", ParameterType::name, "", "", "the group that is called: the breakers of the nodes' calls to it are told"},
+    {"call", ParameterType::name, "", "",
+     "Name of the called group; the command applies to the circuit breakers on calls to this group"},
     {"state", ParameterType::choice, "", "forced-open|disabled|metrics-only|closed",
-     "what they are from then on, with an empty window: forced-open refuses all, disabled admits all and records "
-     "nothing, metrics-only admits all, records and never opens, closed is a reset"}};
+     "New breaker state: forced-open rejects all calls; disabled allows all calls and records nothing; metrics-only "
+     "records outcomes but never opens; closed resets the breaker. Each clears the sliding window"}};
 
 namespace {
 
@@ -38,7 +39,7 @@ std::string objection_to_set_breaker(const FaultEffects& effects, const FaultHit
   const bool any_hears = std::any_of(hit.nodes.begin(), hit.nodes.end(),
                                      [&](NodeId node) { return world.is_up(node) && !effects.is_paused(node); });
   if (any_hears) return {};
-  return fmt::format("{} is down or paused, and hears no order", world.node_name(hit.nodes.front()));
+  return fmt::format("{} is down or paused and cannot receive an admin command", world.node_name(hit.nodes.front()));
 }
 
 }  // namespace orrery

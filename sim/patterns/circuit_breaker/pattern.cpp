@@ -13,7 +13,7 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &breaker_order_options,
-              .help = "an operator sets the breakers of the nodes' calls to a group by hand",
+              .help = "Admin command that sets the state of the selected nodes' circuit breakers on calls to one group",
               .strike = strike_set_breaker,
               .may_draw = runs,
               .objection = objection_to_set_breaker,
@@ -27,31 +27,20 @@ const Pattern& circuit_breaker_pattern() {
       .name = "circuit-breaker",
       .explanation =
           {.title = "Circuit breaker",
-           .everyday =
-               "The fuse in the cellar. When a device draws too much current the fuse opens and the house does not "
-               "burn; after a while one tries it again, carefully.",
+           .everyday = "A circuit breaker works like the main water valve of a house. When a pipe bursts, you shut off "
+                       "the water to limit the damage. Later you let a little through to check for leaks before "
+                       "restoring the supply.",
            .does =
-               "A caller counts how its calls to a service end. When too many fail or are slow it stops calling for a "
-               "while and answers at once with an error or a fallback. Then a few probes go through: if they do well, "
-               "all calls do again.",
-           .good_for =
-               "a service that is ill and gets worse under load, and callers that would otherwise wait for it with "
-               "all their threads.",
-           .costs =
-               "While it is open good requests are refused too. A threshold that is too low opens at every hiccup, one "
-               "that is too high opens when it is too late.",
-           .systems =
-               "resilience4j and Hystrix (Java), Polly (.NET), gobreaker (Go); Envoy's outlier detection does it for "
-               "each host.",
-           .first = "circuit-breaker/first-trip",
-           .also = "fail fast, fuse, dependency, fallback, cascading failure"},
-      .terms =
-          {{"closed", "the state of a breaker that lets calls pass and counts how they end"},
-           {"open",
-            "the state of a breaker that refuses calls at once, so that callers do not wait for a service that fails"},
-           {"half-open",
-            "the state of a breaker that lets a few calls pass as probes: they decide whether it closes or opens "
-            "again"}},
+               "The caller tracks the outcomes of its recent calls to a service. When too many fail or are slow, the "
+               "breaker opens: calls fail immediately or use a fallback. After a wait the breaker becomes half-open "
+               "and allows a few probe calls. If they succeed, the breaker closes and normal traffic resumes.",
+           .good_for = "Preventing cascading failures: an overloaded dependency gets time to recover, and callers do "
+                       "not exhaust their threads waiting for it.",
+           .costs = "An open breaker also rejects calls that would have succeeded. A low threshold or a small window "
+                    "causes false trips; a high threshold opens the breaker too late.",
+           .systems = "resilience4j and Hystrix (Java), Polly (.NET), gobreaker (Go). Envoy's outlier detection "
+                      "applies the same idea to each host.",
+           .first = "circuit-breaker/first-trip"},
       .metrics = {&breaker_metrics},
       .orders = kOrders,
       .make_checkers = call_checkers};

@@ -13,67 +13,64 @@ namespace orrery::calls {
 
 // An attempt is sent. peer: to whom, b: which attempt of its call it is, from 1.
 inline constexpr DomainEvent kAttempted{"attempted", Tone::plain, Weight::detail,
-                                        "asks {peer} for operation {a}: attempt {b}"};
+                                        "sends operation {a} to {peer}: attempt {b}"};
 // An attempt that has no answer yet sends a further try. peer: to whom, b: which attempt it belongs to.
 inline constexpr DomainEvent kHedged{"hedged", Tone::undecided, Weight::detail,
-                                     "asks {peer} for operation {a} as well: attempt {b} has no answer yet"};
+                                     "hedges operation {a} to {peer}: attempt {b} has no response yet"};
 // The one that was asked named another. peer: who is asked now, b: which attempt this belongs to.
 inline constexpr DomainEvent kRedirected{"redirected", Tone::plain, Weight::detail,
-                                         "asks {peer} for operation {a}[: {from} does not lead]"};
+                                         "follows a redirect to {peer} for operation {a}[: {from} is not the leader]"};
 // No further attempt is made, and the call has failed unless a fallback follows. peer: who was asked last, b: attempts
 // made, those that a policy refused included; 0: it was too late for any. c: 1 where it may have taken effect.
 inline constexpr DomainEvent kGaveUp{
     "gave_up", Tone::failing, Weight::detail,
-    "gives operation {a} up after {b} attempt{s}[; the last was not answered within {unanswered}]"};
+    "gives up on operation {a} after {b} attempt{s}[; the last had no response within {unanswered}]"};
 // A fallback answers in place of the target. b: attempts made.
 inline constexpr DomainEvent kFellBack{"fell_back", Tone::undecided, Weight::detail,
-                                       "falls back for operation {a} after {b} attempt{s}"};
+                                       "uses the fallback for operation {a} after {b} attempt{s}"};
 // Of a client: its operation ends ok, with a fallback for a part of the answer. It comes right before the operation's
 // `ok`.
 inline constexpr DomainEvent kPartAnswered{"part_answered", Tone::undecided, Weight::detail,
-                                           "has an answer to operation {a} that is not full"};
+                                           "completes operation {a} with a degraded (fallback) response"};
 
 // As kBreakerRefused, by another policy of the caller's own.
 inline constexpr DomainEvent kThrottleRefused{"throttle_refused", Tone::failing, Weight::detail,
-                                              "keeps attempt {b} for operation {a} back: it throttles itself"};
+                                              "rejects attempt {b} of operation {a}: adaptive throttling"};
 inline constexpr DomainEvent kRateLimitRefused{"rate_limit_refused", Tone::failing, Weight::detail,
-                                               "keeps attempt {b} for operation {a} back: it is beyond its rate limit"};
+                                               "rejects attempt {b} of operation {a}: rate limit exceeded"};
 // at once, or after it had waited
-inline constexpr DomainEvent kBulkheadRefused{
-    "bulkhead_refused", Tone::failing, Weight::detail,
-    "keeps attempt {b} for operation {a} back: its bulkhead has no place in time"};
+inline constexpr DomainEvent kBulkheadRefused{"bulkhead_refused", Tone::failing, Weight::detail,
+                                              "rejects attempt {b} of operation {a}: the bulkhead is full"};
 // of a proxy: at once, or after it had waited
-inline constexpr DomainEvent kLimitRefused{
-    "limit_refused", Tone::failing, Weight::detail,
-    "keeps attempt {b} for operation {a} back: its limits have no place in time"};
+inline constexpr DomainEvent kLimitRefused{"limit_refused", Tone::failing, Weight::detail,
+                                           "rejects attempt {b} of operation {a}: connection or request limit reached"};
 // every instance is out of order
 inline constexpr DomainEvent kNoHost{"no_host", Tone::failing, Weight::detail,
-                                     "has nobody to send attempt {b} for operation {a} to"};
+                                     "has no healthy host for attempt {b} of operation {a}"};
 // An attempt waits at a rate limit, a bulkhead or a proxy's limits; told once where it waits at several. b: which
 // attempt it is.
 inline constexpr DomainEvent kQueued{"queued", Tone::plain, Weight::detail,
-                                     "has attempt {b} for operation {a} wait for its turn"};
+                                     "queues attempt {b} of operation {a} at a rate or concurrency limit"};
 // A retry that all else allows is within the retry budget: it counts as under way from now on. Or it is beyond. peer:
 // who was asked last, b: attempts made.
 inline constexpr DomainEvent kRetryAdmitted{"retry_admitted", Tone::plain, Weight::detail,
-                                            "is to retry operation {a}: it is within its retry budget"};
+                                            "schedules a retry of operation {a} within the retry budget"};
 inline constexpr DomainEvent kBudgetRefused{"budget_refused", Tone::failing, Weight::detail,
-                                            "does not retry operation {a}: its retry budget is used up"};
+                                            "does not retry operation {a}: the retry budget is exhausted"};
 // The cache answers; nothing is asked. b: how old the answer is, in nanoseconds.
-inline constexpr DomainEvent kCacheHit{"cache_hit", Tone::plain, Weight::detail,
-                                       "knows the answer to operation {a} already"};
+inline constexpr DomainEvent kCacheHit{"cache_hit", Tone::plain, Weight::detail, "serves operation {a} from its cache"};
 
 // Of a host among those that are called. peer: the host, a: an OutlierReason, b: how many are ejected now.
 inline constexpr DomainEvent kHostEjected{"host_ejected", Tone::failing, Weight::story,
-                                          "ejects {peer}[: {a|it failed too often in a row|it succeeds far less often "
-                                          "than the others|too many of its requests fail}]"};
+                                          "ejects {peer}[: {a|too many consecutive failures|success rate far below the "
+                                          "other hosts|failure percentage too high}]"};
 inline constexpr DomainEvent kHostRestored{
     "host_restored", Tone::serving, Weight::story,
-    "takes {peer} back[: {a||||its time away is over|a health check found it well}]"};
+    "returns {peer} to load balancing[: {a||||the ejection time has elapsed|a health check passed}]"};
 // So few hosts are in order that all are called again, or no longer. peer: an instance of the group, a: hosts in order,
 // b: of how many.
 inline constexpr DomainEvent kPanicBegan{"panic_began", Tone::failing, Weight::story,
-                                         "goes into panic mode: with only {a} of {b} healthy it asks all"};
+                                         "enters panic mode and uses all hosts: only {a} of {b} are healthy"};
 inline constexpr DomainEvent kPanicEnded{"panic_ended", Tone::serving, Weight::story,
                                          "leaves panic mode: {a} of {b} are healthy"};
 

@@ -26,29 +26,35 @@ namespace orrery {
 namespace {
 
 constexpr Parameter kTimesRows[] = {
-    {"times", ParameterType::integer, "1", "1..1000", "how many calls are made for each request that needs this one"},
+    {"times", ParameterType::integer, "1", "1..1000",
+     "Number of calls that a service makes to this target for each request it handles"},
 };
 constexpr Parameter kDeadlineRows[] = {
     {"deadline", ParameterType::duration, "none", "1us..24h",
-     "all attempts and the pauses between them take no longer"},
+     "Total time limit for a call, including all attempts and the backoff between them; none sets no overall limit"},
 };
 constexpr Parameter kRetryRows[] = {
     {"idempotent", ParameterType::boolean, "true", "",
-     "whether the call may be carried out twice, because it only reads or because the target keeps idempotency keys"},
-    {"retry", ParameterType::section, "none", "", "tries again what failed or was not answered in time"},
-    {"retry.max_attempts", ParameterType::integer, "3", "1..1000", "attempts at most, the first included"},
+     "Whether the call is safe to execute more than once; if false, retry.non_idempotent decides whether it is "
+     "retried"},
+    {"retry", ParameterType::section, "none", "", "Retry policy: repeats an attempt that failed or timed out"},
+    {"retry.max_attempts", ParameterType::integer, "3", "1..1000",
+     "Maximum attempts per call, including the first (resilience4j and gRPC: maxAttempts)"},
     {"retry.backoff", ParameterType::duration_range, "50ms..1s", "0ms..24h",
-     "the pause before a retry, base..cap: the base, then twice as long each time, up to the cap"},
+     "Exponential backoff before a retry, written base..cap: the delay starts at base and doubles with each retry, up "
+     "to cap"},
     {"retry.jitter", ParameterType::choice, "full", "none|full|equal|decorrelated|envoy",
-     "how much of the pause p is drawn: nothing; all of it, 0..p; the upper half, p/2..p; base..3 times the last "
-     "pause; or all below 2p - base"},
+     "Randomisation of the backoff delay d: none waits exactly d; full picks from 0..d; equal from d/2..d; "
+     "decorrelated from base to 3 times the previous delay; envoy from 0 to 2d - base"},
 };
 constexpr Parameter kTimeoutRows[] = {
-    {"timeout", ParameterType::duration, "", "1us..24h", "an attempt that has no answer by then has failed"},
+    {"timeout", ParameterType::duration, "", "1us..24h",
+     "Time to wait for the response to one attempt before treating the attempt as failed (Envoy: per_try_timeout)"},
 };
 constexpr Parameter kWeightRows[] = {
     {"weights", ParameterType::text, "equal", "",
-     "of the target's instances in order, whole numbers such as 3 1 1, the last for all that follow; equal: all alike"},
+     "Load-balancing weights of the target's instances in order, such as 3 1 1; the last weight applies to any "
+     "remaining instances, and equal gives all the same weight"},
 };
 
 // What the client of a replicated store carries out.
@@ -58,18 +64,18 @@ constexpr std::string_view kOperationPolicies[] = {"deadline",      "retry",    
 std::string contradiction_of_times(const ParameterValues& policies) {
   const bool never_in_time = policies.has("deadline") && policies.duration("timeout") > policies.duration("deadline");
   if (never_in_time)
-    return fmt::format("timeout ({}) must not be above deadline ({}), which would never let it run out",
-                       policies.text("timeout"), policies.text("deadline"));
+    return fmt::format("timeout ({}) must not exceed deadline ({})", policies.text("timeout"),
+                       policies.text("deadline"));
   return {};
 }
 
 std::string contradiction_of_retry(const ParameterValues& policies) {
   if (!policies.has("retry")) {
-    if (policies.has("retry_budget")) return "retry_budget is for retries, and there is no retry: leave it out";
+    if (policies.has("retry_budget")) return "retry_budget requires retry: add a retry policy or remove the budget";
     return {};
   }
   if (!policies.boolean("idempotent") && policies.word("retry.non_idempotent") == "never")
-    return "retry would never try again: idempotent is false, and retry.non_idempotent is never";
+    return "retry has no effect when idempotent is false and retry.non_idempotent is never";
   return {};
 }
 
@@ -86,8 +92,7 @@ std::string contradiction_of_weights(const ParameterValues& policies) {
   const std::string& balance = std::string(policies.form("balance").name);
   if (balance == "round-robin" || balance == "random")
     return fmt::format(
-        "weights ({}) say nothing to the balance {}: use weighted-round-robin, least-request, ring-hash "
-        "or maglev",
+        "weights ({}) have no effect with balance {}: use weighted-round-robin, least-request, ring-hash or maglev",
         text, balance);
   return {};
 }
@@ -127,7 +132,7 @@ std::string contradiction_of_calls(std::span<const Call> calls) {
           call->policies.has(row.path) == first->policies.has(row.path) &&
           (!call->policies.has(row.path) || call->policies.text(row.path) == first->policies.text(row.path));
       if (!is_same)
-        return fmt::format("the calls to '{}' and '{}' share a breaker (per: caller), and do not agree on {}",
+        return fmt::format("the calls to '{}' and '{}' share a breaker (per: caller) and must have the same {}",
                            first->target, call->target, row.path);
     }
   }
@@ -139,12 +144,11 @@ std::string contradiction_of_operation_policies(const ParameterValues& policies)
     const bool is_known = std::find(std::begin(kOperationPolicies), std::end(kOperationPolicies), row.path) !=
                           std::end(kOperationPolicies);
     if (is_known || !policies.has(row.path) || policies.text(row.path) == row.default_text) continue;
-    if (row.path == "times") return "a kv-client makes one call for each operation: leave out 'times'";
+    if (row.path == "times") return "a kv-client makes one call per operation: remove 'times'";
     // What is below a section stands or falls with it.
     const std::string_view head = row.path.substr(0, row.path.find('.'));
-    return fmt::format(
-        "a kv-client asks the leader, and has no use for '{}': its policies are deadline, retry, timeout",
-        head == "retry" ? row.path : head);
+    return fmt::format("a kv-client does not support '{}': valid policies are deadline, retry, timeout",
+                       head == "retry" ? row.path : head);
   }
   return {};
 }

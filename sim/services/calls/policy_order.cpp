@@ -15,8 +15,9 @@ namespace {
 
 constexpr Parameter kPolicyOrderRows[] = {
     {"order", ParameterType::text, "default", "",
-     "of retry, breaker, adaptive_throttle, rate_limit and bulkhead, outermost first, words apart: a gate outside of "
-     "retry is asked once for a call, one inside of it for every attempt"},
+     "Nesting order of retry, breaker, adaptive_throttle, rate_limit and bulkhead (the default order), outermost "
+     "first, separated by spaces. A policy listed before retry applies once per call; one listed after retry applies "
+     "to every attempt"},
 };
 
 constexpr std::string_view kRetry = "retry";
@@ -63,23 +64,24 @@ std::string contradiction_of_policy_order(const ParameterValues& policies) {
   for (auto word = given.begin(); word != given.end(); ++word) {
     if (is_one_of(kFixed, *word))
       return fmt::format(
-          "order: {} stays in its place; cache, fallback and deadline enclose what can be moved, and that encloses "
-          "timeout, hedge and balance",
+          "order: {} cannot be moved; cache, fallback and deadline are always outermost, and timeout, hedge and "
+          "balance innermost",
           *word);
     if (!is_one_of(kMovable, *word))
-      return fmt::format("order: {}{}", unexpected(fmt::format("some of {}", fmt::join(known, ", ")), *word).text,
+      return fmt::format("order: {}{}",
+                         unexpected(fmt::format("one or more of {}", fmt::join(known, ", ")), *word).text,
                          suggestion(*word, known));
     if (!policies.has(*word)) return fmt::format("order: the call has no {}", *word);
-    if (std::find(given.begin(), word, *word) != word) return fmt::format("order: {} stands there twice", *word);
+    if (std::find(given.begin(), word, *word) != word) return fmt::format("order: {} is listed twice", *word);
   }
   for (const std::string_view word : kMovable)
     if (policies.has(word) && !is_one_of(given, word))
-      return fmt::format("order must say where {} stands: it names all or none of the policies that it can move", word);
+      return fmt::format("order must include {}: list every reorderable policy of the call", word);
   const bool picks_outside =
       policies.has("breaker") && policies.word("breaker.per") == "endpoint" && policies.has("retry") &&
       std::find(given.begin(), given.end(), "breaker") < std::find(given.begin(), given.end(), kRetry);
   if (picks_outside)
-    return "order: a breaker per endpoint cannot stand outside of retry, where no endpoint has been chosen";
+    return "order: a per-endpoint breaker must come after retry, because each attempt selects its own endpoint";
   return {};
 }
 

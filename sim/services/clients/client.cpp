@@ -25,10 +25,11 @@ const std::vector<DomainEvent> KvClient::events{kRetried, kRedirected, kGaveUp, 
 std::unique_ptr<Node> KvClient::make(const ParameterValues& values) { return std::make_unique<KvClient>(values); }
 
 std::string KvClient::contradiction(const ParameterValues& values) {
-  if (values.form("arrivals").name == "sessions") return "a kv-client is one session: for many, see the kind 'client'";
+  if (values.form("arrivals").name == "sessions")
+    return "a kv-client is a single session: use kind 'client' for session arrivals";
   if (values.calls().size() == 1) return contradiction_of_operation_policies(values.calls().front().policies);
   return fmt::format(
-      "a kv-client calls one group, found {}: say which and how with calls: {{ GROUP: {{ timeout: ... }} }}",
+      "a kv-client must call exactly one group, found {}: specify calls: {{ GROUP: {{ timeout: ... }} }}",
       values.calls().empty() ? "none" : fmt::format("{}", values.calls().size()));
 }
 

@@ -9,27 +9,29 @@ namespace orrery {
 
 namespace {
 
-constexpr Parameter kItems{"items", ParameterType::integer, "", "1..1000000000000", "how many keys there are"};
+constexpr Parameter kItems{"items", ParameterType::integer, "", "1..1000000000000", "Number of distinct keys"};
 
 }  // namespace
 
 const Forms key_forms{
     "keys",
-    "which keys operations are about; keys count from 1",
+    "Distribution of the keys that operations access; keys are numbered from 1",
     "zipf items=1000 exponent=0.99",
     {
-        {"uniform", "every key as likely as any other", {kItems}},
+        {"uniform", "Every key is equally likely", {kItems}},
         {"zipf",
-         "the k-th key in proportion to k^-exponent: key 1 is the most popular",
-         {kItems, {"exponent", ParameterType::number, "", "0..20", "0 is uniform, 0.99 is what YCSB takes"}}},
-        {"hot-spot",
-         "a share of the keys, the first ones, takes a share of the load; uniform in either part",
+         "Zipf distribution: key k has a probability proportional to k^-exponent, so key 1 is the most popular",
          {kItems,
-          {"hot", ParameterType::percent, "", "", "of the keys, rounded to whole keys, one at least"},
-          {"load", ParameterType::percent, "", "", "of the operations"}}},
+          {"exponent", ParameterType::number, "", "0..20",
+           "Skew of the key distribution: 0 is uniform, and the YCSB benchmark uses 0.99"}}},
+        {"hot-spot",
+         "A small set of hot keys (the lowest-numbered) receives a fixed percentage of the operations",
+         {kItems,
+          {"hot", ParameterType::percent, "", "", "Percentage of the keys that are hot; at least one key is hot"},
+          {"load", ParameterType::percent, "", "", "Percentage of the operations that access the hot keys"}}},
         {"increasing",
-         "every operation takes a key above all earlier ones of its client, and no two clients share one",
-         {{"uses", ParameterType::integer, "1", "1..1000000", "operations in a row that each key has"}}},
+         "Monotonically increasing keys, like timestamps or auto-increment ids; clients never share a key",
+         {{"uses", ParameterType::integer, "1", "1..1000000", "Number of consecutive operations that use each key"}}},
     }};
 
 Keys::Keys(const FormValue& keys, std::int64_t position, std::int64_t clients) : of_(Increasing{position, clients}) {

@@ -14,19 +14,24 @@
 namespace orrery {
 
 const Parameters RequestClient::parameters{
-    {"arrivals", ParameterType::form, "poisson rate=100/s", "", "when operations begin", &arrival_forms},
-    {"operation", ParameterType::name, "request", "", "what its operations are called, where no trace says so"},
+    {"arrivals", ParameterType::form, "poisson rate=100/s", "",
+     "Arrival process that determines when each client instance starts operations", &arrival_forms},
+    {"operation", ParameterType::name, "request", "",
+     "Name of the operation that the client sends, unless `mix` or an arrival trace specifies one"},
     {"value", ParameterType::integer, "0", "0..1000000000",
-     "what each of them brings along, such as the amount of a deposit; of a mix its deposits and withdrawals alone"},
+     "Numeric argument of each operation, such as the amount of a deposit; with `mix`, applies only to deposit and "
+     "withdraw"},
     {"mix", ParameterType::shares, "none", "get|put|add|create|delete|get-many|count|deposit|withdraw",
-     "of a client whose calls reach a store: how many of its operations read, write, add 1, create or delete, read many "
-     "keys at once or count all, or pay into an account and out of it; none: all are `operation`"},
-    {"many", ParameterType::integer, "10", "1..10000", "neighbouring keys that a get-many of its mix reads"},
+     "Percentage of each operation type: get, put, add (increment by 1), create, delete, get-many (multi-key read), "
+     "count (count all keys), deposit, withdraw; none always sends `operation`"},
+    {"many", ParameterType::integer, "10", "1..10000", "Number of consecutive keys read by one get-many operation"},
     {"session", ParameterType::boolean, "false", "",
-     "with a `mix`: whether each of its reads asks for the version at least that it has seen of the key, or written"},
-    {"keys", ParameterType::form, "uniform items=1000", "", "what the operations are about", &key_forms},
+     "Request read-your-writes and monotonic reads: each get in `mix` asks for at least the newest version of the key "
+     "that this client has read or written"},
+    {"keys", ParameterType::form, "uniform items=1000", "", "Distribution of the keys that operations access",
+     &key_forms},
     {"request_size", ParameterType::size, "128B", "1B..1GiB",
-     "of a request on the wire, headers included, where no trace says so"},
+     "Size of a request on the network, including headers, unless an arrival trace specifies one"},
 };
 const std::vector<Field> RequestClient::fields{calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone,
                                                calls::kProbesFailed};
@@ -40,10 +45,9 @@ std::unique_ptr<Node> RequestClient::make(const ParameterValues& values) {
 
 std::string RequestClient::contradiction(const ParameterValues& values) {
   const auto calls = values.calls();
-  if (calls.empty())
-    return "a client calls a group at least: say which and how with calls: { GROUP: { timeout: ... } }";
+  if (calls.empty()) return "a client must call at least one group: specify calls: { GROUP: { timeout: ... } }";
   for (const Call& call : calls)
-    if (call.policies.integer("times") != 1) return "a client makes one call for each operation: leave out 'times'";
+    if (call.policies.integer("times") != 1) return "a client makes one call per operation: remove 'times'";
   return {};
 }
 

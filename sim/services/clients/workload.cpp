@@ -3,10 +3,13 @@
 namespace orrery {
 
 const Parameters workload::parameters{
-    {"arrivals", ParameterType::form, "poisson rate=100/s", "", "when operations begin", &arrival_forms},
-    {"keys", ParameterType::form, "uniform items=100", "", "which keys they are about", &key_forms},
-    {"mix", ParameterType::shares, "{ get: 50%, put: 50% }", "get|put|add", "how many of them read, write or add 1"},
-    {"request_size", ParameterType::size, "128B", "1B..1GiB", "of a request on the wire, headers included"},
+    {"arrivals", ParameterType::form, "poisson rate=100/s", "",
+     "Arrival process that determines when each client instance starts operations", &arrival_forms},
+    {"keys", ParameterType::form, "uniform items=100", "", "Distribution of the keys that operations access",
+     &key_forms},
+    {"mix", ParameterType::shares, "{ get: 50%, put: 50% }", "get|put|add",
+     "Percentage of each operation type: get (read), put (write) and add (increment by 1)"},
+    {"request_size", ParameterType::size, "128B", "1B..1GiB", "Size of a request on the network, including headers"},
 };
 
 namespace {

@@ -26,15 +26,16 @@ inline constexpr Name kOperations[] = {kGet, kDeposit, kWithdraw, kSend, kReceiv
 
 // As a store records them. peer: the writer, a: the account, b: its version, c: coins.
 inline constexpr DomainEvent kDeposited{"deposited", Tone::plain, Weight::detail,
-                                        "writes: {c} coin{s} paid into account {a}"};
+                                        "appends an event: {c} coin{s} deposited into account {a}"};
 inline constexpr DomainEvent kWithdrawn{"withdrawn", Tone::plain, Weight::detail,
-                                        "writes: {c} coin{s} taken out of account {a}"};
-inline constexpr DomainEvent kSent{"sent", Tone::plain, Weight::detail, "writes: {c} coin{s} sent from account {a}"};
+                                        "appends an event: {c} coin{s} withdrawn from account {a}"};
+inline constexpr DomainEvent kSent{"sent", Tone::plain, Weight::detail,
+                                   "appends an event: {c} coin{s} sent from account {a}"};
 inline constexpr DomainEvent kReceived{"received", Tone::plain, Weight::detail,
-                                       "writes: {c} coin{s} received by account {a}"};
+                                       "appends an event: {c} coin{s} received by account {a}"};
 inline constexpr DomainEvent kReturned{"returned", Tone::undecided, Weight::detail,
-                                       "writes: {c} coin{s} returned to account {a}"};
-inline constexpr DomainEvent kClosed{"closed", Tone::plain, Weight::detail, "writes: account {a} closed"};
+                                       "appends an event: {c} coin{s} refunded to account {a}"};
+inline constexpr DomainEvent kClosed{"closed", Tone::plain, Weight::detail, "appends an event: account {a} closed"};
 inline constexpr DomainEvent kEvents[] = {kDeposited, kWithdrawn, kSent, kReceived, kReturned, kClosed};
 
 struct Account {

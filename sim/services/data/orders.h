@@ -24,11 +24,13 @@ inline constexpr Name kOperations[] = {kGet, kPlace, kPay, kShip, kCancel};
 
 // As a store records them. peer: the writer, a: the order, b: its version, c: euros of `bought`, cents of the others.
 inline constexpr DomainEvent kBought{"bought", Tone::plain, Weight::detail,
-                                     "writes: order {a} placed and paid, {c} euro{s}"};
-inline constexpr DomainEvent kPlaced{"placed", Tone::plain, Weight::detail, "writes: order {a} placed, {c} cents"};
-inline constexpr DomainEvent kPaid{"paid", Tone::plain, Weight::detail, "writes: order {a} paid, {c} cents"};
-inline constexpr DomainEvent kShipped{"shipped", Tone::serving, Weight::detail, "writes: order {a} shipped"};
-inline constexpr DomainEvent kCancelled{"cancelled", Tone::undecided, Weight::detail, "writes: order {a} cancelled"};
+                                     "appends an event: order {a} placed and paid, {c} euro{s}"};
+inline constexpr DomainEvent kPlaced{"placed", Tone::plain, Weight::detail,
+                                     "appends an event: order {a} placed, {c} cents"};
+inline constexpr DomainEvent kPaid{"paid", Tone::plain, Weight::detail, "appends an event: order {a} paid, {c} cents"};
+inline constexpr DomainEvent kShipped{"shipped", Tone::serving, Weight::detail, "appends an event: order {a} shipped"};
+inline constexpr DomainEvent kCancelled{"cancelled", Tone::undecided, Weight::detail,
+                                        "appends an event: order {a} cancelled"};
 inline constexpr DomainEvent kEvents[] = {kBought, kPlaced, kPaid, kShipped, kCancelled};
 
 enum class Stage : std::uint8_t { none, placed, paid, shipped, cancelled };

@@ -19,9 +19,9 @@ namespace sharding {
 inline constexpr Name kAddShard{"add-shard"}, kRemoveShard{"remove-shard"};
 // Positions `a` up to, and without, `b`; peer: their owner, c: the epoch from which that holds.
 inline constexpr DomainEvent kPlaced{"range_placed", Tone::in_charge, Weight::detail,
-                                     "gives positions {a} to {b} to {peer}, epoch {c}"};
+                                     "assigns range {a}..{b} to {peer}, epoch {c}"};
 inline constexpr DomainEvent kMoveOrdered{"move_ordered", Tone::undecided, Weight::detail,
-                                          "has positions {a} to {b} moved to {peer}, epoch {c}"};
+                                          "starts moving range {a}..{b} to {peer}, epoch {c}"};
 }  // namespace sharding
 
 // A plain value: a directory keeps the one that counts, its readers keep copies that may be out of date. Every change

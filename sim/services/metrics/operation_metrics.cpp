@@ -17,70 +17,68 @@ namespace {
 constexpr Metric kOfOperations[] = {
     {.name = "operations",
      .unit = MetricUnit::count,
-     .help = "client operations that ended (ok, failed or info) in the window, whenever they began, from the start of "
-             "the run on; one that is still open at the end of the run, or when its client crashes, is not counted",
+     .help = "Number of client operations that completed with success, failure or an unknown outcome; excludes "
+             "operations still in flight when the run ends or their client crashes",
      .summary = "figure"},
     {.name = "success_rate",
      .unit = MetricUnit::percent,
-     .help = "of all operations that ended in the window, the share that ended ok; undefined where none ended, and "
-             "then no bound holds",
+     .help = "Percentage of completed client operations that succeeded, including fallback responses; undefined if "
+             "none completed",
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "latency",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "from the intended start of a client operation to its end, pauses and all attempts included, of "
-             "operations that ended ok; counted at the client, at the instant of the end. The intended start is the "
-             "invocation, or earlier by as much as the client was late because it was paused",
+     .help = "End-to-end response time of successful client operations, including retries and backoff. Measured from "
+             "the scheduled start, so a paused client does not hide delay (coordinated omission)",
      .summary = "p50 p99",
      .by_phase = "p99"},
     {.name = "attempts",
      .unit = MetricUnit::count,
-     .help = "requests that clients made for their operations: the first attempt of each and every retry; that a "
-             "server sent the client on to another is no attempt of its own"},
+     .help = "Number of attempts made by clients: the first attempt of each operation plus all retries; redirects are "
+             "not counted"},
     {.name = "retries",
      .unit = MetricUnit::count,
-     .help = "attempts that were not the first of their operation",
+     .help = "Number of client attempts after the first attempt of an operation",
      .summary = "figure"},
     {.name = "redirects",
      .unit = MetricUnit::count,
-     .help = "how often a client asked another server because the one that it had asked named that one",
+     .help = "Number of times a client followed a redirect to another server",
      .summary = "figure"},
     {.name = "throughput",
      .unit = MetricUnit::rate,
-     .help = "operations by the length of the window, start-up included where the window has it; of the whole run, by "
-             "its length; undefined for a window of no length"},
+     .help = "Client operations completed per second, whether successful or not"},
     {.name = "goodput",
      .unit = MetricUnit::rate,
-     .help = "as throughput, of the operations that ended ok alone",
+     .help = "Client operations completed successfully per second",
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "offered_load",
      .unit = MetricUnit::rate,
-     .help = "operations that began in the window, however they ended, by its length",
+     .help = "Client operations started per second, regardless of their outcome",
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "full_answer_rate",
      .unit = MetricUnit::percent,
-     .help = "of all operations that ended in the window, the share that ended ok with an answer of which no fallback "
-             "made any part; undefined where none ended",
+     .help =
+         "Percentage of completed client operations that succeeded without any fallback; undefined if none completed",
      .summary = "figure"},
     {.name = "fallback_rate",
      .unit = MetricUnit::percent,
-     .help = "of all operations that ended in the window, the share that ended ok with an answer that a fallback made, "
-             "wholly or in part, at whatever depth; with full_answer_rate it makes up success_rate",
+     .help = "Percentage of completed client operations that succeeded using a fallback anywhere in the call chain; "
+             "fallback_rate plus full_answer_rate equals success_rate",
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "attempts_per_operation",
      .unit = MetricUnit::ratio,
-     .help = "attempts by the operations that began in the window; of the client's own attempts, not of those that "
-             "services make in turn; undefined where none began",
+     .help = "Mean number of client attempts per operation started, excluding retries by downstream services; "
+             "undefined if none started",
      .by_phase = "figure"},
 };
 
 }  // namespace
 
-constinit const MetricFamily operation_metrics{"operations of clients",
+constinit const MetricFamily operation_metrics{"client operations",
                                                [](const NodeKind& kind) { return kind.has_operations; }, kOfOperations,
                                                make_measure<OperationsMeasure>};
 

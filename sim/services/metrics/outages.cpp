@@ -51,7 +51,7 @@ std::vector<Outages::Told> Outages::settle(Instant now) {
 
 std::string Outages::waits_text(const Group& group) const {
   const std::string since = clock_.text(*group.since);
-  if (group.failed == 0) return fmt::format("must wait: no answer since {}", since);
+  if (group.failed == 0) return fmt::format("must wait: no response since {}", since);
   return fmt::format("cannot be served: no operation has succeeded since {}, and {} failed", since, group.failed);
 }
 
@@ -82,8 +82,8 @@ std::optional<Outages::Told> Outages::on_end(std::size_t position, const Record&
   std::optional<Told> told;
   if (lasts && !group.waits && !group.is_told_to_fail) {
     told = {record.time, position, false,
-            fmt::format("can hardly be served{}: of {} operations in the last second {} failed",
-                        group.is_lost ? "" : " any more", ends.all(), ends.failed)};
+            fmt::format("cannot be served reliably: {} of {} operations in the last second failed", ends.failed,
+                        ends.all())};
     group.is_lost = group.is_told_to_fail = true;
   }
   // Who has no success goes on waiting for one.
@@ -114,7 +114,7 @@ std::optional<Outages::Told> Outages::on_end(std::size_t position, const Record&
 
 std::string Outages::wait_text(const Group& group, Instant now) const {
   return fmt::format(", after {} without {}", clock_.between(*group.since, now),
-                     group.failed == 0 ? "an answer" : "a success");
+                     group.failed == 0 ? "a response" : "a success");
 }
 
 std::string Outages::failures_text(const Ends& ends) {

@@ -13,17 +13,16 @@ namespace {
 constexpr Metric kOfRecovery[] = {
     {.name = "time_to_recover",
      .unit = MetricUnit::duration,
-     .help = "from the latest end of a fault (the beginning of one that does not end) in the window to the first of "
-             "the seconds that follow from which on, to the end of the window, at least 95% of the operations that "
-             "ended in each ended ok; seconds in which none ended count neither way; 'never' where the last of them is "
-             "no such second; undefined without a fault, and where no whole second follows",
+     .help = "Time from the end of the last fault (or the start of a permanent fault) until the success rate stays at "
+             "or above 95% in every second; 'never' if the last second is below 95%, and undefined without a fault "
+             "followed by a full second",
      .summary = "figure",
      .by_phase = "figure"},
 };
 
 }  // namespace
 
-constinit const MetricFamily recovery_metrics{"operations of clients",
+constinit const MetricFamily recovery_metrics{"client operations",
                                               [](const NodeKind& kind) { return kind.has_operations; }, kOfRecovery,
                                               make_measure<RecoveryMeasure>};
 

@@ -49,7 +49,7 @@ void Retries::close_span(std::vector<Told>& told) {
       told.push_back({span_end_, i, false, again_text(group)});
     } else if (group.is_told && group.calm_spans == kCalmSpans) {
       group.is_told = false;
-      told.push_back({span_end_, i, true, "hardly has to retry any more"});
+      told.push_back({span_end_, i, true, "returns to a low retry rate"});
     }
     group.calls = group.again = 0;
     group.blamed.clear();
@@ -61,9 +61,9 @@ std::string Retries::again_text(const Group& group) const {
   const auto most = std::max_element(group.blamed.begin(), group.blamed.end());
   std::string whom;
   if (most != group.blamed.end() && *most * 2 > group.again)
-    whom = fmt::format(", {} of them after {}", *most == group.again ? "all" : std::to_string(*most),
+    whom = fmt::format(", {} of them after a failure at {}", *most == group.again ? "all" : std::to_string(*most),
                        info_->nodes[static_cast<std::size_t>(most - group.blamed.begin())].name);
-  return fmt::format("retries: {} within a second{}, beside {} new call{}", group.again, whom, group.calls,
+  return fmt::format("retries {} times in one second{}, alongside {} new call{}", group.again, whom, group.calls,
                      group.calls == 1 ? "" : "s");
 }
 

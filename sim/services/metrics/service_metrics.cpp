@@ -18,73 +18,75 @@ namespace {
 constexpr Metric kOfCalls[] = {
     {.name = "calls",
      .unit = MetricUnit::count,
-     .help = "calls to services that were begun, as often as `times` says; counted at the caller, at the first "
-             "attempt, which a policy may have refused",
+     .help = "Number of calls started by the caller, including calls that its own policies rejected; a retried call "
+             "counts once",
      .summary = "figure"},
     {.name = "call_attempts",
      .unit = MetricUnit::count,
-     .help = "attempts at calls that were sent: retries and hedges count, what a policy refused does not; counted at "
-             "the caller",
+     .help = "Number of requests sent by the caller, including retries and hedged requests but not attempts that its "
+             "own policies rejected",
      .counts = {kAttempted, kHedged}},
     {.name = "attempts_per_call",
      .unit = MetricUnit::ratio,
-     .help = "call_attempts by calls; undefined where there were no calls",
+     .help = "Retry amplification: requests sent (call_attempts) divided by calls started; undefined if there were no "
+             "calls",
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "calls_refused",
      .unit = MetricUnit::count,
-     .help = "attempts that a policy of the caller refused: breaker, rate limit, bulkhead, throttle, a proxy's limits, "
-             "or no host in order; counted at the caller, as are the next four, which make it up with the attempts "
-             "that a proxy's limits refused or for which no host was in order",
+     .help = "Number of attempts that the caller rejected without sending, because of a circuit breaker, rate limiter, "
+             "bulkhead, adaptive throttle, proxy limit or lack of healthy hosts",
      .counts = {kBreakerRefused, kRateLimitRefused, kBulkheadRefused, kThrottleRefused, kNoHost, kLimitRefused},
      .summary = "figure"},
     {.name = "shed_by_breaker",
      .unit = MetricUnit::count,
-     .help = "attempts that a breaker of the caller refused; with a breaker per endpoint, once all that were asked had",
+     .help = "Number of attempts rejected by the caller's circuit breaker; with per-endpoint breakers, counted only "
+             "when every endpoint tried was blocked",
      .counts = {kBreakerRefused},
      .summary = "figure",
      .by_phase = "figure",
      .policy = "breaker"},
     {.name = "shed_by_rate_limit",
      .unit = MetricUnit::count,
-     .help = "attempts that a rate limit of the caller refused, or that would have waited for it to their deadline",
+     .help = "Number of attempts rejected by the caller's rate limiter, including those that would have waited past "
+             "their deadline",
      .counts = {kRateLimitRefused},
      .by_phase = "figure",
      .policy = "rate_limit"},
     {.name = "shed_by_bulkhead",
      .unit = MetricUnit::count,
-     .help = "attempts that a bulkhead of the caller refused, at once or when they had waited as long as they may",
+     .help = "Number of attempts rejected by the caller's bulkhead, immediately or after the maximum wait",
      .counts = {kBulkheadRefused},
      .by_phase = "figure",
      .policy = "bulkhead"},
     {.name = "shed_by_throttle",
      .unit = MetricUnit::count,
-     .help = "attempts that an adaptive throttle of the caller refused",
+     .help = "Number of attempts rejected by the caller's adaptive throttle",
      .counts = {kThrottleRefused},
      .by_phase = "figure",
      .policy = "adaptive_throttle"},
     {.name = "retries_over_budget",
      .unit = MetricUnit::count,
-     .help = "retries that were not made because the retry budget was used up; the call is given up",
+     .help = "Number of retries skipped because the retry budget was exhausted",
      .counts = {kBudgetRefused},
      .by_phase = "figure",
      .policy = "retry_budget"},
     {.name = "cache_hits",
      .unit = MetricUnit::count,
-     .help = "calls that the caller's cache answered; they count as calls, and make no attempt",
+     .help = "Number of calls served from the caller's cache without sending a request",
      .counts = {kCacheHit}},
     {.name = "ejections",
      .unit = MetricUnit::count,
-     .help = "how often outlier detection of a caller ejected a host; two callers that eject the same host count twice",
+     .help = "Number of host ejections by outlier detection; two callers that eject the same host count twice",
      .counts = {kHostEjected}},
     {.name = "calls_given_up",
      .unit = MetricUnit::count,
-     .help = "calls that failed for good, whether or not a fallback answered in their place; counted at the caller",
+     .help = "Number of calls that failed with no further retry, whether or not a fallback then supplied a response",
      .counts = {kGaveUp},
      .summary = "figure"},
     {.name = "fallbacks",
      .unit = MetricUnit::count,
-     .help = "calls that a fallback answered; counted at the caller",
+     .help = "Number of failed calls for which the caller used a fallback response",
      .counts = {kFellBack},
      .summary = "figure",
      .by_phase = "figure",
@@ -94,12 +96,11 @@ constexpr Metric kOfCalls[] = {
 constexpr Metric kOfArrivals[] = {
     {.name = "requests",
      .unit = MetricUnit::count,
-     .help = "calls that arrived at a service, every attempt on its own, whatever became of them",
+     .help = "Number of requests that arrived at a service, including retries and requests that the service rejected",
      .summary = "figure"},
     {.name = "arrival_rate",
      .unit = MetricUnit::rate,
-     .help =
-         "requests by the length of the window; of the whole run, by its length; undefined for a window of no length",
+     .help = "Requests arriving at a service per second, including retries",
      .summary = "figure",
      .by_phase = "figure"},
 };
@@ -107,41 +108,41 @@ constexpr Metric kOfArrivals[] = {
 constexpr Metric kOfRequests[] = {
     {.name = "rejected",
      .unit = MetricUnit::count,
-     .help = "requests that a service sent away unserved because its queue was full, or that CoDel threw out of it",
+     .help =
+         "Number of requests that a service rejected because its queue was full or CoDel queue management dropped them",
      .counts = {kQueueFull, kCodelDropped},
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "expired",
      .unit = MetricUnit::count,
-     .help = "requests that a service threw away when their turn came because their caller no longer waited; with "
-             "rejected and calls_refused they are the load that was shed, each at its place",
+     .help = "Number of queued requests that a service dropped because the caller's deadline had passed",
      .counts = {kRequestExpired},
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "errors",
      .unit = MetricUnit::count,
-     .help = "requests that a service answered with an error of its own, by its error_rate or in an outage; that one "
-             "which it needs has failed does not count",
+     .help = "Number of requests that a service failed because of its error_rate or an outage fault; failures of its "
+             "dependencies are not counted",
      .counts = {kErrorAnswered},
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "effects",
      .unit = MetricUnit::count,
-     .help = "effects that services with `effects` had, each time that they had one",
+     .help =
+         "Number of side effects, such as card charges, applied by services with effects: true, including duplicates",
      .counts = {kEffectApplied},
      .summary = "figure"},
     {.name = "double_effects",
      .unit = MetricUnit::count,
-     .help = "effects that one and the same call of an operation had had before, at any instance that is counted and "
-             "at any time of the run: the second and every further one",
+     .help = "Number of duplicate side effects: times a service applied a request that one of the selected instances "
+             "had already applied, for example after a retry",
      .summary = "figure"},
 };
 
 constexpr Metric kOfQueues[] = {
     {.name = "waited",
      .unit = MetricUnit::count,
-     .help = "requests that had to wait for a worker, whatever became of them; those that were rejected as they came "
-             "did not"},
+     .help = "Number of requests that queued for a free worker, excluding requests rejected on arrival"},
 };
 
 class CallsMeasure final : public EventMeasure {
@@ -236,10 +237,10 @@ bool serves_calls(const NodeKind& kind) { return kind.serves && !can_lead(kind);
 }  // namespace
 
 constinit const MetricFamily call_metrics{"calls to services", has_caller, kOfCalls, make_measure<CallsMeasure>, true};
-constinit const MetricFamily arrival_metrics{"requests to serve", serves_calls, kOfArrivals,
+constinit const MetricFamily arrival_metrics{"incoming requests", serves_calls, kOfArrivals,
                                              make_measure<ArrivalsMeasure>};
-constinit const MetricFamily request_metrics{"requests to serve", serves_calls, kOfRequests,
+constinit const MetricFamily request_metrics{"incoming requests", serves_calls, kOfRequests,
                                              make_measure<RequestsMeasure>};
-constinit const MetricFamily queue_metrics{"requests to serve", serves_calls, kOfQueues, make_measure<QueuesMeasure>};
+constinit const MetricFamily queue_metrics{"incoming requests", serves_calls, kOfQueues, make_measure<QueuesMeasure>};
 
 }  // namespace orrery

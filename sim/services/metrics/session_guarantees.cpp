@@ -16,14 +16,15 @@ std::string SessionGuarantee::name() const {
 }
 
 std::string SessionGuarantee::claim() const {
-  return kind_ == Kind::read_your_writes
-             ? "who has written something reads that or something later (Terry et al. 1994)"
-             : "who has read something reads nothing earlier afterwards (Terry et al. 1994)";
+  return kind_ == Kind::read_your_writes ? "After a client writes a key, its reads of that key return the written "
+                                           "version or a newer one (Terry et al. 1994)"
+                                         : "After a client reads a version of a key, its later reads never return an "
+                                           "older version (Terry et al. 1994)";
 }
 
 std::string SessionGuarantee::counts() const {
-  return kind_ == Kind::read_your_writes ? "every read of what the client has written before"
-                                         : "every read of what the client has read before";
+  return kind_ == Kind::read_your_writes ? "every read of a key that the same client wrote earlier"
+                                         : "every read of a key that the same client read earlier";
 }
 
 void SessionGuarantee::on_batch(const RecordBatch& batch) {
@@ -45,7 +46,7 @@ void SessionGuarantee::on_batch(const RecordBatch& batch) {
       if (operation.is_read && operation.expected > 0) {
         exercise();
         if (version < operation.expected)
-          violate(record, fmt::format("{} reads version {} of {}, and had {} version {} before",
+          violate(record, fmt::format("{} reads version {} of key {} after having {} version {}",
                                       clients_.name(*position), version, operation.key,
                                       kind_ == Kind::read_your_writes ? "written" : "read", operation.expected));
       }

@@ -10,31 +10,32 @@ namespace {
 constexpr Metric kOfStaleness[] = {
     {.name = "stale_reads",
      .unit = MetricUnit::percent,
-     .help = "reads that were answered with an earlier version than somebody had been told of before they were begun, "
-             "by all that were answered with a version"},
+     .help = "Percentage of reads that returned an older version than one already acknowledged to any client before "
+             "the read started"},
     {.name = "own_writes_missed",
      .unit = MetricUnit::percent,
-     .help = "of the reads of what the client itself had written, those that were answered with an earlier version"},
+     .help = "Read-your-writes violations: among reads of a key that the same client had written, the percentage that "
+             "returned an older version than that write"},
     {.name = "reads_gone_back",
      .unit = MetricUnit::percent,
-     .help = "reads that were answered with an earlier version than the client had read before, by all that were "
-             "answered with a version: who looks again sees something older"},
+     .help = "Monotonic-reads violations: percentage of reads that returned an older version than the same client had "
+             "already read"},
     {.name = "staleness",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "how old an answer was when its read was begun: since when somebody had been told of the next version; 0 "
-             "where there was none"},
+     .help = "How long the returned value had been out of date when a read started, measured from when any client "
+             "first saw the next version; 0 for an up-to-date read"},
     {.name = "versions_behind",
      .unit = MetricUnit::count,
      .form = MetricForm::histogram,
-     .help = "how many versions lay between what a read was answered and the latest that somebody had been told of "
-             "before it was begun"},
+     .help = "Number of versions by which a read lagged behind the newest version that any client had seen before the "
+             "read started"},
 };
 
 }  // namespace
 
 constinit const MetricFamily staleness_metrics{
-    "operations on versions",
+    "versioned reads and writes",
     [](const NodeKind& kind) { return kind.has_operations && kind.parameters->find("mix") != nullptr; }, kOfStaleness,
     make_measure<StalenessMeasure>};
 

@@ -15,24 +15,23 @@ inline constexpr Field kInFlight{"in_flight"};
 
 // Sent away as it came: the queue was full. b: how many waited.
 inline constexpr DomainEvent kQueueFull{"queue_full", Tone::failing, Weight::detail,
-                                        "rejects {peer}'s request for operation {a}: {b} wait already"};
+                                        "rejects {peer}'s request for operation {a}: the queue is full ({b} waiting)"};
 // Sent away from the head of the queue by CoDel. b: how long it had waited, in nanoseconds.
 inline constexpr DomainEvent kCodelDropped{
     "codel_dropped", Tone::failing, Weight::detail,
-    "rejects {peer}'s request for operation {a}: requests have waited too long for too long"};
+    "rejects {peer}'s request for operation {a}: queueing delay is above the CoDel target"};
 // Thrown away when a worker was free for it: nobody waits for the answer. b: how long it had waited, in nanoseconds.
-inline constexpr DomainEvent kRequestExpired{
-    "request_expired", Tone::failing, Weight::detail,
-    "throws {peer}'s request for operation {a} away: nobody waits for the answer"};
+inline constexpr DomainEvent kRequestExpired{"request_expired", Tone::failing, Weight::detail,
+                                             "drops {peer}'s request for operation {a}: the deadline has passed"};
 // An error of the service itself is answered. b: 1 where an outage makes it, 0 otherwise.
 inline constexpr DomainEvent kErrorAnswered{"error_answered", Tone::failing, Weight::detail,
-                                            "fails {peer}'s request for operation {a}"};
+                                            "returns an error to {peer} for operation {a}"};
 // What the request asks for is done. b: its IdempotencyKey.
 inline constexpr DomainEvent kEffectApplied{"effect_applied", Tone::plain, Weight::detail,
-                                            "has carried out operation {a} for {peer}"};
+                                            "applies the side effect of operation {a} for {peer}"};
 // It had been done before, and is not done again. b: its IdempotencyKey.
 inline constexpr DomainEvent kEffectKnown{"effect_known", Tone::plain, Weight::detail,
-                                          "has carried out operation {a} before, and tells {peer} so"};
+                                          "deduplicates operation {a} from {peer}: already applied"};
 
 inline constexpr Name kServed{"served"};  // the service time of a request is over
 

@@ -8,13 +8,13 @@ namespace orrery::store {
 // A change went into the log. peer: the client whose operation it was, a: the event's position in the feed, from 0, b:
 // the number of the operation, c: the entity, which has its next version from then on.
 inline constexpr DomainEvent kStored{"event_stored", Tone::plain, Weight::detail,
-                                     "keeps operation {b} of {peer} as event {a}"};
+                                     "stores operation {b} of {peer} as event {a}"};
 // A part of what is copied to another store is there. peer: that store, a: the parts that it has, b: all that there
 // are, c: what is copied, as it was asked for.
 inline constexpr DomainEvent kPartCopied{"part_copied", Tone::plain, Weight::detail,
-                                         "has copied {a} of {b} part{s} of its data to {peer}"};
+                                         "has copied {a} of {b} chunk{s} of its data to {peer}"};
 // After a crash the state was made anew. a: of how many events.
 inline constexpr DomainEvent kRecalled{"events_recalled", Tone::plain, Weight::story,
-                                       "makes its state anew of the {a} event{s} that its disk has kept"};
+                                       "recovers its state by replaying {a} event{s} from disk"};
 
 }  // namespace orrery::store

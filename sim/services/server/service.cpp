@@ -16,46 +16,54 @@ namespace orrery {
 using namespace service;
 
 const Parameters Service::parameters{
-    {"workers", ParameterType::integer, "1", "1..1000000", "requests that are worked on at once"},
+    {"workers", ParameterType::integer, "1", "1..1000000",
+     "Number of requests that each instance processes concurrently (thread pool size)"},
     {"service_time", ParameterType::distribution, "5ms", "0ns..24h",
-     "how long a worker works on a request, the calls that it makes not counted"},
+     "Time a worker spends processing one request, excluding queueing and downstream calls"},
     {"queue.limit", ParameterType::integer, "none", "0..1000000",
-     "requests that may wait for a worker; one that comes when so many do is rejected; none: any number"},
+     "Maximum number of requests waiting for a worker; further requests are rejected, and none means an unbounded "
+     "queue"},
     {"queue.discipline", ParameterType::choice, "fifo", "fifo|lifo|codel",
-     "who is next: the first to come, the last to come, or the first with CoDel (RFC 8289) to reject some when waiting "
-     "lasts"},
+     "Order in which queued requests are served: fifo is oldest first; lifo is newest first; codel is oldest first, "
+     "but drops requests while queueing delay stays high (RFC 8289)"},
     {"queue.drop_expired", ParameterType::boolean, "false", "",
-     "whether a request whose caller waits no longer is thrown away when its turn comes"},
-    {"queue.target", ParameterType::duration, "5ms", "1us..24h", "of codel: waiting that is acceptable"},
+     "Drop a queued request instead of processing it if the caller's deadline has already passed"},
+    {"queue.target", ParameterType::duration, "5ms", "1us..24h",
+     "Acceptable queueing delay when queue.discipline is codel"},
     {"queue.interval", ParameterType::duration, "100ms", "1us..24h",
-     "of codel: how long waiting must be above the target before it rejects"},
-    {"error_rate", ParameterType::percent, "0%", "", "of the requests that were worked on, how many fail"},
+     "Time that queueing delay must stay above queue.target before the codel discipline starts dropping requests"},
+    {"error_rate", ParameterType::percent, "0%", "",
+     "Percentage of processed requests that fail with an error, chosen at random"},
     {"calling", ParameterType::choice, "chain", "chain|fan-out|by-key",
-     "the calls that a request needs: one after the other, all at once, or one of them alone, by the key, so that each "
-     "group has its share of the keys"},
+     "How a request calls the groups under `calls`: chain calls them in sequence; fan-out calls them in parallel; "
+     "by-key calls one group, selected by the request's key"},
     {"hold_worker", ParameterType::boolean, "true", "",
-     "whether a worker waits for the answers to its calls, as a thread does, or works on something else meanwhile"},
+     "Block the worker during downstream calls (thread per request); false frees the worker for other requests "
+     "(asynchronous I/O)"},
     {"effects", ParameterType::boolean, "false", "",
-     "whether what a request asks for leaves an effect in the world, such as a charge"},
+     "Record a side effect, such as a card charge, for each successful request, so that duplicates can be counted"},
     {"idempotent", ParameterType::boolean, "false", "",
-     "whether it recognises a request that has had its effect, and answers without having it again"},
-    {"remembers", ParameterType::duration, "24h", "1us..8760h", "how long it recognises one"},
-    {"answer_size", ParameterType::size, "128B", "1B..1GiB", "of an answer on the wire, headers included"},
+     "Deduplicate requests by idempotency key: a repeated request to the same instance succeeds without repeating its "
+     "side effect"},
+    {"idempotency_ttl", ParameterType::duration, "24h", "1us..8760h",
+     "Time for which an idempotent service retains each idempotency key"},
+    {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},
     {"data", ParameterType::choice, "none", "none|key-value",
-     "what it keeps on its disk: each instance its own; it answers when what it did is durable"},
+     "Storage model: none is stateless; key-value gives each instance its own store on disk and responds only once "
+     "writes are durable"},
     {"data_size", ParameterType::size, "none", "1B..1GiB",
-     "of a service with `data`: how much there was before the run, so that a copy takes its time; none: it began "
-     "empty"},
+     "Amount of data stored before the run, which determines how long a backfill takes; none means empty (applies with "
+     "data: key-value)"},
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min",
-     "of a service with `data`: how long a sync of the disk takes"},
+     "Time to flush writes to disk (fsync) on a node that stores data"},
     {"feed.numbers", ParameterType::choice, "at-commit", "at-commit|at-begin",
-     "of a service with `data`: when a change has its place among those that others follow; at-begin, as from a "
-     "sequence "
-     "of the database, it may come to light after later ones"},
+     "When a write gets its sequence number in the change feed: at-commit numbers writes in commit order; at-begin "
+     "acts like a database sequence, so writes can commit out of order and leave gaps"},
     {"feed.delay", ParameterType::duration, "0ms", "0ns..1h",
-     "how long after a change is on the disk followers are told of it, as where it is published afterwards"},
+     "Delay between a write becoming durable and its publication in the service's change feed"},
     {"feed.outbox", ParameterType::boolean, "true", "",
-     "whether changes are kept for followers with the data; otherwise they are told once, and a crash may come before"},
+     "Store change events atomically with the data (transactional outbox); false publishes each event once after the "
+     "commit, so a crash can lose the event"},
 };
 const std::vector<Field> Service::fields{
     kQueueLength,       kBusyWorkers,        kInFlight, calls::kBreaker, calls::kProbesPermitted,
@@ -82,8 +90,7 @@ std::unique_ptr<Node> Service::make(const ParameterValues& values) { return std:
 std::string Service::contradiction(const ParameterValues& values) {
   if (values.word("calling") == "by-key")
     for (const Call& call : values.calls())
-      if (call.policies.integer("times") != 1)
-        return "calling: by-key makes one call for each request: leave out 'times'";
+      if (call.policies.integer("times") != 1) return "calling: by-key makes one call per request: remove 'times'";
   return contradiction_of_calls(values.calls());
 }
 
@@ -100,7 +107,7 @@ Service::Service(const ParameterValues& values)
       is_idempotent_(values.boolean("idempotent")),
       answer_size_(values.size("answer_size")),
       queue_(values),
-      memory_{values.duration("remembers"), {}, {}} {
+      memory_{values.duration("idempotency_ttl"), {}, {}} {
   if (values_.declared().find("data") != nullptr && values_.word("data") != "none")
     store_ = std::make_unique<Store>(std::make_unique<KeyValueStore>(kBytesPerKey),
                                      Store::FeedRules{values_.word("feed.numbers") == "at-begin",

@@ -96,32 +96,32 @@ TEST_CASE("a breaker's settings that agree are not refused") {
 
 TEST_CASE("a minimum of calls that a window of calls never holds is refused") {
   CHECK(contradiction({{"breaker.window.calls", "10"}, {"breaker.min_calls", "11"}}) ==
-        "breaker.min_calls (11) must not be above breaker.window.calls (10), which never holds so many");
+        "breaker.min_calls (11) must not exceed breaker.window.calls (10)");
   CHECK(contradiction({{"breaker.min_calls", "101"}}) ==
-        "breaker.min_calls (101) must not be above breaker.window.calls (100), which never holds so many");
+        "breaker.min_calls (101) must not exceed breaker.window.calls (100)");
 }
 
 TEST_CASE("a window of both calls and time is refused, and one of parts of seconds") {
   CHECK(contradiction({{"breaker.window.calls", "10"}, {"breaker.window.time", "10s"}}) ==
-        "breaker.window takes calls or time, not both: a window is so many calls or so much time");
+        "breaker.window takes calls or time, not both: a sliding window is count-based or time-based");
   CHECK(contradiction({{"breaker.window.time", "1500ms"}}) ==
-        "breaker.window.time (1500ms) must be whole seconds, as its buckets are");
+        "breaker.window.time (1500ms) must be a whole number of seconds");
 }
 
 TEST_CASE("a cap on a wait that does not grow, or below the first wait, is refused") {
   CHECK(contradiction({{"breaker.wait_open_cap", "60s"}}) ==
-        "breaker.wait_open_cap (60s) needs breaker.wait_open_factor: without it no wait grows");
+        "breaker.wait_open_cap (60s) requires breaker.wait_open_factor");
   CHECK(contradiction({{"breaker.wait_open_factor", "2"}, {"breaker.wait_open_cap", "30s"}}) ==
-        "breaker.wait_open_cap (30s) must not be below breaker.wait_open (60s), the first wait");
+        "breaker.wait_open_cap (30s) must be at least breaker.wait_open (60s)");
 }
 
 TEST_CASE("what a library does not know is refused of a breaker like its own") {
   CHECK(contradiction({{"breaker.like", "hystrix"}, {"breaker.slow_call", "1s"}}) ==
-        "breaker.slow_call is resilience4j's and Hystrix knows no such thing; leave it out");
+        "breaker.slow_call requires like: resilience4j; Hystrix has no such setting");
   CHECK(contradiction({{"breaker.like", "hystrix"}, {"breaker.automatic", "true"}}) ==
-        "breaker.automatic is resilience4j's: Hystrix probes with the first call after the wait; leave it out");
+        "breaker.automatic requires like: resilience4j; Hystrix probes with the first call after the wait");
   CHECK(contradiction({{"breaker.snapshot", "1s"}}) ==
-        "breaker.snapshot is Hystrix's: resilience4j judges after every call; leave it out");
+        "breaker.snapshot requires like: hystrix; resilience4j evaluates its window after every call");
 }
 
 TEST_CASE("a rate reaches a threshold that it equals, also where the quotient is no round number") {

@@ -292,7 +292,7 @@ TEST_CASE("what a balance cannot be is refused with what it can") {
     return value ? std::string() : value.error().text;
   };
   CHECK(error("maglev table=65536") == "table must be a prime number, found 65536; the next is 65537");
-  CHECK(error("ring-hash min=2048 max=1024") == "min (2048) must not be above max (1024)");
+  CHECK(error("ring-hash min=2048 max=1024") == "min (2048) must not exceed max (1024)");
   CHECK(error("least-requests").find("did you mean 'least-request'?") != std::string::npos);
   CHECK_FALSE(error("least-request choices=0").empty());
 }

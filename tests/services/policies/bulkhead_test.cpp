@@ -113,5 +113,5 @@ TEST_CASE("the defaults are Envoy's, and a wait for calls that cannot wait is re
   CHECK(contradiction_of_bulkhead(values(bulkhead_rows, {{"bulkhead.max_wait", "1s"}})).empty());
   CHECK(
       contradiction_of_bulkhead(values(bulkhead_rows, {{"bulkhead.max_wait", "1s"}, {"bulkhead.max_pending", "0"}})) ==
-      "bulkhead.max_wait (1s) is for calls that wait, and bulkhead.max_pending (0) lets none wait");
+      "bulkhead.max_wait (1s) requires bulkhead.max_pending above 0");
 }

@@ -63,7 +63,8 @@ TEST_CASE("a class that there is not is refused with the nearest that there is")
   };
   CHECK(contradiction("5xx timeout").empty());
   CHECK(contradiction("5xx timeuot") ==
-        "retry.on: expected some of 5xx, gateway-error, reset, connect-failure, refused, timeout, retriable-4xx, found "
+        "retry.on: expected one or more of 5xx, gateway-error, reset, connect-failure, refused, timeout, "
+        "retriable-4xx, found "
         "'timeuot' (did you mean 'timeout'?)");
-  CHECK(contradiction("").find("leave out the retry") != std::string::npos);
+  CHECK(contradiction("").find("remove retry") != std::string::npos);
 }

@@ -54,11 +54,10 @@ TEST_CASE("a hedge needs to know when, once, and before the attempt is over") {
   CHECK(contradiction().empty());
   CHECK(contradiction(Text("hedge.delay", "10ms")).empty());
   CHECK(contradiction(Text("hedge.on_timeout", "true")).empty());
-  CHECK(contradiction(Text("hedge.max", "2")) ==
-        "hedge needs a delay, or on_timeout: true: nothing says when an attempt is slow");
+  CHECK(contradiction(Text("hedge.max", "2")) == "hedge requires either a delay or on_timeout: true");
   CHECK(contradiction(Text("hedge.delay", "10ms"), Text("hedge.on_timeout", "true")) ==
-        "hedge.delay and hedge.on_timeout: a hedge follows one or the other, leave one out");
+        "hedge.delay and hedge.on_timeout are mutually exclusive: remove one");
   CHECK(contradiction(Text("hedge.delay", "1s"), Text("timeout", "1s")) ==
-        "hedge.delay (1s) must be below timeout (1s), or no attempt lasts long enough for a hedge");
+        "hedge.delay (1s) must be below timeout (1s), or attempts time out before they are hedged");
   CHECK_FALSE(contradiction(Text("hedge.delay", "10ms"), Text("hedge.extra", "0%")).empty());
 }

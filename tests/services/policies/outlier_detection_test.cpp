@@ -275,7 +275,7 @@ TEST_CASE("a detection that can eject nobody is refused") {
   CHECK(contradiction({}).empty());
   CHECK(contradiction({{"outlier_detection.consecutive", "5"}}).empty());
   CHECK(contradiction({{"outlier_detection.max_ejected", "0%"}}) ==
-        "outlier_detection.max_ejected (0%) lets no host be ejected: leave out the detection instead");
+        "outlier_detection.max_ejected (0%) allows no ejections: raise it or remove outlier_detection");
   CHECK(contradiction({{"outlier_detection.consecutive", "0"}, {"outlier_detection.success_rate", "false"}}) ==
-        "outlier_detection looks at nothing: consecutive is 0, success_rate and failure_percentage are false");
+        "outlier_detection has no active rule: set consecutive above 0, or enable success_rate or failure_percentage");
 }

@@ -139,7 +139,7 @@ TEST_CASE("a budget of nothing is refused, and so is none that is known") {
     return value ? std::string() : value.error().text;
   };
   CHECK(error("share of=0% at_least=0") ==
-        "a budget of 0% and at_least=0 lets no retry through: leave out the retry instead");
+        "a budget of 0% with at_least=0 allows no retries: raise one of them or remove retry");
   CHECK(error("share of=0% at_least=1").empty());
   CHECK_FALSE(error("limit max=0").empty());
   CHECK_FALSE(error("tokens ratio=0").empty());

@@ -10,7 +10,7 @@ namespace orrery::calls {
 
 // A breaker refuses an attempt; nothing is sent. b: which attempt it is, c: the client.
 inline constexpr DomainEvent kBreakerRefused{"breaker_refused", Tone::failing, Weight::detail,
-                                             "keeps attempt {b} for operation {a} back: its breaker refuses"};
+                                             "rejects attempt {b} of operation {a}: blocked by the circuit breaker"};
 
 // Of a circuit breaker. peer: an instance of the group that is called (of an endpoint's own breaker that endpoint;
 // kNoNode where calls to several groups share it), a: calls in its window, b: those that failed, c: those that were
@@ -19,46 +19,46 @@ inline constexpr std::int64_t kEndpointsOwn = std::int64_t{1} << 32;
 // Right before it opens: a rate has reached its threshold. peer: as above, a: kFailureRate or kSlowRate, b: the calls
 // of the window that it counts, c: the threshold, in millionths of the calls.
 inline constexpr DomainEvent kBreakerReached{"breaker_reached", Tone::failing, Weight::detail,
-                                             "finds a threshold of its breaker[ on {on}] reached"};
+                                             "reaches a threshold of its breaker[ on {on}]"};
 inline constexpr std::int64_t kFailureRate = 1, kSlowRate = 2;
 // from closed: a rate reached its threshold
 inline constexpr DomainEvent kBreakerOpened{
     "breaker_opened", Tone::failing, Weight::story,
-    "opens its breaker[ on {on}]: of {a} call{s} {b} failed, {slow} were slow[; {reached}]"};
+    "opens its breaker[ on {on}]: {b} of {a} call{s} failed, {slow} slow[; {reached}]"};
 // half-open: the wait is over
 inline constexpr DomainEvent kBreakerProbing{"breaker_probing", Tone::undecided, Weight::story,
                                              "probes[ {on}]: its breaker is half-open"};
 // the probes did no better
-inline constexpr DomainEvent kBreakerReopened{"breaker_reopened", Tone::failing, Weight::story,
-                                              "opens its breaker[ on {on}] again: of {a} call{s} that ended while it "
-                                              "was half-open {b} failed, {slow} were slow[; {reached}]"};
+inline constexpr DomainEvent kBreakerReopened{
+    "breaker_reopened", Tone::failing, Weight::story,
+    "reopens its breaker[ on {on}]: {b} of {a} call{s} failed while half-open, {slow} slow[; {reached}]"};
 // open again: the probes came to no verdict in time
 inline constexpr DomainEvent kBreakerOverdue{"breaker_overdue", Tone::failing, Weight::story,
-                                             "opens its breaker[ on {on}] again: only {a} probe{s} came back in time"};
+                                             "reopens its breaker[ on {on}]: only {a} probe{s} completed in time"};
 // the probes did well
 inline constexpr DomainEvent kBreakerClosed{
     "breaker_closed", Tone::serving, Weight::story,
-    "closes its breaker[ on {on}]: of {a} call{s} that ended while it was half-open {b} failed, {slow} were slow"};
+    "closes its breaker[ on {on}]: {b} of {a} call{s} failed while half-open, {slow} slow"};
 // By an operator's order (faults/breaker_orders.h), where it was something else before.
 // refuses all
 inline constexpr DomainEvent kBreakerForcedOpen{"breaker_forced_open", Tone::failing, Weight::story,
-                                                "holds its breaker[ on {on}] open, by order"};
+                                                "forces its breaker[ on {on}] open (admin command)"};
 // admits all, records nothing
 inline constexpr DomainEvent kBreakerDisabled{"breaker_disabled", Tone::plain, Weight::story,
-                                              "takes its breaker[ on {on}] out of use, by order"};
+                                              "disables its breaker[ on {on}] (admin command)"};
 // admits all, records, and never opens
 inline constexpr DomainEvent kBreakerMetricsOnly{"breaker_metrics_only", Tone::plain, Weight::story,
-                                                 "lets its breaker[ on {on}] count and never open, by order"};
+                                                 "sets its breaker[ on {on}] to metrics-only (admin command)"};
 // closed
 inline constexpr DomainEvent kBreakerReset{"breaker_reset", Tone::serving, Weight::story,
-                                           "closes its breaker[ on {on}], by order"};
+                                           "resets its breaker[ on {on}] to closed (admin command)"};
 // What it let through has ended. peer: as above, a: 1 for an error, b: how long it took, c: when, both in nanoseconds
 // of the node's clock.
 inline constexpr DomainEvent kBreakerHeard{"breaker_heard", Tone::plain, Weight::detail,
-                                           "tells its breaker[ on {on}] how a call ended"};
+                                           "records a call's outcome in its breaker[ on {on}]"};
 // What it let through was not sent after all, or nobody waits for it any more: it counts for nothing. peer: as above.
 inline constexpr DomainEvent kBreakerReleased{"breaker_released", Tone::plain, Weight::detail,
-                                              "tells its breaker[ on {on}] that a call says nothing"};
+                                              "returns a permit to its breaker[ on {on}]: the call was cancelled"};
 // In the order of BreakerState.
 inline constexpr Word kBreakerStates[] = {{"closed"},
                                           {"open", Standing::refusing},

@@ -11,34 +11,50 @@ namespace {
 
 constexpr Parameter kBreakerRows[] = {
     {"breaker", ParameterType::section, "none", "",
-     "refuses calls to what fails or is slow, and probes it after a wait"},
-    {"breaker.like", ParameterType::choice, "resilience4j", "resilience4j|hystrix", "whose rules it goes by"},
+     "Circuit breaker: rejects calls to a failing or slow target, then sends probe calls after a wait to test for "
+     "recovery"},
+    {"breaker.like", ParameterType::choice, "resilience4j", "resilience4j|hystrix",
+     "Library whose circuit breaker rules and defaults apply: resilience4j, or hystrix (version 1.5.12)"},
     {"breaker.per", ParameterType::choice, "target", "caller|target|endpoint",
-     "who shares one: all calls of a caller, those to one group, or those to one instance"},
+     "Scope of a circuit breaker: caller shares one across the node's calls; target has one per called group; endpoint "
+     "has one per called instance"},
     {"breaker.window.calls", ParameterType::integer, "none", "1..1000000",
-     "judges by this many latest calls (resilience4j 100)"},
+     "Size of the breaker's count-based sliding window, in calls; none means 100 (resilience4j: slidingWindowSize)"},
     {"breaker.window.time", ParameterType::duration, "none", "1s..1h",
-     "judges by the calls of this time instead, in whole seconds (Hystrix 10s)"},
+     "Length of the breaker's time-based sliding window, in whole seconds; none means a count-based window for "
+     "resilience4j and 10s for Hystrix"},
     {"breaker.min_calls", ParameterType::integer, "none", "1..1000000",
-     "no verdict on fewer calls in the window (resilience4j 100, or the window where it is smaller; Hystrix 20)"},
-    {"breaker.failure_rate", ParameterType::percent, "50%", "0.1%..100%", "opens at this share of failed calls"},
+     "Minimum number of calls in the sliding window before the breaker can open; none means 100 or the window size if "
+     "smaller, and 20 for Hystrix (resilience4j: minimumNumberOfCalls)"},
+    {"breaker.failure_rate", ParameterType::percent, "50%", "0.1%..100%",
+     "Percentage of failed calls in the sliding window at which the breaker opens (resilience4j: "
+     "failureRateThreshold)"},
     {"breaker.slow_call", ParameterType::duration, "none", "1ns..24h",
-     "a call that takes longer is slow, whether it fails or not (resilience4j 60s)"},
+     "Duration above which the breaker counts a call as slow, whether or not the call fails; none means 60s "
+     "(resilience4j: slowCallDurationThreshold)"},
     {"breaker.slow_rate", ParameterType::percent, "none", "0.1%..100%",
-     "opens at this share of slow calls (resilience4j 100%)"},
+     "Percentage of slow calls in the sliding window at which the breaker opens; none means 100% (resilience4j: "
+     "slowCallRateThreshold)"},
     {"breaker.wait_open", ParameterType::duration, "none", "1ms..24h",
-     "refuses for so long before it probes (resilience4j 60s, Hystrix 5s)"},
+     "Time the breaker stays open before allowing probe calls; none means 60s, or 5s for Hystrix (resilience4j: "
+     "waitDurationInOpenState)"},
     {"breaker.wait_open_factor", ParameterType::number, "none", "1..100",
-     "the wait is this many times longer each time that it opens again without having closed"},
-    {"breaker.wait_open_cap", ParameterType::duration, "none", "1ms..24h", "however often it opens, no wait is longer"},
+     "Multiplier applied to the breaker's open duration each time it reopens without having closed; none keeps the "
+     "duration constant"},
+    {"breaker.wait_open_cap", ParameterType::duration, "none", "1ms..24h",
+     "Upper limit on the breaker's open duration as wait_open_factor increases it; none means no limit"},
     {"breaker.half_open_calls", ParameterType::integer, "none", "1..1000000",
-     "calls that are let through as probes (resilience4j 10; Hystrix 1, always)"},
+     "Number of probe calls allowed while the breaker is half-open; none means 10, and Hystrix always allows 1 "
+     "(resilience4j: permittedNumberOfCallsInHalfOpenState)"},
     {"breaker.half_open_wait", ParameterType::duration, "none", "1ms..24h",
-     "opens again where the probes have not come to a verdict by then; none waits for ever"},
+     "Maximum time a half-open breaker waits for its probe calls before reopening; none waits indefinitely "
+     "(resilience4j: maxWaitDurationInHalfOpenState)"},
     {"breaker.automatic", ParameterType::boolean, "false", "",
-     "half-open as soon as the wait is over, without a call that finds it so"},
+     "Move the breaker from open to half-open as soon as wait_open has elapsed, instead of on the next call "
+     "(resilience4j: automaticTransitionFromOpenToHalfOpenEnabled)"},
     {"breaker.snapshot", ParameterType::duration, "none", "1ms..1h",
-     "Hystrix judges at these intervals only, not after every call (500ms)"},
+     "Interval at which a Hystrix breaker evaluates its failure rate; none means 500ms (Hystrix: "
+     "metrics.healthSnapshot.intervalInMilliseconds)"},
 };
 
 constexpr std::string_view kOnlyResilience4j[] = {
@@ -63,13 +79,12 @@ std::string foreign_setting(const ParameterValues& policies) {
   const bool is_hystrix = policies.word("breaker.like") == "hystrix";
   if (!is_hystrix) {
     if (!policies.has("breaker.snapshot")) return {};
-    return "breaker.snapshot is Hystrix's: resilience4j judges after every call; leave it out";
+    return "breaker.snapshot requires like: hystrix; resilience4j evaluates its window after every call";
   }
   for (const std::string_view path : kOnlyResilience4j)
-    if (policies.has(path))
-      return fmt::format("{} is resilience4j's and Hystrix knows no such thing; leave it out", path);
+    if (policies.has(path)) return fmt::format("{} requires like: resilience4j; Hystrix has no such setting", path);
   if (policies.boolean("breaker.automatic"))
-    return "breaker.automatic is resilience4j's: Hystrix probes with the first call after the wait; leave it out";
+    return "breaker.automatic requires like: resilience4j; Hystrix probes with the first call after the wait";
   return {};
 }
 
@@ -77,15 +92,15 @@ std::string contradiction_of_window(const ParameterValues& policies) {
   const bool has_calls = policies.has("breaker.window.calls");
   const bool has_time = policies.has("breaker.window.time");
   if (has_calls && has_time)
-    return "breaker.window takes calls or time, not both: a window is so many calls or so much time";
+    return "breaker.window takes calls or time, not both: a sliding window is count-based or time-based";
   if (has_time && policies.duration("breaker.window.time") % Duration::seconds(1) != Duration())
-    return fmt::format("breaker.window.time ({}) must be whole seconds, as its buckets are",
+    return fmt::format("breaker.window.time ({}) must be a whole number of seconds",
                        policies.text("breaker.window.time"));
   const bool judges_by_calls = !has_time && policies.word("breaker.like") == "resilience4j";
   const BreakerSettings settings(policies);
   if (judges_by_calls && policies.has("breaker.min_calls") && settings.calls_min > settings.window_calls)
-    return fmt::format("breaker.min_calls ({}) must not be above breaker.window.calls ({}), which never holds so many",
-                       settings.calls_min, settings.window_calls);
+    return fmt::format("breaker.min_calls ({}) must not exceed breaker.window.calls ({})", settings.calls_min,
+                       settings.window_calls);
   return {};
 }
 
@@ -93,10 +108,10 @@ std::string contradiction_of_wait(const ParameterValues& policies) {
   if (!policies.has("breaker.wait_open_cap")) return {};
   const std::string_view cap = policies.text("breaker.wait_open_cap");
   if (!policies.has("breaker.wait_open_factor"))
-    return fmt::format("breaker.wait_open_cap ({}) needs breaker.wait_open_factor: without it no wait grows", cap);
+    return fmt::format("breaker.wait_open_cap ({}) requires breaker.wait_open_factor", cap);
   const BreakerSettings settings(policies);
   if (*settings.wait_open_cap < settings.wait_open)
-    return fmt::format("breaker.wait_open_cap ({}) must not be below breaker.wait_open ({}), the first wait", cap,
+    return fmt::format("breaker.wait_open_cap ({}) must be at least breaker.wait_open ({})", cap,
                        policies.has("breaker.wait_open") ? policies.text("breaker.wait_open") : "60s");
   return {};
 }

@@ -8,11 +8,13 @@ namespace {
 
 constexpr Parameter kThrottleRows[] = {
     {"adaptive_throttle", ParameterType::section, "none", "",
-     "keeps requests back as the callee's accepts fall behind them (Google SRE)"},
+     "Client-side adaptive throttling: the caller rejects more of its own requests as the target accepts fewer (Google "
+     "SRE book)"},
     {"adaptive_throttle.k", ParameterType::number, "2", "1..1000",
-     "requests that are let through for each that is accepted; below 2 rejects sooner"},
+     "Number of requests that the throttle allows for each request the target accepts; lower values throttle more "
+     "aggressively"},
     {"adaptive_throttle.window", ParameterType::duration, "2min", "100ms..24h",
-     "how far back requests and accepts count, in a hundred and twenty buckets"},
+     "Length of the sliding window over which the throttle counts attempted and accepted requests"},
 };
 constexpr std::int64_t kThrottleBuckets = 120;
 

@@ -17,7 +17,8 @@ namespace orrery {
 namespace {
 
 constexpr Parameter kBalanceRows[] = {
-    {"balance", ParameterType::form, "round-robin", "", "which host of the target a call goes to", &balance_forms},
+    {"balance", ParameterType::form, "round-robin", "",
+     "Load-balancing algorithm that selects the target instance for each attempt (Envoy: lb_policy)", &balance_forms},
 };
 
 class RandomBalancer final : public Balancer {
@@ -70,32 +71,35 @@ class LeaderBalancer final : public Balancer {
 
 const Forms balance_forms{
     "balance",
-    "which host of a target a call goes to",
+    "Load-balancing algorithm that selects the target instance for each attempt",
     "least-request choices=2",
     {
-        {"own", "the one with the caller's own number, such as the proxy beside it", {}},
+        {"own", "Always use the instance with the same index as the caller, such as the caller's sidecar proxy", {}},
         {"leader",
-         "of a group that elects one: who served last or was named by another, and the next in turn where that one "
-         "fails",
+         "Use the last known leader of the target group, follow redirects, and try the next instance after a failure",
          {}},
-        {"round-robin", "one after the other, whatever their weights, beginning with any", {}},
-        {"weighted-round-robin",
-         "in turn, each as often as its weight says, spread out evenly, beginning anywhere",
-         {}},
-        {"random", "any, each as likely as any other; one draw", {}},
+        {"round-robin", "Use each host in turn, starting at a random host", {}},
+        {"weighted-round-robin", "Use each host in turn, in proportion to its weight", {}},
+        {"random", "Pick a host uniformly at random", {}},
         {"least-request",
-         "the one with the fewest calls under way of some that are drawn; with unequal weights w, in turn, as often as "
-         "w / (calls under way + 1)^bias says",
-         {{"choices", ParameterType::integer, "2", "1..100", "hosts that are drawn; one may be drawn twice"},
-          {"bias", ParameterType::number, "1", "0..100", "how much calls under way count where weights are unequal"}}},
+         "Sample a few hosts at random and pick the one with the fewest requests in flight; with unequal weights, use "
+         "round robin weighted by weight / (requests in flight + 1)^bias",
+         {{"choices", ParameterType::integer, "2", "1..100",
+           "Number of hosts sampled per request, with replacement (Envoy: choice_count)"},
+          {"bias", ParameterType::number, "1", "0..100",
+           "How strongly requests in flight reduce a host's weight when weights are unequal; 0 ignores them (Envoy: "
+           "active_request_bias)"}}},
         {"ring-hash",
-         "the next on a ring of hashes from the call's key on",
-         {{"min", ParameterType::integer, "1024", "1..8388608", "points on the ring at least"},
-          {"max", ParameterType::integer, "8388608", "1..8388608", "points on the ring at most"}},
+         "Consistent hashing: use the first host after the key's position on a hash ring",
+         {{"min", ParameterType::integer, "1024", "1..8388608",
+           "Minimum number of points on the hash ring (Envoy: minimum_ring_size)"},
+          {"max", ParameterType::integer, "8388608", "1..8388608",
+           "Maximum number of points on the hash ring (Envoy: maximum_ring_size)"}},
          hash_ring_contradiction},
         {"maglev",
-         "the one that has the key's entry in a table; weights are shares of entries",
-         {{"table", ParameterType::integer, "65537", "2..5000011", "entries, a prime number"}},
+         "Maglev consistent hashing: look up the key in a table whose entries are divided among the hosts by weight",
+         {{"table", ParameterType::integer, "65537", "2..5000011",
+           "Number of entries in the Maglev lookup table; must be prime (Envoy: table_size)"}},
          maglev_contradiction},
     }};
 

@@ -11,12 +11,14 @@ namespace orrery {
 namespace {
 
 constexpr Parameter kBulkheadRows[] = {
-    {"bulkhead", ParameterType::section, "none", "", "limits the calls that are under way at once"},
-    {"bulkhead.max_concurrent", ParameterType::integer, "1024", "1..1000000", "calls under way (resilience4j has 25)"},
+    {"bulkhead", ParameterType::section, "none", "", "Bulkhead: limits the number of concurrent calls to this target"},
+    {"bulkhead.max_concurrent", ParameterType::integer, "1024", "1..1000000",
+     "Maximum number of concurrent calls through the bulkhead (resilience4j: maxConcurrentCalls)"},
     {"bulkhead.max_pending", ParameterType::integer, "1024", "0..1000000",
-     "calls that wait for a place; further ones are refused"},
+     "Maximum number of calls queued at a full bulkhead; further calls are rejected"},
     {"bulkhead.max_wait", ParameterType::duration, "none", "0ms..24h",
-     "a call that waited so long is refused (resilience4j has 0ms); none: it waits until its deadline"},
+     "Maximum time a call queues at a full bulkhead before being rejected; none waits until the call's deadline "
+     "(resilience4j: maxWaitDuration)"},
 };
 
 }  // namespace
@@ -26,7 +28,7 @@ constinit const PolicyRows bulkhead_rows = kBulkheadRows;
 std::string contradiction_of_bulkhead(const ParameterValues& policies) {
   if (!policies.has("bulkhead") || !policies.has("bulkhead.max_wait")) return {};
   if (policies.integer("bulkhead.max_pending") == 0 && policies.duration("bulkhead.max_wait") > Duration())
-    return fmt::format("bulkhead.max_wait ({}) is for calls that wait, and bulkhead.max_pending (0) lets none wait",
+    return fmt::format("bulkhead.max_wait ({}) requires bulkhead.max_pending above 0",
                        policies.text("bulkhead.max_wait"));
   return {};
 }

@@ -5,16 +5,20 @@ namespace orrery {
 namespace {
 
 constexpr Parameter kCacheRows[] = {
-    {"cache", ParameterType::section, "none", "", "keeps answers and serves them again without a call"},
-    {"cache.ttl", ParameterType::duration, "60s", "1us..24h", "how long an answer is fresh"},
+    {"cache", ParameterType::section, "none", "",
+     "Client-side cache: stores responses by key and serves repeated reads without calling the target"},
+    {"cache.ttl", ParameterType::duration, "60s", "1us..24h", "Time to live of a cached response"},
     {"cache.entries", ParameterType::integer, "1000", "1..10000000",
-     "answers kept; the one that was used least recently makes room"},
+     "Maximum number of cached responses; the least recently used entry is evicted"},
 };
 constexpr Parameter kFallbackRows[] = {
-    {"fallback", ParameterType::section, "none", "", "answers in place of a call that failed"},
+    {"fallback", ParameterType::section, "none", "",
+     "Fallback: returns a substitute response when a call fails or is rejected"},
     {"fallback.answer", ParameterType::choice, "static", "static|cached",
-     "always the same; or the last good answer to the same question, however old"},
-    {"fallback.entries", ParameterType::integer, "1000", "1..10000000", "answers that are remembered for it"},
+     "Fallback response: static returns a fixed default; cached returns the last successful response for the same key, "
+     "however old, and fails if there is none"},
+    {"fallback.entries", ParameterType::integer, "1000", "1..10000000",
+     "Maximum number of responses stored for a cached fallback"},
 };
 
 }  // namespace

@@ -16,10 +16,12 @@ namespace {
 
 constexpr Parameter kRetryClassRows[] = {
     {"retry.on", ParameterType::text, "5xx", "",
-     "which failures are tried again, words apart: 5xx gateway-error reset connect-failure refused timeout "
-     "retriable-4xx"},
+     "Failure classes to retry, separated by spaces: timeout; refused (the target rejected the request); reset or "
+     "gateway-error (both of these, and broken connections); 5xx (all of these, and error responses). connect-failure "
+     "and retriable-4xx match no simulated failure (Envoy: retry_on)"},
     {"retry.non_idempotent", ParameterType::choice, "never", "never|unstarted|always",
-     "when work that is not idempotent is tried again; unstarted: where it failed before it was begun"},
+     "When to retry a call marked idempotent: false: never, always, or unstarted (only if the target never started "
+     "processing the request)"},
 };
 
 struct RetryClass {
@@ -78,8 +80,9 @@ std::string contradiction_of_retry_classes(const ParameterValues& policies) {
   const std::vector<std::string_view> given = words(policies.word("retry.on"));
   std::vector<std::string_view> known;
   for (const RetryClass& one : kClasses) known.push_back(one.name);
-  const std::string expected = fmt::format("some of {}", fmt::join(known, ", "));
-  if (given.empty()) return fmt::format("retry.on: {}", unexpected(expected, "", "leave out the retry instead").text);
+  const std::string expected = fmt::format("one or more of {}", fmt::join(known, ", "));
+  if (given.empty())
+    return fmt::format("retry.on: {}", unexpected(expected, "", "to disable retries, remove retry").text);
   for (const std::string_view word : given)
     if (find_class(word) == nullptr)
       return fmt::format("retry.on: {}{}", unexpected(expected, word).text, suggestion(word, known));

@@ -12,7 +12,7 @@ namespace orrery {
 
 std::string hash_ring_contradiction(const ParameterValues& arguments) {
   if (arguments.integer("min") <= arguments.integer("max")) return {};
-  return fmt::format("min ({}) must not be above max ({})", arguments.text("min"), arguments.text("max"));
+  return fmt::format("min ({}) must not exceed max ({})", arguments.text("min"), arguments.text("max"));
 }
 
 HashRing::HashRing(std::int64_t points_min, std::int64_t points_max) : min_(points_min), max_(points_max) {

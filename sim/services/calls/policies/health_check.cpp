@@ -5,14 +5,16 @@ namespace orrery {
 namespace {
 
 constexpr Parameter kHealthCheckRows[] = {
-    {"health_check", ParameterType::section, "none", "", "asks every host now and then whether it is well"},
-    {"health_check.interval", ParameterType::duration, "5s", "1ms..24h", "from the end of one check to the next"},
+    {"health_check", ParameterType::section, "none", "",
+     "Active health checking: probes every host periodically and stops routing to unhealthy hosts"},
+    {"health_check.interval", ParameterType::duration, "5s", "1ms..24h",
+     "Time from the end of one health check to the start of the next"},
     {"health_check.timeout", ParameterType::duration, "1s", "1us..24h",
-     "a check that is not answered by then has failed"},
+     "Time to wait for a health check response before counting the check as failed"},
     {"health_check.unhealthy", ParameterType::integer, "3", "1..1000",
-     "failed checks in a row that make a host unhealthy"},
+     "Consecutive failed health checks that mark a host unhealthy (Envoy: unhealthy_threshold)"},
     {"health_check.healthy", ParameterType::integer, "2", "1..1000",
-     "passed checks in a row that make it healthy again"},
+     "Consecutive successful health checks that mark a host healthy again (Envoy: healthy_threshold)"},
 };
 
 }  // namespace

@@ -10,14 +10,16 @@ namespace {
 
 constexpr Parameter kHedgeRows[] = {
     {"hedge", ParameterType::section, "none", "",
-     "sends a slow attempt once more while it goes on; the first good answer wins"},
+     "Hedged requests: sends a duplicate of a slow request and uses the first successful response"},
     {"hedge.delay", ParameterType::duration, "none", "1us..24h",
-     "a try that has no answer by then is joined by another"},
+     "Time to wait for a response before sending a hedged request; required unless on_timeout is true (gRPC: "
+     "hedgingDelay)"},
     {"hedge.on_timeout", ParameterType::boolean, "false", "",
-     "an attempt whose timeout runs out goes on and is joined by another (Envoy's hedge_on_per_try_timeout)"},
-    {"hedge.max", ParameterType::integer, "1", "1..100", "hedges of one attempt"},
+     "Send a hedged request when an attempt times out, and keep waiting for the original (Envoy: "
+     "hedge_on_per_try_timeout)"},
+    {"hedge.max", ParameterType::integer, "1", "1..100", "Maximum number of hedged requests per attempt"},
     {"hedge.extra", ParameterType::percent, "100%", "",
-     "hedges at most, of the attempts of all calls to this target so far"},
+     "Hedging budget: maximum hedged requests as a percentage of all attempts sent to this target so far"},
 };
 
 }  // namespace
@@ -28,14 +30,13 @@ std::string contradiction_of_hedge(const ParameterValues& policies) {
   if (!policies.has("hedge")) return {};
   const bool has_delay = policies.has("hedge.delay");
   if (has_delay && policies.boolean("hedge.on_timeout"))
-    return "hedge.delay and hedge.on_timeout: a hedge follows one or the other, leave one out";
-  if (!has_delay && !policies.boolean("hedge.on_timeout"))
-    return "hedge needs a delay, or on_timeout: true: nothing says when an attempt is slow";
-  if (policies.number("hedge.extra") == 0) return "hedge.extra (0%) lets no hedge through: leave out the hedge instead";
+    return "hedge.delay and hedge.on_timeout are mutually exclusive: remove one";
+  if (!has_delay && !policies.boolean("hedge.on_timeout")) return "hedge requires either a delay or on_timeout: true";
+  if (policies.number("hedge.extra") == 0) return "hedge.extra must be above 0%: to disable hedging, remove hedge";
   const bool never_slow =
       has_delay && policies.has("timeout") && policies.duration("hedge.delay") >= policies.duration("timeout");
   if (never_slow)
-    return fmt::format("hedge.delay ({}) must be below timeout ({}), or no attempt lasts long enough for a hedge",
+    return fmt::format("hedge.delay ({}) must be below timeout ({}), or attempts time out before they are hedged",
                        policies.text("hedge.delay"), policies.text("timeout"));
   return {};
 }

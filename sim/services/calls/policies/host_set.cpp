@@ -14,7 +14,8 @@ namespace {
 
 constexpr Parameter kPanicRows[] = {
     {"panic_threshold", ParameterType::percent, "50%", "",
-     "with fewer healthy hosts than that all are called, healthy or not; 0%: never"},
+     "Percentage of healthy hosts below which the load balancer ignores health and uses all hosts; 0% disables this "
+     "panic mode (Envoy: healthy_panic_threshold)"},
 };
 
 }  // namespace

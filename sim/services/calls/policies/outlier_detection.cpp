@@ -12,30 +12,41 @@ namespace orrery {
 namespace {
 
 constexpr Parameter kOutlierRows[] = {
-    {"outlier_detection", ParameterType::section, "none", "", "ejects hosts that do worse than they should"},
+    {"outlier_detection", ParameterType::section, "none", "",
+     "Outlier detection (passive health checking): temporarily ejects failing hosts from load balancing"},
     {"outlier_detection.consecutive", ParameterType::integer, "5", "0..1000000",
-     "failures in a row after which a host is ejected at once; 0: never"},
+     "Consecutive failures that eject a host immediately; 0 disables this rule (Envoy: consecutive_5xx)"},
     {"outlier_detection.interval", ParameterType::duration, "10s", "1ms..24h",
-     "how often rates are judged and hosts taken back"},
+     "Interval at which outlier detection evaluates success rates and restores hosts whose ejection time has elapsed"},
     {"outlier_detection.ejection", ParameterType::duration_range, "30s..300s", "1ms..24h",
-     "how long an ejection lasts: the low end, times the ejections in a row, up to the high end"},
-    {"outlier_detection.max_ejected", ParameterType::percent, "10%", "", "of the hosts may be ejected at once"},
+     "Ejection time, written base..max: base multiplied by the host's number of consecutive ejections, up to max "
+     "(Envoy: base_ejection_time, max_ejection_time)"},
+    {"outlier_detection.max_ejected", ParameterType::percent, "10%", "",
+     "Maximum percentage of hosts that can be ejected at the same time (Envoy: max_ejection_percent)"},
     {"outlier_detection.always_one", ParameterType::boolean, "false", "",
-     "one host may be ejected even where it is more than max_ejected"},
+     "Allow one host to be ejected even if that exceeds max_ejected (Envoy: always_eject_one_host)"},
     {"outlier_detection.success_rate", ParameterType::boolean, "true", "",
-     "ejects hosts whose success rate lies below the mean of all by deviations of them"},
-    {"outlier_detection.deviations", ParameterType::number, "1.9", "0..100", "standard deviations below the mean"},
+     "Eject hosts whose success rate is more than `deviations` standard deviations below the mean of all hosts"},
+    {"outlier_detection.deviations", ParameterType::number, "1.9", "0..100",
+     "Number of standard deviations below the mean success rate beyond which a host is ejected (Envoy: "
+     "success_rate_stdev_factor / 1000)"},
     {"outlier_detection.success_rate_hosts", ParameterType::integer, "5", "1..1000000",
-     "hosts with enough requests in the interval, or success rates are not judged"},
+     "Minimum number of hosts with enough requests in an interval for success-rate ejection to apply (Envoy: "
+     "success_rate_minimum_hosts)"},
     {"outlier_detection.success_rate_requests", ParameterType::integer, "100", "1..1000000000",
-     "requests in the interval, or a host's success rate is not judged"},
+     "Minimum requests to a host in one interval for its success rate to be evaluated (Envoy: "
+     "success_rate_request_volume)"},
     {"outlier_detection.failure_percentage", ParameterType::boolean, "false", "",
-     "ejects hosts by their own share of failures"},
-    {"outlier_detection.failure_share", ParameterType::percent, "85%", "", "failures of an interval's requests"},
+     "Eject hosts whose percentage of failed requests reaches failure_share, regardless of the other hosts' rates"},
+    {"outlier_detection.failure_share", ParameterType::percent, "85%", "",
+     "Percentage of failed requests in one interval that ejects a host when failure_percentage is true (Envoy: "
+     "failure_percentage_threshold)"},
     {"outlier_detection.failure_hosts", ParameterType::integer, "5", "1..1000000",
-     "hosts with enough requests in the interval, or their failures are not judged"},
+     "Minimum number of hosts with enough requests in an interval for failure-percentage ejection to apply (Envoy: "
+     "failure_percentage_minimum_hosts)"},
     {"outlier_detection.failure_requests", ParameterType::integer, "50", "1..1000000000",
-     "requests in the interval, or a host's failures are not judged"},
+     "Minimum requests to a host in one interval for its failure percentage to be evaluated (Envoy: "
+     "failure_percentage_request_volume)"},
 };
 
 double success_rate(std::int64_t requests, std::int64_t failures) {
@@ -52,9 +63,10 @@ std::string contradiction_of_outlier_detection(const ParameterValues& policies) 
                                 !policies.boolean("outlier_detection.success_rate") &&
                                 !policies.boolean("outlier_detection.failure_percentage");
   if (looks_at_nothing)
-    return "outlier_detection looks at nothing: consecutive is 0, success_rate and failure_percentage are false";
+    return "outlier_detection has no active rule: set consecutive above 0, or enable success_rate or "
+           "failure_percentage";
   if (policies.number("outlier_detection.max_ejected") == 0 && !policies.boolean("outlier_detection.always_one"))
-    return fmt::format("outlier_detection.max_ejected ({}) lets no host be ejected: leave out the detection instead",
+    return fmt::format("outlier_detection.max_ejected ({}) allows no ejections: raise it or remove outlier_detection",
                        policies.text("outlier_detection.max_ejected"));
   return {};
 }

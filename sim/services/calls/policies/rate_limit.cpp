@@ -10,11 +10,12 @@ namespace orrery {
 namespace {
 
 constexpr Parameter kRateLimitRows[] = {
-    {"rate_limit", ParameterType::form, "none", "", "calls that come faster wait or are refused", &rate_limit_forms},
+    {"rate_limit", ParameterType::form, "none", "",
+     "Client-side rate limiter: calls above the limit are delayed or rejected; none means no limit", &rate_limit_forms},
 };
 constexpr Parameter wait(std::string_view default_text) {
   return {"wait", ParameterType::duration, default_text, "0ms..24h",
-          "a call that would have to wait longer is refused"};
+          "Maximum time a call waits for the rate limiter; a call that would wait longer is rejected"};
 }
 
 constexpr std::int64_t kHour = 3600;
@@ -25,21 +26,25 @@ constexpr std::int64_t kToken = kHour * kMillion * kNanoseconds;
 
 }  // namespace
 
-const Forms rate_limit_forms{"rate-limit",
-                             "how many calls may begin in a time",
-                             "token-bucket rate=100/s burst=10",
-                             {
-                                 {"token-bucket",
-                                  "a token comes every 1/rate and a call takes one; the bucket is full at the start",
-                                  {{"rate", ParameterType::rate, "", "0.000001/s..1000000/s", "tokens that come"},
-                                   {"burst", ParameterType::integer, "1", "1..1000000", "tokens at most"},
-                                   wait("0ms")}},
-                                 {"cycles",
-                                  "so many calls in each period, periods counted from the start (resilience4j)",
-                                  {{"limit", ParameterType::integer, "50", "1..1000000", "calls in a period"},
-                                   {"every", ParameterType::duration, "500ns", "1ns..24h", "how long a period is"},
-                                   wait("5s")}},
-                             }};
+const Forms rate_limit_forms{
+    "rate-limit",
+    "Rate-limiting algorithm that caps the number of calls started per unit of time",
+    "token-bucket rate=100/s burst=10",
+    {
+        {"token-bucket",
+         "Token bucket: each call takes one token, and tokens refill at a fixed rate; the bucket starts full",
+         {{"rate", ParameterType::rate, "", "0.000001/s..1000000/s", "Rate at which tokens are added to the bucket"},
+          {"burst", ParameterType::integer, "1", "1..1000000",
+           "Capacity of the bucket in tokens, which is the largest burst of calls"},
+          wait("0ms")}},
+        {"cycles",
+         "Fixed window: allows a set number of calls in each period, like resilience4j's RateLimiter",
+         {{"limit", ParameterType::integer, "50", "1..1000000",
+           "Number of calls allowed per period (resilience4j: limitForPeriod)"},
+          {"every", ParameterType::duration, "500ns", "1ns..24h",
+           "Length of one rate-limiting period (resilience4j: limitRefreshPeriod)"},
+          wait("5s")}},
+    }};
 
 constinit const PolicyRows rate_limit_rows = kRateLimitRows;
 

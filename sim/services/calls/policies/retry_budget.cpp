@@ -17,33 +17,43 @@ constexpr std::int64_t kMilliToken = 1000;
 
 std::string share_contradiction(const ParameterValues& share) {
   if (share.number("of") > 0 || share.integer("at_least") > 0) return {};
-  return fmt::format("a budget of {} and at_least=0 lets no retry through: leave out the retry instead",
+  return fmt::format("a budget of {} with at_least=0 allows no retries: raise one of them or remove retry",
                      share.text("of"));
 }
 
 constexpr Parameter kRetryBudgetRows[] = {
-    {"retry_budget", ParameterType::form, "none", "", "retries that go beyond it are given up", &retry_budget_forms},
+    {"retry_budget", ParameterType::form, "none", "",
+     "Retry budget: limits retries across all calls to this target, and a call over budget fails without retrying; "
+     "none means no limit",
+     &retry_budget_forms},
 };
 
 }  // namespace
 
 const Forms retry_budget_forms{
     "retry-budget",
-    "how many retries a caller can afford, over all its calls to this target",
+    "Limit on a caller's retries across all its calls to one target",
     "share of=20%",
     {
         {"limit",
-         "so many under way at once",
-         {{"max", ParameterType::integer, "3", "1..1000000", "retries under way"}}},
+         "Allow a fixed number of concurrent retries",
+         {{"max", ParameterType::integer, "3", "1..1000000",
+           "Maximum number of concurrent retries (Envoy: max_retries)"}}},
         {"share",
-         "under way at once, of the calls that are active or wait to be sent",
-         {{"of", ParameterType::percent, "20%", "", "of those calls, rounded down"},
-          {"at_least", ParameterType::integer, "3", "0..1000000", "what the share never goes below"}},
+         "Limit concurrent retries to a percentage of the active and pending calls",
+         {{"of", ParameterType::percent, "20%", "",
+           "Concurrent retries allowed, as a percentage of active and pending calls, rounded down (Envoy: "
+           "budget_percent)"},
+          {"at_least", ParameterType::integer, "3", "0..1000000",
+           "Concurrent retries that are always allowed, regardless of the percentage (Envoy: min_retry_concurrency)"}},
          share_contradiction},
         {"tokens",
-         "a failure takes a token, a success gives a part of one back; no retry while half of them or fewer are left",
-         {{"max", ParameterType::integer, "10", "1..1000", "tokens at first, and at most"},
-          {"ratio", ParameterType::number, "0.1", "0.001..1000", "what a success gives back"}}},
+         "Retry throttling as in gRPC: a failure costs one token and a success earns `ratio` tokens; retries stop "
+         "while half the tokens or fewer remain",
+         {{"max", ParameterType::integer, "10", "1..1000",
+           "Initial and maximum number of retry tokens (gRPC: maxTokens)"},
+          {"ratio", ParameterType::number, "0.1", "0.001..1000",
+           "Retry tokens earned by each successful attempt (gRPC: tokenRatio)"}}},
     }};
 
 constinit const PolicyRows retry_budget_rows = kRetryBudgetRows;

@@ -1,0 +1,434 @@
+- term: timeout
+  definition: >-
+    A limit on how long a caller waits for a response. After a timeout, the caller cannot know whether the request was
+    executed.
+  synonyms: [request timeout, time out, time limiter]
+  see: [call.timeout]
+- term: deadline
+  definition: >-
+    A time limit for a whole call, including retries. Services pass the remaining time to their own calls so that work
+    can stop when the caller has given up.
+  synonyms: [deadline propagation, timeout budget, deadline exceeded]
+  see: [call.deadline, service.queue.drop_expired, circuit-breaker/cascade]
+- term: retry
+  definition: >-
+    A further attempt at a call that failed or timed out. Retries hide transient failures but add load and can duplicate
+    side effects.
+  synonyms: [retrying, retry policy, retry pattern]
+  see: [call.retry, experiments/backoff]
+- term: transient failure
+  definition: >-
+    A short-lived failure after which the same request is likely to succeed.
+  synonyms: [transient fault, transient error, retryable error]
+  see: [call.retry.on, service.error_rate]
+- term: exponential backoff
+  definition: >-
+    A retry policy that multiplies the delay after each failure, up to a cap.
+  synonyms: [backoff, back off, capped exponential backoff, truncated exponential backoff]
+  see: [call.retry.backoff]
+- term: jitter
+  definition: >-
+    Random variation added to retry delays so that clients that failed together do not retry together.
+  synonyms: [full jitter, equal jitter, decorrelated jitter, randomised backoff, randomized backoff]
+  see: [call.retry.jitter]
+- term: thundering herd
+  definition: >-
+    Many clients acting at the same instant and competing for one resource.
+  synonyms: [synchronised retries, synchronized retries, dogpile]
+  see: [call.retry.jitter]
+- term: retry storm
+  definition: >-
+    A surge of retries that multiplies the load on a service that is already failing.
+  see: [attempts_per_call, ambassador/retry-storm]
+- term: retry amplification
+  definition: >-
+    The multiplication of requests when several layers of a call chain each retry. Three layers with three attempts each
+    can send 27 requests for one operation.
+  synonyms: [work amplification, layered retries, nested retries]
+  see: [attempts_per_call, composed/layered-retries]
+- term: retry budget
+  definition: >-
+    A limit on retries across all calls to a service, usually relative to normal traffic, that prevents a retry storm.
+  synonyms: [retry throttling, retry quota]
+  see: [call.retry_budget, ambassador/retry-storm]
+- term: metastable failure
+  definition: >-
+    An overload that persists after its trigger has ended, because a feedback loop such as retries keeps the load above
+    capacity.
+  synonyms: [metastability, metastable state, congestion collapse, death spiral]
+  see: [time_to_recover, composed/metastable-failure]
+- term: fallback
+  definition: >-
+    A substitute response, such as a default or a cached value, used when a call fails or is rejected.
+  synonyms: [fall back, fallback response, stale-if-error]
+  see: [call.fallback, fallback_rate]
+- term: bulkhead
+  definition: >-
+    A limit on concurrent calls to one dependency, so that a slow dependency cannot occupy all of the caller's workers.
+  synonyms: [bulkhead pattern, concurrency limit, semaphore isolation]
+  see: [call.bulkhead, shed_by_bulkhead]
+- term: rate limiting
+  definition: >-
+    Capping the number of requests per unit of time by delaying or rejecting the excess.
+  synonyms: [rate limit, rate limiter, throttling]
+  see: [call.rate_limit, adaptive throttling]
+- term: token bucket
+  definition: >-
+    A rate limiter in which each request takes a token from a bucket that refills at a fixed rate. The bucket's capacity
+    is the largest burst.
+  see: [call.rate_limit]
+- term: leaky bucket
+  definition: >-
+    A rate limiter that releases queued requests at a constant rate. A token bucket with burst=1 and a nonzero wait
+    behaves this way.
+  synonyms: [traffic shaping]
+  see: [call.rate_limit]
+- term: fixed window
+  definition: >-
+    A rate limiter that allows a set number of requests in each period. Orrery calls this algorithm cycles.
+  synonyms: [fixed window counter]
+  see: [call.rate_limit]
+- term: adaptive throttling
+  definition: >-
+    A client-side policy that rejects requests locally with a probability that rises as the server accepts fewer of
+    them.
+  synonyms: [client-side throttling]
+  see: [call.adaptive_throttle]
+- term: overload
+  definition: >-
+    A state in which requests arrive faster than a service can process them, so queues grow or requests are rejected.
+  synonyms: [overloaded, saturation]
+  see: [offered_load, rejected]
+- term: load shedding
+  definition: >-
+    Rejecting some requests during overload so that the others complete in time.
+  synonyms: [shed load, admission control]
+  see: [service.queue.limit, service.queue.drop_expired, rejected, experiments/throttle]
+- term: bounded queue
+  definition: >-
+    A request queue with a maximum length. It limits queueing delay by rejecting requests when full, whereas an
+    unbounded queue grows throughout an overload.
+  synonyms: [request queue, unbounded queue, queue depth]
+  see: [service.queue.limit, circuit-breaker/slow-not-failing]
+- term: queue discipline
+  definition: >-
+    The order in which a server takes waiting requests: oldest first (FIFO) or newest first (LIFO).
+  synonyms: [LIFO, first come first served, FCFS]
+  see: [service.queue.discipline]
+- term: CoDel
+  definition: >-
+    Controlled Delay (RFC 8289): a queue management algorithm that drops requests when queueing delay stays above a
+    target.
+  synonyms: [controlled delay, active queue management, AQM, bufferbloat]
+  see: [service.queue.discipline, service.queue.target]
+- term: thread pool
+  definition: >-
+    A fixed set of workers that process requests. The pool is exhausted when every worker is busy or blocked on a
+    downstream call.
+  synonyms: [worker pool, thread pool exhaustion, blocked threads, resource exhaustion, thread starvation]
+  see: [service.workers, service.hold_worker]
+- term: non-blocking I/O
+  definition: >-
+    A server design in which a worker handles other requests while a downstream call is in flight.
+  synonyms: [asynchronous I/O, async I/O]
+  see: [service.hold_worker]
+- term: cache
+  definition: >-
+    A store of recent responses that serves repeated reads without calling the source, at the risk of returning stale
+    data.
+  synonyms: [caching, cache-aside, read-through cache, cache hit, cache miss]
+  see: [call.cache, cache_hits]
+- term: time to live
+  definition: >-
+    The time for which a cached response may be served before it must be fetched again.
+  synonyms: [TTL, cache expiry, cache expiration]
+  see: [call.cache.ttl]
+- term: LRU
+  definition: >-
+    Least recently used: an eviction policy that removes the cache entry unused for the longest time.
+  synonyms: [least recently used, cache eviction]
+  see: [call.cache.entries]
+- term: cache stampede
+  definition: >-
+    Many concurrent requests missing the same cache entry and all calling the source.
+  see: [call.cache, request coalescing]
+- term: idempotency
+  definition: >-
+    The property that executing a request several times has the same effect as executing it once, which makes retries
+    safe.
+  synonyms: [idempotent, idempotence, idempotent operation]
+  see: [call.idempotent, service.idempotent, double_effects]
+- term: idempotency key
+  definition: >-
+    An identifier shared by all attempts of one request, which lets the server detect duplicates.
+  synonyms: [idempotency token, request deduplication]
+  see: [service.idempotent, service.idempotency_ttl]
+- term: side effect
+  definition: >-
+    An externally visible result of a request, such as a card charge, that a retry can duplicate.
+  synonyms: [double charge]
+  see: [service.effects, double_effects]
+- term: latency
+  definition: >-
+    The time from the start of an operation until the client receives its result, including network, queueing and
+    service time.
+  synonyms: [response time, sojourn time]
+  see: [experiments/m-m-1]
+- term: percentile
+  definition: >-
+    The value at or below which a given percentage of samples fall. The p99 latency is exceeded by 1% of requests; p50
+    is the median.
+  synonyms: [quantile, p50, p95, median]
+  see: [latency, experiments/hedged-requests]
+- term: tail latency amplification
+  definition: >-
+    The effect that a request waiting for many parallel calls is slow far more often than any single call.
+  synonyms: [request fan-out, fan-out, tail at scale]
+  see: [service.calling, call.times]
+- term: throughput
+  definition: >-
+    The number of operations completed per unit of time, including failed ones.
+  synonyms: [requests per second, RPS, QPS]
+  see: [goodput, experiments/throttle]
+- term: goodput
+  definition: >-
+    The number of operations completed successfully per unit of time.
+  synonyms: [useful throughput]
+  see: [throughput]
+- term: offered load
+  definition: >-
+    The rate at which clients start operations, whether or not the system can serve them.
+  synonyms: [request rate]
+  see: [client.arrivals, experiments/throttle]
+- term: error rate
+  definition: >-
+    The fraction of requests that fail.
+  synonyms: [failure rate]
+  see: [service.error_rate, success_rate]
+- term: service level objective
+  definition: >-
+    A target for a measured indicator, such as p99 latency or success rate. A scenario states such targets under expect.
+  synonyms: [SLO, SLI, SLA, error budget]
+  see: [success_rate, latency]
+- term: recovery time
+  definition: >-
+    The time from the end of a fault until a system serves requests normally again.
+  synonyms: [MTTR, mean time to recovery]
+  see: [time_to_recover]
+- term: service time
+  definition: >-
+    The time a worker spends processing one request, excluding queueing.
+  synonyms: [service rate]
+  see: [service.service_time]
+- term: queueing delay
+  definition: >-
+    The time a request waits for a free worker.
+  synonyms: [queuing delay, waiting time]
+  see: [waited]
+- term: utilisation
+  definition: >-
+    The fraction of time that workers are busy: arrival rate times mean service time, divided by the number of workers.
+  synonyms: [utilization, traffic intensity]
+- term: queueing theory
+  definition: >-
+    The mathematical study of queues, which predicts delay from the arrival process, service times and number of
+    servers.
+  synonyms: [queuing theory, queueing, queuing]
+  see: [experiments/m-m-c]
+- term: M/M/1 queue
+  definition: >-
+    A queue with Poisson arrivals, exponential service times and one server. Mean latency is 1 / (service rate - arrival
+    rate).
+  synonyms: [M/M/1, MM1]
+- term: M/M/c queue
+  definition: >-
+    A queue with Poisson arrivals and exponential service times that is shared by c servers.
+  synonyms: [M/M/c, M/M/k, MMc]
+  see: [service.workers]
+- term: Erlang C
+  definition: >-
+    The formula for the probability that a request has to wait in an M/M/c queue.
+  synonyms: [Erlang formula]
+  see: [waited]
+- term: Little's law
+  definition: >-
+    In a stable system, the mean number of requests present equals the arrival rate times the mean latency.
+  synonyms: [Littles law]
+  see: [experiments/m-m-1]
+- term: supermarket model
+  definition: >-
+    A queueing model in which each request samples several servers at random and joins the shortest of their queues.
+  see: [call.balance]
+- term: catch-up time
+  definition: >-
+    The time a consumer needs to clear a backlog: the backlog divided by the difference between its processing rate and
+    the arrival rate.
+  synonyms: [backlog drain time]
+- term: probabilistically bounded staleness
+  definition: >-
+    An analysis of how likely a read is to be stale, a given time after a write, when read and write quorums need not
+    overlap.
+  synonyms: [PBS, partial quorum, t-visibility]
+  see: [quorum-store, own_writes_missed]
+- term: workload
+  definition: >-
+    The requests that clients generate, defined by an arrival process, a key distribution and an operation mix.
+  synonyms: [load generator, operation mix, load test]
+  see: [client.arrivals, client.keys, client.mix]
+- term: Poisson arrivals
+  definition: >-
+    Requests that arrive independently at a constant mean rate, with exponentially distributed intervals.
+  synonyms: [Poisson process, arrival process]
+  see: [client.arrivals]
+- term: open-loop workload
+  definition: >-
+    A workload in which requests arrive regardless of whether earlier ones have completed.
+  synonyms: [open loop]
+  see: [client.arrivals, experiments/m-m-1]
+- term: closed-loop workload
+  definition: >-
+    A workload in which each user waits for a response and a think time before the next request, so load falls when the
+    system slows.
+  synonyms: [closed loop, think time]
+  see: [client.arrivals, experiments/bounded-staleness]
+- term: coordinated omission
+  definition: >-
+    A measurement error in which a stalled load generator omits the requests that would have been slowest. Orrery
+    measures latency from each operation's scheduled start.
+  see: [latency, started_late]
+- term: Zipf distribution
+  definition: >-
+    A skewed distribution in which the popularity of a key falls as a power of its rank.
+  synonyms: [Zipfian, power law]
+  see: [client.keys]
+- term: remote procedure call
+  definition: >-
+    A request to another process followed by a response. Unlike a local call, either message can be delayed or lost.
+  synonyms: [RPC, request-response, request-reply]
+  see: [client, service]
+- term: microservice
+  definition: >-
+    An independently deployed service that communicates with other services over the network.
+  synonyms: [call chain]
+  see: [service, circuit-breaker/cascade]
+- term: gRPC
+  type: product
+  definition: >-
+    An RPC framework. Call policies model its deadlines, retries, retry throttling and hedging, but not its wire
+    protocol.
+  see: [call.deadline, call.retry, call.retry_budget, call.hedge]
+- term: YCSB
+  type: product
+  definition: >-
+    The Yahoo! Cloud Serving Benchmark. A client's operation mix and Zipf keys can approximate its workloads.
+  see: [client.mix, client.keys]
+- term: maxAttempts
+  type: product-setting
+  definition: >-
+    resilience4j and gRPC: attempts per call, including the first.
+  see: [call.retry.max_attempts]
+- term: waitDuration
+  type: product-setting
+  definition: >-
+    resilience4j: delay before a retry.
+  see: [call.retry.backoff]
+- term: initialBackoff
+  type: product-setting
+  definition: >-
+    gRPC: delay before the first retry.
+  see: [call.retry.backoff]
+- term: maxBackoff
+  type: product-setting
+  definition: >-
+    gRPC: cap on the retry delay.
+  see: [call.retry.backoff]
+- term: retryableStatusCodes
+  type: product-setting
+  definition: >-
+    gRPC: failures that are retried.
+  see: [call.retry.on]
+- term: retryThrottling
+  type: product-setting
+  definition: >-
+    gRPC: a token-based retry budget.
+  synonyms: [maxTokens, tokenRatio]
+  see: [call.retry_budget]
+- term: hedgingDelay
+  type: product-setting
+  definition: >-
+    gRPC: delay before a hedged request.
+  synonyms: [hedgingPolicy]
+  see: [call.hedge.delay]
+- term: maxConcurrentCalls
+  type: product-setting
+  definition: >-
+    resilience4j: concurrency limit of a bulkhead.
+  see: [call.bulkhead.max_concurrent]
+- term: maxWaitDuration
+  type: product-setting
+  definition: >-
+    resilience4j: longest wait at a full bulkhead.
+  see: [call.bulkhead.max_wait]
+- term: limitForPeriod
+  type: product-setting
+  definition: >-
+    resilience4j: calls allowed per rate limiter period.
+  see: [call.rate_limit]
+- term: limitRefreshPeriod
+  type: product-setting
+  definition: >-
+    resilience4j: length of a rate limiter period.
+  see: [call.rate_limit]
+- term: timeoutDuration
+  type: product-setting
+  definition: >-
+    resilience4j: time limit of a call (TimeLimiter) or of the wait for a permit (RateLimiter).
+  see: [call.timeout, call.rate_limit]
+- term: execution.isolation.thread.timeoutInMilliseconds
+  type: product-setting
+  definition: >-
+    Hystrix: time limit of a call.
+  see: [call.timeout]
+- term: execution.isolation.semaphore.maxConcurrentRequests
+  type: product-setting
+  definition: >-
+    Hystrix: limit on concurrent calls.
+  see: [call.bulkhead.max_concurrent]
+- term: autoscaling
+  type: not-modelled
+  definition: >-
+    Adding and removing instances in response to load. Orrery's services have a fixed number of instances and workers.
+  synonyms: [auto scaling, elasticity]
+  see: [service.workers]
+- term: adaptive concurrency limit
+  type: not-modelled
+  definition: >-
+    A concurrency limit adjusted from observed latency. Orrery's bulkhead limit is fixed, and its adaptive throttle
+    reacts to accepted requests.
+  synonyms: [adaptive concurrency, AIMD]
+  see: [call.bulkhead, call.adaptive_throttle]
+- term: request coalescing
+  type: not-modelled
+  definition: >-
+    Merging concurrent requests for the same key into one call. In Orrery every cache miss makes its own call.
+  synonyms: [request collapsing, singleflight]
+  see: [call.cache]
+- term: cache invalidation
+  type: not-modelled
+  definition: >-
+    Removing cached entries when another client changes the source. Orrery's caches are local to each caller and rely on
+    expiry.
+  synonyms: [distributed cache, Memcached]
+  see: [call.cache.ttl]
+- term: priority queue
+  type: not-modelled
+  definition: >-
+    A queue that serves important requests first. Orrery's services order requests by arrival time only.
+  synonyms: [request priority, fair queueing]
+  see: [service.queue.discipline]
+- term: global rate limiting
+  type: not-modelled
+  definition: >-
+    A rate limit shared by many processes. Orrery's rate limiters are local to each caller.
+  synonyms: [distributed rate limiting]
+  see: [call.rate_limit]
