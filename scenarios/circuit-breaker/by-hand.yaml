@@ -1,15 +1,17 @@
 orrery: 1
-title: A breaker that an operator sets by hand
+title: "Manual override: forcing a circuit breaker open for maintenance"
 patterns: [circuit-breaker, operation]
+terms: [manual override, circuit breaker, metrics-only]
 story: >
-  A migration makes the database five times as slow for ten seconds, and it should be left in peace meanwhile. Left to itself the breaker
-  must see ten slow calls before it opens, and then sends probes into the middle of the migration every two seconds. The operator, who
-  knows what is coming, forces it open beforehand and closes it afterwards: not one call meets the migration, and nobody waits. The
-  third variant is a dry run of the breaker: it counts and never opens, every shopper waits for the slow database, and nobody is refused.
+  A manual override sets a circuit breaker's state by admin command, as resilience4j allows. Clients (shopper) call
+  the payments service, whose breaker protects a database. A migration makes the database five times slower for ten
+  seconds. Left alone, the breaker opens after ten slow calls and then probes the database every two seconds. Forced
+  open in advance, it sends no calls and payments uses a fallback. In metrics-only mode it records outcomes but never
+  opens, so every request waits for the slow database.
 result: >
-  During the migration, {by-itself: requests of database during migration} calls reached the database where the breaker decided
-  alone, {by-hand: requests of database during migration} where the operator had forced it open, and {dry-run: requests of
-  database during migration} where it only counted.
+  During the migration the database received {by-itself: requests of database during migration} requests with the
+  automatic breaker, {by-hand: requests of database during migration} with the breaker forced open, and
+  {dry-run: requests of database during migration} in metrics-only mode.
 run_for: 30s
 network: { preset: lan }
 
@@ -40,13 +42,13 @@ faults:
   - { id: afterwards, at: 20500ms, set-breaker: payments, call: database, state: closed }
 
 variants:
-  - { id: by-itself, title: The breaker decides alone, set: { faults.before.state: closed } }
-  - { id: by-hand, title: Forced open for the migration, set: {} }
-  - { id: dry-run, title: The breaker counts and never opens, set: { faults.before.state: metrics-only } }
+  - { id: by-itself, title: automatic, set: { faults.before.state: closed } }
+  - { id: by-hand, title: forced open, set: {} }
+  - { id: dry-run, title: metrics-only, set: { faults.before.state: metrics-only } }
 
 knobs:
-  - { path: faults.before.state, label: What the operator does, values: [closed, forced-open, metrics-only, disabled] }
-  - { path: system.payments.calls.database.breaker.wait_open, label: Breaker stays open for, range: 500ms..10s }
+  - { path: faults.before.state, label: State set by the operator, values: [closed, forced-open, metrics-only, disabled] }
+  - { path: system.payments.calls.database.breaker.wait_open, label: Open duration, range: 500ms..10s }
 
 expect:
   - { invariants: all }

@@ -1,13 +1,16 @@
 orrery: 1
-title: One of four replicas fails
+title: "Per-endpoint circuit breaker: isolating one failing replica"
 patterns: [circuit-breaker]
+terms: [per-endpoint circuit breaker, failure rate threshold, partial failure]
 story: >
-  One of four replicas answers every call with an error. A breaker for all four sees a quarter of failures, less than its half, and
-  stays closed: every fourth call fails, for as long as it lasts. A breaker for each replica opens on the bad one alone, and the
-  calls go to the other three.
+  A per-endpoint circuit breaker tracks each instance separately, much like Envoy's outlier detection, and so can
+  handle a partial failure. Clients (user) call the front service, which balances calls across four backend instances
+  (replica). For 20 s, replica-2 fails every call. One breaker for the whole group sees 25% failures, below its
+  failure rate threshold of 50%, and stays closed, so every fourth call fails. With a breaker per endpoint, only the
+  breaker for replica-2 opens and traffic moves to the other three.
 result: >
-  While one replica failed, {per-target: success_rate of user during bad-replica} of the requests succeeded with one breaker for
-  all replicas, {per-endpoint: success_rate of user during bad-replica} of them with a breaker for each.
+  During the replica's outage, {per-target: success_rate of user during bad-replica} of the requests succeeded with
+  one shared breaker and {per-endpoint: success_rate of user during bad-replica} with a breaker per endpoint.
 run_for: 40s
 network: { preset: lan }
 
@@ -37,12 +40,12 @@ faults:
   - { id: bad-replica, during: 10s..30s, outage: replica-2, rate: 100% }
 
 variants:
-  - { id: per-target, title: one breaker for all four, set: {} }
-  - { id: per-endpoint, title: a breaker for each, set: { system.front.calls.replica.breaker.per: endpoint } }
+  - { id: per-target, title: one shared breaker, set: {} }
+  - { id: per-endpoint, title: one breaker per endpoint, set: { system.front.calls.replica.breaker.per: endpoint } }
 
 knobs:
-  - { path: system.front.calls.replica.breaker.per, label: A breaker for each, values: [target, endpoint] }
-  - { path: system.front.calls.replica.breaker.failure_rate, label: Opens at, values: [10%, 20%, 50%] }
+  - { path: system.front.calls.replica.breaker.per, label: Breaker scope, values: [target, endpoint] }
+  - { path: system.front.calls.replica.breaker.failure_rate, label: Failure rate threshold, values: [10%, 20%, 50%] }
 
 expect:
   - { invariants: all }

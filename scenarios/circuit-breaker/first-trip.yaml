@@ -1,13 +1,16 @@
 orrery: 1
-title: A breaker trips for the first time
+title: "Circuit breaker: closed, open, half-open and closed again"
 patterns: [circuit-breaker]
+terms: [circuit breaker, closed, open, half-open, sliding window, probe call, failure rate threshold]
 story: >
-  One caller asks once in 100 ms, and its breaker looks at the last ten calls. At 2 s the database begins to fail. Four failures of
-  ten are not enough; at the fifth the breaker opens, and for two seconds nothing is sent. Then three probes go out. The first
-  time they fail, and it opens again; the second time the database is well, and it closes. Every number can be counted by hand.
+  A circuit breaker, modelled on resilience4j, stops calls to a failing dependency. The client (caller) calls the
+  database service every 100 ms. Its breaker has a sliding window of ten calls and a failure rate threshold of 50%.
+  The database fails from 2 s to 6 s. The fifth failure opens the breaker, which rejects calls for two seconds, then
+  becomes half-open and allows three probe calls. The first probes fail and the breaker reopens. The second set
+  succeeds and the breaker closes.
 result: >
-  The breaker opened {p50 time_to_trip of caller} after the database began to fail, and kept {shed_by_breaker of caller} calls
-  away from it.
+  The breaker opened {p50 time_to_trip of caller} after the outage began and rejected {shed_by_breaker of caller}
+  calls.
 run_for: 10s
 network: { preset: lan }
 
@@ -32,9 +35,9 @@ faults:
   - { id: outage, during: 2s..6s, outage: database }
 
 knobs:
-  - { path: system.caller.calls.database.breaker.window.calls, label: Calls in the window, range: 5..50 }
-  - { path: system.caller.calls.database.breaker.failure_rate, label: Failures that open it, range: 10%..100% }
-  - { path: system.caller.calls.database.breaker.wait_open, label: Breaker stays open for, range: 500ms..5s }
+  - { path: system.caller.calls.database.breaker.window.calls, label: Sliding window size, range: 5..50 }
+  - { path: system.caller.calls.database.breaker.failure_rate, label: Failure rate threshold, range: 10%..100% }
+  - { path: system.caller.calls.database.breaker.wait_open, label: Open duration, range: 500ms..5s }
 
 expect:
   - { invariants: all }

@@ -1,15 +1,17 @@
 orrery: 1
-title: A backend that comes and goes
+title: "Flapping backend: a circuit breaker reduces availability"
 patterns: [circuit-breaker]
+terms: [flapping, circuit breaker, open duration]
 story: >
-  For a minute the backend fails four seconds of every six, at once and with a clear error. A breaker saves nobody any waiting here,
-  and it is not free: when the backend is back it still waits in open and then for its probes, and those are good seconds. With a
-  wait of three seconds it looks whenever the backend is down and never sees it work. What a breaker protects is a backend that needs rest or a caller that would wait;
-  where neither is so, it only hides what works.
+  A flapping dependency alternates between failing and working, and a circuit breaker such as resilience4j's can make
+  this worse. Clients (user) call the front service, whose breaker protects a backend. The backend returns immediate
+  errors for four seconds in every six, so the breaker saves no waiting time. It does, however, stay open after each
+  recovery and reject calls that would succeed. An open duration of 500 ms loses few calls. With 3 s, the probes keep
+  coinciding with outages and almost no request succeeds.
 result: >
-  With a backend that comes and goes, {no-breaker: success_rate of user} of the requests succeeded without a breaker, {short-wait:
-  success_rate of user} of them with one that soon looks again, and {long-wait: success_rate of user} of them with one that waits
-  longer.
+  Over the whole run, {no-breaker: success_rate of user} of the requests succeeded without a breaker,
+  {short-wait: success_rate of user} with the short open duration, and {long-wait: success_rate of user} with the long
+  one.
 run_for: 66s
 network: { preset: lan }
 
@@ -39,12 +41,12 @@ faults:
 
 variants:
   - { id: no-breaker, set: { system.front.calls.backend.breaker: none } }
-  - { id: short-wait, title: waits for half a second, set: { system.front.calls.backend.breaker.wait_open: 500ms } }
-  - { id: long-wait, title: waits for three seconds, set: {} }
+  - { id: short-wait, title: short open duration, set: { system.front.calls.backend.breaker.wait_open: 500ms } }
+  - { id: long-wait, title: long open duration, set: {} }
 
 knobs:
-  - { path: system.front.calls.backend.breaker.wait_open, label: Breaker stays open for, range: 500ms..10s }
-  - { path: system.front.calls.backend.breaker.half_open_calls, label: Probes, values: [1, 5, 20] }
+  - { path: system.front.calls.backend.breaker.wait_open, label: Open duration, range: 500ms..10s }
+  - { path: system.front.calls.backend.breaker.half_open_calls, label: Half-open probe calls, values: [1, 5, 20] }
 
 expect:
   - { invariants: all }

@@ -1,16 +1,18 @@
 orrery: 1
-title: Probes that never come back
+title: "Half-open timeout: lost probes leave a circuit breaker stuck"
 patterns: [circuit-breaker]
+terms: [half-open timeout, half-open, probe call, circuit breaker]
 story: >
-  The breaker is open, its wait is over, and ten probes go out. The backend crashes with all ten in its hands and comes back at
-  once: nobody will ever answer them, and nobody here has a timeout worth the name. A half-open breaker lets no eleventh call
-  through before it has its ten verdicts. With no limit on its wait (resilience4j's default) it stays half-open for ever in front
-  of a backend in perfect health; with one of five seconds it opens again and asks anew.
+  A half-open circuit breaker rejects other calls until its probe calls complete, and by default resilience4j waits
+  for them indefinitely. Clients (user) call the front service, whose breaker protects a backend. After an outage the
+  breaker sends ten probes. The backend crashes while processing them and restarts immediately. The request timeout is
+  an hour, so the probes do not complete and the breaker keeps blocking a healthy backend. With a half-open timeout of
+  five seconds, the breaker reopens, sends new probes and closes.
 result: >
-  After the crash, {waits-for-ever: success_rate of user during crash.end..60s} of the requests were answered where the breaker
-  waited for its lost probes for ever, {gives-up: success_rate of user during crash.end..60s} of them where it gave up on them.
+  After the crash, {waits-for-ever: success_rate of user during crash.end..60s} of the requests succeeded with the
+  breaker stuck half-open and {gives-up: success_rate of user during crash.end..60s} with a half-open timeout.
 run_for: 60s
-network: { preset: lan, stream: { reset_after: 1h } }     # nobody tells the caller that the process is gone
+network: { preset: lan, stream: { reset_after: 1h } }     # no connection reset reveals the crash
 
 system:
   user:
@@ -34,16 +36,16 @@ system:
 
 faults:
   - { id: errors, during: 5s..7s, outage: backend, rate: 100% }
-  # The breaker opened at about 5.1 s; three seconds later its probes go out, and each takes half a second.
+  # The breaker opens at about 5.1 s and sends its probes 3 s later. Each probe takes 500 ms.
   - { id: crash, at: 8.4s, crash: backend, for: 50ms }
 
 variants:
-  - { id: waits-for-ever, title: no limit on the wait in half-open, set: {} }
-  - { id: gives-up, title: opens again after five seconds, set: { system.front.calls.backend.breaker.half_open_wait: 5s } }
+  - { id: waits-for-ever, title: no half-open timeout, set: {} }
+  - { id: gives-up, title: half-open timeout of 5 s, set: { system.front.calls.backend.breaker.half_open_wait: 5s } }
 
 knobs:
-  - { path: system.front.calls.backend.breaker.half_open_wait, label: Wait in half-open, range: 1s..30s }
-  - { path: system.front.calls.backend.breaker.half_open_calls, label: Probes, values: [1, 3, 10] }
+  - { path: system.front.calls.backend.breaker.half_open_wait, label: Half-open timeout, range: 1s..30s }
+  - { path: system.front.calls.backend.breaker.half_open_calls, label: Half-open probe calls, values: [1, 3, 10] }
 
 expect:
   - { invariants: all }

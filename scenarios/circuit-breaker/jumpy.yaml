@@ -1,13 +1,16 @@
 orrery: 1
-title: A breaker that jumps at shadows
+title: "False trips: a small sliding window opens the breaker by chance"
 patterns: [circuit-breaker]
+terms: [false trip, sliding window, error rate]
 story: >
-  One call in five fails, as always: nothing is broken, and the breaker is to open at a half. A window of ten calls finds five
-  failures by chance again and again, and each time the shop is without recommendations for five seconds. A window of a hundred
-  knows better: half of it never fails by chance.
+  A false trip occurs when a circuit breaker opens although its dependency is behaving normally. Clients (user) call
+  the shop service, whose resilience4j-style breaker protects the recommendations service. That service has a steady
+  error rate of 20%, well below the breaker's threshold of 50%. A sliding window of ten calls still often contains
+  five failures by chance, and each trip blocks all calls for five seconds. A window of 100 calls estimates the rate
+  more accurately, and the breaker stays closed.
 result: >
-  With a backend no worse than always, {window-of-ten: success_rate of user} of the requests succeeded behind the breaker with the
-  small window, {window-of-hundred: success_rate of user} of them behind the one with the large window.
+  With a steady error rate, {window-of-ten: success_rate of user} of the requests succeeded with the small window and
+  {window-of-hundred: success_rate of user} with the large window.
 run_for: 120s
 network: { preset: lan }
 
@@ -37,8 +40,8 @@ variants:
   - { id: window-of-hundred, set: { system.shop.calls.recommendations.breaker.window.calls: 100, system.shop.calls.recommendations.breaker.min_calls: 100 } }
 
 knobs:
-  - { path: system.shop.calls.recommendations.breaker.failure_rate, label: Failures that open it, range: 30%..80% }
-  - { path: system.recommendations.error_rate, label: Calls that always fail, values: [5%, 20%, 40%] }
+  - { path: system.shop.calls.recommendations.breaker.failure_rate, label: Failure rate threshold, range: 30%..80% }
+  - { path: system.recommendations.error_rate, label: Backend error rate, values: [5%, 20%, 40%] }
 
 expect:
   - { invariants: all }

@@ -1,14 +1,16 @@
 orrery: 1
-title: Yesterday's answers decide today
+title: "Late responses: old calls reopen a half-open circuit breaker"
 patterns: [circuit-breaker]
+terms: [late response, half-open, timeout, circuit breaker]
 story: >
-  For a second the backend takes three seconds a call; then it fails for half a second, and the breaker opens. Two seconds later it
-  looks again, and the backend is well. But with it come the slow answers to what was asked before: resilience4j counts what
-  arrives in half-open, though it took no permit, and one slow answer in ten is enough to open the breaker once more. With a timeout shorter than the
-  wait, nobody listens to them any longer.
+  A half-open resilience4j circuit breaker counts every call that completes, including late responses to calls sent
+  before it opened. Clients (user) call the front service, whose breaker protects a backend. For one second, new calls
+  take three seconds each; then a short outage opens the breaker. When the breaker becomes half-open two seconds
+  later, the backend is healthy, but the old slow calls complete and reopen the breaker. With a timeout shorter than
+  the open duration, those calls end before probing starts and the breaker closes.
 result: >
-  The breaker refused all calls for {listens-on: breaker_open_time of front} where late answers still counted, and for {hangs-up:
-  breaker_open_time of front} where the caller had hung up on them.
+  The breaker was open for {listens-on: breaker_open_time of front} with the long timeout and for
+  {hangs-up: breaker_open_time of front} with the short timeout.
 run_for: 30s
 network: { preset: lan }
 
@@ -37,12 +39,12 @@ faults:
   - { id: errors, during: 11s..11600ms, outage: backend, rate: 100% }
 
 variants:
-  - { id: listens-on, title: a timeout of five seconds, set: {} }
-  - { id: hangs-up, title: a timeout of one second, set: { system.front.calls.backend.timeout: 1s } }
+  - { id: listens-on, title: long timeout, set: {} }
+  - { id: hangs-up, title: short timeout, set: { system.front.calls.backend.timeout: 1s } }
 
 knobs:
   - { path: system.front.calls.backend.timeout, label: Timeout, values: [1s, 2s, 5s] }
-  - { path: system.front.calls.backend.breaker.wait_open, label: Breaker stays open for, range: 500ms..10s }
+  - { path: system.front.calls.backend.breaker.wait_open, label: Open duration, range: 500ms..10s }
 
 expect:
   - { invariants: all }

@@ -1,14 +1,17 @@
 orrery: 1
-title: Nothing fails, everything is slow
+title: "Slow-call rate: a circuit breaker opens on latency, without errors"
 patterns: [circuit-breaker]
+terms: [slow-call rate, fallback, graceful degradation, circuit breaker]
 story: >
-  The search index answers every call, and for twenty seconds it takes thirty times as long. No call fails, so that a breaker that
-  counts failures alone sees nothing, while every worker of the shop waits and its queue turns most people away. A breaker that also counts slow calls opens after its
-  window has filled with them, answers from the fallback, and looks again every two seconds.
+  A resilience4j circuit breaker can open on its slow-call rate as well as its failure rate. Clients (browser) call
+  the shop service, whose breaker protects the search service. For 20 s, search is thirty times slower but returns no
+  errors. A breaker that counts only failures stays closed, so all shop workers block and the full queue rejects most
+  requests. A breaker that also counts slow calls opens when half its window is slow. The shop then responds quickly
+  with a fallback, an example of graceful degradation.
 result: >
-  While the index was slow, {failures-only: success_rate of browser during slow-index} of the requests were served where the
-  breaker counted failures alone, {slow-calls-too: success_rate of browser during slow-index} of them where it counted slow calls
-  too.
+  While search was slow, {failures-only: success_rate of browser during slow-index} of the requests succeeded when the
+  breaker counted only failures, and {slow-calls-too: success_rate of browser during slow-index} when it also counted
+  slow calls (fallbacks included).
 run_for: 50s
 network: { preset: lan }
 
@@ -31,19 +34,19 @@ system:
         fallback: { answer: static }
   search:
     kind: service
-    workers: 400                       # it could bear the load: it is only slow
+    workers: 400                       # ample capacity: the service is slow, not overloaded
     service_time: lognormal median=20ms sigma=0.3
 
 faults:
   - { id: slow-index, during: 10s..30s, slow: search, what: service, factor: 30 }
 
 variants:
-  - { id: failures-only, title: counts failures alone, set: { system.shop.calls.search.breaker.slow_rate: 100%, system.shop.calls.search.breaker.slow_call: 10s } }
-  - { id: slow-calls-too, title: counts slow calls too, set: {} }
+  - { id: failures-only, title: failure rate only, set: { system.shop.calls.search.breaker.slow_rate: 100%, system.shop.calls.search.breaker.slow_call: 10s } }
+  - { id: slow-calls-too, title: failure and slow-call rates, set: {} }
 
 knobs:
-  - { path: system.shop.calls.search.breaker.slow_call, label: A call is slow after, range: 50ms..2s }
-  - { path: system.shop.calls.search.breaker.wait_open, label: Breaker stays open for, range: 1s..10s }
+  - { path: system.shop.calls.search.breaker.slow_call, label: Slow-call threshold, range: 50ms..2s }
+  - { path: system.shop.calls.search.breaker.wait_open, label: Open duration, range: 1s..10s }
 
 expect:
   - { invariants: all }

@@ -1,13 +1,17 @@
 orrery: 1
-title: Probably up to date
+title: "Probabilistically bounded staleness: reads from a partial quorum"
 patterns: [cqrs, sharding]
+terms: [probabilistically bounded staleness, quorum]
 story: >
-  Three copies of each row, on disks as a study measured them. A write is done when one copy has it, and a reader asks at once: whoever
-  answers first may not have it yet. With two copies for each read and each write the reader always meets the write, and waits longer
-  (Bailis, Venkataraman, Franklin, Hellerstein and Stoica, Probabilistically Bounded Staleness, VLDB 2012).
+  In a Dynamo-style store such as Cassandra, a read can miss a recent write unless the read quorum R and write quorum
+  W overlap. Clients (user) read keys immediately after writing them to three replicas (store). With R = W = 1, the
+  first replica to respond may not have the write yet; fast SSD writes make this much rarer. With R = W = 2, every
+  read sees the write, at higher latency. The delays come from Bailis et al., Probabilistically Bounded Staleness
+  (VLDB 2012).
 result: >
-  Of those who read what they had just written {one: own_writes_missed of user} missed it where one copy was enough, and {two:
-  own_writes_missed of user} where two were; half of the answers took {one: p50 latency of user} and {two: p50 latency of user}.
+  With R = W = 1, {one: own_writes_missed of user} of the reads after a client's own write were stale, against
+  {two: own_writes_missed of user} with R = W = 2. Median latency was {one: p50 latency of user} and
+  {two: p50 latency of user}.
 run_for: 10s
 network: { preset: lan, latency: 0ns }
 
@@ -31,17 +35,17 @@ system:
       row: { mixture: [ { weight: 91.22%, of: pareto scale=235us shape=10 }, { weight: 8.78%, of: exponential mean=602410ns } ] }
 
 variants:
-  - { id: one, title: one copy for a read and a write, set: { system.store.reads: 1, system.store.writes: 1 } }
+  - { id: one, title: "R = W = 1, hard disks", set: { system.store.reads: 1, system.store.writes: 1 } }
   - id: solid-state
-    title: one copy, and disks without moving parts
+    title: "R = W = 1, SSDs"
     set:
       system.store.reads: 1
       system.store.writes: 1
       system.store.time.write: { mixture: [ { weight: 91.22%, of: pareto scale=235us shape=10 }, { weight: 8.78%, of: exponential mean=602410ns } ] }
-  - { id: two, title: two copies for each, set: { system.store.reads: 2, system.store.writes: 2 } }
+  - { id: two, title: "R = W = 2, hard disks", set: { system.store.reads: 2, system.store.writes: 2 } }
 
 knobs:
-  - { path: system.user.arrivals, label: Pause before reading, values: [closed think=1ns, closed think=10ms, closed think=45ms] }
+  - { path: system.user.arrivals, label: Think time, values: [closed think=1ns, closed think=10ms, closed think=45ms] }
 
 expect:
   - { invariants: all }

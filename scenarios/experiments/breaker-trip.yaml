@@ -1,11 +1,14 @@
 orrery: 1
-title: The fiftieth failure
+title: "Failure rate threshold: the fiftieth failure opens the breaker"
 patterns: [circuit-breaker]
+terms: [failure rate threshold, sliding window, circuit breaker]
 story: >
-  A breaker at resilience4j's defaults looks at the last hundred calls and opens when half of them have failed. After a hundred
-  successes the backend fails every call: the first forty-nine change nothing, the fiftieth opens it.
+  With resilience4j's defaults, a circuit breaker has a sliding window of 100 calls and a failure rate threshold of
+  50%. A client (caller) sends ten calls per second to a service (backend). After 100 successes, the backend starts to
+  fail every call. The first 49 failures leave the breaker closed, and the fiftieth opens it. The default open
+  duration is 60 s, so the breaker rejects all calls for the rest of the run.
 result: >
-  The breaker let {errors of backend} failures through, and refused {shed_by_breaker of caller} calls.
+  The backend failed {errors of backend} calls, and the breaker rejected {shed_by_breaker of caller} calls.
 run_for: 60s
 network: { preset: lan }
 
@@ -23,7 +26,7 @@ faults:
   - { id: outage, during: 10050ms..60s, outage: backend }
 
 knobs:
-  - { path: system.caller.calls.backend.breaker.window.calls, label: Window, values: [10, 50, 100] }
+  - { path: system.caller.calls.backend.breaker.window.calls, label: Sliding window size, values: [10, 50, 100] }
 
 expect:
   - { invariants: all }

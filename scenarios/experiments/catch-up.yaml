@@ -1,11 +1,15 @@
 orrery: 1
-title: A view that was away has to catch up
+title: "Catch-up time: a read model drains its backlog after an outage"
 patterns: [cqrs, queueing]
+terms: [catch-up time, read model]
 story: >
-  A view takes 10 ms for a change on average, and 80 come each second. For ten seconds it is away. The 800 changes that wait for it then
-  are worked off only as fast as it is quicker than what comes: 20 a second, so that it takes 40 seconds.
+  The catch-up time of a CQRS read model, like that of a Kafka consumer, depends on its spare capacity. A client
+  (user) writes 80 changes per second to a database (store). The read model (page) can apply 100 per second on
+  average. It crashes for ten seconds, and a backlog of about 800 changes builds up. New changes keep arriving after
+  the restart, so the backlog shrinks by only 20 per second. Catching up takes about 40 s, with wide variation between
+  seeds.
 result: >
-  The view had caught up {mean catch_up_time of page} after it was back.
+  The read model caught up {mean catch_up_time of page} after its restart.
 run_for: 120s
 network: { preset: lan }
 
@@ -24,7 +28,7 @@ faults:
   - { id: away, at: 10s, crash: page-1, for: 10s }
 
 knobs:
-  - { path: system.user.arrivals, label: Changes, values: [poisson rate=50/s, poisson rate=80/s, poisson rate=90/s] }
+  - { path: system.user.arrivals, label: Write rate, values: [poisson rate=50/s, poisson rate=80/s, poisson rate=90/s] }
 
 expect:
   - { metric: catch_up_time, of: page, stat: mean, at_least: 15s, at_most: 95s }

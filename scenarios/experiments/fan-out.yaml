@@ -1,12 +1,14 @@
 orrery: 1
-title: One slow leaf in a hundred
+title: "Tail latency amplification: fan-out makes rare delays common"
 patterns: [tail-latency]
+terms: [tail latency amplification, tail latency]
 story: >
-  A request needs an answer from each of a hundred leaves, and each is slow once in a hundred times. That is rare for a leaf, and the
-  rule for the request: 63 in a hundred wait for a slow one (Dean and Barroso, The Tail at Scale, CACM 2013). A request that waits
-  for a slow leaf counts as failed here.
+  Tail latency amplification affects systems such as Google's web search, where a request waits for many parallel
+  calls. A client (user) calls the root service, which makes 100 parallel calls to the leaf service. Only 1% of leaf
+  calls are slow, but the probability that a request includes at least one is 1 - 0.99^100, or 63% (Dean and Barroso,
+  The Tail at Scale, CACM 2013). A slow call times out here, so the success rate shows how many requests avoided one.
 result: >
-  Of the requests, {success_rate of user} met no slow leaf.
+  In this run, {success_rate of user} of the requests completed without a slow leaf call.
 run_for: 300s
 network: { preset: lan }
 
@@ -29,7 +31,7 @@ system:
     service_time: { mixture: [ { weight: 99%, of: 1ms }, { weight: 1%, of: 600ms } ] }
 
 knobs:
-  - { path: system.root.calls.leaf.times, label: Leaves, values: [1, 10, 100] }
+  - { path: system.root.calls.leaf.times, label: Leaf calls per request, values: [1, 10, 100] }
 
 expect:
   - { metric: success_rate, of: user, at_least: 25%, at_most: 50% }

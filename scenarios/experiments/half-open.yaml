@@ -1,11 +1,14 @@
 orrery: 1
-title: Ten probes
+title: "Half-open state: how often ten probes reopen a breaker by chance"
 patterns: [circuit-breaker]
+terms: [half-open, probe call, circuit breaker]
 story: >
-  The outage is over, but three calls in ten still fail. A breaker in half-open lets ten probes through and opens again if five of them
-  fail: by the binomial formula that happens 15 times in a hundred, to breakers that should close.
+  A half-open resilience4j circuit breaker decides from a small sample: it allows ten probe calls and reopens if at
+  least five fail. Each of 200 clients (caller) has its own breaker on one service (backend). An initial outage opens
+  the breakers. Afterwards 30% of calls still fail, which is below the 50% threshold, so every breaker ought to close.
+  The binomial distribution predicts that 15% of the trials reopen the breaker anyway.
 result: >
-  Of the times that a breaker probed the backend, {reopening_rate of caller} ended with its opening again.
+  The breakers reopened after {reopening_rate of caller} of their half-open trials.
 run_for: 6s
 network: { preset: lan }
 
@@ -26,8 +29,8 @@ faults:
   - { id: outage, during: 0s..1500ms, outage: backend }
 
 knobs:
-  - { path: system.backend.error_rate, label: Probes that fail, values: [10%, 30%, 50%] }
-  - { path: system.caller.calls.backend.breaker.half_open_calls, label: Probes, values: [5, 10, 20] }
+  - { path: system.backend.error_rate, label: Backend error rate, values: [10%, 30%, 50%] }
+  - { path: system.caller.calls.backend.breaker.half_open_calls, label: Half-open probe calls, values: [5, 10, 20] }
 
 expect:
   - { invariants: all }

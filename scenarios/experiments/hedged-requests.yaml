@@ -1,13 +1,15 @@
 orrery: 1
-title: A second try after ten milliseconds
+title: "Hedged requests: a duplicate after 10 ms cuts tail latency"
 patterns: [hedging, tail-latency]
+terms: [hedged request, tail latency]
 story: >
-  A request fans out to a hundred servers and waits for the slowest. One answer in five hundred comes from a server that has something
-  else to do just then, and takes a second. A second try, for whatever has no answer after 10 ms, takes that tail away, and the
-  servers get a few requests in a hundred more (Dean and Barroso, The Tail at Scale, CACM 2013).
+  A hedged request, as in gRPC, duplicates a slow call and uses the first response. A client (user) calls the root
+  service, which calls 100 servers (leaf) in parallel and waits for all of them. One leaf call in 500 takes between
+  0.5 s and 2 s, and these calls dominate tail latency. Hedging each call that has no response after 10 ms removes
+  most of that tail for less than 5% extra load (Dean and Barroso, The Tail at Scale, CACM 2013).
 result: >
-  One request in a hundred took {patient: p99 latency of user} or longer without second tries, {hedged: p99 latency of user} or
-  longer with them, at {hedged: attempts_per_call of root} tries a call.
+  The p99 latency was {patient: p99 latency of user} without hedging and {hedged: p99 latency of user} with hedging,
+  at {hedged: attempts_per_call of root} requests per call.
 run_for: 200s
 network: { preset: lan }
 
@@ -36,10 +38,10 @@ variants:
   - { id: hedged, set: {} }
 
 knobs:
-  - { path: system.root.calls.leaf.hedge.delay, label: Hedge after, range: 5ms..100ms }
+  - { path: system.root.calls.leaf.hedge.delay, label: Hedging delay, range: 5ms..100ms }
 
 expect:
   - { metric: attempts_per_call, of: root, at_most: 1.05, variant: hedged }
-  # Of so few requests p99 is told better than p99.9, which two slow answers in a row can make: ./orrery published has more.
+  # This run has too few requests to estimate p99.9; `orrery published` uses a larger sample.
   - { metric: latency, of: user, stat: p99, variant: hedged, at_most: 0.1 times patient }
   - { metric: requests, of: leaf, variant: hedged, at_most: 1.05 times patient }

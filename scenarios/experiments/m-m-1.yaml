@@ -1,12 +1,14 @@
 orrery: 1
-title: One server and a queue
+title: "M/M/1 queue: latency rises sharply with utilisation"
 patterns: [queueing]
+terms: [M/M/1 queue, utilisation, Poisson arrivals, service time, queueing theory]
 story: >
-  Requests come at random, nine for every ten that the server can do, and each takes a second on average, at random too. Theory says
-  how long one spends in the system: 1 / (mu - lambda), ten seconds at a load of 0.9, five at 0.8, two at a half. The last tenth of
-  load costs as much time as all before it.
+  The M/M/1 queue is the basic model of a single-threaded server: Poisson arrivals, exponential service times and one
+  worker. A client (user) sends 0.9 requests per second to a service (server) that can process one per second, a
+  utilisation of 90%. Queueing theory gives a mean latency of 1 / (service rate - arrival rate): 2 s at 50%
+  utilisation, 5 s at 80% and 10 s at 90%. Watch long queues form although the server is not overloaded.
 result: >
-  A request spent {mean latency of user} at the server on average, its wait included.
+  Mean latency, including queueing delay, was {mean latency of user}.
 run_for: 20000s
 network: { preset: lan }
 
@@ -21,8 +23,8 @@ system:
     service_time: exponential mean=1s
 
 knobs:
-  - { path: system.user.arrivals, label: Load, values: [poisson rate=0.5/s, poisson rate=0.8/s, poisson rate=0.9/s] }
+  - { path: system.user.arrivals, label: Arrival rate, values: [poisson rate=0.5/s, poisson rate=0.8/s, poisson rate=0.9/s] }
 
-# A mean over so few requests is no precise one: ./orrery published has millions.
+# The bounds are wide because the sample is small; `orrery published` uses a larger one.
 expect:
   - { metric: latency, of: user, stat: mean, at_least: 5s, at_most: 30s }

@@ -1,11 +1,14 @@
 orrery: 1
-title: Four servers and one queue
+title: "M/M/c queue: four workers share one queue"
 patterns: [queueing]
+terms: [M/M/c queue, Erlang C, thread pool, queueing delay]
 story: >
-  Four workers share a queue, and are busy nine tenths of the time. By Erlang's formula 78.8% of the requests have to wait, and on
-  average over all it is 1.97 service times: a fifth of what one worker of the same load makes them wait.
+  The M/M/c queue models a thread pool, such as a web server's, in which several workers share one queue. A client
+  (user) sends 3.6 requests per second to a service (server) with four workers and a mean service time of 1 s, a
+  utilisation of 90%. The Erlang C formula predicts that 78.8% of requests wait, and that the mean queueing delay over
+  all requests is 1.97 s. A single worker at the same utilisation has a mean queueing delay of 9 s.
 result: >
-  A request spent {mean latency of user} at the servers on average, its wait included.
+  Mean latency, including queueing delay, was {mean latency of user}.
 run_for: 10000s
 network: { preset: lan }
 
@@ -22,8 +25,8 @@ system:
 
 knobs:
   - { path: system.server.workers, label: Workers, values: [4, 5, 8] }
-  - { path: system.user.arrivals, label: Load, values: [poisson rate=2/s, poisson rate=3.6/s, poisson rate=3.8/s] }
+  - { path: system.user.arrivals, label: Arrival rate, values: [poisson rate=2/s, poisson rate=3.6/s, poisson rate=3.8/s] }
 
-# A mean over so few requests is no precise one: ./orrery published has millions.
+# The bounds are wide because the sample is small; `orrery published` uses a larger one.
 expect:
   - { metric: latency, of: user, stat: mean, at_least: 2s, at_most: 5s }

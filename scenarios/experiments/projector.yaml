@@ -1,11 +1,14 @@
 orrery: 1
-title: A projector is a queue
+title: "Projection lag: a read model behaves as an M/M/1 queue"
 patterns: [cqrs, queueing]
+terms: [projection lag, M/M/1 queue, read model]
 story: >
-  Changes come at random, 80 a second, and a view takes 10 ms for each on average, at random too. So it is a queue with one server, and
-  a change is on the page after 1 / (mu - lambda): 50 ms. At 95 a second it is four times as much.
+  Projection lag is the time until a write appears in a CQRS read model, such as a search index fed from a database. A
+  client (user) writes to the database (store) at random times, 80 per second on average. The read model (page)
+  applies one change at a time, at 100 per second on average, so it forms an M/M/1 queue. The predicted mean lag is 1
+  / (100 - 80) seconds, or 50 ms. At 95 writes per second it is 200 ms.
 result: >
-  A change was on the page after {mean projection_lag of page} on average.
+  Mean projection lag was {mean projection_lag of page}.
 run_for: 200s
 network: { preset: lan }
 
@@ -21,8 +24,8 @@ system:
   page: { kind: read-model, follows: store, projection: { time: exponential mean=10ms, batch: 1 }, disk: { sync: 0ms } }
 
 knobs:
-  - { path: system.user.arrivals, label: Changes, values: [poisson rate=50/s, poisson rate=80/s, poisson rate=95/s] }
+  - { path: system.user.arrivals, label: Write rate, values: [poisson rate=50/s, poisson rate=80/s, poisson rate=95/s] }
 
-# A mean over so few changes is no precise one: ./orrery published has millions.
+# The bounds are wide because the sample is small; `orrery published` uses a larger one.
 expect:
   - { metric: projection_lag, of: page, stat: mean, at_least: 25ms, at_most: 120ms }

@@ -1,12 +1,15 @@
 orrery: 1
-title: Five servers elect anew, as in the Raft paper
+title: "Election timeout: the Raft paper's leader crash experiment"
 patterns: [leader-election]
+terms: [election timeout, split vote]
 story: >
-  The measurement of the Raft paper's section 9.3. A leader sends its heartbeats to all others at once, and is crashed at a moment
-  drawn from the interval until the next. Two of the four that are left have logs too short to be elected, so that votes split more
-  often than they would otherwise. Votes take about 15 ms, most of which the disks need.
+  Raft randomises its election timeout to avoid split votes. This scenario follows the measurement in section 9.3 of
+  the Raft paper, with five Raft nodes (server). The leader sends heartbeats to all followers together and crashes at
+  a random point in the heartbeat interval. Two of the four survivors have logs too short to win, which makes split
+  votes more likely. Disk writes dominate the time for a round of voting. Narrow the timeout range and watch how long
+  the cluster has no leader.
 result: >
-  There was no leader for {leaderless_time of server during leader-dies..12s} after the crash.
+  The cluster had no leader for {leaderless_time of server during leader-dies..12s} after the crash.
 run_for: 12s
 network:
   preset: lan
@@ -19,11 +22,11 @@ system:
     kind: measured-raft
     count: 5
     election_timeout: 150ms..300ms
-    heartbeat: 75ms                    # half the least timeout
+    heartbeat: 75ms                    # half the minimum election timeout
     disk: { sync: uniform 7ms..13ms }
 
 faults:
-  # Also timeouts without a spread give a first leader: one server campaigns until the others are there.
+  # Four servers start late, so that a first leader is elected even without randomised timeouts.
   - { id: four-are-late, at: 0s, crash: [server-1, server-2, server-3, server-4], for: 300ms }
   - { id: leader-dies, at: 2s..2.075s, crash: leader of server }
 

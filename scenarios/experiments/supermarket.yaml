@@ -1,13 +1,16 @@
 orrery: 1
-title: The shorter of two queues
+title: "Power of two choices: picking the shorter of two queues"
 patterns: [load-balancing, queueing]
+terms: [power of two choices, supermarket model]
 story: >
-  Five hundred servers, each with a queue of its own, are nine tenths busy. Sent to any of them at random, a request takes ten
-  service times; sent to the shorter of two that are drawn at random it takes 2.6 (Mitzenmacher, The Power of Two Choices in
-  Randomized Load Balancing, 2001).
+  With the power of two choices, a load balancer such as Envoy samples two servers and picks the less loaded one. In
+  this supermarket model, a client (user) keeps 500 servers (server), each with its own queue, 90% busy. The mean
+  service time is 1 s. Theory predicts a steady-state mean latency of 10 s with random selection and 2.6 s with two
+  choices (Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, 2001). This short run ends before the
+  queues under random selection reach their steady state.
 result: >
-  Once the queues had grown, a request took {random: mean latency of user during 60s..100s} on average at a random server,
-  {two-choices: mean latency of user during 60s..100s} at the server with the shorter of two queues.
+  From 60 s to 100 s, mean latency was {random: mean latency of user during 60s..100s} with random selection and
+  {two-choices: mean latency of user during 60s..100s} with least-request balancing.
 run_for: 100s
 network: { preset: lan }
 
@@ -23,13 +26,13 @@ system:
     service_time: exponential mean=1s
 
 variants:
-  - { id: random, title: any server, set: { system.user.calls.server.balance: random } }
-  - { id: two-choices, title: the shorter of two, set: {} }
+  - { id: random, title: random, set: { system.user.calls.server.balance: random } }
+  - { id: two-choices, title: least request, set: {} }
 
 knobs:
-  - { path: system.user.calls.server.balance, label: Choices, values: [random, least-request choices=2, least-request choices=5] }
+  - { path: system.user.calls.server.balance, label: Load-balancing algorithm, values: [random, least-request choices=2, least-request choices=5] }
 
-# It takes hundreds of seconds until the queues are as long as they will be: ./orrery published waits for it.
+# The queues need hundreds of seconds to reach steady state; `orrery published` runs that long.
 expect:
   - { metric: latency, of: user, stat: mean, during: 60s..100s, at_least: 4s, at_most: 12s, variant: random }
   - { metric: latency, of: user, stat: mean, during: 60s..100s, at_least: 2.3s, at_most: 2.9s, variant: two-choices }

@@ -1,13 +1,16 @@
 orrery: 1
-title: A client that throttles itself
+title: "Adaptive throttling: a client sheds load before sending it"
 patterns: [overload]
+terms: [adaptive throttling, overload, goodput]
 story: >
-  Clients want a thousand answers a second of a backend that can give a hundred. The client knows how many of its requests of the last
-  two minutes were accepted, and sends just twice as many as that: 200 a second reach the backend, and it has to turn away one
-  request for every one that it serves, not nine (Google, Site Reliability Engineering, 2016, chapter 21).
+  With adaptive throttling, a client protects a server from overload by rejecting requests locally (Google, Site
+  Reliability Engineering, 2016, chapter 21). The client (user) generates 1000 requests per second for a service
+  (backend) that can process 100. The client counts how many requests were accepted in the last two minutes and sends
+  about twice that number. About 200 requests per second reach the backend, which rejects one request for each it
+  serves instead of nine. Goodput stays at the backend's capacity.
 result: >
-  In the end requests came at {offered_load of user during 150s..240s}, reached the backend at {arrival_rate of backend during
-  150s..240s}, and were answered at {goodput of user during 150s..240s}.
+  From 150 s to 240 s, the offered load was {offered_load of user during 150s..240s}, the backend received
+  {arrival_rate of backend during 150s..240s}, and goodput was {goodput of user during 150s..240s}.
 run_for: 240s
 network: { preset: lan }
 
@@ -23,7 +26,7 @@ system:
     queue: { limit: 20 }
 
 knobs:
-  - { path: system.user.calls.backend.adaptive_throttle.k, label: Sent for each accepted, values: [1.1, 1.5, 2, 4] }
+  - { path: system.user.calls.backend.adaptive_throttle.k, label: Throttle multiplier (k), values: [1.1, 1.5, 2, 4] }
 
 expect:
   - { metric: goodput, of: user, during: 150s..240s, at_least: 98/s, at_most: 101/s }
