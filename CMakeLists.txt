@@ -68,8 +68,15 @@ function(orrery_library name)
   orrery_unite_folders(orrery_${name})
 endfunction()
 
-foreach(folder core engine faults kit services patterns scenario run run_file experiment export cli)
+foreach(folder core engine faults kit services patterns scenario run reference run_file experiment export cli)
   add_subdirectory(sim/${folder})
+endforeach()
+
+# These run before or after a simulation, never in its loop. Less optimisation shortens a user's first build.
+foreach(target orrery_scenario orrery_reference orrery_experiment orrery_export orrery_cli)
+  if(TARGET ${target})
+    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
+  endif()
 endforeach()
 
 if(ORRERY_GUI)
@@ -82,3 +89,5 @@ endif()
 if(ORRERY_BENCH)
   add_subdirectory(tests/bench)
 endif()
+
+include(install.cmake)
