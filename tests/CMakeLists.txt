@@ -27,7 +27,7 @@ function(orrery_tests name)
   target_link_libraries(${name}_tests PRIVATE orrery_test_main ${arg_LINKS})
   orrery_unite_folders(${name}_tests)
   catch_discover_tests(${name}_tests TEST_PREFIX "${name}: " DISCOVERY_MODE PRE_TEST
-    EXTRA_ARGS ${ORRERY_CATCH_ARGUMENTS})
+    EXTRA_ARGS ${ORRERY_CATCH_ARGUMENTS} PROPERTIES SKIP_REGULAR_EXPRESSION "SKIPPED:")
 endfunction()
 
 foreach(folder core engine faults kit services patterns scenario run run_file experiment export cli published hostile

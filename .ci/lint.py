@@ -1,0 +1,115 @@
+"""Lints the files added after the release BASELINE, and type-checks those that are not tests.
+
+Usage: lint.py BUILD_DIRECTORY [FILE...], in the repository's root. `./orrery lint` installs the tools and calls it.
+"""
+import json
+import os
+import re
+import shlex
+import subprocess
+import sys
+import tempfile
+from collections import defaultdict
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+BASELINE = "f0f4e28"
+ROOT = Path(__file__).resolve().parents[1]
+LANGUAGES = {".cpp": "c++", ".h": "c++", ".py": "python", ".js": "node", ".mjs": "node", ".sh": "sh", ".bash": "sh"}
+# Only Debian's own Node.js looks in NODE_PATH by default.
+ESLINT = ["env", "NODE_PATH=/usr/share/nodejs", "eslint", "--no-eslintrc", "--no-ignore", "--format=unix", "--config",
+          str(ROOT / ".ci/eslint.json")]
+TSC = ["tsc", "--allowJs", "--checkJs", "--noEmit", "--strict", "--target", "es2020"]
+
+Command = list[str]
+
+
+def git(*arguments: str) -> list[str]:
+    done = subprocess.run(["git", "-c", "core.quotePath=false", *arguments], capture_output=True, text=True)
+    if done.returncode != 0:
+        sys.exit(f"lint: needs a git clone with the history since {BASELINE}\n{done.stderr}")
+    return done.stdout.splitlines()
+
+
+def new_files(baseline: str) -> list[Path]:
+    """Follows renames commit by commit, so a moved file stays exempt however much it is edited later."""
+    exempt = set(git("ls-tree", "-r", "--name-only", baseline))
+    renames = ["--find-renames", "-l0", "--diff-filter=R", "--name-status"]
+    for line in git("log", "--reverse", "--format=", *renames, f"{baseline}..HEAD") + git("diff", *renames, "HEAD"):
+        _, old, new = line.split("\t")
+        if old in exempt:
+            exempt.remove(old)
+            exempt.add(new)
+    present = git("ls-files", "--cached", "--others", "--exclude-standard")
+    return [Path(name) for name in sorted(set(present) - exempt) if Path(name).is_file()]
+
+
+def language_of(path: Path) -> str:
+    if path.suffix in LANGUAGES:
+        return LANGUAGES[path.suffix]
+    shebang = re.match(rb"#!.*(python|node|sh\b)", path.read_bytes())
+    return shebang[1].decode() if shebang else ""
+
+
+def compiler_flags(build: Path) -> list[str]:
+    """The include paths and definitions of all targets: a unity build has no command for a single file."""
+    flags: dict[str, str] = {}
+    for entry in json.loads((build / "compile_commands.json").read_text()):
+        for word in shlex.split(entry["command"].replace("-isystem ", "-isystem")):
+            if word.startswith(("-I", "-isystem", "-D", "-std=")):
+                flags[word.partition("=")[0]] = word
+    return ["-fPIC", *flags.values()]
+
+
+def tidy_commands(files: list[Path], build: Path, scratch: Path) -> list[Command]:
+    """One translation unit per folder, because parsing the headers takes most of the time."""
+    batches: dict[Path, list[Path]] = defaultdict(list)
+    for path in files:
+        batches[path if "int main(" in path.read_text() else path.parent].append(path.resolve())
+    commands = []
+    for number, batch in enumerate(batches.values()):
+        unit = scratch / f"{number}.cpp"
+        unit.write_text("".join(f'#include "{path}"\n' for path in batch))
+        commands.append(["clang-tidy-19", "--quiet", f"--config-file={ROOT}/.clang-tidy", "--warnings-as-errors=*",
+                         "--header-filter=.*", "--line-filter=" + json.dumps([{"name": str(path)} for path in batch]),
+                         str(unit), "--", *compiler_flags(build)])
+    return commands
+
+
+def commands_for(files: list[Path], build: Path, scratch: Path) -> list[Command]:
+    sources = [path for path in files if not path.resolve().is_relative_to(Path.cwd() / "tests")]
+    commands = tidy_commands([path for path in files if language_of(path) == "c++"], build, scratch)
+    for language, candidates, tool in [
+        ("c++", files, ["clang-format-19", f"--style=file:{ROOT}/.clang-format", "--dry-run", "--Werror"]),
+        ("sh", files, ["shellcheck"]),
+        ("python", files, ["flake8", "--max-line-length=120"]),
+        ("python", sources, ["mypy", "--strict", "--scripts-are-modules", f"--cache-dir={build}/mypy"]),
+        ("node", files, ESLINT),
+        ("node", sources, TSC),
+    ]:
+        if chosen := [str(path) for path in candidates if language_of(path) == language]:
+            commands.append(tool + chosen)
+    return commands
+
+
+def passes(command: Command) -> bool:
+    done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+    if done.returncode != 0:
+        print(done.stdout, flush=True)
+    return done.returncode == 0
+
+
+def main(build: str, *names: str) -> int:
+    for name in names:
+        if not Path(name).is_file() or not language_of(Path(name)):
+            print(f"lint: {name} is not a C++, Python, JavaScript or shell file", file=sys.stderr)
+            return 2
+    files = [Path(name) for name in names] or [path for path in new_files(BASELINE) if language_of(path)]
+    with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(os.cpu_count()) as pool:
+        results = list(pool.map(passes, commands_for(files, Path(build), Path(scratch))))
+    print(f"lint: {len(files)} files, {results.count(False)} of {len(results)} checks failed")
+    return 0 if all(results) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main(*sys.argv[1:]))

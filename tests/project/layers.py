@@ -1,0 +1,100 @@
+"""Checks the rules of docs/architecture.md on the source text. Each rule is also shown to catch a planted violation."""
+import re
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+
+# A layer may include itself and the layers before it.
+LAYERS = """core faults kit services/protocol services/data services/calls services/clients services/server
+    services/metrics patterns scenario engine run reference run_file experiment export cli""".split()
+# What generic code may include of the patterns.
+PATTERN_INTERFACE = {"patterns/registry.h", "patterns/aliases.h"}
+# The patterns themselves, their tables, and the exporters and commands that exist for one pattern.
+MAY_KNOW_PATTERNS = ("sim/patterns/", "sim/export/", "sim/cli/command_replay.cpp", "gui/patterns/",
+                     "gui/views/panels/panels.cpp")
+LIBRARY_HOMES = {r"(simgrid|xbt)/": "sim/engine/", r"Q[A-Zt]": "gui/"}
+
+
+def read_sources():
+    return {str(path.relative_to(ROOT)): path.read_text() for top in ("sim", "gui")
+            for path in sorted((ROOT / top).rglob("*")) if path.suffix in (".h", ".cpp")}
+
+
+def layer_of(path):
+    return next((i for i, layer in enumerate(LAYERS) if path.startswith(layer + "/")), len(LAYERS))
+
+
+def wrong_includes(sources):
+    for path, text in sources.items():
+        layer = layer_of(path.removeprefix("sim/"))
+        if path.startswith("sim/") and layer == len(LAYERS):
+            yield f"{path} is in no layer"
+        for header in re.findall(r'^#include "(.*)"', text, re.M):
+            if (layer_of(header) > layer
+                    or path.startswith("sim/engine/") and not header.startswith(("core/", "engine/"))
+                    or path.startswith(("gui/models/", "gui/presenters/")) and header.startswith("views/")
+                    or re.match(r"sim/patterns/\w+/", path) and header in PATTERN_INTERFACE):
+                yield f"{path} includes {header}, of a higher layer"
+            elif header.startswith("patterns/") and header not in PATTERN_INTERFACE:
+                if not path.startswith(MAY_KNOW_PATTERNS):
+                    yield f"{path} is generic code, but includes {header}"
+        for library, home in LIBRARY_HOMES.items():
+            if re.search("^#include <" + library, text, re.M) and not path.startswith(home):
+                yield f"{path} includes a library that only {home} may use"
+
+
+def kind_names_in_generic_code(sources):
+    kinds = {name for text in sources.values() for name in re.findall(r'\.name = "([\w-]+)",\s+\.pattern =', text)}
+    for path, text in sources.items():
+        if not path.startswith(MAY_KNOW_PATTERNS):
+            for name in re.findall(r'(?:kind(?:->name|\.name)? [!=]= |find_node_kind\()"([\w-]+)"', text):
+                if name in kinds:
+                    yield f"{path} names the kind {name}: declare a trait in NodeKind"
+
+
+def duplicate_types(sources):
+    """The linker silently merges the inline members of two types that have the same qualified name."""
+    homes = {}
+    for path, text in sources.items():
+        namespaces = []
+        for line in text.splitlines():
+            if opened := re.fullmatch(r"namespace ([\w:]*) ?\{", line):
+                namespaces.append(opened[1] or path)
+            elif line.startswith("}  // namespace") and namespaces:
+                namespaces.pop()
+            elif defined := re.match(r"(?:class|struct|enum class) (\w+)(?: final)? [:{]", line):
+                name = "::".join(namespaces + [defined[1]])
+                if homes.setdefault(name, path) != path:
+                    yield f"{name} is defined in {homes[name]} and in {path}"
+
+
+def findings(sources):
+    return [text for rule in (wrong_includes, kind_names_in_generic_code, duplicate_types) for text in rule(sources)]
+
+
+class Layers(unittest.TestCase):
+    def test_the_sources_follow_the_rules(self):
+        found = findings(read_sources())
+        self.assertFalse(found, "\n" + "\n".join(found))
+
+    def test_planted_violations_are_found(self):
+        known = {path: (ROOT / path).read_text() for path in ("sim/patterns/services.cpp", "sim/kit/pattern.h")}
+        for path, text in [
+            ("sim/kit/x.cpp", '#include "patterns/registry.h"'),
+            ("sim/patterns/cqrs/x.cpp", '#include "patterns/registry.h"'),
+            ("sim/services/data/x.cpp", '#include "services/calls/caller.h"'),
+            ("sim/services/x.cpp", ""),
+            ("sim/run/x.cpp", '#include "patterns/cqrs/relay.h"'),
+            ("gui/models/x.cpp", '#include "patterns/key_space.h"'),
+            ("sim/run/x.cpp", "#include <simgrid/s4u.hpp>"),
+            ("sim/cli/x.cpp", "#include <QString>"),
+            ("sim/run/x.cpp", 'if (node.kind == "kv-client")'),
+            ("sim/run/x.h", "namespace orrery {\nstruct Pattern {"),
+        ]:
+            with self.subTest(path=path, text=text):
+                self.assertEqual(len(findings(known | {path: text})), 1)
+
+
+if __name__ == "__main__":
+    unittest.main()

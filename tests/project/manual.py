@@ -1,0 +1,75 @@
+"""The manual's links lead somewhere, and its tutorials work as written."""
+import os
+import re
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+PAGES = [*ROOT.glob("*.md"), *ROOT.glob("results/*.md"), *ROOT.glob("docs/**/*.md")]
+BLOCK = re.compile(r"^```(\w*) ?(\S*)\n(.*?)^```", re.M | re.S)
+
+
+def links(page):
+    prose = re.sub(r"`[^`\n]*`", "", BLOCK.sub("", page.read_text()))
+    for link in re.findall(r"\]\((?!https?:)([^)\s]+)\)", prose):
+        path, _, anchor = link.partition("#")
+        yield (page.parent / path).resolve() if path else page, anchor
+
+
+def anchors(page):
+    found = set(re.findall(r'<a (?:id|name)="(.*?)"', page.read_text()))
+    for heading in re.findall(r"^#+ (.*)", page.read_text(), re.M):
+        name = re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-")
+        found.add(next(n for n in (name, *(f"{name}-{i}" for i in range(1, 99))) if n not in found))
+    return found
+
+
+class Manual(unittest.TestCase):
+    def test_links_resolve(self):
+        known = {page: anchors(page) for page in PAGES}
+        broken = [f"{page}: {target}#{anchor}" for page in PAGES for target, anchor in links(page)
+                  if not target.exists() or anchor and anchor not in known.get(target, ())]
+        self.assertFalse(broken)
+
+    def test_every_page_and_picture_is_linked(self):
+        linked = {target for page in PAGES for target, _ in links(page) if target != page}
+        self.assertFalse(set(ROOT.glob("docs/**/*.*")) - linked)
+
+    def test_a_pattern_page_lists_all_its_scenarios(self):
+        for folder in (ROOT / "scenarios").iterdir():
+            if folder.name not in ("composed", "experiments"):
+                linked = {target for target, _ in links(ROOT / f"docs/patterns/{folder.name}.md")}
+                self.assertFalse(set(folder.glob("*.yaml")) - linked)
+
+    def follow(self, page):
+        """A block `yaml FILE` is appended to FILE. In a `console` block, each command must print the lines below it,
+        and exit with 0 unless a comment `# exits N` says otherwise."""
+        environment = os.environ | {"PATH": f"{os.environ['ORRERY_BUILD']}/sim/cli:{os.environ['PATH']}"}
+        commands = 0
+        with tempfile.TemporaryDirectory() as folder:
+            for language, name, text in BLOCK.findall((ROOT / page).read_text()):
+                if language == "yaml":
+                    with open(Path(folder) / name, "a") as file:
+                        file.write(text)
+                for step in re.split(r"^\$ ", text, flags=re.M)[1:]:
+                    command, *lines = step.splitlines()
+                    done = subprocess.run(command, shell=True, cwd=folder, env=environment, text=True,
+                                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+                    with self.subTest(command):
+                        self.assertEqual(done.returncode, int(command.partition("# exits ")[2] or 0), done.stdout)
+                        for line in lines:
+                            self.assertIn(" ".join(line.split()), " ".join(done.stdout.split()))
+                    commands += 1
+        self.assertGreater(commands, 0)
+
+    def test_getting_started(self):
+        self.follow("docs/getting-started.md")
+
+    def test_tutorial(self):
+        self.follow("docs/tutorial.md")
+
+
+if __name__ == "__main__":
+    unittest.main()
