@@ -90,8 +90,7 @@ TEST_CASE("what SimGrid's parser refuses is told with its line") {
         "7: Unexpected character `<': `</zone>' expected; a tag is misspelt or not allowed here");
   CHECK(error_in(platform_text(zone("<host id=\"h\" sped=\"1Gf\"/>"))) ==
         "4: Bad attribute `sped' in `host' element start tag; a host has the attributes id, speed, core, coordinates, "
-        "pstate, "
-        "availability_file, speed_file and state_file");
+        "pstate, availability_file, speed_file and state_file");
   CHECK(error_in(platform_text(zone("<host speed=\"1Gf\"/>"))) ==
         "4: Required attribute `id' not set for `host' element.");
   CHECK(error_in(platform_text(zone(host("speed=\"1Gparsec\"")))) == "4: unknown unit: Gparsec");

@@ -14,6 +14,7 @@
 #include "patterns/leader_election/one_vote_per_term.h"
 #include "patterns/leader_election/raft.h"
 #include "patterns/leader_election/raft_checkers.h"
+#include "patterns/leader_election/raft_events.h"
 #include "patterns/leader_election/state_machine_safety.h"
 #include "services/data/key_value.h"
 
