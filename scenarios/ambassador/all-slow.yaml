@@ -1,12 +1,16 @@
 orrery: 1
-title: All replicas are slow, and retries make it worse
+title: "Per-try timeout: retries overload backends that are all slow"
 patterns: [ambassador, timeout, retry]
+terms: [per-try timeout]
 story: >
-  The same timeouts and retries that get around one slow replica, when all of them are slow: nothing is answered within the attempt's
-  timeout, so every request is made four times, and the backends, which could just bear the load, work for nobody.
+  A short per-try timeout with retries, as in Envoy, avoids one slow replica but is harmful when every replica is
+  slow. The application (app) calls four backend replicas through a sidecar proxy (ambassador). From 10 s to 20 s all
+  backends are twelve times slower, yet still have enough capacity for the original load. With a 100 ms timeout, each
+  request is sent up to four times. Queues fill, and the backends process attempts that have already timed out.
+  Compare the success rate with that of a single 2 s attempt.
 result: >
-  While all backends were slow, {retries: success_rate of app during all-are-slow} of the requests were answered with short
-  attempts and retries, {patient: success_rate of app during all-are-slow} of them with one patient attempt.
+  During the slowdown, {retries: success_rate of app during all-are-slow} of the requests succeeded with a short
+  per-try timeout, and {patient: success_rate of app during all-are-slow} of them with one long attempt.
 run_for: 40s
 network: { preset: lan }
 
@@ -19,7 +23,7 @@ system:
   ambassador:
     kind: ambassador
     beside: app
-    limits: { retries: 1000 }          # Envoy's own limit, 3, would hold the storm back
+    limits: { retries: 1000 }          # Envoy's default of 3 would act as a retry budget
     calls:
       backend: { deadline: 2s, timeout: 100ms, retry: { max_attempts: 4, backoff: 1ms..10ms } }
   backend:
@@ -33,14 +37,14 @@ faults:
   - { id: all-are-slow, during: 10s..20s, slow: backend, factor: 12 }
 
 variants:
-  - { id: retries, title: Four attempts of 100 ms, set: {} }
+  - { id: retries, title: Short timeout with retries, set: {} }
   - id: patient
-    title: One attempt of two seconds
+    title: One long attempt
     set: { system.ambassador.calls.backend.timeout: 2s, system.ambassador.calls.backend.retry: none }
 
 knobs:
-  - { path: system.ambassador.calls.backend.retry.max_attempts, label: Attempts, values: [1, 2, 3, 4] }
-  - { path: faults.all-are-slow.factor, label: How slow, range: 1..30 }
+  - { path: system.ambassador.calls.backend.retry.max_attempts, label: Maximum attempts, values: [1, 2, 3, 4] }
+  - { path: faults.all-are-slow.factor, label: Slowdown factor, range: 1..30 }
 
 expect:
   - { invariants: all }

@@ -1,12 +1,15 @@
 orrery: 1
-title: The ambassador itself dies, and takes one application with it
+title: "Sidecar failure: a proxy crash disconnects one application"
 patterns: [ambassador]
+terms: [sidecar, single point of failure, blast radius]
 story: >
-  Every application has an ambassador of its own, and no other way out. When one ambassador's process dies for five seconds, its
-  application fails every request, and the two others notice nothing: what the proxy protects it can also cut off.
+  A sidecar proxy, such as Envoy in Istio, is a single point of failure for its own application. Each of three
+  applications (app) reaches the backend service only through the proxy on its host (ambassador). At 8 s ambassador-2
+  crashes for five seconds, and requests from app-2 fail although every backend is healthy. Compare the other two
+  applications, which are unaffected: one proxy per application limits the blast radius of a crash.
 result: >
-  While its ambassador was down, app-2 had {success_rate of app-2 during proxy-dies} of its requests answered, the two others
-  {success_rate of app-1 and app-3 during proxy-dies} of theirs.
+  While ambassador-2 was down, {success_rate of app-2 during proxy-dies} of the requests from app-2 succeeded,
+  compared with {success_rate of app-1 and app-3 during proxy-dies} of those from app-1 and app-3.
 run_for: 20s
 network: { preset: lan }
 
@@ -33,7 +36,7 @@ faults:
   - { id: proxy-dies, at: 8s, crash: ambassador-2, for: 5s }
 
 knobs:
-  - { path: system.app.calls.ambassador.timeout, label: The application's timeout, range: 100ms..5s }
+  - { path: system.app.calls.ambassador.timeout, label: Application timeout, range: 100ms..5s }
 
 expect:
   - { invariants: all }

@@ -1,13 +1,16 @@
 orrery: 1
-title: A backend dies, and the ambassador finds out
+title: "Health checks: the proxy stops routing to a crashed backend"
 patterns: [ambassador, health-check]
+terms: [health check, endpoint]
 story: >
-  Three applications call three backends, each through an ambassador on its own host. One backend's machine dies for ten seconds.
-  Without health checks every third request goes there all the time, and waits out its timeout. With them each ambassador asks every
-  backend twice a second; after two silences in a row it sends nothing more there, and after two answers it comes back.
+  Active health checks, as in Envoy, take a failed endpoint out of the load balancer. Three applications (app) call
+  three backend replicas, each through its own sidecar proxy (ambassador). At 8 s backend-2 crashes for ten seconds.
+  Without health checks, a third of the requests still go to it and fail. With them, each proxy probes every backend
+  about twice a second. Watch the proxies mark backend-2 unhealthy after two failed probes, and healthy again after
+  two successful ones.
 result: >
-  While one backend was down, {checked: success_rate of app during backend-dies} of the requests were answered with health checks,
-  {unchecked: success_rate of app during backend-dies} of them without.
+  While backend-2 was down, {checked: success_rate of app during backend-dies} of the requests succeeded with health
+  checks, and {unchecked: success_rate of app during backend-dies} of them without.
 run_for: 30s
 network: { preset: lan }
 
@@ -36,11 +39,11 @@ faults:
 
 variants:
   - { id: checked, title: With health checks, set: {} }
-  - { id: unchecked, title: Without, set: { system.ambassador.health_check: none } }
+  - { id: unchecked, title: Without health checks, set: { system.ambassador.health_check: none } }
 
 knobs:
-  - { path: system.ambassador.health_check.unhealthy, label: Failed checks that put it out, range: 1..10 }
-  - { path: system.ambassador.calls.backend.timeout, label: Timeout of an attempt, range: 50ms..1s }
+  - { path: system.ambassador.health_check.unhealthy, label: Unhealthy threshold, range: 1..10 }
+  - { path: system.ambassador.calls.backend.timeout, label: Per-try timeout, range: 50ms..1s }
 
 expect:
   - { invariants: all }

@@ -1,16 +1,19 @@
 orrery: 1
-title: One endpoint goes, and keys of others move
+title: "Ring hash and Maglev: how many keys move when an endpoint leaves"
 patterns: [ambassador, load-balancing]
+terms: [ring hash, Maglev, session affinity]
 story: >
-  Each of ten cache servers holds the keys that the ambassador sends it, and at fifteen seconds one of them is taken out. Its own keys, a
-  tenth, must go elsewhere; every other key that changes hands is a miss for nothing. On a ring with one point a server none does, but
-  the load is uneven. Envoy fills its ring to 1024 points, so that with a server fewer each other gets more of them, and takes keys
-  with them. Maglev fills a table evenly and moves a few in a thousand, with a small table a few in a hundred. Round robin knows no keys.
+  Ring hash and Maglev are Envoy's consistent hashing load balancers, used for session affinity and caches. Sidecar
+  proxies (ambassador) route requests from applications (app) to ten cache servers by key. At 15 s cache-4 is removed.
+  Its keys must move; moving any other key would cause a needless cache miss. A ring with one point per server moves
+  no others but balances poorly. Envoy's ring keeps at least 1,024 points, so it adds points and moves some keys.
+  Maglev moves very few unless its table is small. Round robin ignores keys.
 result: >
-  When one server went, {envoys-ring: moved_keys of ambassador during removed..30s} of the keys of the others moved too with
-  Envoy's ring, {plain-ring: moved_keys of ambassador during removed..30s} with a plain ring, {maglev: moved_keys of ambassador
-  during removed..30s} with Maglev's table, {small-table: moved_keys of ambassador during removed..30s} with a small table, and
-  {round-robin: moved_keys of ambassador during removed..30s} where servers are asked in turn.
+  Keys remapped among the remaining servers: {envoys-ring: moved_keys of ambassador during removed..30s} with Envoy's
+  ring, {plain-ring: moved_keys of ambassador during removed..30s} with a plain ring,
+  {maglev: moved_keys of ambassador during removed..30s} with Maglev,
+  {small-table: moved_keys of ambassador during removed..30s} with a small Maglev table and
+  {round-robin: moved_keys of ambassador during removed..30s} with round robin.
 run_for: 30s
 network: { preset: lan }
 
@@ -38,14 +41,14 @@ faults:
   - { id: removed, at: 15s, remove-endpoint: ambassador, endpoint: cache-4 }
 
 variants:
-  - { id: envoys-ring, title: A ring of 1024 points at least, set: {} }
-  - { id: plain-ring, title: A ring with one point a server, set: { system.ambassador.calls.cache.balance: ring-hash min=1 } }
-  - { id: maglev, title: Maglev's table, set: { system.ambassador.calls.cache.balance: maglev } }
+  - { id: envoys-ring, title: Envoy's ring hash, set: {} }
+  - { id: plain-ring, title: Ring with one point per server, set: { system.ambassador.calls.cache.balance: ring-hash min=1 } }
+  - { id: maglev, title: Maglev, set: { system.ambassador.calls.cache.balance: maglev } }
   - { id: small-table, title: Maglev with a small table, set: { system.ambassador.calls.cache.balance: maglev table=251 } }
-  - { id: round-robin, title: In turn, set: { system.ambassador.calls.cache.balance: round-robin } }
+  - { id: round-robin, title: Round robin, set: { system.ambassador.calls.cache.balance: round-robin } }
 
 knobs:
-  - { path: system.ambassador.calls.cache.balance, label: Choice, values: [ring-hash, ring-hash min=1, maglev, maglev table=251, round-robin] }
+  - { path: system.ambassador.calls.cache.balance, label: Load balancer, values: [ring-hash, ring-hash min=1, maglev, maglev table=251, round-robin] }
   - { path: system.cache.count, label: Servers, values: [5, 10, 20] }
 
 expect:

@@ -1,13 +1,16 @@
 orrery: 1
-title: A second try for the slow few
+title: "Hedged requests: a backup request cuts tail latency"
 patterns: [ambassador, hedging]
+terms: [hedged request, tail latency, straggler]
 story: >
-  One of ten backends is twenty times slower than the others, all the time. One request in ten waits for it. With a second try for
-  whatever has no answer after 40 ms, the slow tenth is nearly as fast as the rest, and the backends get about a tenth more to do
-  (Dean and Barroso, The Tail at Scale, CACM 2013).
+  A hedged request, as in gRPC and Envoy, reduces tail latency by sending a duplicate to another replica and using the
+  first response. The application (app) calls ten backend replicas through a sidecar proxy (ambassador). One replica
+  is a straggler, twenty times slower than the rest, and delays one request in ten. In the hedged variant, the proxy
+  sends a duplicate after 40 ms without a response. Watch p99 latency fall at the cost of about 10% more backend
+  requests (Dean and Barroso, The Tail at Scale, CACM 2013).
 result: >
-  One request in a hundred took {patient: p99 latency of app} or longer without second tries and {hedged: p99 latency of app} or
-  longer with them, for which the backends got {hedged: upstream_ratio of ambassador} requests in place of one.
+  The p99 latency was {patient: p99 latency of app} without hedging and {hedged: p99 latency of app} with hedging,
+  which sent {hedged: upstream_ratio of ambassador} backend requests per application request.
 run_for: 40s
 network: { preset: lan }
 
@@ -32,12 +35,12 @@ faults:
   - { id: one-is-slow, at: 0s, slow: backend-3, factor: 20 }
 
 variants:
-  - { id: patient, set: { system.ambassador.calls.backend.hedge: none } }
-  - { id: hedged, set: {} }
+  - { id: patient, title: No hedging, set: { system.ambassador.calls.backend.hedge: none } }
+  - { id: hedged, title: Hedging, set: {} }
 
 knobs:
-  - { path: system.ambassador.calls.backend.hedge.delay, label: Hedge after, range: 10ms..500ms }
-  - { path: faults.one-is-slow.factor, label: How slow, range: 1..100 }
+  - { path: system.ambassador.calls.backend.hedge.delay, label: Hedging delay, range: 10ms..500ms }
+  - { path: faults.one-is-slow.factor, label: Slowdown factor, range: 1..100 }
 
 expect:
   - { invariants: all }

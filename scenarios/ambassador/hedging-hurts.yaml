@@ -1,14 +1,17 @@
 orrery: 1
-title: A second try when all are slow
+title: "Hedged requests: duplicates overload backends that are all slow"
 patterns: [ambassador, hedging, overload]
+terms: [hedged request]
 story: >
-  All ten backends become four times slower for ten seconds and are then busy to the brim. Nobody is faster than anybody, and every
-  second try is more work for the same answer: what was full now overflows, and goes on doing so for as long as the tries keep
-  coming. With second tries for at most one request in twenty the damage stays small.
+  Hedged requests, as in gRPC and Envoy, help only if the backends have spare capacity. The application (app) calls
+  ten backend replicas through a sidecar proxy (ambassador), which duplicates any request that takes over 40 ms. From
+  10 s to 20 s all backends are four times slower and run at 80% utilization. The duplicates push them beyond
+  capacity, so queues grow, more requests are hedged and many time out. Compare the sparing variant, which limits
+  hedging to 5% of all requests and avoids the overload.
 result: >
-  While all backends were slow, {patient: success_rate of app during all-are-slow} of the requests were answered without second
-  tries, {hedged: success_rate of app during all-are-slow} of them with a second try for each that was late, and {sparing:
-  success_rate of app during all-are-slow} of them with second tries for a few.
+  During the slowdown, {patient: success_rate of app during all-are-slow} of the requests succeeded without hedging,
+  {hedged: success_rate of app during all-are-slow} of them with unlimited hedging and
+  {sparing: success_rate of app during all-are-slow} of them with a hedging budget.
 run_for: 40s
 network: { preset: lan }
 
@@ -34,13 +37,13 @@ faults:
   - { id: all-are-slow, during: 10s..20s, slow: backend, factor: 4 }
 
 variants:
-  - { id: patient, set: { system.ambassador.calls.backend.hedge: none } }
-  - { id: hedged, set: {} }
-  - { id: sparing, title: one in twenty, set: { system.ambassador.calls.backend.hedge.extra: 5% } }
+  - { id: patient, title: No hedging, set: { system.ambassador.calls.backend.hedge: none } }
+  - { id: hedged, title: Hedging, set: {} }
+  - { id: sparing, title: Hedging budget of 5%, set: { system.ambassador.calls.backend.hedge.extra: 5% } }
 
 knobs:
-  - { path: system.ambassador.calls.backend.hedge.delay, label: Hedge after, range: 10ms..500ms }
-  - { path: faults.all-are-slow.factor, label: How slow, range: 1..10 }
+  - { path: system.ambassador.calls.backend.hedge.delay, label: Hedging delay, range: 10ms..500ms }
+  - { path: faults.all-are-slow.factor, label: Slowdown factor, range: 1..10 }
 
 expect:
   - { invariants: all }

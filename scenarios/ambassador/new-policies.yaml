@@ -1,13 +1,16 @@
 orrery: 1
-title: An operator changes the policies while requests are under way
+title: "Dynamic configuration: enabling retries without a restart"
 patterns: [ambassador, configuration]
+terms: [dynamic configuration, service mesh, control plane]
 story: >
-  A backend fails one request in five, and the ambassador, which makes one attempt, passes every failure on. Ten seconds in, the operator
-  allows three attempts: from then on all failures but one in twenty-five are mended, and the backends see a quarter more requests. At
-  twenty seconds one endpoint is taken away for maintenance, at twenty-five it comes back.
+  Dynamic configuration lets the control plane of a service mesh, such as Istio, update running proxies. Two
+  applications (app) call three backend replicas through sidecar proxies (ambassador). The backends fail 20% of
+  requests, and at first the proxies do not retry. At 10 s an admin command allows three attempts. Watch the success
+  rate rise to about 99% while backend load grows by a quarter. At 20 s backend-3 is removed from the load balancers
+  for maintenance, and at 25 s it is added back.
 result: >
-  Before the operator allowed retries, {success_rate of app during 0s..allow-retries} of the requests were answered, afterwards
-  {success_rate of app during allow-retries..30s} of them.
+  Before the configuration update, {success_rate of app during 0s..allow-retries} of the requests succeeded;
+  afterwards, {success_rate of app during allow-retries..30s} of them succeeded.
 run_for: 30s
 network: { preset: lan }
 
@@ -40,7 +43,7 @@ faults:
   - { id: maintained, at: 25s, add-endpoint: ambassador, endpoint: backend-3 }
 
 knobs:
-  - { path: system.backend.error_rate, label: Requests that fail, range: 0%..50% }
+  - { path: system.backend.error_rate, label: Error rate, range: 0%..50% }
 
 expect:
   - { invariants: all }

@@ -1,12 +1,16 @@
 orrery: 1
-title: When most endpoints seem down, the ambassador stops believing it
+title: "Panic threshold: the proxy ignores health checks when most fail"
 patterns: [ambassador, health-check]
+terms: [panic threshold, health check]
 story: >
-  In an outage three of four backends fail nine in ten of whatever they are asked, health checks among it. Were the ambassador to believe its checks, the one backend that is left would get all the load and drown in it. Below the
-  panic threshold of half it therefore ignores health, and asks all four (Envoy, panic threshold).
+  Envoy's panic threshold protects the last healthy backends from overload: if fewer than half pass their health
+  checks, the proxy uses all backends regardless. The application (app) calls four backend replicas through a sidecar
+  proxy (ambassador). From 10 s to 20 s three replicas fail 90% of requests and probes. Watch the proxy enter panic
+  mode and keep calling all four. This protection has a cost: here the healthy replica has just enough capacity for
+  the whole load, so at most seeds more requests succeed with a panic threshold of 0%.
 result: >
-  During the outage, {success_rate of app during outage} of the requests were answered, after it {success_rate of app during
-  outage.end..30s} of them.
+  During the outage, {success_rate of app during outage} of the requests succeeded; afterwards,
+  {success_rate of app during outage.end..30s} of them succeeded.
 run_for: 30s
 network: { preset: lan }
 
@@ -31,7 +35,8 @@ faults:
   - { id: outage, during: 10s..20s, outage: [backend-1, backend-2, backend-3], rate: 90% }
 
 knobs:
-  - { path: faults.outage.rate, label: Requests that fail, values: [50%, 90%, 100%] }
+  - { path: faults.outage.rate, label: Error rate, values: [50%, 90%, 100%] }
+  - { path: system.ambassador.calls.backend.panic_threshold, label: Panic threshold, values: [0%, 50%] }
 
 expect:
   - { invariants: all }

@@ -1,13 +1,16 @@
 orrery: 1
-title: What an ambassador costs
+title: "Sidecar overhead: the latency that a proxy adds"
 patterns: [ambassador]
+terms: [sidecar, proxy overhead]
 story: >
-  The same load through three proxies. A request that takes 2 ms at its service takes two hops within the application's host more,
-  and what the proxy itself takes: a tenth of a millisecond is hardly felt, 2 ms are in every percentile. A proxy that computes
-  takes longer where requests come together, because they share one processor.
+  A sidecar such as Envoy adds proxy overhead to every request: an extra hop within the host, plus processing time.
+  Two applications (app) call a backend service, which takes 2 ms per request, through their own proxies (ambassador).
+  An overhead of 0.1 ms is barely visible, but 2 ms nearly doubles the latency. In the slow-processor variant the
+  proxy needs 1 ms of CPU time per request, so overlapping requests also compete for the processor. Compare the median
+  latencies.
 result: >
-  Half of the requests took {light: p50 latency of app} or less through the light proxy, {heavy: p50 latency of app} through the
-  heavy one, and {slow-processor: p50 latency of app} through the one that computes.
+  Median latency was {light: p50 latency of app} in the light variant, {heavy: p50 latency of app} in the heavy
+  variant and {slow-processor: p50 latency of app} in the slow-processor variant.
 run_for: 20s
 network: { preset: lan }
 
@@ -32,12 +35,12 @@ system:
     service_time: 2ms
 
 variants:
-  - { id: light, title: A proxy that takes 100 us, set: {} }
-  - { id: heavy, title: A proxy that takes 2 ms, set: { system.ambassador.overhead: 2ms } }
-  - { id: slow-processor, title: A proxy that computes for 1 ms, set: { system.ambassador.overhead: 0ms, system.ambassador.work: 10 } }
+  - { id: light, title: Low overhead, set: {} }
+  - { id: heavy, title: High overhead, set: { system.ambassador.overhead: 2ms } }
+  - { id: slow-processor, title: CPU-bound proxy, set: { system.ambassador.overhead: 0ms, system.ambassador.work: 10 } }
 
 knobs:
-  - { path: system.ambassador.overhead, label: What the proxy takes, values: [0ms, 100us, 2ms] }
+  - { path: system.ambassador.overhead, label: Proxy overhead, values: [0ms, 100us, 2ms] }
 
 expect:
   - { invariants: all }

@@ -1,13 +1,16 @@
 orrery: 1
-title: A hiccup, a storm, and a budget
+title: "Retry storm: a retry budget lets the backend recover"
 patterns: [ambassador, retry, overload]
+terms: [retry storm, retry budget]
 story: >
-  Five applications ask a backend for a hundred and fifty answers a second, and it can give two hundred and fifty. It stands still for two seconds. Three tries for
-  whatever had no answer are three times the load on a backend that is behind already: it works for requests that nobody waits for,
-  and the storm feeds itself long after the hiccup. With a budget, retries are a fifth of what is under way, and it catches up.
+  A retry storm is an overload sustained by retries; Envoy's retry budget prevents it. Five applications (app) send a
+  total of 150 requests/s through sidecar proxies (ambassador) to a backend that can process 250. At 10 s the backend
+  pauses for two seconds. Requests time out and are retried three times, which quadruples the load. The backend then
+  processes only attempts that have already timed out, and never recovers. With a budget that limits retries to 20% of
+  active requests, watch the backend clear its queue.
 result: >
-  Once the backend ran again, {no-budget: success_rate of app during hiccup.end..60s} of the requests were answered without a
-  budget for retries, {budget: success_rate of app during hiccup.end..60s} of them with one.
+  After the backend resumed, {no-budget: success_rate of app during hiccup.end..60s} of the requests succeeded without
+  a retry budget, and {budget: success_rate of app during hiccup.end..60s} of them with one.
 run_for: 60s
 network: { preset: lan }
 
@@ -23,7 +26,7 @@ system:
     count: 5
     beside: app
     overhead: 100us
-    limits: { retries: 1000 }          # Envoy's own limit, 3, would be a budget already
+    limits: { retries: 1000 }          # Envoy's default of 3 would act as a retry budget
     calls:
       backend:
         deadline: 3s
@@ -38,11 +41,11 @@ faults:
   - { id: hiccup, during: 10s..12s, pause: backend }
 
 variants:
-  - { id: no-budget, set: {} }
-  - { id: budget, title: a fifth of what is under way, set: { system.ambassador.calls.backend.retry_budget: share of=20% at_least=0 } }
+  - { id: no-budget, title: No retry budget, set: {} }
+  - { id: budget, title: Retry budget of 20%, set: { system.ambassador.calls.backend.retry_budget: share of=20% at_least=0 } }
 
 knobs:
-  - { path: system.ambassador.calls.backend.retry.max_attempts, label: Attempts, values: [1, 2, 4] }
+  - { path: system.ambassador.calls.backend.retry.max_attempts, label: Maximum attempts, values: [1, 2, 4] }
   - { path: system.app.arrivals, label: Load, values: [poisson rate=10/s, poisson rate=30/s, poisson rate=40/s] }
 
 expect:

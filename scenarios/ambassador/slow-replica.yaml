@@ -1,13 +1,16 @@
 orrery: 1
-title: One replica is slow, and health checks say that all is well
+title: "Per-try timeout: a sidecar retries around a slow replica"
 patterns: [ambassador, timeout, retry]
+terms: [per-try timeout, sidecar, route timeout, grey failure]
 story: >
-  One of four backends becomes forty times slower for ten seconds. It answers its health checks, so nobody takes it out. With one timeout
-  for the whole route a quarter of the requests waits as long as the slow one takes; with a timeout for each attempt and a retry
-  elsewhere they lose a tenth of a second.
+  A per-try timeout lets a sidecar proxy such as Envoy abandon a slow attempt and retry on another replica. The
+  application (app) calls four backend replicas through its proxy (ambassador). From 10 s to 20 s backend-3 is forty
+  times slower but still passes its health checks: a grey failure. With only a route timeout, which covers the whole
+  request, a quarter of the requests wait for the slow replica. With a per-try timeout they lose about 100 ms and then
+  succeed elsewhere. Compare the p99 latencies.
 result: >
-  While one backend was slow, one request in a hundred took {per-try: p99 latency of app during one-is-slow} or longer with a
-  timeout for each attempt, {route-only: p99 latency of app during one-is-slow} or longer with one timeout for all.
+  During the slowdown, p99 latency was {per-try: p99 latency of app during one-is-slow} with a per-try timeout and
+  {route-only: p99 latency of app during one-is-slow} with only a route timeout.
 run_for: 30s
 network: { preset: lan }
 
@@ -33,14 +36,14 @@ faults:
   - { id: one-is-slow, during: 10s..20s, slow: backend-3, factor: 40 }
 
 variants:
-  - { id: per-try, title: A timeout for each attempt, set: {} }
+  - { id: per-try, title: Per-try timeout, set: {} }
   - id: route-only
-    title: One timeout for all
+    title: Route timeout only
     set: { system.ambassador.calls.backend.timeout: 2s, system.ambassador.calls.backend.retry: none }
 
 knobs:
-  - { path: system.ambassador.calls.backend.timeout, label: Timeout of an attempt, range: 20ms..2s }
-  - { path: faults.one-is-slow.factor, label: How slow, range: 1..100 }
+  - { path: system.ambassador.calls.backend.timeout, label: Per-try timeout, range: 20ms..2s }
+  - { path: faults.one-is-slow.factor, label: Slowdown factor, range: 1..100 }
 
 expect:
   - { invariants: all }

@@ -1,13 +1,16 @@
 orrery: 1
-title: Round robin against two choices, where requests are unequal
+title: "Power of two choices: load balancing that avoids busy backends"
 patterns: [ambassador, load-balancing]
+terms: [power of two choices, load balancing, round robin, least request]
 story: >
-  One request in twenty takes a hundred milliseconds, the others two. Round robin sends the next one to whoever is next, also behind a long one.
-  Two choices looks at two backends and takes the one with fewer calls under way: it walks around those that are stuck
+  The power of two choices is the algorithm behind Envoy's least request load balancing: sample two backends and use
+  the one with fewer requests in flight. The application (app) calls eight backend replicas through a sidecar proxy
+  (ambassador). One request in twenty takes 100 ms; the rest take 2 ms. Round robin ignores load, so short requests
+  often queue behind a long one. Two choices usually avoids the busy backend. Compare the mean latencies
   (Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, 2001).
 result: >
-  A request took {round-robin: mean latency of app} on average where the backends were asked in turn, {two-choices: mean latency
-  of app} where the less busy of two was asked.
+  Mean latency was {round-robin: mean latency of app} with round robin and {two-choices: mean latency of app} with two
+  choices.
 run_for: 60s
 network: { preset: lan }
 
@@ -28,11 +31,11 @@ system:
     service_time: { mixture: [ { weight: 95%, of: 2ms }, { weight: 5%, of: 100ms } ] }
 
 variants:
-  - { id: two-choices, title: The less busy of two, set: {} }
-  - { id: round-robin, title: Each in turn, set: { system.ambassador.calls.backend.balance: round-robin } }
+  - { id: two-choices, title: Power of two choices, set: {} }
+  - { id: round-robin, title: Round robin, set: { system.ambassador.calls.backend.balance: round-robin } }
 
 knobs:
-  - { path: system.ambassador.calls.backend.balance, label: Balance, values: [round-robin, random, least-request choices=2, least-request choices=8] }
+  - { path: system.ambassador.calls.backend.balance, label: Load balancer, values: [round-robin, random, least-request choices=2, least-request choices=8] }
   - { path: system.app.arrivals, label: Load, values: [poisson rate=200/s, poisson rate=500/s, poisson rate=800/s] }
 
 expect:

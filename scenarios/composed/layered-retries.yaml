@@ -1,13 +1,15 @@
 orrery: 1
-title: Three layers of retries multiply
+title: "Retry amplification: three layers turn one request into 64"
 patterns: [retry]
+terms: [retry amplification]
 story: >
-  The database fails every request. The shop tries four times, orders tries four times for each of them, stock four times for each
-  of those: one customer makes 64 requests at the database, and waits for all of them. Where only the layer beside the database
-  tries again there are four.
+  Retry amplification, described in Google's SRE book, occurs when several layers of a call chain retry independently.
+  One request from the client (user) passes through three services, shop, orders and stock, to a database that fails
+  every request. Each service makes four attempts per request it receives, so the database receives 4 x 4 x 4 = 64
+  requests. Compare the one-layer variant, in which only stock, the service that calls the database, retries.
 result: >
-  For the same customer the database got {every-layer: requests of database} requests where every layer tried again, and
-  {one-layer: requests of database} where only the layer beside it did.
+  The database received {every-layer: requests of database} requests with retries in every layer, and
+  {one-layer: requests of database} with retries in the last layer only.
 run_for: 15s
 network: { preset: lan }
 
@@ -38,9 +40,9 @@ system:
     error_rate: 100%
 
 variants:
-  - { id: every-layer, title: each tries four times, set: {} }
+  - { id: every-layer, title: Retries in every layer, set: {} }
   - id: one-layer
-    title: only stock does
+    title: Retries in the last layer only
     set: { system.shop.calls.orders.retry: none, system.orders.calls.stock.retry: none }
 
 expect:

@@ -1,14 +1,16 @@
 orrery: 1
-title: An outage ends, and the failure does not
+title: "Metastable failure: retries sustain an overload after the outage"
 patterns: [retry, overload]
+terms: [metastable failure, goodput]
 story: >
-  A database can do 300 requests a second. Its clients wait for a second and then try once more. It stands still for ten seconds;
-  what came meanwhile waits for it. From then on every request is answered after its client has gone, and every client comes back:
-  offered 280 a second, the database gets 560, and works for nobody. Offered less than half of what it can do, it works its way
-  out (Bronson, Aghayev, Charapko and Zhu, Metastable Failures in Distributed Systems, HotOS 2021).
+  A metastable failure persists after its trigger has ended. A database can process 300 requests/s; its client (user)
+  times out after one second and retries once. At 20 s the database pauses for ten seconds and builds a backlog. Every
+  response now arrives too late, so every request is retried: 280 requests/s become 560, and goodput stays at zero. At
+  140 requests/s the doubled load is below capacity, and the backlog slowly drains. The example is from Bronson,
+  Aghayev, Charapko and Zhu, Metastable Failures in Distributed Systems, HotOS 2021.
 result: >
-  After the outage was over, {stuck: success_rate of user during outage.end..240s} of the requests were answered at the higher
-  load, {recovers: success_rate of user during outage.end..240s} of them at the lower.
+  After the outage, {stuck: success_rate of user during outage.end..240s} of the requests succeeded at the higher
+  load, and {recovers: success_rate of user during outage.end..240s} of them at the lower load.
 run_for: 240s
 network: { preset: lan }
 
@@ -26,12 +28,12 @@ faults:
   - { id: outage, at: 20s, pause: database, for: 10s }
 
 variants:
-  - { id: stuck, title: 280 of 300 requests a second, set: {} }
-  - { id: recovers, title: 140 of 300 requests a second, set: { system.user.arrivals: poisson rate=140/s } }
+  - { id: stuck, title: Load of 280 requests/s, set: {} }
+  - { id: recovers, title: Load of 140 requests/s, set: { system.user.arrivals: poisson rate=140/s } }
 
 knobs:
-  - { path: system.user.calls.database.retry.max_attempts, label: Attempts, values: [1, 2, 3] }
-  - { path: system.database.queue.drop_expired, label: Throw away what is too late, values: [false, true] }
+  - { path: system.user.calls.database.retry.max_attempts, label: Maximum attempts, values: [1, 2, 3] }
+  - { path: system.database.queue.drop_expired, label: Drop expired requests, values: [false, true] }
 
 expect:
   - { metric: success_rate, of: user, during: 2s..20s, at_least: 99.9% }

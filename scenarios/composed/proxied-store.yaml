@@ -1,12 +1,16 @@
 orrery: 1
-title: A shop, its ambassador and a store that loses its leader
+title: "Failover behind a proxy: retries hide a leader crash"
 patterns: [ambassador, circuit-breaker, leader-election]
+terms: [failover, client session]
 story: >
-  Browsers ask an ambassador, which holds a breaker; it asks the shop, and the shop asks a store that five servers replicate.
-  Two seconds in, the store's leader dies. Each layer tries again, and still no purchase happens twice.
+  Retries can hide the failover of a replicated store such as etcd. Clients (browser) call Envoy-style proxies with
+  circuit breakers (ambassador). The proxies call a service (shop), which keeps its data in a five-node Raft cluster
+  (store). At 2 s the store's leader crashes. Watch shop retry until a new leader is elected. Every layer is allowed
+  to retry, so a write can arrive more than once; the store detects duplicates through client sessions and applies
+  each write at most once.
 result: >
-  The store was without a leader for {leaderless_time of store during leader-dies..10s} after the crash, and {success_rate of browser
-  during leader-dies..10s} of what the browsers asked for was done, each thing once.
+  After the crash the store had no leader for {leaderless_time of store during leader-dies..10s}, and
+  {success_rate of browser during leader-dies..10s} of the requests succeeded. No write was applied twice.
 run_for: 10s
 network: { preset: lan }
 

@@ -1,12 +1,16 @@
 orrery: 1
-title: Two stores share the keys, and one loses its leader
+title: "Multi-Raft: a leader crash affects only one shard"
 patterns: [sharding, leader-election]
+terms: [Multi-Raft, blast radius]
 story: >
-  Six servers are two stores of three. The shop asks one of them for each order, by its number: even ones here, odd ones there. When
-  the leader of one store dies, the other half of the orders does not notice.
+  Multi-Raft, as in CockroachDB and TiKV, replicates each shard with its own Raft group. Clients (browser) call a
+  service (shop), which routes each request by key to one of two three-node Raft groups, even and odd. At 2 s the
+  leader of even crashes. Watch requests for even keys wait for an election while the odd group keeps its leader and
+  remains available. Sharding limits the blast radius of the crash to half of the keys.
 result: >
-  One store was without a leader for {leaderless_time of even during leader-dies..10s} after the crash, the other for
-  {leaderless_time of odd during leader-dies..10s}; {success_rate of browser} of what the browsers asked for was done, each thing once.
+  After the crash, shard even had no leader for {leaderless_time of even during leader-dies..10s} and shard odd for
+  {leaderless_time of odd during leader-dies..10s}. Overall, {success_rate of browser} of the requests succeeded, and
+  no write was applied twice.
 run_for: 10s
 network: { preset: lan }
 

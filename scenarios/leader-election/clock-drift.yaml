@@ -1,24 +1,25 @@
 orrery: 1
-title: Leases on clocks that drift
+title: "Leader lease: clock drift causes stale reads"
 patterns: [leader-election]
+terms: [leader lease, clock drift, linearizability]
 story: >
-  The leader's clock runs slow and the followers' run fast; then the leader is cut off from them while the readers still reach it. It
-  answers by lease: nobody else can lead yet, it believes, by its own slow clock. The followers lose patience by their fast ones, elect
-  another, and the writers go there. A lease is safe if it is shorter than that patience by more than the clocks can drift apart, and
-  that is what clock_drift_bound says. Within the bound every read is fresh; beyond it the old leader answers with values that have been
-  overwritten, and the checker of linearizability says which.
+  A leader lease, as in TiKV, lets a Raft leader serve reads without contacting its followers, provided that clock
+  drift is bounded. In the five-node server group, the leader's clock runs 10% slow and the followers' clocks 10%
+  fast. At 3 s a partition separates the leader from its followers, which elect a new leader. The writer clients
+  switch to it while the reader clients still use the old one. If clock_drift_bound covers the drift, the old lease
+  expires in time. Otherwise the old leader returns overwritten values, which violates linearizability.
 result: >
-  While the old leader was cut off, {within-the-bound: success_rate of reader during cut-off} of the reads were answered with
-  leases that allow for the drift, {beyond-the-bound: success_rate of reader during cut-off} of them with leases that allow for
-  none; whether with fresh values, the invariant of linearizability tells.
+  During the partition, {within-the-bound: success_rate of reader during cut-off} of the reads succeeded with the
+  drift within the bound, and none was stale. Beyond the bound,
+  {beyond-the-bound: success_rate of reader during cut-off} of the reads succeeded, but linearizability was violated.
 run_for: 5s
-network: { preset: lan, latency: 10us }   # so fast that two candidates seldom split the vote
+network: { preset: lan, latency: 10us }   # low latency makes split votes rare
 
 system:
   server:
     kind: raft
     count: 5
-    election_timeout: 150ms..165ms     # narrow, so that the patience of the followers ends near the lease
+    election_timeout: 150ms..165ms     # narrow, so that the followers time out close to the lease's expiry
     heartbeat: 10ms
     disk: { sync: uniform 20us..50us }
     pre_vote: true
@@ -48,18 +49,18 @@ faults:
   - { id: cut-off, at: 3s, partition: leader of server <-> others of server, for: 500ms }
 
 variants:
-  - { id: within-the-bound, title: The lease allows for the drift, set: { system.server.clock_drift_bound: 25% } }
-  - { id: beyond-the-bound, title: The lease allows for none, set: { system.server.clock_drift_bound: 0% } }
+  - { id: within-the-bound, title: Drift within the bound, set: { system.server.clock_drift_bound: 25% } }
+  - { id: beyond-the-bound, title: Drift beyond the bound, set: { system.server.clock_drift_bound: 0% } }
 
 knobs:
-  - { path: faults.slow-clock.ppm, label: Slow by (ppm), values: [0, -10000, -50000, -100000] }
-  - { path: faults.fast-clocks.ppm, label: Fast by (ppm), values: [0, 10000, 50000, 100000] }
-  - { path: system.server.clock_drift_bound, label: Drift that leases allow for, values: [0%, 1%, 25%] }
-  - { path: system.server.reads, label: Reads, values: [log, read-index, lease] }
+  - { path: faults.slow-clock.ppm, label: Leader drift (ppm), values: [0, -10000, -50000, -100000] }
+  - { path: faults.fast-clocks.ppm, label: Follower drift (ppm), values: [0, 10000, 50000, 100000] }
+  - { path: system.server.clock_drift_bound, label: Clock drift bound, values: [0%, 1%, 25%] }
+  - { path: system.server.reads, label: Read mode, values: [log, read-index, lease] }
 
 expect:
   - { invariants: all }
-  # The clocks run at 1.1 and 0.9 of true time: apart by a factor of 1.22.
+  # The clocks run at 1.1 and 0.9 times real time, a ratio of 1.22.
   - { invariants: linearizability, is: violated, variant: beyond-the-bound }
   - { event: became_leader, of: any server, after: cut-off, within: 1s }
   - { metric: success_rate, of: reader, during: 4s..5s, at_least: 99% }

@@ -1,14 +1,17 @@
 orrery: 1
-title: A server comes back with an empty disk
+title: "Disk failure: a follower restarts with an empty disk"
 patterns: [leader-election]
+terms: [disk failure, durability, snapshot]
 story: >
-  A follower's disk dies with its machine, and a second later the machine is back with a new one: no term, no vote, no log. The leader
-  finds out where its log ends, which is nowhere, and sends it a snapshot and then the rest; soon it is a server like any other. This went
-  well because the other four remember. Raft takes a majority's disks for the memory of the group: were three to come back empty, they
-  could elect one of themselves, and everything that was ever acknowledged would be gone without anybody noticing.
+  In a Raft cluster such as etcd, replication provides durability despite a disk failure. The server group has five
+  nodes, and the client group reads and writes. At 4 s a follower crashes; it restarts a second later without its
+  term, vote or log. Watch the leader restore it from a snapshot or, with snapshots disabled, from the whole log. This
+  is safe here because the other four servers are intact. In general, a server that loses its disk can vote twice or
+  help elect a leader that lacks committed writes, so production clusters replace it with a new member.
 result: >
-  From the loss of the disk on, {with-snapshots: success_rate of client during disk-dies..10s} of the requests were answered where
-  a snapshot replaced it, {whole-log: success_rate of client during disk-dies..10s} of them where the whole log did.
+  After the disk failure, {with-snapshots: success_rate of client during disk-dies..10s} of the requests succeeded
+  with recovery from a snapshot, and {whole-log: success_rate of client during disk-dies..10s} of them with recovery
+  from the log.
 run_for: 10s
 network: { preset: lan }
 
@@ -33,13 +36,13 @@ faults:
   - { id: disk-dies, at: 4s, crash: any follower of server, disk: lose, for: 1s }
 
 variants:
-  - { id: with-snapshots, title: The leader has discarded its old entries, set: { system.server.snapshot_after: 200 } }
-  - { id: whole-log, title: The leader has kept every entry, set: { system.server.snapshot_after: 0 } }
+  - { id: with-snapshots, title: Recovery from a snapshot, set: { system.server.snapshot_after: 200 } }
+  - { id: whole-log, title: Recovery from the log, set: { system.server.snapshot_after: 0 } }
 
 knobs:
-  - { path: system.server.snapshot_after, label: Entries to a snapshot, values: [0, 100, 200, 1000] }
-  - { path: faults.disk-dies.for, label: Down for, values: [200ms, 1s, 3s] }
-  - { path: system.client.mix, label: Mix, values: [{ get: 90%, put: 10% }, { get: 50%, put: 50% }] }
+  - { path: system.server.snapshot_after, label: Entries per snapshot, values: [0, 100, 200, 1000] }
+  - { path: faults.disk-dies.for, label: Downtime, values: [200ms, 1s, 3s] }
+  - { path: system.client.mix, label: Operation mix, values: [{ get: 90%, put: 10% }, { get: 50%, put: 50% }] }
 
 expect:
   - { invariants: all }

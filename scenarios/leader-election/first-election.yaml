@@ -1,12 +1,15 @@
 orrery: 1
-title: A first election
+title: "Leader election: three Raft servers choose a leader"
 patterns: [leader-election]
+terms: [leader election, Raft, election timeout, heartbeat, candidate, follower]
 story: >
-  Three servers start with nobody in charge. Each waits for a leader to make itself heard, for a time of its own drawing. The one
-  whose patience ends first asks the others for their votes; with two of three it leads, and its heartbeats keep the others from
-  trying. Small enough to follow every message.
+  Raft, the consensus algorithm in etcd and Consul, begins with a leader election. The three nodes of the server group
+  start as followers, each with a randomized election timeout. The first server to time out becomes a candidate, votes
+  for itself and requests votes from the others. Two votes of three are a majority and make it the leader. Its
+  heartbeats then reset the followers' timeouts, which prevents further elections. The run is small enough to follow
+  every message with --verbose.
 result: >
-  The servers were without a leader for {leaderless_time of server}.
+  The cluster had no leader for {leaderless_time of server}.
 run_for: 1s
 network: { preset: lan }
 
@@ -24,7 +27,7 @@ knobs:
 
 expect:
   - { invariants: all }
-  # The first timeout comes after 300 ms at the latest; the second of run time leaves room for two split votes.
+  # The first timeout expires within 300 ms; a 1 s run allows for two split votes.
   - { event: became_leader, of: any server }
 
 show: { layout: ring, slow_motion: [campaign_started, became_leader] }

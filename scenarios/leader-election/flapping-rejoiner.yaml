@@ -1,18 +1,20 @@
 orrery: 1
-title: The server with the loose cable
+title: "Pre-vote: a rejoining server no longer disrupts the leader"
 patterns: [leader-election]
+terms: [pre-vote, disruptive server, term]
 story: >
-  After a repair, the fifth server has a loose cable: a second off the network, a second on, again and again. While it is off it
-  hears no leader and stands for election, term after term, without a chance. Each time it is back its term is the highest, and a leader
-  that learns of a higher term must step down: one bad cable keeps unseating a healthy leader. With PreVote it first asks whether it
-  could win, gets no for an answer, and its term stays where it was.
+  Pre-vote, enabled in etcd, protects a Raft cluster from a disruptive server. The server group has five nodes, and
+  the client group sends requests. After a restart, server-5 loses its connection to the other servers three times,
+  for one second each. While disconnected it starts elections that it cannot win, each with a higher term. When it
+  reconnects, that term forces the healthy leader to step down. With pre-vote, server-5 first checks whether a
+  majority would vote for it, so its term never increases. Compare the number of elections.
 result: >
-  Elections since the cable came loose: {without-pre-vote: elections of server during off-1..10s} without PreVote, {with-pre-vote:
-  elections of server during off-1..10s} with it.
+  Elections won after the first disconnection: {without-pre-vote: elections of server during off-1..10s} without
+  pre-vote, {with-pre-vote: elections of server during off-1..10s} with pre-vote.
 run_for: 10s
 network:
   preset: lan
-  stream: { retransmit_limit: 400ms }      # so that a healed link is soon noticed
+  stream: { retransmit_limit: 400ms }      # resume delivery soon after the partition heals
 
 system:
   server:
@@ -37,13 +39,13 @@ faults:
   - { id: off-3, at: off-2.end + 1s, partition: server-5 <-> others of server, for: 1s }
 
 variants:
-  - { id: without-pre-vote, title: It unseats the leader again and again, set: { system.server.pre_vote: false } }
-  - { id: with-pre-vote, title: It asks first, set: { system.server.pre_vote: true } }
+  - { id: without-pre-vote, title: Without pre-vote, set: { system.server.pre_vote: false } }
+  - { id: with-pre-vote, title: With pre-vote, set: { system.server.pre_vote: true } }
 
 knobs:
-  - { path: system.server.pre_vote, label: PreVote, values: [true, false] }
+  - { path: system.server.pre_vote, label: Pre-vote, values: [true, false] }
   - { path: system.server.check_quorum, label: CheckQuorum, values: [true, false] }
-  - { path: faults.off-1.for, label: First time off, values: [300ms, 1s] }
+  - { path: faults.off-1.for, label: First partition duration, values: [300ms, 1s] }
 
 expect:
   - { invariants: all }

@@ -1,15 +1,16 @@
 orrery: 1
-title: Everything goes wrong at once
+title: "Chaos testing: Raft stays safe under random faults"
 patterns: [leader-election]
+terms: [chaos testing, nemesis, safety, liveness]
 story: >
-  For half a minute a nemesis throws at the servers whatever its seed says: crashes, pauses, partitions, slow disks, wrong clocks, and
-  messages that are lost, late, doubled and out of order; half of it is aimed at whoever leads. Now and then no majority is left, clients
-  wait, and some give up. That is allowed: what a client was told must stay true, and that is all that is promised while it lasts. When
-  the nemesis has had its day, the promise is more: a leader is there again in time, and every client is served. Another seed is another
-  bad day.
+  Chaos testing, as in Jepsen, checks a system's guarantees under random faults. The server group is a five-node Raft
+  cluster, and the client group reads and writes. For 30 s a nemesis (a random fault injector) causes crashes, pauses,
+  partitions, slow disks, clock errors and unreliable links, often targeting the leader. Requests may time out or
+  fail, but safety must hold: no acknowledged write is lost and no read is stale. Once the faults stop, liveness
+  requires the cluster to serve clients again. Each seed produces a different sequence of faults.
 result: >
-  While the nemesis struck, {success_rate of client during nemesis} of the requests were answered, afterwards {success_rate of
-  client during nemesis.end..45s} of them.
+  During the random faults, {success_rate of client during nemesis} of the requests succeeded; afterwards,
+  {success_rate of client during nemesis.end..45s} of them succeeded.
 run_for: 45s
 network: { preset: lan, stream: { reset_after: 1s } }
 
@@ -36,10 +37,10 @@ system:
 nemesis: { profile: hostile, during: 2s..32s, of: server }
 
 knobs:
-  - { path: nemesis.profile, label: Profile, values: [calm, rough, hostile] }
-  - { path: nemesis.rate, label: Faults, values: [20/min, 60/min, 200/min] }
+  - { path: nemesis.profile, label: Nemesis profile, values: [calm, rough, hostile] }
+  - { path: nemesis.rate, label: Fault rate, values: [20/min, 60/min, 200/min] }
   - { path: system.server.transport, label: Transport, values: [stream, datagram] }
-  - { path: system.server.reads, label: Reads, values: [log, read-index] }
+  - { path: system.server.reads, label: Read mode, values: [log, read-index] }
 
 expect:
   - { invariants: all }

@@ -1,14 +1,16 @@
 orrery: 1
-title: A planned hand-over of the leadership
+title: "Leadership transfer: a planned handover avoids the election timeout"
 patterns: [leader-election]
+terms: [leadership transfer]
 story: >
-  A leader's machine is to be taken down for maintenance. The operator first tells it to hand over: it takes no more requests,
-  brings the log of its successor up to its own, and asks that one to stand for election at once. Nobody has to wait for silence to
-  be noticed, so that the group is without a leader for a few milliseconds. Pulling the plug instead, in the variant unplugged,
-  costs an election timeout, and the clients wait for all of it.
+  Leadership transfer (etcdctl move-leader) replaces a Raft leader before planned maintenance. The server group has
+  five nodes, and the client group reads and writes. At 4 s an admin command makes the leader stop accepting writes,
+  bring a follower's log up to date and instruct that follower to start an election immediately. The cluster has no
+  leader for only a few milliseconds. In the unplugged variant the leader crashes instead, so the clients must wait
+  until a follower's election timeout expires.
 result: >
-  The servers were without a leader for {planned: leaderless_time of server during hand-over..10s} after the planned hand-over,
-  and for {unplugged: leaderless_time of server during hand-over..10s} after the plug was pulled.
+  The cluster had no leader for {planned: leaderless_time of server during hand-over..10s} after the leadership
+  transfer, and for {unplugged: leaderless_time of server during hand-over..10s} after the crash.
 run_for: 10s
 network: { preset: lan }
 
@@ -32,8 +34,8 @@ faults:
   - { id: hand-over, at: 4s, transfer: leader of server, to: any follower of server }
 
 variants:
-  - { id: planned, title: The leader hands over, set: {} }
-  - { id: unplugged, title: The plug is pulled, set: { faults.hand-over: { id: hand-over, at: 4s, crash: leader of server, for: 3s } } }
+  - { id: planned, title: Leadership transfer, set: {} }
+  - { id: unplugged, title: Leader crash, set: { faults.hand-over: { id: hand-over, at: 4s, crash: leader of server, for: 3s } } }
 
 knobs:
   - { path: system.server.election_timeout, label: Election timeout, values: [150ms..200ms, 150ms..300ms, 500ms..1s] }
@@ -41,11 +43,11 @@ knobs:
 
 expect:
   - { invariants: all }
-  # One election, of whom the leader chose: what is needed is a message to it, its own sync, and a round of votes.
+  # The transfer needs one message to the successor, its fsync and one round of votes.
   - { metric: elections, of: server, during: 4s..10s, is: 1, variant: planned }
   - { metric: leaderless_time, of: server, during: 4s..10s, at_most: 20ms, variant: planned }
   - { metric: latency, of: client, stat: max, during: 4s..10s, at_most: 400ms, variant: planned }
-  # Silence is noticed after 300 ms at the latest, and each split vote costs as much again.
+  # Followers detect the crash within 300 ms; each split vote adds up to 300 ms.
   - { metric: leaderless_time, of: server, during: 4s..10s, at_least: 90ms, at_most: 1s, variant: unplugged }
   - { metric: success_rate, of: client, at_least: 100% }
 

@@ -1,18 +1,20 @@
 orrery: 1
-title: The leader is on the wrong side
+title: "Split brain: two leaders, but only the one with a quorum can commit"
 patterns: [leader-election]
+terms: [split brain, quorum, network partition, log truncation]
 story: >
-  The network splits, and the leader is left with one follower. It goes on taking commands, but two of five cannot commit them: no
-  client gets an answer from that side. On the other side three servers hear nothing, elect a leader of a later term and serve
-  everybody who finds them. So there are two leaders, and one that can commit. When the network heals the later term wins, the old
-  leader steps down, and what it had taken without committing is dropped. Nothing that was acknowledged is lost.
+  Split brain means that two nodes act as leader at the same time; Raft, as in etcd, makes it harmless by requiring a
+  quorum. At 2 s a network partition leaves the leader of the five-node server group with one follower. That leader
+  still accepts writes but cannot commit them. The other three servers elect a leader with a higher term, which the
+  client group finds by retrying. When the partition heals, watch the old leader step down. Log truncation discards
+  its uncommitted entries, and no acknowledged write is lost.
 result: >
-  While the network was split, {success_rate of client during split} of the requests were answered, and one in a hundred took {p99
-  latency of client during split} or longer.
+  During the partition, {success_rate of client during split} of the requests succeeded, and p99 latency was
+  {p99 latency of client during split}.
 run_for: 10s
 network:
   preset: lan
-  stream: { retransmit_limit: 400ms }      # so that a healed link is soon noticed
+  stream: { retransmit_limit: 400ms }      # resume delivery soon after the partition heals
 
 system:
   server:
@@ -38,8 +40,8 @@ faults:
 
 knobs:
   - { path: system.server.check_quorum, label: CheckQuorum, values: [true, false] }
-  - { path: system.client.calls.server.timeout, label: Client's timeout, values: [100ms, 300ms, 1s] }
-  - { path: faults.split.for, label: Split lasts, values: [1s, 3s, 7s] }
+  - { path: system.client.calls.server.timeout, label: Client timeout, values: [100ms, 300ms, 1s] }
+  - { path: faults.split.for, label: Partition duration, values: [1s, 3s, 7s] }
 
 expect:
   - { invariants: all }

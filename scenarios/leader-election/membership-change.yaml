@@ -1,14 +1,16 @@
 orrery: 1
-title: Members come and go under load
+title: "Membership change: adding and removing servers under load"
 patterns: [leader-election]
+terms: [membership change]
 story: >
-  Three of five servers are members at first; the other two stand by. While clients read and write, the operator adds the two, one at
-  a time: each newcomer catches up with the log before it has a vote, and majorities before and after each change overlap, so that
-  there is never a moment with two of them. Then a follower is removed, and last of all the leader itself: it still sees to it that its
-  own removal is committed, and steps down. Those that stay elect another.
+  A membership change (etcdctl member add or remove) resizes a running Raft cluster. Three of the five nodes in the
+  server group start as members, and the client group reads and writes throughout. Admin commands add the other two;
+  each catches up with the log before it may vote. Changing one server at a time ensures that the old and new
+  majorities overlap. A follower is then removed, and finally the leader. Watch the leader commit its own removal and
+  step down, after which the remaining members elect a successor.
 result: >
-  While members came and went, {success_rate of client during fourth..12s} of the requests were answered, and none of them took
-  longer than {max latency of client during fourth..12s}.
+  From the first membership change onwards, {success_rate of client during fourth..12s} of the requests succeeded, and
+  the maximum latency was {max latency of client during fourth..12s}.
 run_for: 12s
 network: { preset: lan }
 
@@ -19,7 +21,7 @@ system:
     initial_members: 3
     election_timeout: 150ms..300ms
     heartbeat: 50ms
-    check_quorum: true                 # or one who was removed, and does not know it, would depose leaders
+    check_quorum: true                 # prevents a removed server from disrupting the leader
     pre_vote: true
     disk: { sync: uniform 1ms..3ms }
   client:
@@ -38,18 +40,18 @@ faults:
   - { id: leader-goes, at: 8s, leave: leader of server }
 
 knobs:
-  - { path: system.server.initial_members, label: Members at first, values: [1, 2, 3] }
-  - { path: system.client.arrivals, label: Load of a client, values: [poisson rate=10/s, poisson rate=50/s, poisson rate=200/s] }
+  - { path: system.server.initial_members, label: Initial members, values: [1, 2, 3] }
+  - { path: system.client.arrivals, label: Load per client, values: [poisson rate=10/s, poisson rate=50/s, poisson rate=200/s] }
 
 expect:
   - { invariants: all }
-  # A newcomer needs a round of the log, and the change a round of the group.
+  # A new server needs one catch-up round, and the change needs one commit.
   - { event: caught_up, of: any server, after: fourth, within: 500ms }
   - { event: change_committed, of: any server, after: fourth, within: 500ms }
   - { event: change_committed, of: any server, after: fifth, within: 500ms }
   - { event: change_committed, of: any server, after: goes, within: 500ms }
   - { event: left_cluster, of: any server, after: leader-goes, within: 500ms }
-  # Nobody hands over: those that stay notice the silence after 300 ms at the latest, and a split vote costs as much again.
+  # There is no leadership transfer: followers time out within 300 ms, and a split vote adds up to 300 ms.
   - { event: became_leader, of: any server, after: leader-goes, within: 1s }
   - { metric: leaderless_time, of: server, during: 2s..8s, is: 0s }
   - { metric: success_rate, of: client, at_least: 100% }

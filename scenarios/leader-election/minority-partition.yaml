@@ -1,18 +1,20 @@
 orrery: 1
-title: Two followers are cut off
+title: "Network partition: a minority cannot elect a leader"
 patterns: [leader-election]
+terms: [network partition, quorum, pre-vote]
 story: >
-  A switch fails, and two of the five servers see only each other. The leader still reaches a majority and goes on as if nothing had
-  happened. On the other side there are two votes, and three are needed: however often the two stand for election, neither can win,
-  and so there are never two leaders whose word counts. When the switch is back, the two bring the high term of their vain campaigns
-  with them, and that alone unseats the leader; PreVote is the cure.
+  A Raft cluster such as etcd tolerates a network partition as long as a quorum stays connected. At 2 s two followers
+  in the five-node server group are separated from the rest. The leader still has a majority and continues to serve
+  the client group. The two followers start elections but never get the required three votes. Each attempt increases
+  their term, which forces the leader to step down when the partition heals. With pre-vote they start no election that
+  they cannot win, and the leader is undisturbed.
 result: >
-  Campaigns while two servers were cut off: {without-pre-vote: campaigns of server during switch-fails} without PreVote,
-  {with-pre-vote: campaigns of server during switch-fails} with it.
+  Elections started during the partition: {without-pre-vote: campaigns of server during switch-fails} without
+  pre-vote, {with-pre-vote: campaigns of server during switch-fails} with pre-vote.
 run_for: 8s
 network:
   preset: lan
-  stream: { retransmit_limit: 400ms }      # so that a healed link is soon noticed
+  stream: { retransmit_limit: 400ms }      # resume delivery soon after the partition heals
 
 system:
   server:
@@ -34,11 +36,11 @@ faults:
   - { id: switch-fails, at: 2s, partition: 2 follower of server <-> others of server, for: 2s }
 
 variants:
-  - { id: without-pre-vote, title: The two campaign in vain, set: { system.server.pre_vote: false } }
-  - { id: with-pre-vote, title: The two ask first and stay quiet, set: { system.server.pre_vote: true } }
+  - { id: without-pre-vote, title: Without pre-vote, set: { system.server.pre_vote: false } }
+  - { id: with-pre-vote, title: With pre-vote, set: { system.server.pre_vote: true } }
 
 knobs:
-  - { path: system.server.pre_vote, label: PreVote, values: [true, false] }
+  - { path: system.server.pre_vote, label: Pre-vote, values: [true, false] }
   - { path: system.server.count, label: Servers, values: [5, 7] }
 
 expect:

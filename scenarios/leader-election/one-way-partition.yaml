@@ -1,14 +1,16 @@
 orrery: 1
-title: A leader that is heard but hears nobody
+title: "Asymmetric partition: the leader can send but not receive"
 patterns: [leader-election]
+terms: [asymmetric partition, CheckQuorum]
 story: >
-  A broken cable lets the leader's messages out and lets none of the other servers' in. Its heartbeats keep everybody quiet, but no
-  acknowledgement reaches it, and so it can commit nothing: the worst kind of leader, alive enough to stay and too deaf to work.
-  Without CheckQuorum every client waits until the cable is mended. With it, a leader that has not heard a majority for an election
-  timeout gives up, and a healthy server takes over.
+  An asymmetric partition blocks messages in one direction only; etcd handles it with CheckQuorum. From 2 s to 7 s the
+  leader of the five-node Raft group (server) can send to its followers but receives nothing from them. Its heartbeats
+  prevent an election, yet without acknowledgements it cannot commit, so requests from the client group fail. With
+  CheckQuorum, a leader that has no contact with a majority for one election timeout steps down, and another server
+  takes over. Compare the success rates.
 result: >
-  While the leader was deaf, {without-check-quorum: success_rate of client during deaf} of the requests were answered without
-  CheckQuorum, {with-check-quorum: success_rate of client during deaf} of them with it.
+  During the partition, {without-check-quorum: success_rate of client during deaf} of the requests succeeded without
+  CheckQuorum, and {with-check-quorum: success_rate of client during deaf} of them with CheckQuorum.
 run_for: 10s
 network: { preset: lan }
 
@@ -32,13 +34,13 @@ faults:
   - { id: deaf, at: 2s, partition: others of server -> leader of server, for: 5s }
 
 variants:
-  - { id: without-check-quorum, title: The deaf leader stays, set: { system.server.check_quorum: false } }
-  - { id: with-check-quorum, title: The deaf leader gives up, set: { system.server.check_quorum: true } }
+  - { id: without-check-quorum, title: Without CheckQuorum, set: { system.server.check_quorum: false } }
+  - { id: with-check-quorum, title: With CheckQuorum, set: { system.server.check_quorum: true } }
 
 knobs:
   - { path: system.server.check_quorum, label: CheckQuorum, values: [true, false] }
-  - { path: system.server.pre_vote, label: PreVote, values: [true, false] }
-  - { path: faults.deaf.for, label: Deaf for, values: [1s, 5s] }
+  - { path: system.server.pre_vote, label: Pre-vote, values: [true, false] }
+  - { path: faults.deaf.for, label: Partition duration, values: [1s, 5s] }
 
 expect:
   - { invariants: all }

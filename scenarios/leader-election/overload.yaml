@@ -1,13 +1,15 @@
 orrery: 1
-title: More load than usual
+title: "Group commit: batching absorbs a load spike"
 patterns: [leader-election]
+terms: [group commit, fsync]
 story: >
-  For five seconds the clients offer ten times their usual load. A Raft leader has one disk to wait for, but many requests can
-  share one sync and one message to each follower: the batches grow, and the latency hardly does. The followers keep hearing their
-  leader, and nobody campaigns. When the surge is over everything is as it was.
+  Group commit, used by etcd and PostgreSQL, makes many writes durable with a single fsync. The server group is a
+  five-node Raft cluster. From 3 s to 8 s the client group sends ten times its usual load. Log entries that arrive
+  during one fsync are flushed together by the next, so the batches grow with the load. Watch throughput rise tenfold
+  while latency barely changes. The followers still receive their heartbeats, so the leader stays in place.
 result: >
-  One request in a hundred took {p99 latency of client during 1s..surge} or longer at the usual load, and {p99 latency of client
-  during surge} or longer in the surge.
+  The p99 latency was {p99 latency of client during 1s..surge} before the load spike and
+  {p99 latency of client during surge} during it.
 run_for: 12s
 network: { preset: lan }
 
@@ -31,9 +33,9 @@ faults:
   - { id: surge, at: 3s, overload: client, factor: 10, for: 5s }
 
 knobs:
-  - { path: faults.surge.factor, label: Times the load, values: [3, 10, 30] }
-  - { path: system.server.batch.entries, label: Most entries in a message, values: [1, 16, 1024] }
-  - { path: system.server.disk.sync, label: A sync of the disk, values: [100us, uniform 1ms..3ms, 20ms] }
+  - { path: faults.surge.factor, label: Load factor, values: [3, 10, 30] }
+  - { path: system.server.batch.entries, label: Maximum batch size, values: [1, 16, 1024] }
+  - { path: system.server.disk.sync, label: Fsync time, values: [100us, uniform 1ms..3ms, 20ms] }
 
 expect:
   - { invariants: all }

@@ -1,14 +1,17 @@
 orrery: 1
-title: Every server restarts in turn
+title: "Rolling restart: the cluster keeps its quorum during an upgrade"
 patterns: [leader-election]
+terms: [rolling restart, crash recovery]
 story: >
-  An upgrade takes the five servers down one after another, each for a second, while clients read and write. Four of the restarts
-  pass unnoticed: a majority is always up. When it is the leader's turn, clients stumble until the others have elected another, and
-  their retries cover the gap. Every server comes back with the term, the vote and the log that its disk kept, and catches up before
-  the next one goes.
+  A rolling restart upgrades a cluster such as etcd one node at a time. Each of the five Raft nodes in the server
+  group is down for one second while the client group reads and writes. Restarting a follower does not interrupt
+  service. Restarting the leader causes an election, which client retries cover. Watch for several elections: the new
+  leader may be a server that has yet to restart. In crash recovery, each server reloads its term, vote and log from
+  disk, then catches up with the leader.
 result: >
-  From the first restart on, the servers were without a leader for {leaderless_time of server during upgrade..16s} in all, and
-  {success_rate of client during upgrade..16s} of the requests were answered.
+  From the first restart onwards, the cluster had no leader for a total of
+  {leaderless_time of server during upgrade..16s}, and {success_rate of client during upgrade..16s} of the requests
+  succeeded.
 run_for: 16s
 network: { preset: lan }
 
@@ -32,8 +35,8 @@ faults:
   - { id: upgrade, at: 2s, rolling-restart: server, down: 1s, gap: 1s }
 
 knobs:
-  - { path: faults.upgrade.down, label: Down, values: [200ms, 1s, 3s] }
-  - { path: faults.upgrade.gap, label: Gap between two, values: [0ms, 500ms, 1s] }
+  - { path: faults.upgrade.down, label: Downtime, values: [200ms, 1s, 3s] }
+  - { path: faults.upgrade.gap, label: Gap between restarts, values: [0ms, 500ms, 1s] }
   - { path: system.server.count, label: Servers, values: [3, 5, 7] }
 
 expect:

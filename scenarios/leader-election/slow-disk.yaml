@@ -1,15 +1,17 @@
 orrery: 1
-title: What a commit waits for
+title: "Quorum commit: a minority of slow disks barely delays writes"
 patterns: [leader-election]
+terms: [quorum, write-ahead log, fsync]
 story: >
-  Every entry is written to disk before it counts. From the third second on some disks are twenty times slower, as happens when a
-  backup runs or a drive begins to fail. A commit waits for a majority of disks, not for all and not for the leader's own: the leader
-  sends an entry to its followers while its own disk still writes. So one slow disk hides behind three fast ones, whosever it is, and only
-  when three of five are slow do the clients wait for them.
+  Raft, as in etcd, commits an entry once a quorum of servers has flushed it to the write-ahead log with fsync. The
+  server group has five nodes, and the client group only writes. From 3 s to 9 s some disks are twenty times slower.
+  Any three disks are enough, and the leader's need not be among them, because the leader replicates an entry while
+  writing it locally. Compare write latency: one or two slow disks barely matter, but with three, every commit waits
+  for a slow disk.
 result: >
-  While disks were slow, half of the writes took {leader-slow: p50 latency of client during slow-disks} or less with the leader's
-  among them, {two-followers-slow: p50 latency of client during slow-disks} with those of two followers, and
-  {three-followers-slow: p50 latency of client during slow-disks} with those of three.
+  Median write latency was {leader-slow: p50 latency of client during slow-disks} with a slow disk on the leader,
+  {two-followers-slow: p50 latency of client during slow-disks} with slow disks on two followers and
+  {three-followers-slow: p50 latency of client during slow-disks} with slow disks on three.
 run_for: 12s
 network: { preset: lan }
 
@@ -38,9 +40,9 @@ variants:
   - { id: three-followers-slow, title: Three followers' disks are slow, set: { faults.slow-disks.slow: 3 follower of server } }
 
 knobs:
-  - { path: faults.slow-disks.factor, label: Slower by, values: [2, 20, 100] }
-  - { path: system.server.disk.sync, label: Sync, values: [0.1ms, uniform 1ms..3ms, 10ms] }
-  - { path: system.server.pipeline, label: Messages under way, values: [1, 256] }
+  - { path: faults.slow-disks.factor, label: Slowdown factor, values: [2, 20, 100] }
+  - { path: system.server.disk.sync, label: Fsync time, values: [0.1ms, uniform 1ms..3ms, 10ms] }
+  - { path: system.server.pipeline, label: Pipeline depth, values: [1, 256] }
 
 expect:
   - { invariants: all }

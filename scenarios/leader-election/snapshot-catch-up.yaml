@@ -1,14 +1,16 @@
 orrery: 1
-title: A long absence and a narrow link
+title: "Log compaction: a lagging follower catches up from a snapshot"
 patterns: [leader-election]
+terms: [log compaction, snapshot]
 story: >
-  Four servers are in the centre and the fifth in a branch office, which is down for ten seconds while the others go on. Nobody keeps a log for ever: every thousand entries the servers write a
-  snapshot of their state and discard the entries before it. When the fifth comes back, the entries that it lacks are gone,
-  and the leader sends the snapshot instead: a few hundred kilobytes over a link of ten megabits, while heartbeats and new entries share
-  the way. It takes the snapshot over, then the entries since, and follows like any other.
+  Log compaction bounds the size of a Raft log, as in etcd: every 1,000 entries, a server takes a snapshot of its
+  state and discards the older entries. The server group has four nodes in a data centre and server-5 in a branch
+  office. While server-5 is down for ten seconds, the client group keeps writing, and the entries that server-5 needs
+  are compacted away. Watch the leader send it a snapshot of about 500 kB over the 10 Mbit/s link, followed by the
+  newer entries.
 result: >
-  While the fifth server was away, {success_rate of client during away} of the requests were answered, and once it was back,
-  {success_rate of client during away.end..20s} of them.
+  While server-5 was down, {success_rate of client during away} of the requests succeeded; after its restart,
+  {success_rate of client during away.end..20s} of them succeeded.
 run_for: 20s
 network:
   zones:
@@ -41,9 +43,9 @@ faults:
   - { id: away, at: 2s, crash: server-5, for: 10s }
 
 knobs:
-  - { path: system.server.snapshot_after, label: Entries to a snapshot, values: [0, 100, 1000, 10000] }
+  - { path: system.server.snapshot_after, label: Entries per snapshot, values: [0, 100, 1000, 10000] }
   - { path: system.server.bytes_per_key, label: Bytes per key, values: [128B, 1KiB, 16KiB] }
-  - { path: faults.away.for, label: Away for, values: [1s, 5s, 10s] }
+  - { path: faults.away.for, label: Downtime, values: [1s, 5s, 10s] }
 
 expect:
   - { invariants: all }

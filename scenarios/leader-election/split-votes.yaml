@@ -1,14 +1,16 @@
 orrery: 1
-title: When all lose patience at once
+title: "Split vote: similar election timeouts delay the election"
 patterns: [leader-election]
+terms: [split vote, election timeout]
 story: >
-  The leader crashes every two seconds, and each time the others must agree on another. If their timeouts are almost the same, they all
-  stand for election in the same instant, each votes for itself, and nobody has a majority: a split vote, and then another. Raft's remedy
-  is chance. With timeouts drawn from a wide enough range one server is first, and has its votes before the next one's patience ends. The
-  Raft paper's figure 16 measures just this.
+  A split vote is a Raft election in which no candidate gets a majority. The server group has five nodes, and its
+  leader crashes every two seconds. If the election timeouts are nearly equal, the followers become candidates
+  together, each votes for itself, and the election must be repeated. Raft and etcd therefore randomize the timeout
+  over a wide range, so that one candidate usually wins before the next times out. Compare the election times of the
+  two variants; figure 16 of the Raft paper measures the same effect.
 result: >
-  Half of the elections took {narrow: p50 election_time of server} or less with timeouts that are nearly the same, {wide: p50
-  election_time of server} or less with timeouts from a wide range.
+  The median election time was {narrow: p50 election_time of server} in the narrow variant and
+  {wide: p50 election_time of server} in the wide variant.
 run_for: 22s
 network: { preset: lan }
 
@@ -24,15 +26,15 @@ faults:
   - { id: leader-dies, every: 2s, crash: leader of server, for: 300ms, optional: true }
 
 variants:
-  - { id: narrow, title: Timeouts from a range of 2 ms, set: { system.server.election_timeout: 150ms..152ms } }
-  - { id: wide, title: Timeouts from a range of 150 ms, set: { system.server.election_timeout: 150ms..300ms } }
+  - { id: narrow, title: Narrow timeout range, set: { system.server.election_timeout: 150ms..152ms } }
+  - { id: wide, title: Wide timeout range, set: { system.server.election_timeout: 150ms..300ms } }
 
 knobs:
   - path: system.server.election_timeout
     label: Election timeout
     values: [150ms..152ms, 150ms..155ms, 150ms..200ms, 150ms..300ms]
   - { path: system.server.count, label: Servers, values: [3, 5, 9] }
-  - { path: system.server.disk.sync, label: Sync, values: [0.1ms, uniform 1ms..3ms, 10ms] }
+  - { path: system.server.disk.sync, label: Fsync time, values: [0.1ms, uniform 1ms..3ms, 10ms] }
 
 expect:
   - { invariants: all }

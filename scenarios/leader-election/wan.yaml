@@ -1,14 +1,16 @@
 orrery: 1
-title: Three regions, and one drops out
+title: "Geo-replication: a Raft cluster survives the loss of a region"
 patterns: [leader-election]
+terms: [geo-replication, quorum]
 story: >
-  Five servers are spread over Virginia, Oregon and Ireland, two, two and one, so that no region alone is a majority and any one can be
-  lost. A commit needs an answer from another region, and light takes its time: clients wait a hundred milliseconds and more where a local
-  network has one. Then Virginia is cut off from the rest. If it had the leader, the other regions elect one of theirs, patiently, because timeouts
-  must be longer here; clients in Virginia itself still reach everybody. When the region is back its servers catch up.
+  Geo-replication, as in CockroachDB, survives the loss of a region at the cost of latency. The server group has two
+  Raft nodes in Virginia (us-east), two in Oregon (us-west) and one in Ireland (eu-west). No region has a quorum, so
+  every request from the client group waits for a round trip between regions. At 10 s the Virginia servers are
+  partitioned from the other servers; clients can still reach all five. If the leader was in Virginia, the other
+  regions elect a new one. The Virginia servers catch up when the partition heals.
 result: >
-  Half of the requests took {p50 latency of client during 3s..virginia-cut-off} or less before Virginia was cut off; while it was,
-  {success_rate of client during virginia-cut-off} of them were answered.
+  Median latency was {p50 latency of client during 3s..virginia-cut-off} before the partition. During the partition,
+  {success_rate of client during virginia-cut-off} of the requests succeeded.
 run_for: 30s
 network: { preset: wan, regions: [us-east, us-west, eu-west] }
 
@@ -35,8 +37,8 @@ faults:
 
 knobs:
   - { path: system.server.election_timeout, label: Election timeout, values: [200ms..400ms, 500ms..1s, 2s..4s] }
-  - { path: faults.virginia-cut-off.for, label: Cut off for, values: [1s, 8s] }
-  - { path: system.server.reads, label: Reads, values: [log, read-index, lease] }
+  - { path: faults.virginia-cut-off.for, label: Partition duration, values: [1s, 8s] }
+  - { path: system.server.reads, label: Read mode, values: [log, read-index, lease] }
 
 expect:
   - { invariants: all }
