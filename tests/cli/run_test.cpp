@@ -31,7 +31,7 @@ TEST_CASE("the shipped scenarios tell the story that was reviewed") {
 TEST_CASE("the README shows what its first command ends with") {
   const std::string path = ORRERY_SOURCE_DIR "/README.md";
   const std::string readme = orrery::test::file_text(path);
-  const std::string before = "what came of it:\n\n";
+  const std::string before = "ends with its results:\n\n";
   const std::string after = "\nThe exit code says";
   const std::size_t begin = readme.find(before) + before.size();
   const std::size_t end = readme.find(after);
