@@ -38,7 +38,8 @@ inline constexpr DomainEvent kAskedElsewhere{"read_elsewhere", Tone::undecided, 
                                              "reroutes operation {a}: {peer} is stale"};
 
 // A relay begins. peer: the store whose changes it passes on, a: the first node of the topic.
-inline constexpr DomainEvent kRelayBegan{"relay_began", Tone::plain, Weight::detail, "starts relaying changes from {peer}"};
+inline constexpr DomainEvent kRelayBegan{"relay_began", Tone::plain, Weight::detail,
+                                         "starts relaying changes from {peer}"};
 // The topic has a change. peer: the store, a: its position there, b: the entity, c: its version.
 inline constexpr DomainEvent kRelayed{"relayed", Tone::plain, Weight::detail,
                                       "publishes version {c} of entity {b} from {peer}"};

@@ -14,17 +14,19 @@ constexpr Metric kOfProjection[] = {
     {.name = "projection_lag",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help =
-         "Time from a write at the source until a read model serves it. One sample per change and read model, plus one for the oldest change still unapplied when the run ends",
+     .help = "Time from a write at the source until a read model serves it. One sample per change and read model, plus "
+             "one for the oldest change still unapplied when the run ends",
      .summary = "p50 p99 max",
      .by_phase = "p99"},
     {.name = "catch_up_time",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "Time from a read model's restart until it has applied its backlog; one sample per restart with a backlog"},
+     .help =
+         "Time from a read model's restart until it has applied its backlog; one sample per restart with a backlog"},
     {.name = "holes_remembered",
      .unit = MetricUnit::count,
-     .help = "Peak number of sequence gaps (missing log positions) that a read model tracked and stored in its checkpoint"},
+     .help =
+         "Peak number of sequence gaps (missing log positions) that a read model tracked and stored in its checkpoint"},
 };
 
 constexpr Metric kOfViews[] = {

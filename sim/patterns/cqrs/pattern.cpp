@@ -76,7 +76,8 @@ const std::vector<NodeKind>& kinds() {
        .calls = true,
        .orders = ReadModel::orders(),
        .is_read_replica = true,
-.main_settings = {"follows", "subscribes_to", "projection.time", "projection.checkpoint", "projection.gaps", "projection.repeated"}},
+       .main_settings = {"follows", "subscribes_to", "projection.time", "projection.checkpoint", "projection.gaps",
+                         "projection.repeated"}},
       {.name = "relay",
        .pattern = "cqrs",
        .help = "Publishes a store's changes to a topic, by polling a transactional outbox or by change data capture",
@@ -87,11 +88,10 @@ const std::vector<NodeKind>& kinds() {
        .make_checkers = relay_checkers,
        .contradiction = Relay::contradiction,
        .tie_contradiction = contradiction_of_relay,
-.main_settings = {"follows", "publishes_to", "reads", "shares", "poll", "save_every"}},
+       .main_settings = {"follows", "publishes_to", "reads", "shares", "poll", "save_every"}},
       {.name = "query-router",
        .pattern = "cqrs",
-       .help =
-           "Sends commands to the write model and queries to read models, and handles reads that would be stale",
+       .help = "Sends commands to the write model and queries to read models, and handles reads that would be stale",
        .parameters = &QueryRouter::parameters,
        .fields = QueryRouter::fields,
        .events = QueryRouter::events,
@@ -102,7 +102,7 @@ const std::vector<NodeKind>& kinds() {
        .weakens_reads = true,
        .calls = true,
        .orders = QueryRouter::orders,
-.main_settings = {"primary", "reads", "on_stale", "max_wait"}}};
+       .main_settings = {"primary", "reads", "on_stale", "max_wait"}}};
   return kinds;
 }
 
@@ -111,16 +111,16 @@ FaultUndo strike_rebuild(FaultEffects& effects, const FaultHit& hit, const Param
   return {};
 }
 
-constexpr FaultVerb kOrders[] = {
-    FaultVerb{.name = "rebuild",
-              .target = FaultTarget::nodes,
-              .lasting = false,
-              .options = &kNoOptions,
-              .help = "Admin command: read models replay all changes into a new view, and serve the old view until the new one catches up",
-              .strike = strike_rebuild,
-              .may_draw = runs,
-              .order = cqrs::kRebuild,
-              .example = "page"}};
+constexpr FaultVerb kOrders[] = {FaultVerb{.name = "rebuild",
+                                           .target = FaultTarget::nodes,
+                                           .lasting = false,
+                                           .options = &kNoOptions,
+                                           .help = "Admin command: read models replay all changes into a new view, and "
+                                                   "serve the old view until the new one catches up",
+                                           .strike = strike_rebuild,
+                                           .may_draw = runs,
+                                           .order = cqrs::kRebuild,
+                                           .example = "page"}};
 
 }  // namespace
 
@@ -129,14 +129,16 @@ const Pattern& cqrs_pattern() {
       .name = "cqrs",
       .explanation =
           {.title = "CQRS: command query responsibility segregation",
-           .everyday = "A restaurant has one line for ordering and another for pick-up. Each line is staffed for its own job, but an order that was just placed takes a moment to reach the pick-up counter.",
-           .does =
-               "A write model validates and executes commands. Read models apply its changes asynchronously and serve queries. The two sides have separate data and scale independently.",
-           .good_for = "systems with far more reads than writes, or whose queries need a different data layout: product catalogues, timelines, reports.",
-           .costs =
-               "Read models are eventually consistent, so a client may not see its own write. Projections must not lose or duplicate changes, and must be rebuilt when their schema changes.",
-           .systems =
-               "Projections in Marten, Axon and EventStoreDB; change data capture with Debezium into Elasticsearch; PostgreSQL read replicas; MongoDB causal sessions.",
+           .everyday = "A restaurant has one line for ordering and another for pick-up. Each line is staffed for its "
+                       "own job, but an order that was just placed takes a moment to reach the pick-up counter.",
+           .does = "A write model validates and executes commands. Read models apply its changes asynchronously and "
+                   "serve queries. The two sides have separate data and scale independently.",
+           .good_for = "systems with far more reads than writes, or whose queries need a different data layout: "
+                       "product catalogues, timelines, reports.",
+           .costs = "Read models are eventually consistent, so a client may not see its own write. Projections must "
+                    "not lose or duplicate changes, and must be rebuilt when their schema changes.",
+           .systems = "Projections in Marten, Axon and EventStoreDB; change data capture with Debezium into "
+                      "Elasticsearch; PostgreSQL read replicas; MongoDB causal sessions.",
            .first = "cqrs/my-own-order"},
       .kinds = kinds(),
       .metrics = {&projection_metrics, &view_metrics, &relay_metrics, &backlog_metrics},

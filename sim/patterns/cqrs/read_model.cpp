@@ -18,21 +18,29 @@ constexpr Parameter kRows[] = {
      "Source of changes: a service group with `data`, or an event store; none: use `subscribes_to` instead"},
     {"subscribes_to", ParameterType::group_name, "none", "broker",
      "Broker group whose topic supplies the changes; none: use `follows` instead"},
-    {"projection.time", ParameterType::distribution, "100us", "0ns..1h", "Processing time to apply one change to the view"},
-    {"projection.batch", ParameterType::integer, "100", "1..100000", "Maximum number of changes applied in one write to the view"},
+    {"projection.time", ParameterType::distribution, "100us", "0ns..1h",
+     "Processing time to apply one change to the view"},
+    {"projection.batch", ParameterType::integer, "100", "1..100000",
+     "Maximum number of changes applied in one write to the view"},
     {"projection.checkpoint", ParameterType::choice, "with-view", "with-view|after-view|before-view",
-     "When the projection saves its log position. with-view: atomically with the view; after-view: afterwards, so a crash can apply changes twice; before-view: first, so a crash can lose changes"},
+     "When the projection saves its log position. with-view: atomically with the view; after-view: afterwards, so a "
+     "crash can apply changes twice; before-view: first, so a crash can lose changes"},
     {"projection.gaps", ParameterType::choice, "wait", "wait|skip|remember",
-     "Action at a gap in the source's sequence numbers. wait: stop until the open transaction ends; skip: continue and miss that change; remember: continue and recheck the gap later"},
+     "Action at a gap in the source's sequence numbers. wait: stop until the open transaction ends; skip: continue and "
+     "miss that change; remember: continue and recheck the gap later"},
     {"projection.gap_timeout", ParameterType::duration, "none", "1ms..8760h",
      "Age at which a tracked sequence gap is abandoned, with gaps: remember; none: never (Axon: gapTimeout)"},
     {"projection.gap_clock", ParameterType::choice, "reader", "reader|writer",
-     "How the age of a sequence gap is measured. reader: since the read model first saw the gap; writer: since the transaction of the event after the gap began"},
+     "How the age of a sequence gap is measured. reader: since the read model first saw the gap; writer: since the "
+     "transaction of the event after the gap began"},
     {"projection.repeated", ParameterType::choice, "taken", "taken|ignored",
-     "Handling of a change that is delivered twice. taken: apply it again; ignored: detect the duplicate by its version and drop it"},
-    {"projection.poison_key", ParameterType::integer, "none", "0..", "Key of an entity whose changes always fail to apply (poison events); none: no change fails"},
+     "Handling of a change that is delivered twice. taken: apply it again; ignored: detect the duplicate by its "
+     "version and drop it"},
+    {"projection.poison_key", ParameterType::integer, "none", "0..",
+     "Key of an entity whose changes always fail to apply (poison events); none: no change fails"},
     {"projection.on_poison", ParameterType::choice, "stop", "stop|skip",
-     "Action when a change fails to apply. stop: retry forever, blocking all later changes; skip: drop the change and continue"},
+     "Action when a change fails to apply. stop: retry forever, blocking all later changes; skip: drop the change and "
+     "continue"},
     {"partitioned", ParameterType::boolean, "false", "",
      "Partition the entities across the instances; each instance redirects queries for other keys to their owner"},
 };

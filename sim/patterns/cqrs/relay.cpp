@@ -23,19 +23,26 @@ constexpr Parameter kRelayRows[] = {
     {"publishes_to", ParameterType::group_name, "", "broker|topic",
      "Broker or topic group that the relay publishes to"},
     {"reads", ParameterType::choice, "outbox", "outbox|capture",
-     "How the relay finds changes. outbox: poll the store's unsent messages; capture: tail the store's log (change data capture, as in Debezium)"},
+     "How the relay finds changes. outbox: poll the store's unsent messages; capture: tail the store's log (change "
+     "data capture, as in Debezium)"},
     {"shares", ParameterType::choice, "entities", "entities|messages|nothing",
-     "How several relays divide the work. entities: each owns a subset of the keys; messages: each locks the next unsent batch; nothing: every relay publishes every change"},
+     "How several relays divide the work. entities: each owns a subset of the keys; messages: each locks the next "
+     "unsent batch; nothing: every relay publishes every change"},
     {"time", ParameterType::distribution, "100us", "0ns..1h", "Processing time per change before it is published"},
-    {"batch", ParameterType::integer, "100", "1..100000", "Maximum number of changes fetched in one request (Debezium: max.batch.size)"},
-    {"poll", ParameterType::duration, "100ms", "1ms..24h", "Interval between polls for unsent messages, with reads: outbox"},
+    {"batch", ParameterType::integer, "100", "1..100000",
+     "Maximum number of changes fetched in one request (Debezium: max.batch.size)"},
+    {"poll", ParameterType::duration, "100ms", "1ms..24h",
+     "Interval between polls for unsent messages, with reads: outbox"},
     {"lock", ParameterType::duration, "30s", "1ms..24h",
      "Time for which a relay locks an outbox batch before another relay may take it, with shares: messages"},
-    {"save_every", ParameterType::duration, "1s", "1ms..24h", "Interval between checkpoints of the relay's log position, with reads: capture (Kafka Connect: offset.flush.interval.ms)"},
+    {"save_every", ParameterType::duration, "1s", "1ms..24h",
+     "Interval between checkpoints of the relay's log position, with reads: capture (Kafka Connect: "
+     "offset.flush.interval.ms)"},
     {"confirm_every", ParameterType::duration, "none", "1ms..24h",
      "Interval at which the relay reports how much of its log the store may delete, with reads: capture; none: never"},
     {"confirms", ParameterType::choice, "saved", "saved|published",
-     "Position up to which the store may delete its log, with reads: capture. saved: the relay's last checkpoint; published: the last published change, which is unsafe if the relay restarts"},
+     "Position up to which the store may delete its log, with reads: capture. saved: the relay's last checkpoint; "
+     "published: the last published change, which is unsafe if the relay restarts"},
 };
 
 }  // namespace

@@ -23,8 +23,8 @@ void EntityOrder::on_batch(const RecordBatch& batch) {
     const std::int64_t entity = record.b, version = record.c;
     std::int64_t& latest = versions_[*view][entity];
     if (version < latest)
-      violate(record,
-              fmt::format("{} applies version {} of entity {} after version {}", views_.name(*view), version, entity, latest));
+      violate(record, fmt::format("{} applies version {} of entity {} after version {}", views_.name(*view), version,
+                                  entity, latest));
     latest = version;
   }
 }
@@ -128,8 +128,9 @@ void ConfirmedIsKept::on_batch(const RecordBatch& batch) {
     exercise();
     const std::int64_t confirmed = record.a, kept = record.b;
     if (confirmed > kept)
-      violate(record, fmt::format("{} allows the log before position {} to be deleted, but would resume from {} after a crash",
-                                  relays_.name(record.node), confirmed, kept));
+      violate(record,
+              fmt::format("{} allows the log before position {} to be deleted, but would resume from {} after a crash",
+                          relays_.name(record.node), confirmed, kept));
   }
 }
 

@@ -77,7 +77,9 @@ class ChangesArrive final : public Checker {
     return is_of_relays_ ? "Every committed change is eventually published to the topic"
                          : "Every committed change is eventually applied to the read model";
   }
-  std::string counts() const override { return "every change old enough to have arrived, if the run ends with a fault-free period"; }
+  std::string counts() const override {
+    return "every change old enough to have arrived, if the run ends with a fault-free period";
+  }
   void on_start(const RunInfo& info) override {
     carriers_.on_start(info);
     stores_.on_start(info);
@@ -110,7 +112,9 @@ class ConfirmedIsKept final : public Checker {
  public:
   explicit ConfirmedIsKept(std::vector<NodeId> relays) : relays_(std::move(relays)) {}
   std::string name() const override { return "confirmed-is-kept"; }
-  std::string claim() const override { return "A relay never lets the store delete log entries beyond the relay's own durable checkpoint"; }
+  std::string claim() const override {
+    return "A relay never lets the store delete log entries beyond the relay's own durable checkpoint";
+  }
   std::string counts() const override { return "every position that a relay confirms"; }
   void on_start(const RunInfo& info) override { relays_.on_start(info); }
   bool reads_traffic() const override { return false; }

@@ -66,8 +66,8 @@ void ViewIsFold::on_finish(Instant end) {
       if (shown == view.versions.end() || std::max(shown->second, std::int64_t{kept}) >= passed ||
           !told_of_.insert({number, entity}).second)
         continue;
-      violate(view.latest, fmt::format("{} ends with version {} of entity {}, although it has read past version {}", views_.name(number),
-                                       shown->second, entity, passed));
+      violate(view.latest, fmt::format("{} ends with version {} of entity {}, although it has read past version {}",
+                                       views_.name(number), shown->second, entity, passed));
     }
   }
 }

@@ -12,19 +12,26 @@ using namespace event_sourcing;
 
 const Parameters CommandHandler::parameters{
     {"store", ParameterType::group_name, "", "event-store", "Event store group that holds the event streams"},
-    {"timeout", ParameterType::duration, "1s", "1us..24h", "Time to wait for an event store response before retrying the request"},
-    {"max_attempts", ParameterType::integer, "5", "1..1000000", "Maximum attempts per event store request before the command fails"},
+    {"timeout", ParameterType::duration, "1s", "1us..24h",
+     "Time to wait for an event store response before retrying the request"},
+    {"max_attempts", ParameterType::integer, "5", "1..1000000",
+     "Maximum attempts per event store request before the command fails"},
     {"data", ParameterType::choice, "accounts", "accounts|orders",
      "Aggregate type, which determines the commands and events. accounts: bank accounts; orders: shop orders"},
-    {"decide_time", ParameterType::distribution, "1ms", "0ns..1h", "Processing time for a command after its aggregate is loaded"},
+    {"decide_time", ParameterType::distribution, "1ms", "0ns..1h",
+     "Processing time for a command after its aggregate is loaded"},
     {"expects", ParameterType::choice, "version", "version|nothing",
-     "Concurrency check on append. version: the stream must still be at the version that was loaded (optimistic concurrency); nothing: append unconditionally"},
+     "Concurrency check on append. version: the stream must still be at the version that was loaded (optimistic "
+     "concurrency); nothing: append unconditionally"},
     {"answers", ParameterType::choice, "stored", "stored|handled",
-     "When a command is acknowledged. stored: once its events are durable; handled: once every event handler group has also processed them (Commanded: strong consistency)"},
+     "When a command is acknowledged. stored: once its events are durable; handled: once every event handler group has "
+     "also processed them (Commanded: strong consistency)"},
     {"conflicts", ParameterType::integer, "10", "0..1000000",
-     "Maximum times a command is reloaded and retried after a version conflict; 0: return the first conflict to the client"},
+     "Maximum times a command is reloaded and retried after a version conflict; 0: return the first conflict to the "
+     "client"},
     {"event_ids", ParameterType::choice, "command", "command|fresh",
-     "How event ids are generated. command: from the command's idempotency key, so retries are detected; fresh: a new id per attempt, so a retry can be stored twice"},
+     "How event ids are generated. command: from the command's idempotency key, so retries are detected; fresh: a new "
+     "id per attempt, so a retry can be stored twice"},
     {"snapshot_every", ParameterType::integer, "none", "1..1000000000",
      "Number of events in a stream between snapshots of its aggregate; none: no snapshots"},
     {"schema", ParameterType::integer, "1", "1..2",

@@ -20,17 +20,23 @@ constexpr Duration kSubscribeEvery = Duration::seconds(1);
 const Parameters EventHandler::parameters{
     {"follows", ParameterType::group_name, "", "event-store", "Event store group that the handler subscribes to"},
     {"start_from", ParameterType::choice, "earliest", "earliest|latest",
-     "Start position of a new subscription. earliest: the first event in the log; latest: the next event appended (KurrentDB: startFrom)"},
-    {"begins_at", ParameterType::duration, "0s", "0s..8760h", "Simulated time at which the handler is deployed and first subscribes"},
-    {"service_time", ParameterType::distribution, "5ms", "0ns..24h", "Processing time per event, excluding any command that the handler sends"},
-    {"max_in_flight", ParameterType::integer, "10", "1..1000000", "Maximum unacknowledged events per handler; the handler processes them one at a time"},
+     "Start position of a new subscription. earliest: the first event in the log; latest: the next event appended "
+     "(KurrentDB: startFrom)"},
+    {"begins_at", ParameterType::duration, "0s", "0s..8760h",
+     "Simulated time at which the handler is deployed and first subscribes"},
+    {"service_time", ParameterType::distribution, "5ms", "0ns..24h",
+     "Processing time per event, excluding any command that the handler sends"},
+    {"max_in_flight", ParameterType::integer, "10", "1..1000000",
+     "Maximum unacknowledged events per handler; the handler processes them one at a time"},
     {"idempotent", ParameterType::boolean, "true", "",
      "Skip the side effect of an event that this handler has already processed; a crash erases this memory"},
-    {"poison_key", ParameterType::integer, "none", "0..", "Key of a stream whose events always fail in this handler (poison events); none: no event fails"},
+    {"poison_key", ParameterType::integer, "none", "0..",
+     "Key of a stream whose events always fail in this handler (poison events); none: no event fails"},
     {"poison_time", ParameterType::duration, "none", "0ns..24h",
      "Time that the handler spends on a poison event before failing; none: the normal service_time"},
     {"on_poison", ParameterType::choice, "retry", "retry|park|skip",
-     "Response to a poison event. retry: request redelivery; park: move it to the parked (dead-letter) list; skip: drop it"},
+     "Response to a poison event. retry: request redelivery; park: move it to the parked (dead-letter) list; skip: "
+     "drop it"},
     {"answers", ParameterType::choice, "after", "after|before",
      "When an event is acknowledged. after: after processing (at-least-once); before: on receipt (at-most-once)"},
     {"compensates", ParameterType::boolean, "true", "",
@@ -52,8 +58,7 @@ std::unique_ptr<Node> EventHandler::make(const ParameterValues& values) {
 }
 
 std::string EventHandler::contradiction(const ParameterValues& values) {
-  if (values.calls().size() > 1)
-    return "an event-handler can call at most one group of command handlers";
+  if (values.calls().size() > 1) return "an event-handler can call at most one group of command handlers";
   return contradiction_of_calls(values.calls());
 }
 
@@ -78,7 +83,8 @@ void EventHandler::on_start(Context& ctx) {
 
 // Whoever does not hear from the store asks again: it may have been down.
 void EventHandler::subscribe(Context& ctx, bool is_first) {
-  ctx.send(store_, Subscribe{subscription_, values_.integer("max_in_flight"), values_.word("start_from") == "latest", is_first});
+  ctx.send(store_, Subscribe{subscription_, values_.integer("max_in_flight"), values_.word("start_from") == "latest",
+                             is_first});
   subscribe_ = ctx.set_timer(kSubscribeAgain, kSubscribeEvery);
 }
 

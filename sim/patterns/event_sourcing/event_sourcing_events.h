@@ -18,8 +18,9 @@ inline constexpr Field kReading{"reading", ValueType::name, kReadingWords};
 
 // A store refuses events because their stream has moved on. peer: who wrote them, a: the version that they expected, b:
 // the stream's, c: the stream.
-inline constexpr DomainEvent kAppendConflicted{"append_conflicted", Tone::undecided, Weight::detail,
-                                               "rejects {peer}'s append to stream {c}: expected version {a}, found {b}"};
+inline constexpr DomainEvent kAppendConflicted{
+    "append_conflicted", Tone::undecided, Weight::detail,
+    "rejects {peer}'s append to stream {c}: expected version {a}, found {b}"};
 // It has the events already, from an earlier attempt. peer: who sent them again, a: their last version, c: the stream.
 inline constexpr DomainEvent kAppendRepeated{"append_repeated", Tone::plain, Weight::detail,
                                              "deduplicates {peer}'s append to stream {c} at version {a}"};
@@ -69,10 +70,12 @@ inline constexpr DomainEvent kRebuildFailed{"rebuild_failed", Tone::failing, Wei
                                             "cannot load stream {c}: it is truncated and has no usable snapshot"};
 
 // a: the event's position, b: how many events lay between it and the end of the log, c: its stream.
-inline constexpr DomainEvent kEventHandled{"event_handled", Tone::plain, Weight::detail, "finishes processing event {a}"};
+inline constexpr DomainEvent kEventHandled{"event_handled", Tone::plain, Weight::detail,
+                                           "finishes processing event {a}"};
 // An event leads to something: an effect in the world, or a command. a: the event's position, b: 1 for a command, c:
 // the stream that it is about.
-inline constexpr DomainEvent kActedOn{"acted_on", Tone::plain, Weight::detail, "triggers a side effect or command for event {a}"};
+inline constexpr DomainEvent kActedOn{"acted_on", Tone::plain, Weight::detail,
+                                      "triggers a side effect or command for event {a}"};
 // The command that an event led to was refused, and another makes up for what had been done. a: the event's position,
 // c: its stream.
 inline constexpr DomainEvent kCompensated{"compensated", Tone::undecided, Weight::story,

@@ -43,7 +43,8 @@ const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
       {.name = "event-store",
        .pattern = "event-sourcing",
-       .help = "Append-only event log with one stream per aggregate and persistent subscriptions, modelled on KurrentDB",
+       .help =
+           "Append-only event log with one stream per aggregate and persistent subscriptions, modelled on KurrentDB",
        .parameters = &EventStore::parameters,
        .fields = EventStore::fields,
        .events = EventStore::events,
@@ -54,7 +55,7 @@ const std::vector<NodeKind>& kinds() {
        .orders = EventStore::orders,
        .is_single = true,
        .has_event_log = true,
-.main_settings = {"read_time", "history", "delivery.deadline", "delivery.max_attempts", "delivery.ordering"}},
+       .main_settings = {"read_time", "history", "delivery.deadline", "delivery.max_attempts", "delivery.ordering"}},
       {.name = "command-handler",
        .pattern = "event-sourcing",
        .help = "Executes commands: loads an aggregate from its events, validates the command and appends new events",
@@ -71,11 +72,11 @@ const std::vector<NodeKind>& kinds() {
              return std::vector<Name>(operations.begin(), operations.end());
            },
        .orders = CommandHandler::orders,
-.main_settings = {"store", "data", "expects", "conflicts", "event_ids", "snapshot_every"}},
+       .main_settings = {"store", "data", "expects", "conflicts", "event_ids", "snapshot_every"}},
       {.name = "event-handler",
        .pattern = "event-sourcing",
-       .help =
-           "Subscribes to an event store and performs a side effect per event; with `calls`, acts as a process manager that runs sagas",
+       .help = "Subscribes to an event store and performs a side effect per event; with `calls`, acts as a process "
+               "manager that runs sagas",
        .parameters = &EventHandler::parameters,
        .fields = EventHandler::fields,
        .events = EventHandler::events,
@@ -85,21 +86,21 @@ const std::vector<NodeKind>& kinds() {
        .contradiction = EventHandler::contradiction,
        .calls = true,
        .orders = EventHandler::orders,
-.main_settings = {"follows", "start_from", "service_time", "max_in_flight", "idempotent", "compensates"}}};
+       .main_settings = {"follows", "start_from", "service_time", "max_in_flight", "idempotent", "compensates"}}};
   return kinds;
 }
 
 constexpr FaultVerb kOrders[] = {
-    FaultVerb{.name = "upgrade",
-              .target = FaultTarget::nodes,
-              .lasting = false,
-              .options = &kNoOptions,
-              .help =
-                  "Admin command: upgrade command handlers, which then write events and snapshots in the latest schema",
-              .strike = event_sourcing::strike_upgrade,
-              .may_draw = runs,
-              .order = event_sourcing::kUpgrade,
-              .example = "shop"},
+    FaultVerb{
+        .name = "upgrade",
+        .target = FaultTarget::nodes,
+        .lasting = false,
+        .options = &kNoOptions,
+        .help = "Admin command: upgrade command handlers, which then write events and snapshots in the latest schema",
+        .strike = event_sourcing::strike_upgrade,
+        .may_draw = runs,
+        .order = event_sourcing::kUpgrade,
+        .example = "shop"},
     FaultVerb{.name = "replay-parked",
               .target = FaultTarget::nodes,
               .lasting = false,
@@ -113,20 +114,23 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &event_sourcing::truncate_options,
-              .help = "Admin command: delete the oldest events of a stream; the aggregate then loads only if a snapshot covers them",
+              .help = "Admin command: delete the oldest events of a stream; the aggregate then loads only if a "
+                      "snapshot covers them",
               .strike = event_sourcing::strike_truncate_stream,
               .may_draw = runs,
               .order = event_sourcing::kTruncateStream,
               .example = "ledger"},
-    FaultVerb{.name = event_sourcing::kBuryStream,
-              .target = FaultTarget::nodes,
-              .lasting = false,
-              .options = &event_sourcing::bury_options,
-              .help = "Admin command: permanently delete a stream, so that later appends are rejected (KurrentDB: hard delete)",
-              .strike = event_sourcing::strike_bury_stream,
-              .may_draw = runs,
-              .order = event_sourcing::kBuryStream,
-              .example = "ledger"}};
+    FaultVerb{
+        .name = event_sourcing::kBuryStream,
+        .target = FaultTarget::nodes,
+        .lasting = false,
+        .options = &event_sourcing::bury_options,
+        .help =
+            "Admin command: permanently delete a stream, so that later appends are rejected (KurrentDB: hard delete)",
+        .strike = event_sourcing::strike_bury_stream,
+        .may_draw = runs,
+        .order = event_sourcing::kBuryStream,
+        .example = "ledger"}};
 
 }  // namespace
 
@@ -135,15 +139,16 @@ const Pattern& event_sourcing_pattern() {
       .name = "event-sourcing",
       .explanation =
           {.title = "Event sourcing",
-           .everyday =
-               "In a journal you add an entry for everything that happens and never erase one. Reading from the first page shows how things stood on any day.",
-           .does =
-               "Every change to an aggregate is appended to its stream as an immutable event. A command handler replays the stream to get the current state, and appends only if the version has not changed. Subscribers react to new events.",
-           .good_for =
-               "data that needs an audit log, such as payments and orders. Any past state can be reconstructed, and new read models can be built from old events.",
-           .costs = "Long streams need snapshots, and old event schemas must stay readable. Subscribers lag behind the log. An incorrect event can be compensated but not edited.",
-           .systems =
-               "KurrentDB (EventStoreDB), Axon, Marten, Akka Persistence. Git also stores an immutable history.",
+           .everyday = "In a journal you add an entry for everything that happens and never erase one. Reading from "
+                       "the first page shows how things stood on any day.",
+           .does = "Every change to an aggregate is appended to its stream as an immutable event. A command handler "
+                   "replays the stream to get the current state, and appends only if the version has not changed. "
+                   "Subscribers react to new events.",
+           .good_for = "data that needs an audit log, such as payments and orders. Any past state can be "
+                       "reconstructed, and new read models can be built from old events.",
+           .costs = "Long streams need snapshots, and old event schemas must stay readable. Subscribers lag behind the "
+                    "log. An incorrect event can be compensated but not edited.",
+           .systems = "KurrentDB (EventStoreDB), Axon, Marten, Akka Persistence. Git also stores an immutable history.",
            .first = "event-sourcing/two-writers"},
       .kinds = kinds(),
       .metrics = {&store_metrics, &command_handler_metrics, &event_handler_metrics},

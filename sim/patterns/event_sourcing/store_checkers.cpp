@@ -61,8 +61,8 @@ void FaithfulSnapshots::on_store(const Record& record, RecordedLog::Change chang
     if (record.b <= static_cast<std::int64_t>(fold.digests.size()) &&
         fold.digests[static_cast<std::size_t>(record.b) - 1] == record.c)
       return;
-  violate(record,
-          fmt::format("the snapshot of stream {} at version {} differs from a replay of its events", record.a, record.b));
+  violate(record, fmt::format("the snapshot of stream {} at version {} differs from a replay of its events", record.a,
+                              record.b));
 }
 
 void FaithfulSnapshots::fold(const StoredEvent& event) {
@@ -110,8 +110,8 @@ void ConservedMoney::on_store(const Record& record, RecordedLog::Change change) 
   const StoredEvent& event = log().back().event;
   if (event.what == accounts::kReceived || event.what == accounts::kReturned) exercise();
   if (const std::int64_t left = take(event); left < 0)
-    violate(record, fmt::format("an amount of {} is credited to account {} but was never sent, or was already credited", -left,
-                                event.key));
+    violate(record, fmt::format("an amount of {} is credited to account {} but was never sent, or was already credited",
+                                -left, event.key));
 }
 
 // What is left of the transfer on its way.
@@ -142,8 +142,8 @@ void CommandsOnce::on_store(const Record& record, RecordedLog::Change change) {
     const Operation operation{event.origin.client, event.origin.operation};
     stored_.insert(operation);
     if (!led_to_.insert({operation.first, operation.second, event.what.id(), event.key}).second)
-      violate(record, fmt::format("{} appends `{}` to stream {} a second time", text(operation), event.what.text(),
-                                  event.key));
+      violate(record,
+              fmt::format("{} appends `{}` to stream {} a second time", text(operation), event.what.text(), event.key));
   }
 }
 
@@ -180,8 +180,8 @@ void EffectsOnce::on_other(const Record& record) {
       violate(record, fmt::format("{} repeats the side effect of an event", handlers_.name(record.node)));
   }
   if (record.name == kActedOn.id() && record.a < began_at_)
-    violate(record,
-            fmt::format("{} acts on event {}, which was stored before the handler subscribed", handlers_.name(record.node), record.a));
+    violate(record, fmt::format("{} acts on event {}, which was stored before the handler subscribed",
+                                handlers_.name(record.node), record.a));
 }
 
 }  // namespace orrery

@@ -41,7 +41,9 @@ class DenseVersions final : public LogChecker {
  public:
   using LogChecker::LogChecker;
   std::string name() const override { return "dense-versions"; }
-  std::string claim() const override { return "The versions in an event stream are consecutive, with no gaps or duplicates"; }
+  std::string claim() const override {
+    return "The versions in an event stream are consecutive, with no gaps or duplicates";
+  }
   std::string counts() const override { return "every stored event"; }
 
  private:
@@ -54,7 +56,9 @@ class UnchangedPast final : public LogChecker {
  public:
   using LogChecker::LogChecker;
   std::string name() const override { return "unchanged-past"; }
-  std::string claim() const override { return "The events that a store recovers after a crash are identical to those it wrote"; }
+  std::string claim() const override {
+    return "The events that a store recovers after a crash are identical to those it wrote";
+  }
   std::string counts() const override { return "every recovery of an event store"; }
 
  private:
@@ -66,7 +70,9 @@ class FaithfulSnapshots final : public LogChecker {
  public:
   using LogChecker::LogChecker;
   std::string name() const override { return "faithful-snapshots"; }
-  std::string claim() const override { return "A snapshot equals the state obtained by replaying the stream up to the snapshot's version"; }
+  std::string claim() const override {
+    return "A snapshot equals the state obtained by replaying the stream up to the snapshot's version";
+  }
   std::string counts() const override { return "every snapshot"; }
 
  private:
@@ -151,7 +157,8 @@ class EffectsOnce final : public LogChecker {
       : LogChecker(std::move(store)), handlers_(std::move(handlers)) {}
   std::string name() const override { return "effects-once"; }
   std::string claim() const override {
-    return "A handler group performs an event's side effect at most once, and never for events older than its subscription";
+    return "A handler group performs an event's side effect at most once, and never for events older than its "
+           "subscription";
   }
   std::string counts() const override { return "every side effect of an event"; }
   void on_start(const RunInfo& info) override {

@@ -17,8 +17,7 @@ namespace {
 constexpr Metric kOfStores[] = {
     {.name = "events_stored",
      .unit = MetricUnit::count,
-     .help =
-         "Events appended to the event store, including any lost in a crash before the disk sync",
+     .help = "Events appended to the event store, including any lost in a crash before the disk sync",
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "append_conflicts",
@@ -99,8 +98,8 @@ constexpr Metric kOfEventHandlers[] = {
     {.name = "events_behind",
      .unit = MetricUnit::count,
      .form = MetricForm::histogram,
-     .help =
-         "Subscription lag: number of newer events in the log when an event was delivered; one sample per processed event",
+     .help = "Subscription lag: number of newer events in the log when an event was delivered; one sample per "
+             "processed event",
      .samples = {kEventHandled, &Record::b},
      .summary = "p50 max"},
     {.name = "compensations",

@@ -16,9 +16,11 @@ std::vector<Parameter> subscription_parameters() {
        "Initial and maximum delay before an event is redelivered; the delay doubles with each attempt"},
       {"delivery.ordering", ParameterType::boolean, "false", "",
        "Process each stream in order: an event waits for the earlier events of its stream"},
-      {"delivery.buffer", ParameterType::integer, "500", "1..1000000", "Maximum events that a subscription reads ahead of its handlers"},
+      {"delivery.buffer", ParameterType::integer, "500", "1..1000000",
+       "Maximum events that a subscription reads ahead of its handlers"},
       {"delivery.late_answers", ParameterType::choice, "ignored", "ignored|obeyed",
-       "Handling of a handler's response after the delivery deadline. ignored: discard it; obeyed: act on it, which can park an event twice"},
+       "Handling of a handler's response after the delivery deadline. ignored: discard it; obeyed: act on it, which "
+       "can park an event twice"},
       {"delivery.checkpoint_events", ParameterType::integer, "10", "1..1000000",
        "Number of processed events that triggers a checkpoint of the subscription's position"},
       {"delivery.checkpoint_after", ParameterType::duration, "2s", "1ms..24h",

@@ -38,7 +38,8 @@ const Parameters Facade::parameters{
     {"overhead", ParameterType::distribution, "200us", "0ns..24h",
      "Processing time that the facade adds to each request before forwarding it"},
     {"users.first", ParameterType::integer, "0", "0..1000000000",
-     "Number of early-access users, such as staff, who are included in every canary step; they have the lowest user ids"},
+     "Number of early-access users, such as staff, who are included in every canary step; they have the lowest user "
+     "ids"},
     {"users.together", ParameterType::integer, "1", "1..1000000000",
      "Number of users per cohort, such as a tenant; a canary routes a whole cohort to the same system"},
     {"translation.time", ParameterType::distribution, "0ns", "0ns..24h",
@@ -48,22 +49,27 @@ const Parameters Facade::parameters{
     {"translation.wrong_above", ParameterType::size, "none", "1B..1GiB",
      "Request size above which a new service returns incorrect responses; none: size has no effect"},
     {"shadow.copies", ParameterType::choice, "beside", "beside|next-waits|in-line",
-     "How shadow requests delay users. beside: not at all (Envoy); next-waits: the next request on the connection waits for them (nginx mirror); in-line: the response waits for them (Scientist)"},
-    {"shadow.sample", ParameterType::percent, "100%", "", "Percentage of reads that are mirrored to the new service while a route is in the shadow stage"},
+     "How shadow requests delay users. beside: not at all (Envoy); next-waits: the next request on the connection "
+     "waits for them (nginx mirror); in-line: the response waits for them (Scientist)"},
+    {"shadow.sample", ParameterType::percent, "100%", "",
+     "Percentage of reads that are mirrored to the new service while a route is in the shadow stage"},
     {"shadow.control", ParameterType::percent, "100%", "",
-     "Percentage of mirrored reads also sent to the legacy system a second time, to measure how often its own responses differ (Diffy)"},
+     "Percentage of mirrored reads also sent to the legacy system a second time, to measure how often its own "
+     "responses differ (Diffy)"},
     {"shadow.max_in_flight", ParameterType::integer, "1024", "1..1000000",
      "Maximum shadow requests in flight; further requests are not mirrored"},
     {"shadow.largest", ParameterType::size, "none", "1B..1GiB",
      "Largest request that is mirrored, like Envoy's request buffer limit; none: no limit"},
     {"dual_writes", ParameterType::choice, "none", "none|waited-for|in-background",
-     "Repeat each write in the other system while a route is migrating; a failed second write is not repaired. none: off; waited-for: respond after both writes; in-background: respond after the first"},
+     "Repeat each write in the other system while a route is migrating; a failed second write is not repaired. none: "
+     "off; waited-for: respond after both writes; in-background: respond after the first"},
     {"noise", ParameterType::percent, "0%", "",
      "Probability that two correct responses to one request differ, for example in a timestamp"},
     {"captures", ParameterType::group_name, "none", "change-capture",
      "Change-capture group that keeps the legacy and new data in sync; none: cutovers do not wait for data"},
     {"fencing", ParameterType::boolean, "true", "",
-     "Attach the route's epoch to each request as a fencing token, so that stores reject facades with stale routes; applies only with `captures`"},
+     "Attach the route's epoch to each request as a fencing token, so that stores reject facades with stale routes; "
+     "applies only with `captures`"},
     {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},
 };
 const std::vector<Field> Facade::fields{
@@ -78,7 +84,8 @@ std::unique_ptr<Node> Facade::make(const ParameterValues& values) { return std::
 std::string Facade::contradiction(const ParameterValues& values) {
   if (values.calls().size() < 2)
     return fmt::format(
-        "a facade calls the legacy system first and then one new service per route, found {}: use calls: {{ OLD: {{ timeout: ... }}, NEW: {{ timeout: ... }} }}",
+        "a facade calls the legacy system first and then one new service per route, found {}: use calls: {{ OLD: {{ "
+        "timeout: ... }}, NEW: {{ timeout: ... }} }}",
         values.calls().empty() ? "no call" : "one call");
   for (const Call& call : values.calls())
     if (call.policies.integer("times") != 1) return "a facade makes one call per request: remove 'times'";

@@ -29,35 +29,49 @@ Guards guards_of(const ParameterValues& values) {
 const Parameters Migration::parameters{
     {"facades", ParameterType::group_name, "facade", "facade", "Facade group whose routes this controller migrates"},
     {"plan", ParameterType::text, "shadow, 1%, 10%, 50%, primary, retired", "",
-     "Rollout steps for each route, in order. legacy: old system only; shadow: mirror reads; a percentage: canary for that fraction of users; primary: all users, with the legacy system on standby; retired: no standby"},
-    {"interval", ParameterType::duration, "1s", "1ms..24h", "Interval at which the controller collects metrics from the facades and checks each route (Flagger: analysis.interval)"},
-    {"max_concurrent", ParameterType::integer, "1", "1..1000", "Maximum routes migrated concurrently, taken in the order of the facade's calls"},
+     "Rollout steps for each route, in order. legacy: old system only; shadow: mirror reads; a percentage: canary for "
+     "that fraction of users; primary: all users, with the legacy system on standby; retired: no standby"},
+    {"interval", ParameterType::duration, "1s", "1ms..24h",
+     "Interval at which the controller collects metrics from the facades and checks each route (Flagger: "
+     "analysis.interval)"},
+    {"max_concurrent", ParameterType::integer, "1", "1..1000",
+     "Maximum routes migrated concurrently, taken in the order of the facade's calls"},
     {"cutover_timeout", ParameterType::duration, "1s", "1ms..24h",
-     "Maximum time that a cutover holds requests while waiting for both systems to be in sync; on timeout the step is postponed"},
+     "Maximum time that a cutover holds requests while waiting for both systems to be in sync; on timeout the step is "
+     "postponed"},
     {"retry_after", ParameterType::duration, "none", "1ms..8760h",
      "Delay before a rolled-back route is migrated again; none: wait for a release-route admin command"},
     {"force_rollback", ParameterType::boolean, "false", "",
      "Roll back even if the data is not in sync within cutover_timeout; users may then miss their recent writes"},
     {"together", ParameterType::boolean, "false", "",
      "Roll back all routes when any one route is rolled back by a failed check"},
-    {"guards.good", ParameterType::integer, "3", "1..1000000", "Number of passed checks required to advance a route to its next rollout step"},
-    {"guards.bad", ParameterType::integer, "1", "1..1000000", "Number of failed checks that triggers a rollback of the route (Flagger: analysis.threshold)"},
+    {"guards.good", ParameterType::integer, "3", "1..1000000",
+     "Number of passed checks required to advance a route to its next rollout step"},
+    {"guards.bad", ParameterType::integer, "1", "1..1000000",
+     "Number of failed checks that triggers a rollback of the route (Flagger: analysis.threshold)"},
     {"guards.requests", ParameterType::integer, "50", "1..1000000000",
      "Minimum number of requests to the new service before a canary check can pass or fail"},
     {"guards.silence", ParameterType::choice, "undecided", "undecided|bad",
-     "Result of a canary check when the new service had no traffic. undecided: keep waiting; bad: the check fails, as in Flagger"},
+     "Result of a canary check when the new service had no traffic. undecided: keep waiting; bad: the check fails, as "
+     "in Flagger"},
     {"guards.comparisons", ParameterType::integer, "500", "1..1000000000",
      "Minimum number of compared responses before a shadow check can pass or fail"},
     {"guards.coverage", ParameterType::percent, "0%", "",
-     "Minimum percentage of reads in each request-size class that must be compared for a shadow check to pass; 0%: no minimum"},
-    {"guards.errors", ParameterType::percent, "1%", "", "Maximum error rate of the new service for a canary check to pass"},
-    {"guards.latency", ParameterType::duration, "none", "1us..24h", "Maximum p99 latency of the new service for a canary check to pass; none: no limit"},
+     "Minimum percentage of reads in each request-size class that must be compared for a shadow check to pass; 0%: no "
+     "minimum"},
+    {"guards.errors", ParameterType::percent, "1%", "",
+     "Maximum error rate of the new service for a canary check to pass"},
+    {"guards.latency", ParameterType::duration, "none", "1us..24h",
+     "Maximum p99 latency of the new service for a canary check to pass; none: no limit"},
     {"guards.differences.relative", ParameterType::percent, "20%", "",
-     "Relative threshold for failing a shadow check: (mismatch rate - noise rate) / (mismatch rate + noise rate). The absolute threshold must also be exceeded (Diffy)"},
+     "Relative threshold for failing a shadow check: (mismatch rate - noise rate) / (mismatch rate + noise rate). The "
+     "absolute threshold must also be exceeded (Diffy)"},
     {"guards.differences.absolute", ParameterType::percent, "0.03%", "",
-     "Absolute threshold for failing a shadow check: mismatch rate minus noise rate. The relative threshold must also be exceeded (Diffy)"},
+     "Absolute threshold for failing a shadow check: mismatch rate minus noise rate. The relative threshold must also "
+     "be exceeded (Diffy)"},
     {"guards.differences.tolerated", ParameterType::percent, "1%", "",
-     "A shadow check passes once the mismatch rate is, with statistical confidence, less than this margin above the legacy system's own noise rate"},
+     "A shadow check passes once the mismatch rate is, with statistical confidence, less than this margin above the "
+     "legacy system's own noise rate"},
 };
 const std::vector<Field> Migration::fields{kProgress};
 const std::vector<DomainEvent> Migration::events{kShadowed,   kSplit,  kSwitched,    kRetired,

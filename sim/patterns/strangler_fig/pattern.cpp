@@ -57,7 +57,8 @@ const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
       {.name = "facade",
        .pattern = "strangler-fig",
-       .help = "Proxy that routes each request to the legacy system or to the new service that replaces that part of it",
+       .help =
+           "Proxy that routes each request to the legacy system or to the new service that replaces that part of it",
        .parameters = &Facade::parameters,
        .fields = Facade::fields,
        .events = Facade::events,
@@ -70,10 +71,11 @@ const std::vector<NodeKind>& kinds() {
        .chooses = true,
        .orders = Facade::orders,
        .migrates_routes = true,
-.main_settings = {"captures", "dual_writes", "shadow.copies", "shadow.sample", "fencing"}},
+       .main_settings = {"captures", "dual_writes", "shadow.copies", "shadow.sample", "fencing"}},
       {.name = "migration",
        .pattern = "strangler-fig",
-       .help = "Rollout controller that moves a facade's routes to new services step by step, and rolls back when checks fail",
+       .help = "Rollout controller that moves a facade's routes to new services step by step, and rolls back when "
+               "checks fail",
        .parameters = &Migration::parameters,
        .fields = Migration::fields,
        .events = Migration::events,
@@ -82,7 +84,7 @@ const std::vector<NodeKind>& kinds() {
        .contradiction = Migration::contradiction,
        .orders = Migration::orders,
        .rollout_steps = rollout_steps,
-.main_settings = {"plan", "interval", "max_concurrent", "guards.requests", "guards.errors", "guards.latency"}},
+       .main_settings = {"plan", "interval", "max_concurrent", "guards.requests", "guards.errors", "guards.latency"}},
       {.name = "change-capture",
        .pattern = "strangler-fig",
        .help = "Keeps legacy and new data in sync: backfills existing data, then replicates changes in both directions",
@@ -95,7 +97,7 @@ const std::vector<NodeKind>& kinds() {
        .calls = true,
        .chooses = true,
        .orders = ChangeCapture::orders,
-.main_settings = {"lag", "reverse", "backfill.batch", "backfill.pause"}},
+       .main_settings = {"lag", "reverse", "backfill.batch", "backfill.pause"}},
       {.name = "reconciler",
        .pattern = "strangler-fig",
        .help = "Scans the legacy and new stores for entities that differ (data drift), and optionally repairs them",
@@ -108,46 +110,53 @@ const std::vector<NodeKind>& kinds() {
        .calls = true,
        .chooses = true,
        .orders = Reconciler::orders,
-.main_settings = {"entities", "every", "repair", "recheck_after"}}};
+       .main_settings = {"entities", "every", "repair", "recheck_after"}}};
   return kinds;
 }
 
 constexpr FaultVerb kOrders[] = {
-    FaultVerb{.name = kSetRoute,
-              .target = FaultTarget::nodes,
-              .lasting = false,
-              .options = &set_route_options,
-              .help = "Admin command: the migration controller moves `route` to `state` and holds it there until release-route",
-              .strike = strike_set_route,
-              .may_draw = runs,
-              .objection = objection_to_route_order,
-              .order = kSetRoute,
-              .example = "migration"},
-    FaultVerb{.name = kReleaseRoute,
-              .target = FaultTarget::nodes,
-              .lasting = false,
-              .options = &release_route_options,
-              .help = "Admin command: the migration controller resumes the rollout plan of `route` from its current step",
-              .strike = strike_release_route,
-              .may_draw = runs,
-              .objection = objection_to_route_order,
-              .order = kReleaseRoute,
-              .example = "migration"}};
+    FaultVerb{
+        .name = kSetRoute,
+        .target = FaultTarget::nodes,
+        .lasting = false,
+        .options = &set_route_options,
+        .help =
+            "Admin command: the migration controller moves `route` to `state` and holds it there until release-route",
+        .strike = strike_set_route,
+        .may_draw = runs,
+        .objection = objection_to_route_order,
+        .order = kSetRoute,
+        .example = "migration"},
+    FaultVerb{
+        .name = kReleaseRoute,
+        .target = FaultTarget::nodes,
+        .lasting = false,
+        .options = &release_route_options,
+        .help = "Admin command: the migration controller resumes the rollout plan of `route` from its current step",
+        .strike = strike_release_route,
+        .may_draw = runs,
+        .objection = objection_to_route_order,
+        .order = kReleaseRoute,
+        .example = "migration"}};
 
 }  // namespace
 
 const Pattern& strangler_fig_pattern() {
   static const Pattern pattern{
       .name = "strangler-fig",
-      .explanation =
-          {.title = "Strangler fig",
-           .everyday = "A strangler fig grows around a host tree, branch by branch, until it stands on its own and the host is gone.",
-           .does = "A facade routes each request to the legacy system or to a new service. One route at a time, the new service receives shadow traffic, then a canary percentage of the users, then all of them. A failed check rolls the route back.",
-           .good_for = "replacing a system that cannot be taken offline, in small reversible steps.",
-           .costs = "Both systems run in parallel for a long time, their data must stay in sync, and every request depends on the facade.",
-           .systems = "nginx's split_clients and mirror, Envoy's request mirroring, GitHub's Scientist, Twitter's "
-                      "Diffy, Flagger.",
-           .first = "strangler-fig/whole-shop"},
+      .explanation = {.title = "Strangler fig",
+                      .everyday = "A strangler fig grows around a host tree, branch by branch, until it stands on its "
+                                  "own and the host is gone.",
+                      .does = "A facade routes each request to the legacy system or to a new service. One route at a "
+                              "time, the new service receives shadow traffic, then a canary percentage of the users, "
+                              "then all of them. A failed check rolls the route back.",
+                      .good_for = "replacing a system that cannot be taken offline, in small reversible steps.",
+                      .costs = "Both systems run in parallel for a long time, their data must stay in sync, and every "
+                               "request depends on the facade.",
+                      .systems =
+                          "nginx's split_clients and mirror, Envoy's request mirroring, GitHub's Scientist, Twitter's "
+                          "Diffy, Flagger.",
+                      .first = "strangler-fig/whole-shop"},
       .kinds = kinds(),
       .metrics = {&facade_metrics, &reconciler_metrics, &migration_metrics},
       .orders = kOrders};

@@ -17,12 +17,14 @@ constexpr std::uint64_t kMending = 2;
 }  // namespace
 
 const Parameters Reconciler::parameters{
-    {"entities", ParameterType::integer, "1000", "1..1000000000", "Number of keys that the reconciler scans in a loop, starting at key 0"},
+    {"entities", ParameterType::integer, "1000", "1..1000000000",
+     "Number of keys that the reconciler scans in a loop, starting at key 0"},
     {"every", ParameterType::duration, "5ms", "1us..24h", "Interval between the comparison of one key and the next"},
     {"recheck_after", ParameterType::duration, "500ms", "0ns..24h",
      "Delay before a mismatch is checked again, to rule out a write still in flight; 0ns: report drift immediately"},
     {"repair", ParameterType::choice, "newer", "newer|absent|nothing",
-     "How an entity that differs between the systems is repaired. newer: the higher version overwrites the other; absent: only insert missing entities; nothing: only count the drift"},
+     "How an entity that differs between the systems is repaired. newer: the higher version overwrites the other; "
+     "absent: only insert missing entities; nothing: only count the drift"},
 };
 const std::vector<Field> Reconciler::fields{kDrifted, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone,
                                             calls::kProbesFailed};

@@ -23,9 +23,8 @@ tl::expected<Step, std::string> read_step(std::string_view text) {
     const auto share = static_cast<Share>(std::llround(*percentage * static_cast<double>(kAll)));
     if (share > 0 && share < kAll) return Step::at(Stage::canary, share);
   }
-  return tl::unexpected(
-      fmt::format("expected legacy, shadow, a percentage of users from 0.01% to 99.99%, primary or retired, found '{}'",
-                  text));
+  return tl::unexpected(fmt::format(
+      "expected legacy, shadow, a percentage of users from 0.01% to 99.99%, primary or retired, found '{}'", text));
 }
 
 }  // namespace
@@ -43,7 +42,8 @@ tl::expected<std::vector<Step>, std::string> read_plan(std::string_view text) {
     const auto step = read_step(trimmed(text.substr(0, comma)));
     if (!step) return tl::unexpected(step.error());
     if (!steps.empty() && *step <= steps.back())
-      return tl::unexpected(fmt::format("'{}' cannot follow '{}': each step must advance the rollout", to_text(*step), to_text(steps.back())));
+      return tl::unexpected(fmt::format("'{}' cannot follow '{}': each step must advance the rollout", to_text(*step),
+                                        to_text(steps.back())));
     steps.push_back(*step);
     if (comma == std::string_view::npos) return steps;
     text.remove_prefix(comma + 1);

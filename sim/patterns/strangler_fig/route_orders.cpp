@@ -12,7 +12,8 @@ namespace orrery::strangler {
 
 namespace {
 
-constexpr Parameter kRouteOption{"route", ParameterType::name, "", "", "Route to change, identified by the group name of its new service"};
+constexpr Parameter kRouteOption{"route", ParameterType::name, "", "",
+                                 "Route to change, identified by the group name of its new service"};
 
 FaultUndo order_each(FaultEffects& effects, const FaultHit& hit, Name order, std::int64_t value) {
   for (const NodeId node : hit.nodes) effects.world().order(node, {order, hit.peer, value});
@@ -23,8 +24,11 @@ FaultUndo order_each(FaultEffects& effects, const FaultHit& hit, Name order, std
 
 const Parameters set_route_options{
     kRouteOption,
-    {"state", ParameterType::choice, "", "legacy|shadow|canary|primary|retired", "Target stage. legacy: old system only; shadow: mirror reads; canary: `share` of the users; primary: all users, with the legacy system on standby; retired: no standby"},
-    {"share", ParameterType::percent, "10%", "0.01%..99.99%", "Percentage of users routed to the new service, with state: canary"}};
+    {"state", ParameterType::choice, "", "legacy|shadow|canary|primary|retired",
+     "Target stage. legacy: old system only; shadow: mirror reads; canary: `share` of the users; primary: all users, "
+     "with the legacy system on standby; retired: no standby"},
+    {"share", ParameterType::percent, "10%", "0.01%..99.99%",
+     "Percentage of users routed to the new service, with state: canary"}};
 const Parameters release_route_options{kRouteOption};
 
 FaultUndo strike_set_route(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {

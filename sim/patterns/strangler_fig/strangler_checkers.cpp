@@ -54,9 +54,11 @@ void CopyWithoutEffect::on_batch(const RecordBatch& batch) {
       if (is_event(record, kCopied))
         copies_.insert({record.peer, NodeId{static_cast<std::uint32_t>(record.c)}, record.a});
     } else if (is_event(record, service::kEffectApplied) && keys_.contains(record.b)) {
-      violate(record, fmt::format("{} performs a side effect for the shadow request of operation {}", facades_.name(record.node), record.a));
+      violate(record, fmt::format("{} performs a side effect for the shadow request of operation {}",
+                                  facades_.name(record.node), record.a));
     } else if (is_event(record, store::kStored) && copies_.contains({record.node, record.peer, record.b})) {
-      violate(record, fmt::format("{} stores a write for the shadow request of operation {}", facades_.name(record.node), record.b));
+      violate(record, fmt::format("{} stores a write for the shadow request of operation {}",
+                                  facades_.name(record.node), record.b));
     }
   }
 }
@@ -112,9 +114,11 @@ void UsersStay::on_batch(const RecordBatch& batch) {
       if (is_one_epoch ? other.side != now.side
                        : earlier.side == Side::new_system && later.side == Side::old_system &&
                              later.route.step.share >= earlier.route.step.share)
-        violate(record, fmt::format("user {} of route {} is sent to the {} system, but was sent to the other system at rollout step {}",
-                                    passed->user, passed_.name(passed->service),
-                                    now.side == Side::new_system ? "new" : "old", to_text(other.route.step)));
+        violate(record,
+                fmt::format(
+                    "user {} of route {} is sent to the {} system, but was sent to the other system at rollout step {}",
+                    passed->user, passed_.name(passed->service), now.side == Side::new_system ? "new" : "old",
+                    to_text(other.route.step)));
     }
     if (is_known) continue;
     seen.push_back(now);
@@ -153,8 +157,8 @@ void SharesHold::on_finish(Instant) {
         std::max(0.0, std::abs(static_cast<double>(users.moved.size()) - expected) - 1 - static_cast<double>(unseen));
     if (off * off > 25 * expected * (1 - share))
       violate(users.latest,
-              fmt::format("{} serves {} of {} users, but its canary percentage is {}", passed_.name(step.first), users.moved.size(),
-                          users.all.size(), to_text(Step::at(Stage::canary, step.second))));
+              fmt::format("{} serves {} of {} users, but its canary percentage is {}", passed_.name(step.first),
+                          users.moved.size(), users.all.size(), to_text(Step::at(Stage::canary, step.second))));
   }
 }
 
@@ -198,8 +202,8 @@ void OneRecord::check_write(const Record& record) {
   const bool is_new = is_among(user, route.share);
   const std::string& group = stores_.group(*place);
   if (is_new != is_among(user, route.next))
-    violate(record, fmt::format("{} accepts a write from user {} during that user's cutover", group,
-                                stores_.user_of(entity)));
+    violate(record,
+            fmt::format("{} accepts a write from user {} during that user's cutover", group, stores_.user_of(entity)));
   else if (is_new != (*place > 0))
     violate(record, fmt::format("{} accepts a write from user {}, whose data is owned by the {} system", group,
                                 stores_.user_of(entity), is_new ? "new" : "old"));
@@ -250,8 +254,8 @@ void BothSidesAgree::compare(std::size_t route, const Record& at, const IsWanted
     exercise();
     if (!sides_.differ(entity)) continue;
     const RoutedStores& stores = sides_.stores();
-    return violate(at, fmt::format("{} and {} hold different data for user {}", stores.group(0), stores.group(route + 1),
-                                   stores.user_of(entity)));
+    return violate(at, fmt::format("{} and {} hold different data for user {}", stores.group(0),
+                                   stores.group(route + 1), stores.user_of(entity)));
   }
 }
 

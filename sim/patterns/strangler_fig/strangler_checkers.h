@@ -22,7 +22,9 @@ class OneAnswer final : public Checker {
   // `callers` are the nodes that call the facades.
   OneAnswer(std::vector<NodeId> facades, std::vector<NodeId> callers);
   std::string name() const override { return "one-answer"; }
-  std::string claim() const override { return "A facade never sends more responses than it received requests, even when it mirrors them"; }
+  std::string claim() const override {
+    return "A facade never sends more responses than it received requests, even when it mirrors them";
+  }
   std::string counts() const override { return "every response from a facade"; }
   void on_start(const RunInfo& info) override;
   void on_batch(const RecordBatch& batch) override;
@@ -58,7 +60,9 @@ class CopyDelaysNobody final : public Checker {
  public:
   explicit CopyDelaysNobody(std::vector<NodeId> facades);
   std::string name() const override { return "copy-delays-nobody"; }
-  std::string claim() const override { return "With asynchronous mirroring (shadow.copies: beside), no user request waits for a shadow request"; }
+  std::string claim() const override {
+    return "With asynchronous mirroring (shadow.copies: beside), no user request waits for a shadow request";
+  }
   std::string counts() const override { return "every comparison"; }
   void on_start(const RunInfo& info) override { facades_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
@@ -143,7 +147,9 @@ class RetiredIsSilent final : public Checker {
  public:
   RetiredIsSilent(std::vector<NodeId> facades, std::size_t routes) : passed_(std::move(facades), routes) {}
   std::string name() const override { return "retired-is-silent"; }
-  std::string claim() const override { return "A facade sends no request to the legacy system once the route is retired"; }
+  std::string claim() const override {
+    return "A facade sends no request to the legacy system once the route is retired";
+  }
   std::string counts() const override { return "every request on a retired route"; }
   void on_start(const RunInfo& info) override { passed_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
@@ -158,7 +164,9 @@ class OneRecord final : public Checker {
  public:
   OneRecord(RoutedStores stores, Audience audience) : stores_(std::move(stores)), audience_(audience) {}
   std::string name() const override { return "one-record"; }
-  std::string claim() const override { return "Only one system, legacy or new, accepts a given user's writes at any time"; }
+  std::string claim() const override {
+    return "Only one system, legacy or new, accepts a given user's writes at any time";
+  }
   std::string counts() const override { return "every write by a user"; }
   void on_start(const RunInfo& info) override { stores_.on_start(info.nodes); }
   bool reads_traffic() const override { return false; }
@@ -189,7 +197,8 @@ class BothSidesAgree final : public Checker {
   BothSidesAgree(RoutedStores stores, Audience audience) : sides_(std::move(stores)), audience_(audience) {}
   std::string name() const override { return "both-sides-agree"; }
   std::string claim() const override {
-    return "The legacy and new systems hold the same data for a user at cutover, and for all users after a quiet period";
+    return "The legacy and new systems hold the same data for a user at cutover, and for all users after a quiet "
+           "period";
   }
   std::string counts() const override { return "every entity that is compared"; }
   void on_start(const RunInfo& info) override { sides_.on_start(info.nodes); }

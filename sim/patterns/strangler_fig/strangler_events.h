@@ -17,9 +17,8 @@ inline constexpr Field kMoved{"routes_moved", ValueType::integer, {}, Shown::as_
 
 // The facade goes by a new state of the route. a: Stage, b: the share of the users that the new system answers, in
 // hundredths of a percent, c: the epoch.
-inline constexpr DomainEvent kRouteSet{
-    "route_set", Tone::plain, Weight::detail,
-    "sets the route of {peer} to {a|legacy|shadow|canary|primary|retired}"};
+inline constexpr DomainEvent kRouteSet{"route_set", Tone::plain, Weight::detail,
+                                       "sets the route of {peer} to {a|legacy|shadow|canary|primary|retired}"};
 
 // A request is given on. b: its key.
 inline constexpr DomainEvent kToOld{"passed_to_old", Tone::plain, Weight::detail,
@@ -36,11 +35,11 @@ inline constexpr DomainEvent kTooLargeToCopy{"too_large_to_copy", Tone::undecide
 inline constexpr DomainEvent kTooManyCopies{"too_many_copies", Tone::undecided, Weight::detail,
                                             "does not mirror operation {a}: {b} shadow requests are in flight"};
 // Two answers to one request are held against each other. b: 1 where they differ.
-inline constexpr DomainEvent kCompared{"answers_compared", Tone::plain, Weight::detail,
-                                       "compares the legacy and {peer} responses to operation {a}: {b|equal|different}"};
-inline constexpr DomainEvent kNoiseCompared{
-    "controls_compared", Tone::plain, Weight::detail,
-    "compares two legacy responses to operation {a}: {b|equal|different}"};
+inline constexpr DomainEvent kCompared{
+    "answers_compared", Tone::plain, Weight::detail,
+    "compares the legacy and {peer} responses to operation {a}: {b|equal|different}"};
+inline constexpr DomainEvent kNoiseCompared{"controls_compared", Tone::plain, Weight::detail,
+                                            "compares two legacy responses to operation {a}: {b|equal|different}"};
 // A user waited for a copy: for his answer, or until his next request was taken. b: how long, in nanoseconds.
 inline constexpr DomainEvent kHeldUp{"held_up_by_copy", Tone::slow, Weight::detail,
                                      "delays operation {a} until a shadow request completes"};
@@ -54,13 +53,13 @@ inline constexpr DomainEvent kChangeCopied{"change_copied", Tone::plain, Weight:
                                            "replicates version {b} of entity {a} to {peer}"};
 inline constexpr DomainEvent kChangeSkipped{"change_skipped", Tone::plain, Weight::detail,
                                             "skips a change to entity {a}: {peer} already has version {c}"};
-inline constexpr DomainEvent kChangeForced{"change_forced", Tone::undecided, Weight::detail,
-                                           "overwrites version {c} of entity {a} at {peer} with {b}, skipping versions"};
+inline constexpr DomainEvent kChangeForced{
+    "change_forced", Tone::undecided, Weight::detail,
+    "overwrites version {c} of entity {a} at {peer} with {b}, skipping versions"};
 
 // What the old system held of a route is in the new one; changes follow from here on. a: the position in the old
 // system's feed of the first change that is not in the copy.
-inline constexpr DomainEvent kBackfilled{"backfilled", Tone::serving, Weight::story,
-                                         "finishes the backfill of {peer}"};
+inline constexpr DomainEvent kBackfilled{"backfilled", Tone::serving, Weight::story, "finishes the backfill of {peer}"};
 // Both sides have what the users have written who are about to change them. a, b: the new system's share before and
 // after, in hundredths of a percent, c: the epoch; what bears an earlier one is refused on both sides.
 inline constexpr DomainEvent kAlike{"sides_alike", Tone::plain, Weight::detail,
@@ -75,7 +74,8 @@ inline constexpr DomainEvent kHalfWritten{"half_written", Tone::failing, Weight:
 inline constexpr DomainEvent kDriftFound{"drift_found", Tone::failing, Weight::detail,
                                          "finds drift in entity {a}: legacy has version {b}, {peer} has {c}"};
 // peer: where it is written, a: the entity, b: its version there from now on, c: its value.
-inline constexpr DomainEvent kDriftMended{"drift_mended", Tone::serving, Weight::detail, "repairs entity {a} at {peer}"};
+inline constexpr DomainEvent kDriftMended{"drift_mended", Tone::serving, Weight::detail,
+                                          "repairs entity {a} at {peer}"};
 // a: the entity.
 inline constexpr DomainEvent kOnlyLate{"only_late", Tone::plain, Weight::detail,
                                        "finds entity {a} in sync on a recheck"};
@@ -104,7 +104,8 @@ inline constexpr DomainEvent kRetired{"route_retired", Tone::serving, Weight::st
 // b: Reason.
 inline constexpr DomainEvent kRolledBack{
     "route_rolled_back", Tone::failing, Weight::story,
-    "rolls {peer} back to the legacy system[: {b||error rate too high|latency too high|too many response mismatches||admin command|no traffic|another route was rolled back}]"};
+    "rolls {peer} back to the legacy system[: {b||error rate too high|latency too high|too many response "
+    "mismatches||admin command|no traffic|another route was rolled back}]"};
 // The controller judged a step. a: Verdict, b: Reason, c: the answers or comparisons that it is based on.
 inline constexpr DomainEvent kJudged{"step_judged", Tone::plain, Weight::detail,
                                      "checks {peer} on {c} response{s}: {a|undecided|passed|failed}"};

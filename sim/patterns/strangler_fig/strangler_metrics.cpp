@@ -25,12 +25,14 @@ constexpr Metric kOfFacades[] = {
      .summary = "figure"},
     {.name = "answers_differ",
      .unit = MetricUnit::percent,
-     .help = "Mismatch rate: percentage of compared requests for which the legacy and new responses differed; undefined without comparisons",
+     .help = "Mismatch rate: percentage of compared requests for which the legacy and new responses differed; "
+             "undefined without comparisons",
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "answer_noise",
      .unit = MetricUnit::percent,
-     .help = "Noise rate: percentage of requests sent twice to the legacy system whose two responses differed; undefined without such requests",
+     .help = "Noise rate: percentage of requests sent twice to the legacy system whose two responses differed; "
+             "undefined without such requests",
      .summary = "figure"},
     {.name = "wrong_answers",
      .unit = MetricUnit::count,
@@ -54,7 +56,8 @@ constexpr Metric kOfFacades[] = {
 constexpr Metric kOfReconcilers[] = {
     {.name = "drift_found",
      .unit = MetricUnit::count,
-     .help = "Mismatches that a reconciler found between the legacy and new data; an unrepaired entity counts again in every scan",
+     .help = "Mismatches that a reconciler found between the legacy and new data; an unrepaired entity counts again in "
+             "every scan",
      .counts = {kDriftFound},
      .summary = "figure",
      .by_phase = "figure"},
