@@ -3,11 +3,11 @@
 #include <algorithm>
 
 #include <QFileInfo>
-#include <QRegularExpression>
 
-#include "core/value_text.h"
 #include "models/qt_text.h"
 #include "models/run_scenario.h"
+#include "reference/catalog.h"
+#include "reference/search.h"
 #include "scenario/loader.h"
 
 namespace orrery::gui {
@@ -16,24 +16,6 @@ namespace {
 
 constexpr double kPictureAspect = 1.8;
 constexpr QLatin1String kYours("yours");
-
-QStringList wordsOf(const QString& text) {
-  static const QRegularExpression kBetween(QStringLiteral("[^\\w]+|_"), QRegularExpression::UseUnicodePropertiesOption);
-  return text.toLower().split(kBetween, Qt::SkipEmptyParts);
-}
-
-bool hasWord(const QString& text, const QString& word) {
-  const QStringList words = wordsOf(text);
-  return std::any_of(words.begin(), words.end(), [&](const QString& one) { return one.startsWith(word); });
-}
-
-QString stemOf(const GalleryEntry& entry) { return QFileInfo(entry.subject).completeBaseName(); }
-
-QString wordsOfPattern(const QString& name) {
-  const Pattern* pattern = find_pattern(name.toStdString());
-  if (pattern == nullptr) return name;
-  return QStringList{name, qt(pattern->explanation.also), qt(pattern->explanation.systems)}.join(QLatin1Char(' '));
-}
 
 }  // namespace
 
@@ -59,11 +41,15 @@ void GalleryModel::takeRunFile(const QString& path) {
   entry.subject = path;
   entry.title = QString::fromStdString(file->head().title);
   entry.heading = kYours;
-  entry.story = tr("A run: %1, seed %2").arg(QFileInfo(path).fileName()).arg(file->head().seed);
+  entry.story = tr("Run file %1, seed %2").arg(QFileInfo(path).fileName()).arg(file->head().seed);
   if (!file->head().variant.empty())
     entry.story += tr(", variant %1").arg(QString::fromStdString(file->head().variant));
   entry.picture = layOut(layoutInputOf(*file, "", kPictureAspect));
   entry.isRunFile = entry.isRead = true;
+  searchable_.push_back({.category = reference::Category::scenario,
+                         .name = path.toStdString(),
+                         .summary = file->head().title,
+                         .details = entry.story.toStdString()});
   entries_.push_back(std::move(entry));
 }
 
@@ -76,6 +62,7 @@ void GalleryModel::take(const LibraryEntry& one, const QString& heading) {
   entry.length = one.length;
   for (const std::string& pattern : one.patterns) entry.patterns << QString::fromStdString(pattern);
   for (const std::string& kind : one.kinds) entry.kinds << QString::fromStdString(kind);
+  searchable_.push_back(reference::scenario_entry(one));
   entries_.push_back(std::move(entry));
 }
 
@@ -83,11 +70,11 @@ void GalleryModel::fillShelves() {
   GalleryShelf start{
       QStringLiteral("start"),
       tr("Start here"),
-      tr("One scenario for each pattern, small enough to follow. Choose one: it is run for you, the same "
-         "way every time. Then stop it, go back, ask why, and break it."),
+      tr("One introductory scenario for each pattern. Choose one to run it; the same seed always gives the same run. "
+         "You can then pause, rewind, trace the cause of an event and inject faults."),
       nullptr,
       {}};
-  GalleryShelf yours{kYours, tr("Yours"), tr("The scenarios and runs that you opened or saved last."), nullptr, {}};
+  GalleryShelf yours{kYours, tr("Yours"), tr("Your recently opened or saved scenarios and runs."), nullptr, {}};
   std::vector<GalleryShelf> others;
   for (int row = 0; row < rowCount(); ++row)
     if (entry(row).heading == yours.id) yours.rows.push_back(row);
@@ -119,9 +106,9 @@ void GalleryModel::fillShelves() {
     known << folder;
     GalleryShelf shelf{folder, folder.left(1).toUpper() + folder.mid(1), {}, nullptr, {}};
     if (folder == QLatin1String("composed"))
-      shelf.about = tr("Several patterns in one system: how they help, and how they hurt each other.");
+      shelf.about = tr("Systems that combine several patterns and show how they interact.");
     if (folder == QLatin1String("experiments"))
-      shelf.about = tr("Experiments from papers and books, each built to give the figure that was published.");
+      shelf.about = tr("Experiments from papers and books, for comparison with the published results.");
     fill(shelf, {});
     others.push_back(std::move(shelf));
   }
@@ -139,7 +126,7 @@ QVariant GalleryModel::data(const QModelIndex& index, int role) const {
   const GalleryEntry& one = entry(index.row());
   switch (role) {
     case Qt::DisplayRole: return one.title.isEmpty() ? one.subject : one.title;
-    case Qt::ToolTipRole: return tr("%1\n%2\nOpen it with Enter").arg(one.subject, one.story);
+    case Qt::ToolTipRole: return tr("%1\n%2\nPress Enter to open").arg(one.subject, one.story);
     case Qt::AccessibleTextRole: return tr("%1, %2. %3").arg(one.title, one.subject, one.story);
     case SubjectRole: return one.subject;
     case HeadingRole: return one.heading;
@@ -148,54 +135,16 @@ QVariant GalleryModel::data(const QModelIndex& index, int role) const {
   }
 }
 
-int GalleryModel::fit(const GalleryEntry& entry, const QString& word) const {
-  constexpr int kInName = 8, kInPattern = 4, kInStory = 2;
-  if (hasWord(stemOf(entry), word) || hasWord(entry.title, word)) return kInName;
-  if (hasWord(entry.heading, word) || hasWord(entry.kinds.join(QLatin1Char(' ')), word)) return kInPattern;
-  for (const QString& pattern : entry.patterns)
-    if (hasWord(wordsOfPattern(pattern), word)) return kInPattern;
-  return entry.story.contains(word, Qt::CaseInsensitive) ? kInStory : 0;
-}
-
 std::vector<int> GalleryModel::find(const QString& text, QString* understood) const {
-  QStringList words = wordsOf(text);
-  const auto isKnown = [this](const QString& word) {
-    return std::any_of(entries_.begin(), entries_.end(), [&](const GalleryEntry& one) { return fit(one, word) > 0; });
-  };
-  std::vector<std::string> vocabulary;
-  for (QString& word : words) {
-    if (isKnown(word)) continue;
-    if (vocabulary.empty())
-      for (const GalleryEntry& one : entries_) {
-        QStringList all = wordsOf(one.subject) + wordsOf(one.title) + wordsOf(one.kinds.join(QLatin1Char(' ')));
-        for (const QString& pattern : one.patterns) all += wordsOf(wordsOfPattern(pattern));
-        for (const QString& known : all) vocabulary.push_back(known.toStdString());
-      }
-    const std::string near = nearest_name(word.toStdString(), {vocabulary.begin(), vocabulary.end()});
-    if (near.empty()) continue;
-    word = QString::fromStdString(near);
-    if (understood != nullptr) *understood = words.join(QLatin1Char(' '));
-  }
-  struct Hit {
-    int fit, row;
-  };
-  std::vector<Hit> hits;
-  for (int row = 0; row < rowCount(); ++row) {
-    constexpr int kWholeName = 100;
-    Hit hit{wordsOf(stemOf(entry(row))) == words ? kWholeName : 0, row};
-    const bool hasAll = std::all_of(words.begin(), words.end(), [&](const QString& word) {
-      const int fits = fit(entry(row), word);
-      hit.fit += fits;
-      return fits > 0;
-    });
-    if (hasAll) hits.push_back(hit);
-  }
-  // Of those that fit alike the easiest.
-  std::stable_sort(hits.begin(), hits.end(), [&](const Hit& a, const Hit& b) {
-    return a.fit != b.fit ? a.fit > b.fit : entry(a.row).length < entry(b.row).length;
-  });
+  const auto rowOf = [this](const reference::Entry* one) { return static_cast<int>(one - searchable_.data()); };
+  // Among equally good matches, the shortest scenario comes first.
+  reference::Entries candidates = reference::pointers_to(searchable_);
+  std::ranges::sort(candidates, {},
+                    [&](const reference::Entry* one) { return std::pair(entry(rowOf(one)).length, rowOf(one)); });
+  const reference::SearchResult result = reference::search(text.toStdString(), candidates);
+  if (understood != nullptr) *understood = QString::fromStdString(result.corrected);
   std::vector<int> rows;
-  for (const Hit& hit : hits) rows.push_back(hit.row);
+  std::ranges::transform(result.hits, std::back_inserter(rows), rowOf);
   return rows;
 }
 
@@ -220,8 +169,7 @@ bool GalleryModel::readNext() {
   if (const auto scenario = load_scenario(entry.subject.toStdString()))
     entry.picture = layOut(layoutInputOf(*scenario, kPictureAspect));
   else
-    entry.story =
-        tr("This file has mistakes. Open it: they are shown in the editor, each with what was probably meant.");
+    entry.story = tr("This file has errors. Open it to see them in the editor.");
   const QModelIndex changed = index(static_cast<int>(nextToRead_));
   emit dataChanged(changed, changed);
   return true;

@@ -9,6 +9,7 @@
 
 #include "models/layout.h"
 #include "patterns/registry.h"
+#include "reference/entry.h"
 #include "scenario/library.h"
 
 namespace orrery::gui {
@@ -47,8 +48,7 @@ class GalleryModel final : public QAbstractListModel {
 
   // Where to start, one's own, then a shelf for each pattern that has scenarios, and for what is none.
   const std::vector<GalleryShelf>& shelves() const { return shelves_; }
-  // The rows that have every word, those first that have them in name and title, then by pattern, node kind and story.
-  // A word that nothing has stands for the nearest that something has; then `understood` is what was looked for.
+  // The rows that reference::search() finds, best first. `understood` receives the correction of a misspelt query.
   std::vector<int> find(const QString& words, QString* understood = nullptr) const;
 
   // The scenario that follows on the shelf of its pattern, from easy to hard; nullptr behind the last.
@@ -62,10 +62,9 @@ class GalleryModel final : public QAbstractListModel {
   void takeRunFile(const QString& path);
   void take(const LibraryEntry& one, const QString& heading);
   void fillShelves();
-  // How well the entry fits the word; 0: not at all.
-  int fit(const GalleryEntry& entry, const QString& word) const;
 
   std::vector<GalleryEntry> entries_;
+  std::vector<reference::Entry> searchable_;  // by row
   std::vector<GalleryShelf> shelves_;
   std::size_t nextToRead_ = 0;
 };

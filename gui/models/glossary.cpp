@@ -1,52 +1,49 @@
 #include "models/glossary.h"
 
 #include <algorithm>
-#include <map>
 
 #include <QRegularExpression>
 
-#include "patterns/registry.h"
+#include "kit/metric.h"
+#include "reference/lookup.h"
+#include "reference/words.h"
 
 namespace orrery::gui {
 
 namespace {
 
-QStringList plainWords(const QString& text) {
-  static const QRegularExpression between(QStringLiteral("[^a-z0-9]+"));
-  return text.toLower().split(between, Qt::SkipEmptyParts);
-}
-
-std::map<QStringList, QString> glossary() {
-  std::map<QStringList, QString> all;
-  const auto add = [&](std::string_view name, const char* ending, std::string_view meaning) {
-    const QString word = QString::fromUtf8(name);
-    all[plainWords(word + ending)] = word + ": " + QString::fromUtf8(meaning);
-  };
-  // "waited" is a metric in "waited of shop", and a verb elsewhere.
-  for (const Metric* metric : metrics())
-    add(metric->name, metric->name.find('_') == std::string_view::npos ? " of" : "", metric->help);
-  for (const Pattern* pattern : patterns())
-    for (const Definition& term : pattern->terms)
-      for (const char* ending : {"", "s"}) add(term.word, ending, term.means);
-  return all;
+// The metric with this name, or else the glossary terms. A single word is often ordinary English, so it must be a
+// term's own name, and it is a metric only before "of": "waited of shop".
+QStringList definitionsOf(const QStringList& words, const QString& nextWord) {
+  const std::string name = words.join(u' ').toStdString();
+  QStringList definitions;
+  for (const reference::Entry* entry : reference::named(name)) {
+    const QString definition = QString::fromStdString(entry->name + ": " + entry->summary);
+    if (entry->category == reference::Category::metric && (words.size() > 1 || nextWord == u"of")) return {definition};
+    if (entry->category == reference::Category::term &&
+        (words.size() > 1 || reference::search_key(entry->name) == reference::search_key(name)))
+      definitions << definition;
+  }
+  return definitions;
 }
 
 }  // namespace
 
 QStringList meaningsIn(const QString& text) {
-  static const auto known = glossary();
+  constexpr qsizetype kLongestName = 5;  // in words
   static const QRegularExpression quantile(QStringLiteral("^p[0-9]{2,}$"));
-  const QStringList words = plainWords(text);
+  QStringList words;
+  for (const std::string& word : reference::split_words(text.toStdString())) words << QString::fromStdString(word);
   QStringList meanings;
   for (qsizetype at = 0; at < words.size(); ++at) {
     if (words[at].contains(quantile)) meanings << QString::fromUtf8(kStatisticsHelp);
-    // Backwards, a name comes before the shorter ones that it begins with.
-    const auto found = std::find_if(known.rbegin(), known.rend(), [&](const auto& entry) {
-      return words.mid(at, entry.first.size()) == entry.first;
-    });
-    if (found == known.rend()) continue;
-    meanings << found->second;
-    at += found->first.size() - 1;
+    for (qsizetype length = std::min(kLongestName, words.size() - at); length > 0; --length) {
+      const QStringList definitions = definitionsOf(words.mid(at, length), words.value(at + length));
+      if (definitions.isEmpty()) continue;
+      meanings << definitions;
+      at += length - 1;
+      break;
+    }
   }
   meanings.removeDuplicates();
   return meanings;

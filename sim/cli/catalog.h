@@ -1,12 +1,11 @@
-// Everything that can be named on the command line, by topic, with a line of help.
+// Prints catalog entries (reference/catalog.h) and other named things as two-column tables.
 #pragma once
 
-#include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include "kit/checker.h"
-#include "kit/node_kind.h"
+#include "reference/catalog.h"
 
 namespace orrery::cli {
 
@@ -15,31 +14,17 @@ struct CatalogEntry {
   std::string help;
 };
 
-// The page of `describe` on the tables of run files.
-inline constexpr const char* kRunFilePage = "run-file";
+// Like reference::entries_of(), but also for the categories that are read from files.
+reference::Entries listed(reference::Category category);
+reference::Entries all_listed();
 
-std::vector<CatalogEntry> experiments();
-std::vector<CatalogEntry> pattern_entries();  // those that are explained
-std::vector<CatalogEntry> terms();
-std::vector<CatalogEntry> kinds();
-std::vector<CatalogEntry> faults();
-std::vector<CatalogEntry> metrics();
-std::vector<CatalogEntry> checkers();
-// The domain events that nodes record, each with what the story says of it.
-std::vector<CatalogEntry> events();
-// The sections of a scenario file: what can stand in `network:`, a fault, an expectation ...; and its expressions.
-std::vector<CatalogEntry> sections();
-// The types of parameters that have forms: arrivals, keys.
-std::vector<CatalogEntry> types();
-// nullptr where no parameter of a kind or policy is of such a type.
-const Forms* find_forms(std::string_view name);
-
-// The checkers that a kind can bring into a run, each once, made for a group of one: those of its defaults first.
-std::vector<std::unique_ptr<Checker>> checkers_of(const NodeKind& kind);
-// Its defaults, and a call with a breaker where it can have one: some checkers are made for what a call holds.
-ParameterValues example_values(const NodeKind& kind);
+// The name of each entry, and its summary followed by its aliases.
+std::vector<CatalogEntry> summary_rows(const reference::Entries& entries);
 
 // Rows of two columns, as wide as the page.
 std::string entries_text(const std::vector<CatalogEntry>& entries);
+// Prints nothing if there are no rows.
+void print_entries(std::string_view title, const std::vector<CatalogEntry>& entries);
+void print_paragraph(std::string_view text, std::string_view indent = "  ");
 
 }  // namespace orrery::cli

@@ -8,6 +8,8 @@
 #include "cli/commands.h"
 #include "cli/loading.h"
 #include "core/form.h"
+#include "experiment/experiment_file.h"
+#include "reference/words.h"
 #include "scenario/library.h"
 
 namespace orrery::cli {
@@ -46,12 +48,6 @@ constexpr const char* kFish = R"script(function __orrery_complete
 end
 complete --command orrery --arguments '(__orrery_complete)'
 )script";
-
-std::vector<std::string> names(const std::vector<CatalogEntry>& entries) {
-  std::vector<std::string> list;
-  for (const CatalogEntry& entry : entries) list.push_back(entry.name);
-  return list;
-}
 
 std::vector<std::string> scenario_names() {
   std::vector<std::string> list;
@@ -152,7 +148,7 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
   if (command == "run" || command == "gui") return scenario_names();
   if (command == "batch" || command == "validate") {
     std::vector<std::string> both = scenario_names();
-    append(both, names(experiments()));
+    append(both, experiment::experiment_names());
     return both;
   }
   if (command == "schema") return {"scenario", "experiment"};
@@ -161,11 +157,12 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
   if (command == "help") return command_names();
   std::vector<std::string> list;
   if (command == "describe") {
-    append(list, scenario_names());
-    for (const auto& entries :
-         {experiments(), kinds(), faults(), metrics(), checkers(), events(), sections(), types(), terms()})
-      append(list, names(entries));
-    list.emplace_back(kRunFilePage);
+    for (const reference::Entry* entry : all_listed()) {
+      if (entry->is_member()) continue;
+      reference::add_once(list, entry->is_glossary()
+                                    ? fmt::format("{}", fmt::join(reference::split_words(entry->name), "-"))
+                                    : entry->name);
+    }
   }
   return list;
 }

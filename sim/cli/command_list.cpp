@@ -6,80 +6,119 @@
 #include "cli/catalog.h"
 #include "cli/commands.h"
 #include "core/value_text.h"
-#include "scenario/library.h"
+#include "reference/search.h"
 
 namespace orrery::cli {
 
+using reference::Category;
+
 namespace {
 
-std::string scenarios_text() {
-  std::vector<CatalogEntry> entries;
-  for (const LibraryEntry& scenario : library_entries()) entries.push_back({scenario.name, scenario.title});
-  return entries_text(entries);
-}
-
-std::string experiments_text() { return entries_text(experiments()); }
-std::string patterns_text() { return entries_text(pattern_entries()); }
-std::string kinds_text() { return entries_text(kinds()); }
-std::string faults_text() { return entries_text(faults()); }
-std::string metrics_text() { return entries_text(metrics()); }
-std::string checkers_text() { return entries_text(checkers()); }
-std::string events_text() { return entries_text(events()); }
-std::string terms_text() { return entries_text(terms()); }
-std::string types_text() { return entries_text(types()); }
-std::string sections_text() { return entries_text(sections()); }
-
-std::string files_text() {
-  return entries_text({{kRunFilePage, "the tables of the run file that `orrery run --trace FILE` writes"}});
-}
-
 struct Topic {
-  const char* name;
-  const char* heading;
-  std::string (*text)();
+  std::string_view name;
+  Category category;
+  std::string_view heading;
+  bool is_in_overview = true;  // printed by a plain `orrery list`
+  std::string_view other_name = {};
 };
 
-constexpr std::array<Topic, 12> kTopics{{
-    {"patterns", "Patterns (orrery describe NAME)", patterns_text},
-    {"scenarios", "Scenarios (orrery run NAME)", scenarios_text},
-    {"experiments", "Experiments (orrery batch NAME)", experiments_text},
-    {"kinds", "Node kinds (kind: NAME)", kinds_text},
-    {"faults", "Faults (NAME: SELECTOR)", faults_text},
-    {"metrics", "Metrics (metric: NAME)", metrics_text},
-    {"checkers", "Checkers (invariant: NAME, or all)", checkers_text},
-    {"events", "Events (event: NAME), and what the story says of them", events_text},
-    {"types", "Types of parameters with forms (KEY: FORM argument=value)", types_text},
-    {"words", "Words of the field", terms_text},
-    {"files", "Files (orrery describe NAME)", files_text},
-    {"language", "The language (sections and expressions of a scenario file)", sections_text},
-}};
+constexpr auto kTopics = std::to_array<Topic>({
+    {"terms", Category::term, "Glossary terms", false, "words"},
+    {"products", Category::product, "Products", false},
+    {"product-settings", Category::product_setting, "Product settings", false},
+    {"not-modelled", Category::not_modelled, "Not modelled in Orrery", false},
+    {"patterns", Category::pattern, "Patterns (orrery describe NAME)"},
+    {"scenarios", Category::scenario, "Scenarios (orrery run NAME)"},
+    {"experiments", Category::experiment, "Experiments (orrery batch NAME)"},
+    {"kinds", Category::kind, "Node kinds (kind: NAME)"},
+    {"settings", Category::setting, "Settings", false},
+    {"faults", Category::fault, "Faults and admin commands (NAME: SELECTOR)"},
+    {"metrics", Category::metric, "Metrics (metric: NAME)"},
+    {"invariants", Category::invariant, "Invariants (invariant: NAME, or all)", true, "checkers"},
+    {"events", Category::event, "Events (event: NAME) and their narration"},
+    {"types", Category::type, "Value types (SETTING: FORM argument=value)"},
+    {"files", Category::file, "Files (orrery describe NAME)"},
+    {"language", Category::language, "Sections and expressions of scenario and experiment files"},
+    {"keys", Category::key, "Keys of scenario and experiment files", false},
+    {"fields", Category::field, "Node state fields", false},
+    {"forms", Category::form, "Forms of values", false},
+    {"statistics", Category::statistic, "Statistics (stat: NAME)", false},
+});
+
+std::string listing_text(const reference::Entries& entries) {
+  std::vector<CatalogEntry> rows = summary_rows(entries);
+  for (std::size_t i = 0; i < rows.size(); ++i)
+    if (entries[i]->is_member())
+      rows[i].help = fmt::format("{}: {}", fmt::join(entries[i]->owners, ", "), rows[i].help);
+  return entries_text(rows);
+}
+
+void list_overview() {
+  std::vector<std::string_view> omitted;
+  for (const Topic& topic : kTopics) {
+    if (topic.is_in_overview)
+      print(fmt::format("{}\n{}\n", topic.heading, listing_text(listed(topic.category))));
+    else
+      omitted.push_back(topic.name);
+  }
+  print_paragraph(fmt::format("More topics (orrery list TOPIC): {}.", fmt::join(omitted, ", ")), "");
+  print_paragraph("`orrery describe NAME` explains a name or term; `orrery list --search WORDS` searches.", "");
+}
+
+// Without a topic, each category is limited to its best matches. Scenarios are always listed in full.
+ExitCode list_matches(const std::string& query, const Topic* only) {
+  constexpr std::size_t kBestMatches = 4;
+  const reference::SearchResult result = reference::search(query, only ? listed(only->category) : all_listed());
+  if (result.hits.empty())
+    return refuse("list",
+                  fmt::format("no {} match '{}'; try fewer or other words", only ? only->name : "entries", query));
+  if (!result.corrected.empty()) print(fmt::format("Showing results for '{}'.\n\n", result.corrected));
+  for (const reference::Entry* meaning : result.meanings)
+    if (meaning->category == Category::not_modelled)
+      print(fmt::format("Not modelled: {}. Showing the nearest matches.\n\n", meaning->name));
+  std::vector<std::string> tables;
+  for (const Topic& topic : kTopics) {
+    reference::Entries hits = result.hits;
+    std::erase_if(hits, [&](const reference::Entry* hit) { return hit->category != topic.category; });
+    if (hits.empty()) continue;
+    std::string heading(topic.heading);
+    if (only == nullptr && topic.category != Category::scenario && hits.size() > kBestMatches) {
+      heading += fmt::format(": best {} of {}; `orrery list {} --search WORDS` shows all", kBestMatches, hits.size(),
+                             topic.name);
+      hits.resize(kBestMatches);
+    }
+    tables.push_back(wrapped(heading, page().width, "") + listing_text(hits));
+  }
+  print(fmt::format("{}", fmt::join(tables, "\n")));
+  return ExitCode::held;
+}
 
 }  // namespace
 
 std::vector<std::string> list_topics() {
   std::vector<std::string> names;
-  for (const Topic& topic : kTopics) names.emplace_back(topic.name);
+  for (const Topic& topic : kTopics) {
+    names.emplace_back(topic.name);
+    if (!topic.other_name.empty()) names.emplace_back(topic.other_name);
+  }
   return names;
 }
 
-ExitCode list(const std::string& what) {
-  const bool all = what.empty();
-  bool found = false;
-  for (const Topic& topic : kTopics) {
-    if (!all && what != topic.name) continue;
-    if (all) print(fmt::format("{}{}\n", found ? "\n" : "", topic.heading));
-    print(topic.text());
-    found = true;
+ExitCode list(const std::string& topic, const std::string& search) {
+  const Topic* chosen = nullptr;
+  for (const Topic& one : kTopics)
+    if (!topic.empty() && (topic == one.name || topic == one.other_name)) chosen = &one;
+  if (!topic.empty() && chosen == nullptr) {
+    const std::vector<std::string> topics = list_topics();
+    return refuse("list", fmt::format("unknown topic '{}'{}; use --search WORDS, or one of the topics: {}", topic,
+                                      suggestion(topic, {topics.begin(), topics.end()}), fmt::join(topics, ", ")));
   }
-  if (found) {
-    if (all) print("\norrery describe NAME explains any of them.\n");
-    return ExitCode::held;
-  }
-  const std::vector<std::string> topics = list_topics();
-  complain(fmt::format("nothing to list under '{}'{}; topics are: {}", what,
-                       suggestion(what, {topics.begin(), topics.end()}), fmt::join(topics, ", ")),
-           "list");
-  return ExitCode::bad_input;
+  if (!search.empty()) return list_matches(search, chosen);
+  if (chosen == nullptr)
+    list_overview();
+  else
+    print(listing_text(listed(chosen->category)));
+  return ExitCode::held;
 }
 
 }  // namespace orrery::cli

@@ -32,7 +32,7 @@ class Checker : public Sink {
   // What it holds, in one sentence, with its source.
   virtual std::string claim() const = 0;
   // What exercised() counts, in a phrase.
-  virtual std::string counts() const { return "whatever could have broken it"; }
+  virtual std::string counts() const { return "every event that could have violated the invariant"; }
   const std::vector<Violation>& violations() const { return violations_; }
   const std::vector<Doubt>& doubts() const { return doubts_; }
   // How often the run put the invariant to the test; a checker with 0 was never exercised, and the run says so.

@@ -42,7 +42,8 @@ Linearizability::Linearizability(std::vector<NodeId> clients, std::size_t limit,
     : clients_(std::move(clients)), limit_(limit), share_(keys), open_(clients_.size()) {}
 
 std::string Linearizability::claim() const {
-  return "operations on a key look as if each took effect at one instant between call and answer (Herlihy & Wing 1990)";
+  return "Each operation on a key appears to take effect atomically at one instant between its request and its "
+         "response (Herlihy & Wing 1990)";
 }
 
 void Linearizability::on_batch(const RecordBatch& batch) {
@@ -84,8 +85,8 @@ void Linearizability::invoke(const Record& record, std::size_t client) {
   if (!of_key.is_judged) return;
   const auto operation = operation_named(record.name);
   if (!operation) {
-    doubt(record, "key " + std::to_string(record.b) + " is not judged from here on: " + clients_.name(client) +
-                      "'s operation is none of a register's");
+    doubt(record, "key " + std::to_string(record.b) + " is no longer checked: " + clients_.name(client) +
+                      "'s operation is not a register operation");
     judge_no_further(of_key);
     return;
   }
@@ -152,20 +153,20 @@ void Linearizability::judge_answer(const RegisterHistory::Judged& judged, Keys::
     case Verdict::explained: exercise(); return;
     case Verdict::impossible:
       if (!creating_.empty())
-        return doubt(judged.record, of_key + " is not judged from here on: the store may have created it just then");
+        return doubt(judged.record, of_key + " is no longer checked: the store may have created the key concurrently");
       exercise();
       violate(judged.record,
               clients_.name(judged.record.node) + "'s " + text(judged.operation) + " of " + of_key + " (invoked at " +
-                  to_text(judged.invoked) + ") is answered " + std::to_string(judged.answer) +
+                  to_text(judged.invoked) + ") returned " + std::to_string(judged.answer) +
                   ", which no order of the operations explains; the register held " + values_text(judged.before));
       return;
     case Verdict::too_many_at_once:
-      doubt(judged.record, of_key + " is not judged from here on: more than " +
-                               std::to_string(RegisterSearch::kMostAtOnce) + " operations are going on at once");
+      doubt(judged.record, of_key + " is no longer checked: more than " + std::to_string(RegisterSearch::kMostAtOnce) +
+                               " operations are concurrent");
       return;
     case Verdict::too_many_states:
-      doubt(judged.record, of_key + " is not judged from here on: more than " + std::to_string(limit_) +
-                               " states would have to be looked at");
+      doubt(judged.record, of_key + " is no longer checked: more than " + std::to_string(limit_) +
+                               " states would have to be searched");
       return;
   }
 }

@@ -11,25 +11,23 @@ namespace {
 constexpr Metric kOfTraffic[] = {
     {.name = "messages_delivered",
      .unit = MetricUnit::count,
-     .help =
-         "messages that reached the handler of their addressee; counted at the addressee, at the instant of delivery",
+     .help = "Number of network messages delivered, counted at the receiver at the time of delivery",
      .summary = "figure"},
     {.name = "messages_dropped",
      .unit = MetricUnit::count,
-     .help = "messages that never reached their addressee, whatever the reason; counted at the addressee, at the "
-             "instant of the drop",
+     .help = "Number of network messages lost for any reason, counted at the intended receiver when they are dropped",
      .summary = "figure"},
     {.name = "bytes_delivered",
      .unit = MetricUnit::bytes,
-     .help = "the size on the wire of all messages_delivered",
+     .help = "Total size on the wire of all delivered network messages",
      .summary = "figure"},
     {.name = "message_delay",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "from send to delivery of each message delivered, by the run's own clock; retransmissions and stalls of a "
-             "stream included; counted at the addressee, at the instant of delivery",
+     .help = "Simulated time from sending a network message to its delivery, including retransmissions and stream "
+             "stalls; sampled at the receiver",
      .summary = "p50 p99"},
-    {.name = "timers_fired", .unit = MetricUnit::count, .help = "timers that came due and were handled"},
+    {.name = "timers_fired", .unit = MetricUnit::count, .help = "Number of timers that expired and were handled"},
 };
 
 }  // namespace

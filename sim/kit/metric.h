@@ -97,9 +97,7 @@ inline constexpr std::string_view kMetricStatistics[] = {"mean", "p50", "p90", "
 // How many samples a histogram keeps as they are; the definition below names the number too.
 inline constexpr std::size_t kExactSamples = 1000;
 inline constexpr std::string_view kStatisticsHelp =
-    "pN is the nearest-rank quantile: with the samples in order, the first that at least N% of them do not exceed, so "
-    "that it is always one of them (p50 of two is the smaller). Exact up to 1000 samples, from then on within 1%; "
-    "mean, "
-    "min and max are always exact.";
+    "pN is the nearest-rank percentile: the smallest sample that at least N% of the samples do not exceed. "
+    "Percentiles are exact up to 1000 samples and within 1% above that; mean, min and max are always exact.";
 
 }  // namespace orrery

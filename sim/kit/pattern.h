@@ -20,21 +20,13 @@ struct Explanation {
   std::string_view does;
   std::string_view good_for;
   std::string_view costs;
-  std::string_view systems;    // the real ones that do it
-  std::string_view first;      // the scenario to begin with: "circuit-breaker/first-trip"
-  std::string_view also = {};  // other words by which people look for it
-};
-
-// A word of the field that a pattern's stories and pictures use.
-struct Definition {
-  std::string_view word;
-  std::string_view means;  // no full stop at its end
+  std::string_view systems;  // the real ones that do it
+  std::string_view first;    // the scenario to begin with: "circuit-breaker/first-trip"
 };
 
 struct Pattern {
   std::string_view name;         // "leader-election", as the folder of its scenarios
   Explanation explanation = {};  // without a title: what all patterns stand on
-  std::vector<Definition> terms = {};
   std::span<const NodeKind> kinds = {};
   std::vector<const MetricFamily*> metrics = {};
   std::span<const FaultVerb> orders = {};  // what an operator can tell its nodes, as verbs of faults

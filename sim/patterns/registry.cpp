@@ -6,6 +6,7 @@
 
 #include "core/check.h"
 #include "kit/measure_traffic.h"
+#include "patterns/aliases.h"
 
 namespace orrery {
 
@@ -34,6 +35,7 @@ std::span<const NodeKind> node_kinds() {
 }
 
 const NodeKind* find_node_kind(std::string_view name) {
+  name = declared_name(NameCategory::kind, name);
   for (const NodeKind& kind : node_kinds())
     if (kind.name == name) return &kind;
   return nullptr;
@@ -60,6 +62,7 @@ std::span<const FaultVerb> fault_verbs() {
 }
 
 const FaultVerb* find_fault_verb(std::string_view name) {
+  name = declared_name(NameCategory::fault, name);
   for (const FaultVerb& verb : fault_verbs())
     if (verb.name.text() == name) return &verb;
   return nullptr;
@@ -105,6 +108,7 @@ std::vector<const Metric*> metrics() {
 }
 
 const Metric* find_metric(std::string_view name) {
+  name = declared_name(NameCategory::metric, name);
   for (const Metric* metric : metrics())
     if (metric->name == name) return metric;
   return nullptr;

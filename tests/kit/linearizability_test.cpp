@@ -59,7 +59,7 @@ TEST_CASE("a stale read is not linearizable, and the answer is named") {
   REQUIRE(history.violations().size() == 1);
   const Violation& violation = history.checker.violations()[0];
   CHECK(violation.text ==
-        "n2's get of key 7 (invoked at 2.000 s) is answered 5, which no order of the operations explains; the register "
+        "n2's get of key 7 (invoked at 2.000 s) returned 5, which no order of the operations explains; the register "
         "held 6");
   CHECK(violation.time == Instant::at(3_s));
   CHECK(violation.node == NodeId{1});
@@ -163,7 +163,7 @@ TEST_CASE("an operation that is none of a register's leaves its key in doubt, an
   history.does(1, kGet, 8, 0, 9);
   CHECK(history.violations().size() == 1);
   REQUIRE(history.checker.doubts().size() == 1);
-  CHECK(history.checker.doubts()[0].text == "key 7 is not judged from here on: n1's operation is none of a register's");
+  CHECK(history.checker.doubts()[0].text == "key 7 is no longer checked: n1's operation is not a register operation");
 }
 
 TEST_CASE("a register that the store creates is not judged, and the others are") {
@@ -192,8 +192,7 @@ TEST_CASE("a key that is too hard is left in doubt: neither an alarm nor a pass"
   CHECK(checker.violations().empty());
   CHECK(checker.exercised() == 0);
   REQUIRE(checker.doubts().size() == 1);
-  CHECK(checker.doubts()[0].text ==
-        "key 7 is not judged from here on: more than 100 states would have to be looked at");
+  CHECK(checker.doubts()[0].text == "key 7 is no longer checked: more than 100 states would have to be searched");
 }
 
 TEST_CASE("more operations at once than can be told apart leave a key in doubt") {
@@ -204,8 +203,7 @@ TEST_CASE("more operations at once than can be told apart leave a key in doubt")
   for (const std::int64_t call : calls) history.end(1, call);
   CHECK(history.violations().empty());
   REQUIRE(history.checker.doubts().size() == 1);
-  CHECK(history.checker.doubts()[0].text ==
-        "key 7 is not judged from here on: more than 512 operations are going on at once");
+  CHECK(history.checker.doubts()[0].text == "key 7 is no longer checked: more than 512 operations are concurrent");
 }
 
 TEST_CASE("a key on which nothing goes on keeps its value alone, whichever keys come between") {

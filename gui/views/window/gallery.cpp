@@ -12,6 +12,7 @@
 #include <QVBoxLayout>
 
 #include "models/qt_text.h"
+#include "reference/lookup.h"
 #include "scenario/library.h"
 #include "views/common/elided_lines.h"
 #include "views/common/look.h"
@@ -38,6 +39,23 @@ void paintTopology(QPainter& painter, const StageLayout& layout, const QRectF& a
   painter.setPen(QPen(look.of(Standing::serving), 2));
   painter.setBrush(look.panel());
   for (const QPointF& place : layout.at) painter.drawEllipse(pixels(place), radius, radius);
+}
+
+// One paragraph for each meaning of the query in the glossary.
+QString definitionsHtml(const QString& query) {
+  QString html;
+  for (const reference::Entry* entry : reference::lookup(query.toStdString())) {
+    if (!entry->is_glossary()) continue;
+    QString name = qt(entry->name);
+    if (entry->category == reference::Category::not_modelled)
+      name = Gallery::tr("%1 (not modelled; showing the nearest scenarios)").arg(name);
+    QString definition = qt(entry->summary);
+    if (entry->category == reference::Category::product_setting && !entry->see.empty())
+      definition += Gallery::tr(" In Orrery: %1.").arg(qt(entry->see.front()));
+    html += QStringLiteral("<p style='margin:0 0 4px 0'><b>%1:</b> %2</p>")
+                .arg(name.toHtmlEscaped(), definition.toHtmlEscaped());
+  }
+  return html;
 }
 
 class CardPainter final : public QStyledItemDelegate {
@@ -136,7 +154,7 @@ Gallery::Gallery(const QStringList& recent, QWidget* parent, const QString& shel
 
 QWidget* Gallery::makeShelves() {
   shelves_ = new QListWidget(this);
-  shelves_->setAccessibleName(tr("Shelves: where to start, one's own, and each pattern"));
+  shelves_->setAccessibleName(tr("Scenario categories"));
   shelves_->setFrameShape(QFrame::NoFrame);
   shelves_->viewport()->setAutoFillBackground(false);
   shelves_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -156,7 +174,7 @@ QWidget* Gallery::makeCards() {
   column->setContentsMargins(0, 0, 0, 0);
   column->setSpacing(8);
   words_ = new QLineEdit(box);
-  words_->setPlaceholderText(tr("Just type: a pattern, a fault, a kind of node, a word of the story"));
+  words_->setPlaceholderText(tr("Search by concept, product or setting, such as saga, Kafka or min.insync.replicas"));
   words_->setAccessibleName(tr("Search scenarios"));
   words_->setClearButtonEnabled(true);
   column->addWidget(words_);
@@ -192,7 +210,7 @@ QWidget* Gallery::makeCards() {
   connect(list_, &QListView::activated, this, &Gallery::open);
   connect(list_, &QListView::clicked, this, &Gallery::open);
   auto* edit = new QAction(tr("Edit (Ctrl+E)"), list_);
-  edit->setToolTip(tr("Runs the scenario with its text beside it, to be edited (Ctrl+E)"));
+  edit->setToolTip(tr("Run the scenario and open it in the editor (Ctrl+E)"));
   connect(edit, &QAction::triggered, this, &Gallery::editCurrent);
   list_->addAction(edit);
   list_->setContextMenuPolicy(Qt::ActionsContextMenu);
@@ -225,7 +243,7 @@ void Gallery::explain(const GalleryShelf& shelf) {
                      .arg(qt(told.everyday).toHtmlEscaped(), qt(told.does).toHtmlEscaped()));
   QString rows;
   for (const auto& [name, text] :
-       {std::pair(tr("Good for"), told.good_for), {tr("What it costs"), told.costs}, {tr("Who does it"), told.systems}})
+       {std::pair(tr("Good for"), told.good_for), {tr("Trade-offs"), told.costs}, {tr("Real systems"), told.systems}})
     rows += QStringLiteral("<p style='margin:0 0 4px 0'><b>%1</b> %2</p>").arg(name, qt(text).toHtmlEscaped());
   weighed_->setText(rows);
 }
@@ -236,12 +254,11 @@ void Gallery::find(const QString& text) {
   const std::vector<int> rows = model_.find(text, &understood);
   title_->setText(rows.empty() ? tr("Nothing found") : tr("%n found", nullptr, static_cast<int>(rows.size())));
   weighed_->hide();
-  told_->setText(rows.empty() ? tr("No scenario has all of '%1' in its name, pattern, nodes or story. Escape clears "
-                                   "the search.")
-                                    .arg(text)
-                 : understood.isEmpty()
-                     ? tr("Return runs the first. Escape clears the search.")
-                     : tr("For '%1'. Return runs the first, Escape clears the search.").arg(understood));
+  QString hint = rows.empty() ? tr("No scenario matches '%1'. Escape clears the search.").arg(text)
+                              : tr("Return runs the first result. Escape clears the search.");
+  if (!understood.isEmpty()) hint.prepend(tr("Showing results for '%1'. ").arg(understood));
+  told_->setText(definitionsHtml(understood.isEmpty() ? text : understood) +
+                 QStringLiteral("<p style='margin:0'>%1</p>").arg(hint.toHtmlEscaped()));
   shown_.show(rows);
   list_->setCurrentIndex(shown_.index(0, 0));
   list_->scrollToTop();
@@ -249,13 +266,13 @@ void Gallery::find(const QString& text) {
 
 QList<KeyHelp> Gallery::keys() {
   const auto text = [](int key) { return QKeySequence(key).toString(QKeySequence::NativeText); };
-  return {{tr("letters"), tr("Search for what is typed")},
-          {text(Qt::Key_Escape), tr("Clears the search")},
-          {tr("arrows"), tr("Choose a scenario or a run")},
-          {text(Qt::Key_Tab), tr("Goes on to the shelves, one for each pattern")},
-          {text(Qt::Key_Return), tr("Runs the chosen scenario, or opens the chosen run")},
+  return {{tr("letters"), tr("Type to search")},
+          {text(Qt::Key_Escape), tr("Clear the search")},
+          {tr("arrows"), tr("Select a scenario or a run")},
+          {text(Qt::Key_Tab), tr("Move to the list of categories")},
+          {text(Qt::Key_Return), tr("Run the selected scenario, or open the selected run")},
           {QKeySequence(Qt::CTRL | Qt::Key_E).toString(QKeySequence::NativeText),
-           tr("Runs the chosen scenario with its text beside it, to be edited")}};
+           tr("Run the selected scenario and open it in the editor")}};
 }
 
 bool Gallery::isSearched(const QKeyEvent& key) const {

@@ -78,18 +78,15 @@ QWidget* makeMeaning(QLineEdit& search, const QString& program, const QString& p
   auto* meaning = new QPlainTextEdit(meanings.join(QStringLiteral("\n\n")), search.parentWidget());
   meaning->setReadOnly(true);
   meaning->setFont(Look::instance().figures(12));
-  meaning->setAccessibleName(QObject::tr("What the word means"));
+  meaning->setAccessibleName(QObject::tr("Definition"));
   meaning->setHidden(meanings.isEmpty());
   QObject::connect(&search, &QLineEdit::textChanged, meaning, [&search, meaning, program](const QString& typed) {
     meaning->hide();
-    // Panels write "success rate" and "dead letter" for names that have no spaces.
-    const QStringList words = typed.toLower().split(u' ', Qt::SkipEmptyParts);
-    for (const QString& name : QSet<QString>{words.join(u'_'), words.join(u'-')})
-      explainWord(program, name, *meaning, [&search, meaning, typed](const QString& text, bool isKnown) {
-        if (!isKnown || search.text() != typed) return;
-        meaning->setPlainText(text);
-        meaning->show();
-      });
+    explainWord(program, typed.trimmed(), *meaning, [&search, meaning, typed](const QString& text, bool isKnown) {
+      if (!isKnown || search.text() != typed) return;
+      meaning->setPlainText(text);
+      meaning->show();
+    });
   });
   return meaning;
 }
@@ -153,11 +150,11 @@ QString keyTable(const QList<KeySection>& sections) {
 std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, const QList<KeySection>& sections,
                                      const std::vector<StageSign>& signs) {
   auto dialog = std::make_unique<QDialog>(&window);
-  dialog->setWindowTitle(QObject::tr("Keys, signs and words"));
+  dialog->setWindowTitle(QObject::tr("Shortcuts, symbols and glossary"));
   auto* column = new QVBoxLayout(dialog.get());
   auto* search = new QLineEdit(dialog.get());
   search->setPlaceholderText(
-      QObject::tr("Search keys and signs, or type a word such as term, hedge or p99 to have it explained"));
+      QObject::tr("Search shortcuts and symbols, or look up a term such as split brain, Kafka or p99"));
   search->setAccessibleName(QObject::tr("Search"));
   search->setClearButtonEnabled(true);
   column->addWidget(search);

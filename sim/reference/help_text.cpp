@@ -1,0 +1,120 @@
+#include "reference/help_text.h"
+
+#include <fmt/format.h>
+
+#include "core/check.h"
+#include "core/form.h"
+#include "reference/entry.h"
+
+namespace orrery::reference {
+
+namespace {
+
+std::string value_help(const Parameter& setting) {
+  std::string text(setting.forms != nullptr ? setting.forms->name : type_text(setting.type));
+  if (!setting.range.empty()) text += fmt::format(" {}", setting.range);
+  if (setting.forms != nullptr) text += fmt::format(" (orrery describe {})", setting.forms->name);
+  if (setting.type == ParameterType::distribution) text += " (orrery describe distribution)";
+  return text;
+}
+
+std::string shape_help(const language::Key& key) {
+  using language::Shape;
+  switch (key.shape) {
+    case Shape::value: return value_help(key.parameter);
+    case Shape::fault_id: return "name, which may end in -DIGITS";
+    case Shape::selector: return "selector (orrery describe selector)";
+    case Shape::link: return "SELECTOR -> SELECTOR, or <-> for both directions (orrery describe link)";
+    case Shape::zone_pair: return "ZONE <-> ZONE";
+    case Shape::instant: return "instant, such as 2s, ID or 'ID.end + 500ms'";
+    case Shape::moment: return "instant, or a time window from which one is chosen at random";
+    case Shape::window: return "time window, such as 12s..30s";
+    case Shape::path: return "setting path, such as system.server.count";
+    case Shape::bound: return "value in the unit of the measured quantity";
+    case Shape::sentence: return "text with computed values (orrery describe sentence)";
+    case Shape::words: return "list of names";
+    case Shape::values: return "list of values of the setting";
+    case Shape::range: return "range of the setting, MIN..MAX";
+    case Shape::settings: return "map of PATH: VALUE";
+    case Shape::factors: return "list of { PATH: [VALUE, ...] }";
+    case Shape::section: return "map";
+    case Shape::section_map: return "map of named entries";
+    case Shape::section_list: return "list";
+  }
+  return {};
+}
+
+std::string annotated_help(const Parameter& setting, std::string type, bool is_required) {
+  if (is_required) type += "; required";
+  if (!setting.default_text.empty()) type += fmt::format("; default {}", setting.default_text);
+  return fmt::format("{} [{}]", setting.help, type);
+}
+
+std::string placeholder(std::string_view gap) {
+  std::vector<std::string_view> choices;
+  for (std::size_t bar = gap.find('|'); bar != std::string_view::npos; bar = gap.find('|')) {
+    gap.remove_prefix(bar + 1);
+    if (const std::string_view choice = gap.substr(0, gap.find('|')); !choice.empty()) add_once(choices, choice);
+  }
+  if (choices.size() == 1) return std::string(choices.front());
+  if (!choices.empty()) return fmt::format("({})", fmt::join(choices, " | "));
+  if (gap == "s") return "s";
+  if (gap == "peer" || gap == "from") return "NODE";
+  if (gap == "on") return "GROUP";
+  if (gap == "waited" || gap == "unanswered") return "DURATION";
+  return gap == "reached" ? "REASON" : "N";
+}
+
+}  // namespace
+
+std::string setting_help(const Parameter& setting) {
+  return annotated_help(setting, value_help(setting), setting.default_text.empty());
+}
+
+std::string key_help(const language::Key& key) {
+  std::string type = shape_help(key);
+  if (key.section != nullptr) type += fmt::format(" (orrery describe {})", key.section->name);
+  return annotated_help(key.parameter, type, key.required);
+}
+
+std::string_view section_role(const language::Section& section) {
+  if (&section == &language::scenario) return "the top level of a scenario file";
+  if (&section == &language::experiment) return "the top level of an experiment file";
+  return &section == &language::published ? "a section of an experiment file" : "a section of a scenario file";
+}
+
+std::string_view duration_help(const FaultVerb& fault) {
+  if (fault.takes != nullptr)
+    return "Runs until it completes. `for: DURATION` or `during: WINDOW` ends it earlier, and `ID.end` requires one of "
+           "them. With `every`, it starts again even if it has not completed.";
+  if (fault.lasting) return "Lasts until the end of the run, unless `for: DURATION` or `during: WINDOW` limits it.";
+  return "Happens at one instant and has no duration.";
+}
+
+std::string_view unit_help(MetricUnit unit) {
+  switch (unit) {
+    case MetricUnit::count: return "a count";
+    case MetricUnit::duration: return "a duration";
+    case MetricUnit::bytes: return "a size";
+    case MetricUnit::percent: return "a percentage";
+    case MetricUnit::rate: return "a rate";
+    case MetricUnit::ratio: return "a ratio";
+  }
+  return {};
+}
+
+std::string phrase_outline(std::string_view phrase) {
+  std::string text;
+  for (std::size_t open = phrase.find('{'); open != std::string_view::npos; open = phrase.find('{')) {
+    const std::size_t close = phrase.find('}', open);
+    ORRERY_CHECK(close != std::string_view::npos, "every placeholder of a phrase to be closed");
+    text += phrase.substr(0, open);
+    text += placeholder(phrase.substr(open + 1, close - open - 1));
+    phrase.remove_prefix(close + 1);
+  }
+  text += phrase;
+  std::erase_if(text, [](char c) { return c == '[' || c == ']'; });
+  return text;
+}
+
+}  // namespace orrery::reference

@@ -1,0 +1,68 @@
+#include "reference/invariants.h"
+
+#include "patterns/registry.h"
+#include "services/calls/policies.h"
+
+namespace orrery::reference {
+
+namespace {
+
+// Values that may enable a checker which the default value does not.
+std::vector<std::string> probe_values(const Parameter& setting, const ParameterValues& defaults) {
+  if (setting.type == ParameterType::boolean) return {"false", "true"};
+  if (setting.type == ParameterType::choice) {
+    const std::vector<std::string_view> words = choice_words(setting);
+    return {words.begin(), words.end()};
+  }
+  if (setting.type == ParameterType::text && setting.default_text == "none") return {"something"};
+  const std::string minimum(setting.range.substr(0, setting.range.find("..")));
+  if (setting.type == ParameterType::integer && defaults.has(setting.path))
+    return {minimum, std::to_string(defaults.integer(setting.path) + 1)};
+  if (is_optional(setting) && !minimum.empty()) return {minimum};
+  return {};
+}
+
+std::vector<ParameterValues> probe_configurations(const NodeKind& kind) {
+  ParameterValues defaults(*kind.parameters);
+  if (has_caller(kind))
+    defaults.add_call({"group", ParameterValues(call_policies, {{"timeout", "1s"}, {"breaker.per", "caller"}})});
+  std::vector<ParameterValues> configurations{defaults};
+  for (const Parameter& setting : *kind.parameters)
+    for (const std::string& text : probe_values(setting, defaults))
+      if (ParameterValues values = defaults; values.set(setting.path, text)) configurations.push_back(values);
+  return configurations;
+}
+
+void add_invariants(std::vector<Entry>& entries, const std::vector<std::unique_ptr<Checker>>& checkers,
+                    const NodeKind& kind, std::string_view pattern) {
+  for (const auto& checker : checkers) {
+    const Entry found{.category = Category::invariant,
+                      .name = checker->name(),
+                      .summary = checker->claim(),
+                      .details = checker->counts()};
+    const auto known = std::ranges::find_if(
+        entries, [&](const Entry& entry) { return entry.name == found.name && entry.summary == found.summary; });
+    Entry& entry = known == entries.end() ? entries.emplace_back(found) : *known;
+    add_once(entry.owners, kind.name);
+    add_once(entry.patterns, pattern);
+  }
+}
+
+}  // namespace
+
+std::vector<Entry> invariant_entries() {
+  std::vector<Entry> entries;
+  for (const NodeKind& kind : node_kinds()) {
+    for (const ParameterValues& values : probe_configurations(kind)) {
+      const CheckedGroup group{
+          .name = "group", .nodes = {NodeId{0}}, .values = &values, .clients = {NodeId{1}}, .origins = {NodeId{1}}};
+      if (kind.make_checkers) add_invariants(entries, kind.make_checkers(group), kind, kind.pattern);
+      for (const Pattern* pattern : patterns())
+        if (pattern->make_checkers != nullptr)
+          add_invariants(entries, pattern->make_checkers(group), kind, pattern->name);
+    }
+  }
+  return entries;
+}
+
+}  // namespace orrery::reference

@@ -1,0 +1,80 @@
+#include "reference/catalog.h"
+
+#include <set>
+
+#include <catch2/catch.hpp>
+
+#include "patterns/aliases.h"
+#include "patterns/registry.h"
+#include "reference/help_text.h"
+#include "reference/lookup.h"
+#include "run/invariants.h"
+#include "scenario/loader.h"
+
+namespace orrery::reference {
+
+TEST_CASE("every entry is found by its name, and alone by its qualified name") {
+  for (const Entry& entry : catalog()) {
+    INFO(qualified_name(entry));
+    CHECK(contains(lookup(entry.name), &entry));
+    CHECK(lookup(qualified_name(entry)) == Entries{&entry});
+  }
+}
+
+TEST_CASE("an alias finds the declared entry, whose summary shows it") {
+  const std::vector described{NameCategory::kind,   NameCategory::setting, NameCategory::fault,
+                              NameCategory::metric, NameCategory::event,   NameCategory::invariant};
+  for (const Alias& alias : aliases()) {
+    if (!contains(described, alias.category)) continue;
+    INFO(alias.scope << " " << alias.spelling);
+    CHECK(std::ranges::any_of(lookup(alias.spelling), [&](const Entry* entry) {
+      return entry->name == alias.declared &&
+             summary_with_aliases(*entry).find(alias.spelling, entry->summary.size()) != std::string::npos;
+    }));
+  }
+}
+
+TEST_CASE("every kind names main settings that exist") {
+  for (const NodeKind& kind : node_kinds()) {
+    INFO(kind.name);
+    CHECK(kind.main_settings.empty() == kind.parameters->empty());
+    CHECK(settings_of(kind).main.size() == kind.main_settings.size());
+  }
+}
+
+TEST_CASE("an invariant's name stands for one claim, whatever the settings") {
+  std::set<std::string> names;
+  for (const Entry* invariant : entries_of(Category::invariant)) {
+    INFO(invariant->name);
+    CHECK(names.insert(invariant->name).second);
+  }
+  for (const char* name :
+       {"at-most-once-delivery", "exactly-once-delivery", "key-order", "confirmed-is-kept", "committed-is-kept"})
+    CHECK(names.contains(name));
+}
+
+TEST_CASE("the catalog has every invariant that a variant of a shipped scenario checks") {
+  for (const Entry& scenario : library_scenarios()) {
+    INFO(scenario.name);
+    const auto variants = ParsedScenario(read_scenario_text(scenario.name).value()).load_each();
+    REQUIRE(variants);
+    for (const Scenario& variant : *variants) {
+      const Invariants invariants(variant);
+      for (const auto& checker : invariants.checkers()) {
+        INFO(checker->name());
+        CHECK(lookup("invariant:" + checker->name()).size() == 1);
+      }
+    }
+  }
+}
+
+TEST_CASE("an event's outline spells out choices and placeholders") {
+  CHECK(phrase_outline("has {a|joined|left} the ring of {b} node{s}") == "has (joined | left) the ring of N nodes");
+  CHECK(phrase_outline("calls {peer}[ {c||again}][ after {waited}]") == "calls NODE again after DURATION");
+  for (const Entry* event : entries_of(Category::event)) {
+    INFO(event->summary);
+    CHECK(event->summary.find_first_of("?{}") == std::string::npos);
+  }
+}
+
+}  // namespace orrery::reference

@@ -1,0 +1,217 @@
+#include "reference/manual.h"
+
+#include <fmt/format.h>
+
+#include "faults/nemesis.h"
+#include "patterns/registry.h"
+#include "reference/catalog.h"
+#include "reference/help_text.h"
+#include "reference/lookup.h"
+#include "scenario/short_forms.h"
+
+namespace orrery::reference {
+
+namespace {
+
+// Escapes Markdown and HTML markup outside code spans.
+std::string prose(std::string_view text) {
+  std::string escaped;
+  bool is_code = false;
+  for (const char c : text) {
+    if (c == '`') is_code = !is_code;
+    if (!is_code && contains(std::string_view("<*\\~$"), c)) escaped += '\\';
+    escaped += c == '\n' ? ' ' : c;
+  }
+  return escaped;
+}
+
+std::string code(std::string_view text) { return fmt::format("`{}`", text); }
+
+std::string table_row(const std::vector<std::string>& cells) {
+  std::string row = "|";
+  for (const std::string& cell : cells) {
+    row += ' ';
+    for (const char c : prose(cell)) row += c == '|' ? "\\|" : std::string(1, c);
+    row += " |";
+  }
+  return row + "\n";
+}
+
+std::string table_head(const std::vector<std::string>& titles) {
+  return "\n" + table_row(titles) + table_row(std::vector<std::string>(titles.size(), "---"));
+}
+
+std::string summary_table(const std::string& title, const Entries& entries) {
+  if (entries.empty()) return {};
+  std::string text = table_head({title, "Description"});
+  for (const Entry* entry : entries) text += table_row({code(entry->name), summary_with_aliases(*entry)});
+  return text;
+}
+
+std::string entry_heading(const Entry& entry) {
+  return fmt::format("\n### {}\n\n{}.\n", entry.name, prose(summary_with_aliases(entry)));
+}
+
+// A section for the general entries and one for each pattern. Each begins with `head`.
+std::string by_pattern(Category category, const std::string& head, std::string (*render)(const Entry&)) {
+  std::map<const Entry*, std::string> sections;
+  for (const Entry* entry : entries_of(category)) sections[pattern_of(*entry)] += render(*entry);
+  std::string text;
+  for (const auto& [pattern, body] : sections)
+    text +=
+        fmt::format("\n## {}\n{}{}", pattern ? find_pattern(pattern->name)->explanation.title : "General", head, body);
+  return text;
+}
+
+std::string glossary_row(const Entry& entry) {
+  std::vector<std::string> links;
+  for (const Entry* scenario : scenarios_of(entry))
+    links.push_back(
+        fmt::format("[{}](../scenarios/{}.yaml)", scenario->name.substr(scenario->name.find('/') + 1), scenario->name));
+  for (const std::string& name : entry.see)
+    if (const Entry* target = resolve(entry, name)) links.push_back(target->is_glossary() ? target->name : code(name));
+  const std::string synonyms = entry.synonyms.empty() ? "" : fmt::format(" Also: {}.", fmt::join(entry.synonyms, ", "));
+  return table_row({entry.name, entry.summary + synonyms, fmt::format("{}", fmt::join(links, ", "))});
+}
+
+std::string glossary_page() {
+  std::string text =
+      "\nTerms are grouped by pattern, followed by [products](#products), [product settings](#product-settings) and\n"
+      "concepts that are [not modelled](#not-modelled). `orrery describe TERM` prints any entry. Links lead to\n"
+      "scenarios; names in code font are in the [reference](reference.md).\n";
+  text += by_pattern(Category::term, table_head({"Term", "Definition", "See"}), glossary_row);
+  const auto add_section = [&](Category category, const char* title, const char* links) {
+    text += fmt::format("\n## {}\n{}", title, table_head({"Name", "Description", links}));
+    for (const Entry* entry : entries_of(category)) text += glossary_row(*entry);
+  };
+  add_section(Category::product, "Products", "In Orrery");
+  add_section(Category::product_setting, "Product settings", "Equivalent in Orrery");
+  add_section(Category::not_modelled, "Not modelled", "Nearest in Orrery");
+  return text;
+}
+
+std::string grammar_section(const Grammar& grammar) {
+  std::string text = fmt::format("\n### {}\n\n{}.\n\n{}\n{}", grammar.name, prose(grammar.help), prose(grammar.form),
+                                 table_head({"Example", "Meaning"}));
+  for (const ShortForm& form : grammar.examples) {
+    std::string meaning(form.meaning);
+    if (!form.in_expectation.empty())
+      meaning = fmt::format("In a fault: {}. In an expectation: {}", form.meaning, form.in_expectation);
+    text += table_row({code(form.example), meaning});
+  }
+  return text;
+}
+
+std::string type_section(const Entry& type) {
+  const Forms& forms = *find_forms(type.name);
+  std::string text = fmt::format("{}Example: `{}`\n{}", entry_heading(type), forms.example,
+                                 table_head({"Form", "Argument", "Description"}));
+  for (const Form& form : forms.list) {
+    text += table_row({code(form.name), "", std::string(form.help)});
+    for (const Parameter& argument : form.arguments)
+      text += table_row({"", code(argument.path), setting_help(argument)});
+  }
+  return text;
+}
+
+std::string language_page() {
+  std::string text = "\n## Sections\n";
+  for (const language::Section* section : language::sections())
+    text += fmt::format("\n### {}\n\n{}. This is {}.\n{}", section->name, prose(section->help), section_role(*section),
+                        summary_table("Key", entries_of(Category::key, section->name)));
+  text += "\n## Expressions\n";
+  for (const Grammar& grammar : grammars()) text += grammar_section(grammar);
+  text += "\n## Value types\n";
+  for (const Entry* type : entries_of(Category::type)) text += type_section(*type);
+  return text;
+}
+
+std::string kind_section(const Entry& kind) {
+  const KindSettings settings = settings_of(*find_node_kind(kind.name));
+  std::vector<std::string> fields;
+  for (const Entry* field : entries_of(Category::field, kind.name)) fields.push_back(code(field->name));
+  return entry_heading(kind) + summary_table("Main setting", settings.main) +
+         summary_table("Other setting", settings.other) +
+         (fields.empty() ? "" : fmt::format("\nState fields: {}.\n", fmt::join(fields, ", ")));
+}
+
+std::string fault_section(const Entry& fault) {
+  return fmt::format("{}{}\n{}", entry_heading(fault), duration_help(*find_fault_verb(fault.name)),
+                     summary_table("Option", entries_of(Category::setting, fault.name)));
+}
+
+std::string nemesis_section() {
+  std::string text = "\n## Nemesis\n" + table_head({"Profile", "Description"});
+  for (const NemesisProfile& profile : nemesis_profiles())
+    text += table_row({code(profile.name), std::string(profile.help)});
+  return text + summary_table("Setting", entries_of(Category::setting, language::nemesis.name));
+}
+
+std::string metric_row(const Entry& entry) {
+  const Metric& metric = *find_metric(entry.name);
+  const char* statistics = metric.form == MetricForm::histogram ? " with statistics" : "";
+  return table_row({code(entry.name), std::string(unit_help(metric.unit)) + statistics, summary_with_aliases(entry)});
+}
+
+std::string table_with_kinds(Category category, const std::string& description) {
+  std::string text = table_head({"Name", description, "Node kinds"});
+  for (const Entry* entry : entries_of(category))
+    text +=
+        table_row({code(entry->name), summary_with_aliases(*entry), fmt::format("{}", fmt::join(entry->owners, ", "))});
+  return text;
+}
+
+std::string generated_page(std::string_view title, const std::string& body) {
+  return fmt::format("# {}\n\n<!-- Generated. To update, run the reference tests with ORRERY_UPDATE_GOLDENS=1. -->\n{}",
+                     title, body);
+}
+
+constexpr const char* kLookupHelp = R"(
+## Looking up a name
+
+| Command | Result |
+| --- | --- |
+| `orrery describe dead-letter queue` | A [glossary](glossary.md) term, with its settings and scenarios |
+| `orrery describe min.insync.replicas` | Orrery's equivalent of a product setting |
+| `orrery describe raft.election_timeout` | One setting of one node kind |
+| `orrery describe snapshot` | Every meaning of an ambiguous name |
+| `orrery describe event-sourcing:term:snapshot` | One meaning, selected by pattern, category or both |
+| `orrery list --search kafka` | Matching terms, scenarios, settings and so on |
+| `orrery list metrics --search lag` | All matches in one topic |
+
+Case, plurals and separators (space, hyphen, underscore, dot) are ignored. The gallery and F1 in the window use the same
+search. An unknown name, or a search without matches, exits with code 2.
+)";
+
+}  // namespace
+
+std::map<std::string, std::string> manual_pages() {
+  std::map<std::string, std::string> pages;
+  std::string contents = table_head({"Page", "Contents"});
+  const auto add_page = [&](const char* name, const char* title, const char* about, const std::string& body) {
+    const std::string path = fmt::format("reference/{}.md", name);
+    contents += table_row({fmt::format("[{}]({})", title, path), about});
+    pages[path] =
+        generated_page(title, fmt::format("\n{}. Part of the [reference](../reference.md).\n{}", about, body));
+  };
+  add_page("language", "Scenario language", "Sections, expressions and value types of scenario and experiment files",
+           language_page());
+  add_page("kinds", "Node kinds", "The values of `kind:`, with their settings",
+           by_pattern(Category::kind, "", kind_section));
+  add_page("call-policies", "Call policies", "Timeouts, retries, circuit breakers and other settings under `calls:`",
+           summary_table("Setting", entries_of(Category::setting, kCallOwner)));
+  add_page("faults", "Faults", "Faults and admin commands under `faults:`, and random faults under `nemesis:`",
+           by_pattern(Category::fault, "", fault_section) + nemesis_section());
+  add_page("metrics", "Metrics", "Measurements for expectations, result sentences and experiments",
+           fmt::format("\nThe statistics are {}.\n{}\n", fmt::join(kMetricStatistics, ", "), kStatisticsHelp) +
+               by_pattern(Category::metric, table_head({"Metric", "Value", "Description"}), metric_row));
+  add_page("invariants", "Invariants", "Properties that a run checks when the settings of its nodes call for them",
+           table_with_kinds(Category::invariant, "Property"));
+  add_page("events", "Events", "Events that nodes record and that expectations can count",
+           table_with_kinds(Category::event, "Narration"));
+  pages["reference.md"] = generated_page("Reference", contents + kLookupHelp);
+  pages["glossary.md"] = generated_page("Glossary", glossary_page());
+  return pages;
+}
+
+}  // namespace orrery::reference
