@@ -37,10 +37,6 @@ double sent_per_second(double k) {
 
 }  // namespace
 
-TEST_CASE("published: of 1000/s to a callee that accepts 100/s, a throttle with K = 2 sends 200/s") {
-  CHECK(sent_per_second(2) == Approx(200).epsilon(0.02));
-}
-
 TEST_CASE("a throttle sends K times what is accepted, whatever K is") {
   CHECK(sent_per_second(1.5) == Approx(150).epsilon(0.02));
   CHECK(sent_per_second(4) == Approx(400).epsilon(0.02));

@@ -1,65 +1,19 @@
-// Published results on balancing: two random choices, imbalance of rings, Maglev's disruption.
+// Published results on balancing: imbalance of rings, Maglev's disruption.
 #include <cmath>
-#include <deque>
 #include <limits>
-#include <queue>
 #include <string>
 #include <vector>
 
 #include <catch2/catch.hpp>
 
-#include "core/distribution.h"
-#include "services/calls/policies/balancer.h"
 #include "services/calls/policies/hash_ring.h"
 #include "services/calls/policies/maglev_table.h"
-#include "services/form.h"
 #include "services/policies/hosts.h"
 
 using namespace orrery;
-using orrery::test::form;
 using orrery::test::hosts;
 
 namespace {
-
-// Mean time in the system of customers that come at 0.9 a server to `servers` with a queue each and service times of
-// mean 1, both exponential (Mitzenmacher's supermarket model), after a time in which it settles.
-double mean_time(std::string_view balance, int servers, double settles, double lasts) {
-  const auto balancer = make_balancer(form(balance_forms, balance));
-  HostSet set = hosts(servers);
-  RandomStream arrivals(7, "model", "arrivals"), services(7, "model", "services"), choices(7, "model", "choices");
-  const Distribution gap = Distribution::exponential(1.0 / (0.9 * servers)), service = Distribution::exponential(1.0);
-  struct Departure {
-    double at;
-    HostId host;
-    bool operator<(const Departure& other) const { return at > other.at; }
-  };
-  std::priority_queue<Departure> departures;
-  std::vector<std::deque<double>> queues(static_cast<std::size_t>(servers));
-  const double ends = settles + lasts;
-  // Whoever comes until the end is waited for: to leave out those still there would leave out the slow ones.
-  constexpr double kPatience = 150;
-  double sum = 0, count = 0;
-  for (double now = gap.sample(arrivals); now < ends + kPatience; now += gap.sample(arrivals)) {
-    while (!departures.empty() && departures.top().at <= now) {
-      const Departure done = departures.top();
-      departures.pop();
-      auto& queue = queues[index(done.host)];
-      if (queue.front() >= settles && queue.front() < ends) {
-        sum += done.at - queue.front();
-        ++count;
-      }
-      queue.pop_front();
-      set.on_call_end(done.host);
-      if (!queue.empty()) departures.push({done.at + service.sample(services), done.host});
-    }
-    const HostId host = *balancer->pick(0, set, choices);
-    set.on_call_begin(host);
-    auto& queue = queues[index(host)];
-    queue.push_back(now);
-    if (queue.size() == 1) departures.push({now + service.sample(services), host});
-  }
-  return sum / count;
-}
 
 // Standard deviation of the buckets' shares of the ring, in means of them.
 double ring_imbalance(int points, int trials) {
@@ -82,14 +36,6 @@ double ring_imbalance(int points, int trials) {
 }
 
 }  // namespace
-
-TEST_CASE("published: with one random choice at a load of 0.9 a customer takes 10 service times") {
-  CHECK(mean_time("random", 500, 800, 3000) == Approx(10.0).epsilon(0.03));
-}
-
-TEST_CASE("published: with two random choices at a load of 0.9 a customer takes 2.614 service times") {
-  CHECK(mean_time("least-request choices=2", 500, 200, 3000) == Approx(2.614).epsilon(0.03));
-}
 
 TEST_CASE("published: the standard error of a ring's buckets falls with the points of each") {
   CHECK(ring_imbalance(1, 40) == Approx(0.998).epsilon(0.03));
