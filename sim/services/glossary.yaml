@@ -183,7 +183,7 @@
 - term: tail latency amplification
   definition: >-
     The effect that a request waiting for many parallel calls is slow far more often than any single call.
-  synonyms: [request fan-out, fan-out, tail at scale]
+  synonyms: [request fan-out, fan-out]
   see: [service.calling, call.times]
 - term: throughput
   definition: >-
@@ -255,21 +255,11 @@
     In a stable system, the mean number of requests present equals the arrival rate times the mean latency.
   synonyms: [Littles law]
   see: [experiments/m-m-1]
-- term: supermarket model
-  definition: >-
-    A queueing model in which each request samples several servers at random and joins the shortest of their queues.
-  see: [call.balance]
 - term: catch-up time
   definition: >-
     The time a consumer needs to clear a backlog: the backlog divided by the difference between its processing rate and
     the arrival rate.
   synonyms: [backlog drain time]
-- term: probabilistically bounded staleness
-  definition: >-
-    An analysis of how likely a read is to be stale, a given time after a write, when read and write quorums need not
-    overlap.
-  synonyms: [PBS, partial quorum, t-visibility]
-  see: [quorum-store, own_writes_missed]
 - term: workload
   definition: >-
     The requests that clients generate, defined by an arrival process, a key distribution and an operation mix.
@@ -353,12 +343,6 @@
     gRPC: a token-based retry budget.
   synonyms: [maxTokens, tokenRatio]
   see: [call.retry_budget]
-- term: hedgingDelay
-  type: product-setting
-  definition: >-
-    gRPC: delay before a hedged request.
-  synonyms: [hedgingPolicy]
-  see: [call.hedge.delay]
 - term: maxConcurrentCalls
   type: product-setting
   definition: >-
@@ -418,7 +402,7 @@
   definition: >-
     Removing cached entries when another client changes the source. Orrery's caches are local to each caller and rely on
     expiry.
-  synonyms: [distributed cache, Memcached]
+  synonyms: [distributed cache]
   see: [call.cache.ttl]
 - term: priority queue
   type: not-modelled
