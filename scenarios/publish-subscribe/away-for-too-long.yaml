@@ -1,12 +1,16 @@
 orrery: 1
-title: The letterbox is emptied
+title: "Message retention: a backlog expires during an outage"
 patterns: [publish-subscribe]
+terms: [retention, subscription, backlog]
 story: >
-  A service that writes reports is switched off for half a minute. Its subscription keeps what is published meanwhile, but not for ever. With a retention of ten seconds
-  all but the latest is thrown away, and nobody is told. Retention must be longer than the longest absence: a weekend, or the holidays of whoever would
-  notice.
+  A Cloud Pub/Sub subscription stores unacknowledged messages only for its retention period. The till publishes to the
+  sales topic, and the reporter subscriber is down from 10 s to 40 s. With ten seconds of retention, the older part of
+  the backlog expires before the reporter returns, and neither the publisher nor the subscriber sees an error. With two
+  minutes of retention the reporter catches up completely. Retention must exceed the longest outage, including the time
+  needed to notice it.
 result: >
-  {short: lost_messages of reporter} of the messages never reached the reports with a retention of ten seconds, and {long: lost_messages of reporter} with a longer one.
+  The reporter lost {short: lost_messages of reporter} messages in the short-retention variant, and
+  {long: lost_messages of reporter} in the long-retention variant.
 run_for: 60s
 network: { preset: lan }
 
@@ -23,11 +27,11 @@ faults:
   - { id: switched-off, at: 10s, crash: reporter, for: 30s }
 
 variants:
-  - { id: short, title: kept for ten seconds, set: { system.reporter.retention: 10s } }
-  - { id: long, title: kept for two minutes, set: { system.reporter.retention: 2min } }
+  - { id: short, title: Short retention, set: { system.reporter.retention: 10s } }
+  - { id: long, title: Long retention, set: { system.reporter.retention: 2min } }
 
 knobs:
-  - { path: system.reporter.retention, label: Messages are kept for, range: 1s..2min }
+  - { path: system.reporter.retention, label: Retention, range: 1s..2min }
 
 expect:
   - { invariants: all }

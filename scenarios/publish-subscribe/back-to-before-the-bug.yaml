@@ -1,12 +1,15 @@
 orrery: 1
-title: Back to before the bug
+title: "Message replay: a subscription seeks to an earlier time"
 patterns: [publish-subscribe]
+terms: [message replay, subscription]
 story: >
-  From 10 s on a faulty version of the invoicing service acknowledges orders without a proper invoice. At 20 s the mistake is found and mended. What is done with the orders
-  of those ten seconds? A topic that keeps messages for some time after they were acknowledged can let the subscription go back: the service has them all again, those
-  included that were right. For whoever can do an order twice without harm, that is the end of the matter.
+  Cloud Pub/Sub supports message replay if acknowledged messages are retained: a subscription can seek to an earlier
+  time. The shop publishes to the orders topic, and two invoicing subscribers process the orders. Suppose that a bug,
+  which is not simulated, has produced wrong invoices since 10 s. At 20 s an operator seeks back ten seconds. The topic
+  redelivers every order from that period, including any that were processed correctly, so the subscribers must be
+  idempotent.
 result: >
-  The service had {handled_again of invoicing} orders a second time when its subscription went back by ten seconds.
+  The invoicing subscribers processed {handled_again of invoicing} orders a second time.
 run_for: 30s
 network: { preset: lan }
 
@@ -23,7 +26,7 @@ faults:
   - { id: goes-back, at: 20s, seek: invoicing, back: 10s }
 
 knobs:
-  - { path: faults.goes-back.back, label: It goes back by, range: 1s..20s }
+  - { path: faults.goes-back.back, label: Seek back by, range: 1s..20s }
 
 expect:
   - { invariants: all }

@@ -1,15 +1,16 @@
 orrery: 1
-title: Say it first, or do it first
+title: "Offset commits: at-most-once or at-least-once"
 patterns: [publish-subscribe]
+terms: [offset commit, at-most-once, at-least-once, offset, auto-commit, consumer]
 story: >
-  Every second two shops publish a list of orders, and three mailers share the work of writing to the customers. After each batch a mailer says how far it is,
-  so that another can go on from there. Shortly after 8 s one of them dies in the middle of a batch, and six seconds later another. If it had said so before it wrote the
-  letters, the rest of the batch is never written; if it would have said so afterwards, some letters are written twice. Many programs leave it
-  to their library, which says so every five seconds: then all letters since the last time are written twice.
+  The timing of a Kafka consumer's offset commit determines its delivery guarantee. Two shop producers publish orders to
+  broker, and three mailer consumers send one email per order. Shortly after 8 s and again after 14 s, a mailer crashes
+  in the middle of a batch, and its partitions resume from the committed offset. Committing before processing is
+  at-most-once: the rest of the batch is lost. Committing afterwards is at-least-once: part of the batch is repeated.
+  Auto-commit, every five seconds, repeats everything since the last commit.
 result: >
-  When mailers died, {before: lost_messages of mailer} letters were never written by those that commit first, and
-  {after: handled_again of mailer} were written twice by those that write first; {automatic: handled_again of mailer} where that was said
-  every five seconds.
+  Committing before processing lost {before: lost_messages of mailer} emails. Committing afterwards sent
+  {after: handled_again of mailer} duplicates, and auto-commit sent {automatic: handled_again of mailer}.
 run_for: 20s
 network: { preset: lan }
 
@@ -28,10 +29,10 @@ system:
     kind: consumer
     count: 3
     subscribes_to: broker
-    from: earliest
+    start_from: earliest
     service_time: exponential mean=8ms
     poll_max: 50
-    session: 2s                        # 45 s in Kafka: nobody would do the dead mailer's work for so long
+    session: 2s                        # Kafka's default: 45 s
     heartbeat: 300ms
     max_poll_interval: 5s
 
@@ -40,13 +41,13 @@ faults:
   - { id: another-dies, at: 14130ms, crash: mailer-3, for: 5s }
 
 variants:
-  - { id: before, title: commit before the work, set: { system.mailer.commit: before } }
-  - { id: after, title: commit after the work, set: { system.mailer.commit: after } }
-  - { id: automatic, title: commit every five seconds, set: { system.mailer.commit_every: 5s } }
+  - { id: before, title: Commit before processing, set: { system.mailer.commit: before } }
+  - { id: after, title: Commit after processing, set: { system.mailer.commit: after } }
+  - { id: automatic, title: Auto-commit, set: { system.mailer.commit_every: 5s } }
 
 knobs:
-  - { path: system.mailer.poll_max, label: Messages in a batch, values: [1, 10, 50, 500] }
-  - { path: system.mailer.session, label: Session, range: 1s..10s }
+  - { path: system.mailer.poll_max, label: Maximum batch size, values: [1, 10, 50, 500] }
+  - { path: system.mailer.session, label: Session timeout, range: 1s..10s }
 
 expect:
   - { invariants: all }

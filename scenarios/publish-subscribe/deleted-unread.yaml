@@ -1,14 +1,17 @@
 orrery: 1
-title: Deleted before anybody had read it
+title: "Log retention: messages expire before they are consumed"
 patterns: [publish-subscribe]
+terms: [retention, offset reset]
 story: >
-  A topic keeps its messages for ten seconds, whoever has read them and whoever has not; in a real one it may be a week. The program that
-  writes reports is down for half a minute. When it is back its position is in the deleted part. It can go on with the oldest message that
-  is left, or with the next that comes, which is what it does unless somebody has thought of it. It goes on without an error, and the
-  reports have a hole.
+  Kafka's log retention deletes old messages whether or not they have been consumed. The till publishes to the sales
+  topic, which retains messages for ten seconds. The reporter consumer crashes at 10 s and stays down for 30 s, so its
+  committed offset no longer exists when it returns. The offset reset policy decides where it resumes: latest, the
+  default, skips the whole backlog, while earliest resumes at the oldest retained message. Only a retention period
+  longer than the outage avoids losing messages.
 result: >
-  {latest: lost_messages of reporter} messages are in no report where the program went on with the next message, {earliest: lost_messages of
-  reporter} where it went on with the oldest one left, and {longer: lost_messages of reporter} where the topic kept them for a minute.
+  The reporter lost {latest: lost_messages of reporter} messages with a reset to latest,
+  {earliest: lost_messages of reporter} with a reset to earliest, and {longer: lost_messages of reporter} in the
+  long-retention variant.
 run_for: 60s
 network: { preset: lan }
 
@@ -21,12 +24,12 @@ faults:
   - { id: reporter-down, at: 10s, crash: reporter, for: 30s }
 
 variants:
-  - { id: latest, title: goes on with the next message, set: {} }
-  - { id: earliest, title: goes on with the oldest one left, set: { system.reporter.from: earliest } }
-  - { id: longer, title: messages are kept for a minute, set: { system.sales.retention: 1min } }
+  - { id: latest, title: Reset to latest, set: {} }
+  - { id: earliest, title: Reset to earliest, set: { system.reporter.start_from: earliest } }
+  - { id: longer, title: Long retention, set: { system.sales.retention: 1min } }
 
 knobs:
-  - { path: system.sales.retention, label: Messages are kept for, range: 1s..1min }
+  - { path: system.sales.retention, label: Retention, range: 1s..1min }
 
 expect:
   - { invariants: all }

@@ -1,12 +1,16 @@
 orrery: 1
-title: Done, and nobody was told
+title: "Redelivery: a crash loses unsent acknowledgements"
 patterns: [publish-subscribe]
+terms: [redelivery, acknowledgement, at-least-once]
 story: >
-  Three tellers pay out what customers have asked for, and report each payment to the topic that gave it to them. To save messages they collect their
-  reports for a second. At 10 s one of them dies: the money is out, the reports are not, and another teller pays again. Whoever reports at once
-  can still die between the two, but that is a matter of milliseconds. Only a payment that bears a number of its own can safely be tried twice.
+  Cloud Pub/Sub provides at-least-once delivery, so a lost acknowledgement causes a redelivery. The bank publishes to
+  the payments topic, and three teller subscribers execute the payments. To model batching, a teller delays each
+  acknowledgement by one second. At 10 s teller-2 crashes with payments executed but not yet acknowledged, and the other
+  tellers execute them again. Immediate acknowledgements make duplicates rare, but in a real system only idempotent
+  processing makes them harmless.
 result: >
-  {collected: handled_again of teller} payments were made twice where reports were collected, and {at-once: handled_again of teller} where each was sent at once.
+  The tellers repeated {collected: handled_again of teller} payments in the batched variant, and
+  {at-once: handled_again of teller} in the immediate variant.
 run_for: 20s
 network: { preset: lan }
 
@@ -22,17 +26,17 @@ system:
     count: 3
     subscribes_to: payments
     service_time: 5ms
-    ack_deadline: 2s                   # 10 s at least in Cloud Pub/Sub
+    ack_deadline: 2s                   # Cloud Pub/Sub's minimum: 10 s
 
 faults:
   - { id: teller-dies, at: 10s, crash: teller-2, for: 5s }
 
 variants:
-  - { id: collected, title: reports are collected for a second, set: { system.teller.ack_after: 1s } }
-  - { id: at-once, title: each is sent at once, set: { system.teller.ack_after: 0ms } }
+  - { id: collected, title: Batched acknowledgements, set: { system.teller.ack_after: 1s } }
+  - { id: at-once, title: Immediate acknowledgements, set: { system.teller.ack_after: 0ms } }
 
 knobs:
-  - { path: system.teller.ack_after, label: Reports are collected for, range: 0ms..2s }
+  - { path: system.teller.ack_after, label: Acknowledgement delay, range: 0ms..2s }
 
 expect:
   - { invariants: all }

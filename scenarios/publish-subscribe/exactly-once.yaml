@@ -1,14 +1,17 @@
 orrery: 1
-title: One order, one invoice
+title: "Exactly-once processing: transactions prevent duplicate invoices"
 patterns: [publish-subscribe]
+terms: [exactly-once, Kafka transaction, read-committed]
 story: >
-  Three billers read orders and publish an invoice for each to another topic, from which the post takes them. Shortly after 8 s a biller dies in the middle of
-  a batch, and six seconds later another: its invoices are out, and nobody knows how far it was. The next biller writes them again, and customers get two. In a transaction
-  the invoices and the position count together or not at all. But the post must ask for committed messages alone: otherwise it also sees the invoices
-  of the transaction that was never committed.
+  Kafka transactions provide exactly-once processing from one topic to another. The shop publishes to the orders topic;
+  three biller consumers turn each order into a message on the invoices topic, which the post consumer reads. Two
+  billers crash in mid-batch, shortly after 8 s and 14 s. Without transactions, their successors publish some invoices
+  again. A transaction commits the invoices and the input offsets atomically. This helps only if post uses
+  read-committed isolation; otherwise it also reads the invoices of aborted transactions.
 result: >
-  The post had {after: handled_again of post} invoices twice when positions were committed after the work, {transaction: handled_again of
-  post} when they were committed with the invoices, and {careless: handled_again of post} when it did not wait for that.
+  The post consumer processed {after: handled_again of post} duplicate invoices without transactions,
+  {transaction: handled_again of post} with transactions and read-committed, and {careless: handled_again of post} with
+  read-uncommitted.
 run_for: 25s
 network: { preset: lan }
 
@@ -23,28 +26,28 @@ system:
     kind: consumer
     count: 3
     subscribes_to: orders
-    from: earliest
+    start_from: earliest
     publishes_to: invoices
     service_time: exponential mean=15ms
     poll_max: 50
-    session: 2s                        # 45 s in Kafka
+    session: 2s                        # Kafka's default: 45 s
     heartbeat: 300ms
-    transaction_timeout: 3s            # 60 s in Kafka: whoever reads committed messages waits as long for a dead biller
+    transaction_timeout: 3s            # Kafka's default: 60 s
   invoices: { kind: broker, partitions: 6, initial_delay: 200ms }
-  post: { kind: consumer, subscribes_to: invoices, from: earliest, service_time: 1ms, isolation: read-committed }
+  post: { kind: consumer, subscribes_to: invoices, start_from: earliest, service_time: 1ms, isolation: read-committed }
 
 faults:
   - { id: biller-dies, at: 8300ms, crash: biller-2, for: 5s }
   - { id: another-dies, at: 14300ms, crash: biller-3, for: 5s }
 
 variants:
-  - { id: after, title: the position after the work, set: { system.biller.commit: after } }
-  - { id: transaction, title: the position with the invoices, set: { system.biller.commit: with-results } }
-  - { id: careless, title: the post does not wait for committed invoices, set: { system.biller.commit: with-results, system.post.isolation: read-uncommitted } }
+  - { id: after, title: No transactions, set: { system.biller.commit: after } }
+  - { id: transaction, title: Transactions with read-committed, set: { system.biller.commit: with-results } }
+  - { id: careless, title: Transactions with read-uncommitted, set: { system.biller.commit: with-results, system.post.isolation: read-uncommitted } }
 
 knobs:
-  - { path: system.biller.poll_max, label: Messages in a batch, values: [1, 10, 50, 500] }
-  - { path: system.biller.transaction_timeout, label: Time for a transaction, values: [1s, 3s, 10s] }
+  - { path: system.biller.poll_max, label: Maximum batch size, values: [1, 10, 50, 500] }
+  - { path: system.biller.transaction_timeout, label: Transaction timeout, values: [1s, 3s, 10s] }
 
 expect:
   - { invariants: all }

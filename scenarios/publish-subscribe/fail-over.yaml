@@ -1,14 +1,16 @@
 orrery: 1
-title: Who must have it before it counts
+title: "Producer acks: a leader failover loses acknowledged messages"
 patterns: [publish-subscribe, leader-election]
+terms: [producer acks, in-sync replicas, partition leader]
 story: >
-  Three brokers keep a copy of every partition. At 5 s the switch between one of them and the others fails, but shops still reach
-  it. The others take it for dead and choose a new leader for its partitions; it does not know, and goes on taking orders. Where the
-  leader's word was enough, all these orders are acknowledged, and thrown away when the switch is mended at 10 s. Where
-  every copy in sync must have an order, the cut-off leader can acknowledge nothing, and the shops turn to the new one.
+  In Kafka, producer acks determine whether an acknowledged message survives a failover. Two shop producers publish to
+  three broker nodes that replicate every partition, and the mailer group consumes. From 5 s to 10 s, broker-1 can reach
+  its clients but not the other brokers or the controller, which elects new partition leaders. With acks=1, broker-1
+  keeps acknowledging orders and truncates them when the network heals. With acks=all it must wait for the in-sync
+  replicas (ISR), so the shops time out and retry at the new leaders.
 result: >
-  {leader: lost_messages of mailer} orders that the shops believed to be safe were lost where the leader's word was enough, and {all:
-  lost_messages of mailer} where every copy in sync had to have them.
+  The mailers lost {leader: lost_messages of mailer} acknowledged orders with acks=1, and {all: lost_messages of mailer}
+  with acks=all.
 run_for: 20s
 network: { preset: lan }
 
@@ -19,23 +21,23 @@ system:
     publishes_to: broker
     arrivals: poisson rate=50/s
     keys: uniform items=500
-    request_timeout: 500ms             # 30 s in Kafka
+    request_timeout: 500ms             # Kafka's default: 30 s
   controller: { kind: controller, count: 3 }
   broker:
     kind: broker
     count: 3
     partitions: 6
-    copies: 3
+    replication_factor: 3
     min_in_sync: 2
     heartbeat: 200ms
-    session: 1s                        # 9 s in Kafka
+    session: 1s                        # Kafka's default: 9 s
     initial_delay: 200ms
     calls: { controller: { timeout: 200ms, balance: leader } }
   mailer:
     kind: consumer
     count: 2
     subscribes_to: broker
-    from: earliest
+    start_from: earliest
     service_time: 2ms
     request_timeout: 1s
     heartbeat: 500ms
@@ -46,12 +48,12 @@ faults:
   - { id: from-controller, during: 5s..10s, partition: broker-1 <-> controller }
 
 variants:
-  - { id: leader, title: the leader's word is enough, set: { system.shop.acks: leader } }
-  - { id: all, title: every copy in sync must have it, set: { system.shop.acks: all } }
+  - { id: leader, title: Leader only (acks=1), set: { system.shop.acks: leader } }
+  - { id: all, title: All in-sync replicas (acks=all), set: { system.shop.acks: all } }
 
 knobs:
-  - { path: system.broker.session, label: Session of a broker, range: 500ms..9s }
-  - { path: system.broker.min_in_sync, label: Copies in sync at least, values: [1, 2, 3] }
+  - { path: system.broker.session, label: Broker session timeout, range: 500ms..9s }
+  - { path: system.broker.min_in_sync, label: Minimum in-sync replicas, values: [1, 2, 3] }
 
 expect:
   - { invariants: all }

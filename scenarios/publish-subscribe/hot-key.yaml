@@ -1,13 +1,16 @@
 orrery: 1
-title: One customer fills a lane
+title: "Hot partition: one key causes consumer lag"
 patterns: [publish-subscribe]
+terms: [hot partition, consumer lag, partition key, partition]
 story: >
-  Orders of one customer must stay in order, so they all go to one partition, and one packer does them. When one customer sends
-  half of all orders, its packer falls behind for ever, and whoever shares the lane waits too, while five packers have time.
-  With the warehouse in the key as well the orders of one warehouse are still in order, and the lanes fill evenly.
+  Kafka sends all messages with the same partition key to one partition, so a skewed key creates a hot partition. The
+  shop publishes orders to six partitions on broker, and six packer consumers read one each. With the customer as the
+  key, one customer accounts for half of all orders. Consumer lag on that partition grows steadily while the other five
+  packers have spare capacity. A key that combines customer and warehouse, modelled as uniform keys, spreads the load
+  but preserves order only within each combination.
 result: >
-  The oldest order had waited for {by-customer: max lag_time of packer} with the customer as the key, and for {by-warehouse: max
-  lag_time of packer} with the warehouse in it.
+  The longest wait for an order was {by-customer: max lag_time of packer} when keyed by customer, and
+  {by-warehouse: max lag_time of packer} when keyed by customer and warehouse.
 run_for: 30s
 network: { preset: lan }
 
@@ -21,13 +24,13 @@ system:
     kind: consumer
     count: 6
     subscribes_to: broker
-    from: earliest
+    start_from: earliest
     service_time: 15ms
     poll_max: 20
 
 variants:
-  - { id: by-customer, title: the customer is the key, set: { system.shop.keys: hot-spot items=1000 hot=0.1% load=50% } }
-  - { id: by-warehouse, title: customer and warehouse are the key, set: { system.shop.keys: uniform items=5000 } }
+  - { id: by-customer, title: Keyed by customer, set: { system.shop.keys: hot-spot items=1000 hot=0.1% load=50% } }
+  - { id: by-warehouse, title: Keyed by customer and warehouse, set: { system.shop.keys: uniform items=5000 } }
 
 knobs:
   - { path: system.broker.partitions, label: Partitions, values: [6, 12, 60] }

@@ -1,14 +1,16 @@
 orrery: 1
-title: Back again, and reported dead
+title: "Last will: a healthy client is reported offline"
 patterns: [publish-subscribe]
+terms: [last will, client ID, MQTT keep-alive]
 story: >
-  A sensor says that it is online when it connects, and leaves a will with the broker: should it fall silent, the broker shall say that it is
-  offline. At 10 s the sensor restarts and is back within a second. If it comes back under its old name the old connection ends at
-  once, and with it the will. If it takes a new name each time, the broker waits for the old one until its keep-alive is over, and
-  then says the last word: offline, about a sensor that is well.
+  An MQTT broker publishes a client's last will when the client's connection is lost. The sensor publishes "online" on
+  connecting and registers "offline" as its will with the mosquitto broker; the dashboard shows the latest status. At
+  10 s the sensor restarts. With the same client ID, the old connection ends immediately, so the will precedes the new
+  "online". With a new ID, the old connection lasts until the MQTT keep-alive times out at 30 s. The will then
+  overwrites the status of a healthy sensor.
 result: >
-  Under its own name the sensor was shown as it was. Under a new name it was shown as offline from half a minute after its return on,
-  though it never left again.
+  From 45 s to 60 s the dashboard showed the connected sensor as online with a stable client ID, but as offline with a
+  new client ID.
 run_for: 60s
 network: { preset: lan }
 
@@ -26,14 +28,15 @@ faults:
   - { id: restart, at: 10s, crash: sensor, for: 500ms }
 
 variants:
-  - { id: own-name, title: it keeps its name, set: { system.sensor.name: own } }
-  - { id: new-name, title: a new name each time, set: { system.sensor.name: new } }
+  - { id: own-name, title: Stable client ID, set: { system.sensor.client_id: own } }
+  - { id: new-name, title: New client ID on restart, set: { system.sensor.client_id: new } }
 
 knobs:
   - { path: system.sensor.keep_alive, label: Keep-alive, range: 5s..60s }
-  - { path: system.sensor.will_delay, label: Delay of the will, values: [0ms, 5s, 60s] }
+  - { path: system.sensor.will_delay, label: Will delay, values: [0ms, 5s, 60s] }
 
 expect:
   - { invariants: all }
   - { state: announced, of: dashboard, is: online, during: 45s..60s, variant: own-name }
   - { state: announced, of: dashboard, is: offline, during: 45s..60s, variant: new-name }
+  - { state: connection, of: sensor, is: connected, during: 45s..60s }

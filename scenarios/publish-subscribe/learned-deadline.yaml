@@ -1,13 +1,15 @@
 orrery: 1
-title: It has learned to be patient with the dead
+title: "Lease extension: long leases delay recovery from a crash"
 patterns: [publish-subscribe]
+terms: [lease extension, redelivery]
 story: >
-  A topic takes a message back when its encoder is silent for a second, and an encoder that is busy asks for more time. One client library asks for a second more, again and
-  again. Another has learned from its past films how long the long ones take, and asks for all of that at once. At 60 s two encoders die, and what they had asked
-  for still holds: nobody touches their films until that time is over.
+  Cloud Pub/Sub client libraries size each lease extension from the 99th percentile of past processing times. The studio
+  publishes to the films topic, and three encoder subscribers process the films; one film in ten takes 20 s. At 60 s two
+  encoders crash, and redelivery of their films must wait until the leases expire. With fixed one-second extensions that
+  takes at most a second. With adaptive extensions the films stay leased to the crashed encoders for about 20 s.
 result: >
-  The films of the dead came back after {deadline: max abandoned_time of encoder} where they had asked for a second at a time, and after {learned:
-  max abandoned_time of encoder} where they had learned how much they need.
+  After the crash, the topic took up to {deadline: max abandoned_time of encoder} to requeue a film with fixed
+  extensions, and up to {learned: max abandoned_time of encoder} with adaptive extensions.
 run_for: 100s
 network: { preset: lan }
 
@@ -25,17 +27,17 @@ system:
     service_time: { mixture: [{ weight: 90%, of: 200ms }, { weight: 10%, of: 20s }] }
     workers: 12
     max_outstanding: 14
-    ack_deadline: 1s                   # 10 s at least in Cloud Pub/Sub
+    ack_deadline: 1s                   # Cloud Pub/Sub's minimum: 10 s
 
 faults:
   - { id: encoders-die, at: 60s, crash: encoder-2 and encoder-3 }
 
 variants:
-  - { id: deadline, title: a second at a time, set: { system.encoder.extension: deadline } }
-  - { id: learned, title: as much as it has needed before, set: { system.encoder.extension: learned } }
+  - { id: deadline, title: Fixed extensions, set: { system.encoder.extension: deadline } }
+  - { id: learned, title: Adaptive extensions, set: { system.encoder.extension: learned } }
 
 knobs:
-  - { path: system.encoder.extension_max, label: Longest extension, values: [2s, 10s, 10min] }
+  - { path: system.encoder.extension_max, label: Maximum extension, values: [2s, 10s, 10min] }
 
 expect:
   - { invariants: all }

@@ -1,13 +1,16 @@
 orrery: 1
-title: The alarm that silences those who could help
+title: "Memory alarm: a shared connection deadlocks the queue"
 patterns: [publish-subscribe]
+terms: [memory alarm, backpressure]
 story: >
-  A program puts jobs into a queue and takes them out again at another end. At 10 s its workers stop for three seconds. The queue fills, and the broker raises an alarm: it reads nothing more from
-  connections on which somebody publishes, so that no more comes in. If the workers use the same connection, their acknowledgements are not read either. The
-  queue can never shrink, and the alarm never ends. With a connection for each direction it is over in a moment.
+  RabbitMQ's memory alarm applies backpressure by blocking every connection that publishes. The maker publishes to the
+  jobs queue, and three worker subscribers consume it. At 10 s the workers pause for three seconds, the backlog passes
+  300 messages, and the alarm is raised. If the workers share the publisher's connection, their acknowledgements are
+  blocked too, so the backlog never shrinks and the alarm never clears. With separate connections the workers drain the
+  backlog and publishing resumes.
 result: >
-  In the last ten seconds {shared: handled of worker during 30s..40s} jobs were done over a shared connection, and {own: handled of worker during 30s..40s} over
-  one of its own.
+  From 30 s to 40 s the workers completed {shared: handled of worker during 30s..40s} jobs with a shared connection, and
+  {own: handled of worker during 30s..40s} with separate connections.
 run_for: 40s
 network: { preset: lan }
 
@@ -24,17 +27,17 @@ system:
     subscribes_to: jobs
     service_time: 10ms
     max_outstanding: 50
-    ack_deadline: 10min                # RabbitMQ waits for half an hour
+    ack_deadline: 10min                # RabbitMQ's default: 30 min
 
 faults:
   - { id: workers-stop, at: 10s, pause: worker, for: 3s }
 
 variants:
-  - { id: shared, title: one connection for both directions, set: { system.worker.connection_of: maker } }
-  - { id: own, title: a connection for each direction, set: { system.worker.connection_of: none } }
+  - { id: shared, title: Shared connection, set: { system.worker.connection_of: maker } }
+  - { id: own, title: Separate connections, set: { system.worker.connection_of: none } }
 
 knobs:
-  - { path: system.jobs.memory, label: Messages before the alarm, values: [100, 300, 10000] }
+  - { path: system.jobs.memory, label: Alarm threshold in messages, values: [100, 300, 10000] }
 
 expect:
   - { invariants: all }

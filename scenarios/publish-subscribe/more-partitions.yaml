@@ -1,13 +1,16 @@
 orrery: 1
-title: More lanes, and the order is gone
+title: "Message ordering: adding partitions reorders a key"
 patterns: [publish-subscribe]
+terms: [message ordering, partition]
 story: >
-  What happens to one parcel must be told in order: packed, shipped, delivered. So all that is about one parcel goes to one partition. The readers fall behind,
-  and at 10 s an operator doubles the number of partitions. That changes which partition a parcel belongs to: its next message goes to an
-  empty lane and overtakes those that wait in the old one. Whoever has as many partitions from the start as will ever be needed does not see this.
+  Kafka guarantees message ordering only within a partition. The depot publishes parcel updates to broker, keyed by
+  parcel, and six tracker consumers process them. With three partitions only three trackers have work, and they fall
+  behind. At 10 s an operator increases the partition count to six, which remaps about half of the keys. New updates for
+  those parcels enter an empty partition and overtake older ones that still wait in the previous partition. A topic that
+  starts with six partitions never remaps a key.
 result: >
-  {grown: out_of_order of tracker} messages were handled before an earlier one of their parcel where partitions were added, and {ample:
-  out_of_order of tracker} where there were enough from the start.
+  The trackers processed {grown: out_of_order of tracker} updates out of order when partitions were added, and
+  {ample: out_of_order of tracker} when all partitions existed from the start.
 run_for: 25s
 network: { preset: lan }
 
@@ -17,13 +20,13 @@ system:
     publishes_to: broker
     arrivals: poisson rate=200/s
     keys: uniform items=300
-    metadata_age: 1s                   # 5 min in Kafka
+    metadata_age: 1s                   # Kafka's default: 5 min
   broker: { kind: broker, initial_delay: 200ms }
   tracker:
     kind: consumer
     count: 6
     subscribes_to: broker
-    from: earliest
+    start_from: earliest
     service_time: 18ms
     poll_max: 20
     metadata_age: 1s
@@ -34,12 +37,12 @@ faults:
   - { id: more-lanes, at: 10s, add-partitions: broker, partitions: 6 }
 
 variants:
-  - { id: grown, title: partitions are added when they are needed, set: { system.broker.partitions: 3 } }
-  - { id: ample, title: enough partitions from the start, set: { system.broker.partitions: 6 } }
+  - { id: grown, title: Partitions added under load, set: { system.broker.partitions: 3 } }
+  - { id: ample, title: All partitions from the start, set: { system.broker.partitions: 6 } }
 
 knobs:
-  - { path: system.tracker.service_time, label: Work, values: [5ms, 18ms, 30ms] }
-  - { path: system.tracker.from, label: Where a new partition is begun, values: [earliest, latest] }
+  - { path: system.tracker.service_time, label: Processing time, values: [5ms, 18ms, 30ms] }
+  - { path: system.tracker.start_from, label: Start offset in a new partition, values: [earliest, latest] }
 
 expect:
   - { invariants: all }

@@ -1,14 +1,15 @@
 orrery: 1
-title: The gate that opens by itself
+title: "Retained message: an old command repeats on every reconnect"
 patterns: [publish-subscribe]
+terms: [retained message]
 story: >
-  Somebody opens a gate by telephone, once, in the morning. The message to the gate is retained: the broker keeps the latest for whoever
-  subscribes later, so that the gate hears of it even if it was offline. But the gate's radio is poor, and it connects anew every nine
-  seconds. Each time the broker gives it the latest command, and each time the gate opens. What is so may be retained, what is to be done
-  may not.
+  An MQTT broker sends a topic's retained message to every new subscription. The telephone client publishes a single
+  command, through the mosquitto broker, that opens a gate. The gate client restarts every nine seconds and subscribes
+  again each time. If the command was retained, the broker delivers it after every restart, and the gate opens again.
+  Retain messages that describe state, not messages that request an action.
 result: >
-  The gate was opened once, and opened {retained: handled_again of gate} more times by itself where the command was retained, {once:
-  handled_again of gate} where it was not.
+  The gate repeated the command {retained: handled_again of gate} times when it was retained, and
+  {once: handled_again of gate} times when it was not.
 run_for: 100s
 network: { preset: lan }
 
@@ -18,8 +19,8 @@ system:
   gate: { kind: mqtt-client, connects_to: mosquitto, filter: home/gate/set }
 
 variants:
-  - { id: retained, title: the command is retained, set: { system.telephone.retain: true } }
-  - { id: once, title: it is not, set: {} }
+  - { id: retained, title: Retained, set: { system.telephone.retain: true } }
+  - { id: once, title: Not retained, set: {} }
 
 faults:
   - { id: radio-gone, every: 9s, crash: gate, for: 1s }

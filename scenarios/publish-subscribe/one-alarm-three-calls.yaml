@@ -1,13 +1,15 @@
 orrery: 1
-title: One fire and three calls
+title: "Shared subscription: each message goes to one subscriber"
 patterns: [publish-subscribe]
+terms: [shared subscription, topic filter]
 story: >
-  Smoke detectors report to a broker, and three people in a control room subscribe to their alarms, so as to share the work. But who
-  subscribes gets everything: each of them calls the fire brigade, three times for one fire. With a shared subscription of MQTT 5
-  ($share/brigade/alarms/+) the broker gives each alarm to one of the three.
+  An MQTT 5 shared subscription divides messages among subscribers instead of copying them to all. Twenty detector
+  clients publish smoke alarms to the mosquitto broker, and three caller clients phone the fire brigade for each alarm
+  that they receive. With the ordinary topic filter alarms/+, every caller receives every alarm, so each alarm causes
+  three calls. With $share/brigade/alarms/+, the broker delivers each alarm to just one caller.
 result: >
-  For the same alarms the fire brigade had {each: handled of caller} calls where each of the three had a subscription of his own, and
-  {shared: handled of caller} where they shared one.
+  The callers made {each: handled of caller} calls with individual subscriptions, and {shared: handled of caller} with a
+  shared subscription.
 run_for: 60s
 network: { preset: lan }
 
@@ -17,11 +19,11 @@ system:
   caller: { kind: mqtt-client, count: 3, connects_to: mosquitto, filter: alarms/+, session_expiry: 5min }
 
 variants:
-  - { id: each, title: each has a subscription, set: {} }
-  - { id: shared, title: the three share one, set: { system.caller.filter: "$share/brigade/alarms/+" } }
+  - { id: each, title: Individual subscriptions, set: {} }
+  - { id: shared, title: Shared subscription, set: { system.caller.filter: "$share/brigade/alarms/+" } }
 
 knobs:
-  - { path: system.caller.count, label: People in the control room, range: 1..10 }
+  - { path: system.caller.count, label: Subscribers, range: 1..10 }
 
 expect:
   - { invariants: all }

@@ -1,31 +1,34 @@
 orrery: 1
-title: One order, and no more invoices
+title: "Head-of-line blocking: a poison message stalls a consumer"
 patterns: [publish-subscribe]
+terms: [head-of-line blocking, poison message, dead-letter topic]
 story: >
-  Invoices are written from a topic of four partitions. Two customers in a thousand have an address that no program can read. A biller who meets one of
-  their orders tries it again and again, because the position in a partition can only move on behind what is done; everything behind that
-  order waits, and so do the other partitions of the same biller. After five attempts such an order can be put aside, into a topic of its
-  own, and the next one is taken.
+  A Kafka consumer processes messages in order, so a poison message causes head-of-line blocking. The shop publishes to
+  the orders topic, whose four partitions are read by two biller consumers. Orders from 0.2% of customers can never be
+  parsed. A biller that retries such an order forever stops making progress on all of its partitions. In the second
+  variant the biller moves the order to a dead-letter topic, named unreadable, after five attempts and continues. The
+  clerk consumer reads that topic.
 result: >
-  In the last ten seconds {for-ever: handled of biller during 50s..60s} invoices were written where billers tried for ever, and {put-aside:
-  handled of biller during 50s..60s} where they put aside what they could not do; a clerk has seen to {put-aside: handled of clerk}.
+  From 50 s to 60 s the billers processed {for-ever: handled of biller during 50s..60s} orders with unlimited retries,
+  and {put-aside: handled of biller during 50s..60s} with a dead-letter topic. The clerk processed
+  {put-aside: handled of clerk} dead letters in total.
 run_for: 60s
 network: { preset: lan }
 
 system:
   shop: { kind: publisher, publishes_to: orders, arrivals: poisson rate=100/s, keys: uniform items=5000 }
   orders: { kind: broker, partitions: 4, initial_delay: 200ms }
-  biller: { kind: consumer, count: 2, subscribes_to: orders, service_time: 2ms, poison: 0.2%, retry_backoff: 20ms..100ms }
+  biller: { kind: consumer, count: 2, subscribes_to: orders, service_time: 2ms, poison_rate: 0.2%, retry_backoff: 20ms..100ms }
   unreadable: { kind: broker, initial_delay: 200ms }
-  clerk: { kind: consumer, subscribes_to: unreadable, from: earliest, service_time: 500ms }
+  clerk: { kind: consumer, subscribes_to: unreadable, start_from: earliest, service_time: 500ms }
 
 variants:
-  - { id: for-ever, title: tries for ever, set: {} }
-  - { id: put-aside, title: puts it aside after five attempts, set: { system.biller.max_attempts: 5, system.biller.dead_letters_to: unreadable } }
+  - { id: for-ever, title: Unlimited retries, set: {} }
+  - { id: put-aside, title: Dead-letter topic, set: { system.biller.max_attempts: 5, system.biller.dead_letters_to: unreadable } }
 
 knobs:
-  - { path: system.biller.poison, label: Customers with such an address, values: [0%, 0.2%, 1%] }
-  - { path: system.biller.max_attempts, label: Attempts, values: [1, 5, 10] }
+  - { path: system.biller.poison_rate, label: Poison rate, values: [0%, 0.2%, 1%] }
+  - { path: system.biller.max_attempts, label: Maximum attempts, values: [1, 5, 10] }
 
 expect:
   - { invariants: all }

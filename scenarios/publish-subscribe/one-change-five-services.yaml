@@ -1,13 +1,16 @@
 orrery: 1
-title: One change, five services
+title: "Fan-out: five consumer groups read one topic"
 patterns: [publish-subscribe]
+terms: [fan-out, consumer group, producer, offset, consumer lag]
 story: >
-  When somebody changes an address, five services must know, and the profile service knows none of them: it says so once. Each service
-  reads at its own pace. Statistics is slow and falls behind without holding up the others; billing is away for six seconds and
-  catches up; and a newcomer, fraud, begins at 10 s and reads everything from the first change on.
+  Fan-out lets one producer notify many services without knowing them, as in Kafka. The producer, profile, publishes
+  address changes to a topic on broker. Five consumer groups read the topic, each at its own offset. The search and mail
+  groups keep up. The statistics group is too slow, so its consumer lag grows without delaying the others. The billing
+  group crashes at 8 s and catches up after six seconds offline. The fraud group starts at 10 s and reads the topic from
+  the beginning.
 result: >
-  Billing was away for six seconds and still has all of the changes: it missed {lost_messages of billing}. Mail had 99 of 100 changes within {p99
-  delivery_time of mail}, whatever the others did.
+  Billing lost {lost_messages of billing} messages through its outage. The p99 delivery time for mail was
+  {p99 delivery_time of mail}.
 run_for: 30s
 network: { preset: lan }
 
@@ -18,18 +21,18 @@ system:
     arrivals: poisson rate=50/s
     keys: uniform items=1000
   broker: { kind: broker, partitions: 4, initial_delay: 200ms }
-  search: { kind: consumer, count: 2, subscribes_to: broker, from: earliest, service_time: 5ms }
-  mail: { kind: consumer, count: 2, subscribes_to: broker, from: earliest, service_time: 2ms }
-  billing: { kind: consumer, subscribes_to: broker, from: earliest, service_time: 5ms, session: 2s, heartbeat: 300ms }
-  statistics: { kind: consumer, subscribes_to: broker, from: earliest, service_time: 25ms }
-  fraud: { kind: consumer, subscribes_to: broker, from: earliest, service_time: 2ms }
+  search: { kind: consumer, count: 2, subscribes_to: broker, start_from: earliest, service_time: 5ms }
+  mail: { kind: consumer, count: 2, subscribes_to: broker, start_from: earliest, service_time: 2ms }
+  billing: { kind: consumer, subscribes_to: broker, start_from: earliest, service_time: 5ms, session: 2s, heartbeat: 300ms }
+  statistics: { kind: consumer, subscribes_to: broker, start_from: earliest, service_time: 25ms }
+  fraud: { kind: consumer, subscribes_to: broker, start_from: earliest, service_time: 2ms }
 
 faults:
   - { id: billing-away, at: 8s, crash: billing, for: 6s }
   - { id: before-fraud, at: 0s, crash: fraud, for: 10s }
 
 knobs:
-  - { path: system.statistics.service_time, label: Work of statistics, values: [5ms, 25ms, 50ms] }
+  - { path: system.statistics.service_time, label: Processing time of statistics, values: [5ms, 25ms, 50ms] }
 
 expect:
   - { invariants: all }

@@ -1,13 +1,17 @@
 orrery: 1
-title: A message that nobody can do
+title: "Dead-letter queue: poison messages stop consuming capacity"
 patterns: [publish-subscribe]
+terms: [dead-letter queue, poison message, negative acknowledgement]
 story: >
-  One order in fifty has an address that no parcel service accepts. The order is sent back and handed out again at once,
-  for ever, and each new one of its kind joins the circle, until the packers do hardly anything else. Put aside after five attempts, such
-  an order costs five attempts; it goes to a topic of its own, to which a clerk has subscribed who telephones the customer.
+  A dead-letter queue, as in Cloud Pub/Sub or Amazon SQS, collects poison messages, which fail on every attempt. The
+  shop publishes to the orders topic, and three packer subscribers process the orders. About 2% have an invalid address.
+  Each failure sends a negative acknowledgement, and the topic redelivers the order immediately. Without an attempt
+  limit these orders accumulate until the packers process little else. With a limit of five attempts they move to the
+  unpackable topic, which the clerk subscriber reads.
 result: >
-  In the last ten seconds {for-ever: handled of packer during 50s..60s} orders were packed where the bad ones came back for ever, and
-  {put-aside: handled of packer during 50s..60s} where they were put aside; there the clerk has seen to {put-aside: handled of clerk}.
+  From 50 s to 60 s the packers completed {for-ever: handled of packer during 50s..60s} orders with unlimited
+  redelivery, and {put-aside: handled of packer during 50s..60s} with a dead-letter queue. The clerk processed
+  {put-aside: handled of clerk} dead letters in total.
 run_for: 60s
 network: { preset: lan }
 
@@ -24,17 +28,17 @@ system:
     subscribes_to: orders
     service_time: 20ms
     max_outstanding: 10
-    poison: 2%
+    poison_rate: 2%
   unpackable: { kind: topic }
   clerk: { kind: subscriber, subscribes_to: unpackable, service_time: 250ms }
 
 variants:
-  - { id: for-ever, title: handed out for ever, set: { system.packer.max_attempts: 0 } }
-  - { id: put-aside, title: put aside after five attempts, set: { system.packer.max_attempts: 5, system.packer.dead_letters_to: unpackable } }
+  - { id: for-ever, title: Unlimited redelivery, set: { system.packer.max_attempts: 0 } }
+  - { id: put-aside, title: Dead-letter queue, set: { system.packer.max_attempts: 5, system.packer.dead_letters_to: unpackable } }
 
 knobs:
-  - { path: system.packer.poison, label: Bad orders, range: 0%..10% }
-  - { path: system.packer.retry_backoff, label: Pause, values: [0ms..0ms, 100ms..1s, 1s..60s] }
+  - { path: system.packer.poison_rate, label: Poison rate, range: 0%..10% }
+  - { path: system.packer.retry_backoff, label: Retry backoff, values: [0ms..0ms, 100ms..1s, 1s..60s] }
 
 expect:
   - { invariants: all }

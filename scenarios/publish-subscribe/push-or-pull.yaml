@@ -1,12 +1,16 @@
 orrery: 1
-title: Called, or asked
+title: "Push delivery: a burst overloads the subscriber, unlike pull"
 patterns: [publish-subscribe]
+terms: [push delivery, pull delivery]
 story: >
-  Every ten seconds four hundred pictures come at once, and one resizer does fifty a second. Where the topic calls it with each picture, the topic must guess how many
-  it can take: it sends more and more until answers fail to come within a second, and what was given up is resized all the same. Where the
-  resizer asks for pictures, it has ten at a time, and does each once.
+  Cloud Pub/Sub offers push delivery, where the topic sets the pace, and pull delivery, where the subscriber does. Every
+  ten seconds the camera publishes 400 messages to the pictures topic; the resizer subscriber processes 50 per second.
+  With push, the topic sends more and more messages concurrently until they miss the one-second acknowledgement deadline
+  and are redelivered. With pull, the resizer holds at most ten and processes each once. The real service also pauses
+  pushes after failures, which is not modelled.
 result: >
-  {push: handled_again of resizer} pictures were resized again where the topic called, and {pull: handled_again of resizer} where the resizer asked.
+  The resizer processed {push: handled_again of resizer} duplicates with push delivery, and
+  {pull: handled_again of resizer} with pull delivery.
 run_for: 40s
 network: { preset: lan }
 
@@ -22,14 +26,14 @@ system:
     subscribes_to: pictures
     service_time: 20ms
     max_outstanding: 10
-    ack_deadline: 1s                   # 10 s at least in Cloud Pub/Sub
+    ack_deadline: 1s                   # Cloud Pub/Sub's minimum: 10 s
 
 variants:
-  - { id: push, title: the topic calls, set: { system.resizer.delivery: push } }
-  - { id: pull, title: the resizer asks, set: { system.resizer.delivery: pull } }
+  - { id: push, title: Push, set: { system.resizer.delivery: push } }
+  - { id: pull, title: Pull, set: { system.resizer.delivery: pull } }
 
 knobs:
-  - { path: system.resizer.ack_deadline, label: Deadline, values: [500ms, 1s, 5s, 20s] }
+  - { path: system.resizer.ack_deadline, label: Acknowledgement deadline, values: [500ms, 1s, 5s, 20s] }
 
 expect:
   - { invariants: all }

@@ -1,14 +1,17 @@
 orrery: 1
-title: A new version, and everybody stops
+title: "Rebalance storm: a rolling restart pauses a consumer group"
 patterns: [publish-subscribe]
+terms: [rebalance storm, rebalance, eager rebalance, cooperative rebalance, static membership]
 story: >
-  Six workers share twelve partitions, and a new version is rolled out: one after the other stops and comes back. Each going and
-  each coming makes the group share out its partitions anew. In the old way every worker lays everything down each time; in the
-  cooperative way only what changes hands stands still; and members with a name of their own are waited for, and nothing changes
-  hands at all.
+  A rolling restart of a Kafka consumer group can cause a rebalance storm. The source publishes to twelve partitions on
+  broker, and the six worker consumers restart one at a time, five seconds apart. In an eager rebalance every consumer
+  gives up all its partitions at each restart. A cooperative rebalance pauses only the partitions that change owner.
+  With static membership, a restarted worker gets its old partitions back without a rebalance. Compare how long the
+  partitions have no consumer.
 result: >
-  Partitions stood still for {eager: unowned_time of worker} in all when everybody laid everything down, for {cooperative: unowned_time of
-  worker} with cooperative rebalances, and for {named: unowned_time of worker} with named members.
+  Summed over partitions, the time without a consumer was {eager: unowned_time of worker} with eager rebalances,
+  {cooperative: unowned_time of worker} with cooperative ones and {named: unowned_time of worker} with static
+  membership.
 run_for: 40s
 network: { preset: lan }
 
@@ -23,7 +26,7 @@ system:
     kind: consumer
     count: 6
     subscribes_to: broker
-    from: earliest
+    start_from: earliest
     service_time: exponential mean=15ms
     poll_max: 50
     session: 3s
@@ -39,13 +42,13 @@ faults:
   - { id: roll-6, at: 30s, crash: worker-6, for: 1s }
 
 variants:
-  - { id: eager, title: everybody lays down everything, set: { system.worker.assignor: range } }
-  - { id: cooperative, title: only what changes hands stands still, set: { system.worker.assignor: cooperative-sticky } }
-  - { id: named, title: members with a name of their own, set: { system.worker.static_members: true } }
+  - { id: eager, title: Eager rebalance, set: { system.worker.assignor: range } }
+  - { id: cooperative, title: Cooperative rebalance, set: { system.worker.assignor: cooperative-sticky } }
+  - { id: named, title: Static membership, set: { system.worker.static_members: true } }
 
 knobs:
-  - { path: system.worker.session, label: Session, range: 1s..10s }
-  - { path: system.worker.poll_max, label: Messages in a batch, values: [1, 50, 500] }
+  - { path: system.worker.session, label: Session timeout, range: 1s..10s }
+  - { path: system.worker.poll_max, label: Maximum batch size, values: [1, 50, 500] }
 
 expect:
   - { invariants: all }

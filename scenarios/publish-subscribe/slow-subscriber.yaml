@@ -1,12 +1,16 @@
 orrery: 1
-title: More on the table than one can eat
+title: "Backpressure: flow control for a slow subscriber"
 patterns: [publish-subscribe]
+terms: [backpressure, flow control, competing consumers]
 story: >
-  Two workers share the messages of a topic, and one of them is ten times slower. Without a limit the topic gives both the same
-  number, and what lies on the slow one's table waits there while the fast one has nothing to do. With flow control each
-  has a few at a time and asks for more when it is done.
+  Flow control in Cloud Pub/Sub, like RabbitMQ's prefetch count, applies backpressure by limiting a subscriber's
+  unacknowledged messages. The source publishes bursts of 400 messages to the jobs topic. The two worker subscribers are
+  competing consumers, and worker-1 is ten times slower than worker-2. With a limit of 1,000, messages queue at the slow
+  worker while the fast one is idle. With a limit of two, the backlog stays in the topic and goes to whichever worker is
+  ready.
 result: >
-  A message took {without: p99 delivery_time of worker} at most for 99 of 100 without flow control, and {with: p99 delivery_time of worker} with it.
+  The p99 delivery time was {without: p99 delivery_time of worker} in the high-limit variant, and
+  {with: p99 delivery_time of worker} in the low-limit variant.
 run_for: 40s
 network: { preset: lan }
 
@@ -27,11 +31,11 @@ faults:
   - { id: slow-worker, at: 0s, slow: worker-1, what: service, factor: 10 }
 
 variants:
-  - { id: without, title: no flow control, set: { system.worker.max_outstanding: 1000 } }
-  - { id: with, title: flow control, set: { system.worker.max_outstanding: 2 } }
+  - { id: without, title: High flow control limit, set: { system.worker.max_outstanding: 1000 } }
+  - { id: with, title: Low flow control limit, set: { system.worker.max_outstanding: 2 } }
 
 knobs:
-  - { path: system.worker.max_outstanding, label: Messages at a time, values: [1, 2, 10, 100, 1000] }
+  - { path: system.worker.max_outstanding, label: Maximum outstanding messages, values: [1, 2, 10, 100, 1000] }
 
 expect:
   - { invariants: all }

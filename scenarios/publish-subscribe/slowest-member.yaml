@@ -1,14 +1,17 @@
 orrery: 1
-title: The group waits for its slowest member
+title: "Rebalance: the group waits for its slowest consumer"
 patterns: [publish-subscribe]
+terms: [rebalance, static membership]
 story: >
-  Three films in two hundred take ten seconds to analyse, the others a few milliseconds. The interval after which a busy member
-  counts as lost is set so long that this never happens. Now and again a member is restarted and comes back as somebody new. The group shares its partitions out
-  anew, and everybody must come back for that: all wait for the one who has just begun a long film. Members with a name of their own get their old
-  partitions back, and nobody else notices.
+  A Kafka rebalance waits for every consumer to finish its current batch and rejoin, up to the maximum poll interval.
+  The studio publishes films to broker, and four analyst consumers process them. Most films take 5 ms, but 1.5% take ten
+  seconds. Every nine seconds a random analyst restarts and joins as a new member, so the whole group waits for any
+  analyst that is busy with a long film. With static membership the restarted analyst gets its old partitions back, and
+  the others continue.
 result: >
-  The longest rebalance took {all-wait: max rebalance_time of analyst}, and partitions stood still for {all-wait: unowned_time
-  of analyst} in all. With members that have names it was {named: unowned_time of analyst}.
+  With dynamic membership the longest rebalance took {all-wait: max rebalance_time of analyst}, and partitions had no
+  consumer for {all-wait: unowned_time of analyst} in total. With static membership that total was
+  {named: unowned_time of analyst}.
 run_for: 60s
 network: { preset: lan }
 
@@ -23,7 +26,7 @@ system:
     kind: consumer
     count: 4
     subscribes_to: broker
-    from: earliest
+    start_from: earliest
     service_time: { mixture: [{ weight: 98.5%, of: 5ms }, { weight: 1.5%, of: 10s }] }
     session: 3s
     heartbeat: 300ms
@@ -33,13 +36,13 @@ faults:
   - { id: restart, every: 9s, crash: any analyst, for: 1s }
 
 variants:
-  - { id: all-wait, title: whoever comes back is somebody new, set: { system.analyst.static_members: false } }
-  - { id: named, title: members with a name of their own, set: { system.analyst.static_members: true } }
+  - { id: all-wait, title: Dynamic membership, set: { system.analyst.static_members: false } }
+  - { id: named, title: Static membership, set: { system.analyst.static_members: true } }
 
 knobs:
-  - { path: system.analyst.max_poll_interval, label: Longest work, values: [2s, 15s, 5min] }
-  - { path: system.analyst.poll_max, label: Films in a batch, values: [1, 10, 500] }
-  - { path: system.analyst.assignor, label: Who gets what, values: [range, cooperative-sticky] }
+  - { path: system.analyst.max_poll_interval, label: Maximum poll interval, values: [2s, 15s, 5min] }
+  - { path: system.analyst.poll_max, label: Maximum batch size, values: [1, 10, 500] }
+  - { path: system.analyst.assignor, label: Assignor, values: [range, cooperative-sticky] }
 
 expect:
   - { invariants: all }

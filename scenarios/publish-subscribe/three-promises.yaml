@@ -1,13 +1,17 @@
 orrery: 1
-title: At most once, at least once, exactly once
+title: "MQTT QoS: at-most-once, at-least-once and exactly-once"
 patterns: [publish-subscribe]
+terms: [QoS, delivery guarantee, at-most-once, at-least-once, exactly-once, persistent session]
 story: >
-  Three meters report to a broker, and a display in a car shows what they say. In every tunnel the display loses its connection for two seconds. With quality of
-  service 0 a report is sent once, and is gone if nobody is there. With 1 the broker sends again what was not acknowledged, also where
-  only the acknowledgement was lost in the tunnel. With 2 both sides remember the number of each report until both know that the other has it.
+  MQTT's quality of service (QoS) selects one of three delivery guarantees. Three meter clients publish readings through
+  the mosquitto broker to a display, which has a persistent session and loses its network for two seconds in every
+  eight. At QoS 0, readings sent while the display is disconnected are lost. At QoS 1 the broker resends unacknowledged
+  readings, which creates a duplicate when only the acknowledgement was lost. At QoS 2 a four-step handshake lets the
+  display discard duplicates.
 result: >
-  {at-most: lost_messages of display} reports never came and {at-most: handled_again of display} came twice with quality of service 0; it was {at-least: lost_messages of
-  display} and {at-least: handled_again of display} with 1, and {exactly: lost_messages of display} and {exactly: handled_again of display} with 2.
+  QoS 0 lost {at-most: lost_messages of display} readings and duplicated {at-most: handled_again of display}. QoS 1 lost
+  {at-least: lost_messages of display} and duplicated {at-least: handled_again of display}. QoS 2 lost
+  {exactly: lost_messages of display} and duplicated {exactly: handled_again of display}.
 run_for: 60s
 network: { preset: lan, latency: 50ms }
 
@@ -25,13 +29,13 @@ faults:
   - { id: tunnel, every: 8s, partition: display <-> mosquitto, for: 2s }
 
 variants:
-  - { id: at-most, title: quality of service 0, set: { system.meter.qos: 0, system.display.qos: 0 } }
-  - { id: at-least, title: quality of service 1, set: { system.meter.qos: 1, system.display.qos: 1 } }
-  - { id: exactly, title: quality of service 2, set: { system.meter.qos: 2, system.display.qos: 2 } }
+  - { id: at-most, title: QoS 0, set: { system.meter.qos: 0, system.display.qos: 0 } }
+  - { id: at-least, title: QoS 1, set: { system.meter.qos: 1, system.display.qos: 1 } }
+  - { id: exactly, title: QoS 2, set: { system.meter.qos: 2, system.display.qos: 2 } }
 
 knobs:
-  - { path: system.display.session_expiry, label: The broker keeps its session for, values: [0ms, 1s, 5min] }
-  - { path: system.display.receive_maximum, label: Reports under way at most, values: [1, 20, 1000] }
+  - { path: system.display.session_expiry, label: Session expiry, values: [0ms, 1s, 5min] }
+  - { path: system.display.receive_maximum, label: Maximum messages in flight, values: [1, 20, 1000] }
 
 expect:
   - { invariants: all }

@@ -1,12 +1,15 @@
 orrery: 1
-title: Two tabs with one name
+title: "Session takeover: two clients with one ID disconnect each other"
 patterns: [publish-subscribe]
+terms: [session takeover, client ID]
 story: >
-  A page opens a connection to an MQTT broker under the name of its user, and connects anew whenever that ends. Somebody opens the page twice.
-  The broker must end the older connection of a name, and the page must come back: both are right, and the two tabs push each other out
-  for ever. With a name for each tab both stay.
+  An MQTT broker allows one connection per client ID, so a second connection causes a session takeover. The news client
+  publishes through the mosquitto broker to two tab clients, which represent one web page opened twice. If both tabs use
+  the same ID, each new connection disconnects the other tab, which reconnects a second later. The loop never ends, and
+  only one tab receives messages at a time. With unique IDs both tabs stay connected.
 result: >
-  The connections of two tabs with one name were ended again and again; with a name for each none was.
+  The tabs received {one-name: handled of tab} messages with a shared client ID, and {own-names: handled of tab} with
+  unique IDs.
 run_for: 30s
 network: { preset: lan }
 
@@ -16,8 +19,8 @@ system:
   tab: { kind: mqtt-client, count: 2, connects_to: mosquitto, filter: news/#, reconnect_after: 1s }
 
 variants:
-  - { id: one-name, title: one name for both, set: { system.tab.name: shared } }
-  - { id: own-names, title: a name for each, set: { system.tab.name: own } }
+  - { id: one-name, title: Shared client ID, set: { system.tab.client_id: shared } }
+  - { id: own-names, title: Unique client IDs, set: { system.tab.client_id: own } }
 
 expect:
   - { invariants: all }

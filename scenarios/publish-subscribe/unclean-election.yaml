@@ -1,13 +1,16 @@
 orrery: 1
-title: In charge, and without the latest messages
+title: "Unclean leader election: availability at the cost of data loss"
 patterns: [publish-subscribe, leader-election]
+terms: [unclean leader election, ISR]
 story: >
-  Three brokers keep a copy of every partition. One of them is cut off from the others for a while and misses what is published meanwhile. Just as it is back the two others
-  vanish. Shall it lead, although it lacks messages that were acknowledged? If it may, shops can go on at once, and what it lacks is lost for good: the others
-  throw it away when they return, before the mailer, who begins late, has read it. If it may not, nobody can publish or read for six seconds, and nothing is lost.
+  Kafka's unclean leader election lets a replica outside the in-sync replica set (ISR) become leader. Two shop producers
+  publish to three broker nodes. From 5 s, broker-3 cannot reach the other two and falls behind on the four partitions
+  that they lead. From 9 s to 15 s those two are isolated instead. If the controller elects broker-3, publishing
+  resumes, but the messages that broker-3 missed are lost; the mailer consumer, which starts at 17 s, never sees them.
+  Otherwise those partitions are unavailable until an in-sync replica returns.
 result: >
-  {unclean: lost_messages of mailer} acknowledged orders were lost where a copy that lacked them could lead, and {clean: lost_messages of mailer} where all waited for
-  one that had everything.
+  The mailer lost {unclean: lost_messages of mailer} acknowledged orders with unclean leader election, and
+  {clean: lost_messages of mailer} without it.
 run_for: 25s
 network: { preset: lan }
 
@@ -18,22 +21,22 @@ system:
     publishes_to: broker
     arrivals: poisson rate=50/s
     keys: uniform items=500
-    request_timeout: 500ms             # 30 s in Kafka
+    request_timeout: 500ms             # Kafka's default: 30 s
   controller: { kind: controller, count: 3 }
   broker:
     kind: broker
     count: 3
     partitions: 6
-    copies: 3
-    lag_max: 500ms                     # 30 s in Kafka
+    replication_factor: 3
+    lag_max: 500ms                     # Kafka's default: 30 s
     heartbeat: 200ms
-    session: 1s                        # 9 s in Kafka
+    session: 1s                        # Kafka's default: 9 s
     initial_delay: 200ms
     calls: { controller: { timeout: 200ms, balance: leader } }
   mailer:
     kind: consumer
     subscribes_to: broker
-    from: earliest
+    start_from: earliest
     service_time: 2ms
     request_timeout: 1s
     heartbeat: 500ms
@@ -46,11 +49,11 @@ faults:
   - { id: second-gone, during: 9s..15s, isolate: broker-2 }
 
 variants:
-  - { id: unclean, title: whoever is left leads, set: { system.broker.unclean_election: true } }
-  - { id: clean, title: only a copy in sync leads, set: { system.broker.unclean_election: false } }
+  - { id: unclean, title: Unclean election allowed, set: { system.broker.unclean_election: true } }
+  - { id: clean, title: In-sync replicas only, set: { system.broker.unclean_election: false } }
 
 knobs:
-  - { path: system.broker.lag_max, label: A copy may be behind for, values: [500ms, 2s, 30s] }
+  - { path: system.broker.lag_max, label: Maximum replica lag, values: [500ms, 2s, 30s] }
 
 expect:
   - { invariants: all, variant: clean }

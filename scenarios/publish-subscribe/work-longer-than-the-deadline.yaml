@@ -1,13 +1,16 @@
 orrery: 1
-title: Work that outlasts its deadline
+title: "Acknowledgement deadline: slow messages are processed again"
 patterns: [publish-subscribe]
+terms: [acknowledgement deadline, visibility timeout, lease extension]
 story: >
-  A topic hands films to encoders and wants an answer for each within a second. Some films take longer. If nobody asks for more
-  time the topic takes the encoder for dead and gives the film to another, who has no more time than the first: the same film is
-  encoded again and again, and the others wait. An encoder that asks for more time while it works has each film once.
+  Cloud Pub/Sub redelivers a message when its acknowledgement deadline expires; Amazon SQS calls this the visibility
+  timeout. The studio publishes to the films topic, and three encoder subscribers must acknowledge each film within one
+  second. Encoding takes 600 ms on average, so some films miss the deadline and are redelivered while still being
+  encoded. The duplicates delay other films. With lease extension, an encoder keeps extending the deadline while it
+  works, and each film is encoded once.
 result: >
-  {fixed: handled_again of encoder} films were encoded again where the deadline was fixed, and {extended: handled_again of encoder}
-  where the encoders asked for more time.
+  The encoders processed {fixed: handled_again of encoder} duplicates with a fixed deadline, and
+  {extended: handled_again of encoder} with lease extension.
 run_for: 60s
 network: { preset: lan }
 
@@ -24,15 +27,15 @@ system:
     subscribes_to: films
     service_time: exponential mean=600ms
     max_outstanding: 1
-    ack_deadline: 1s                   # 10 s at least in Cloud Pub/Sub
+    ack_deadline: 1s                   # Cloud Pub/Sub's minimum: 10 s
 
 variants:
-  - { id: fixed, title: a fixed deadline, set: { system.encoder.extends: 0ms } }
-  - { id: extended, title: a deadline that is extended, set: { system.encoder.extends: 60min } }
+  - { id: fixed, title: Fixed deadline, set: { system.encoder.max_lease: 0ms } }
+  - { id: extended, title: Lease extension, set: { system.encoder.max_lease: 60min } }
 
 knobs:
-  - { path: system.encoder.ack_deadline, label: Deadline, range: 500ms..10s }
-  - { path: system.encoder.service_time, label: Work, values: [exponential mean=200ms, exponential mean=600ms, exponential mean=1s] }
+  - { path: system.encoder.ack_deadline, label: Acknowledgement deadline, range: 500ms..10s }
+  - { path: system.encoder.service_time, label: Processing time, values: [exponential mean=200ms, exponential mean=600ms, exponential mean=1s] }
 
 expect:
   - { invariants: all }

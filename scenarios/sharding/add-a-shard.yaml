@@ -1,15 +1,16 @@
 orrery: 1
-title: A shard is added
+title: "Consistent hashing: adding a shard moves little data"
 patterns: [sharding]
+terms: [consistent hashing, modulo hashing, resharding, virtual node]
 story: >
-  Ten shards hold a gigabyte, and an eleventh is added while people read and write. Where a key's shard is the hash of the key modulo
-  the number of shards, the new number sends nearly every key somewhere else: nine tenths of the data set out at once, shards send and
-  take in instead of answering, and requests wait. On a ring of hashes the new shard takes a small arc from each of the others, an
-  eleventh of the data in all, and hardly anybody notices.
+  Consistent hashing, used by Cassandra and memcached clients, limits how much data resharding moves. The user clients
+  send requests through a router to ten shard nodes that store 1 GB; the directory assigns data to shards. At 2 s an
+  eleventh shard is added. With modulo hashing, about nine tenths of the keys change owner, and requests wait behind the
+  migration. On a hash ring with virtual nodes, only the data that the new shard will own moves, about one eleventh.
 result: >
-  To take one shard in, modulo moved {modulo: moved_share of directory} of the data and the ring {ring: moved_share of directory}. From then
-  on a request took {modulo: mean latency of user during 2s..14s} on average with modulo, and {ring: mean latency of user during
-  2s..14s} with the ring.
+  The modulo variant reassigned {modulo: moved_share of directory} of the data, and the ring variant
+  {ring: moved_share of directory}. Mean latency from 2 s to 14 s was {modulo: mean latency of user during 2s..14s} and
+  {ring: mean latency of user during 2s..14s} respectively.
 run_for: 16s
 network: { preset: lan, bandwidth: 500Mbit/s }
 
@@ -38,7 +39,7 @@ system:
     shards: shard
     members: 10
     placement: modulo
-    pieces: 440
+    chunks: 440
     items: 10000
     value_size: 100KiB
 
@@ -46,12 +47,12 @@ faults:
   - { id: added, at: 2s, add-shard: shard-11 }
 
 variants:
-  - { id: modulo, title: Hash modulo the number of shards, set: {} }
-  - { id: ring, title: A ring of hashes, set: { system.directory.placement: ring points=320 } }
+  - { id: modulo, title: Modulo hashing, set: {} }
+  - { id: ring, title: Consistent hashing, set: { system.directory.placement: ring points=320 } }
 
 knobs:
   - { path: system.directory.placement, label: Placement, values: [modulo, ring points=320, rendezvous, jump, maglev, slots, ranges] }
-  - { path: system.shard.copy.batch, label: Batch of a copy, values: [64KiB, 1MiB, 16MiB] }
+  - { path: system.shard.copy.batch, label: Migration batch size, values: [64KiB, 1MiB, 16MiB] }
 
 show: { layout: ring, hide: [directory] }
 

@@ -1,13 +1,15 @@
 orrery: 1
-title: Who asks all shards waits for the slowest
+title: "Scatter-gather: a query waits for the slowest shard"
 patterns: [sharding]
+terms: [scatter-gather, hash tag]
 story: >
-  A cart has ten items. Where each item lies by its own hash, a look into the cart asks nearly every shard, and its answer is as late as the
-  slowest of them. Where the items of a cart share a hash tag they lie together, and one shard answers. On the way one of the ten shards
-  becomes slow: with scattered carts that is everybody's problem.
+  A scatter-gather query, as in MongoDB, contacts several shards and waits for the slowest. The user clients read ten
+  consecutive cart items at a time through router nodes; the directory spreads the items over ten shard nodes. From 3 s
+  to 7 s, shard-4 is eight times slower. When each item is hashed separately, most reads involve the slow shard. When
+  every ten items share a hash tag, as in Redis Cluster, a read needs only one or two shards and usually avoids it.
 result: >
-  With one shard slow, half of all looks into a cart took longer than {scattered: p50 latency of user during slow..slow.end} where carts are
-  scattered, and {together: p50 latency of user during slow..slow.end} where they lie together.
+  During the slowdown, median latency was {scattered: p50 latency of user during slow..slow.end} with separately hashed
+  items, and {together: p50 latency of user during slow..slow.end} with hash tags.
 run_for: 8s
 network: { preset: lan }
 
@@ -36,18 +38,18 @@ system:
     kind: shard-directory
     shards: shard
     placement: slots
-    pieces: 200
+    chunks: 200
     items: 10000
 
 faults:
   - { id: slow, at: 3s, slow: shard-4, factor: 8, for: 4s }
 
 variants:
-  - { id: scattered, title: Each item for itself, set: {} }
-  - { id: together, title: A cart has a hash tag, set: { system.directory.keys_per_tag: 10 } }
+  - { id: scattered, title: Items hashed separately, set: {} }
+  - { id: together, title: Hash tag per cart, set: { system.directory.keys_per_tag: 10 } }
 
 knobs:
-  - { path: system.user.many, label: Items in a cart, values: [2, 10, 40] }
+  - { path: system.user.many, label: Items per read, values: [2, 10, 40] }
 
 show: { layout: ring, hide: [directory] }
 

@@ -1,14 +1,17 @@
 orrery: 1
-title: One big key stops a healthy node
+title: "Big key: a blocking migration triggers a false failover"
 patterns: [sharding]
+terms: [big key, hash slot]
 story: >
-  Slots of a Redis Cluster move to a new master, key by key. One key is a hash of many fields. It moves in one piece, and a node does one
-  thing at a time: while it reads and sends that key it answers neither users nor the other nodes. These wait for the node timeout, agree that
-  it has failed, and its replica takes its place, although no machine was ill. The slot stays half moved. A node timeout above the longest
-  single move avoids it, or a key that is split first (redis/redis #13122).
+  Redis Cluster migrates each key in one blocking step, so a big key can make a healthy master appear failed
+  (redis/redis #13122). The shard nodes form pairs of master and replica, and the user clients reach them through router
+  nodes. At 2 s the directory starts moving hash slots to a new master. One key holds 300 MB and blocks its master for
+  about five seconds. With a node timeout of 1 s, a replica is promoted, retries the migration and blocks too. A timeout
+  of 15 s avoids the failovers.
 result: >
-  The big key held its node for {patient: max stall of shard}. Healthy masters that lost their place to a replica: {hasty: promotions of
-  shard} with a node timeout of one second, {patient: promotions of shard} with one of fifteen.
+  In the long-timeout variant a master blocked for up to {patient: max stall of shard}, and
+  {patient: promotions of shard} replicas were promoted. Promotions in the short-timeout variant:
+  {hasty: promotions of shard}.
 run_for: 20s
 network: { preset: lan }
 
@@ -30,7 +33,7 @@ system:
   shard:
     kind: shard
     count: 8
-    replicas: 2
+    replication_factor: 2
     hand_over: redis
     node_timeout: 15s
     directory: directory
@@ -41,7 +44,7 @@ system:
     shards: shard
     members: 3
     placement: slots
-    pieces: 48
+    chunks: 48
     items: 3000
     large: { key: 4, size: 300MB }
 
@@ -49,12 +52,12 @@ faults:
   - { id: added, at: 2s, add-shard: shard-7 }
 
 variants:
-  - { id: hasty, title: Node timeout below the move, set: { system.shard.node_timeout: 1s } }
-  - { id: patient, title: Node timeout above it, set: {} }
+  - { id: hasty, title: Short node timeout, set: { system.shard.node_timeout: 1s } }
+  - { id: patient, title: Long node timeout, set: {} }
 
 knobs:
   - { path: system.shard.node_timeout, label: Node timeout, values: [1s, 5s, 15s] }
-  - { path: system.directory.large.size, label: The big key, values: [10MB, 100MB, 300MB] }
+  - { path: system.directory.large.size, label: Size of the big key, values: [10MB, 100MB, 300MB] }
 
 show: { layout: ring, hide: [directory] }
 

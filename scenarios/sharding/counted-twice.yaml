@@ -1,14 +1,16 @@
 orrery: 1
-title: Records that are counted twice
+title: "Orphaned documents: a count includes migrated records twice"
 patterns: [sharding]
+terms: [orphaned document, chunk migration]
 story: >
-  Somebody counts all records, again and again, while a shard is added. Each shard answers from its index how many it holds, which takes no
-  time. But what is moving lies on two shards, and what has moved stays a while where it was, so that the sum is too high: a query finds one
-  record where the count says two. A shard that counts only what it owns has to look at each record, which costs time, and its sum is right.
-  Reported by users of MongoDB (SERVER-3645).
+  In MongoDB, a chunk migration leaves orphaned documents on the old shard until they are cleaned up (SERVER-3645). The
+  auditor repeatedly counts all records through the router nodes while the user clients read and write. At 2 s the
+  directory adds a fourth shard. If each shard reports how many records it stores, the count is fast but includes
+  migrated records twice. If each shard checks which records it owns, the count is slower but correct.
 result: >
-  There were {owned: max counted of router} records. Shards that add up what they hold said up to {held: max counted of router}. A count took
-  {held: p50 latency of auditor} that way, and {owned: p50 latency of auditor} where each record is looked at.
+  Counting owned records returned at most {owned: max counted of router}, in a median of
+  {owned: p50 latency of auditor}. Counting stored records returned up to {held: max counted of router}, in a median of
+  {held: p50 latency of auditor}.
 run_for: 10s
 network: { preset: lan }
 
@@ -45,7 +47,7 @@ system:
     shards: shard
     members: 3
     placement: slots
-    pieces: 48
+    chunks: 48
     items: 10000
     value_size: 20KiB
 
@@ -53,11 +55,11 @@ faults:
   - { id: added, at: 2s, add-shard: shard-4 }
 
 variants:
-  - { id: held, title: Shards count what they hold, set: { system.shard.counts: held } }
-  - { id: owned, title: Shards count what they own, set: {} }
+  - { id: held, title: Count stored records, set: { system.shard.counts: held } }
+  - { id: owned, title: Count owned records, set: {} }
 
 knobs:
-  - { path: system.shard.delete_after, label: What has moved is deleted after, values: [0ns, 4s, 15min] }
+  - { path: system.shard.delete_after, label: Orphan cleanup delay, values: [0ns, 4s, 15min] }
 
 show: { layout: ring, hide: [directory] }
 

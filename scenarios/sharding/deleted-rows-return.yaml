@@ -1,14 +1,16 @@
 orrery: 1
-title: Deleted rows return
+title: "Tombstones: deleted rows return after an early purge"
 patterns: [sharding]
+terms: [tombstone, anti-entropy repair]
 story: >
-  Three copies of each row, and nobody leads. Who deletes a row leaves a marker in its place, which is newer than the row and wins. Markers are
-  dropped after a while, lest they pile up. One copy was away when rows were deleted, and comes back when the markers have gone: its rows are
-  the only news there is, and the next repair brings them back everywhere. A marker has to outlive the slowest repair, and a node that was away
-  for longer comes back empty (Cassandra).
+  In Cassandra, a delete writes a tombstone, which is purged after a grace period. The user clients read, write and
+  delete rows that are replicated on three store nodes. From 3 s to 9 s store-3 is down and misses the deletes; no hints
+  are stored for it. With a grace period of two seconds, many tombstones are gone before it returns, so reads and
+  anti-entropy repair bring its old rows back. A grace period longer than the outage plus the repair interval prevents
+  this.
 result: >
-  With markers that are kept for two seconds {short: stale_reads of user} of all reads found a row that had been deleted or written since,
-  with markers that outlive the repair {long: stale_reads of user}.
+  In the short-grace variant {short: stale_reads of user} of the reads were stale; in the long-grace variant
+  {long: stale_reads of user} of the reads were.
 run_for: 16s
 network: { preset: lan }
 
@@ -30,12 +32,12 @@ faults:
   - { id: away, at: 3s, crash: store-3, for: 6s }
 
 variants:
-  - { id: short, title: Markers are dropped early, set: { system.store.grace: 2s } }
-  - { id: long, title: Markers outlive the repair, set: { system.store.grace: 60s } }
+  - { id: short, title: Short grace period, set: { system.store.grace: 2s } }
+  - { id: long, title: Long grace period, set: { system.store.grace: 60s } }
 
 knobs:
-  - { path: system.store.grace, label: A marker is kept for, values: [2s, 10s, 60s] }
-  - { path: system.store.repair, label: Repairs every, values: [1s, 3s, 10s] }
+  - { path: system.store.grace, label: Tombstone grace period, values: [2s, 10s, 60s] }
+  - { path: system.store.repair, label: Repair interval, values: [1s, 3s, 10s] }
 
 show: { layout: ring }
 

@@ -1,12 +1,14 @@
 orrery: 1
-title: A shard is emptied and switched off
+title: "Shard draining: a shard is removed without downtime"
 patterns: [sharding]
+terms: [shard draining, chunk migration]
 story: >
-  Five shards are one more than are needed, so the operator has the third one emptied. Its ranges go to the other four while they are
-  read and written; each of them is paused for a moment, when it changes hands. When nothing is left on the shard, and only then, it may
-  be switched off.
+  Shard draining, as with MongoDB's removeShard command, moves all data off a shard before it is decommissioned. The
+  user clients read and write through a router to five shard nodes. At 1 s an operator asks the directory to remove
+  shard-3. Each chunk migration copies data to one of the other four shards while requests continue, then pauses that
+  chunk briefly to change its owner. The directory removes shard-3 only when it owns no more chunks.
 result: >
-  While the shard was emptied {success_rate of user during drained..10s} of the requests were answered.
+  From the start of draining until 10 s, {success_rate of user during drained..10s} of the requests succeeded.
 run_for: 10s
 network: { preset: lan }
 
@@ -34,7 +36,7 @@ system:
     kind: shard-directory
     shards: shard
     placement: slots
-    pieces: 60
+    chunks: 60
     items: 10000
     value_size: 50KiB
 

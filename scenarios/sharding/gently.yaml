@@ -1,13 +1,15 @@
 orrery: 1
-title: As fast as possible, or gently
+title: "Migration throttling: slower resharding protects latency"
 patterns: [sharding]
+terms: [migration throttling, resharding]
 story: >
-  A fifth shard takes its part of two gigabytes over while people read and write. Copies are read by the same workers that answer users,
-  and cross the same network cards. With large batches and as many moves at once as there can be, the data is there soon, and whoever
-  asks a shard that is reading a batch waits for all of it. Small batches with a pause after each take longer, and nobody notices.
+  Migration throttling trades resharding speed for request latency in stores such as MongoDB. The user clients read and
+  write through a router to four shard nodes that store 1 GB. At 2 s the directory adds a fifth shard. Migration uses
+  the same workers and network links as requests. With 16 MiB batches it finishes in under four seconds, but a request
+  may wait for a whole batch. With 256 KiB batches and pauses it takes about three times as long, and latency stays low.
 result: >
-  As fast as possible one request in a hundred took longer than {fast: p99 latency of user during added..20s} while the data moved;
-  gently it was {gentle: p99 latency of user during added..20s}.
+  From the start of resharding until 20 s, p99 latency was {fast: p99 latency of user during added..20s} in the
+  unthrottled variant, and {gentle: p99 latency of user during added..20s} in the throttled variant.
 run_for: 20s
 network: { preset: lan }
 
@@ -36,7 +38,7 @@ system:
     shards: shard
     members: 4
     placement: slots
-    pieces: 64
+    chunks: 64
     items: 20000
     value_size: 50KiB
 
@@ -44,12 +46,12 @@ faults:
   - { id: added, at: 2s, add-shard: shard-5 }
 
 variants:
-  - { id: fast, title: As fast as possible, set: {} }
-  - { id: gentle, title: Small batches and pauses, set: { system.shard.copy.batch: 256KiB, system.shard.copy.pause: 10ms, system.directory.moves.at_once: 1 } }
+  - { id: fast, title: Unthrottled, set: {} }
+  - { id: gentle, title: Throttled, set: { system.shard.copy.batch: 256KiB, system.shard.copy.pause: 10ms, system.directory.moves.max_concurrent: 1 } }
 
 knobs:
-  - { path: system.shard.copy.batch, label: Batch of a copy, values: [256KiB, 1MiB, 16MiB] }
-  - { path: system.shard.copy.pause, label: Pause after each, values: [0ns, 10ms, 50ms] }
+  - { path: system.shard.copy.batch, label: Migration batch size, values: [256KiB, 1MiB, 16MiB] }
+  - { path: system.shard.copy.pause, label: Pause between batches, values: [0ns, 10ms, 50ms] }
 
 show: { layout: ring, hide: [directory] }
 

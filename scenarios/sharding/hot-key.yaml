@@ -1,14 +1,16 @@
 orrery: 1
-title: One key is hot
+title: "Hot key: adding shards does not help"
 patterns: [sharding]
+terms: [hot key]
 story: >
-  Half of all requests are about one key in ten thousand: the star of the evening. Its shard has more to do than it can, a queue grows,
-  and everybody whose data lies there waits with it. So four more shards are added. Three of the old ones soon share their data with a new
-  one, and the one that is in trouble has hardly time to give anything away. It would not help: a key lies on one shard, however many there
-  are. What helps is to ask less often, such as by a cache before the shards.
+  A hot key overloads one shard of a store such as Redis Cluster or DynamoDB, because a single key cannot be split. The
+  user clients send requests through a router to four shard nodes, and half of the requests are for one key in 10,000.
+  That shard's queue grows, which delays its other keys too. At 3 s the directory adds four shards. The lightly loaded
+  shards migrate data quickly, but the overloaded one migrates slowly and latency stays high. The remedy is fewer
+  requests for the key, for example through a cache.
 result: >
-  With four shards one request in a hundred took longer than {p99 latency of user during 0s..3s}, with eight it was {p99 latency of user
-  during 4s..6s}.
+  The p99 latency was {p99 latency of user during 0s..3s} in the first 3 s, and {p99 latency of user during 4s..6s} from
+  4 s to 6 s, after shards were added.
 run_for: 6s
 network: { preset: lan }
 
@@ -37,7 +39,7 @@ system:
     shards: shard
     members: 4
     placement: slots
-    pieces: 128
+    chunks: 128
     items: 10000
     value_size: 2KiB
 
@@ -45,7 +47,7 @@ faults:
   - { id: more, at: 3s, add-shard: shard-5 and shard-6 and shard-7 and shard-8 }
 
 knobs:
-  - { path: system.user.keys, label: Keys, values: [hot-spot items=10000 hot=0.01% load=50%, zipf items=10000 exponent=0.99, uniform items=10000] }
+  - { path: system.user.keys, label: Key distribution, values: [hot-spot items=10000 hot=0.01% load=50%, zipf items=10000 exponent=0.99, uniform items=10000] }
 
 show: { layout: ring, hide: [directory] }
 
@@ -53,3 +55,4 @@ expect:
   - { invariants: all }
   - { event: key_hot, of: shard }
   - { metric: latency, stat: p99, of: user, during: 4s..6s, at_least: 100ms }
+  - { event: shard_added, of: directory, during: 3s..4s, at_least: 2 }

@@ -1,12 +1,16 @@
 orrery: 1
-title: New keys at the end of the ranges
+title: "Range sharding: sequential keys create a hot spot"
 patterns: [sharding]
+terms: [range sharding, hash sharding, hot spot, shard key]
 story: >
-  Orders are numbered as they come, and the shards divide them by ranges. Every new order belongs behind the last one, and so to the
-  shard that has the last range: one shard does all the writing, the others look on, and as time goes by the hot spot wanders from one
-  to the next. Hashed, neighbours part and all shards work alike; but who wants the orders of an hour has to ask them all.
+  Range sharding, as in MongoDB and HBase, stores adjacent keys together, so an increasing shard key creates a hot spot.
+  The user clients send requests with sequential order numbers through router nodes to four shard nodes; the directory
+  assigns the ranges. Nearly all requests reach the shard that owns the newest keys, and the hot spot moves from shard
+  to shard as the numbers grow. Hash sharding spreads the load evenly, but a range query would then have to contact
+  every shard.
 result: >
-  With ranges one request in a hundred took longer than {ranges: p99 latency of user}, hashed {hashed: p99 latency of user}.
+  The p99 latency was {ranges: p99 latency of user} with range sharding, and {hashed: p99 latency of user} with hash
+  sharding.
 run_for: 10s
 network: { preset: lan }
 
@@ -35,17 +39,17 @@ system:
     kind: shard-directory
     shards: shard
     placement: ranges
-    pieces: 64
+    chunks: 64
     span: 50000
     items: 0
     value_size: 10KiB
 
 variants:
-  - { id: ranges, title: Ranges of keys, set: {} }
-  - { id: hashed, title: Hash slots, set: { system.directory.placement: slots } }
+  - { id: ranges, title: Range sharding, set: {} }
+  - { id: hashed, title: Hash sharding, set: { system.directory.placement: slots } }
 
 knobs:
-  - { path: system.user.arrivals, label: Load of a user, values: [poisson rate=250/s, poisson rate=1000/s, poisson rate=1400/s] }
+  - { path: system.user.arrivals, label: Request rate per client, values: [poisson rate=250/s, poisson rate=1000/s, poisson rate=1400/s] }
 
 show: { layout: ring, hide: [directory] }
 

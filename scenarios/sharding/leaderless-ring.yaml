@@ -1,14 +1,15 @@
 orrery: 1
-title: A node joins the ring
+title: "Leaderless replication: a node joins the ring"
 patterns: [sharding]
+terms: [leaderless replication, read and write quorums, replication factor]
 story: >
-  Five nodes keep three copies of each row, and nobody leads: a write is done when two copies have it, a read asks two and takes the newer, so
-  that it meets every write. A sixth node takes its places on the ring. From then on writes go to the old owners and the new, the rows that it
-  gains are copied, and only when they are there reads go to it. One of the old nodes dies meanwhile: the copy waits for it, and every
-  request is still answered.
+  Leaderless replication, as in Dynamo and Cassandra, relies on overlapping read and write quorums. The user clients
+  call any store node. Five nodes hold the data with a replication factor of three, and each read or write waits for two
+  replicas. At 2 s store-6 starts joining the ring: writes go to both old and new owners while rows are streamed, and
+  reads switch afterwards. From 4 s to 6 s store-2 is down. The join waits for it, but requests still reach a quorum.
 result: >
-  While the node joined {success_rate of user during joins..10s} of the requests were answered, and {stale_reads of user} of the reads were
-  out of date.
+  From the start of the join until 10 s, {success_rate of user during joins..10s} of the requests succeeded. Over the
+  whole run, {stale_reads of user} of the reads were stale.
 run_for: 12s
 network: { preset: lan, bandwidth: 1Gbit/s }
 
@@ -33,8 +34,8 @@ faults:
   - { id: dies, at: 4s, crash: store-2, for: 2s }
 
 knobs:
-  - { path: system.store.reads, label: R, values: [1, 2, 3] }
-  - { path: system.store.writes, label: W, values: [1, 2, 3] }
+  - { path: system.store.reads, label: Read quorum (R), values: [1, 2, 3] }
+  - { path: system.store.writes, label: Write quorum (W), values: [1, 2, 3] }
 
 show: { layout: ring }
 

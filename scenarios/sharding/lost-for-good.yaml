@@ -1,13 +1,16 @@
 orrery: 1
-title: A shard is lost for good
+title: "Shard failure: data without replicas is lost"
 patterns: [sharding]
+terms: [shard failure]
 story: >
-  The third of four shards dies, and its disk with it. Everything else goes on; who asks for that part of the data gets no answer. At
-  last the operator gives the shard up: the others take its ranges over, and requests are answered again, but the data is gone. It begins
-  anew, empty. Sharding alone makes a store larger and not safer; a shard that is to survive needs copies.
+  Sharding adds capacity but not durability: without replicas, as in a memcached pool, a shard failure loses data. The
+  user clients send requests through a router to four shard nodes. At 2 s shard-3 crashes and loses its disk. Requests
+  for its keys fail, while the other shards are unaffected. At 5 s an operator abandons the shard, and the directory
+  reassigns its chunks without their data. Requests succeed again, but the nothing-lost and linearizability invariants
+  are violated, as this scenario expects.
 result: >
-  While nobody had the part of the lost shard {success_rate of user during dies..given-up} of the requests were answered, and
-  {success_rate of user during 6s..10s} afterwards. What had been acknowledged there was lost.
+  Between the crash and the reassignment, {success_rate of user during dies..given-up} of the requests succeeded; from
+  6 s to 10 s, {success_rate of user during 6s..10s} did. Acknowledged writes were lost.
 run_for: 10s
 network: { preset: lan }
 
@@ -36,7 +39,7 @@ system:
     kind: shard-directory
     shards: shard
     placement: slots
-    pieces: 64
+    chunks: 64
     items: 2000
     value_size: 20KiB
 

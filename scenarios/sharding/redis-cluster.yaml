@@ -1,14 +1,16 @@
 orrery: 1
-title: Slots move, and a master dies
+title: "Hash slots: Redis Cluster reshards, then fails over"
 patterns: [sharding]
+terms: [hash slot, ASK redirect, replica promotion]
 story: >
-  A Redis Cluster of three masters, each with a replica, takes a fourth in. Slot after slot is opened and its keys move one after the other;
-  who asks for a key that has gone is sent after it, once. Then a master dies. Most of the others agree that it has failed, they vote, and its
-  replica takes its place. But a master answers before its replica has a write, and before its disk has it: what it acknowledged last may be
-  gone with it. That is what Redis promises, and no more.
+  Redis Cluster divides its keys into hash slots. The shard nodes form pairs of master and replica, and the user clients
+  reach them through a router. At 2 s the directory adds a fourth pair. While a slot migrates, a request for a key that
+  has already moved gets an ASK redirect. At 7 s the master shard-1 crashes, and a majority of masters vote for a
+  replica promotion. Replication is asynchronous, so the last acknowledged writes can be lost, although that is rare on
+  this fast network.
 result: >
-  While the slots moved {success_rate of user during added..dies} of the requests were answered. A replica took the dead master's place, and
-  {stale_reads of user} of the reads found less than had been acknowledged.
+  Between the start of resharding and the crash, {success_rate of user during added..dies} of the requests succeeded. A
+  replica was then promoted, and {stale_reads of user} of the reads were stale.
 run_for: 14s
 network: { preset: lan }
 
@@ -29,7 +31,7 @@ system:
   shard:
     kind: shard
     count: 8
-    replicas: 2
+    replication_factor: 2
     hand_over: redis
     node_timeout: 1s
     directory: directory
@@ -40,7 +42,7 @@ system:
     shards: shard
     members: 3
     placement: slots
-    pieces: 48
+    chunks: 48
     items: 3000
     value_size: 10KiB
 

@@ -1,13 +1,16 @@
 orrery: 1
-title: Shards that survive
+title: "Replica sets: a shard survives the crash of its leader"
 patterns: [sharding, leader-election]
+terms: [replica set]
 story: >
-  Each shard is three nodes that agree on a log. A fourth shard takes its part over, and each step of that stands in the logs of both: which
-  range is to go, its rows, the moment from which nobody may write it, and whose it is then. In the middle of it the leader of the first shard
-  dies. The others elect another, who finds in the log how far the move was, and goes on. Nothing that was acknowledged is lost.
+  A replica set stores one shard on several nodes, as in MongoDB or CockroachDB. Here the twelve shard nodes form four
+  sets of three, each running Raft, and the user clients reach them through a router. At 2 s the directory adds the
+  fourth set, and chunks migrate to it through the Raft logs. At 2.5 s, just after the migration, a randomly chosen
+  leader crashes. Its set elects a new leader, and no acknowledged write is lost. Use --set faults.dies.at=2100ms to
+  crash a leader during the migration.
 result: >
-  While the data moved and a leader died {success_rate of user during added..8s} of the requests were answered, and {stale_reads of user} of
-  the reads found less than had been acknowledged.
+  From the start of resharding until 8 s, {success_rate of user during added..8s} of the requests succeeded. Over the
+  whole run, {stale_reads of user} of the reads were stale.
 run_for: 10s
 network: { preset: lan }
 
@@ -28,14 +31,14 @@ system:
   shard:
     kind: replica-shard
     count: 12
-    replicas: 3
+    replication_factor: 3
     directory: directory
   directory:
     kind: shard-directory
     shards: shard
     members: 3
     placement: slots
-    pieces: 36
+    chunks: 36
     items: 3000
     value_size: 20KiB
 
@@ -44,7 +47,7 @@ faults:
   - { id: dies, at: 2500ms, crash: any leader of shard, for: 2s }
 
 knobs:
-  - { path: system.shard.copy.batch, label: Batch of a copy, values: [64KiB, 1MiB, 16MiB] }
+  - { path: system.shard.copy.batch, label: Migration batch size, values: [64KiB, 1MiB, 16MiB] }
 
 show: { layout: ring, hide: [directory] }
 

@@ -1,14 +1,15 @@
 orrery: 1
-title: Routers with an old map
+title: "Stale shard map: routers are redirected after a migration"
 patterns: [sharding]
+terms: [shard map, request routing, chunk]
 story: >
-  Each router has a copy of the directory's map, and nobody tells it that the data moves. When a fifth shard takes its part over,
-  routers go on asking the old owners. These know who has the range now and say so; the router asks there, and remembers. Each range is
-  learned once by each router, so that the detours come in a burst and fade away. A router that asks the directory now and then makes
-  fewer of them.
+  Request routing in MongoDB and Redis Cluster relies on a cached shard map, which a migration makes stale. The user
+  clients call four router nodes, each with its own copy of the directory's map. At 2 s a fifth shard is added. A router
+  that contacts a chunk's previous owner is redirected to the new one and updates its map. Each router learns each
+  migrated chunk once, so the redirects come in a short burst. Refreshing the map every 100 ms avoids most of them.
 result: >
-  Shards sent {learning: misrouted of shard} requests on to the right one where routers learn from them alone, and {refreshing:
-  misrouted of shard} where routers ask for a new map ten times a second. All were answered either way.
+  The shards redirected {learning: misrouted of shard} requests in the redirect-only variant, and
+  {refreshing: misrouted of shard} with periodic refresh.
 run_for: 10s
 network: { preset: lan }
 
@@ -38,7 +39,7 @@ system:
     shards: shard
     members: 4
     placement: slots
-    pieces: 64
+    chunks: 64
     items: 10000
     value_size: 20KiB
 
@@ -46,12 +47,12 @@ faults:
   - { id: added, at: 2s, add-shard: shard-5 }
 
 variants:
-  - { id: learning, title: Routers learn from shards, set: {} }
-  - { id: refreshing, title: Routers ask for the map, set: { system.router.refresh: 100ms } }
+  - { id: learning, title: Redirects only, set: {} }
+  - { id: refreshing, title: Periodic refresh, set: { system.router.refresh: 100ms } }
 
 knobs:
-  - { path: system.router.refresh, label: Asks for a new map, values: [10ms, 100ms, 1s] }
-  - { path: system.directory.pieces, label: Pieces, values: [16, 64, 256] }
+  - { path: system.router.refresh, label: Map refresh interval, values: [10ms, 100ms, 1s] }
+  - { path: system.directory.chunks, label: Chunks, values: [16, 64, 256] }
 
 show: { layout: ring, hide: [directory] }
 

@@ -1,13 +1,16 @@
 orrery: 1
-title: The new shard dies in mid-copy
+title: "Chunk migration: the destination shard crashes"
 patterns: [sharding]
+terms: [chunk migration]
 story: >
-  A fifth shard is added and takes its part of the data over, range by range. In the middle of it the newcomer's process dies, and is
-  back two seconds later. What it owns already cannot be asked meanwhile. The range that was being copied never changed hands: its old
-  owner goes on answering, and the copy goes on when the newcomer is back, with what it had on its disk.
+  A MongoDB-style chunk migration changes ownership only after the copy is complete, so it can survive a crash. The user
+  clients send requests through a router to four shard nodes. At 2 s the directory starts migrating chunks to shard-5,
+  which crashes at 3 s and restarts at 5 s. Chunks that shard-5 already owns are unavailable meanwhile, and the router
+  retries those requests. The chunk being copied is still served by its old owner. After a timeout, the migration
+  resumes from the data on shard-5's disk.
 result: >
-  While the new shard was down {success_rate of user during dies..4s} of the requests were answered, those for its part of the data
-  excepted. Nothing that was acknowledged got lost.
+  Over the whole run, {success_rate of user} of the requests succeeded. Resharding finished, and no acknowledged write
+  was lost.
 run_for: 12s
 network: { preset: lan }
 
@@ -36,7 +39,7 @@ system:
     shards: shard
     members: 4
     placement: slots
-    pieces: 64
+    chunks: 64
     items: 20000
     value_size: 50KiB
 

@@ -1,14 +1,17 @@
 orrery: 1
-title: A third shard brings no relief
+title: "Fragmentation: a new shard frees no memory"
 patterns: [sharding]
+terms: [fragmentation, working set]
 story: >
-  Two shards keep what their users write in memory, and nobody watches how it grows. When it outgrows the memory of one, some of its reads go
-  to the disk, which is a thousand times slower, and the queue grows. A third shard takes a part of the data over, and nothing gets better: the
-  records that left were small ones here and there, and a page that has lost some of its records is still a page. Only when the files are
-  compacted the memory is free. Balance long before the limit (Foursquare, 2010).
+  Fragmentation can cancel the benefit of resharding, as in Foursquare's MongoDB outage of 2010. The user clients send
+  requests through router nodes to two shard nodes whose working set slightly exceeds their memory. Some requests
+  therefore read from disk, which is a hundred times slower. At 6 s the directory adds a third shard. The migrated
+  records leave gaps in memory pages that remain in use, so tail latency does not improve. Only compaction frees the
+  memory.
 result: >
-  Before the third shard came one request in a hundred took longer than {holes: p99 latency of user during 3s..6s}. With its help it still was
-  {holes: p99 latency of user during 12s..16s}; where the files were compacted as well, {compacted: p99 latency of user during 12s..16s}.
+  Without compaction, p99 latency was {holes: p99 latency of user during 3s..6s} from 3 s to 6 s and
+  {holes: p99 latency of user during 12s..16s} from 12 s to 16 s. With compaction it was
+  {compacted: p99 latency of user during 12s..16s} in the later period.
 run_for: 16s
 network: { preset: lan }
 
@@ -41,7 +44,7 @@ system:
     shards: shard
     members: 2
     placement: slots
-    pieces: 60
+    chunks: 60
     items: 20000
     value_size: 10KiB
 
@@ -49,11 +52,11 @@ faults:
   - { id: third, at: 6s, add-shard: shard-3 }
 
 variants:
-  - { id: holes, title: Data leaves holes, set: { system.shard.compacts: false } }
-  - { id: compacted, title: The files are compacted, set: {} }
+  - { id: holes, title: No compaction, set: { system.shard.compacts: false } }
+  - { id: compacted, title: Compaction, set: {} }
 
 knobs:
-  - { path: system.shard.memory, label: Memory of a shard, values: [80MiB, 95MiB, 120MiB] }
+  - { path: system.shard.memory, label: Memory per shard, values: [80MiB, 95MiB, 120MiB] }
 
 show: { layout: ring, hide: [directory] }
 

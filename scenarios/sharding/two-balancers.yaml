@@ -1,14 +1,17 @@
 orrery: 1
-title: Two balancers at once
+title: "Shard balancers: the directory rejects conflicting migrations"
 patterns: [sharding]
+terms: [shard balancer, fencing token]
 story: >
-  New orders go to the end of the key space, so the last shard fills up. Two balancers look at the shards now and then, and have ranges
-  moved from the fullest to the emptiest. They look at the same moment, see the same, and want the same. The directory gives each range to
-  the first who asks, and no shard takes part in two moves, so that the second is refused and looks again: work is done twice, but no
-  range moves twice.
+  A shard balancer, as in MongoDB, migrates chunks from the fullest shard to the emptiest. The user clients write
+  sequential keys through router nodes, so the four shard nodes fill unevenly. Two balancer nodes inspect the cluster at
+  the same moment and request the same migration. The directory accepts the first request and advances the chunk's
+  epoch. The epoch acts as a fencing token: the second request carries the old value and is rejected, so the migration
+  runs only once.
 result: >
-  Of what the balancers asked for, {one: moves_refused of directory} moves were refused with one of them and {two: moves_refused of
-  directory} with two. {two: ranges_moved of directory} ranges moved with two, {one: ranges_moved of directory} with one.
+  With one balancer the directory started {one: ranges_moved of directory} migrations and rejected
+  {one: moves_refused of directory}. With two it started {two: ranges_moved of directory} and rejected
+  {two: moves_refused of directory}.
 run_for: 20s
 network: { preset: lan }
 
@@ -42,7 +45,7 @@ system:
     kind: shard-directory
     shards: shard
     placement: ranges
-    pieces: 4
+    chunks: 4
     span: 40000
     items: 8000
     value_size: 20KiB
@@ -54,8 +57,8 @@ variants:
   - { id: two, title: Two balancers, set: {} }
 
 knobs:
-  - { path: system.balancer.every, label: Between two looks, values: [200ms, 500ms, 2s] }
-  - { path: system.directory.range_max, label: A range is full at, values: [2MiB, 4MiB, 16MiB] }
+  - { path: system.balancer.every, label: Balancing interval, values: [200ms, 500ms, 2s] }
+  - { path: system.directory.range_max, label: Maximum chunk size, values: [2MiB, 4MiB, 16MiB] }
 
 show: { layout: ring, hide: [directory] }
 

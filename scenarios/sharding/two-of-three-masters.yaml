@@ -1,14 +1,16 @@
 orrery: 1
-title: Two of three masters at once
+title: "Replica promotion: failover needs a majority of masters"
 patterns: [sharding]
+terms: [replica promotion]
 story: >
-  A Redis Cluster of three masters, each with a replica: a copy of everything lies on two machines. Two masters die one after the other, and
-  each is replaced. Everybody comes back, and now two masters die in the same moment. Nobody replaces them: a master has failed when most
-  masters say so, a replica takes its place when most masters vote for it, and one of three is no majority. The cluster stays down although a
-  copy of everything is alive. More masters help, and never most of them on one machine (redis/redis #2989).
+  Replica promotion in Redis Cluster requires votes from a majority of masters (redis/redis #2989). The six shard nodes
+  form three pairs of master and replica; the directory assigns their slots, and the user clients reach them through
+  router nodes. Masters crash at 3 s and at 8 s, and each is replaced by its replica. Both return as replicas at 15 s.
+  At 22 s two masters crash together. The remaining master is not a majority, so the cluster stays down although a
+  replica of every slot is running.
 result: >
-  After two deaths one after the other {success_rate of user during 12s..15s} of the requests were answered, after two at once {success_rate
-  of user during 26s..30s}.
+  From 12 s to 15 s, {success_rate of user during 12s..15s} of the requests succeeded. From 26 s to 30 s,
+  {success_rate of user during 26s..30s} of the requests succeeded.
 run_for: 30s
 network: { preset: lan }
 
@@ -30,7 +32,7 @@ system:
   shard:
     kind: shard
     count: 6
-    replicas: 2
+    replication_factor: 2
     hand_over: redis
     node_timeout: 1s
     directory: directory
@@ -39,7 +41,7 @@ system:
     kind: shard-directory
     shards: shard
     placement: slots
-    pieces: 48
+    chunks: 48
     items: 3000
 
 faults:

@@ -58,7 +58,7 @@ inline constexpr DomainEvent kOrderRefused{
     "rejects the admin command for {peer}: {c|this placement can remove only the last shard|the shard is already a "
     "member|the shard is not a member; use add-shard first|the last remaining shard cannot be removed|the shard "
     "already owns the key or is receiving it|the source or target is busy with another migration|manual moves require "
-    "placement ranges or slots|splitting requires range_max and shards with hand_over: mongodb|a range already starts "
+    "placement ranges or slots|splitting requires range_max and is not possible on Redis|a range already starts "
     "at that key, or the range is migrating}"};
 
 // A shard: c is the epoch, of `released` the time for which the range was paused.
