@@ -146,7 +146,7 @@ tl::expected<std::unique_ptr<GifWriter>, QString> GifWriter::create(const QStrin
 
 bool GifWriter::add(const QImage& frame, int ticks) {
   if (frame.size() != impl_->size) {
-    impl_->error = QObject::tr("%1: the size of the view has changed").arg(impl_->path);
+    impl_->error = QObject::tr("%1: the view was resized during recording").arg(impl_->path);
     return false;
   }
   Impl::Pixels pixels = impl_->indexed(frame);

@@ -48,8 +48,9 @@ void whenLaidOut(MainWindow& window, std::function<void()> act) {
 int write(MainWindow& window, const WindowCommand& command) {
   QString error;
   if (command.screenshot.endsWith(QLatin1String(".svg"))) {
-    error = window.room() == nullptr ? QStringLiteral("an SVG picture is of the stage, and the gallery has none")
-                                     : window.room()->stage().exportPicture(command.screenshot);
+    error = window.room() == nullptr
+                ? QStringLiteral("an SVG screenshot shows the stage: specify a scenario or run file")
+                : window.room()->stage().exportPicture(command.screenshot);
   } else if (!window.grab().save(command.screenshot)) {
     error = QStringLiteral("%1 cannot be written").arg(command.screenshot);
   }
@@ -103,7 +104,7 @@ void film(MainWindow& window, const WindowCommand& command, std::function<void(i
   if (command.view.isEmpty()) {
     order.settleMs = kInspectorMs;
   } else if (view->widget() == nullptr) {
-    return refuse(QStringLiteral("--gif films the window, the stage or a panel, not '%1'").arg(command.view));
+    return refuse(QStringLiteral("--gif records the window, the stage or a panel, not '%1'").arg(command.view));
   } else {
     constexpr QSize kUsual(960, 600);
     view->widget()->resize(command.size.isEmpty() ? kUsual : command.size);

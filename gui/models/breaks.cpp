@@ -69,18 +69,17 @@ std::vector<Break> breaksOf(const run_file::RunFile& file, const run_file::Frame
   addBoth(all, QObject::tr("&Crash"), QObject::tr("crash %1").arg(name), "crash: " + info.name, lasts);
   addBoth(all, QObject::tr("&Pause"), QObject::tr("pause %1").arg(name), "pause: " + info.name, lasts);
   addBoth(all,
-          QObject::tr("&Slow its %1 down %2 times")
+          QObject::tr("&Slow its %1 by a factor of %2")
               .arg(QString::fromUtf8(slowed(kind).data()), QString::number(kSlowFactor)),
           QObject::tr("slow %1").arg(name),
           fmt::format("slow: {}, what: {}, factor: {}", info.name, slowed(kind), kSlowFactor), lasts);
-  addBoth(all, QObject::tr("C&ut off from all others"), QObject::tr("cut off %1").arg(name), "isolate: " + info.name,
-          lasts);
+  addBoth(all, QObject::tr("&Isolate from all other nodes"), QObject::tr("isolate %1").arg(name),
+          "isolate: " + info.name, lasts);
   if (hasDisk(kind))
     addBoth(all, QObject::tr("Stall its &disk"), QObject::tr("stall the disk of %1").arg(name), "stall: " + info.name,
             lasts);
   if (answersCalls(kind))
-    addBoth(all, QObject::tr("Answer with &errors"), QObject::tr("outage of %1").arg(name), "outage: " + info.name,
-            lasts);
+    addBoth(all, QObject::tr("Return &errors"), QObject::tr("outage of %1").arg(name), "outage: " + info.name, lasts);
   return all;
 }
 
@@ -89,13 +88,13 @@ std::vector<Break> breaksOfLink(const std::string& from, const std::string& to, 
   std::vector<Break> all;
   addBoth(all, QObject::tr("&Cut"), QObject::tr("cut %1 ↔ %2").arg(a, b), fmt::format("partition: {} <-> {}", from, to),
           lasts);
-  all.push_back({QObject::tr("Cut %1 &→ %2 alone, until the run ends").arg(a, b),
+  all.push_back({QObject::tr("Cut only %1 &→ %2 until the run ends").arg(a, b),
                  QObject::tr("cut %1 → %2").arg(a, b),
                  {fmt::format("partition: {} -> {}", from, to)}});
-  all.push_back({QObject::tr("Cut %1 &← %2 alone, until the run ends").arg(a, b),
+  all.push_back({QObject::tr("Cut only %1 &← %2 until the run ends").arg(a, b),
                  QObject::tr("cut %1 → %2").arg(b, a),
                  {fmt::format("partition: {} -> {}", to, from)}});
-  addBoth(all, QObject::tr("&Lose half of the messages"), QObject::tr("lose half of %1 ↔ %2").arg(a, b),
+  addBoth(all, QObject::tr("D&rop 50% of messages"), QObject::tr("50% loss on %1 ↔ %2").arg(a, b),
           fmt::format("loss: {} <-> {}, probability: 50%", from, to), lasts);
   addBoth(all, QObject::tr("&Delay messages by 100 ms"), QObject::tr("delay %1 ↔ %2").arg(a, b),
           fmt::format("delay: {} <-> {}, by: 100ms", from, to), lasts);
@@ -167,10 +166,10 @@ std::vector<Break> breaksOfCut(const std::vector<Sides>& cut, Duration lasts) {
   forAWhile.told = QObject::tr("cut %1 for %2").arg(what, prose);
   toEnd.title = QObject::tr("Cut until the run &ends");
   toEnd.told = QObject::tr("cut %1").arg(what);
-  oneWay.title = QObject::tr("Cut only what %1 &sends, until the run ends").arg(first);
+  oneWay.title = QObject::tr("Cut only traffic &from %1 until the run ends").arg(first);
   oneWay.told = QObject::tr("cut %1, one way").arg(what);
-  otherWay.title = QObject::tr("Cut only what %1 &hears, until the run ends").arg(first);
-  otherWay.told = QObject::tr("cut what %1 hears").arg(first);
+  otherWay.title = QObject::tr("Cut only traffic &to %1 until the run ends").arg(first);
+  otherWay.told = QObject::tr("cut traffic to %1").arg(first);
   return {forAWhile, toEnd, oneWay, otherWay};
 }
 

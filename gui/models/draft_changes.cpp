@@ -90,7 +90,7 @@ class Differences {
   void add(const std::string& path, const YamlNode& value) {
     found_.push_back(fmt::format("{}={}", path, shortened(flow_text(value))));
   }
-  void remove(const std::string& path) { gone_.push_back(path + " is gone"); }
+  void remove(const std::string& path) { gone_.push_back(path + " removed"); }
 
   const std::string settings_;  // of the variant that is run
   std::vector<std::string> found_, gone_;

@@ -18,7 +18,7 @@ QString relationText(EventLogModel::Relation relation) {
     case EventLogModel::Relation::none: return {};
     case EventLogModel::Relation::cause: return EventLogModel::tr("cause of the selected event");
     case EventLogModel::Relation::effect: return EventLogModel::tr("effect of the selected event");
-    case EventLogModel::Relation::chain: return EventLogModel::tr("in the chain of causes");
+    case EventLogModel::Relation::chain: return EventLogModel::tr("in the causal chain");
   }
   return {};
 }
@@ -105,7 +105,7 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
     case nodeColumn: return qt(told(shown).who);
     case whatColumn: {
       QString text = qt(told(shown).text);
-      if (role == Qt::ToolTipRole) text += "\n" + tr("Enter goes there, W asks why");
+      if (role == Qt::ToolTipRole) text += "\n" + tr("Enter: go to the event. W: show its causes");
       return text;
     }
     default: return {};
@@ -116,8 +116,8 @@ QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int
   if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
   switch (section) {
     case timeColumn: return tr("Time");
-    case nodeColumn: return tr("Who");
-    case whatColumn: return tr("What");
+    case nodeColumn: return tr("Node");
+    case whatColumn: return tr("Event");
     default: return {};
   }
 }

@@ -16,7 +16,7 @@ std::size_t ExpectationList::count(Verdict verdict) const {
 }
 
 std::string ExpectationList::summary() const {
-  if (!whole) return lines.empty() ? "○ runs" : fmt::format("○ {} to be seen", lines.size());
+  if (!whole) return lines.empty() ? "○ running" : fmt::format("○ {} pending", lines.size());
   const auto partly = [&](const char* sign, Verdict verdict, const char* word) {
     const std::size_t found = count(verdict);
     // An invariant may fail where nothing was said of it.
@@ -42,7 +42,7 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
   if (result) {
     for (const ExpectationFinding& one : result->expectations)
       list.lines.push_back({one.finding.verdict, one.claim, one.finding.figure});
-    list.whole = {verdict_of(*result), "The run as a whole",
+    list.whole = {verdict_of(*result), "Overall result",
                   fmt::format("{} events, fingerprint {}", result->records, result->fingerprint.substr(0, 12))};
   } else if (scenario) {
     for (const Expectation& one : scenario->expectations)

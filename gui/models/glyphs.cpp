@@ -47,7 +47,7 @@ NodeGlyph GlyphReader::glyphOf(NodeId id, const run_file::Frame& frame) const {
     if (span->verb == kSlow.id()) glyph.isSlow = true;
     if (span->verb != kOutage.id() || !node.up) continue;
     glyph.standing = Standing::refusing;
-    glyph.caption = "answers with errors";
+    glyph.caption = "returns errors";
   }
   if (!node.up) {
     glyph.standing = Standing::down;
@@ -140,10 +140,10 @@ std::string GlyphReader::describe(const run_file::Frame& frame) const {
     text += fmt::format(" {}{}{};", file_.node_name(NodeId{i}), glyph.caption.empty() ? " up" : " " + glyph.caption,
                         glyph.term ? fmt::format(" of term {}", *glyph.term) : "");
   }
-  for (const FaultSpan* span : marks_.inForce(frame.event)) text += " in force: " + span->text + ";";
+  for (const FaultSpan* span : marks_.inForce(frame.event)) text += " active fault: " + span->text + ";";
   const auto lost = std::count_if(frame.messages.begin(), frame.messages.end(),
                                   [](const run_file::MessageUnderWay& one) { return one.is_lost; });
-  text += fmt::format(" {} messages under way", frame.messages.size());
+  text += fmt::format(" {} messages in flight", frame.messages.size());
   if (lost > 0) text += fmt::format(", {} of which will be lost", lost);
   return text + ".";
 }

@@ -167,7 +167,7 @@ std::optional<std::vector<KnobValue>> knobValues(const std::string& text, const 
       const YamlNode* node = find(*root, setting->keys);
       one.isGiven = node != nullptr && node->kind != YamlNode::Kind::nothing;
       if (one.isGiven)
-        one.value = flow_text(*node);
+        one.value = setting->spelling.from_file(flow_text(*node));
       else if (one.parameter != nullptr)
         one.value = std::string(one.parameter->default_text);
       one.missing = missingPart(*root, setting->keys);
@@ -178,14 +178,13 @@ std::optional<std::vector<KnobValue>> knobValues(const std::string& text, const 
 }
 
 tl::expected<TextEdit, std::string> settingEdit(const std::string& text, const std::string& variant,
-                                                std::string_view path, const std::string& value) {
+                                                std::string_view path, const std::string& given) {
   const std::optional<YamlNode> root = treeOf(text, variant);
-  if (!root) return tl::unexpected(std::string("the text cannot be read as YAML: mend its mistakes first"));
+  if (!root) return tl::unexpected(std::string("the text is not valid YAML: fix its errors first"));
   const auto setting = find_setting(*root, path);
   if (!setting) return tl::unexpected(setting.error().text);
-  const auto spread = [&] {
-    return tl::unexpected(fmt::format("{} stands on several lines: change it in the text", path));
-  };
+  const std::string value = setting->spelling.to_file(given);
+  const auto spread = [&] { return tl::unexpected(fmt::format("{} spans several lines: edit it in the text", path)); };
   const YamlNode* node = &*root;
   std::size_t depth = 0;
   while (depth < setting->keys.size()) {
@@ -211,7 +210,7 @@ tl::expected<TextEdit, std::string> settingEdit(const std::string& text, const s
     if (!extent) return spread();
     return TextEdit{extent->begin, extent->end - extent->begin, fmt::format("{{ {} }}", entry)};
   }
-  if (!node->is_map()) return tl::unexpected(fmt::format("{} cannot be added: what is above it is no map", path));
+  if (!node->is_map()) return tl::unexpected(fmt::format("{} cannot be added: its parent is not a map", path));
   const std::size_t begin = offsetOf(text, node->place);
   if (begin < text.size() && text[begin] == '{') return addToFlowMap(text, begin, entry);
   if (node->entries.empty()) return spread();

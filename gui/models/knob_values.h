@@ -34,9 +34,9 @@ struct TextEdit {
   std::string replacement;
 };
 
-// How `path` gets `value`, where the text says it: in the variant, if that is what decides. What the text does not say
+// How `path` gets `given`, where the text says it: in the variant, if that is what decides. What the text does not say
 // yet is added. The error is one line.
 tl::expected<TextEdit, std::string> settingEdit(const std::string& text, const std::string& variant,
-                                                std::string_view path, const std::string& value);
+                                                std::string_view path, const std::string& given);
 
 }  // namespace orrery::gui

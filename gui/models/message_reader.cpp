@@ -149,9 +149,9 @@ const Scenario* MessageReader::scenario() {
 std::string MessageReader::describe(const MessageTraits& traits) {
   std::string text;
   const auto add = [&](const std::string& what) { text += (text.empty() ? "" : ", ") + what; };
-  if (traits.isRefusal) add("it refuses or tells of a failure");
+  if (traits.isRefusal) add("a rejection or error");
   if (traits.attempt > 1) add(fmt::format("attempt {}", traits.attempt));
-  if (traits.isHedge) add("a hedge");
+  if (traits.isHedge) add("a hedged request");
   if (traits.isDuplicate) add("a duplicate");
   if (traits.bulk) add(fmt::format("{:.0f}% of the bandwidth", *traits.bulk * 100));
   return text;

@@ -89,8 +89,10 @@ LayoutInput layoutInputOf(const Scenario& scenario, double aspect) {
     for (const Parameter& parameter : group.values.declared())
       if (parameter.type == ParameterType::group_name && group.values.has(parameter.path))
         input.links.push_back(linkOf(group.name, group.values.word(parameter.path), parameter.path));
-    const bool hasSets = group.values.declared().find("replicas") != nullptr && group.values.integer("replicas") > 1;
-    const std::int64_t size = hasSets ? group.values.integer("replicas") : 0;
+    const bool hasSets = group.values.declared().find("directory") != nullptr &&
+                         group.values.declared().find("replication_factor") != nullptr &&
+                         group.values.integer("replication_factor") > 1;
+    const std::int64_t size = hasSets ? group.values.integer("replication_factor") : 0;
     if (hasSets || (!roles_of(*group.kind).empty() && group.count > 1))
       input.links.push_back({group.name, group.name, LayoutLink::What::peers, static_cast<std::size_t>(size)});
   }

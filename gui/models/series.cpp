@@ -201,7 +201,7 @@ tl::expected<SeriesTable, std::string> readSeries(const std::string& runFile, st
   const auto file = run_file::RunFile::open(runFile);
   if (!file) return tl::unexpected(file.error());
   const auto scenario = run_file::scenario_of(*file);
-  if (!scenario) return tl::unexpected(std::string("the scenario of this run is of another version of Orrery"));
+  if (!scenario) return tl::unexpected(std::string("this version of Orrery cannot read the run's scenario"));
   bool goesOn = true;
   const auto last = static_cast<double>(std::max<std::uint64_t>(static_cast<std::uint64_t>(file->last()), 1));
   try {

@@ -64,7 +64,7 @@ QVariant StateModel::data(const QModelIndex& index, int role) const {
       return data(index, Qt::DisplayRole);
     case Qt::ToolTipRole:
       return row.what + ": " + row.value + (row.since.isEmpty() ? QString() : ", " + row.since) +
-             (row.event ? "\n" + tr("Enter goes to the event, W asks why") : QString());
+             (row.event ? "\n" + tr("Enter: go to the event. W: show its causes") : QString());
     case eventRole: return row.event ? QVariant(static_cast<qulonglong>(*row.event)) : QVariant();
     case changedRole: return row.isChanged;
     default: return {};

@@ -64,7 +64,7 @@ StateSection timersOf(const Moment& moment, NodeId node) {
 }
 
 StateSection messagesOf(const Moment& moment, NodeId node) {
-  StateSection section{StateModel::tr("Messages under way"), {}};
+  StateSection section{StateModel::tr("Messages in flight"), {}};
   std::vector<StateRow> rows;
   for (const run_file::MessageUnderWay& message : moment.frame.messages) {
     if (message.from != node && message.to != node) continue;
@@ -115,14 +115,15 @@ StateSection diskOf(const Moment& moment, NodeId node) {
                             sinceText(sync.time), sync.id, sync.time == moment.frame.time});
   }
   for (const Event& crash : moment.file.latest_of(RecordKind::crashed, kNoName, node, moment.frame.event, 1))
-    section.rows.push_back({StateModel::tr("last crash"),
-                            StateModel::tr("kept %1, lost %2 unsynced").arg(crash.record.a).arg(crash.record.b),
-                            sinceText(crash.record.time), crash.record.id, crash.record.time == moment.frame.time});
+    section.rows.push_back(
+        {StateModel::tr("last crash"),
+         StateModel::tr("unsynced writes: %1 survived, %2 lost").arg(crash.record.a).arg(crash.record.b),
+         sinceText(crash.record.time), crash.record.id, crash.record.time == moment.frame.time});
   return section;
 }
 
 StateSection nextOf(const Moment& moment, std::optional<NodeId> node) {
-  StateSection section{StateModel::tr("Next"), {}};
+  StateSection section{StateModel::tr("Next event"), {}};
   for (const Event& event : moment.file.events(next(moment.frame.event), node ? kLookAhead : 1)) {
     if (node && event.record.node != *node) continue;
     const run_file::EventText told = moment.teller.tell(event);
@@ -135,7 +136,7 @@ StateSection nextOf(const Moment& moment, std::optional<NodeId> node) {
 }
 
 StateSection operationsOf(const Moment& moment, std::optional<NodeId> client) {
-  StateSection section{StateModel::tr("Operations under way"), {}};
+  StateSection section{StateModel::tr("Operations in flight"), {}};
   std::vector<StateRow> rows;
   for (const run_file::Operation& one :
        moment.file.operations(back(moment.frame.event, kOperationsBack), moment.frame.event)) {
@@ -151,7 +152,7 @@ StateSection operationsOf(const Moment& moment, std::optional<NodeId> client) {
 
 // Of the groups whose nodes can be in charge.
 StateSection leadershipOf(const Moment& moment) {
-  StateSection section{StateModel::tr("In charge"), {}};
+  StateSection section{StateModel::tr("Leaders"), {}};
   std::map<std::string, std::vector<StateRow>> byGroup;
   const RunInfo& info = moment.file.info();
   for (std::uint32_t i = 0; i < info.nodes.size(); ++i) {
@@ -173,14 +174,14 @@ StateSection leadershipOf(const Moment& moment) {
                                 leads->since == moment.frame.time});
   }
   for (auto& [group, rows] : byGroup) {
-    if (rows.empty()) rows.push_back({QString::fromStdString(group), StateModel::tr("no one leads"), {}, {}, false});
+    if (rows.empty()) rows.push_back({QString::fromStdString(group), StateModel::tr("no leader"), {}, {}, false});
     section.rows.insert(section.rows.end(), rows.begin(), rows.end());
   }
   return section;
 }
 
 StateSection troublesOf(const Moment& moment) {
-  StateSection section{StateModel::tr("Not as it should be"), {}};
+  StateSection section{StateModel::tr("Degraded nodes"), {}};
   std::vector<StateRow> rows;
   const RunInfo& info = moment.file.info();
   for (std::uint32_t i = 0; i < info.nodes.size(); ++i) {
@@ -205,7 +206,7 @@ StateSection troublesOf(const Moment& moment) {
 }
 
 StateSection faultsOf(const Moment& moment) {
-  StateSection section{StateModel::tr("Faults in force"), {}};
+  StateSection section{StateModel::tr("Active faults"), {}};
   constexpr RecordKind kinds[] = {RecordKind::fault_began, RecordKind::fault_ended};
   std::map<NameId, Event> inForce;
   for (const Event& event : eventsOf(moment.file, kinds, RecordId{1}, next(moment.frame.event), kMostFaults)) {
@@ -242,7 +243,7 @@ QString headlineOf(const Moment& moment, NodeId node) {
                      : !state.up                                  ? StateModel::tr("down")
                      : state.paused                               ? StateModel::tr("paused")
                                                                   : StateModel::tr("up");
-  return StateModel::tr("%1 of %2, on %3; %4 %5")
+  return StateModel::tr("%1 in group %2, on %3; %4 %5")
       .arg(QString::fromStdString(info.kind), QString::fromStdString(info.group), QString::fromStdString(info.host), is,
            sinceText(state.since));
 }

@@ -9,7 +9,7 @@ namespace {
 constexpr const char* kService = R"(orrery: 1
 title: My service
 story: >
-  Users ask a service, and for a while one of its instances is slow.
+  Clients (users) call a service (web). One instance is temporarily slow.
 run_for: 20s
 
 system:
@@ -33,7 +33,8 @@ expect:
 constexpr const char* kShop = R"(orrery: 1
 title: My shop
 story: >
-  A shop asks its stock for each order. For a while the stock answers with errors, and the shop's breaker keeps calls away from it.
+  The shop service calls the stock service for each order. During an outage of stock,
+  the shop's circuit breaker opens and rejects those calls.
 run_for: 20s
 
 system:
@@ -58,7 +59,7 @@ faults:
   - { id: trouble, during: 8s..12s, outage: stock }
 
 knobs:
-  - { path: system.shop.calls.stock.breaker.wait_open, label: Breaker stays open for, range: 500ms..10s }
+  - { path: system.shop.calls.stock.breaker.wait_open, label: Open state duration, range: 500ms..10s }
 
 expect:
   - { event: breaker_opened, of: any shop, after: trouble, within: 5s }
@@ -67,7 +68,7 @@ expect:
 constexpr const char* kCluster = R"(orrery: 1
 title: My cluster
 story: >
-  Five servers keep a store together, and their leader crashes while clients read and write.
+  Five Raft servers replicate a key-value store. The leader crashes while clients read and write.
 run_for: 10s
 
 system:
@@ -99,7 +100,7 @@ const std::vector<Template>& templates() {
                                               QStringLiteral("my-shop.yaml"),
                                               {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_N)},
                                               QString::fromUtf8(kShop)},
-                                             {QObject::tr("servers that elect a leader"),
+                                             {QObject::tr("a Raft cluster"),
                                               QStringLiteral("my-cluster.yaml"),
                                               {QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_N)},
                                               QString::fromUtf8(kCluster)}};

@@ -28,13 +28,13 @@ QVariant WhyModel::data(const QModelIndex& index, int role) const {
   const Line& line = lines_[static_cast<std::size_t>(index.row())];
   const QString time = QString::fromStdString(to_text(line.time));
   QString what = QString::fromStdString(line.told.text);
-  if (line.hasMoreBefore) what += tr(", after others like it");
+  if (line.hasMoreBefore) what += tr(", after similar events");
   switch (role) {
     case Qt::DisplayRole:
     case Qt::AccessibleTextRole:
       return (line.isMeanwhile ? tr("meanwhile: ") : QString()) + time + " " + QString::fromStdString(line.told.who) +
              " " + what;
-    case Qt::ToolTipRole: return tr("Enter goes there, W asks why");
+    case Qt::ToolTipRole: return tr("Enter: go to the event. W: show its causes");
     case eventRole: return static_cast<qulonglong>(line.event);
     case timeRole: return time;
     case whoRole: return QString::fromStdString(line.told.who);

@@ -28,11 +28,11 @@ QColor colorOf(AttemptEnd end) {
 }
 
 QString outcomeText(NameId outcome) {
-  if (outcome == ambassador::kAnswered.id()) return AmbassadorPanel::tr("answered");
+  if (outcome == ambassador::kAnswered.id()) return AmbassadorPanel::tr("succeeded");
   if (outcome == ambassador::kProxyFailed.id()) return AmbassadorPanel::tr("failed");
   if (outcome == ambassador::kProxyTimedOut.id()) return AmbassadorPanel::tr("timed out");
-  if (outcome == ambassador::kProxyOverflowed.id()) return AmbassadorPanel::tr("turned away");
-  return AmbassadorPanel::tr("under way");
+  if (outcome == ambassador::kProxyOverflowed.id()) return AmbassadorPanel::tr("rejected");
+  return AmbassadorPanel::tr("in flight");
 }
 
 }  // namespace
@@ -132,7 +132,7 @@ void AmbassadorPanel::paintContent(QPainter& painter, const TimelineAxis& axis, 
                        std::max(2.0, to - from), laneHeight() - 4 * s);
     painter.fillRect(where, QBrush(outage.isEjected ? look.of(Standing::refusing) : look.quietInk(), Qt::BDiagPattern));
     painter.setPen(look.ink());
-    const QString text = outage.isEjected ? tr("ejected") : tr("fails its health checks");
+    const QString text = outage.isEjected ? tr("ejected") : tr("failing health checks");
     if (painter.fontMetrics().horizontalAdvance(text) + 12 * s < where.width()) {
       QRectF label = QRectF(painter.fontMetrics().boundingRect(text)).adjusted(-4 * s, -1 * s, 4 * s, 1 * s);
       label.moveTo(where.left() + 4 * s, where.top() + 2 * s);
@@ -154,13 +154,13 @@ void AmbassadorPanel::paintContent(QPainter& painter, const TimelineAxis& axis, 
   if (!picture.isCut) return;
   painter.setPen(look.quietInk());
   painter.drawText(QRectF(0, 2 * s, axis.width() - 6 * s, 16 * s), Qt::AlignRight,
-                   tr("too many requests to show them all: zoom in (+)"));
+                   tr("too many requests to show: zoom in (+)"));
 }
 
 QString AmbassadorPanel::describe(const ProxyRequest& request) const {
   const auto& file = session().file();
   QString text =
-      tr("Operation %1 of %2 at %3: %4")
+      tr("Operation %1 from %2 at %3: %4")
           .arg(request.operation)
           .arg(qt(file.node_name(request.client)), qt(file.node_name(request.proxy)), outcomeText(request.outcome));
   if (request.outcome != kNoName)
@@ -280,7 +280,7 @@ QString AmbassadorPanel::textEquivalent() const {
   for (const HostOutage& outage : outages_)
     if (outage.from <= session().time() && session().time() < outage.to)
       said += qt(session().file().node_name(outage.host)) + ": " +
-              (outage.isEjected ? tr("ejected") : tr("fails its health checks")) + "\n";
+              (outage.isEjected ? tr("ejected") : tr("failing health checks")) + "\n";
   return said;
 }
 

@@ -74,7 +74,7 @@ void BreakerHistory::change(const Event& event) {
   piece.to = Instant::max();
   piece.state = found->to;
   piece.event = record.id;
-  if (found->isOrdered) piece.why = "by order";
+  if (found->isOrdered) piece.why = "by admin command";
   if (found->isOrdered || piece.state == BreakerState::half_open) return;
   piece.calls = record.a;
   piece.failed = record.b;

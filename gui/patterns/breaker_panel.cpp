@@ -50,7 +50,7 @@ const BreakerPiece* BreakerPanel::pieceAt(const BreakerLane& lane, Instant time)
 QString BreakerPanel::describe(const BreakerPiece& piece) const {
   QString text = tr("%1 since %2").arg(qt(breaker_state_text(piece.state)), timeText(piece.from));
   if (piece.calls > 0)
-    text += tr(": of %1 calls %2 failed, %3 were slow").arg(piece.calls).arg(piece.failed).arg(piece.slow);
+    text += tr(": %2 of %1 calls failed, %3 were slow").arg(piece.calls).arg(piece.failed).arg(piece.slow);
   if (!piece.why.empty()) text += tr("; %1").arg(qt(piece.why));
   return text;
 }
@@ -122,7 +122,7 @@ void BreakerPanel::paintContent(QPainter& painter, const TimelineAxis& axis, con
   if (history_.lanes().empty()) {
     painter.setPen(Look::instance().quietInk());
     painter.setFont(Look::instance().words(13));
-    painter.drawText(QRectF(visible), Qt::AlignCenter, tr("No breaker has opened so far"));
+    painter.drawText(QRectF(visible), Qt::AlignCenter, tr("No breaker has opened yet"));
   }
 }
 
@@ -160,11 +160,11 @@ void BreakerPanel::paintGutter(QPainter& painter, const QRect& visible) {
                      qt(session().file().node_name(lane.node)));
     painter.setPen(look.quietInk());
     painter.setFont(look.words(11));
-    const QString on = lane.on.empty() ? tr("on all it calls") : tr("on %1").arg(qt(lane.on));
+    const QString on = lane.on.empty() ? tr("on all targets") : tr("on %1").arg(qt(lane.on));
     painter.drawText(where.adjusted(10 * s, 24 * s, -4 * s, 0), Qt::AlignTop | Qt::AlignLeft, on);
     // The key of the bars: each has a pattern of its own, too.
-    const std::pair<QString, QBrush> key[] = {{tr("kept back"), QBrush(look.quietInk(), Qt::Dense5Pattern)},
-                                              {tr("well"), look.of(Standing::serving)},
+    const std::pair<QString, QBrush> key[] = {{tr("rejected"), QBrush(look.quietInk(), Qt::Dense5Pattern)},
+                                              {tr("succeeded"), look.of(Standing::serving)},
                                               {tr("failed"), look.of(Standing::refusing)}};
     painter.setFont(look.words(9.5));
     double y = where.top() + kBarsTop * s;
@@ -187,7 +187,7 @@ TimeView::Hit BreakerPanel::hitAt(const QPointF& at) {
   QString text = describe(*piece);
   if (const auto& counts = history_.counts(lane.node); !counts.empty()) {
     const auto bucket = std::min(counts.size() - 1, static_cast<std::size_t>(time.since_start() / history_.bucket()));
-    text += "\n" + tr("in %1: %2 ended well, %3 failed, %4 kept back")
+    text += "\n" + tr("in %1: %2 succeeded, %3 failed, %4 rejected")
                        .arg(QString::fromStdString(to_text(history_.bucket())))
                        .arg(counts[bucket].heard - counts[bucket].failed)
                        .arg(counts[bucket].failed)

@@ -36,7 +36,7 @@ bool CqrsPanel::isOffered(const RunSession& session) {
 }
 
 CqrsPanel::CqrsPanel(RunSession& session, QWidget* parent)
-    : TimeView(session, tr("Written and shown"), parent), history_(session.file()) {
+    : TimeView(session, tr("Projection lag"), parent), history_(session.file()) {
   readInPieces([this](std::size_t events) { return history_.readOn(events); });
 }
 
@@ -127,7 +127,7 @@ void CqrsPanel::paintContent(QPainter& painter, const TimelineAxis& axis, const 
   if (!history_.stores().empty()) return;
   painter.setPen(Look::instance().quietInk());
   painter.setFont(Look::instance().words(13));
-  painter.drawText(QRectF(visible), Qt::AlignCenter, tr("Nothing has been written so far"));
+  painter.drawText(QRectF(visible), Qt::AlignCenter, tr("No writes yet"));
 }
 
 QString CqrsPanel::momentOf(const FollowedStore& store, Instant time) const {
@@ -137,7 +137,7 @@ QString CqrsPanel::momentOf(const FollowedStore& store, Instant time) const {
   for (const ChangeCurve& view : store.shown) {
     const std::int64_t distance = behind(store, view, part);
     text += tr("; %1 ").arg(qt(session().file().node_name(view.node))) +
-            (distance > 0 ? tr("is %1 behind").arg(distance) : tr("shows them all"));
+            (distance > 0 ? tr("lags by %1").arg(distance) : tr("is up to date"));
   }
   return text;
 }
@@ -153,8 +153,8 @@ QString CqrsPanel::momentOfReads(Instant time) const {
     sum.misses_own += history_.reads()[i].misses_own;
   }
   const std::uint32_t all = sum.recent + sum.old + sum.misses_own;
-  if (all == 0) return tr("nobody reads");
-  return tr("of %1 readers %2 got something old, %3 did not find what they had written")
+  if (all == 0) return tr("no reads");
+  return tr("%1 reads: %2 stale, %3 missed the client's own write")
       .arg(all)
       .arg(sum.old + sum.misses_own)
       .arg(sum.misses_own);
@@ -208,12 +208,13 @@ void CqrsPanel::paintGutter(QPainter& painter, const QRect& visible) {
     painter.setPen(look.quietInk());
     painter.setFont(look.words(9.5));
     painter.drawText(QRectF(0, frame.top + frame.height - 7 * s, visible.width() - 6 * s, 14 * s),
-                     Qt::AlignVCenter | Qt::AlignRight, tr("%1 behind").arg(frame.most));
+                     Qt::AlignVCenter | Qt::AlignRight, tr("lag %1").arg(frame.most));
     painter.setFont(look.words(11));
   }
   double y = (kStoreHeight * static_cast<double>(history_.stores().size()) + kReadsTop) * s;
-  const std::pair<QString, Standing> key[] = {
-      {tr("up to date"), Standing::serving}, {tr("old"), Standing::undecided}, {tr("misses own"), Standing::refusing}};
+  const std::pair<QString, Standing> key[] = {{tr("fresh read"), Standing::serving},
+                                              {tr("legacy"), Standing::undecided},
+                                              {tr("own write missed"), Standing::refusing}};
   painter.setFont(look.words(9.5));
   for (const auto& [text, standing] : key) {
     painter.fillRect(QRectF(10 * s, y + 2 * s, 9 * s, 9 * s), look.of(standing));

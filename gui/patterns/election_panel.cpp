@@ -213,8 +213,9 @@ void ElectionPanel::paintMoment(QPainter& painter, const TimelineAxis& axis, con
   }
   painter.setFont(look.words(11));
   painter.setPen(look.quietInk());
-  painter.drawText(QPointF(4 * s, logTop() - 8 * s),
-                   tr("The logs now: index of an entry, hue and strip of its term; filled as far as it is applied"));
+  painter.drawText(
+      QPointF(4 * s, logTop() - 8 * s),
+      tr("Replicated logs: the number is the entry's index, the colour its term; applied entries are filled"));
   painter.setFont(look.figures(10));
   for (std::size_t row = 0; row < grid.rows.size(); ++row) {
     const LogRow& log = grid.rows[row];

@@ -39,13 +39,13 @@ EventSourcingPanel::EventSourcingPanel(RunSession& session, QWidget* parent)
       history_(session.file(), run_file::event_stores(session.file()).front()),
       whatIf_(new QToolButton(this)),
       wrongSince_(new QToolButton(this)) {
-  setAccessibleName(tr("Event log"));
+  setAccessibleName(tr("Event store"));
   whatIf_->setText(tr("What if"));
-  whatIf_->setToolTip(tr("What would have become of it without one of its events, or with another amount"));
+  whatIf_->setToolTip(tr("Replay the aggregate with one event removed or changed"));
   whatIf_->setPopupMode(QToolButton::InstantPopup);
   whatIf_->setMenu(new QMenu(whatIf_));
   connect(whatIf_->menu(), &QMenu::aboutToShow, this, &EventSourcingPanel::offerAlterations);
-  wrongSince_->setToolTip(tr("Shows the first event that left it as none may be"));
+  wrongSince_->setToolTip(tr("Go to the first event that left the aggregate in an invalid state"));
   connect(wrongSince_, &QToolButton::clicked, this, [this] {
     if (const auto wrong = firstWrong()) session_.selectEvent(wrong->event.record);
   });
@@ -105,18 +105,18 @@ void EventSourcingPanel::offerAlterations() {
   menu.clear();
   const StoredEvent& event = steps_[selectedStep().value_or(steps_.size() - 1)].event.event;
   const QString what = qt(event.what.text()) + " " + QString::number(event.value);
-  menu.addAction(tr("event %1 (%2) had never happened").arg(event.version).arg(what), this,
+  menu.addAction(tr("Remove event %1 (%2)").arg(event.version).arg(what), this,
                  [this, version = event.version] { alter(Alteration{version}); });
-  menu.addAction(tr("event %1 (%2) had said another number…").arg(event.version).arg(what), this,
+  menu.addAction(tr("Change the value of event %1 (%2)…").arg(event.version).arg(what), this,
                  [this, version = event.version, value = event.value] {
                    bool isGiven = false;
                    const int other = QInputDialog::getInt(
-                       this, tr("What if"), tr("What event %1 had said instead of %2:").arg(version).arg(value),
+                       this, tr("What if"), tr("New value for event %1 (was %2):").arg(version).arg(value),
                        static_cast<int>(value), 0, 1'000'000'000, 1, &isGiven);
                    if (isGiven) alter(Alteration{version, other});
                  });
   menu.addSeparator();
-  menu.addAction(tr("nothing had been otherwise"), this, [this] { alter({}); })->setEnabled(alteration_.has_value());
+  menu.addAction(tr("Restore the original events"), this, [this] { alter({}); })->setEnabled(alteration_.has_value());
 }
 
 double EventSourcingPanel::entityTop() const {
@@ -126,7 +126,7 @@ double EventSourcingPanel::entityTop() const {
 // From right to left. The arrow of a menu is no part of the size that the style asks for.
 void EventSourcingPanel::placeButtons() {
   const auto wrong = firstWrong();
-  if (wrong) wrongSince_->setText(tr("Went wrong with event %1").arg(wrong->event.event.version));
+  if (wrong) wrongSince_->setText(tr("First invalid at event %1").arg(wrong->event.event.version));
   whatIf_->setVisible(!steps_.empty());
   wrongSince_->setVisible(wrong.has_value());
   double right = width() - scaled(kMargin);
@@ -208,7 +208,7 @@ void EventSourcingPanel::paintEvent(QPaintEvent*) {
   if (log_.empty()) {
     painter.setPen(look.quietInk());
     painter.setFont(look.words(13));
-    painter.drawText(rect(), Qt::AlignCenter, tr("Nothing has been stored so far"));
+    painter.drawText(rect(), Qt::AlignCenter, tr("No events stored yet"));
     return;
   }
   const Strip shown = strip();
@@ -297,8 +297,8 @@ QString EventSourcingPanel::nodeText(NodeId node) const { return qt(session_.fil
 
 QString EventSourcingPanel::readerText(const LogPin& reader) const {
   const std::int64_t behind = static_cast<std::int64_t>(log_.size()) - reader.position;
-  return behind <= 0 ? tr("%1 has read everything").arg(nodeText(reader.node))
-                     : tr("%1 is %2 behind").arg(nodeText(reader.node)).arg(behind);
+  return behind <= 0 ? tr("%1 is up to date").arg(nodeText(reader.node))
+                     : tr("%1 lags by %2").arg(nodeText(reader.node)).arg(behind);
 }
 
 void EventSourcingPanel::paintReaders(QPainter& painter, const Strip& strip) {
@@ -357,7 +357,7 @@ void EventSourcingPanel::paintEntity(QPainter& painter) {
         qt(to_text(step.event.time)),
         qt(event.what.text()) + " " + QString::number(event.value),
         nodeText(step.event.writer),
-        qt(step.state) + (isWrong && !alteration_ ? tr("  (it %1)").arg(qt(step.fault)) : QString()),
+        qt(step.state) + (isWrong && !alteration_ ? tr("  (invalid: %1)").arg(qt(step.fault)) : QString()),
         step.altered_state == step.state ? QString() : qt(step.altered_state)};
     for (std::size_t i = 0; i < std::size(cells); ++i) {
       const bool isOtherwise = i + 1 == std::size(cells);
@@ -400,12 +400,13 @@ bool EventSourcingPanel::event(QEvent* event) {
     return true;
   }
   const RecordedEvent& stored = log_[static_cast<std::size_t>(*position)];
-  const QString text = tr("Event %1: %2 %3 of %4, version %5\nClick: its entity. Double click: go there.")
-                           .arg(*position)
-                           .arg(qt(stored.event.what.text()))
-                           .arg(stored.event.value)
-                           .arg(stored.event.key)
-                           .arg(stored.event.version);
+  const QString text =
+      tr("Event %1: %2 %3 of %4, version %5\nClick to show its aggregate. Double-click to go to the event.")
+          .arg(*position)
+          .arg(qt(stored.event.what.text()))
+          .arg(stored.event.value)
+          .arg(stored.event.key)
+          .arg(stored.event.version);
   QToolTip::showText(help->globalPos(), text, this);
   return true;
 }
@@ -420,7 +421,7 @@ QString EventSourcingPanel::entityText() const {
 QString EventSourcingPanel::alteredText() const {
   if (!alteration_) return {};
   const QString otherwise = alteration_->value
-                                ? tr("; if event %1 had said %2: %3").arg(alteration_->version).arg(*alteration_->value)
+                                ? tr("; with event %1 set to %2: %3").arg(alteration_->version).arg(*alteration_->value)
                                 : tr("; without event %1: %2").arg(alteration_->version);
   return otherwise.arg(qt(steps_.back().altered_state));
 }

@@ -40,7 +40,7 @@ void addWritten(std::vector<StateRow>& rows, const Moment& moment, const QString
                     event.record.time == moment.frame.time});
   };
   if (kept != writes.end()) row(StateModel::tr("%1, synced").arg(what), *kept);
-  if (kept != writes.begin()) row(StateModel::tr("%1, only written").arg(what), writes.front());
+  if (kept != writes.begin()) row(StateModel::tr("%1, unsynced").arg(what), writes.front());
 }
 
 }  // namespace

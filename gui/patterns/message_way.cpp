@@ -50,7 +50,7 @@ class WayTracer {
     for (const auto& [node, attempts] : attempts_)
       for (const Attempt& one : attempts)
         if (Leg& leg = legs_[one.leg]; one.stage == Attempt::Stage::sent && leg.from == leg.to)
-          leg.text += doneAt_.contains(node) ? ", not done again" : ", has not arrived";
+          leg.text += doneAt_.contains(node) ? ", not reprocessed" : ", not received";
     std::ranges::stable_sort(legs_, {}, &Leg::event);
     return std::move(legs_);
   }
@@ -112,41 +112,44 @@ class WayTracer {
     const std::string where = copies_.empty() ? "" : fmt::format(", from partition {}", later->second);
     overtaken_.try_emplace(groupOf(record.node),
                            Leg{record.time, record.time, record.id, record.node, Standing::refusing,
-                               fmt::format("does the later message {} of the same key first{}", record.a, where)});
+                               fmt::format("processes later message {} with the same key first{}", record.a, where)});
   }
 
   void onPublishing(const Record& record) {
     if (record.kind == RecordKind::invoked) source_.emplace(record.node, record.b);
     if (record.kind == RecordKind::invoked)
-      legs_.push_back({record.time, Instant::max(), record.id, record.node, Standing::undecided,
-                       fmt::format("{} with key {}",
-                                   record.name == kPublish.id() ? "publishes it" : "makes the request", record.b)});
+      legs_.push_back(
+          {record.time, Instant::max(), record.id, record.node, Standing::undecided,
+           fmt::format("{} with key {}", record.name == kPublish.id() ? "publishes the message" : "sends the request",
+                       record.b)});
     else if (legs_.empty())
       return;
     else if (record.kind == RecordKind::ok)
-      end(0, record, Standing::serving, record.time == legs_[0].from ? "waits for no answer" : "acknowledged");
+      end(0, record, Standing::serving, record.time == legs_[0].from ? "no acknowledgement requested" : "acknowledged");
     else
-      end(0, record, Standing::refusing, record.kind == RecordKind::failed ? "fails" : "gives up without an answer");
+      end(0, record, Standing::refusing, record.kind == RecordKind::failed ? "fails" : "gives up without a response");
   }
 
   void onBroker(const Record& record) {
     const NameId name = record.name;
     if (name == kMessageStored.id()) return onStored(record);
     if (name == client::kRetried.id())
-      return step(record, Standing::undecided, fmt::format("sends it again: try {}", record.b));
+      return step(record, Standing::undecided, fmt::format("retries: attempt {}", record.b));
     if (name == kDeadLettered.id()) {
       done_.insert(groupOf(record.node));
-      return step(record, Standing::refusing, "puts it aside as a dead letter");
+      return step(record, Standing::refusing, "dead-letters the message");
     }
     if (name == kExpired.id())
-      return step(record, Standing::refusing, fmt::format("drops it: too old to be kept for {}", groupOf(record.peer)));
+      return step(record, Standing::refusing,
+                  fmt::format("drops the message: retention expired for {}", groupOf(record.peer)));
     if (name == kNotQueued.id())
-      return step(record, Standing::refusing, fmt::format("drops it: too many wait for {}", nameOf(record.peer)));
+      return step(record, Standing::refusing,
+                  fmt::format("drops the message: the queue for {} is full", nameOf(record.peer)));
     if (name == kHandedOut.id()) {
-      attempt(record, record.peer, Attempt::Stage::sent, "handed out").isAwaited = true;
+      attempt(record, record.peer, Attempt::Stage::sent, "delivered").isAwaited = true;
     } else if (name == kSentOn.id()) {
       if (Attempt* former = oldest(record.peer, Attempt::Stage::sent))
-        finish(*former, record, Standing::refusing, "no answer");
+        finish(*former, record, Standing::refusing, "no response");
       Attempt& made = attempt(record, record.peer, Attempt::Stage::sent,
                               fmt::format("sent{} with QoS {}", record.c == 1 ? " again" : "", record.b));
       // Nobody waits for an answer to QoS 0, and a client knows a repetition of QoS 2.
@@ -157,10 +160,11 @@ class WayTracer {
   }
 
   void onStored(const Record& record) {
-    if (info_.nodes.at(index(record.node)).kind != "broker") return step(record, Standing::serving, "has it");
+    if (info_.nodes.at(index(record.node)).kind != "broker")
+      return step(record, Standing::serving, "stores the message");
     copies_.push_back({groupOf(record.node), record.peer, partition_in(record.b), offset_in(record.b)});
     step(record, Standing::serving,
-         fmt::format("has it in partition {} at offset {}", partition_in(record.b), offset_in(record.b)));
+         fmt::format("appends to partition {} at offset {}", partition_in(record.b), offset_in(record.b)));
   }
 
   void onVerdict(const Record& record) {
@@ -172,7 +176,7 @@ class WayTracer {
     if (record.name == kAcknowledged.id())
       end((done == all.rend() ? all.back() : *done).leg, record, Standing::serving, "acknowledged");
     else
-      end(all.back().leg, record, Standing::refusing, record.b == 1 ? "its deadline passed" : "sent back");
+      end(all.back().leg, record, Standing::refusing, record.b == 1 ? "ack deadline expired" : "nacked");
     all.back().isAwaited = false;
   }
 
@@ -180,13 +184,13 @@ class WayTracer {
     if (record.name == kMessageBegun.id()) {
       if (Attempt* sent = oldest(record.node, Attempt::Stage::sent)) {
         sent->stage = Attempt::Stage::begun;
-        legs_[sent->leg].text += ", begun";
+        legs_[sent->leg].text += ", started";
         return;
       }
       // A consumer of a log begins anew where a service that it calls has failed.
       if (Attempt* former = oldest(record.node, Attempt::Stage::begun))
         finish(*former, record, Standing::refusing, "failed");
-      attempt(record, record.node, Attempt::Stage::begun, "begun");
+      attempt(record, record.node, Attempt::Stage::begun, "started");
     }
     Attempt* atWork = oldest(record.node, Attempt::Stage::begun);
     if (atWork == nullptr) return;
@@ -196,8 +200,8 @@ class WayTracer {
       const bool wasGivenUp = legs_[atWork->leg].standing == Standing::refusing;
       finish(*atWork, record, Standing::serving,
              record.name == kResultPublished.id() ? "result published"
-             : wasGivenUp                         ? "done all the same"
-                                                  : "done");
+             : wasGivenUp                         ? "processed anyway"
+                                                  : "processed");
       doneAt_.insert(record.node);
       if (const std::string& group = groupOf(record.node); done_.insert(group).second && overtaken_.contains(group))
         legs_.push_back(overtaken_.at(group));
@@ -223,19 +227,19 @@ class WayTracer {
       if (partition_in(record.b) == copy.partition && offset_in(record.b) > copy.offset &&
           copy.committed.insert(group).second)
         step(record, done_.contains(group) ? Standing::serving : Standing::undecided,
-             fmt::format("has {}'s commit of it{}", nameOf(record.peer),
-                         done_.contains(group) ? "" : ", before it is done"));
+             fmt::format("commits {}'s offset{}", nameOf(record.peer),
+                         done_.contains(group) ? "" : " before the message is processed"));
     } else if (record.a != copy.partition) {
       return;
     } else if (name == kPartitionLed.id() && record.c <= copy.offset) {
       copy.isGone = true;
-      step(record, Standing::refusing, "becomes the partition's leader without having copied it");
+      step(record, Standing::refusing, "becomes partition leader without the message");
     } else if (name == kMessagesDeleted.id() && record.c > copy.offset) {
       copy.isGone = true;
-      step(record, done_.empty() ? Standing::refusing : Standing::serving, "deletes it: it is too old");
+      step(record, done_.empty() ? Standing::refusing : Standing::serving, "deletes the message: retention expired");
     } else if (name == kTransactionMarked.id() && record.peer == copy.producer && !std::exchange(copy.isMarked, true)) {
       step(record, record.c == 1 ? Standing::serving : Standing::refusing,
-           record.c == 1 ? "marks its transaction as committed" : "marks its transaction as aborted");
+           record.c == 1 ? "marks the transaction as committed" : "marks the transaction as aborted");
     }
   }
 
@@ -243,9 +247,9 @@ class WayTracer {
     const std::string& group = groupOf(record.node);
     const bool isBehind = record.c < 0 || record.c > copy.offset;
     if (isBehind && !done_.contains(group) && copy.passed.insert(group).second)
-      step(record, Standing::refusing, "takes the partition over, and begins after it");
+      step(record, Standing::refusing, "takes over the partition and skips the message");
     if (!isBehind && done_.contains(group))
-      step(record, Standing::undecided, "takes the partition over, and finds no commit of it");
+      step(record, Standing::undecided, "takes over the partition; the message's offset is uncommitted");
   }
 
   const std::int64_t operation_;

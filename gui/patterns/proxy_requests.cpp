@@ -45,11 +45,11 @@ void giveTracks(std::vector<ProxyRequest>& requests) {
 
 std::string_view textOf(AttemptEnd end) {
   switch (end) {
-    case AttemptEnd::answered: return "answered";
+    case AttemptEnd::answered: return "succeeded";
     case AttemptEnd::failed: return "failed";
     case AttemptEnd::timedOut: return "timed out";
-    case AttemptEnd::givenUp: return "given up";
-    case AttemptEnd::open: return "under way";
+    case AttemptEnd::givenUp: return "abandoned";
+    case AttemptEnd::open: return "in flight";
   }
   return "?";
 }

@@ -25,10 +25,10 @@ constexpr std::ptrdiff_t kLegsShown = 40;
 QString wordOf(Mishap::What what) {
   switch (what) {
     case Mishap::What::lost: return PublishSubscribePanel::tr("lost");
-    case Mishap::What::doneAgain: return PublishSubscribePanel::tr("done again");
+    case Mishap::What::doneAgain: return PublishSubscribePanel::tr("duplicated");
     case Mishap::What::outOfOrder: return PublishSubscribePanel::tr("out of order");
-    case Mishap::What::putAside: return PublishSubscribePanel::tr("put aside");
-    case Mishap::What::triedAgain: return PublishSubscribePanel::tr("tried again");
+    case Mishap::What::putAside: return PublishSubscribePanel::tr("dead-lettered");
+    case Mishap::What::triedAgain: return PublishSubscribePanel::tr("retried");
   }
   return {};
 }
@@ -84,7 +84,7 @@ PublishSubscribePanel::PublishSubscribePanel(RunSession& session, QWidget* paren
     if (session.isCovered() && !following->isActive()) following->start(kFollowMs);
   });
   connect(&session, &RunSession::coverChanged, this, &PublishSubscribePanel::traceWay);
-  addCommand(tr("Show the way of the next message that went wrong"), QKeySequence(Qt::Key_M),
+  addCommand(tr("Trace the next message that had a delivery problem"), QKeySequence(Qt::Key_M),
              [this] { selectNextMishap(); });
   follow();
 }
@@ -182,7 +182,7 @@ std::int32_t PublishSubscribePanel::behindAt(const Subscription& subscription, I
 }
 
 QString PublishSubscribePanel::owned(const OwnedPiece& piece) const {
-  return piece.owner == kNoNode ? tr("nobody has it") : qt(session().file().node_name(piece.owner));
+  return piece.owner == kNoNode ? tr("unassigned") : qt(session().file().node_name(piece.owner));
 }
 
 // A dot for each step and a bar for what lasts; its words stand beside it, or in it where there is no other room.
@@ -315,7 +315,7 @@ void PublishSubscribePanel::paintContent(QPainter& painter, const TimelineAxis& 
   painter.setPen(Look::instance().quietInk());
   painter.setFont(Look::instance().words(10));
   painter.drawText(QRectF(6 * scale(), top, axis.width(), kHintHeight * scale()), Qt::AlignVCenter | Qt::AlignLeft,
-                   tr("Click a mark or the backlog to see the way of a message, attempt by attempt"));
+                   tr("Click a marker or the backlog to trace a message's delivery attempts"));
 }
 
 void PublishSubscribePanel::paintMoment(QPainter& painter, const TimelineAxis& axis, const QRect&) {
@@ -324,7 +324,7 @@ void PublishSubscribePanel::paintMoment(QPainter& painter, const TimelineAxis& a
   painter.setFont(look.words(11));
   double top = wayHeight();
   for (const Subscription& one : history_.subscriptions()) {
-    const QString text = tr("%1 waiting").arg(behindAt(one, session().time()));
+    const QString text = tr("backlog %1").arg(behindAt(one, session().time()));
     const double width = painter.fontMetrics().horizontalAdvance(text) + 10 * s;
     const double x = besidePlayhead(axis, width);
     const QRectF where(x, top + 3 * s, width, 16 * s);
@@ -352,7 +352,7 @@ void PublishSubscribePanel::paintGutter(QPainter& painter, const QRect& visible)
   for (const Subscription& one : history_.subscriptions()) {
     line(top + 4 * s, 16 * s, qt(one.group), look.ink(), look.figures(12));
     if (!session().isCovered())
-      line(top + 21 * s, 14 * s, tr("up to %1 waiting").arg(mostBehind(one)), look.quietInk(), look.words(10));
+      line(top + 21 * s, 14 * s, tr("peak backlog %1").arg(mostBehind(one)), look.quietInk(), look.words(10));
     double row = top + kBacklogHeight * s;
     for (const Mishap::What what : kindsOf(one)) {
       line(row, kOwnerHeight * s, countText(one, what, session().seenUntil()), look.of(Tone::failing), look.words(11));
@@ -370,7 +370,7 @@ void PublishSubscribePanel::paintGutter(QPainter& painter, const QRect& visible)
 
 TimeView::Hit PublishSubscribePanel::hitOn(std::optional<std::int64_t> message, const QString& text) const {
   if (!message) return {{}, {}, text};
-  return {history_.firstEventOf(*message), {}, text + tr("\nA click shows the way of message %1").arg(*message)};
+  return {history_.firstEventOf(*message), {}, text + tr("\nClick to trace message %1").arg(*message)};
 }
 
 TimeView::Hit PublishSubscribePanel::hitAt(const QPointF& at) {
@@ -387,7 +387,7 @@ TimeView::Hit PublishSubscribePanel::hitAt(const QPointF& at) {
     const double rows = top + ownersTop(one) * scale();
     if (at.y() < top + kBacklogHeight * scale())
       return hitOn(history_.messageAt(one, time),
-                   tr("%1: %2 messages wait").arg(qt(one.group)).arg(behindAt(one, time)));
+                   tr("%1: backlog of %2 messages").arg(qt(one.group)).arg(behindAt(one, time)));
     const std::vector<Mishap::What> kinds = kindsOf(one);
     if (const auto kind = static_cast<std::size_t>(((at.y() - top) / scale() - kBacklogHeight) / kOwnerHeight);
         kind < kinds.size()) {
@@ -399,9 +399,7 @@ TimeView::Hit PublishSubscribePanel::hitAt(const QPointF& at) {
     if (at.y() < rows) {
       for (const Rebalance& rebalance : one.rebalances)
         if (rebalance.from <= time && time < rebalance.to)
-          return {rebalance.event,
-                  {},
-                  tr("%1 shares its partitions out anew since %2").arg(qt(one.group), timeText(rebalance.from))};
+          return {rebalance.event, {}, tr("%1 rebalancing since %2").arg(qt(one.group), timeText(rebalance.from))};
       return {};
     }
     const auto row = static_cast<std::size_t>((at.y() - rows) / (kOwnerHeight * scale()));
@@ -421,7 +419,7 @@ TimeView::Hit PublishSubscribePanel::hitAt(const QPointF& at) {
 QString PublishSubscribePanel::textEquivalent() const {
   QString text;
   for (const Subscription& one : history_.subscriptions()) {
-    text += tr("%1: %2 messages wait").arg(qt(one.group)).arg(behindAt(one, session().time())) + "\n";
+    text += tr("%1: backlog of %2 messages").arg(qt(one.group)).arg(behindAt(one, session().time())) + "\n";
     for (const Mishap::What what : kindsOf(one)) text += countText(one, what, session().seenUntil()) + "\n";
     for (const auto& [partition, pieces] : one.partitions)
       for (const OwnedPiece& piece : pieces)

@@ -28,14 +28,14 @@ bool ShardingPanel::isOffered(const RunSession& session) {
 }
 
 ShardingPanel::ShardingPanel(RunSession& session, QWidget* parent)
-    : TimeView(session, tr("Data"), parent),
+    : TimeView(session, tr("Shards"), parent),
       space_(session.file()),
       hot_(session.file()),
       waits_(session.file()),
       order_(new QToolButton(viewport())) {
   readOn();
   readOnGrowth([this] { readOn(); });
-  const QString told = tr("Sort the data by shard, or leave it in the order of its placement");
+  const QString told = tr("Order the key space by shard instead of by key or hash");
   addCommand(told, QKeySequence(Qt::Key_O), [this] { order_->toggle(); });
   order_->setText(tr("Sort by shard"));
   order_->setToolTip(hintOf(told, QKeySequence(Qt::Key_O)));
@@ -196,7 +196,7 @@ void ShardingPanel::paintHotRanges(QPainter& painter, const TimelineAxis& axis) 
     if (!words) words = QPointF(std::max(0.0, bar.left()) + 4, top > bandHeight() / 2 ? top - line : bar.bottom());
   }
   if (!words) return;
-  const QString text = tr("most writes go here");
+  const QString text = tr("write hot spot");
   painter.setFont(look.words(11));
   const QRectF plate(*words, QSizeF(painter.fontMetrics().horizontalAdvance(text) + 8 * scale(), line));
   painter.fillRect(plate, look.panel());
@@ -284,7 +284,7 @@ void ShardingPanel::paintLegend(QPainter& painter, const QRectF& area) const {
   }
   painter.setFont(look.words(10));
   painter.setPen(look.quietInk());
-  for (const QString& line : {tr("strong: has moved"), tr("hatched: on its way"), tr("pale: where it was")})
+  for (const QString& line : {tr("solid: migrated"), tr("hatched: migrating"), tr("pale: not moved")})
     if (bottom += 13 * scale(); bottom <= area.bottom()) painter.drawText(QPointF(area.left(), bottom - scale()), line);
 }
 
@@ -311,8 +311,8 @@ void ShardingPanel::paintGutter(QPainter& painter, const QRect& visible) {
   painter.drawText(
       QRectF(6 * s, waitsTop(), visible.width(), waitsHeight()), Qt::AlignVCenter | Qt::TextDontClip,
       session().isCovered()
-          ? tr("users wait, or\nfail (red)")
-          : (hasFailed ? tr("users fail (red) and\nwait, up to %1") : tr("users wait,\nup to %1")).arg(longest));
+          ? tr("latency and\nerrors (red)")
+          : (hasFailed ? tr("errors (red), latency\nup to %1") : tr("mean latency,\nup to %1")).arg(longest));
 }
 
 TimeView::Hit ShardingPanel::hitAt(const QPointF& at) {
@@ -339,7 +339,7 @@ TimeView::Hit ShardingPanel::hitInBand(double place, Instant time) const {
   if (strip == nullptr) return {};
   for (const KeyStay& stay : strip->moving)
     if (stay.from <= time && time < stay.to)
-      return {stay.event, stay.shard, tr("on its way to %1").arg(nameOf(stay.shard))};
+      return {stay.event, stay.shard, tr("migrating to %1").arg(nameOf(stay.shard))};
   for (const KeyStay& stay : strip->owned)
     if (stay.from <= time && time < stay.to)
       return {stay.event, stay.shard, tr("%1 since %2").arg(nameOf(stay.shard), timeText(stay.from))};
@@ -351,7 +351,7 @@ QString ShardingPanel::textEquivalent() const {
   QString said;
   for (const NodeId shard : space_.shards()) said += tr("%1 has %2\n").arg(nameOf(shard), shareText(shard, now));
   for (const auto& [giver, taker] : space_.movesAt(now))
-    said += tr("%1 gives data to %2\n").arg(nameOf(giver), nameOf(taker));
+    said += tr("%1 migrates data to %2\n").arg(nameOf(giver), nameOf(taker));
   for (const HotSpot& spot : space_.hotSpots())
     if (spot.stay.from <= now && now < spot.stay.to)
       said +=

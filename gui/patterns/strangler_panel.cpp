@@ -20,10 +20,10 @@ constexpr double kKeyHeight = 18;
 
 QString wordOf(const strangler::Step& step) {
   switch (step.stage) {
-    case Stage::legacy: return StranglerPanel::tr("old");
+    case Stage::legacy: return StranglerPanel::tr("legacy");
     case Stage::shadow: return StranglerPanel::tr("shadow");
     case Stage::canary: return qt(to_text(step));
-    case Stage::primary: return StranglerPanel::tr("new, old stands by");
+    case Stage::primary: return StranglerPanel::tr("new, legacy on standby");
     case Stage::retired: return StranglerPanel::tr("new");
   }
   return {};
@@ -203,15 +203,15 @@ void StranglerPanel::paintKey(QPainter& painter, double width) const {
     return std::any_of(lane.pieces.begin(), lane.pieces.end(),
                        [](const RoutePiece& piece) { return piece.step.stage == Stage::shadow; });
   });
-  std::vector<std::pair<QString, QBrush>> key{{tr("old system"), look.hairline()},
+  std::vector<std::pair<QString, QBrush>> key{{tr("legacy system"), look.hairline()},
                                               {tr("new service"), look.of(Standing::serving)},
-                                              {tr("fails or is wrong"), look.of(Standing::refusing)}};
-  if (hasData) key.insert(key.begin() + 1, {tr("data copied"), ofData()});
+                                              {tr("failed or wrong"), look.of(Standing::refusing)}};
+  if (hasData) key.insert(key.begin() + 1, {tr("backfilled"), ofData()});
   if (isCompared) {
-    key.emplace_back(tr("answers differ"), look.of(Standing::undecided));
-    key.emplace_back(tr("its own noise"), look.ink());
+    key.emplace_back(tr("response mismatch"), look.of(Standing::undecided));
+    key.emplace_back(tr("baseline noise"), look.ink());
   }
-  if (hasData) key.emplace_back(tr("data differ"), look.of(Standing::refusing));
+  if (hasData) key.emplace_back(tr("data mismatch"), look.of(Standing::refusing));
   painter.setFont(look.words(10.5));
   double x = 0;
   for (const auto& [text, brush] : key) {
@@ -260,18 +260,18 @@ QString StranglerPanel::figureAt(const RouteLane& lane, Instant time) const {
   const Stage stage = lane.pieceAt(time).step.stage;
   if (stage == Stage::legacy) {
     const double copied = lane.data.empty() ? 0 : lane.data[history_.bucketOf(time)].copied;
-    return copied > 0 && copied < 1 ? tr("%1 of the data copied").arg(percent(copied)) : QString();
+    return copied > 0 && copied < 1 ? tr("%1 backfilled").arg(percent(copied)) : QString();
   }
   if (stage == Stage::shadow) {
     const Rates rates = ratesAt(lane, time);
-    return tr("%1 differ, noise %2").arg(percent(rates.differ), percent(rates.noise));
+    return tr("%1 mismatch, noise %2").arg(percent(rates.differ), percent(rates.noise));
   }
   const RouteCounts counts = countsAround(lane, time);
   const std::uint32_t all = counts.toOld + counts.toNew;
   if (all == 0) return {};
   const std::uint32_t hurt = counts.wrong + counts.failed;
   return hurt == 0 ? percent(rate(counts.toNew, all))
-                   : tr("%1, %2 fail or are wrong")
+                   : tr("%1, %2 failed or wrong")
                          .arg(percent(rate(counts.toNew, all)), percent(std::min(1.0, rate(hurt, all))));
 }
 
@@ -283,14 +283,14 @@ QString StranglerPanel::describe(const RouteLane& lane, Instant time) const {
   if (all > 0) text += tr("; %1 of the requests go to the new service").arg(percent(rate(counts.toNew, all)));
   if (piece.step.stage == Stage::shadow) {
     const Rates rates = ratesAt(lane, time);
-    text += tr("; %1 of the answers differ, %2 by noise").arg(percent(rates.differ), percent(rates.noise));
+    text += tr("; %1 of responses differ, baseline noise %2").arg(percent(rates.differ), percent(rates.noise));
   }
-  if (counts.wrong > 0) text += tr("; %1 wrong answers").arg(counts.wrong);
-  if (counts.failed > 0) text += tr("; %1 requests without an answer").arg(counts.failed);
+  if (counts.wrong > 0) text += tr("; %1 wrong responses").arg(counts.wrong);
+  if (counts.failed > 0) text += tr("; %1 failed requests").arg(counts.failed);
   if (lane.data.empty()) return text;
   const RouteData& kept = lane.data[history_.bucketOf(time)];
-  if (kept.copied < 1) text += tr("; %1 of the data are copied").arg(percent(kept.copied));
-  if (kept.differing > 0) text += tr("; %1 entities differ between both systems").arg(kept.differing);
+  if (kept.copied < 1) text += tr("; %1 backfilled").arg(percent(kept.copied));
+  if (kept.differing > 0) text += tr("; %1 entities differ between the two systems").arg(kept.differing);
   return text;
 }
 

@@ -95,8 +95,8 @@ void ChildRun::end(int exitCode, QProcess::ExitStatus status) {
   if (status == QProcess::NormalExit && isVerdict(exitCode) && isOpen_) return emit ended();
   QString why = QString::fromUtf8(process_.readAllStandardError()).trimmed();
   if (why.isEmpty())
-    why = status == QProcess::CrashExit ? tr("the run was killed before its end")
-                                        : tr("the run ended with code %1 and no word").arg(exitCode);
+    why = status == QProcess::CrashExit ? tr("the run was killed before it finished")
+                                        : tr("the run exited with code %1 and no error message").arg(exitCode);
   emit failed(why);
 }
 

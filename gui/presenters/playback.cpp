@@ -60,7 +60,7 @@ Rate Playback::effectiveRate() const {
 QString Playback::slowFor() const {
   if (effectiveRate() == rate()) return {};
   const PacedStretch* stretch = slowest(session_.time());
-  if (stretch->message) return tr("%1 on its way").arg(qt(session_.file().name(stretch->message->name)));
+  if (stretch->message) return tr("%1 in flight").arg(qt(session_.file().name(stretch->message->name)));
   if (!stretch->wait) return tr("waiting");
   switch (stretch->wait->what) {
     case FollowedWait::For::patience: {
@@ -68,8 +68,8 @@ QString Playback::slowFor() const {
       QString timer = qt(session_.file().name(stretch->wait->timer));
       return tr("waiting for the %1").arg(timer.replace(QLatin1Char('-'), QLatin1Char(' ')));
     }
-    case FollowedWait::For::disk: return tr("waiting for a disk");
-    case FollowedWait::For::work: return tr("waiting for an answer");
+    case FollowedWait::For::disk: return tr("waiting for a disk sync");
+    case FollowedWait::For::work: return tr("waiting for a response");
   }
   return {};
 }

@@ -16,7 +16,7 @@ tl::expected<std::unique_ptr<RunSession>, std::string> RunSession::open(const st
   auto file = run_file::RunFile::open(path);
   if (!file) return tl::unexpected(file.error());
   // Everything that is shown is of nodes; they are there as soon as the run begins.
-  if (file->info().nodes.empty()) return tl::unexpected(path + ": the run has not begun");
+  if (file->info().nodes.empty()) return tl::unexpected(path + ": the run has not started");
   try {
     return std::unique_ptr<RunSession>(new RunSession(*std::move(file)));
   } catch (const SqliteError& error) {
@@ -37,7 +37,7 @@ Instant RunSession::end() const {
 
 QString RunSession::findBeyond(Instant time) const {
   if (isRecording() || time <= reached()) return {};
-  return tr("the run is over at %1, before %2")
+  return tr("the run ends at %1, before %2")
       .arg(QString::fromStdString(to_text(reached())), QString::fromStdString(to_text(time)));
 }
 

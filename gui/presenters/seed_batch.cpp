@@ -34,8 +34,8 @@ SeedBatch::SeedBatch(QString program, RunOrder order, QObject* parent)
     const QString why = QString::fromUtf8(process_.readAllStandardError()).trimmed();
     const bool isWhole = total_ > 0 && done_ == total_;
     emit ended(isWhole         ? QString()
-               : isCancelled_  ? tr("It was cancelled.")
-               : why.isEmpty() ? tr("The batch ended with code %1 and no word.").arg(exitCode)
+               : isCancelled_  ? tr("The batch was cancelled.")
+               : why.isEmpty() ? tr("The batch exited with code %1 and no error message.").arg(exitCode)
                                : why);
   });
 }

@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include "export/run_formats.h"
+#include "run_file/output_aliases.h"
 
 namespace orrery {
 
@@ -21,15 +22,16 @@ std::string field(std::string_view text) {
 
 void write_csv(const ExportedRun& run, const TextOutput& out) {
   const run_file::RunFile& file = run.file;
-  out("event,time_ns,kind,node,name,peer,cause,a,b,c,details\n");
+  CsvAliases aliased("export.csv");
+  out(aliased("event,time_ns,kind,node,name,peer,cause,a,b,c,details\n"));
   for_each_event(run, [&](const run_file::Event& event) {
     const Record& record = event.record;
-    out(fmt::format("{},{},{},{},{},{},{},{},{},{},{}\n", static_cast<std::uint64_t>(record.id),
-                    record.time.nanoseconds(), record_kind_text(record.kind),
-                    record.node == kNoNode ? "" : field(file.node_name(record.node)),
-                    record.name == kNoName ? "" : field(file.name(record.name)),
-                    record.peer == kNoNode ? "" : field(file.node_name(record.peer)),
-                    static_cast<std::uint64_t>(record.cause), record.a, record.b, record.c, field(event.details)));
+    out(aliased(fmt::format(
+        "{},{},{},{},{},{},{},{},{},{},{}\n", static_cast<std::uint64_t>(record.id), record.time.nanoseconds(),
+        record_kind_text(record.kind), record.node == kNoNode ? "" : field(file.node_name(record.node)),
+        record.name == kNoName ? "" : field(file.name(record.name)),
+        record.peer == kNoNode ? "" : field(file.node_name(record.peer)), static_cast<std::uint64_t>(record.cause),
+        record.a, record.b, record.c, field(event.details))));
   });
 }
 

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "run_file/json_text.h"
+#include "run_file/output_aliases.h"
 
 namespace orrery {
 
@@ -11,13 +12,13 @@ const std::vector<RunFormat>& run_formats() {
   constexpr std::size_t kPage = 5'000'000;
   constexpr std::size_t kShiViz = 50'000;
   static const std::vector<RunFormat> formats = {
-      {"html", "one page that plays the run in any browser", kPage, write_html},
+      {"html", "a self-contained page that plays the run in a browser", kPage, write_html},
       {"shiviz", "a log with vector clocks for ShiViz", kShiViz, write_shiviz},
       {"perfetto", "a trace for ui.perfetto.dev", 0, write_perfetto},
       {"edn", "the clients' history for Jepsen's checkers", 0, write_edn},
-      {"jsonl", "every event as a JSON object on a line", 0, write_jsonl},
-      {"csv", "every event as a line of a table", 0, write_csv},
-      {"git", "what event stores hold as a history for `git fast-import`, a commit for each event", 0, write_git},
+      {"jsonl", "one JSON object per event, one per line", 0, write_jsonl},
+      {"csv", "one CSV row per event", 0, write_csv},
+      {"git", "event store contents for `git fast-import`, one commit per event", 0, write_git},
   };
   return formats;
 }
@@ -40,7 +41,7 @@ std::string event_json(const run_file::RunFile& run, const run_file::Event& even
     append(text);
   }
   if (!event.details.empty()) json += R"(,"details":)" + event.details;
-  return json + "}";
+  return with_key_aliases(json + "}");
 }
 
 void for_each_event(const ExportedRun& run, const std::function<void(const run_file::Event&)>& visit) {

@@ -64,10 +64,10 @@ void balance(const ParameterValues& policies, Json& cluster, SettingsNotes& note
     cluster["maglev_lb_config"]["table_size"] = balance.arguments->integer("table");
   } else {
     cluster["lb_policy"] = "ROUND_ROBIN";
-    notes.add(fmt::format("Envoy does not balance by '{}'", balance.name));
+    notes.add(fmt::format("Envoy has no '{}' load balancer; round robin is used instead", balance.name));
   }
   if (balance.name == "ring-hash" || balance.name == "maglev")
-    notes.add("say what requests are hashed by: the route hashes the header x-key");
+    notes.add("choose a hash key for your requests: this route hashes the x-key header");
 }
 
 // A proxy's own limits are Envoy's thresholds (services/calls/upstream_limits.h). A bulkhead bounds the same.
@@ -86,7 +86,7 @@ Json thresholds(const ExportedCall& call, SettingsNotes& notes) {
   if (policies.has("bulkhead")) {
     bound("max_requests", policies.integer("bulkhead.max_concurrent"));
     bound("max_pending_requests", policies.integer("bulkhead.max_pending"));
-    if (has_limits(call)) notes.add("bulkhead and limits bound the same in Envoy: the lower of the two stands here");
+    if (has_limits(call)) notes.add("bulkhead and limits map to the same Envoy thresholds; the lower value is used");
   }
   if (policies.has("retry_budget")) {
     const FormValue& budget = policies.form("retry_budget");
@@ -96,7 +96,7 @@ Json thresholds(const ExportedCall& call, SettingsNotes& notes) {
       threshold["retry_budget"]["budget_percent"]["value"] = budget.arguments->number("of") * kPercent;
       threshold["retry_budget"]["min_retry_concurrency"] = budget.arguments->integer("at_least");
     } else {
-      notes.add(fmt::format("retry_budget is left out: Envoy has none by '{}'", budget.name));
+      notes.add(fmt::format("retry_budget is omitted: Envoy has no '{}' budget", budget.name));
     }
   }
   return threshold;
@@ -186,7 +186,7 @@ std::string retry_on(const std::string& classes) {
 Json retry_policy(const ParameterValues& policies, SettingsNotes& notes) {
   const DurationRange backoff = policies.duration_range("retry.backoff");
   if (policies.word("retry.jitter") != "envoy")
-    notes.add(fmt::format("Envoy draws its pauses by its own jitter, not by '{}'", policies.word("retry.jitter")));
+    notes.add(fmt::format("Envoy uses its own backoff jitter instead of '{}'", policies.word("retry.jitter")));
   Json retry{{"retry_on", retry_on(policies.word("retry.on"))},
              {"num_retries", policies.integer("retry.max_attempts") - 1},
              {"per_try_timeout", envoy_duration("per_try_timeout", policies.duration("timeout"), notes)}};
@@ -214,14 +214,14 @@ void timeouts(const ParameterValues& policies, Json& route, SettingsNotes& notes
 // Envoy hedges where its retry policy would try again.
 void hedge(const ParameterValues& policies, Json& route, SettingsNotes& notes) {
   constexpr MissingSetting kMissing[] = {
-      {"hedge.delay", "Envoy hedges when a try runs out of its time"},
-      {"hedge.max", "Envoy sends another try at each timeout, as far as num_retries goes"},
-      {"hedge.extra", "Envoy bounds hedges as it bounds retries"},
+      {"hedge.delay", "Envoy hedges on the per-try timeout"},
+      {"hedge.max", "Envoy hedges on every per-try timeout, up to num_retries"},
+      {"hedge.extra", "Envoy applies its retry limits to hedged requests"},
   };
   if (!policies.boolean("hedge.on_timeout")) {
-    notes.add("hedge is left out: Envoy hedges when a try runs out of its time, not after a delay");
+    notes.add("hedge is omitted: Envoy hedges on the per-try timeout, not after a delay");
   } else if (!policies.has("retry")) {
-    notes.add("hedge is left out: Envoy hedges what its retry policy would try again, and there is no retry");
+    notes.add("hedge is omitted: Envoy requires a retry policy for hedging, and this call has none");
   } else {
     route["hedge_policy"]["hedge_on_per_try_timeout"] = true;
     notes.add_missing(policies, kMissing);
@@ -258,18 +258,18 @@ Json listener(const ExportedCall& call, SettingsNotes& notes) {
           {"filter_chains", Json::array({{{"filters", Json::array({filter})}}})}};
 }
 
-constexpr std::string_view kByFailure = "Envoy tries again by what failed, whatever the request does";
+constexpr std::string_view kByFailure = "Envoy retries by failure type, regardless of idempotency";
 constexpr MissingSetting kMissing[] = {
-    {"times", "how often a request calls is the application's own"},
-    {"cache", "it is a filter of its own"},
-    {"fallback", "a fallback is the application's own"},
+    {"times", "the application decides how many calls a request makes"},
+    {"cache", "caching requires a separate Envoy filter"},
+    {"fallback", "the application must implement the fallback"},
     {"idempotent", kByFailure},
     {"retry.non_idempotent", kByFailure},
-    {"breaker", "Envoy's circuit breakers are limits; what ejects failing hosts there is outlier detection"},
-    {"adaptive_throttle", "it is a filter of its own, admission_control"},
-    {"rate_limit", "it is a filter of its own, local_ratelimit"},
-    {"bulkhead.max_wait", "Envoy's pending requests wait on"},
-    {"order", "Envoy's parts have an order of their own"},
+    {"breaker", "Envoy's circuit breakers are concurrency limits; use outlier detection to eject failing hosts"},
+    {"adaptive_throttle", "use Envoy's admission_control filter"},
+    {"rate_limit", "use Envoy's local_ratelimit filter"},
+    {"bulkhead.max_wait", "Envoy has no separate timeout for pending requests"},
+    {"order", "Envoy applies policies in a fixed order"},
 };
 
 }  // namespace

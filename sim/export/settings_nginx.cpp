@@ -14,17 +14,17 @@ namespace orrery {
 namespace {
 
 constexpr MissingSetting kOfFacades[] = {
-    {"shadow.sample", "nginx copies every request; split_clients over $request_id could choose some"},
-    {"shadow.control", "nginx compares nothing: what reads both servers' answers has to"},
-    {"shadow.at_once", "nginx makes as many copies as there are requests"},
-    {"shadow.largest", "nginx reads a request completely before it copies it, up to client_max_body_size"},
-    {"captures", "the data are kept alike by a change capture such as Debezium"},
-    {"fencing", "nginx knows no epochs: it takes its new settings when it is told to"},
+    {"shadow.sample", "nginx mirrors every request; use split_clients on $request_id to sample"},
+    {"shadow.control", "nginx does not compare responses; use a separate tool"},
+    {"shadow.max_in_flight", "nginx does not limit concurrent mirror requests"},
+    {"shadow.largest", "nginx buffers the whole request before mirroring it, up to client_max_body_size"},
+    {"captures", "use a change data capture tool such as Debezium to synchronise the data"},
+    {"fencing", "nginx has no routing epochs; a new configuration takes effect on reload"},
     {"dual_writes", "nginx sends a request to one system"},
-    {"translation", "it is the new service's own affair"},
-    {"overhead", "it is what nginx takes"},
-    {"noise", "it is of the answers"},
-    {"answer_size", "it is of the answers"}};
+    {"translation", "the new service must implement the translation"},
+    {"overhead", "the setting models the proxy's own latency"},
+    {"noise", "the setting models the responses, not the proxy"},
+    {"answer_size", "the setting models the responses, not the proxy"}};
 
 std::string variable(std::string name) {
   std::replace(name.begin(), name.end(), '-', '_');
@@ -56,7 +56,7 @@ std::string split(const std::string& old, const std::string& target, const std::
   if (facade.integer("users.first") > 0) {
     const std::string all = std::exchange(id, "$id_for_" + variable(target));
     text = fmt::format(
-        "  # Whoever sends the header X-New-System, such as the staff, has no id.\n"
+        "  # Requests with the X-New-System header, such as those from staff, get an empty id.\n"
         "  map $http_x_new_system {} {{\n    \"\"      {};\n    default \"\";\n  }}\n",
         id, all);
   }
@@ -69,7 +69,7 @@ std::string split(const std::string& old, const std::string& target, const std::
 std::vector<MissingSetting> all_but_timeout(const ParameterValues& values) {
   std::vector<MissingSetting> missing;
   for (const Parameter& row : values.declared())
-    if (row.path != "timeout") missing.push_back({row.path, "this file holds how requests are shared and copied"});
+    if (row.path != "timeout") missing.push_back({row.path, "this file covers only traffic splitting and mirroring"});
   return missing;
 }
 
@@ -86,16 +86,16 @@ std::string nginx_routes(const std::vector<ExportedCall>& calls) {
   if (is_split) {
     notes.add_missing(*first.own, kOfFacades);
     notes.add(
-        "a mirror of nginx holds the next request on a connection up until the copy is answered; copies beside the "
-        "requests need another proxy, such as Envoy");
+        "nginx delays the next request on a connection until the mirror responds; asynchronous mirroring needs another "
+        "proxy, such as Envoy");
     notes.add(
-        fmt::format("browsers send the id of {} as a cookie: who has none is among every share; growing the share "
-                    "moves nobody back",
+        fmt::format("browsers must send the id of {} as a cookie; requests without it join every rollout step; raising "
+                    "the percentage moves no user back",
                     first.own->integer("users.together") > 1 ? "the user's group" : "the user"));
-    if (first.steps.empty()) notes.add("no migration says which step comes first: 5% of the users stands for it");
+    if (first.steps.empty()) notes.add("no migration defines a first step, so 5% of users is assumed");
     written.add_upstream(old, first.old_endpoints);
   }
-  notes.add("put the addresses of your own servers in place of 127.0.0.1");
+  notes.add("replace 127.0.0.1 with the addresses of your servers");
   const std::vector<std::string> steps = first.steps.empty() ? std::vector<std::string>{"5%"} : first.steps;
   std::vector<std::string_view> targets;
   for (const ExportedCall& call : calls) {
@@ -110,10 +110,10 @@ std::string nginx_routes(const std::vector<ExportedCall>& calls) {
     written.locations += fmt::format("    location /{}/ {{\n{}", target, timeouts);
     if (is_split)
       written.locations += fmt::format(
-          "      {2}mirror /copy-for-{0};  # while the route is shadowed, and not longer\n"
+          "      {2}mirror /copy-for-{0};  # enable only during the shadow stage\n"
           "      proxy_pass http://$system_of_{1};\n    }}\n"
           "    location = /copy-for-{0} {{\n      internal;\n{3}"
-          "      if ($request_method !~ ^(GET|HEAD)$) {{ return 204; }}  # a copy must have no effect\n"
+          "      if ($request_method !~ ^(GET|HEAD)$) {{ return 204; }}  # mirrored requests must not write\n"
           "      proxy_pass http://{0}$request_uri;\n    }}\n",
           target, variable(target), steps.front() == kShadow ? "" : "# ", timeouts);
     else

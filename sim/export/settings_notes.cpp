@@ -22,15 +22,15 @@ bool is_set(const ParameterValues& values, std::string_view path) {
 
 void SettingsNotes::add_missing(const ParameterValues& values, std::span<const MissingSetting> missing) {
   for (const MissingSetting& one : missing)
-    if (is_set(values, one.path)) add(fmt::format("{} is left out: {}", one.path, one.why));
+    if (is_set(values, one.path)) add(fmt::format("{} is omitted: {}", one.path, one.why));
 }
 
 Duration SettingsNotes::milliseconds(std::string_view setting, Duration duration, std::int64_t least) {
   const std::int64_t nearest = nearest_count(duration, Duration::milliseconds(1));
   const Duration held = Duration::milliseconds(std::max(nearest, least));
   if (held != duration)
-    add(fmt::format("{} is {} where {} is meant: {} counts in whole milliseconds{}", setting, exact_text(held),
-                    exact_text(duration), system_, nearest < least ? ", and takes no less" : ""));
+    add(fmt::format("{} is {} instead of {}: {} uses whole milliseconds{}", setting, exact_text(held),
+                    exact_text(duration), system_, nearest < least ? ", and this is the minimum" : ""));
   return held;
 }
 
@@ -39,7 +39,7 @@ std::int64_t SettingsNotes::percent(std::string_view setting, double fraction) {
   const double percent = fraction * kPercent;
   const std::int64_t held = std::llround(percent);
   if (std::abs(percent - static_cast<double>(held)) > kLeastDifference)
-    add(fmt::format("{} is {} where {:.6g}% is meant: {} counts in whole percent", setting, held, percent, system_));
+    add(fmt::format("{} is {} instead of {:.6g}%: {} uses whole percentages", setting, held, percent, system_));
   return held;
 }
 

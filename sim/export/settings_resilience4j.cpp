@@ -40,9 +40,9 @@ double percent_of(double fraction) { return std::round(fraction * kPercent * 1e6
 Json circuit_breaker(const ParameterValues& policies, SettingsNotes& notes) {
   const BreakerSettings settings(policies);
   if (settings.like == BreakerLike::hystrix)
-    notes.add("the breaker goes by Hystrix' rules, which resilience4j does not have: only its thresholds are here");
+    notes.add("resilience4j does not support Hystrix's breaker rules; only the thresholds are exported");
   if (settings.per != BreakerPer::target)
-    notes.add(fmt::format("there is a breaker per {}; here all calls share one: use an instance for each",
+    notes.add(fmt::format("the scenario has a breaker per {}, but this file defines only one: add an instance for each",
                           policies.word("breaker.per")));
   Json breaker;
   constexpr std::int64_t kSecond = 1'000'000'000;
@@ -70,10 +70,11 @@ Json circuit_breaker(const ParameterValues& policies, SettingsNotes& notes) {
 
 // Why the pauses are not the same.
 std::string difference(std::string_view jitter) {
-  if (jitter == "decorrelated") return "decorrelated jitter goes by the last pause, which resilience4j does not know";
+  if (jitter == "decorrelated")
+    return "decorrelated jitter depends on the previous delay, which resilience4j does not track";
   if (jitter == "envoy")
-    return "envoy jitter draws below 1, 3, 7 ... times the base, and resilience4j has one multiplier";
-  return fmt::format("past the cap {} jitter draws below it, and resilience4j cuts there what it has drawn", jitter);
+    return "envoy jitter samples below 1, 3, 7 ... times the base, but resilience4j has a fixed multiplier";
+  return fmt::format("{} jitter applies the cap before sampling, but resilience4j applies it afterwards", jitter);
 }
 
 Json pauses(const ParameterValues& policies, SettingsNotes& notes) {
@@ -92,14 +93,13 @@ Json pauses(const ParameterValues& policies, SettingsNotes& notes) {
     pauses["enableRandomizedWait"] = true;
     pauses["randomizedWaitFactor"] = waits.factor;
     if (jitter == "full" || jitter == "envoy")
-      notes.add(fmt::format("{} jitter draws from 0 on: resilience4j's factor stays below 1, and is {}", jitter,
-                            waits.factor));
+      notes.add(fmt::format("{} jitter samples from 0, but resilience4j's factor must be below 1, so {} is used",
+                            jitter, waits.factor));
   }
   if (waits.is_near)
-    notes.add(
-        fmt::format("{}: only the first pause is drawn alike, and a multiplier of {} makes all of them as long "
-                    "together, in the mean",
-                    difference(jitter), waits.multiplier));
+    notes.add(fmt::format(
+        "{}: only the first delay has the same distribution; a multiplier of {} matches the mean total delay",
+        difference(jitter), waits.multiplier));
   return pauses;
 }
 
@@ -107,7 +107,7 @@ Json retry(const ParameterValues& policies, SettingsNotes& notes) {
   Json retry{{"maxAttempts", policies.integer("retry.max_attempts")}};
   retry.update(pauses(policies, notes));
   if (policies.word("retry.on") != "5xx")
-    notes.add(fmt::format("retried are '{}': say which exceptions these are with retryExceptions",
+    notes.add(fmt::format("the scenario retries on '{}': list the matching exceptions in retryExceptions",
                           policies.word("retry.on")));
   return retry;
 }
@@ -121,7 +121,7 @@ Json rate_limiter(const FormValue& limit, SettingsNotes& notes) {
   } else {
     const std::int64_t burst = arguments.integer("burst");
     const double seconds = static_cast<double>(burst) / arguments.number("rate");
-    notes.add("resilience4j knows no token bucket: the burst is allowed anew in each period in which it would refill");
+    notes.add("resilience4j has no token bucket; this limiter allows one burst per refill period");
     limiter["limitForPeriod"] = burst;
     limiter["limitRefreshPeriod"] = spring_duration(Duration::from_seconds(seconds));
   }
@@ -131,7 +131,7 @@ Json rate_limiter(const FormValue& limit, SettingsNotes& notes) {
 
 Json bulkhead(const ParameterValues& policies, SettingsNotes& notes) {
   if (!policies.has("bulkhead.max_wait"))
-    notes.add("calls wait for a place as long as they like; resilience4j needs a limit, and here they do not wait");
+    notes.add("the scenario's bulkhead wait is unlimited; resilience4j requires a limit, so calls do not wait here");
   Json bulkhead;
   bulkhead["maxConcurrentCalls"] = policies.integer("bulkhead.max_concurrent");
   bulkhead["maxWaitDuration"] =
@@ -141,26 +141,26 @@ Json bulkhead(const ParameterValues& policies, SettingsNotes& notes) {
   return bulkhead;
 }
 
-constexpr std::string_view kNoHosts = "nothing knows of several hosts";
-constexpr std::string_view kByException = "what may be tried again is said with retryExceptions";
-constexpr std::string_view kNoConnections = "nothing counts connections, and nothing is shared by several calls";
+constexpr std::string_view kNoHosts = "resilience4j does not track individual hosts";
+constexpr std::string_view kByException = "list retryable failures in retryExceptions";
+constexpr std::string_view kNoConnections = "resilience4j has no connection pool or limits shared across calls";
 constexpr MissingSetting kMissingOfCall[] = {
-    {"times", "how often a request calls is the application's own"},
-    {"cache", "caches are the application's own"},
-    {"fallback", "a fallback is a method of the application: fallbackMethod"},
-    {"deadline", "no setting bounds all attempts together"},
+    {"times", "the application decides how many calls a request makes"},
+    {"cache", "the application must provide the cache"},
+    {"fallback", "implement the fallback in the application with fallbackMethod"},
+    {"deadline", "resilience4j has no deadline across attempts"},
     {"idempotent", kByException},
     {"retry.non_idempotent", kByException},
-    {"retry_budget", "retries know no budget"},
-    {"breaker.snapshot", "a breaker judges after every call"},
-    {"adaptive_throttle", "nothing throttles by what the callee accepts"},
-    {"bulkhead.max_pending", "any number of calls may wait for a place"},
-    {"hedge", "nothing sends a second try while the first goes on"},
+    {"retry_budget", "resilience4j has no retry budget"},
+    {"breaker.snapshot", "resilience4j evaluates the breaker after every call"},
+    {"adaptive_throttle", "resilience4j has no adaptive throttling"},
+    {"bulkhead.max_pending", "resilience4j does not limit the number of waiting calls"},
+    {"hedge", "resilience4j's Spring Boot configuration has no hedged requests"},
     {"balance", kNoHosts},
     {"weights", kNoHosts},
     {"panic_threshold", kNoHosts},
     {"outlier_detection", kNoHosts},
-    {"order", "the order is one for the whole application: retryAspectOrder and its like"},
+    {"order", "the order is application-wide: see retryAspectOrder and related properties"},
 };
 constexpr MissingSetting kMissingOfProxy[] = {
     {"limits.connections", kNoConnections}, {"limits.pending", kNoConnections}, {"limits.requests", kNoConnections},
@@ -172,7 +172,7 @@ constexpr MissingSetting kMissingOfProxy[] = {
 std::string resilience4j_settings(const ExportedCall& call) {
   const ParameterValues& policies = *call.policies;
   SettingsNotes notes("resilience4j");
-  notes.add("resilience4j puts retry around breaker, rate limiter, time limiter and bulkhead, in this order");
+  notes.add("resilience4j nests policies in this order: retry, breaker, rate limiter, time limiter, bulkhead");
   Json modules;
   const auto add = [&](const char* module, Json settings) {
     modules[module]["instances"][call.target] = std::move(settings);

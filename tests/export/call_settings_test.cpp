@@ -91,13 +91,14 @@ TEST_CASE("full jitter is drawn up to the cap, and a comment says that it is not
   const YAML::Node retry = read(resilience4j_settings, texts)["resilience4j"]["retry"]["instances"]["database"];
   CHECK(retry["waitDuration"].as<std::string>() == "25ms");
   CHECK(retry["exponentialMaxWaitDuration"].as<std::string>() == "100ms");
-  CHECK_THAT(settings(resilience4j_settings, texts), Catch::Contains("# - past the cap full jitter draws below it"));
+  CHECK_THAT(settings(resilience4j_settings, texts),
+             Catch::Contains("# - full jitter applies the cap before sampling"));
   for (const std::string_view jitter : {"equal", "decorrelated", "envoy"})
     CHECK_THAT(settings(resilience4j_settings, {{"timeout", "1s"},
                                                 {"retry.max_attempts", "5"},
                                                 {"retry.backoff", "50ms..200ms"},
                                                 {"retry.jitter", jitter}}),
-               Catch::Contains("only the first pause is drawn alike"));
+               Catch::Contains("only the first delay has the same distribution"));
 }
 
 TEST_CASE("a pause that resilience4j cannot hold is the nearest that it can, and a comment says so") {
@@ -111,10 +112,10 @@ TEST_CASE("a pause that resilience4j cannot hold is the nearest that it can, and
     else
       CHECK_THAT(text, Catch::Contains("# - waitDuration is " + note));
   };
-  check("500us..1s", "1ms", "1 ms where 500 us is meant: resilience4j counts in whole milliseconds\n");
-  check("100us..1s", "1ms", "1 ms where 100 us is meant: resilience4j counts in whole milliseconds, and takes no less");
-  check("12400us..1s", "12ms", "12 ms where 12.4 ms is meant");
-  check("12500us..1s", "13ms", "13 ms where 12.5 ms is meant");
+  check("500us..1s", "1ms", "1 ms instead of 500 us: resilience4j uses whole milliseconds\n");
+  check("100us..1s", "1ms", "1 ms instead of 100 us: resilience4j uses whole milliseconds, and this is the minimum");
+  check("12400us..1s", "12ms", "12 ms instead of 12.4 ms");
+  check("12500us..1s", "13ms", "13 ms instead of 12.5 ms");
   check("12ms..1s", "12ms", "");
   // Pauses of nothing at all are allowed where none is drawn and none grows.
   check("0ms..1s", "0s", "");
@@ -144,17 +145,17 @@ TEST_CASE("every duration that resilience4j counts in milliseconds is whole, and
   CHECK(setting("ratelimiter", "timeoutDuration") == "300us");
   const std::string text = settings(resilience4j_settings, texts);
   std::size_t notes = 0;
-  for (std::size_t at = 0; (at = text.find(" is meant: ", at)) != std::string::npos; ++at) ++notes;
+  for (std::size_t at = 0; (at = text.find(" uses whole ", at)) != std::string::npos; ++at) ++notes;
   CHECK(notes == 5);
 }
 
 TEST_CASE("what a system has no setting for is said in the file's comments") {
   CHECK_THAT(settings(resilience4j_settings, {{"timeout", "1s"}, {"deadline", "2s"}}),
-             Catch::Contains("# - deadline is left out"));
+             Catch::Contains("# - deadline is omitted"));
   CHECK_THAT(settings(envoy_settings, {{"timeout", "1s"}, {"breaker.window.calls", "100"}}),
-             Catch::Contains("# - breaker is left out"));
+             Catch::Contains("# - breaker is omitted"));
   CHECK_THAT(settings(envoy_settings, {{"timeout", "1s"}, {"hedge.delay", "10ms"}}),
-             Catch::Contains("# - hedge is left out"));
+             Catch::Contains("# - hedge is omitted"));
 }
 
 TEST_CASE("Envoy's attempts after the first are its retries, and each has the attempt's timeout") {
@@ -196,7 +197,7 @@ TEST_CASE("a proxy's limits and health checks are Envoy's thresholds and health 
   CHECK(threshold["max_pending_requests"].as<int>() == 12);
   CHECK(threshold["max_requests"].as<int>() == 5);
   CHECK(threshold["max_retries"].as<int>() == 14);
-  CHECK_THAT(text, Catch::Contains("# - bulkhead and limits bound the same in Envoy"));
+  CHECK_THAT(text, Catch::Contains("# - bulkhead and limits map to the same Envoy thresholds"));
   const YAML::Node check = cluster["health_checks"][0];
   CHECK(check["interval"].as<std::string>() == "0.5s");
   CHECK(check["timeout"].as<std::string>() == "0.25s");
@@ -217,11 +218,11 @@ TEST_CASE("Envoy's endpoints have the weights of the call, the last for all that
   CHECK(endpoints[2]["load_balancing_weight"].as<int>() == 1);
 }
 
-TEST_CASE("what Envoy counts in whole milliseconds or percent is the nearest, and a comment says so") {
+TEST_CASE("what Envoy uses whole milliseconds or percent is the nearest, and a comment says so") {
   const std::string text = settings(envoy_settings, {{"timeout", "300us"}, {"outlier_detection.max_ejected", "12.5%"}});
   CHECK_THAT(text, Catch::Contains("timeout: 0.001s"));
-  CHECK_THAT(text, Catch::Contains("# - timeout is 1 ms where 300 us is meant: Envoy counts in whole milliseconds"));
-  CHECK_THAT(text, Catch::Contains("# - max_ejection_percent is 13 where 12.5% is meant"));
+  CHECK_THAT(text, Catch::Contains("# - timeout is 1 ms instead of 300 us: Envoy uses whole milliseconds"));
+  CHECK_THAT(text, Catch::Contains("# - max_ejection_percent is 13 instead of 12.5%"));
 }
 
 TEST_CASE("without retries an attempt's timeout is Envoy's route timeout") {

@@ -267,9 +267,9 @@ TEST_CASE("the page plays in a browser: it goes to the event that its address na
   const auto id = static_cast<std::uint64_t>(elected[1].record.id);
   const std::string page = test::rendered_page(run.directory.file("run.html"), "1366,768", "#" + std::to_string(id));
   CHECK(page.find("<title>The leader crashes</title>") != std::string::npos);
-  CHECK(page.find("Why? From the first cause on") != std::string::npos);
-  CHECK(page.find("timer election-timeout goes off") != std::string::npos);
-  CHECK(page.find("<td class=\"quiet\">in charge</td><td>server-4</td>") != std::string::npos);
+  CHECK(page.find("Causal chain, earliest cause first") != std::string::npos);
+  CHECK(page.find("timer election-timeout fires") != std::string::npos);
+  CHECK(page.find("<td class=\"quiet\">leader</td><td>server-4</td>") != std::string::npos);
   CHECK(page.find("<td class=\"quiet\">down</td><td>server-2</td>") != std::string::npos);
   CHECK(page.find("becomes leader of term 2") != std::string::npos);
 }

@@ -89,21 +89,21 @@ TEST_CASE("what was edited in a text is told as the settings that it changed") {
   using Told = std::vector<std::string>;
   CHECK(told("", "# why\n").empty());
   CHECK(told("count: 3", "count: 7") == Told{"system.server.count=7"});
-  CHECK(told("count: 3", "kind: raft") == Told{"system.server.kind=raft", "system.server.count is gone"});
+  CHECK(told("count: 3", "kind: raft") == Told{"system.server.kind=raft", "system.server.count removed"});
   CHECK(told("at: 2s }", "at: 3s }") == Told{"faults.dies.at=3s"});
   CHECK(told("  - { id: dies, at: 2s }", "  - { id: dies, at: 2s }\n  - { id: b, at: 4s }") ==
         Told{"faults.b={ id: b, at: 4s }"});
-  CHECK(told("id: dies", "id: ends") == Told{"faults.ends={ id: ends, at: 2s }", "faults.dies is gone"});
+  CHECK(told("id: dies", "id: ends") == Told{"faults.ends={ id: ends, at: 2s }", "faults.dies removed"});
   CHECK(told("at_most: 1s", "at_most: 2s") == Told{"expect.1.at_most=2s"});
   CHECK(told("[client]", "[client, heartbeat]") == Told{"show.hide=[client, heartbeat]"});
   // What the variant that is run sets is as it would be set; of another it is not.
   CHECK(told("system.server.count: 5", "system.server.count: 9") == Told{"system.server.count=9"});
   CHECK(told("id: rough }", "id: rough, set: { a: 1 } }") == Told{"variants.rough.set={ a: 1 }"});
   CHECK(told("count: 3", "name: äääääääääääääääääääääääääääääää") ==
-        Told{"system.server.name=äääääääääääääääääääää…", "system.server.count is gone"});
+        Told{"system.server.name=äääääääääääääääääääää…", "system.server.count removed"});
   CHECK_FALSE(draftChanges(before, "[", "calm"));
   CHECK(summaryOf({"a=1"}) == "a=1");
-  CHECK(summaryOf({"a=1", "b=2", "c is gone"}) == "a=1, +2 more");
+  CHECK(summaryOf({"a=1", "b=2", "c removed"}) == "a=1, +2 more");
 }
 
 TEST_CASE("two runs are played as slowly as the slower one needs") {

@@ -36,8 +36,8 @@ TEST_CASE("the distance between what is written and what a view shows, and what 
   session->seek(Instant::at(9_s));
   const CqrsPanel panel(*session, nullptr);
   REQUIRE(QTest::qWaitFor([&] { return panel.isReady(); }, 60'000));
-  CHECK(panel.textEquivalent().contains("page-1 is "));
-  CHECK(panel.textEquivalent().contains("got something old"));
+  CHECK(panel.textEquivalent().contains("page-1 lags by "));
+  CHECK(panel.textEquivalent().contains(" stale, "));
   session->seek(Instant::at(4_s));
   CHECK(panel.textEquivalent().contains("changes written by orders-1"));
 }

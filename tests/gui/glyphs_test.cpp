@@ -140,7 +140,7 @@ TEST_CASE("a breaker that an operator holds open refuses in every picture") {
   std::vector<BreakerState> states;
   for (const BreakerPiece& one : history.lanes().front().pieces) states.push_back(one.state);
   CHECK(states == std::vector{BreakerState::closed, BreakerState::forced_open, BreakerState::closed});
-  CHECK(history.lanes().front().pieces[1].why == "by order");
+  CHECK(history.lanes().front().pieces[1].why == "by admin command");
 }
 
 TEST_CASE("a breaker that is open refuses, and a slow node is shown as slow") {

@@ -155,7 +155,7 @@ TEST_CASE("the window hands a run out as a page, and says why where it cannot") 
   };
   writePage(window, QStringLiteral(ORRERY_PROGRAM), file, file + ".html", tell);
   REQUIRE(QTest::qWaitFor([&] { return !told.isEmpty(); }, test::kPatienceMs));
-  CHECK(told.contains("is written"));
+  CHECK(told.contains("Exported"));
   CHECK(isWritten);
   CHECK(std::filesystem::file_size(run.path() + ".html") > 10'000);
   told.clear();

@@ -26,7 +26,8 @@ double baselineOf(const QTextDocument& document, const QTextTableCell& cell) {
 TEST_CASE("a key and what it does stand on one baseline") {
   QTextDocument document;
   document.setDefaultFont(Look::instance().words());
-  document.setHtml(keyTable({{"Here", {{"Space", "Plays and pauses"}, {"PgUp, P", "Back to the moment before"}}}}));
+  document.setHtml(
+      keyTable({{"Here", {{"Space", "Start or pause playback"}, {"PgUp, P", "Back to the moment before"}}}}));
   document.setTextWidth(600);
   const auto* table = qobject_cast<QTextTable*>(document.rootFrame()->childFrames().value(0));
   REQUIRE(table != nullptr);
@@ -71,7 +72,7 @@ TEST_CASE("where letters are typed no single letter is told as a key") {
   QWidget window;
   auto* edit = new QAction("Edit", &window);
   edit->setShortcuts({QKeySequence(Qt::Key_E), QKeySequence(Qt::CTRL | Qt::Key_E)});
-  auto* dark = new QAction("Dark", &window);
+  auto* dark = new QAction("Dark theme", &window);
   dark->setShortcut(QKeySequence(Qt::Key_D));
   window.addActions({edit, dark});
   CHECK(keysOf(window).size() == 2);

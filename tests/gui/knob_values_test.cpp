@@ -111,7 +111,7 @@ TEST_CASE("a text in quotes, and one with characters of several bytes before it,
 TEST_CASE("what cannot be changed in its place says why") {
   CHECK(changed("system.server.cuont", "7").find("error: ") == 0);
   CHECK(changed("run_for", "5s", {}, "orrery: [1\n").find("error: ") == 0);
-  CHECK(changed("run_for", "5s", {}, "orrery: 1\nrun_for: >\n  10s\n").find("error: run_for stands on several") == 0);
+  CHECK(changed("run_for", "5s", {}, "orrery: 1\nrun_for: >\n  10s\n").find("error: run_for spans several") == 0);
 }
 
 // The values that a form can give it.

@@ -79,7 +79,7 @@ TEST_CASE("a bulk transfer has its share of the narrowest link on its way") {
 TEST_CASE("what is to be said of a message is said in words, too") {
   CHECK(MessageReader::describe({}).empty());
   CHECK(MessageReader::describe({MessageLook::request, 1, false, 2, true, true, 0.5}) ==
-        "attempt 2, a hedge, a duplicate, 50% of the bandwidth");
+        "attempt 2, a hedged request, a duplicate, 50% of the bandwidth");
 }
 
 }  // namespace

@@ -33,7 +33,7 @@ TEST_CASE("the way of a message that went wrong says why, with each of the three
     OnTopics on(run.substr(0, run.find(' ')), run.substr(run.find(' ') + 1));
     // The picture counts as the run's metrics do.
     const std::map<std::string, QString> words{
-        {"lost_messages", "lost"}, {"handled_again", "done again"}, {"out_of_order", "out of order"}};
+        {"lost_messages", "lost"}, {"handled_again", "duplicated"}, {"out_of_order", "out of order"}};
     const RunResult result = on.session->file().result().value();
     for (const MetricFinding& found : result.metrics)
       if (words.contains(found.name) && found.figure > 0)
@@ -47,7 +47,7 @@ TEST_CASE("a click on a backlog shows the way of a message from close by, and Es
   OnTopics on("poison-message", "put-aside");
   const TimeSpan whole = on.panel.axis().span();
   QTest::mouseClick(on.panel.viewport(), Qt::LeftButton, {}, QPoint(400, on.panel.rulerHeight() + 10));
-  CHECK(on.way().contains("attempt 1: handed out, begun, done, acknowledged"));
+  CHECK(on.way().contains("attempt 1: delivered, started, processed, acknowledged"));
   CHECK(on.panel.axis().span().length < whole.length / 10);
   QTest::keyClick(&on.panel, Qt::Key_M);
   on.panel.clearFocus();

@@ -43,7 +43,7 @@ struct Editor {
   }
   QString state() const {
     for (const QLabel* label : editor.findChildren<QLabel*>())
-      if (label->accessibleName() == "Mistakes") return label->text();
+      if (label->accessibleName() == "Errors") return label->text();
     return {};
   }
   template <class Field>
@@ -115,7 +115,7 @@ TEST_CASE("mistakes are counted and stand under their lines, and a key goes to t
   one.replace("    count: 5", "    cuont: 5");
   one.replace("heartbeat: 50ms", "heartbeat: 50");
   one.check();
-  CHECK(one.state() == "✗ 2 mistakes");
+  CHECK(one.state() == "✗ 2 errors");
   CHECK(one.editor.code().document()->size().height() == height);
   one.editor.code().moveCursor(QTextCursor::Start);
   one.editor.showMistake(true);
@@ -140,7 +140,7 @@ TEST_CASE("warnings stand beside mistakes, and are counted apart") {
   const auto warnings = one.editor.draft().check().found.size();
   one.replace("    count: 5", "    cuont: 5");
   one.check();
-  CHECK(one.state().startsWith("✗ 1 mistake, ⚠"));
+  CHECK(one.state().startsWith("✗ 1 error, ⚠"));
   CHECK(one.editor.draft().check().found.size() == warnings + 1);
   CHECK_FALSE(one.editor.draft().check().isValid());
 }

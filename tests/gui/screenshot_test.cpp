@@ -99,7 +99,7 @@ TEST_CASE("a moment that the run does not have is refused, with where the run en
   for (const std::vector<std::string>& arguments : asked) {
     const test::Outcome outcome = window(arguments);
     CHECK(outcome.exit_code == 2);
-    CHECK_THAT(outcome.err, Catch::Contains("the run is over at " + end + ", before 90.000 s"));
+    CHECK_THAT(outcome.err, Catch::Contains("the run ends at " + end + ", before 90.000 s"));
   }
   CHECK_THAT(window(asked.back()).err, Catch::Contains("--until"));
   CHECK_FALSE(QFile::exists(QString::fromStdString(picture)));
@@ -112,7 +112,8 @@ TEST_CASE("a view that the run does not have is refused, with those that it has"
   const std::string picture = folder.filePath("out.png").toStdString();
   const test::Outcome none = window({run.path(), "--view", "breaker", "--screenshot", picture});
   CHECK(none.exit_code == 2);
-  CHECK_THAT(none.err, Catch::Contains("no view 'breaker'; it has stage, inspector, why, log, spacetime, election"));
+  CHECK_THAT(none.err,
+             Catch::Contains("no view 'breaker'; available views: stage, inspector, why, log, spacetime, election"));
   CHECK_FALSE(QFile::exists(QString::fromStdString(picture)));
   CHECK(window({run.path(), "--view", "election", "--size", "900x600", "--screenshot", picture}).exit_code == 0);
 }

@@ -99,7 +99,7 @@ TEST_CASE("the band of a ring without a leader has the arcs of its nodes, when o
 
   session->seek(Instant::at(2100_ms));
   ShardingPanel panel(*session, nullptr);
-  CHECK(panel.textEquivalent().contains("store-1 gives data to store-6"));
+  CHECK(panel.textEquivalent().contains("store-1 migrates data to store-6"));
   panel.resize(720, 200);
   checkPicture(panel, "sharding_panel");
   panel.resize(720, 90);

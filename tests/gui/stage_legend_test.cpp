@@ -75,15 +75,15 @@ TEST_CASE("the legend has bulk transfers where messages are large enough for the
 TEST_CASE("F1 tells the keys and, beside them, the signs: those of the run first") {
   QWidget window;
   const auto dialog =
-      makeKeyHelp(window, ORRERY_PROGRAM, {{"Here", {{"Space", "Plays and pauses"}}}}, {StageSign::vote});
+      makeKeyHelp(window, ORRERY_PROGRAM, {{"Here", {{"Space", "Start or pause playback"}}}}, {StageSign::vote});
   auto* legend = dialog->findChild<StageLegend*>();
   REQUIRE(legend != nullptr);
   QStringList lines;
   for (const QLabel* label : legend->findChildren<QLabel*>()) lines << label->text();
   REQUIRE(lines.size() == static_cast<qsizetype>(stageAlphabet().size()) + 2);
   CHECK(lines[0].contains("in this run"));
-  CHECK(lines[1].contains("asks for a vote"));
-  CHECK(lines[2].contains("In other runs"));
+  CHECK(lines[1].contains("a vote request"));
+  CHECK(lines[2].contains("Other symbols"));
   CHECK(lines[3].contains("Single blue ring"));
 }
 

@@ -29,7 +29,7 @@ const StateRow* find(const std::vector<StateSection>& sections, const QString& t
 
 bool hasFault(const std::vector<StateSection>& sections) {
   for (const StateSection& section : sections)
-    if (section.title == "Faults in force") return section.rows.front().value.startsWith("crash of server-2");
+    if (section.title == "Active faults") return section.rows.front().value.startsWith("crash of server-2");
   return false;
 }
 
@@ -53,7 +53,7 @@ TEST_CASE("a node's state is told in words, and what just changed is marked") {
   CHECK(role->isChanged);
   CHECK(session->file().event(*role->event)->record.time == elected.record.time);
   CHECK(find(sections, "Timers", "heartbeat") != nullptr);
-  CHECK(sections.back().title == "Next");
+  CHECK(sections.back().title == "Next event");
   CHECK(sections.back().rows.front().what.startsWith("in "));
   CHECK_FALSE(sections.back().rows.front().value.isEmpty());
 }
@@ -64,11 +64,11 @@ TEST_CASE("of the whole system it is told who leads, and which faults are in for
   const QString name = QString::fromStdString(std::string(session->file().node_name(elected.record.node)));
   session->seek(elected.record.time);
   const auto led = sectionsOfSystem(momentOf(*session));
-  CHECK(find(led, "In charge", "server")->value == name + ", term 2");
+  CHECK(find(led, "Leaders", "server")->value == name + ", term 2");
   CHECK(hasFault(led));
 
   session->seek(elected.record.time - 10_ms);
-  CHECK(find(sectionsOfSystem(momentOf(*session)), "In charge", "server")->value == "no one leads");
+  CHECK(find(sectionsOfSystem(momentOf(*session)), "Leaders", "server")->value == "no leader");
   session->seek(Instant::at(1_s));
   CHECK(!hasFault(sectionsOfSystem(momentOf(*session))));
 }

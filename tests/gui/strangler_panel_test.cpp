@@ -31,7 +31,7 @@ TEST_CASE("a migration shows where routes stand, and how many entities both syst
   const StranglerPanel panel(*session, nullptr);
   REQUIRE(QTest::qWaitFor([&] { return panel.isReady(); }, 60'000));
   CHECK(panel.textEquivalent().contains("orders: shadow since"));
-  CHECK(panel.textEquivalent().contains("entities differ between both systems"));
+  CHECK(panel.textEquivalent().contains("entities differ between the two systems"));
 }
 
 }  // namespace orrery::gui

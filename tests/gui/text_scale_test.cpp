@@ -43,7 +43,7 @@ struct AsItComes {
 
 const QLabel& sentenceOf(const MainWindow& window) {
   for (const QLabel* label : window.findChildren<QLabel*>())
-    if (label->accessibleName() == "What happened last") return *label;
+    if (label->accessibleName() == "Latest narration") return *label;
   FAIL("no sentence above the stage");
   std::abort();
 }
@@ -78,7 +78,7 @@ TEST_CASE("Ctrl+plus makes the texts of a room larger, and they are so in the ne
     CHECK(Look::instance().textScale() == 1.25);
     QStringList keys;
     for (const KeyHelp& one : keysOf(window)) keys << one.told;
-    CHECK(keys.contains("Makes all texts larger, for a large screen or the last row"));
+    CHECK(keys.contains("Increase the text size"));
     const QList<QMenu*> menus = window.menuBar()->findChildren<QMenu*>();
     CHECK(std::any_of(menus.begin(), menus.end(), [](const QMenu* menu) {
       const QList<QAction*> all = menu->actions();

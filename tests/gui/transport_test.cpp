@@ -24,7 +24,7 @@ struct Bar {
     QStringList all;
     for (const QWidget* part : bar.findChildren<QWidget*>(QString(), Qt::FindDirectChildrenOnly)) {
       if (!part->isVisible()) continue;
-      const bool isElided = part->accessibleName().startsWith("Speed, and");
+      const bool isElided = part->accessibleName().startsWith("Playback speed and");
       if (!bar.rect().contains(part->geometry()) || (!isElided && part->width() < part->sizeHint().width()))
         all << QString(part->metaObject()->className()) + " " + part->accessibleName();
     }
@@ -37,7 +37,7 @@ struct Bar {
   }
   QString speed() {
     for (const QLabel* label : bar.findChildren<QLabel*>())
-      if (label->accessibleName().startsWith("Speed, and")) return label->text();
+      if (label->accessibleName().startsWith("Playback speed and")) return label->text();
     return {};
   }
 

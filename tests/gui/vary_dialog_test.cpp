@@ -73,7 +73,7 @@ TEST_CASE("a batch of the window's that was cancelled keeps what was finished, a
   QTest::mouseClick(varied.dialog.findChild<QPushButton*>(), Qt::LeftButton);
   REQUIRE(test::comes(ended));
   CHECK(batch.done() < batch.total());
-  CHECK(varied.answer().endsWith(QStringLiteral("It was cancelled.")));
+  CHECK(varied.answer().endsWith(QStringLiteral("The batch was cancelled.")));
 
   ended.clear();
   varied.run(QStringLiteral("soon"), 2);

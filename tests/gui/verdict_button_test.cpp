@@ -22,7 +22,7 @@ namespace {
 ExpectationList listOf(std::initializer_list<Verdict> verdicts, Verdict whole) {
   ExpectationList list;
   for (const Verdict one : verdicts) list.lines.push_back({one, "claim", "figure"});
-  list.whole = ExpectationLine{whole, "The run as a whole", ""};
+  list.whole = ExpectationLine{whole, "Overall result", ""};
   return list;
 }
 
@@ -37,7 +37,7 @@ TEST_CASE("a verdict in a word: how many failed, else how many are undecided, el
   ExpectationList open = listOf({}, held);
   open.whole.reset();
   open.lines.push_back({std::nullopt, "claim", "at most 1"});
-  CHECK(open.summary() == "○ 1 to be seen");
+  CHECK(open.summary() == "○ 1 pending");
 }
 
 TEST_CASE("a failed expectation is seen and told above the stage while the editor has the place of its column") {
@@ -64,7 +64,7 @@ TEST_CASE("a failed expectation is seen and told above the stage while the edito
     const bool isOpen = QTest::qWaitFor([&] { return menu->isVisible(); }, test::kPatienceMs);
     const QString told = menu->findChild<QLabel*>()->text();
     menu->close();
-    return isOpen && told.contains("leaderless_time of server") && told.contains("✗ not as expected");
+    return isOpen && told.contains("leaderless_time of server") && told.contains("✗ failed:");
   };
   CHECK(opens([&] { button->click(); }));
   CHECK(opens([&] { QTest::keyClick(&window.room()->stage(), Qt::Key_V); }));

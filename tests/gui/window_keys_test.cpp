@@ -75,11 +75,11 @@ TEST_CASE("F1 finds keys and signs, and explains the words of the panels") {
     return std::ranges::any_of(help->findChildren<QLabel*>(),
                                [&](const QLabel* label) { return label->isVisible() && label->text().contains(text); });
   };
-  CHECK_FALSE(shows("Step back, while it has the focus"));
-  CHECK((shows("Closes the window") && shows("Faint dot")));
+  CHECK_FALSE(shows("Step back (when focused)"));
+  CHECK((shows("Close the window") && shows("Faint dot")));
   help->findChild<QLineEdit*>()->setText("CRASH");
-  CHECK((shows("Crashes, pauses") && shows("Grey, crossed")));
-  CHECK_FALSE((shows("Closes the window") || shows("Faint dot")));
+  CHECK((shows("Crash, pause") && shows("Grey, crossed")));
+  CHECK_FALSE((shows("Close the window") || shows("Faint dot")));
   const auto& meaning = *help->findChild<QPlainTextEdit*>();
   for (const auto& word : {std::pair("term", "at most one leader"), std::pair("success rate", "success_rate")}) {
     help->findChild<QLineEdit*>()->setText(word.first);
@@ -122,7 +122,7 @@ TEST_CASE("F1 explains the words under the pointer: of a sentence, of a row and 
   };
   CHECK(explained(one.window, {-5, -5}).empty());
   const auto labels = room.findChildren<QLabel*>();
-  const QLabel& sentence = **std::ranges::find(labels, QString("What happened last"), &QWidget::accessibleName);
+  const QLabel& sentence = **std::ranges::find(labels, QString("Latest narration"), &QWidget::accessibleName);
   CHECK_THAT(explained(sentence, {9, 9}), Catch::Contains("term: a numbered period"));
   const auto& chapters = *room.findChild<ChaptersView*>();
   CHECK_THAT(explained(*chapters.viewport(), chapters.visualRect(chapters.currentIndex()).center()),

@@ -34,7 +34,7 @@ using namespace literals;
 
 QString failureOf(const QWidget& widget) {
   for (const QLabel* label : widget.findChildren<QLabel*>())
-    if (label->accessibleName() == "What failed" && !label->isHidden()) return label->text();
+    if (label->accessibleName() == "Error details" && !label->isHidden()) return label->text();
   return {};
 }
 
@@ -45,7 +45,7 @@ TEST_CASE("at its end a run says what came of it") {
   RunRoom& room = *one.window.room();
   const auto told = [&] {
     for (const QLabel* label : room.findChildren<QLabel*>())
-      if (label->accessibleName() == "What happened last") return label->text();
+      if (label->accessibleName() == "Latest narration") return label->text();
     return QString();
   };
   room.session().seek(Instant::at(900_ms));
@@ -128,14 +128,14 @@ TEST_CASE("a run that is watched for the first time gives nothing away until it 
     return QString();
   };
   CHECK(session.isCovered());
-  CHECK_FALSE(expected().contains("as expected"));
+  CHECK_FALSE(expected().contains("✓ held:"));
   session.seek(Instant::at(500_ms));
   CHECK(session.seenUntil() == Instant::at(500_ms));
   session.seek(Instant::at(100_ms));
   CHECK(session.seenUntil() == Instant::at(500_ms));
   QTest::keyClick(&one.window.room()->stage(), Qt::Key_U);
   CHECK_FALSE(session.isCovered());
-  CHECK(expected().contains("as expected"));
+  CHECK(expected().contains("✓ held:"));
   // What comes of a run that was seen lies open.
   one.opened.clear();
   one.window.runAgain({"leader-election/first-election", 2, {}, {}});
@@ -200,7 +200,7 @@ TEST_CASE("a moment after the run's end that was asked for is told above the run
     RunSession& session = one.window.room()->session();
     REQUIRE(QTest::qWaitFor([&] { return !session.isRecording(); }, test::kPatienceMs));
     QTest::qWait(1);
-    CHECK(failureOf(*one.window.room()).contains("the run is over at"));
+    CHECK(failureOf(*one.window.room()).contains("the run ends at"));
     CHECK(session.time() == session.reached());
   }
   GalleryWindow one;
@@ -398,7 +398,7 @@ TEST_CASE("a variant ends with its own figures and leads to the next, and the la
     REQUIRE(QTest::qWaitFor([&] { return !session.isRecording(); }, test::kPatienceMs));
     one.window.room()->playback().toEnd();
     const auto labels = one.window.room()->findChildren<QLabel*>();
-    return (*std::ranges::find(labels, QString("What happened last"), &QWidget::accessibleName))->text().toStdString();
+    return (*std::ranges::find(labels, QString("Latest narration"), &QWidget::accessibleName))->text().toStdString();
   };
   one.window.runScenario({"sharding/add-a-shard", 1, {}, {}});
   REQUIRE(test::comes(one.opened));

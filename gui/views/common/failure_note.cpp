@@ -25,7 +25,7 @@ FailureNote::FailureNote(QWidget* parent) : QLabel(parent) {
   setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::LinksAccessibleByMouse);
   setMargin(10);
   setAutoFillBackground(true);
-  setAccessibleName(tr("What failed"));
+  setAccessibleName(tr("Error details"));
   connect(this, &QLabel::linkActivated, this, [this](const QString& target) {
     if (target == QLatin1String("all")) return showAll();
     hide();
@@ -57,7 +57,7 @@ void FailureNote::tellDone(const QString& what) {
   show();
 }
 
-void FailureNote::tell(const QString& why, const QString& mend) {
+void FailureNote::tell(const QString& why, const QString& mend, const QString& heading) {
   hasFailed_ = true;
   restyle();
   why_ = why.trimmed();
@@ -69,8 +69,7 @@ void FailureNote::tell(const QString& why, const QString& mend) {
     const QString part = line.size() > kLongestLine ? line.left(kLongestLine) + QString::fromUtf8("…") : line;
     shown += QStringLiteral("<br>") + part.toHtmlEscaped();
   }
-  setText(QStringLiteral("<b>✗ %1</b>").arg(tr("This did not work")) +
-          (mend.isEmpty() ? QString() : link(QStringLiteral("mend"), mend)) +
+  setText(QStringLiteral("<b>%1</b>").arg(heading) + (mend.isEmpty() ? QString() : link(QStringLiteral("mend"), mend)) +
           (isCut ? link(QStringLiteral("all"), tr("Show all")) : QString()) +
           link(QStringLiteral("close"), tr("Close (Ctrl+D)")) + shown);
   show();
@@ -79,7 +78,7 @@ void FailureNote::tell(const QString& why, const QString& mend) {
 void FailureNote::showAll() {
   auto* dialog = new QDialog(this);
   dialog->setAttribute(Qt::WA_DeleteOnClose);
-  dialog->setWindowTitle(tr("What failed"));
+  dialog->setWindowTitle(tr("Error details"));
   auto* column = new QVBoxLayout(dialog);
   auto* text = new QPlainTextEdit(why_, dialog);
   text->setReadOnly(true);

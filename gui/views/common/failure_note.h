@@ -12,7 +12,7 @@ class FailureNote final : public QLabel {
   explicit FailureNote(QWidget* parent);
 
   // `mend`: a link that offers to mend it; empty: there is none.
-  void tell(const QString& why, const QString& mend = {});
+  void tell(const QString& why, const QString& mend = {}, const QString& heading = tr("✗ Error"));
   void tellDone(const QString& what);
 
   // No text decides how wide the window is.

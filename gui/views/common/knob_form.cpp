@@ -122,11 +122,11 @@ QString KnobForm::hint(const KnobValue& knob) const {
   if (!knob.knob.low.empty())
     lines << tr("from %1 to %2").arg(qt(in_prose(knob.knob.low)), qt(in_prose(knob.knob.high)));
   if (!knob.missing.empty()) {
-    lines << tr("there is no %1 here: nothing to turn").arg(qt(knob.missing));
+    lines << tr("disabled: this configuration has no %1").arg(qt(knob.missing));
     return lines.join(QLatin1Char('\n'));
   }
-  if (!knob.isGiven) lines << tr("the scenario does not say: this is the default");
-  lines << tr("A change %1").arg(effect_);
+  if (!knob.isGiven) lines << tr("default value: not set in the scenario");
+  lines << tr("Changing the value %1").arg(effect_);
   return lines.join(QLatin1Char('\n'));
 }
 

@@ -49,27 +49,26 @@ PlaybackActions makePlaybackActions(QWidget& room, Playback& playback, std::func
     return makeAction(room, text, tip, sequences, std::move(act));
   };
   if (!step) step = [&playback] { playback.stepOn(); };
-  one.play = add(tr("Play"), tr("Plays and pauses"), {Qt::Key_Space}, [&playback] { playback.toggle(); });
-  one.stepBack =
-      add(tr("Step back"), tr("Back to before the event shown"), {Qt::Key_Comma}, [&playback] { playback.stepBack(); });
-  one.step = add(tr("Step"), tr("On to the next event, by way of a message that is half way"), {Qt::Key_Period},
+  one.play = add(tr("Play"), tr("Start or pause playback"), {Qt::Key_Space}, [&playback] { playback.toggle(); });
+  one.stepBack = add(tr("Step back"), tr("Go back one event"), {Qt::Key_Comma}, [&playback] { playback.stepBack(); });
+  one.step = add(tr("Step"), tr("Go to the next event, stopping halfway along a message in flight"), {Qt::Key_Period},
                  std::move(step));
-  one.previousMark = add(tr("Previous moment"), tr("Back to the fault, change or sentence before"),
+  one.previousMark = add(tr("Previous marker"), tr("Go to the previous fault, state change or narrated event"),
                          {Qt::Key_P, Qt::Key_PageUp}, [&playback] { playback.toPreviousMark(); });
-  one.nextMark = add(tr("Next moment"), tr("On to the next fault, change or sentence of the story"), {Qt::Key_N},
+  one.nextMark = add(tr("Next marker"), tr("Go to the next fault, state change or narrated event"), {Qt::Key_N},
                      [&playback] { playback.toNextMark(); });
-  all.playOn = add(tr("Play to the next moment"), tr("Plays to the next moment and stops there; once more: goes there"),
+  all.playOn = add(tr("Play to the next marker"), tr("Play to the next marker and pause; press again to jump there"),
                    {Qt::Key_PageDown}, [&playback] { playback.playToNextMark(); });
-  one.toStart = add(tr("Start"), tr("To the start of the run"), {Qt::Key_Home}, [&playback] { playback.toStart(); });
-  one.toEnd = add(tr("End"), tr("To how far the run has come"), {Qt::Key_End}, [&playback] { playback.toEnd(); });
-  one.slowMotion = add(tr("Slow motion"), tr("Slows down by itself around what the scenario is about"), {Qt::Key_M},
+  one.toStart = add(tr("Start"), tr("Go to the start of the run"), {Qt::Key_Home}, [&playback] { playback.toStart(); });
+  one.toEnd = add(tr("End"), tr("Go to the last recorded event"), {Qt::Key_End}, [&playback] { playback.toEnd(); });
+  one.slowMotion = add(tr("Slow motion"), tr("Slow down automatically around the scenario's key events"), {Qt::Key_M},
                        [&playback] { playback.setSlowMotionOn(!playback.isSlowMotionOn()); });
   one.slowMotion->setCheckable(true);
   one.slowMotion->setChecked(true);
-  all.slower = add(tr("Slower"), tr("Fewer simulated seconds a second"), {Qt::Key_BracketLeft},
-                   [&playback] { playback.slower(); });
-  all.faster = add(tr("Faster"), tr("More simulated seconds a second"), {Qt::Key_BracketRight},
-                   [&playback] { playback.faster(); });
+  all.slower =
+      add(tr("Slower"), tr("Decrease the playback speed"), {Qt::Key_BracketLeft}, [&playback] { playback.slower(); });
+  all.faster =
+      add(tr("Faster"), tr("Increase the playback speed"), {Qt::Key_BracketRight}, [&playback] { playback.faster(); });
   const auto show = [one, &playback] { showIcons(one, playback); };
   QObject::connect(&playback, &Playback::changed, &room, show);
   QObject::connect(&Look::instance(), &Look::changed, &room, show);

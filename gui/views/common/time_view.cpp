@@ -73,16 +73,17 @@ QAction* TimeView::addCommand(const QString& text, const QKeySequence& key, cons
 
 void TimeView::addCommands() {
   setContextMenuPolicy(Qt::ActionsContextMenu);
-  addCommand(tr("Show more detail"), QKeySequence(Qt::Key_Plus), [this] { axis_.zoom(2, session_.time()); });
-  addCommand(tr("Show more time"), QKeySequence(Qt::Key_Minus), [this] { axis_.zoom(0.5, session_.time()); });
+  addCommand(tr("Zoom in on the time axis"), QKeySequence(Qt::Key_Plus), [this] { axis_.zoom(2, session_.time()); });
+  addCommand(tr("Zoom out on the time axis"), QKeySequence(Qt::Key_Minus),
+             [this] { axis_.zoom(0.5, session_.time()); });
   addCommand(tr("Show the whole run"), QKeySequence(Qt::Key_0), [this] { axis_.fitRun(); });
-  addCommand(tr("Show what matters now"), QKeySequence(Qt::Key_F), [this] { axis_.fitEvents(); });
+  addCommand(tr("Zoom to the current events"), QKeySequence(Qt::Key_F), [this] { axis_.fitEvents(); });
   addCommand(tr("Go to the selected event"), QKeySequence(Qt::Key_Return), [this] {
     if (session_.selectedEvent()) session_.seekEvent(*session_.selectedEvent());
   });
-  addCommand(tr("Why did the selected event happen?"), QKeySequence(Qt::Key_W),
+  addCommand(tr("Show the causes of the selected event"), QKeySequence(Qt::Key_W),
              [this] { session_.askWhy(session_.selectedEvent().value_or(session_.event())); });
-  QAction* back = addCommand(tr("No more why, then no selected event"), QKeySequence(Qt::Key_Escape), [this] {
+  QAction* back = addCommand(tr("Clear the causal chain, then the selection"), QKeySequence(Qt::Key_Escape), [this] {
     session_.chain().causes.empty() ? session_.selectEvent(std::nullopt) : session_.askWhy(std::nullopt);
   });
   // With nothing to take back the key is the window's, and leaves a presentation.
@@ -90,10 +91,11 @@ void TimeView::addCommands() {
   offer();
   for (const auto changed : {&RunSession::selectionChanged, &RunSession::chainChanged})
     connect(&session_, changed, this, offer);
-  addCommand(tr("Select the next event of the node"), QKeySequence(Qt::Key_Down), [this] { selectNeighbour(true); });
-  addCommand(tr("Select the event of the node before"), QKeySequence(Qt::Key_Up), [this] { selectNeighbour(false); });
-  addCommand(tr("Earlier"), QKeySequence(Qt::Key_Left), [this] { axis_.pan(-(axis_.span().length / 5)); });
-  addCommand(tr("Later"), QKeySequence(Qt::Key_Right), [this] { axis_.pan(axis_.span().length / 5); });
+  addCommand(tr("Select the node's next event"), QKeySequence(Qt::Key_Down), [this] { selectNeighbour(true); });
+  addCommand(tr("Select the node's previous event"), QKeySequence(Qt::Key_Up), [this] { selectNeighbour(false); });
+  addCommand(tr("Scroll to earlier events"), QKeySequence(Qt::Key_Left),
+             [this] { axis_.pan(-(axis_.span().length / 5)); });
+  addCommand(tr("Scroll to later events"), QKeySequence(Qt::Key_Right), [this] { axis_.pan(axis_.span().length / 5); });
 }
 
 void TimeView::selectNeighbour(bool forward) {
@@ -252,7 +254,7 @@ void TimeView::paintCover(QPainter& painter, const TimelineAxis& shown) {
   painter.fillRect(area, QBrush(look.hairline(), Qt::BDiagPattern));
   painter.setFont(look.words(12));
   painter.setPen(look.quietInk());
-  const QString text = tr("Not seen yet. Space plays, U shows it at once.");
+  const QString text = tr("Not played yet. Press Space to play or U to reveal.");
   const QRectF words = painter.fontMetrics().boundingRect(text);
   if (words.width() + 24 * scale() > area.width()) return;
   QRectF plate(0, 0, words.width() + 16 * scale(), words.height() + 8 * scale());

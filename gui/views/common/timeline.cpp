@@ -113,7 +113,7 @@ QString Timeline::textEquivalent() const {
           .arg(QString::fromStdString(to_text(session_.time())), QString::fromStdString(to_text(session_.end())));
   for (const FaultSpan* span : marks_.inForce(session_.event()))
     text += QStringLiteral(" ") + QString::fromStdString(span->text) + QStringLiteral(".");
-  if (parting_) text += tr(" The two runs part at %1.").arg(QString::fromStdString(to_text(*parting_)));
+  if (parting_) text += tr(" The runs diverge at %1.").arg(QString::fromStdString(to_text(*parting_)));
   if (const Mark* next = marks_.after(session_.event()); next != nullptr && next->time <= session_.seenUntil())
     text +=
         tr(" Next, at %1: %2.").arg(QString::fromStdString(to_text(next->time)), QString::fromStdString(next->text));

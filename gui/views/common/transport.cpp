@@ -71,13 +71,13 @@ Transport::Transport(RunSession& session, Playback& playback, const TransportAct
   row->addWidget(speed_);
   makeMore();
   row->addWidget(more_);
-  time_->setAccessibleName(tr("Time of the run"));
-  speedText_->setAccessibleName(tr("Speed, and what it is slowed down for"));
+  time_->setAccessibleName(tr("Simulated time"));
+  speedText_->setAccessibleName(tr("Playback speed and reason for slow motion"));
   speedText_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
   speed_->setRange(0, static_cast<int>(Playback::rates().size()) - 1);
   speed_->setPageStep(3);
   speed_->setAccessibleName(tr("Speed"));
-  speed_->setToolTip(tr("Simulated seconds that pass in a second, by powers of ten (keys [ and ])"));
+  speed_->setToolTip(tr("Simulated seconds per real second, on a logarithmic scale (keys [ and ])"));
   connect(speed_, &QSlider::valueChanged, &playback_, &Playback::setSpeedStep);
   connect(&playback_, &Playback::changed, this, &Transport::showSpeed);
   connect(&session_, &RunSession::moved, this, &Transport::showTime);
@@ -124,8 +124,8 @@ QToolButton* Transport::button(QAction* action) {
 
 void Transport::makeMore() {
   more_->setText(QString::fromUtf8("…"));
-  more_->setToolTip(tr("What there is no room for"));
-  more_->setAccessibleName(tr("More of playback"));
+  more_->setToolTip(tr("Show more playback controls"));
+  more_->setAccessibleName(tr("More playback controls"));
   more_->setAutoRaise(true);
   more_->setFocusPolicy(Qt::TabFocus);
   more_->setPopupMode(QToolButton::InstantPopup);

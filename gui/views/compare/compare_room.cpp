@@ -37,7 +37,7 @@ CompareRoom::CompareRoom(std::unique_ptr<Comparison> comparison, const QString& 
   column->setSpacing(0);
   summary_->setWordWrap(true);
   summary_->setMargin(10);
-  summary_->setAccessibleName(tr("How the two differ"));
+  summary_->setAccessibleName(tr("Summary of differences"));
   auto* head = new QHBoxLayout;
   head->addWidget(summary_, 1);
   back_ = new QToolButton(this);
@@ -64,9 +64,9 @@ CompareRoom::CompareRoom(std::unique_ptr<Comparison> comparison, const QString& 
 
   PlaybackActions playback = makePlaybackActions(*this, comparison_->playback());
   actions_ = playback.all();
-  actions_ << makeAction(*this, tr("Where they part"), tr("To the moment at which the two runs part"),
+  actions_ << makeAction(*this, tr("Go to divergence"), tr("Go to the first event that differs between the runs"),
                          {QKeySequence(Qt::Key_G)}, [this] { goToParting(); });
-  actions_ << makeAction(*this, tr("Back"), tr("Back to the one run"), {QKeySequence(Qt::Key_K)},
+  actions_ << makeAction(*this, tr("Back"), tr("Close the comparison"), {QKeySequence(Qt::Key_K)},
                          [this] { emit left(); });
   back_->setDefaultAction(actions_.last());
   column->addWidget(new Transport(*comparison_->sides()[0].session, comparison_->playback(), playback.transport, this));
@@ -103,7 +103,7 @@ QWidget* CompareRoom::makeSide(std::size_t at, const QString& name) {
   views.sentence->setMargin(8);
   views.sentence->setWordWrap(true);
   views.sentence->setAlignment(Qt::AlignLeft | Qt::AlignTop);
-  views.sentence->setAccessibleName(tr("What happened last"));
+  views.sentence->setAccessibleName(tr("Latest narration"));
   views.stage = new Stage(*side.session, *side.marks, comparison_->playback(), side.show, box);
   views.stage->setAccessibleName(tr("Stage of %1").arg(name));
   column->addWidget(views.head);
@@ -116,8 +116,8 @@ QWidget* CompareRoom::makeSide(std::size_t at, const QString& name) {
 void CompareRoom::makeTables(QLayout& row, const QString& a, const QString& b) {
   const auto makeStory = [&](std::size_t at) {
     sides_[at].story = new QListWidget(this);
-    sides_[at].story->setAccessibleName(at == 0 ? tr("What followed in the first run")
-                                                : tr("What followed in the second run"));
+    sides_[at].story->setAccessibleName(at == 0 ? tr("First run after the divergence")
+                                                : tr("Second run after the divergence"));
     sides_[at].story->setFrameShape(QFrame::NoFrame);
     sides_[at].story->setWordWrap(true);
     connect(sides_[at].story, &QListWidget::itemActivated, this, [this, at](const QListWidgetItem* item) {
@@ -172,7 +172,7 @@ void CompareRoom::fillStory(std::size_t at, const RunsCompared::Side& found) {
   QListWidget& list = *sides_[at].story;
   list.clear();
   if (found.story.empty()) {
-    auto* nothing = new QListWidgetItem(tr("From here on the story has nothing to tell"), &list);
+    auto* nothing = new QListWidgetItem(tr("No further narrated events"), &list);
     nothing->setFlags(Qt::NoItemFlags);
   }
   for (const run_file::Note& note : found.story) {
@@ -180,7 +180,7 @@ void CompareRoom::fillStory(std::size_t at, const RunsCompared::Side& found) {
         QStringLiteral("%1  %2").arg(qt(to_text(note.time)), sentenceOf(note.who, note.text)), &list);
     item->setData(kEventRole, static_cast<qulonglong>(note.event));
     item->setForeground(Look::instance().ofSentence(note.tone));
-    item->setToolTip(tr("A click goes there in both runs"));
+    item->setToolTip(tr("Click to go to this time in both runs"));
   }
 }
 
@@ -213,16 +213,16 @@ QString CompareRoom::verdict() const {
 
 void CompareRoom::showFound() {
   const auto& found = comparison_->found();
-  if (!found) return summary_->setText(tr("They are compared as soon as both runs are over …"));
-  if (found->areSame) return summary_->setText(tr("<b>The same, event for event</b>: %1 events.").arg(found->common));
+  if (!found) return summary_->setText(tr("Waiting for both runs to finish…"));
+  if (found->areSame) return summary_->setText(tr("<b>The runs are identical</b>: %1 events.").arg(found->common));
   const auto ending = [](const std::string& parts) {
-    return parts.empty() ? tr("it has ended") : qt(parts).toHtmlEscaped();
+    return parts.empty() ? tr("the run has ended") : qt(parts).toHtmlEscaped();
   };
   // Of variants that differ from the start there is nothing to be told of the moment.
-  const QString parting = found->partsAt == Instant::start() ? tr("The two differ from the start.")
+  const QString parting = found->partsAt == Instant::start() ? tr("The runs differ from the start.")
                           : found->a.parts == found->b.parts
-                              ? tr("The same up to %1.").arg(qt(to_text(found->partsAt)))
-                              : tr("The same up to %1 (%2 events). Then on the left: %3. On the right: %4.")
+                              ? tr("Identical until %1.").arg(qt(to_text(found->partsAt)))
+                              : tr("Identical until %1 (%2 events). Then on the left: %3. On the right: %4.")
                                     .arg(qt(to_text(found->partsAt, Duration::microseconds(1))))
                                     .arg(found->common)
                                     .arg(ending(found->a.parts), ending(found->b.parts));

@@ -117,8 +117,8 @@ void ComparedChart::paintEvent(QPaintEvent*) {
     painter.setPen(look.quietInk());
     painter.drawText(rect(), Qt::AlignCenter | Qt::TextWordWrap,
                      !failure_.isEmpty() ? failure_
-                     : isReady()         ? tr("There is no curve of this metric")
-                                         : tr("Computing the curves of both runs …"));
+                     : isReady()         ? tr("This metric has no time series")
+                                         : tr("Computing the time series of both runs…"));
     return;
   }
   QColor band = look.of(Standing::refusing);

@@ -32,7 +32,7 @@ double heightOf(std::uint64_t seed) {
 }  // namespace
 
 RunsChart::RunsChart(QWidget* parent) : QWidget(parent) {
-  setAccessibleName(tr("The figures of all runs"));
+  setAccessibleName(tr("Results of all runs"));
   setMinimumSize(420, 160);
   setMouseTracking(true);
   connect(&Look::instance(), &Look::changed, this, qOverload<>(&QWidget::update));
@@ -168,7 +168,7 @@ bool RunsChart::event(QEvent* event) {
   const auto* help = static_cast<QHelpEvent*>(event);
   if (const auto dot = dotAt(help->pos()))
     QToolTip::showText(help->globalPos(),
-                       tr("Seed %1: %2\nA click shows it beside the median run")
+                       tr("Seed %1: %2\nClick to compare with the median run")
                            .arg(dot->run.seed)
                            .arg(std::isfinite(dot->run.figure) ? qt(figure_text(unit_, dot->run.figure)) : qt(kNever)));
   else
@@ -191,8 +191,8 @@ void RunsChart::mousePressEvent(QMouseEvent* event) {
 QString RunsChart::textEquivalent() const {
   QStringList rows;
   for (const Level& level : levels_)
-    rows << (level.runs.empty() ? tr("%1: nothing yet").arg(level.name)
-                                : tr("%1: %2 on average of %3 runs")
+    rows << (level.runs.empty() ? tr("%1: no results yet").arg(level.name)
+                                : tr("%1: mean %2 over %3 runs")
                                       .arg(level.name, meanText(unit_, level.figures))
                                       .arg(level.runs.size()));
   return rows.join(QStringLiteral("; "));

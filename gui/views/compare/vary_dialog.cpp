@@ -43,23 +43,23 @@ VaryDialog::VaryDialog(QString program, const RunOrder& order, const std::vector
   knob_->setToolTip(tr("A knob of the scenario, or the path of any setting, such as system.server.count"));
   values_ = new QLineEdit(this);
   values_->setObjectName(QStringLiteral("values"));
-  values_->setToolTip(tr("Values with commas between them, or a range such as 3 to 9 by 2"));
+  values_->setToolTip(tr("Comma-separated values, or a range such as 3 to 9 by 2"));
   seeds_ = new QSpinBox(this);
   seeds_->setRange(2, 10'000);
   seeds_->setValue(50);
-  seeds_->setToolTip(tr("Every value is run at each of these seeds: what differs is the setting's doing"));
+  seeds_->setToolTip(tr("Number of seeds. All values use the same seeds, so the comparison is paired"));
   go_ = new QPushButton(tr("Run"), this);
   go_->setDefault(true);
   progress_ = new QProgressBar(this);
   progress_->setVisible(false);
   measure_ = new QComboBox(this);
   measure_->setVisible(false);
-  answer_ = new QLabel(tr("Every value is run at the same seeds, and each run becomes a dot."), this);
+  answer_ = new QLabel(tr("Every value runs with the same seeds. Each dot is one run."), this);
   answer_->setWordWrap(true);
   answer_->setFont(Look::instance().words(15));
   answer_->setMinimumHeight(2 * answer_->fontMetrics().lineSpacing());
   answer_->setTextInteractionFlags(Qt::TextSelectableByMouse);
-  answer_->setAccessibleName(tr("What the runs come to"));
+  answer_->setAccessibleName(tr("Summary of results"));
   chart_ = new RunsChart(this);
 
   auto* column = new QVBoxLayout(this);
@@ -106,7 +106,7 @@ void VaryDialog::startOrCancel() {
   progress_->setVisible(true);
   progress_->setRange(0, 0);
   measure_->clear();
-  answer_->setText(tr("The runs begin…"));
+  answer_->setText(tr("Starting the runs…"));
   chart_->show(MetricUnit::count, {});
   batch_.start(path(), values_->text(), seeds_->value());
 }
@@ -124,7 +124,7 @@ void VaryDialog::showRuns() {
   progress_->setRange(0, batch_.total());
   progress_->setValue(batch_.done());
   progress_->setFormat(batch_.broken() == 0 ? tr("%v of %m runs")
-                                            : tr("%v of %m runs, %1 broke off").arg(batch_.broken()));
+                                            : tr("%v of %m runs, %1 aborted").arg(batch_.broken()));
   if (measure_->count() == 0) {
     const QSignalBlocker quiet(measure_);
     for (const experiment::Measure& measure : experiment.measures) measure_->addItem(qt(measure.text));

@@ -19,7 +19,7 @@ FindBar::FindBar(CodeEdit& code, QWidget* parent)
   row->setContentsMargins(12, 3, 8, 3);
   words_->setPlaceholderText(tr("Find in the text"));
   words_->setAccessibleName(tr("Find in the text"));
-  count_->setAccessibleName(tr("Found"));
+  count_->setAccessibleName(tr("Matches"));
   row->addWidget(words_, 1);
   row->addWidget(count_);
   const auto button = [&](const QString& text, const QString& name, const QString& tip, auto act) {
@@ -32,10 +32,10 @@ FindBar::FindBar(CodeEdit& code, QWidget* parent)
     made->installEventFilter(this);
     row->addWidget(made);
   };
-  button(QString::fromUtf8("↑"), tr("Previous"), tr("The place before (Shift+Return, Shift+F3)"),
+  button(QString::fromUtf8("↑"), tr("Previous"), tr("Previous match (Shift+Return, Shift+F3)"),
          [this] { next(false); });
-  button(QString::fromUtf8("↓"), tr("Next"), tr("The next place (Return, F3)"), [this] { next(true); });
-  button(QString::fromUtf8("✕"), tr("Close"), tr("Back to the text (Esc)"), [this] { close(); });
+  button(QString::fromUtf8("↓"), tr("Next"), tr("Next match (Return, F3)"), [this] { next(true); });
+  button(QString::fromUtf8("✕"), tr("Close"), tr("Close the search bar (Esc)"), [this] { close(); });
   words_->installEventFilter(this);
   connect(words_, &QLineEdit::textEdited, this, [this] { look(code_.textCursor().selectionStart()); });
   connect(&code_, &QPlainTextEdit::textChanged, this, [this] {
@@ -100,7 +100,7 @@ void FindBar::tellCount(int place) {
   else if (count == 0)
     count_->setText(tr("not found"));
   else
-    count_->setText(place >= 0 ? tr("%1 of %2").arg(place + 1).arg(count) : tr("%1 places").arg(count));
+    count_->setText(place >= 0 ? tr("%1 of %2").arg(place + 1).arg(count) : tr("%1 matches").arg(count));
 }
 
 // Keys that the window has, too, are the bar's while it has the focus.

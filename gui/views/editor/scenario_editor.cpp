@@ -56,24 +56,23 @@ ScenarioEditor::ScenarioEditor(const QString& subject, const QString& text, cons
   formNote_ = new QLabel(form_);
   formNote_->setWordWrap(true);
   formNote_->setForegroundRole(QPalette::PlaceholderText);
-  knobs_ = new KnobForm(tr("is made in the text"), form_);
+  knobs_ = new KnobForm(tr("edits the scenario text"), form_);
   formColumn->addWidget(formTitle_);
   formColumn->addWidget(knobs_);
   formColumn->addWidget(formNote_);
   formColumn->addStretch(1);
   code_ = new CodeEdit(this);
-  code_->setAccessibleName(tr("The scenario's text"));
+  code_->setAccessibleName(tr("Scenario text"));
   new YamlHighlighter(code_->document());
   code_->setPlainText(draft_->text());
   find_ = new FindBar(*code_, this);
   addLocalCommand(*code_, tr("Find in the text"), QKeySequence::Find, [this] { find(); });
-  addLocalCommand(*code_, tr("The next place of what was looked for"), QKeySequence(Qt::Key_F3),
-                  [this] { find_->next(true); });
-  addLocalCommand(*code_, tr("The place before"), QKeySequence(Qt::SHIFT | Qt::Key_F3), [this] { find_->next(false); });
-  addLocalCommand(*code_, tr("Say what the word at the cursor means"), QKeySequence(Qt::Key_F1), [this] {
+  addLocalCommand(*code_, tr("Next match"), QKeySequence(Qt::Key_F3), [this] { find_->next(true); });
+  addLocalCommand(*code_, tr("Previous match"), QKeySequence(Qt::SHIFT | Qt::Key_F3), [this] { find_->next(false); });
+  addLocalCommand(*code_, tr("Show help for the word at the cursor"), QKeySequence(Qt::Key_F1), [this] {
     if (const QString word = code_->wordAtCursor(); !word.isEmpty()) emit explanationWanted(word);
   });
-  addLocalCommand(*code_, tr("Offer the keys or values that can stand here"), QKeySequence(Qt::CTRL | Qt::Key_Space),
+  addLocalCommand(*code_, tr("Complete the key or value"), QKeySequence(Qt::CTRL | Qt::Key_Space),
                   [this] { code_->complete(); });
   auto* hint = new QLabel(tr("Ctrl+Space completes, F1 explains a word"), this);
   hint->setForegroundRole(QPalette::PlaceholderText);
@@ -82,7 +81,7 @@ ScenarioEditor::ScenarioEditor(const QString& subject, const QString& text, cons
   explanation_->setObjectName(QStringLiteral("explanation"));
   explanation_->setReadOnly(true);
   explanation_->setFrameShape(QFrame::NoFrame);
-  explanation_->setAccessibleName(tr("What the word means"));
+  explanation_->setAccessibleName(tr("Help for the word at the cursor"));
   explanation_->hide();
   addLocalCommand(*explanation_, tr("Close the explanation"), QKeySequence(Qt::Key_Escape), [this] {
     explanation_->hide();
@@ -133,7 +132,7 @@ void ScenarioEditor::makeHead() {
   row->setSpacing(8);
   name_ = new QLabel(head);
   state_ = new QLabel(head);
-  state_->setAccessibleName(tr("Mistakes"));
+  state_->setAccessibleName(tr("Errors"));
   const auto button = [head](const QString& words, const QString& tip) {
     auto* made = new QToolButton(head);
     made->setText(words);
@@ -143,12 +142,12 @@ void ScenarioEditor::makeHead() {
     made->setFocusPolicy(Qt::TabFocus);
     return made;
   };
-  next_ = button(tr("Next"), tr("Shows the next mistake (F8)"));
-  byItself_ = new QCheckBox(tr("Run when it is valid"), head);
-  byItself_->setToolTip(tr("Runs the draft by itself after a pause in typing"));
+  next_ = button(tr("Next"), tr("Go to the next error (F8)"));
+  byItself_ = new QCheckBox(tr("Run automatically"), head);
+  byItself_->setToolTip(tr("Run the draft when you stop typing, if it is valid"));
   byItself_->setChecked(QSettings().value(kRunsByItself, false).toBool());
-  run_ = button(tr("Run"), tr("Runs the draft; it need not be saved (Ctrl+Return)"));
-  auto* save = button(tr("Save"), tr("Saves the draft (Ctrl+S)"));
+  run_ = button(tr("Run"), tr("Run the draft without saving (Ctrl+Return)"));
+  auto* save = button(tr("Save"), tr("Save the draft (Ctrl+S)"));
   row->addWidget(name_);
   row->addWidget(state_);
   row->addWidget(next_);
@@ -195,7 +194,7 @@ void ScenarioEditor::restyle() {
   const QString file = QFileInfo(draft_->fileName()).fileName();
   name_->setText(isModified() ? tr("%1 *").arg(file) : file);
   name_->setToolTip(draft_->isOfLibrary()
-                        ? tr("%1: it comes with Orrery, and is saved under a name of your own").arg(draft_->fileName())
+                        ? tr("%1 is a built-in scenario: saving creates a copy").arg(draft_->fileName())
                         : draft_->fileName());
   name_->setFont(look.figures(12));
   QFont small = look.words(12);
@@ -221,9 +220,8 @@ void ScenarioEditor::showCheck() {
   knobs_->setEnabled(check.isReadable);
   form_->setVisible(!check.knobs.empty() || !setBeside_.isEmpty());
   QString note;
-  if (!check.isReadable) note = tr("The text cannot be read as YAML: the knobs wait until it can.");
-  if (!setBeside_.isEmpty())
-    note = tr("Not in the text, but set for its runs: %1").arg(setBeside_.join(QStringLiteral(", ")));
+  if (!check.isReadable) note = tr("The knobs are disabled until the text is valid YAML.");
+  if (!setBeside_.isEmpty()) note = tr("Overrides applied to each run: %1").arg(setBeside_.join(QStringLiteral(", ")));
   formNote_->setText(note);
   formNote_->setVisible(!note.isEmpty());
   Look& look = Look::instance();
@@ -241,7 +239,7 @@ void ScenarioEditor::showCheck() {
   const int mistakes = found - warnings;
   const QString warned = warnings == 1 ? tr("⚠ 1 warning") : tr("⚠ %1 warnings").arg(warnings);
   if (mistakes > 0)
-    say((mistakes == 1 ? tr("✗ 1 mistake") : tr("✗ %1 mistakes").arg(mistakes)) +
+    say((mistakes == 1 ? tr("✗ 1 error") : tr("✗ %1 errors").arg(mistakes)) +
             (warnings > 0 ? QStringLiteral(", ") + warned : QString()),
         Tone::failing);
   else if (warnings > 0)

@@ -16,8 +16,8 @@ BranchPanel::BranchPanel(Branches& branches, int shown, QWidget* parent)
       branches_(branches),
       shown_(shown),
       title_(new QLabel(tr("Branches"), this)),
-      hint_(new QLabel(tr("Break it: choose a node and press x, click a link, or press c and draw a line. The run "
-                          "forks there, and stands here."),
+      hint_(new QLabel(tr("To inject a fault, select a node and press X, click a link, or press C and draw a line. "
+                          "Each fault creates a branch, listed here."),
                        this)),
       tree_(new QTreeView(this)),
       compare_(new QToolButton(this)),
@@ -34,7 +34,7 @@ BranchPanel::BranchPanel(Branches& branches, int shown, QWidget* parent)
   tree_->setModel(&branches_);
   tree_->setHeaderHidden(true);
   tree_->setFrameShape(QFrame::NoFrame);
-  tree_->setAccessibleName(tr("The run and what came of it"));
+  tree_->setAccessibleName(tr("The run and its branches"));
   tree_->setIndentation(12);
   tree_->setMinimumHeight(1);  // it takes the room that the hint had
   // A name begins with when and ends with whom: neither is to go.
@@ -47,11 +47,10 @@ BranchPanel::BranchPanel(Branches& branches, int shown, QWidget* parent)
   row->addStretch(1);
   column->addLayout(row);
   compare_->setText(tr("Compare"));
-  compare_->setToolTip(tr("Shows two runs side by side: the one chosen, and the one it came of (k)"));
+  compare_->setToolTip(tr("Compare the selected branch with its parent run (K)"));
   connect(compare_, &QToolButton::clicked, this, &BranchPanel::compare);
   save_->setText(tr("Save as scenario…"));
-  save_->setToolTip(
-      tr("Writes a scenario file with what was changed and broken on the way to the branch chosen (Ctrl+B)"));
+  save_->setToolTip(tr("Save the selected branch's settings and faults as a scenario file (Ctrl+B)"));
   connect(save_, &QToolButton::clicked, this, &BranchPanel::save);
   connect(tree_, &QTreeView::activated, this,
           [this](const QModelIndex& index) { emit chosen(Branches::branchAt(index)); });

@@ -14,14 +14,14 @@
 namespace orrery::gui {
 
 ChaptersView::ChaptersView(RunSession& session, QWidget* parent) : QListWidget(parent), session_(session) {
-  setAccessibleName(tr("Chapters"));
+  setAccessibleName(tr("Narration"));
   setFrameShape(QFrame::NoFrame);
   setWordWrap(true);
   setSpacing(2);
   setResizeMode(QListView::Adjust);
   setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
   setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
-  setToolTip(tr("A click goes there, W asks why"));
+  setToolTip(tr("Click to go to the event; press W to show its causes"));
   const auto goThere = [this] {
     if (currentRow() < 0) return;
     const RecordId event = notes_[static_cast<std::size_t>(currentRow())].event;
@@ -29,7 +29,7 @@ ChaptersView::ChaptersView(RunSession& session, QWidget* parent) : QListWidget(p
     session_.selectEvent(event);
   };
   connect(this, &QListWidget::itemClicked, this, goThere);
-  addLocalCommand(*this, tr("Go to this chapter"), QKeySequence(Qt::Key_Return), goThere);
+  addLocalCommand(*this, tr("Go to this event"), QKeySequence(Qt::Key_Return), goThere);
   connect(&session_, &RunSession::grew, this, &ChaptersView::readOn);
   connect(&session_, &RunSession::moved, this, &ChaptersView::followMoment);
   connect(&session_, &RunSession::coverChanged, this, &ChaptersView::followMoment);
@@ -66,7 +66,7 @@ void ChaptersView::followMoment() {
     const run_file::Note& note = notes_[static_cast<std::size_t>(count())];
     const QString told = sentenceOf(note.who, note.text);
     auto* chapter = new QListWidgetItem(qt(to_text(note.time)) + "   " + told, this);
-    if (count() == kMost) chapter->setText(tr("The story goes on under \"Every event\", with \"Story only\""));
+    if (count() == kMost) chapter->setText(tr("For the rest, open \"All events\" and select \"Story only\""));
     chapter->setFont(look.words(12));
     chapter->setForeground(look.ofSentence(note.tone));
   }
@@ -79,11 +79,11 @@ LogView::LogView(RunSession& session, QWidget* parent) : QTabWidget(parent) {
   setAccessibleName(tr("Log"));
   setDocumentMode(true);
   addTab(new ChaptersView(session, this), tr("Story"));
-  addTab(new EventLogView(session, this), tr("Every event"));
+  addTab(new EventLogView(session, this), tr("All events"));
   auto* signs = new QScrollArea(this);
   signs->setWidgetResizable(true);
   signs->setFrameShape(QFrame::NoFrame);
-  addTab(signs, tr("Signs"));
+  addTab(signs, tr("Legend"));
   // Which signs a run has is known better the further it has come.
   const auto showSigns = [this, &session, signs] {
     if (currentWidget() == signs) signs->setWidget(new StageLegend(signsOf(session.file())));

@@ -51,13 +51,13 @@ ChartsView::ChartsView(RunSession& session, QWidget* parent)
   });
   connect(&job_, &SeriesJob::failed, this, &ChartsView::showState);
   connect(&job_, &SeriesJob::progressed, this, [this](double share) {
-    if (table_ == nullptr) showState(tr("Computing: %1% (C stops it)").arg(qRound(share * 100)));
+    if (table_ == nullptr) showState(tr("Computing: %1% (press C to stop)").arg(qRound(share * 100)));
   });
   connect(&session, &RunSession::grew, this, &ChartsView::followRun);
   addCommand(tr("Stop or start computing"), QKeySequence(Qt::Key_C), [this] {
     if (job_.isRunning()) {
       job_.cancel();
-      showState(tr("Stopped (C computes the charts)"));
+      showState(tr("Stopped (press C to compute the charts)"));
     } else {
       compute();
     }
@@ -79,7 +79,7 @@ void ChartsView::followRun() {
 
 void ChartsView::compute() {
   computed_ = session().last();
-  if (table_ == nullptr) showState(tr("Computing (C stops it)"));
+  if (table_ == nullptr) showState(tr("Computing (press C to stop)"));
   job_.start(static_cast<std::uint64_t>(computed_) > kManyEvents ? kFewerBuckets : kBuckets);
 }
 
@@ -277,7 +277,7 @@ QString ChartsView::textEquivalent() const {
   for (const Series& series : table_->series)
     said += nameOf(series) +
             (series.of.empty() ? QString() : " " + tr("of %1").arg(QString::fromStdString(series.of))) +
-            (series.isRunningTotal ? tr(": now %1, in all %2") : tr(": now %1, in the whole run %2"))
+            (series.isRunningTotal ? tr(": now %1, total %2") : tr(": now %1, whole run %2"))
                 .arg(figureOf(series, series.values[bucket]), figureOf(series, series.whole)) +
             "\n";
   for (const ExpectedBound& bound : table_->bounds)

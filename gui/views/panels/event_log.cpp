@@ -35,17 +35,17 @@ struct KindChoice {
 
 const std::vector<KindChoice>& kindChoices() {
   static const std::vector<KindChoice> choices = {
-      {QT_TR_NOOP("every kind"), {}},
+      {QT_TR_NOOP("all kinds"), {}},
       {QT_TR_NOOP("messages"), {RecordKind::delivered, RecordKind::dropped, RecordKind::reset}},
       {QT_TR_NOOP("lost messages"), {RecordKind::dropped, RecordKind::reset}},
       {QT_TR_NOOP("timers"), {RecordKind::timer_fired}},
-      {QT_TR_NOOP("changes of state"), {RecordKind::state}},
-      {QT_TR_NOOP("what nodes report"), {RecordKind::event}},
+      {QT_TR_NOOP("state changes"), {RecordKind::state}},
+      {QT_TR_NOOP("node events"), {RecordKind::event}},
       {QT_TR_NOOP("operations"), {RecordKind::invoked, RecordKind::ok, RecordKind::failed, RecordKind::info}},
       {QT_TR_NOOP("faults, crashes, pauses"),
        {RecordKind::fault_began, RecordKind::fault_ended, RecordKind::crashed, RecordKind::restarted,
         RecordKind::paused, RecordKind::resumed, RecordKind::ordered}},
-      {QT_TR_NOOP("disk and computing"), {RecordKind::synced, RecordKind::worked}}};
+      {QT_TR_NOOP("disk and CPU"), {RecordKind::synced, RecordKind::worked}}};
   return choices;
 }
 
@@ -95,37 +95,37 @@ void EventLogView::makeFilterBar() {
   lines->setContentsMargins(6, 6, 6, 6);
   lines->setSpacing(4);
   text_ = new QLineEdit(bar);
-  text_->setPlaceholderText(tr("Search names, values and sentences"));
+  text_->setPlaceholderText(tr("Search names, values and narration"));
   text_->setClearButtonEnabled(true);
   text_->setAccessibleName(tr("Search the log"));
   text_->setToolTip(hintOf(tr("Search the log"), QKeySequence::Find));
   node_ = new QComboBox(bar);
-  node_->addItem(tr("every node"));
+  node_->addItem(tr("all nodes"));
   for (const auto& node : session_.file().info().nodes) node_->addItem(QString::fromStdString(node.name));
   node_->setAccessibleName(tr("Node"));
-  node_->setToolTip(hintOf(tr("At this node, or from it"), tr("Alt+N")));
+  node_->setToolTip(hintOf(tr("Filter by node or sender"), tr("Alt+N")));
   kind_ = new QComboBox(bar);
   for (const KindChoice& choice : kindChoices()) kind_->addItem(tr(choice.text));
   kind_->setAccessibleName(tr("Kind of event"));
-  kind_->setToolTip(hintOf(tr("Of this kind"), tr("Alt+K")));
+  kind_->setToolTip(hintOf(tr("Filter by event kind"), tr("Alt+K")));
   name_ = new QComboBox(bar);
-  name_->addItem(tr("every name"));
+  name_->addItem(tr("all names"));
   fillNames();
   name_->setAccessibleName(tr("Name of a message, timer, field or event"));
-  name_->setToolTip(hintOf(tr("With this name"), tr("Alt+M")));
+  name_->setToolTip(hintOf(tr("Filter by name"), tr("Alt+M")));
   story_ = new QPushButton(bar);
   story_->setText(tr("Story only"));
   story_->setCheckable(true);
-  story_->setToolTip(hintOf(tr("Only what the story tells"), tr("Alt+S")));
+  story_->setToolTip(hintOf(tr("Show only narrated events"), tr("Alt+S")));
   progress_ = new QProgressBar(bar);
   progress_->setRange(0, 1000);
   progress_->setTextVisible(false);
   progress_->setFixedHeight(6);
-  progress_->setAccessibleName(tr("How far the search has come"));
+  progress_->setAccessibleName(tr("Search progress"));
   progress_->hide();
   cancel_ = new QToolButton(bar);
   cancel_->setText(tr("Stop"));
-  cancel_->setToolTip(hintOf(tr("Stop searching; what was found stays"), tr("Esc")));
+  cancel_->setToolTip(hintOf(tr("Stop searching and keep the results so far"), tr("Esc")));
   cancel_->hide();
   count_ = new QLabel(bar);
   for (QComboBox* box : {node_, kind_, name_}) {
@@ -191,9 +191,9 @@ void EventLogView::makeCommands() {
   addLocalCommand(*table_, tr("Go to this event"), QKeySequence(Qt::Key_Return), [this] {
     if (const auto event = selected()) session_.seekEvent(*event);
   });
-  addLocalCommand(*table_, tr("Why did this happen?"), QKeySequence(Qt::Key_W),
+  addLocalCommand(*table_, tr("Show the causes of this event"), QKeySequence(Qt::Key_W),
                   [this] { session_.askWhy(selected()); });
-  addLocalCommand(*table_, tr("Only this node"), QKeySequence(Qt::Key_O), [this] {
+  addLocalCommand(*table_, tr("Filter by this node"), QKeySequence(Qt::Key_O), [this] {
     const auto event = selected();
     try {
       const auto found = event ? session_.file().event(*event) : std::nullopt;
@@ -205,8 +205,8 @@ void EventLogView::makeCommands() {
   });
   // Keys that the window has, too.
   for (QWidget* widget : std::initializer_list<QWidget*>{table_, text_, node_, kind_, name_, story_}) {
-    addLocalCommand(*widget, tr("Stop searching, then show everything, then no more why"), QKeySequence(Qt::Key_Escape),
-                    [this] { stepBack(); });
+    addLocalCommand(*widget, tr("Cancel the search, then clear the filter, then clear the causal chain"),
+                    QKeySequence(Qt::Key_Escape), [this] { stepBack(); });
     addLocalCommand(*widget, tr("Search the log"), QKeySequence::Find, [this] {
       text_->setFocus();
       text_->selectAll();

@@ -113,7 +113,7 @@ void InspectorView::makeTree() {
   tree_ = new QTreeView(this);
   tree_->setModel(&model_);
   tree_->setItemDelegate(new StateDelegate(tree_));
-  tree_->setAccessibleName(tr("What can be said of it"));
+  tree_->setAccessibleName(tr("Current state"));
   tree_->setHeaderHidden(true);
   tree_->setRootIsDecorated(false);
   tree_->setIndentation(0);
@@ -142,10 +142,10 @@ void InspectorView::makeCommands() {
   const auto add = [this](const QString& text, const QKeySequence& key, auto run) {
     addLocalCommand(*tree_, text, key, run);
   };
-  add(tr("Go to the event that made it so"), QKeySequence(Qt::Key_Return), [this] {
+  add(tr("Go to the event that set this value"), QKeySequence(Qt::Key_Return), [this] {
     if (const auto event = eventAt(tree_->currentIndex())) session_.seekEvent(*event);
   });
-  add(tr("Why is it so?"), QKeySequence(Qt::Key_W), [this] {
+  add(tr("Show the causes of this value"), QKeySequence(Qt::Key_W), [this] {
     if (const auto event = eventAt(tree_->currentIndex())) session_.askWhy(*event);
   });
   add(tr("Whole system"), QKeySequence(Qt::Key_Backspace), [this] { session_.selectNode(std::nullopt); });

@@ -53,12 +53,12 @@ SpaceTimeView::SpaceTimeView(RunSession& session, QWidget* parent)
     model_.forget();
     rebuildRows();
   });
-  addCommand(tr("Show or hide what the scenario hides"), QKeySequence(Qt::Key_H), [this] {
+  addCommand(tr("Toggle hidden nodes and messages"), QKeySequence(Qt::Key_H), [this] {
     model_.setHidden(model_.hidden().empty() ? hiddenByScenario_ : Hidden());
     rebuildRows();
     invalidate();
   });
-  addCommand(tr("Show each of a large group, or all of it in one row"), QKeySequence(Qt::Key_G), [this] {
+  addCommand(tr("Expand or collapse large groups"), QKeySequence(Qt::Key_G), [this] {
     gathersGroups_ = !gathersGroups_;
     rebuildRows();
     invalidate();
@@ -324,9 +324,9 @@ void SpaceTimeView::paintMoment(QPainter& painter, const TimelineAxis& axis, con
   painter.setFont(look.words(11));
   painter.setPen(look.quietInk());
   const QString told = model_.between(axis.span()).isGathered
-                           ? tr("dense: the taller a band, the more happens; + zooms in to each message")
-                           : tr("filled head: request; hollow: reply; diamond: vote; small: keep-alive; barred: "
-                                "refused, failed; cross: lost");
+                           ? tr("band height shows the event rate; press + to zoom in to single messages")
+                           : tr("filled: request; hollow: response; diamond: vote; small: heartbeat; barred: rejected "
+                                "or failed; cross: lost");
   const QRectF text = strip.adjusted(6 * scale(), 0, -6 * scale(), 0);
   painter.drawText(text, Qt::AlignVCenter | Qt::AlignLeft,
                    painter.fontMetrics().elidedText(told, Qt::ElideRight, qRound(text.width())));
@@ -366,7 +366,7 @@ TimeView::Hit SpaceTimeView::hitAt(const QPointF& at) {
   if (at.x() < 0) {
     if (row >= rows_.size()) return {};
     const auto& node = session().file().info().nodes[index(rows_[row].nodes.front())];
-    if (rows_[row].isGroup()) return {{}, {}, tr("%1; G shows each of them").arg(rows_[row].name)};
+    if (rows_[row].isGroup()) return {{}, {}, tr("%1; press G to expand the group").arg(rows_[row].name)};
     return {{}, rows_[row].nodes.front(), QString::fromStdString(node.name + ": " + node.kind + " on " + node.host)};
   }
   Hit hit = arrowOrMarkAt(at);
@@ -374,7 +374,8 @@ TimeView::Hit SpaceTimeView::hitAt(const QPointF& at) {
     if (const auto event = session().file().event(*hit.event)) {
       const run_file::EventText told = session().teller().tell(*event);
       hit.text = timeText(event->record.time, axis().perPixel()) + "  " +
-                 QString::fromStdString(told.who + " " + told.text) + "\n" + tr("Enter goes there, W asks why");
+                 QString::fromStdString(told.who + " " + told.text) + "\n" +
+                 tr("Enter: go to the event. W: show its causes");
     }
   return hit;
 }
@@ -384,7 +385,7 @@ QString SpaceTimeView::textEquivalent() const {
   const SpaceTimePicture& picture = model_.between(shown.span());
   QString said = tr("From %1 to %2").arg(timeText(shown.span().from), timeText(shown.span().to()));
   if (picture.isGathered) {
-    said += tr(": too many events to tell apart");
+    said += tr(": too many events to show individually");
   } else {
     const auto lost =
         std::count_if(picture.arrows.begin(), picture.arrows.end(), [](const Arrow& a) { return a.isLost; });

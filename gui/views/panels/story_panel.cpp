@@ -101,7 +101,7 @@ void StoryPanel::addVariants(QVBoxLayout& column) {
   column.addWidget(heading(tr("Variant"), this));
   auto* choice = new QComboBox(this);
   choice->setAccessibleName(tr("Variant"));
-  choice->setToolTip(tr("Runs the scenario again in this variant, with the same seed"));
+  choice->setToolTip(tr("Run the selected variant with the same seed"));
   choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
   for (const Variant& variant : scenario_->variants)
     choice->addItem(qt(variant.title.empty() ? variant.id : variant.title), qt(variant.id));
@@ -121,7 +121,7 @@ void StoryPanel::addKnobs(QVBoxLayout& column) {
   if (!knobs) return;
   column.addSpacing(6);
   QLabel* title = heading(tr("Knobs"), this);
-  auto* form = new KnobForm(tr("runs the scenario again"), this);
+  auto* form = new KnobForm(tr("reruns the scenario"), this);
   form->setKnobs(*knobs);
   connect(form, &KnobForm::turned, this, &StoryPanel::want);
   column.addWidget(title);
@@ -141,9 +141,9 @@ void StoryPanel::addSeed(QVBoxLayout& column) {
   auto* row = new QHBoxLayout;
   auto* seed = new QLineEdit(QString::number(session_.file().head().seed), this);
   seed->setAccessibleName(tr("Seed"));
-  seed->setToolTip(tr("Which chances are drawn: Enter runs the scenario again with this seed"));
+  seed->setToolTip(tr("Random seed. Press Enter to rerun the scenario with this seed"));
   auto* again = new QPushButton(tr("Next seed"), this);
-  again->setToolTip(tr("Runs the scenario again with the next seed"));
+  again->setToolTip(tr("Rerun the scenario with the next seed"));
   const auto run = [this](std::uint64_t number) {
     RunOrder order = this->order();
     order.seed = number;
@@ -162,7 +162,7 @@ void StoryPanel::addSeed(QVBoxLayout& column) {
 
 void StoryPanel::addExpectations(QVBoxLayout& column) {
   column.addSpacing(6);
-  column.addWidget(heading(tr("Expected"), this));
+  column.addWidget(heading(tr("Expectations"), this));
   expectations_ = wrapped({}, this);
   expectations_->setTextFormat(Qt::RichText);
   expectations_->setAccessibleName(tr("Expectations"));

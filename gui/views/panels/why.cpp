@@ -99,13 +99,13 @@ WhyView::WhyView(RunSession& session, QWidget* parent) : QWidget(parent), sessio
   question_->setWordWrap(true);
   clear_ = new QToolButton(head);
   clear_->setText(tr("Clear"));
-  clear_->setToolTip(hintOf(tr("No more why"), QKeySequence(Qt::Key_Escape)));
+  clear_->setToolTip(hintOf(tr("Clear the causal chain"), QKeySequence(Qt::Key_Escape)));
   line->addWidget(question_, 1);
   line->addWidget(clear_);
   list_ = new QListView(this);
   list_->setModel(&model_);
   list_->setItemDelegate(new WhyDelegate(list_));
-  list_->setAccessibleName(tr("Chain of causes, the first cause at the top"));
+  list_->setAccessibleName(tr("Causal chain, earliest cause first"));
   list_->setFrameShape(QFrame::NoFrame);
   list_->setResizeMode(QListView::Adjust);
   list_->setWordWrap(true);
@@ -136,10 +136,10 @@ void WhyView::makeCommands() {
   add(tr("Go to this cause"), QKeySequence(Qt::Key_Return), [this] {
     if (const auto event = selected()) session_.seekEvent(*event);
   });
-  add(tr("Ask why of this one"), QKeySequence(Qt::Key_W), [this] {
+  add(tr("Show the causes of this event"), QKeySequence(Qt::Key_W), [this] {
     if (const auto event = selected()) session_.askWhy(*event);
   });
-  add(tr("No more why"), QKeySequence(Qt::Key_Escape), [this] { session_.askWhy(std::nullopt); });
+  add(tr("Clear the causal chain"), QKeySequence(Qt::Key_Escape), [this] { session_.askWhy(std::nullopt); });
 }
 
 std::optional<RecordId> WhyView::selected() const {
@@ -160,7 +160,7 @@ void WhyView::refresh() {
   clear_->setVisible(rows > 0);
   list_->setVisible(rows > 0);
   if (rows == 0) {
-    question_->setText(tr("Select any event and press W to see what led to it."));
+    question_->setText(tr("Select an event and press W to show its causes."));
     return;
   }
   const QModelIndex last = model_.index(rows - 1);

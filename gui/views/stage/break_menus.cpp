@@ -17,9 +17,9 @@ namespace orrery::gui {
 BreakMenus::BreakMenus(RunSession& session, Stage& stage, QWidget& room)
     : QObject(&room), session_(session), stage_(stage), room_(room) {
   breakNode_ =
-      makeAction(room, tr("Break it"), tr("Crashes, pauses, slows or cuts off the selected node at this moment"),
+      makeAction(room, tr("Inject fault"), tr("Crash, pause, slow or isolate the selected node at the current time"),
                  {QKeySequence(Qt::Key_X)}, [this] { openAtSelection(); });
-  cut_ = makeAction(room, tr("Cut"), tr("Draws a line over the stage: the links that it crosses are cut"),
+  cut_ = makeAction(room, tr("Cut links"), tr("Create a network partition by drawing a line across links"),
                     {QKeySequence(Qt::Key_C)}, [this] { stage_.setCutting(cut_->isChecked()); });
   cut_->setCheckable(true);
   connect(&stage, &Stage::nodeMenuWanted, this, &BreakMenus::openForNode);
@@ -98,7 +98,7 @@ void BreakMenus::addLinks(QMenu& menu, NodeId node) {
   }
   constexpr std::size_t kMost = 20;
   if (others.empty() || others.size() > kMost) return;
-  QMenu* links = menu.addMenu(tr("Its &link to"));
+  QMenu* links = menu.addMenu(tr("&Link to"));
   for (const NodeId other : others)
     add(*links->addMenu(QString::fromStdString(nameOf(other))), breaksOfLink(nameOf(node), nameOf(other), lasts()));
 }
@@ -106,7 +106,7 @@ void BreakMenus::addLinks(QMenu& menu, NodeId node) {
 // Any fault of the language, as it stands in a scenario file.
 void BreakMenus::addFreely(QMenu& menu, const QString& suggestion) {
   menu.addSeparator();
-  connect(menu.addAction(tr("&Another fault…")), &QAction::triggered, this, [this, suggestion, at = now()] {
+  connect(menu.addAction(tr("&Other fault…")), &QAction::triggered, this, [this, suggestion, at = now()] {
     // Every verb for the same nodes or link, to be chosen and changed.
     const QString whom = suggestion.section(QStringLiteral(": "), 1);
     const FaultVerb* suggested = find_fault_verb(suggestion.section(QLatin1Char(':'), 0, 0).toStdString());
@@ -117,8 +117,9 @@ void BreakMenus::addFreely(QMenu& menu, const QString& suggestion) {
         all << qt(verb.name.text()) + QStringLiteral(": ") + whom + qt(example_options(verb)) +
                    (verb.lasting ? lasting : QString());
     bool isWanted = false;
-    const QString text = QInputDialog::getItem(&room_, tr("A fault at %1").arg(QString::fromStdString(to_text(at))),
-                                               tr("What to do, to whom, and options"), all, 0, true, &isWanted);
+    const QString text =
+        QInputDialog::getItem(&room_, tr("Inject a fault at %1").arg(QString::fromStdString(to_text(at))),
+                              tr("Fault type, target and options"), all, 0, true, &isWanted);
     if (isWanted && !text.trimmed().isEmpty()) emit wanted({text, text, {text.toStdString()}}, at);
   });
 }

@@ -273,12 +273,12 @@ void Stage::forgetLine() {
 QString Stage::tipAt(QPointF position) {
   if (const auto node = scene_.nodeAt(position))
     return QString::fromStdString(scene_.glyphs().describe(*node, session_.frame())) +
-           tr("\nA click selects it, the right button or x breaks it.");
+           tr("\nClick to select. Right-click or press X to inject a fault.");
   const auto message = scene_.messageAt(position);
   if (!message) {
     const auto link = scene_.linkAt(position);
     if (!link) return {};
-    return tr("%1 and %2\nA click cuts the link, or loses or delays messages on it.")
+    return tr("%1 and %2\nClick to cut the link, or to drop or delay its messages.")
         .arg(QString::fromStdString(std::string(session_.file().node_name(link->first))),
              QString::fromStdString(std::string(session_.file().node_name(link->second))));
   }

@@ -167,7 +167,7 @@ void paintSign(QPainter& painter, StageSign sign, const QRectF& area) {
 }
 
 StageLegend::StageLegend(const std::vector<StageSign>& here, QWidget* parent) : QWidget(parent) {
-  setAccessibleName(tr("Signs on the stage"));
+  setAccessibleName(tr("Legend"));
   auto* grid = new QGridLayout(this);
   grid->setContentsMargins(0, 0, 0, 0);
   grid->setVerticalSpacing(qRound(scaled(3)));
@@ -199,10 +199,10 @@ StageLegend::StageLegend(const std::vector<StageSign>& here, QWidget* parent) : 
           row, 1, Qt::AlignVCenter);
     }
   };
-  addHead(here.empty() ? tr("Signs on the stage") : tr("Signs on the stage, in this run"));
+  addHead(here.empty() ? tr("Legend") : tr("Symbols in this run"));
   addSigns(!here.empty());
   if (!here.empty() && here.size() < stageAlphabet().size()) {
-    addHead(tr("In other runs"));
+    addHead(tr("Other symbols"));
     addSigns(false);
   }
   grid->setRowStretch(grid->rowCount(), 1);

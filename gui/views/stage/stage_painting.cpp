@@ -132,8 +132,7 @@ void StageScene::paintMoves(QPainter& painter, const LinkDecorator& decorator) {
     const double length = QLineF(from, to).length(), reach = radiusOf(taker) * kArcsReach;
     const QPointF bend = (from + to) / 2 + aside / length * std::max(0.0, 3.8 * reach - length / 2);
     const auto rimOf = [&](QPointF node) { return node + (bend - node) * reach / QLineF(node, bend).length(); };
-    paintMove(painter, {rimOf(from), rimOf(to)}, bend, messageSize() * 0.6,
-              Look::instance().ofOwner(owner));
+    paintMove(painter, {rimOf(from), rimOf(to)}, bend, messageSize() * 0.6, Look::instance().ofOwner(owner));
   }
 }
 

@@ -338,7 +338,8 @@ NodePicture StageScene::pictureOf(NodeId node) const {
   NodePicture picture;
   picture.glyph = glyphs_.glyphOf(node, session_.frame());
   for (const FollowedWait& wait : waits_)
-    if (wait.node == node) picture.glyph.caption = wait.what == FollowedWait::For::disk ? "writes to disk" : "at work";
+    if (wait.node == node)
+      picture.glyph.caption = wait.what == FollowedWait::For::disk ? "syncing to disk" : "processing";
   picture.name = QString::fromStdString(session_.file().info().nodes[index(node)].name);
   const std::size_t slot = *slot_[index(node)];
   picture.crowd = crowds_[slot];

@@ -31,16 +31,16 @@ EditorDesk::Questions questionsOf(QWidget& window) {
                                         QObject::tr("Scenarios (*.yaml)"));
   };
   questions.unsaved = [&window](const QString& file) {
-    const auto answer = QMessageBox::warning(
-        &window, QObject::tr("Unsaved edits"), QObject::tr("%1 has edits that are not saved.").arg(file),
-        QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, QMessageBox::Save);
+    const auto answer =
+        QMessageBox::warning(&window, QObject::tr("Unsaved changes"), QObject::tr("%1 has unsaved changes.").arg(file),
+                             QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, QMessageBox::Save);
     if (answer == QMessageBox::Save) return EditorDesk::Unsaved::save;
     return answer == QMessageBox::Discard ? EditorDesk::Unsaved::discard : EditorDesk::Unsaved::stay;
   };
   questions.writeOver = [&window](const QString& file) {
     return QMessageBox::question(
-               &window, QObject::tr("Changed by someone else"),
-               QObject::tr("%1 holds another text than the one that is edited here. Write over it?").arg(file)) ==
+               &window, QObject::tr("File changed on disk"),
+               QObject::tr("%1 on disk differs from the version in the editor. Overwrite it?").arg(file)) ==
            QMessageBox::Yes;
   };
   return questions;
@@ -63,32 +63,30 @@ void EditorDesk::makeActions() {
     all_ << action;
     return action;
   };
-  add(tr("Edit the text"), tr("Opens the scenario's text beside the stage, and closes it"),
+  add(tr("Edit scenario"), tr("Show or hide the scenario editor"),
       {QKeySequence(Qt::Key_E), QKeySequence(Qt::CTRL | Qt::Key_E)}, [this] {
         if (room_ == nullptr) return emit choiceWanted();
         isOpen_ ? close() : open();
       });
   for (const Template& one : templates())
-    add(tr("New: %1").arg(one.title), tr("Begins a scenario of your own with %1").arg(one.title), one.keys,
-        [this, &one] {
-          emit newWanted({one.file, 1, {}, {}, one.text});
-        });
+    add(tr("New: %1").arg(one.title), tr("Create a scenario with %1").arg(one.title), one.keys,
+        [this, &one] { emit newWanted({one.file, 1, {}, {}, one.text}); });
   const auto ofDraft = [&](const QString& text, const QString& tip, const QList<QKeySequence>& keys,
                            std::function<void()> act) { ofDraft_ << add(text, tip, keys, std::move(act)); };
-  ofDraft(tr("Run the draft"), tr("Runs the text as it is edited; it need not be saved"),
+  ofDraft(tr("Run the draft"), tr("Run the edited scenario without saving"),
           {QKeySequence(Qt::CTRL | Qt::Key_Return), QKeySequence(Qt::CTRL | Qt::Key_Enter)},
           [this] { editor_->run(); });
-  ofDraft(tr("Save"), tr("Saves the edited text; a scenario of the library under a name of your own"),
+  ofDraft(tr("Save"), tr("Save the scenario; a built-in scenario is saved as a copy"),
           {QKeySequence(Qt::CTRL | Qt::Key_S)}, [this] { save(); });
-  ofDraft(tr("Save as…"), tr("Saves the edited text under another name"),
-          {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S)}, [this] { saveAs(); });
-  ofDraft(tr("Undo"), tr("Takes back the last edit, by hand or by a knob"), {QKeySequence(Qt::CTRL | Qt::Key_Z)},
+  ofDraft(tr("Save as…"), tr("Save the scenario under another name"), {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S)},
+          [this] { saveAs(); });
+  ofDraft(tr("Undo"), tr("Undo the last text edit or knob change"), {QKeySequence(Qt::CTRL | Qt::Key_Z)},
           [this] { editor_->undo(); });
-  ofDraft(tr("Redo"), tr("Does again what was taken back"), {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_Z)},
+  ofDraft(tr("Redo"), tr("Redo the last undone change"), {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_Z)},
           [this] { editor_->redo(); });
-  ofDraft(tr("Next mistake"), tr("To the next mistake in the edited text"), {QKeySequence(Qt::Key_F8)},
+  ofDraft(tr("Next error"), tr("Go to the next error in the scenario"), {QKeySequence(Qt::Key_F8)},
           [this] { editor_->showMistake(true); });
-  ofDraft(tr("Previous mistake"), tr("To the mistake before"), {QKeySequence(Qt::SHIFT | Qt::Key_F8)},
+  ofDraft(tr("Previous error"), tr("Go to the previous error in the scenario"), {QKeySequence(Qt::SHIFT | Qt::Key_F8)},
           [this] { editor_->showMistake(false); });
 }
 

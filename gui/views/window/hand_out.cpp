@@ -10,9 +10,8 @@ namespace orrery::gui {
 
 void handOut(QWidget& window, const QString& program, const run_file::RunFile& run, const Tell& tell) {
   const QString name = QFileInfo(QString::fromStdString(run.head().scenario)).completeBaseName();
-  QString path =
-      QFileDialog::getSaveFileName(&window, QObject::tr("Hand out the run as a page"), name + QStringLiteral(".html"),
-                                   QObject::tr("Pages for any browser (*.html)"));
+  QString path = QFileDialog::getSaveFileName(&window, QObject::tr("Export the run as HTML"),
+                                              name + QStringLiteral(".html"), QObject::tr("HTML pages (*.html)"));
   if (path.isEmpty()) return;
   if (QFileInfo(path).suffix().isEmpty()) path += QStringLiteral(".html");
   writePage(window, program, QString::fromStdString(run.path()), path, tell);
@@ -23,7 +22,7 @@ void writePage(QWidget& owner, const QString& program, const QString& runFile, c
   QObject::connect(process, &QProcess::finished, &owner, [=](int exitCode, QProcess::ExitStatus status) {
     process->deleteLater();
     if (status == QProcess::NormalExit && exitCode == 0)
-      return tell(QObject::tr("%1 is written: it plays in any browser, without a network").arg(page), true);
+      return tell(QObject::tr("Exported %1. The page plays offline in a browser.").arg(page), true);
     const QString said = QString::fromUtf8(process->readAllStandardError()).trimmed();
     tell(said.isEmpty() ? QObject::tr("%1 could not be written").arg(page) : said, false);
   });

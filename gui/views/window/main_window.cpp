@@ -58,7 +58,7 @@ MainWindow::MainWindow(QString program)
   starting_->setRange(0, 0);
   starting_->setTextVisible(false);
   starting_->setMaximumHeight(4);
-  starting_->setAccessibleName(tr("A run is being started"));
+  starting_->setAccessibleName(tr("Starting a run"));
   starting_->hide();
   column->addWidget(starting_);
   column->addWidget(banner_);
@@ -92,66 +92,68 @@ void MainWindow::makeMenus() {
     menu.addAction(action);
     return action;
   };
-  QMenu& file = *menuBar()->addMenu(tr("&Open"));
-  add(file, tr("Gallery"), tr("Shows the scenarios and the run files of late"), {QKeySequence(Qt::CTRL | Qt::Key_G)},
+  QMenu& file = *menuBar()->addMenu(tr("&File"));
+  add(file, tr("Gallery"), tr("Show the scenarios and recent run files"), {QKeySequence(Qt::CTRL | Qt::Key_G)},
       [this] { showGallery(); });
   // The log and other views with a search of their own take the key while they have the focus.
-  add(file, tr("Search"), tr("Finds in the text where the editor is open, and otherwise looks for a scenario"),
+  add(file, tr("Search"), tr("Search the editor's text if the editor is open, otherwise the gallery"),
       {QKeySequence::Find}, [this] {
         if (desk_->isOpen()) return desk_->editor()->find();
         showGallery();
         // Unsaved edits may have been kept.
         if (room_ == nullptr) gallery_->focusSearch();
       });
-  add(file, tr("Open a file…"), tr("Opens a run file or a scenario file"), {QKeySequence::Open}, [this] {
+  add(file, tr("Open a file…"), tr("Open a run file or a scenario file"), {QKeySequence::Open}, [this] {
     const QString path = QFileDialog::getOpenFileName(this, tr("Open"), {}, tr("Runs and scenarios (*.orrery *.yaml)"));
     if (path.endsWith(QLatin1String(".orrery"))) return openRunFile(path);
     if (!path.isEmpty()) runScenario({path, 1, {}, {}});
   });
-  cancel_ = add(file, tr("Cancel the run"), tr("Stops the run that is being started or written"),
+  cancel_ = add(file, tr("Cancel the run"), tr("Stop the simulation in progress"),
                 {QKeySequence(Qt::CTRL | Qt::Key_Period)}, [this] { cancelRuns(); });
   // While the menu is closed the key does what it can.
   connect(&file, &QMenu::aboutToShow, cancel_, [this] {
     cancel_->setEnabled(starting_->isVisible() || (room_ != nullptr && room_->session().isRecording()));
   });
   connect(&file, &QMenu::aboutToHide, cancel_, [this] { cancel_->setEnabled(true); });
-  add(file, tr("Hand out…"), tr("Writes the run that is shown, a branch too, as one page that plays in any browser"),
+  add(file, tr("Export as HTML…"), tr("Export the current run or branch as a self-contained HTML page"),
       {QKeySequence(Qt::CTRL | Qt::Key_H)}, [this] {
         const auto tell = [this](const QString& text, bool isDone) {
           if (!isDone) return showFailure(text);
           room_ != nullptr ? room_->showDone(text) : banner_->tellDone(text);
         };
-        if (room_ == nullptr) return tell(tr("There is no run to hand out yet: choose a scenario first"), false);
+        if (room_ == nullptr) return tell(tr("There is no run to export: choose a scenario first"), false);
         handOut(*this, program_, room_->session().file(), tell);
       });
-  add(file, tr("Quit"), tr("Closes the window"), {QKeySequence(Qt::CTRL | Qt::Key_Q)}, [this] { close(); });
+  add(file, tr("Quit"), tr("Close the window"), {QKeySequence(Qt::CTRL | Qt::Key_Q)}, [this] { close(); });
   QMenu& edit = *menuBar()->addMenu(tr("&Edit"));
   play_ = menuBar()->addMenu(tr("&Play"));
   whatIf_ = menuBar()->addMenu(tr("&What if"));
   view_ = menuBar()->addMenu(tr("&View"));
-  present_ = makeAction(*this, tr("Present"), tr("Larger, with the stage, one panel and one sentence"),
+  present_ = makeAction(*this, tr("Present"),
+                        tr("Presentation mode: larger text, with only the stage, one panel and the narration"),
                         {QKeySequence(Qt::Key_F5)}, [this] { setPresenting(!isPresenting_); });
   present_->setCheckable(true);
-  dark_ = makeAction(*this, tr("Dark"), tr("Light on dark, or dark on light"), {QKeySequence(Qt::Key_D)}, [this] {
-    Look::instance().setDark(dark_->isChecked());
-    QSettings().setValue(QStringLiteral("window/dark"), dark_->isChecked());
-  });
+  dark_ = makeAction(*this, tr("Dark theme"), tr("Switch between the dark and light themes"), {QKeySequence(Qt::Key_D)},
+                     [this] {
+                       Look::instance().setDark(dark_->isChecked());
+                       QSettings().setValue(QStringLiteral("window/dark"), dark_->isChecked());
+                     });
   dark_->setCheckable(true);
   const auto addScale = [&](const QString& text, const QString& tip, const QList<QKeySequence>& keys,
                             double (*scaled)(double)) {
     scales_ << makeAction(*this, text, tip, keys,
                           [this, scaled] { setTextScale(scaled(Look::instance().textScale())); });
   };
-  addScale(tr("Larger text"), tr("Makes all texts larger, for a large screen or the last row"),
+  addScale(tr("Larger text"), tr("Increase the text size"),
            {QKeySequence(Qt::CTRL | Qt::Key_Plus), QKeySequence(Qt::CTRL | Qt::Key_Equal)}, largerText);
-  addScale(tr("Smaller text"), tr("Makes all texts smaller"), {QKeySequence(Qt::CTRL | Qt::Key_Minus)}, smallerText);
-  addScale(tr("Usual text"), tr("Gives all texts the size that they come with"), {QKeySequence(Qt::CTRL | Qt::Key_0)},
+  addScale(tr("Smaller text"), tr("Decrease the text size"), {QKeySequence(Qt::CTRL | Qt::Key_Minus)}, smallerText);
+  addScale(tr("Default text size"), tr("Reset the text size"), {QKeySequence(Qt::CTRL | Qt::Key_0)},
            [](double) { return 1.0; });
-  makeAction(*this, tr("Leave"), tr("Leaves the presentation, or else the comparison of two runs"),
+  makeAction(*this, tr("Exit mode"), tr("Exit presentation mode, or close the comparison"),
              {QKeySequence(Qt::Key_Escape)}, [this] { isPresenting_ ? setPresenting(false) : leaveComparison(); });
   QMenu& help = *menuBar()->addMenu(tr("&Help"));
-  add(help, tr("Keys, signs and words"),
-      tr("What every key does, and what the signs on the stage and the words in the panels mean"),
+  add(help, tr("Shortcuts, legend and glossary"),
+      tr("Show the keyboard shortcuts, the stage's symbols and the glossary"),
       {QKeySequence(Qt::Key_F1), QKeySequence(Qt::Key_Question)}, [this] { showKeys(); });
   resetRoomMenus();
   desk_ = new EditorDesk(*this, program_);
@@ -344,11 +346,10 @@ void MainWindow::showKeys() {
     sections << KeySection{tr("Gallery"), Gallery::keys()};
   else if (here != nullptr)
     sections << KeySection{tr("This run"), keysOf(*here)};
-  sections << KeySection{tr("Everywhere"),
-                         keysOf(*this, here == gallery_ ? SingleLetters::typed : SingleLetters::told)};
+  sections << KeySection{tr("Global"), keysOf(*this, here == gallery_ ? SingleLetters::typed : SingleLetters::told)};
   if (here != nullptr && here != gallery_)
     for (const KeySection& one : keysWithin(*here))
-      sections << KeySection{tr("%1, while it has the focus").arg(one.title), one.keys};
+      sections << KeySection{tr("%1 (when focused)").arg(one.title), one.keys};
   // Beside the window, so that one can look at both.
   QDialog* help = makeKeyHelp(*this, program_, sections, signsShown()).release();
   help->setAttribute(Qt::WA_DeleteOnClose);

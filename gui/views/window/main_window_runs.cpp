@@ -36,6 +36,8 @@ bool hasMistakes(const RunOrder& order) {
 
 void MainWindow::watch(Branches& branches) {
   connect(&branches, &Branches::opened, this, [this, &branches](int branch) { enter(branches, branch); });
+  connect(&branches, &Branches::warned, this,
+          [this](const QString& text) { banner_->tell(text, {}, tr("⚠ Warning")); });
   connect(&branches, &Branches::failed, this, [this, &branches](int branch, const QString& why) {
     starting_->setVisible(branches.isAnyStarting());
     // Of a run that can be seen the room tells what becomes of it.
@@ -114,7 +116,7 @@ void MainWindow::leaveDraft() {
 void MainWindow::showBanner(const QString& why) {
   const bool canBeMended =
       failed_ && draftPage_ == nullptr && read_scenario_text(failed_->scenario.toStdString()).has_value();
-  banner_->tell(why, canBeMended ? tr("Open it in the editor") : QString());
+  banner_->tell(why, canBeMended ? tr("Open in the editor") : QString());
 }
 
 void MainWindow::fillRoomMenus() {

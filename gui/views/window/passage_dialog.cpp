@@ -30,7 +30,7 @@ std::optional<Instant> readInstant(const QLineEdit& line) {
 // Nothing where it was closed without a passage.
 std::optional<std::pair<Instant, Instant>> askPassage(QWidget& view, const TimeSpan& proposed) {
   QDialog dialog(view.window());
-  dialog.setWindowTitle(QObject::tr("Film a passage"));
+  dialog.setWindowTitle(QObject::tr("Record a GIF"));
   auto* form = new QFormLayout(&dialog);
   const auto text = [](Instant time) { return QString::fromStdString(duration_text(time.since_start())); };
   auto* from = new QLineEdit(text(proposed.from), &dialog);
@@ -45,9 +45,9 @@ std::optional<std::pair<Instant, Instant>> askPassage(QWidget& view, const TimeS
     const auto first = readInstant(*from), last = readInstant(*until);
     const bool isGood = first && last && *first < *last;
     buttons->button(QDialogButtonBox::Save)->setEnabled(isGood);
-    hint->setText(isGood ? QObject::tr("As it is played: with slow motion where that is on.\nDragging along the time "
-                                       "line with Shift marks a passage.")
-                         : QObject::tr("Two times of the run such as 1.9s and 2.4s"));
+    hint->setText(isGood ? QObject::tr("The recording follows playback, including slow motion.\nShift+drag on the "
+                                       "timeline to select a time range.")
+                         : QObject::tr("Enter a start and an end within the run, such as 1.9s and 2.4s"));
   };
   for (QLineEdit* line : {from, until}) QObject::connect(line, &QLineEdit::textChanged, &dialog, check);
   check();
@@ -68,11 +68,12 @@ void filmPassage(QWidget& view, RunSession& session, Playback& playback, std::op
   playback.pause();
   const auto passage = askPassage(view, proposedPassage(session, playback, marked));
   if (!passage) return;
-  const QString path = QFileDialog::getSaveFileName(view.window(), QObject::tr("Save the film"),
-                                                    QStringLiteral("passage.gif"), QObject::tr("Films (*.gif)"));
+  const QString path =
+      QFileDialog::getSaveFileName(view.window(), QObject::tr("Save the GIF"), QStringLiteral("recording.gif"),
+                                   QObject::tr("GIF animations (*.gif)"));
   if (path.isEmpty()) return;
   auto* progress =
-      new QProgressDialog(QObject::tr("Filming…"), QObject::tr("Cancel"), 0, static_cast<int>(kProgressSteps), &view);
+      new QProgressDialog(QObject::tr("Recording…"), QObject::tr("Cancel"), 0, static_cast<int>(kProgressSteps), &view);
   progress->setAttribute(Qt::WA_DeleteOnClose);
   progress->setWindowModality(Qt::WindowModal);
   progress->setAutoClose(false);
@@ -87,7 +88,7 @@ void filmPassage(QWidget& view, RunSession& session, Playback& playback, std::op
     progress->close();
   });
   QObject::connect(film, &PassageFilm::finished, progress, [progress, &view](const QString& error) {
-    if (!error.isEmpty()) QMessageBox::warning(view.window(), QObject::tr("This did not work"), error);
+    if (!error.isEmpty()) QMessageBox::warning(view.window(), QObject::tr("Error"), error);
     progress->close();
   });
   film->start();

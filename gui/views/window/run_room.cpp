@@ -124,49 +124,49 @@ void RunRoom::makeActions() {
     // A presenter's remote sends this key where the screen is to be dark.
     isPresenting_ ? toggleBlank() : playback_->stepOn();
   });
-  all.fit = add(tr("Fit"), tr("Shows the whole stage"), {key(Qt::Key_0)}, [this] { stage_->fit(); });
-  all.zoomIn = add(tr("Zoom in"), tr("Shows the stage larger"), {key(Qt::Key_Plus), key(Qt::Key_Equal)},
+  all.fit = add(tr("Fit"), tr("Fit the stage to the window"), {key(Qt::Key_0)}, [this] { stage_->fit(); });
+  all.zoomIn = add(tr("Zoom in"), tr("Zoom in on the stage"), {key(Qt::Key_Plus), key(Qt::Key_Equal)},
                    [this] { stage_->zoomIn(); });
-  all.zoomOut = add(tr("Zoom out"), tr("Shows the stage smaller"), {key(Qt::Key_Minus)}, [this] { stage_->zoomOut(); });
-  all.hidden = add(tr("Show what is hidden"), tr("Shows the nodes and messages that the scenario hides, too"),
-                   {key(Qt::Key_H)}, [this] { stage_->setHiddenShown(actions_->hidden->isChecked()); });
+  all.zoomOut = add(tr("Zoom out"), tr("Zoom out of the stage"), {key(Qt::Key_Minus)}, [this] { stage_->zoomOut(); });
+  all.hidden = add(tr("Show hidden items"), tr("Show the nodes and messages that the scenario hides"), {key(Qt::Key_H)},
+                   [this] { stage_->setHiddenShown(actions_->hidden->isChecked()); });
   all.hidden->setCheckable(true);
-  all.relayout = add(tr("Lay out anew"), tr("Puts the nodes back to where they stood before they were moved by hand"),
-                     {key(Qt::Key_L)}, [this] {
-                       stage_->scene().forgetHandPlaces();
-                       stage_->update();
-                     });
-  all.picture = add(tr("Save a picture…"), tr("Saves the stage as PNG or SVG"),
+  all.relayout =
+      add(tr("Reset layout"), tr("Return moved nodes to their automatic positions"), {key(Qt::Key_L)}, [this] {
+        stage_->scene().forgetHandPlaces();
+        stage_->update();
+      });
+  all.picture = add(tr("Save image…"), tr("Save the stage as PNG or SVG"),
                     {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_E)}, [this] { savePicture(); });
-  all.film = add(tr("Film a passage…"), tr("Saves a passage as GIF; Shift+drag on the time line marks one"),
+  all.film = add(tr("Record a GIF…"), tr("Save a time range as a GIF; Shift+drag on the timeline selects the range"),
                  {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_G)}, [this] {
                    filmPassage(*stage_, *session_, *playback_, timeline_->passage(), [this] { return filmPicture(); });
                  });
-  all.again = add(tr("Run again"), tr("Runs the scenario again: the same run, or what its file says now"),
-                  {key(Qt::Key_R)}, [this] { emit runWanted(order()); });
-  all.vary = add(tr("Vary over seeds…"), tr("Compares values of a setting, each run at many seeds"),
+  all.again = add(tr("Run again"), tr("Reload the scenario file and run it with the same seed"), {key(Qt::Key_R)},
+                  [this] { emit runWanted(order()); });
+  all.vary = add(tr("Vary over seeds…"), tr("Compare values of a setting over many seeds"),
                  {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_V)},
                  [this] { emit variationWanted(order(), scenario_ ? scenario_->knobs : std::vector<Knob>()); });
-  all.blank = add(tr("Blank"), tr("Makes the room dark, and light again"), {key(Qt::Key_B)}, [this] { toggleBlank(); });
-  add(tr("Close the message"), tr("Closes the message about what failed"), {QKeySequence(Qt::CTRL | Qt::Key_D)},
+  all.blank = add(tr("Blank screen"), tr("Blank or restore the screen"), {key(Qt::Key_B)}, [this] { toggleBlank(); });
+  add(tr("Dismiss message"), tr("Dismiss the error or status message"), {QKeySequence(Qt::CTRL | Qt::Key_D)},
       [this] { failure_->hide(); });
-  all.why = add(tr("Why?"), tr("Shows what led to the event that is selected, or else to the one shown"),
-                {key(Qt::Key_W)}, [this] { session_->askWhy(session_->selectedEvent().value_or(eventTold())); });
-  all.verdict = add(tr("Verdict"), tr("Shows what was expected of the run, and what came of it"), {key(Qt::Key_V)},
+  all.why = add(tr("Why?"), tr("Show the causes of the selected event, or of the current event"), {key(Qt::Key_W)},
+                [this] { session_->askWhy(session_->selectedEvent().value_or(eventTold())); });
+  all.verdict = add(tr("Verdict"), tr("Show the run's expectations and their results"), {key(Qt::Key_V)},
                     [this] { verdict_->open(); });
   all.next = add(tr("Next variant or scenario"),
-                 tr("At the end of a run: runs the next variant, or else the next scenario of the pattern"),
+                 tr("At the end of a run, start the next variant or the pattern's next scenario"),
                  {QKeySequence(Qt::SHIFT | Qt::Key_N)}, [this] {
                    if (nextOrder_) emit nextWanted(*nextOrder_);
                  });
-  all.cover = add(tr("Cover what lies ahead"), tr("Hides what has not been seen yet, or shows it"), {key(Qt::Key_U)},
+  all.cover = add(tr("Hide future events"), tr("Hide or reveal events that have not been played yet"), {key(Qt::Key_U)},
                   [this] { session_->setCovered(!session_->isCovered()); });
   all.cover->setCheckable(true);
   connect(session_.get(), &RunSession::coverChanged, this,
           [this] { actions_->cover->setChecked(session_->isCovered()); });
-  all.compare = add(tr("Compare"), tr("Shows the branch chosen beside the run that it came of"), {key(Qt::Key_K)},
+  all.compare = add(tr("Compare"), tr("Compare the selected branch with its parent run"), {key(Qt::Key_K)},
                     [this] { branchPanel_->compare(); });
-  all.saveBranch = add(tr("Save the branch…"), tr("Writes the branch chosen as a scenario file"),
+  all.saveBranch = add(tr("Save the branch…"), tr("Save the selected branch as a scenario file"),
                        {QKeySequence(Qt::CTRL | Qt::Key_B)}, [this] { branchPanel_->save(); });
 }
 
@@ -250,7 +250,7 @@ QWidget* RunRoom::makeStageBox() {
   sentence_->setWordWrap(true);
   sentence_->setMargin(5);
   sentence_->installEventFilter(this);
-  sentence_->setAccessibleName(tr("What happened last"));
+  sentence_->setAccessibleName(tr("Latest narration"));
   stage_ = new Stage(*session_, *marks_, *playback_, show_, box);
   breaks_ = new BreakMenus(*session_, *stage_, *this);
   connect(breaks_, &BreakMenus::wanted, this, &RunRoom::breakIt);
@@ -342,7 +342,7 @@ void RunRoom::readOn() {
   }
   const run_file::RunFile& file = session_->file();
   if (file.completeness() == run_file::Completeness::cut_off)
-    showFailure(tr("The run was cut off at %1: whoever wrote its file is gone. What happened until then can be seen.")
+    showFailure(tr("The run is incomplete: the process writing it stopped at %1. Earlier events are available.")
                     .arg(QString::fromStdString(to_text(session_->reached()))));
   if (file.completeness() == run_file::Completeness::broken_off) showFailure(QString::fromStdString(file.why()));
   // Whoever was at the end already is told what came of it.
@@ -359,8 +359,8 @@ void RunRoom::showFailure(const QString& why) { failure_->tell(why); }
 void RunRoom::showDone(const QString& what) { failure_->tellDone(what); }
 
 void RunRoom::savePicture() {
-  const QString path = QFileDialog::getSaveFileName(this, tr("Save a picture of the stage"),
-                                                    QStringLiteral("stage.png"), tr("Pictures (*.png *.svg)"));
+  const QString path = QFileDialog::getSaveFileName(this, tr("Save an image of the stage"), QStringLiteral("stage.png"),
+                                                    tr("Images (*.png *.svg)"));
   if (path.isEmpty()) return;
   if (const QString error = stage_->exportPicture(path); !error.isEmpty()) showFailure(error);
 }

@@ -90,7 +90,7 @@ void RunRoom::addPanels() {
   right_->setVisible(right_->count() > 0);
   below_->setVisible(below_->count() > 0);
   for (int i = 0; i < std::min(below_->count(), 9); ++i) {
-    const QString tip = tr("Shows %1 under the stage; in a presentation it comes and goes").arg(below_->tabText(i));
+    const QString tip = tr("Show the %1 panel; in presentation mode, toggle it").arg(below_->tabText(i));
     panelKeys_ << makeAction(*this, below_->tabText(i), tip, {QKeySequence(Qt::Key_1 + i)},
                              [this, i] { showPanel(i); });
   }
@@ -249,7 +249,7 @@ void RunRoom::restore(const Sight& sight) {
 }
 
 QString RunRoom::missingViewText(const QString& view) const {
-  return tr("this run has no view '%1'; it has %2").arg(view, views().join(QStringLiteral(", ")));
+  return tr("this run has no view '%1'; available views: %2").arg(view, views().join(QStringLiteral(", ")));
 }
 
 bool RunRoom::bringToFront(const QString& view) {

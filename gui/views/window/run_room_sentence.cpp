@@ -57,7 +57,7 @@ void RunRoom::showSentence() {
   if (const QString closing = closingSentence(); !closing.isEmpty()) return say(session_->time(), look.ink(), closing);
   if (note == nullptr) {
     fitSentence(
-        QStringLiteral("<span style='color:%1'>%2</span>").arg(quiet, tr("Nothing has happened yet. Space plays.")));
+        QStringLiteral("<span style='color:%1'>%2</span>").arg(quiet, tr("No events yet. Press Space to play.")));
     return;
   }
   say(note->time, look.ofSentence(note->tone), QString::fromStdString(note->text));

@@ -186,7 +186,7 @@ TEST_CASE("a run that is killed in its middle shows how far it came, and the win
   ::kill(static_cast<pid_t>(desk.room().child()->processId()), SIGKILL);
   const auto failure = [&]() -> QString {
     for (const QLabel* label : desk.room().findChildren<QLabel*>())
-      if (label->accessibleName() == "What failed" && !label->isHidden()) return label->text();
+      if (label->accessibleName() == "Error details" && !label->isHidden()) return label->text();
     return {};
   };
   REQUIRE(waitUntil([&] { return !failure().isEmpty(); }));
