@@ -1,12 +1,15 @@
 orrery: 1
-title: A burst of orders, and a page that falls behind
+title: "Projection lag: a write burst leaves the read model stale"
 patterns: [cqrs]
+terms: [projection lag, projection, stale read]
 story: >
-  The page can show 250 changes a second, and 150 come. For four seconds three times as many come: the place where orders are taken has
-  no trouble, but the page falls behind, and needs as long as it takes to work off what has piled up.
+  Projection lag grows whenever writes arrive faster than a projection, such as Marten's async daemon, can apply them.
+  The `customer` clients write 150 changes a second to `orders`. The read model `page` can apply at most 250 a second,
+  and serves the `visitor` clients. From 5 s to 9 s the write rate triples. The write side keeps up, but `page` builds
+  a backlog. Watch how long stale reads continue after the burst ends.
 result: >
-  Orders were taken all the while ({success_rate of customer}). Before the burst {stale_reads of visitor during 1s..5s} of the visitors saw
-  something old, in the ten seconds after its end {stale_reads of visitor during 9s..19s}.
+  The success rate of writes was {success_rate of customer}. From 1 s to 5 s, {stale_reads of visitor during 1s..5s}
+  of the reads were stale; from 9 s to 19 s, {stale_reads of visitor during 9s..19s} were.
 run_for: 30s
 network: { preset: lan }
 
@@ -34,7 +37,7 @@ faults:
   - { id: burst, during: 5s..9s, overload: customer, factor: 3 }
 
 knobs:
-  - { path: system.page.projection.time, label: Work on each change, values: [1ms, 2ms, 4ms, 6ms] }
+  - { path: system.page.projection.time, label: Projection time per change, values: [1ms, 2ms, 4ms, 6ms] }
 
 expect:
   - { invariants: all }

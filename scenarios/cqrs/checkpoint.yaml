@@ -1,13 +1,17 @@
 orrery: 1
-title: How far had I come?
+title: "Projection checkpoints: a crash loses or duplicates changes"
 patterns: [cqrs]
+terms: [checkpoint, projection, transaction]
 story: >
-  A page of sales figures counts what is sold. It writes down its figures and how far it has come, and its machine dies every second.
-  When the position is written first, sales are lost; when the figures are written first, some are counted twice; when both are one
-  write, the page is right each time.
+  A projection stores a view and a checkpoint, its position in the source log (Axon's tracking token). The `till`
+  clients record sales in the store `sales`. The read model `page` totals them and crashes every second. If it saves
+  the checkpoint first, a crash between the two writes loses sales. If it saves the view first, a crash makes it count
+  sales twice. Only one transaction for both keeps the totals correct. Watch the view-is-fold invariant, which
+  compares the view with its source.
 result: >
-  Of the same sales the page has counted {position-first: changes_shown of page} when the position was written first, {figures-first:
-  changes_shown of page} when the figures were, and {together: changes_shown of page} when both were one write.
+  The read model applied {position-first: changes_shown of page} changes when it saved the checkpoint first,
+  {figures-first: changes_shown of page} when it saved the view first, and {together: changes_shown of page} with one
+  atomic write.
 run_for: 20s
 network: { preset: lan }
 
@@ -27,9 +31,9 @@ faults:
   - { every: 1s, crash: page-1, for: 200ms }
 
 variants:
-  - { id: position-first, title: "the position, then the figures", set: { system.page.projection.checkpoint: before-view } }
-  - { id: figures-first, title: "the figures, then the position", set: { system.page.projection.checkpoint: after-view } }
-  - { id: together, title: both in one write, set: { system.page.projection.checkpoint: with-view } }
+  - { id: position-first, title: Checkpoint first, set: { system.page.projection.checkpoint: before-view } }
+  - { id: figures-first, title: View first, set: { system.page.projection.checkpoint: after-view } }
+  - { id: together, title: One atomic write, set: { system.page.projection.checkpoint: with-view } }
 
 expect:
   - { invariants: view-is-fold, is: violated, variant: position-first }

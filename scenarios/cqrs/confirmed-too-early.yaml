@@ -1,14 +1,17 @@
 orrery: 1
-title: Thrown away, and needed again
+title: "Change data capture: the log is deleted before the checkpoint"
 patterns: [cqrs, publish-subscribe]
+terms: [change data capture, checkpoint]
 story: >
-  A program reads the journal of a database and passes every change on. It tells the database each second what it has passed on, so that
-  the journal can be cut there; its own position it writes down every five seconds. Then it is updated and started again. It goes on
-  from the position that it has written down, and the journal begins later. It asks again, and again, for ever (reported of RisingWave).
-  Two memories of one position, and the wrong one was ahead: only what is on its own disk may be thrown away elsewhere.
+  A change data capture connector must confirm only log positions that it has saved; this bug was reported for
+  RisingWave. The connector `capture` publishes the writes of `customer` from the database `orders`, through the
+  broker `news`, to the read model `page`. It saves a checkpoint every five seconds, but confirms a position every
+  second, and the database deletes the log up to there. At 9 s the connector restarts from its checkpoint. If it
+  confirmed everything it had published, the log it needs is gone and it never recovers.
 result: >
-  After the update the page was told of {published: changes_shown of page during update..20s} changes where the program had let go of too
-  much, and of {saved: changes_shown of page during update..20s} where it had not.
+  After the restart the read model applied {published: changes_shown of page during update..20s} changes when the
+  connector confirmed its published position, and {saved: changes_shown of page during update..20s} when it confirmed
+  its checkpoint.
 run_for: 20s
 network: { preset: lan }
 
@@ -20,8 +23,8 @@ system:
   page: { kind: read-model, subscribes_to: news, projection: { repeated: ignored } }
 
 variants:
-  - { id: published, title: lets go of what it has passed on, set: { system.capture.confirms: published } }
-  - { id: saved, title: lets go of what is behind its own position, set: { system.capture.confirms: saved } }
+  - { id: published, title: Confirm the published position, set: { system.capture.confirms: published } }
+  - { id: saved, title: Confirm the checkpoint, set: { system.capture.confirms: saved } }
 
 faults:
   - { id: update, at: 9s, crash: capture-1, for: 500ms }

@@ -1,13 +1,15 @@
 orrery: 1
-title: A copy for readers, a little behind
+title: "Read replica: a crash and catch-up do not affect writes"
 patterns: [cqrs]
+terms: [read replica, catch-up, checkpoint]
 story: >
-  A shop keeps its stock in one store. Most people only look: they ask a copy, which takes in every change of the store in its order.
-  Two seconds in the copy's machine dies. When it is back it goes on from the last change that its disk has kept, and soon shows what
-  is there again.
+  An asynchronous read replica, such as a PostgreSQL standby, can fail without affecting the primary. The `buyer`
+  client updates the primary store `stock`. The `visitor` clients query the replica `copy`, which applies the
+  primary's changes in order. At 2 s the replica crashes for one second. After the restart it resumes from its
+  checkpoint and catches up. Watch the visitors' goodput drop to zero while the buyer's requests continue.
 result: >
-  The store took {goodput of buyer} of orders while {goodput of visitor} of visitors looked at the copy; the store never noticed that
-  the copy was away.
+  The primary served {success_rate of buyer} of its requests ({goodput of buyer}). The replica served
+  {goodput of visitor} on average.
 run_for: 10s
 network: { preset: lan }
 

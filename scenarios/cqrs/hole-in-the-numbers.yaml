@@ -1,13 +1,16 @@
 orrery: 1
-title: A change that came to light too late
+title: "Sequence gaps: a projection skips slow transactions"
 patterns: [cqrs]
+terms: [sequence gap, projection, transaction]
 story: >
-  Each change gets its number when it is begun, as from a sequence of the database; some take longer than others. A page that reads on
-  from the highest number that it has seen passes the slow ones by, and never shows them: no error, no lag. A page that stops before a
-  hole until what is under way has ended misses nothing.
+  A PostgreSQL sequence assigns numbers before transactions commit, so a slow transaction leaves a temporary sequence
+  gap. The `clerk` clients write concurrently to the store `stock`, and the read model `page` fetches the changes by
+  sequence number. A projection that continues from the highest number it has seen never applies the late commits, and
+  reports no error. A projection that waits at each gap until the transaction ends misses nothing. Compare the number
+  of changes applied.
 result: >
-  Both pages say that they are up to date. The one that goes on behind a hole has shown {skips: changes_shown of page} changes, the one
-  that waits {waits: changes_shown of page}.
+  The read model applied {skips: changes_shown of page} changes when it skipped gaps and
+  {waits: changes_shown of page} when it waited for them.
 run_for: 10s
 network: { preset: lan }
 
@@ -29,11 +32,11 @@ system:
   page: { kind: read-model, follows: stock }
 
 variants:
-  - { id: skips, title: reads on from the highest number, set: { system.page.projection.holes: skip } }
-  - { id: waits, title: stops before a hole, set: { system.page.projection.holes: wait } }
+  - { id: skips, title: Skip gaps, set: { system.page.projection.gaps: skip } }
+  - { id: waits, title: Wait at gaps, set: { system.page.projection.gaps: wait } }
 
 knobs:
-  - { path: system.stock.service_time, label: How long a change takes, values: [1ms, exponential mean=1ms, exponential mean=10ms] }
+  - { path: system.stock.service_time, label: Transaction duration, values: [1ms, exponential mean=1ms, exponential mean=10ms] }
 
 expect:
   - { invariants: view-is-fold, is: violated, variant: skips }

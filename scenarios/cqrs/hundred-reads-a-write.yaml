@@ -1,13 +1,16 @@
 orrery: 1
-title: A hundred look, one buys
+title: "CQRS: scaling reads independently of writes"
 patterns: [cqrs]
+terms: [CQRS, read scaling, write model, read model]
 story: >
-  A shop has four machines, and a hundred visitors for each buyer. When one machine has the data and answers everybody, the three others
-  cannot help. When it takes the orders alone and the three answer the visitors from pages of their own, which are quick to read, the same
-  machines serve them all.
+  CQRS allows read scaling: queries go to separate read models, as when Elasticsearch serves a catalogue stored in
+  PostgreSQL. The `visitor` clients send about a hundred reads per write through the `front` routers. When the write
+  model `shop` serves everything, its queue fills and it rejects requests. When the `page` read models serve the
+  queries, `shop` executes only commands. Read models are cheaper to query and can be replicated. Compare success rate
+  and goodput.
 result: >
-  With one model for everything {one-model: success_rate of visitor} of the visitors were served, {one-model: goodput of visitor}; with a
-  side for each {two-models: success_rate of visitor}, {two-models: goodput of visitor}.
+  A single model served {one-model: success_rate of visitor} of the requests ({one-model: goodput of visitor}).
+  Separate read and write models served {two-models: success_rate of visitor} ({two-models: goodput of visitor}).
 run_for: 10s
 network: { preset: lan }
 
@@ -24,7 +27,7 @@ system:
     kind: query-router
     count: 4
     primary: shop
-    when_old: any
+    on_stale: any
     calls:
       shop: { timeout: 300ms }
       page: { timeout: 300ms }
@@ -32,12 +35,12 @@ system:
   page: { kind: read-model, count: 3, follows: shop, workers: 4, service_time: 2ms, queue: { limit: 200 } }
 
 variants:
-  - { id: one-model, title: one machine answers everybody, set: { system.front.reads: primary } }
-  - { id: two-models, title: pages for the visitors, set: { system.front.reads: copies } }
+  - { id: one-model, title: Single model, set: { system.front.reads: primary } }
+  - { id: two-models, title: Separate read models, set: { system.front.reads: copies } }
 
 knobs:
-  - { path: system.page.count, label: Pages, values: [1, 2, 3] }
-  - { path: system.visitor.count, label: Visitors, values: [5, 20, 40] }
+  - { path: system.page.count, label: Read model replicas, values: [1, 2, 3] }
+  - { path: system.visitor.count, label: Clients, values: [5, 20, 40] }
 
 expect:
   - { invariants: all }

@@ -1,14 +1,16 @@
 orrery: 1
-title: The disk fills up, and nobody writes more than usual
+title: "Replication slot: the log grows while the connector is down"
 patterns: [cqrs, publish-subscribe]
+terms: [replication slot, change data capture]
 story: >
-  A program reads the journal of a shop's database and passes every change on to the search page. The database keeps whatever the program
-  has not read yet. On Friday evening the program stops. Orders are taken all weekend, customers notice at most that the search is out of
-  date, and the journal grows until its disk is full (as users of PostgreSQL's replication slots know it). What nobody reads must be
-  watched, or the slot be given up in time.
+  A PostgreSQL replication slot retains the write-ahead log until a change data capture connector has read it. The
+  `customer` client writes to the database `orders`. The connector `capture` publishes the changes to the broker
+  `news`, which feeds the read model `search`. At 10 s the connector crashes and stays down. Writes still succeed, so
+  clients see no error, but the retained log keeps growing. Watch unrelayed_changes: in production this backlog fills
+  the disk. The simulated disk has no limit.
 result: >
-  {unrelayed_changes of capture} changes lay in the journal before the program was back, while {success_rate of customer} of the orders were
-  taken as ever. The search page was up to {max projection_lag of search} behind.
+  The database had to retain up to {unrelayed_changes of capture} unpublished changes, while
+  {success_rate of customer} of the writes succeeded. The read model lagged by up to {max projection_lag of search}.
 run_for: 60s
 network: { preset: lan }
 
@@ -23,8 +25,8 @@ faults:
   - { id: weekend, at: 10s, crash: capture-1, for: 30s }
 
 knobs:
-  - { path: faults.weekend.for, label: Until somebody notices, values: [1s, 10s, 30s] }
-  - { path: system.customer.arrivals, label: Orders, values: [poisson rate=10/s, poisson rate=100/s] }
+  - { path: faults.weekend.for, label: Connector downtime, values: [1s, 10s, 30s] }
+  - { path: system.customer.arrivals, label: Write rate, values: [poisson rate=10/s, poisson rate=100/s] }
 
 expect:
   - { invariants: all }

@@ -1,15 +1,18 @@
 orrery: 1
-title: Where is the order that I have just placed?
+title: "Read-your-writes: a customer cannot see their own order"
 patterns: [cqrs]
+terms: [read-your-writes, CQRS, eventual consistency, monotonic reads, session token, read model, write model]
 story: >
-  A shop takes orders in one place and shows them in three others, which follow a little later. Customers look at what they have just
-  done, and often it is not there. A customer who says what he has seen gets an answer that is no older: the copy waits for a moment, or
-  another copy is asked, or the place where the orders are taken.
+  CQRS read models offer only eventual consistency, like PostgreSQL read replicas, so a client may miss its own write.
+  The `front` routers send commands from `customer` to the write model `orders`, and queries to the `page` read
+  models, which lag slightly. Routing each key to a fixed replica gives monotonic reads, but not read-your-writes.
+  With a session token, each query carries the latest version that the client has seen. A stale replica then waits, or
+  the router tries another replica or the primary. Compare missed writes and latency across the variants.
 result: >
-  Of those who looked at their own order {first-that-comes: own_writes_missed of customer} did not find it, and {same-copy: own_writes_missed
-  of customer} where the same copy answered all who asked for an order; there at least nothing that had been seen was gone again. Those who said what they had
-  seen all found it; 99 of 100 answers then came within {wait: p99 latency of customer} where copies waited, within {another: p99 latency
-  of customer} where another was asked.
+  Reads missed the client's own write in {first-that-comes: own_writes_missed of customer} of the cases with random
+  routing and {same-copy: own_writes_missed of customer} with a fixed replica. With session tokens none did; p99
+  latency was {wait: p99 latency of customer} when replicas waited and {another: p99 latency of customer} when the
+  router tried another.
 run_for: 10s
 network: { preset: lan }
 
@@ -35,18 +38,18 @@ system:
 
 variants:
   - id: first-that-comes
-    title: whatever the copy has
-    set: { system.customer.session: false, system.front.when_old: any }
+    title: Any replica
+    set: { system.customer.session: false, system.front.on_stale: any }
   - id: same-copy
-    title: always the same copy
-    set: { system.customer.session: false, system.front.when_old: any, system.front.calls.page.balance: ring-hash }
-  - { id: wait, title: the copy waits until it has it, set: { system.front.when_old: wait } }
-  - { id: another, title: another copy is asked, set: { system.front.when_old: another } }
-  - { id: primary, title: the orders themselves are asked, set: { system.front.when_old: primary } }
+    title: Fixed replica per key
+    set: { system.customer.session: false, system.front.on_stale: any, system.front.calls.page.balance: ring-hash }
+  - { id: wait, title: Wait for the replica, set: { system.front.on_stale: wait } }
+  - { id: another, title: Try another replica, set: { system.front.on_stale: another } }
+  - { id: primary, title: Fall back to the primary, set: { system.front.on_stale: primary } }
 
 knobs:
-  - { path: system.page.projection.time, label: Work on each change, values: [100us, exponential mean=1ms, exponential mean=2ms] }
-  - { path: system.page.count, label: Copies, values: [1, 3, 6] }
+  - { path: system.page.projection.time, label: Projection time per change, values: [100us, exponential mean=1ms, exponential mean=2ms] }
+  - { path: system.page.count, label: Read model replicas, values: [1, 3, 6] }
 
 expect:
   - { invariants: all }

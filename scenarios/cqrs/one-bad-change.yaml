@@ -1,13 +1,15 @@
 orrery: 1
-title: A product that no page can show
+title: "Poison event: a projection must stop or skip it"
 patterns: [cqrs]
+terms: [poison event, projection, stale read]
 story: >
-  The pages of a shop follow its store. One product has a name that the pages' program stumbles over. Where the program tries again and
-  again, everything behind that change waits, and visitors see last week's prices on all products. Where it goes on without the change,
-  one product is missing or wrong, and nobody is told. Neither is right: the program must be mended, and until then one must know of it.
+  A poison event is one that a projection can never apply; Marten and Axon let you either stop or skip it. The `clerk`
+  client updates products in `shop`, and `visitor` queries the read model `page`, which fails on every change to
+  product 7. Retrying forever blocks all later changes, so every product becomes stale. Skipping leaves only product 7
+  out of date, but readers get no error. Both policies need an alert and a fix. Compare the stale reads.
 result: >
-  {stops: stale_reads of visitor} of the visitors saw something old where the pages stopped at the change, {skips: stale_reads of visitor}
-  where they went on without it.
+  When the projection retried forever, {stops: stale_reads of visitor} of the reads were stale. When it skipped the
+  poison events, {skips: stale_reads of visitor} were.
 run_for: 30s
 network: { preset: lan }
 
@@ -15,11 +17,11 @@ system:
   clerk: { kind: client, arrivals: poisson rate=50/s, keys: uniform items=50, mix: { put: 100% }, calls: { shop: { timeout: 1s } } }
   visitor: { kind: client, arrivals: poisson rate=200/s, keys: uniform items=50, mix: { get: 100% }, calls: { page: { timeout: 1s } } }
   shop: { kind: service, data: key-value, workers: 8, service_time: 1ms }
-  page: { kind: read-model, follows: shop, workers: 4, service_time: 500us, projection: { poison: 7 } }
+  page: { kind: read-model, follows: shop, workers: 4, service_time: 500us, projection: { poison_key: 7 } }
 
 variants:
-  - { id: stops, title: tries again and again, set: { system.page.projection.on_poison: stop } }
-  - { id: skips, title: goes on without the change, set: { system.page.projection.on_poison: skip } }
+  - { id: stops, title: Retry forever, set: { system.page.projection.on_poison: stop } }
+  - { id: skips, title: Skip the event, set: { system.page.projection.on_poison: skip } }
 
 expect:
   - { invariants: all-shown, is: violated }

@@ -1,12 +1,15 @@
 orrery: 1
-title: The page is made anew while people read it
+title: "Projection rebuild: replacing a view without downtime"
 patterns: [cqrs]
+terms: [projection rebuild, read model]
 story: >
-  The page needs another shape, and everything that ever happened must be read again for it. The new page is built beside the old one,
-  which people go on reading, and takes its place when it has caught up.
+  When the schema of a read model changes, a projection rebuild replays the entire change history, as in Marten or
+  Axon. The `clerk` client writes to the store `stock`, and the `visitor` clients query the `page` read models. At 6 s
+  an admin command starts the rebuild. Each instance builds a new view while it continues to update and serve the old
+  one, and switches when the new view has caught up. Watch the success rate during the switch.
 result: >
-  While the page was made anew {success_rate of visitor during new-page..12s} of the visitors were served, and 99 of 100 changes were
-  shown within {p99 projection_lag of page}.
+  After the rebuild started, {success_rate of visitor during new-page..12s} of the queries succeeded. The p99
+  projection lag was {p99 projection_lag of page}.
 run_for: 12s
 network: { preset: lan }
 
@@ -33,7 +36,7 @@ faults:
   - { id: new-page, at: 6s, rebuild: page }
 
 knobs:
-  - { path: system.page.projection.time, label: Work on each change, values: [100us, 1ms, 3ms] }
+  - { path: system.page.projection.time, label: Projection time per change, values: [100us, 1ms, 3ms] }
 
 expect:
   - { invariants: all }

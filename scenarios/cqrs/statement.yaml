@@ -1,13 +1,16 @@
 orrery: 1
-title: The balance on the screen
+title: "CQRS with event sourcing: a stale account balance"
 patterns: [cqrs, event-sourcing]
+terms: [CQRS, materialized view, session token]
 story: >
-  A bank keeps every payment in its journal. To decide on a withdrawal it adds up all payments of the account; for the many who only look
-  there are three pages that follow the journal and keep the sum. Who looks at his balance after a withdrawal may find the old one, unless
-  he says what he has seen.
+  CQRS is often combined with event sourcing, as in Axon. The `counter` routers send deposits and withdrawals from
+  `customer` to the `bank` command handlers, which append events to the event store `journal`. Balance queries go to
+  the `page` read models, each a materialized view of those events. A query just after a payment may return the old
+  balance. With a session token, the router detects the stale view and sends the query elsewhere. Compare how often
+  customers miss their own payment.
 result: >
-  Of those who looked at their own account {whatever: own_writes_missed of customer} did not find their last payment where pages showed
-  what they had, and {seen: own_writes_missed of customer} where customers said what they had seen.
+  Reads missed the customer's own payment in {whatever: own_writes_missed of customer} of the cases without session
+  tokens and {seen: own_writes_missed of customer} with them.
 run_for: 20s
 network: { preset: lan }
 
@@ -26,8 +29,8 @@ system:
   page: { kind: read-model, count: 3, follows: journal, workers: 4, service_time: 500us, projection: { time: exponential mean=5ms, batch: 10 } }
 
 variants:
-  - { id: whatever, title: whatever the page has, set: { system.counter.when_old: any } }
-  - { id: seen, title: no less than he has seen, set: { system.customer.session: true } }
+  - { id: whatever, title: No session token, set: { system.counter.on_stale: any } }
+  - { id: seen, title: Session token, set: { system.customer.session: true } }
 
 expect:
   - { invariants: all }

@@ -1,14 +1,16 @@
 orrery: 1
-title: What the journal tells the world
+title: "Change data capture: a restarted connector sends duplicates"
 patterns: [cqrs, event-sourcing, publish-subscribe]
+terms: [change data capture, idempotent projection, checkpoint]
 story: >
-  A bank keeps every payment in its journal, and a messenger reads the journal and publishes what is new: to the page on which customers
-  see their balance, and to whoever else wants to know. Now and then the messenger dies. It goes on from the position that it wrote down
-  last, and publishes once more what came after it. A page that adds up whatever comes counts those payments twice. One that knows by its
-  number which payment it has seen takes each once.
+  A change data capture connector such as Debezium delivers at least once. The `bank` command handlers append deposits
+  from `customer` to the event store `journal`. The connector `messenger` publishes that log to the broker `news`,
+  from which the read model `page` computes balances. Every nine seconds the connector crashes, resumes from its last
+  checkpoint and republishes the events after it. A naive projection counts those deposits twice. An idempotent
+  projection recognises them by version and applies each once.
 result: >
-  {adds: changes_relayed of messenger} pieces of news were published of {adds: events_stored of journal} payments; the page that knows
-  them by their number showed {knows: changes_shown of page}.
+  The connector published {adds: changes_relayed of messenger} messages for {adds: events_stored of journal} events.
+  The idempotent projection applied {knows: changes_shown of page}.
 run_for: 30s
 network: { preset: lan }
 
@@ -24,8 +26,8 @@ faults:
   - { every: 9s, crash: messenger-1, for: 500ms }
 
 variants:
-  - { id: adds, title: the page adds up whatever comes, set: { system.page.projection.repeated: taken } }
-  - { id: knows, title: the page knows payments by their number, set: { system.page.projection.repeated: ignored } }
+  - { id: adds, title: Apply every message, set: { system.page.projection.repeated: taken } }
+  - { id: knows, title: Deduplicate by version, set: { system.page.projection.repeated: ignored } }
 
 expect:
   - { invariants: view-is-fold, is: violated, variant: adds }

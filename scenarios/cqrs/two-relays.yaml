@@ -1,14 +1,17 @@
 orrery: 1
-title: Two messengers and one list
+title: "Outbox relays: two pollers duplicate or reorder messages"
 patterns: [cqrs, publish-subscribe]
+terms: [outbox relay, polling publisher]
 story: >
-  A shop writes down its news with each order, and a messenger reads the list, tells the others, and ticks off what he has told. There
-  are two of him, so that one may fall ill. Both look at the same time, find the same lines, and tell everything twice. When each locks
-  the lines that he takes, everything is told once; but who has fewer lines is done sooner, and the news of a change may come before the
-  one that it changes (reported of a sample of domain-driven design). When each has his own orders, all is well.
+  Two outbox relays (polling publishers) share one outbox table, as with a replicated service on PostgreSQL. The
+  `customer` client writes to `orders`. The `messenger` relays publish its outbox to the broker `news`, which feeds
+  the read model `page`. Without coordination both relays publish every message. Locking rows, as with SKIP LOCKED,
+  removes the duplicates, but one batch can overtake another and reorder an entity's changes. Partitioning the outbox
+  by key prevents both problems. Watch the entity-order invariant.
 result: >
-  For the same orders the messengers told {everything: changes_relayed of messenger} pieces of news when both took the whole list, and
-  {lines: changes_relayed of messenger} when each locked his lines, some of them in the wrong order.
+  The relays published {everything: changes_relayed of messenger} messages without coordination and
+  {lines: changes_relayed of messenger} with row locks, some of them out of order. Partitioning by key preserved the
+  order.
 run_for: 20s
 network: { preset: lan }
 
@@ -20,12 +23,12 @@ system:
   page: { kind: read-model, subscribes_to: news }
 
 variants:
-  - { id: everything, title: both take the whole list, set: { system.messenger.shares: nothing } }
-  - { id: lines, title: each locks the lines that he takes, set: { system.messenger.shares: messages } }
-  - { id: orders, title: each has his own orders, set: { system.messenger.shares: entities } }
+  - { id: everything, title: No coordination, set: { system.messenger.shares: nothing } }
+  - { id: lines, title: Row locks, set: { system.messenger.shares: messages } }
+  - { id: orders, title: Partitioned by key, set: { system.messenger.shares: entities } }
 
 knobs:
-  - { path: system.messenger.count, label: Messengers, range: 1..5 }
+  - { path: system.messenger.count, label: Relays, range: 1..5 }
 
 expect:
   - { invariants: view-is-fold, is: violated, variant: everything }

@@ -1,13 +1,16 @@
 orrery: 1
-title: Written, and never told
+title: "Transactional outbox: a crash between commit and publish"
 patterns: [cqrs]
+terms: [transactional outbox, dual write]
 story: >
-  An order is written to the database, and then the others are told of it. Between the two lies a moment, and the machine dies in it
-  again and again: the order is there, and no page will ever show it. With an outbox the news is written with the order, and told when
-  the machine is back.
+  Committing to a database and then publishing to a broker such as Kafka is a dual write; a transactional outbox makes
+  it atomic. The `customer` clients write to `orders`, which publishes each change to the read model `page` 20 ms
+  after the commit. Every two seconds `orders` crashes. Without an outbox, changes that were committed but not yet
+  published never reach `page`. With an outbox, the message is stored in the same transaction as the order and
+  published after the restart.
 result: >
-  The database has the same orders; the page has shown {told-once: changes_shown of page} without an outbox and {outbox: changes_shown of
-  page} with one.
+  The read model applied {told-once: changes_shown of page} changes without an outbox and
+  {outbox: changes_shown of page} with one.
 run_for: 20s
 network: { preset: lan }
 
@@ -27,8 +30,8 @@ faults:
   - { every: 2s, crash: orders-1, for: 200ms }
 
 variants:
-  - { id: told-once, title: "written, then told", set: { system.orders.feed.outbox: false } }
-  - { id: outbox, title: the news is written with the order, set: { system.orders.feed.outbox: true } }
+  - { id: told-once, title: "Commit, then publish", set: { system.orders.feed.outbox: false } }
+  - { id: outbox, title: Transactional outbox, set: { system.orders.feed.outbox: true } }
 
 expect:
   - { invariants: view-is-fold, is: violated, variant: told-once }

@@ -1,14 +1,15 @@
 orrery: 1
-title: Numbers that will never come
+title: "Sequence gaps: permanent gaps make a checkpoint grow forever"
 patterns: [event-sourcing, cqrs]
+terms: [sequence gap, gap timeout]
 story: >
-  The events of a bank lie in a cluster of three databases, each of which uses every third number. A page of balances follows them. It
-  takes each number that it misses for an event that is still under way, notes it, and looks there again with every question. There are
-  two of them for each event, so that its notes grow for ever, and are written down with its position each time (reported of Axon
-  Framework). A gap is a hint and no promise: after a while it is to be forgotten.
+  A three-node database cluster may use only every third sequence number, leaving permanent sequence gaps, as reported
+  for Axon Framework. The `customer` client deposits through `bank` into the event store `ledger`, which numbers its
+  events this way. The read model `balances` treats each missing number as an uncommitted event, rechecks it on every
+  fetch and stores it in its checkpoint. The list grows by two gaps per event. A gap timeout keeps it bounded.
 result: >
-  The page had noted {for-ever: holes_remembered of balances} numbers where it forgot none, and {a-second: holes_remembered of balances}
-  where it forgot them after a second.
+  The read model tracked up to {for-ever: holes_remembered of balances} gaps without a timeout and
+  {a-second: holes_remembered of balances} with one.
 run_for: 30s
 network: { preset: lan }
 
@@ -16,14 +17,14 @@ system:
   customer: { kind: client, operation: deposit, value: 10, keys: uniform items=40, arrivals: poisson rate=50/s, calls: { bank: { timeout: 5s } } }
   bank: { kind: command-handler, count: 2, store: ledger, data: accounts }
   ledger: { kind: event-store, number_step: 3 }
-  balances: { kind: read-model, follows: ledger, projection: { holes: remember } }
+  balances: { kind: read-model, follows: ledger, projection: { gaps: remember } }
 
 variants:
-  - { id: for-ever, title: forgets none, set: {} }
-  - { id: a-second, title: forgets them after a second, set: { system.balances.projection.hole_limit: 1s } }
+  - { id: for-ever, title: No gap timeout, set: {} }
+  - { id: a-second, title: Gap timeout of 1 s, set: { system.balances.projection.gap_timeout: 1s } }
 
 knobs:
-  - { path: system.ledger.number_step, label: Databases, values: [1, 2, 3, 5] }
+  - { path: system.ledger.number_step, label: Sequence increment, values: [1, 2, 3, 5] }
 
 expect:
   - { invariants: all }

@@ -1,14 +1,16 @@
 orrery: 1
-title: The last write of the former owner
+title: "Zombie writer: a paused handler appends after failover"
 patterns: [event-sourcing]
+terms: [zombie writer, expected version, event id]
 story: >
-  Orders of a shop are taken by one counter, and by the other when the first does not answer. At times the first stands still for a
-  second, between looking into the journal and writing. Its customers turn to the other counter, which finds no such order, takes it and
-  writes it down. Then the first goes on, and writes what it had decided. A journal that takes whatever comes has the order twice
-  (reported of Akka); one that compares versions does not, however late the event is.
+  A zombie writer resumes after another node has taken over its work, as reported for Akka Persistence. The `buyer`
+  client places orders through two `shop` command handlers. Every three seconds `shop-1` pauses for a second, often
+  between loading an order and appending to the event store `journal`. The client times out and retries on `shop-2`,
+  which stores the order. Then `shop-1` resumes and appends it too. Unconditional appends store the order twice. With
+  an expected version and a stable event id, the store detects the duplicate.
 result: >
-  {version: appends_repeated of journal} orders were written by a counter that nobody waited for any more. The journal had them already,
-  and took none of them a second time.
+  Unconditional appends stored some orders twice. With versions and stable ids, the store detected
+  {version: appends_repeated of journal} duplicate appends and stored no order twice.
 run_for: 30s
 network: { preset: lan }
 
@@ -24,8 +26,8 @@ system:
   journal: { kind: event-store }
 
 variants:
-  - { id: any, title: takes whatever comes, set: { system.shop.expects: nothing, system.shop.event_ids: fresh } }
-  - { id: version, title: compares versions, set: {} }
+  - { id: any, title: Unconditional append, set: { system.shop.expects: nothing, system.shop.event_ids: fresh } }
+  - { id: version, title: Expected version and stable ids, set: {} }
 
 faults:
   - { id: stands-still, every: 3s, pause: shop-1, for: 1s }

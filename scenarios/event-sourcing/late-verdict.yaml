@@ -1,14 +1,16 @@
 orrery: 1
-title: Parked twice
+title: "Parked events: a late response parks an event twice"
 patterns: [event-sourcing]
+terms: [parked event, poison event]
 story: >
-  An event may take a second, then it is handed to another handler. This one needs a second and a half to find out that it cannot handle
-  account 7, and asks for its events to be parked. By then the event is with the second handler, who finds out the same. A store that
-  obeys both has it in its list twice, and whoever works the list off does everything twice (reported of KurrentDB). An answer belongs to
-  the time that its handler was given.
+  A response that arrives after the delivery deadline can duplicate a parked event, as reported for KurrentDB. The
+  `customer` client deposits through `bank` into the event store `ledger`, which allows the `auditor` handlers one
+  second per event. A handler needs 1.5 s to fail on a poison event of account 7, and then requests parking. By then
+  the store has redelivered the event. If the store acts on late responses, it parks the event twice, and a replay
+  would process it twice.
 result: >
-  {obeyed: events_parked of ledger} entries in the list where every answer counts, {ignored: events_parked of ledger} where late ones are
-  ignored.
+  The parked list had {obeyed: events_parked of ledger} entries when late responses were accepted, and
+  {ignored: events_parked of ledger} when they were ignored.
 run_for: 60s
 network: { preset: lan }
 
@@ -18,18 +20,18 @@ system:
     kind: event-handler
     follows: ledger
     count: 8
-    room: 1
+    max_in_flight: 1
     service_time: 100ms
-    poison: 7
+    poison_key: 7
     poison_time: 1500ms
     on_poison: park
     calls: { bank: { timeout: 1s } }
   bank: { kind: command-handler, store: ledger, data: accounts }
-  ledger: { kind: event-store, delivery: { deadline: 1s, retries: 1 } }
+  ledger: { kind: event-store, delivery: { deadline: 1s, max_attempts: 2 } }
 
 variants:
-  - { id: obeyed, title: every answer counts, set: { system.ledger.delivery.late_answers: obeyed } }
-  - { id: ignored, title: late answers are ignored, set: {} }
+  - { id: obeyed, title: Accept late responses, set: { system.ledger.delivery.late_answers: obeyed } }
+  - { id: ignored, title: Ignore late responses, set: {} }
 
 expect:
   - { invariants: all }

@@ -1,14 +1,17 @@
 orrery: 1
-title: The second letter comes first
+title: "Persistent subscription: competing handlers reorder events"
 patterns: [event-sourcing]
+terms: [persistent subscription, stream truncation]
 story: >
-  Four printers share the work of writing to customers about each payment. The store hands each event to whoever has room, one printer is
-  quicker than the other, and a customer reads what is left on his account before he reads that he had anything. Where the events of an
-  account wait for those before them every letter comes in its turn, and the printers still work side by side, for different customers.
-  Half a minute on somebody tidies up and removes old payments that the printers, who were being repaired, had not seen.
+  A KurrentDB persistent subscription spreads events over competing handlers and does not guarantee their order. The
+  `customer` client deposits through `bank` into the event store `ledger`, and the `printer` handlers send a letter
+  per deposit. Processing times vary, so one account's letters can overtake each other. Per-stream ordering prevents
+  this while different accounts still run in parallel. The printers are also down from 20 s to 32 s, and a stream
+  truncation at 31 s deletes events that they have not yet received.
 result: >
-  {any: events_out_of_order of printer} letters came after a later one of the same customer where each printer took what came next, and
-  {in-turn: events_out_of_order of printer} where accounts waited their turn. Of {in-turn: events_missed of ledger} payments nobody was ever told.
+  Events processed out of order: {any: events_out_of_order of printer} with unordered delivery and
+  {in-turn: events_out_of_order of printer} with per-stream ordering. Truncation deleted
+  {in-turn: events_missed of ledger} undelivered events.
 run_for: 40s
 network: { preset: lan }
 
@@ -19,15 +22,15 @@ system:
   ledger: { kind: event-store }
 
 variants:
-  - { id: any, title: whatever comes next, set: {} }
-  - { id: in-turn, title: an account's events in their turn, set: { system.ledger.delivery.in_order: true } }
+  - { id: any, title: Unordered delivery, set: {} }
+  - { id: in-turn, title: Per-stream ordering, set: { system.ledger.delivery.ordering: true } }
 
 faults:
   - { id: repair, at: 20s, crash: printer, for: 12s }
   - { id: tidied-up, at: 31s, truncate-stream: ledger, stream: 3, keep: 30 }
 
 knobs:
-  - { path: system.printer.count, label: Printers, range: 1..8 }
+  - { path: system.printer.count, label: Event handlers, range: 1..8 }
 
 expect:
   - { invariants: all }

@@ -1,13 +1,15 @@
 orrery: 1
-title: An account with a long past
+title: "Snapshots: bounding the load time of a long event stream"
 patterns: [event-sourcing]
+terms: [snapshot, event stream, rehydration, aggregate]
 story: >
-  The account of a department store has a payment every few milliseconds. Whoever decides about it reads its events first, and there are
-  more of them each second: the answer takes longer and longer. A snapshot every hundred events is the state at that point; from there on
-  only the few events after it are read.
+  A snapshot stores an aggregate's state at one version, as in Axon or Akka Persistence, so that rehydration replays
+  only the later events. The `customer` client makes 30 deposits a second into a single account. For each one, the
+  command handler `bank` loads the account's event stream from the store `ledger`. Without snapshots, the load time
+  grows with the stream. With a snapshot every hundred events, it stays bounded. Compare events_loaded and load_time.
 result: >
-  Without snapshots a counter read up to {replay: max events_loaded of bank} events for one decision, with them at most {snapshots: max
-  events_loaded of bank}.
+  One command replayed up to {replay: max events_loaded of bank} events without snapshots, and at most
+  {snapshots: max events_loaded of bank} with them.
 run_for: 40s
 network: { preset: lan }
 
@@ -17,12 +19,12 @@ system:
   ledger: { kind: event-store }
 
 variants:
-  - { id: replay, title: all events every time, set: {} }
-  - { id: snapshots, title: a snapshot every hundred events, set: { system.bank.snapshot_every: 100 } }
+  - { id: replay, title: Full replay, set: {} }
+  - { id: snapshots, title: Snapshots, set: { system.bank.snapshot_every: 100 } }
 
 knobs:
   - { path: system.bank.snapshot_every, label: Events between snapshots, values: [10, 100, 1000] }
-  - { path: system.customer.arrivals, label: Payments, values: [poisson rate=10/s, poisson rate=30/s] }
+  - { path: system.customer.arrivals, label: Deposit rate, values: [poisson rate=10/s, poisson rate=30/s] }
 
 expect:
   - { invariants: all }

@@ -1,13 +1,16 @@
 orrery: 1
-title: Paid in, or not?
+title: "Idempotent commands: a retry after a lost response"
 patterns: [event-sourcing]
+terms: [idempotent command, event id, command handler]
 story: >
-  A counter of the bank writes a deposit into the log and dies before it can say so. The customer's terminal hears nothing and asks
-  again, at another counter. There the same deposit must be recognised. An event that is named by the command that led to it is found in
-  the account's events; one that gets a fresh number each time is booked twice.
+  An idempotent command takes effect once, however often it is retried; KurrentDB supports this through event ids. The
+  `terminal` client sends deposits to the `bank` command handlers, which append them to the event store `ledger`.
+  Every two seconds a handler crashes, sometimes after appending but before responding, and the client retries on
+  another handler. If the event id is derived from the command, that handler finds the deposit in the stream. With a
+  new id per attempt, the deposit is stored twice.
 result: >
-  {command: commands_recognised of bank} deposits were asked for again and found in the events. Where each event had a fresh number, they
-  were paid in twice.
+  With ids derived from the command, the handlers detected {command: commands_recognised of bank} duplicate commands.
+  With a new id per attempt, some deposits were stored twice.
 run_for: 30s
 network:
   preset: lan
@@ -26,8 +29,8 @@ system:
   ledger: { kind: event-store }
 
 variants:
-  - { id: fresh, title: a fresh number for each event, set: { system.bank.event_ids: fresh } }
-  - { id: command, title: named by the command, set: {} }
+  - { id: fresh, title: New id per attempt, set: { system.bank.event_ids: fresh } }
+  - { id: command, title: Id derived from the command, set: {} }
 
 faults:
   - { id: a-counter-dies, every: 2s, crash: any bank, for: 500ms }

@@ -1,15 +1,17 @@
 orrery: 1
-title: The morning after the update
+title: "Snapshot invalidation: an upgrade forces full replays"
 patterns: [event-sourcing]
+terms: [snapshot invalidation, snapshot]
 story: >
-  The accounts of a bank have thousands of payments, and nobody reads them all: a snapshot is taken every fifty. In a new version of the
-  program an account has one field more. A snapshot of the old form is of no use to it, so that every account is added up from its first
-  payment again, all of them in the same minute. Updated one counter after the other it takes longer: old and new counters throw away each
-  other's snapshots. If the old payments had been removed, there would be nothing to add up.
+  Changing an aggregate's schema invalidates its snapshots, as with a new revision in Axon. The `customer` client
+  deposits through three `bank` command handlers, which save a snapshot to the store `ledger` every 50 events. After
+  the upgrade at 30 s, each account must be replayed from its first event. In a rolling upgrade, old and new handlers
+  keep overwriting each other's snapshots, so full replays recur until the last handler is upgraded. If the events
+  before each snapshot were deleted, no account can be loaded at all.
 result: >
-  Before the update a counter read {at-once: max events_loaded of bank during 10s..30s} payments at most for a decision, after it {at-once:
-  max events_loaded of bank during 30s..60s}. Where old payments had been removed {removed: success_rate of customer during 31s..60s} of the
-  customers were served from then on.
+  One command replayed at most {at-once: max events_loaded of bank during 10s..30s} events before the upgrade and up
+  to {at-once: max events_loaded of bank during 30s..60s} after it. With old events deleted,
+  {removed: success_rate of customer during 31s..60s} of the later commands succeeded.
 run_for: 60s
 network: { preset: lan }
 
@@ -19,9 +21,9 @@ system:
   ledger: { kind: event-store, read_time: 50us }
 
 variants:
-  - { id: at-once, title: all counters at once, set: { faults.second.at: 30s, faults.third.at: 30s } }
-  - { id: one-by-one, title: one after the other, set: {} }
-  - { id: removed, title: old payments had been removed, set: { system.ledger.history: since-snapshot, faults.second.at: 30s, faults.third.at: 30s } }
+  - { id: at-once, title: Upgrade all handlers together, set: { faults.second.at: 30s, faults.third.at: 30s } }
+  - { id: one-by-one, title: Rolling upgrade, set: {} }
+  - { id: removed, title: Old events deleted, set: { system.ledger.history: since-snapshot, faults.second.at: 30s, faults.third.at: 30s } }
 
 faults:
   - { id: update, at: 30s, upgrade: bank-1 }

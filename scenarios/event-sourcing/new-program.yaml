@@ -1,14 +1,16 @@
 orrery: 1
-title: Old orders and a new program
+title: "Upcasting: reading old events after a schema change"
 patterns: [event-sourcing]
+terms: [upcasting, schema evolution]
 story: >
-  A shop used to take the money with the order and wrote one event, `bought`, in euros. Its new program takes orders first and payments
-  later, and writes `placed` and `paid`, in cents. It is installed at lunch time, while the packers are at table and orders wait for them.
-  The events of the morning stay as they were written. A program that knows only its own words finds no such orders: they are paid, and
-  nobody ever packs them. One that reads the old event as the two that it would be today goes on as if nothing had happened.
+  Upcasting, as in Axon, supports schema evolution by converting old events when they are read. The `buyer` client
+  places orders through the `shop` command handlers, which append to the store `journal`; the process manager `packer`
+  ships them. At 15 s, while `packer` is paused with a backlog, an upgrade replaces the event `bought` with two
+  events, `placed` and `paid`. Without an upcaster, the new code ignores `bought`, so the waiting orders are never
+  shipped. With one, it reads each old event as the two new ones.
 result: >
-  Paid and never sent: {passes-over: orders_unshipped of journal} orders where old events were passed over, {reads-as-new: orders_unshipped
-  of journal} where they were read in today's words.
+  Orders paid but not shipped: {passes-over: orders_unshipped of journal} without upcasting and
+  {reads-as-new: orders_unshipped of journal} with it.
 run_for: 40s
 network: { preset: lan }
 
@@ -23,8 +25,8 @@ system:
   journal: { kind: event-store }
 
 variants:
-  - { id: passes-over, title: passes over what it does not know, set: { system.shop.upcast: false } }
-  - { id: reads-as-new, title: reads old events in new words, set: {} }
+  - { id: passes-over, title: Ignore old events, set: { system.shop.upcast: false } }
+  - { id: reads-as-new, title: Upcast old events, set: {} }
 
 faults:
   - { id: lunch, during: 10s..20s, pause: packer }

@@ -1,25 +1,28 @@
 orrery: 1
-title: Letters for the last ten years
+title: "Event replay: a new subscriber sends letters for old events"
 patterns: [event-sourcing]
+terms: [event replay, side effect, event handler]
 story: >
-  A bank has kept its events for a while when somebody adds a program that writes a letter for each payment. A new subscription begins
-  with the first event that there is. That is right for whoever builds a state from the log, and wrong for whoever acts on it: the program
-  writes a letter for everything that ever happened (reported of Axon Framework).
+  Event replay is right for building a read model but wrong for side effects, a mistake reported by Axon Framework
+  users. The `customer` client deposits through the `bank` command handlers into the event store `ledger`. At 30 s a
+  new event handler, `letters`, is deployed to send a letter for each deposit. If its subscription starts at the
+  earliest event, it sends a letter for every deposit ever made. If it starts at the end of the log, it handles only
+  new deposits.
 result: >
-  Begun with the first event it wrote {first: events_handled of letters} letters in ten seconds; begun with the next one, {now:
-  events_handled of letters}.
+  The handler sent {first: events_handled of letters} letters when it started from the earliest event, and
+  {now: events_handled of letters} when it started from the latest.
 run_for: 40s
 network: { preset: lan }
 
 system:
   customer: { kind: client, operation: deposit, value: 10, keys: uniform items=40, arrivals: poisson rate=50/s, calls: { bank: { timeout: 5s } } }
-  letters: { kind: event-handler, follows: ledger, begins_at: 30s, service_time: 1ms, room: 100 }
+  letters: { kind: event-handler, follows: ledger, begins_at: 30s, service_time: 1ms, max_in_flight: 100 }
   bank: { kind: command-handler, count: 2, store: ledger, data: accounts }
   ledger: { kind: event-store }
 
 variants:
-  - { id: first, title: begins with the first event, set: {} }
-  - { id: now, title: begins now, set: { system.letters.begins: now } }
+  - { id: first, title: Start from earliest, set: {} }
+  - { id: now, title: Start from latest, set: { system.letters.start_from: latest } }
 
 expect:
   - { invariants: effects-once, is: violated, variant: first }

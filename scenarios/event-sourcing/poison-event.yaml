@@ -1,29 +1,32 @@
 orrery: 1
-title: The letter that cannot be printed
+title: "Poison event: parking it keeps the subscription moving"
 patterns: [event-sourcing]
+terms: [poison event, parked event]
 story: >
-  A printer sends a letter for every payment. The name on account 7 breaks it: its events fail each time. Where a failed event is
-  simply handed out again, the printer is soon busy with letters that it can never print, and those of everybody else wait. Where it is
-  parked after three attempts, an operator finds it in a list and the others go out in time.
+  A poison event fails on every delivery, so KurrentDB parks it after a retry limit. The `customer` client deposits
+  through `bank` into the event store `ledger`. The `printer` event handlers send a letter per deposit, but always
+  fail on account 7. With unlimited retries, the failing events accumulate until they occupy the handlers completely.
+  With a limit of three attempts they become parked events, which an operator can replay later, and the other letters
+  are sent promptly.
 result: >
-  In a minute {for-ever: events_handled of printer} letters went out where failed ones were handed out for ever, and {parked:
-  events_handled of printer} where they were parked after three attempts.
+  The handlers processed {for-ever: events_handled of printer} events with unlimited retries, and
+  {parked: events_handled of printer} when failing events were parked.
 run_for: 60s
 network: { preset: lan }
 
 system:
   customer: { kind: client, operation: deposit, value: 10, keys: uniform items=40, arrivals: poisson rate=60/s, calls: { bank: { timeout: 5s } } }
-  printer: { kind: event-handler, follows: ledger, count: 2, service_time: 20ms, poison: 7 }
+  printer: { kind: event-handler, follows: ledger, count: 2, service_time: 20ms, poison_key: 7 }
   bank: { kind: command-handler, count: 2, store: ledger, data: accounts }
-  ledger: { kind: event-store, delivery: { retries: 2 } }
+  ledger: { kind: event-store, delivery: { max_attempts: 3 } }
 
 variants:
-  - { id: for-ever, title: tries for ever, set: { system.ledger.delivery.retries: 1000000 } }
-  - { id: parked, title: parks it after three attempts, set: {} }
+  - { id: for-ever, title: Retry forever, set: { system.ledger.delivery.max_attempts: 1000000 } }
+  - { id: parked, title: Park at the attempt limit, set: {} }
 
 knobs:
-  - { path: system.ledger.delivery.retries, label: Retries, values: [0, 2, 10, 1000] }
-  - { path: system.printer.count, label: Printers, range: 1..8 }
+  - { path: system.ledger.delivery.max_attempts, label: Maximum attempts, values: [1, 3, 10, 1000] }
+  - { path: system.printer.count, label: Event handlers, range: 1..8 }
 
 expect:
   - { invariants: all }

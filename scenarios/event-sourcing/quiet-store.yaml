@@ -1,14 +1,16 @@
 orrery: 1
-title: The position that never moves
+title: "Checkpoint interval: low traffic never triggers a checkpoint"
 patterns: [event-sourcing]
+terms: [checkpoint interval, checkpoint]
 story: >
-  The store notes how far a printer has come, so that it can go on from there after a restart. To save writes it does so after every 320
-  events. This store is small and quiet: it has three events in two seconds, and is restarted every ten. The position is never written,
-  and each time the printer is handed everything from the beginning (reported of Eventuous). A position is to be noted after some time,
-  too.
+  A checkpoint interval based only on an event count fails at low traffic, as reported for Eventuous. The `customer`
+  client makes about three deposits every two seconds through `bank`. The event store `ledger` delivers them to the
+  handler `printer` and saves the subscription's checkpoint every 320 events. The store restarts every ten seconds and
+  never reaches that count, so each restart redelivers the entire log. Also saving the checkpoint after two seconds
+  limits redelivery to the latest events.
 result: >
-  For one and the same log the printer was handed {counts: events_handled of printer} events where only counts mattered, {time:
-  events_handled of printer} where time did as well.
+  The handler processed {counts: events_handled of printer} events, duplicates included, with count-based checkpoints,
+  and {time: events_handled of printer} with a time limit as well.
 run_for: 100s
 network: { preset: lan }
 
@@ -25,8 +27,8 @@ system:
   ledger: { kind: event-store, delivery: { checkpoint_events: 320 } }
 
 variants:
-  - { id: counts, title: after 320 events, set: { system.ledger.delivery.checkpoint_after: 24h } }
-  - { id: time, title: or after two seconds, set: {} }
+  - { id: counts, title: By count only, set: { system.ledger.delivery.checkpoint_after: 24h } }
+  - { id: time, title: By count or time, set: {} }
 
 faults:
   - { id: restart, every: 10s, crash: ledger-1, for: 500ms }

@@ -1,13 +1,17 @@
 orrery: 1
-title: A transfer that is refused halfway
+title: "Saga: compensating a failed transfer"
 patterns: [event-sourcing]
+terms: [saga, compensating transaction, process manager]
 story: >
-  A transfer is two events in two streams, so that no single append can carry it out: the money leaves one account and is on its way.
-  A clerk follows the log and pays it into the other. Some accounts have been closed meanwhile, and refuse it. Then the clerk sends the
-  money back. He also dies now and then in the middle of his work, and finds in the log what he has to go on with.
+  A saga, as in Axon, splits a transfer into local transactions and undoes a partial transfer with a compensating
+  transaction. Through the `bank` command handlers, `employer` deposits, `payer` starts transfers and `closer` closes
+  accounts. The process manager `clerk` reads each debit from the event store `ledger` and credits the target account,
+  or refunds the sender if the target is closed. It also crashes every two seconds. Money is lost if `clerk` does not
+  compensate, or if it acknowledges events before processing them.
 result: >
-  Money that came back: {back: compensations of clerk} times. Where refused transfers were simply left, {left: money_under_way of ledger}
-  coins never arrived anywhere; where the clerk ticked a transfer off before he had done it, {ticked: money_under_way of ledger} did not.
+  The complete saga sent {back: compensations of clerk} refund commands and lost no money. The amount left in transit
+  was {left: money_under_way of ledger} without compensation and {ticked: money_under_way of ledger} with early
+  acknowledgement.
 run_for: 60s
 network: { preset: lan }
 
@@ -25,9 +29,9 @@ system:
   ledger: { kind: event-store, delivery: { deadline: 2s } }
 
 variants:
-  - { id: left, title: leaves what is refused, set: { system.clerk.compensates: false } }
-  - { id: ticked, title: ticks it off first, set: { system.clerk.answers: before } }
-  - { id: back, title: sends it back, set: {} }
+  - { id: left, title: No compensation, set: { system.clerk.compensates: false } }
+  - { id: ticked, title: Acknowledge before processing, set: { system.clerk.answers: before } }
+  - { id: back, title: Compensate, set: {} }
 
 faults:
   - { id: clerk-dies, every: 2s, crash: clerk-1, for: 200ms }

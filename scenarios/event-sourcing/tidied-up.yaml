@@ -1,13 +1,16 @@
 orrery: 1
-title: Tidied up too early
+title: "Stream truncation: an aggregate cannot load without a snapshot"
 patterns: [event-sourcing]
+terms: [stream truncation, snapshot, aggregate]
 story: >
-  The disk of the journal is full, and an operator removes the old payments of account 3: everything but the latest thirty. What an
-  account holds is the sum of all its payments, and from then on nobody can tell. Where a snapshot of the account had been kept, the
-  state at that point is known, the rest is added up from there, and nobody notices.
+  Stream truncation, such as KurrentDB's truncate-before, frees disk space but deletes events that an aggregate's
+  state depends on. The `customer` client deposits into five accounts through the command handler `bank`. At 20 s an
+  admin command deletes all but the last 30 events of account 3 from the event store `ledger`. Without a snapshot the
+  balance cannot be computed, and every command on that account fails. With a recent snapshot, the deleted events are
+  not needed.
 result: >
-  After the old payments were gone {bare: success_rate of customer during tidied-up..40s} of the customers were served without snapshots,
-  and {snapshots: success_rate of customer during tidied-up..40s} with them.
+  After the truncation, {bare: success_rate of customer during tidied-up..40s} of the commands succeeded without
+  snapshots and {snapshots: success_rate of customer during tidied-up..40s} with them.
 run_for: 40s
 network: { preset: lan }
 
@@ -17,8 +20,8 @@ system:
   ledger: { kind: event-store }
 
 variants:
-  - { id: bare, title: without a snapshot, set: {} }
-  - { id: snapshots, title: with a snapshot every ten events, set: { system.bank.snapshot_every: 10 } }
+  - { id: bare, title: No snapshots, set: {} }
+  - { id: snapshots, title: Snapshot every 10 events, set: { system.bank.snapshot_every: 10 } }
 
 faults:
   - { id: tidied-up, at: 20s, truncate-stream: ledger, stream: 3, keep: 30 }

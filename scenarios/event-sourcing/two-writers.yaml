@@ -1,13 +1,16 @@
 orrery: 1
-title: Two counters and one account
+title: "Optimistic concurrency: two writers on one aggregate"
 patterns: [event-sourcing]
+terms: [optimistic concurrency, aggregate, expected version, command handler, event store]
 story: >
-  Two counters of a bank serve one account. Money comes in, and at least as much is wanted out of it. Each counter reads the account's
-  events, decides whether there is enough, and writes what it has decided. When both do so at once, one of them has decided on an
-  account that is no longer so. It is as with two people who push to one branch: the second is refused, looks again, and then pushes.
+  With optimistic concurrency, an event store such as KurrentDB accepts an append only if the stream is at the
+  expected version. The `employer` client deposits into one account (the aggregate), and `shopper` withdraws from it.
+  Two `bank` command handlers each load the account from the store `ledger`, check the balance and append an event.
+  Without a version check, concurrent withdrawals overdraw the account. With it, the second append is rejected, and
+  the handler either returns the conflict or reloads and retries.
 result: >
-  Who wrote without looking paid out more than there was. Where the store compares versions it refused {again: append_conflicts of
-  ledger} events, and the counters decided anew.
+  Without a version check the account was overdrawn. With the check and retries, the store rejected
+  {again: append_conflicts of ledger} appends and the balance never fell below zero.
 run_for: 30s
 network: { preset: lan }
 
@@ -18,13 +21,13 @@ system:
   ledger: { kind: event-store }
 
 variants:
-  - { id: blind, title: writes without looking, set: { system.bank.expects: nothing } }
-  - { id: refused, title: tells the customer to come again, set: { system.bank.conflicts: 0 } }
-  - { id: again, title: looks again and decides anew, set: {} }
+  - { id: blind, title: No version check, set: { system.bank.expects: nothing } }
+  - { id: refused, title: Return the conflict, set: { system.bank.conflicts: 0 } }
+  - { id: again, title: Reload and retry, set: {} }
 
 knobs:
-  - { path: system.bank.decide_time, label: Time to decide, values: [1ms, uniform 5ms..15ms, 50ms] }
-  - { path: system.shopper.arrivals, label: Withdrawals, values: [poisson rate=5/s, poisson rate=25/s, poisson rate=100/s] }
+  - { path: system.bank.decide_time, label: Command processing time, values: [1ms, uniform 5ms..15ms, 50ms] }
+  - { path: system.shopper.arrivals, label: Withdrawal rate, values: [poisson rate=5/s, poisson rate=25/s, poisson rate=100/s] }
 
 expect:
   - { invariants: sound-entities, is: violated, variant: blind }

@@ -1,14 +1,16 @@
 orrery: 1
-title: Since when is this account overdrawn?
+title: "Audit log: time travel finds the event that caused an overdraft"
 patterns: [event-sourcing]
+terms: [audit log, time travel, event sourcing, event replay]
 story: >
-  In the evening an account is below zero, though no counter pays out what is not there. A store of balances could say no more. This one
-  has kept every event: `orrery replay RUN` names the accounts that went wrong, `orrery replay RUN 7` shows how account 7 came to it and
-  with which event, and `--without 12` what it would be had that one never happened. It was written by the program that takes the fees: it
-  looks at the balance, and does not look again before it writes.
+  Event sourcing, as in KurrentDB, provides an audit log: event replay reconstructs any past state. The `employer` and
+  `shopper` clients use the `counter` command handlers. The `fees` client uses `fee-program`, which appends to the
+  store `ledger` without a version check and sometimes overdraws an account. Record a run with `--variant careless
+  --trace RUN`. Then `orrery replay RUN` marks the affected accounts, and `orrery replay RUN 2` shows the history of
+  account 2, one of them at seed 1. Add `--without VERSION` to see the balance without one event.
 result: >
-  {careless: events_stored of ledger} events hold the whole day. Where the program for the fees let the store compare versions, {careful:
-  append_conflicts of ledger} of all events were refused and decided anew, and no account went below zero.
+  Without the version check, the log of {careless: events_stored of ledger} events contains an overdraft. With it, the
+  store rejected {careful: append_conflicts of ledger} appends and no account was overdrawn.
 run_for: 60s
 network: { preset: lan }
 
@@ -21,8 +23,8 @@ system:
   ledger: { kind: event-store }
 
 variants:
-  - { id: careless, title: fees without a second look, set: { system.fee-program.expects: nothing } }
-  - { id: careful, title: fees that compare versions, set: {} }
+  - { id: careless, title: Fees without a version check, set: { system.fee-program.expects: nothing } }
+  - { id: careful, title: Fees with a version check, set: {} }
 
 expect:
   - { invariants: sound-entities, is: violated, variant: careless }

@@ -1,16 +1,17 @@
 orrery: 1
-title: The backfill leaves out just what is wrong
+title: "Backfill: insert-if-absent skips the stale rows"
 patterns: [strangler-fig]
+terms: [backfill, dual write, data drift]
 story: >
-  Every change of a customer is written to the old system and then to the new one. For five seconds the new one fails every third request,
-  and these customers differ from then on. Before the switch a backfill goes through all of them. One that inserts what is absent finds
-  each of them on both sides, and leaves out just those that are wrong. One that compares versions, and lets the newer win, mends them.
-  The same look through the data is the gate to the next step. Whoever looks once also catches writes between their two halves, and stops a
-  sound release; whoever looks again a little later does not.
+  A backfill that only inserts missing rows, like PostgreSQL's ON CONFLICT DO NOTHING, cannot repair data drift. While
+  `migration` holds the route in the shadow stage, `facade` makes dual writes for `clerk` to the legacy `crm` and the
+  new `customers`. From 10 s to 15 s, a third of the second writes fail. The `backfill` job scans both stores
+  continuously. Inserting absent rows leaves stale ones untouched; comparing versions repairs them. A scan that does
+  not recheck a mismatch also reports writes that are merely in flight.
 result: >
-  After the backfill {inserts: drift_found of backfill during 30s..40s} customers differed where it inserts what is absent, and {newer-wins:
-  drift_found of backfill during 30s..40s} where the newer version wins. Without a second look there were {one-look: drift_found of backfill
-  during 0s..10s} false alarms before anything had failed.
+  From 30 s to 40 s, the scans reported {inserts: drift_found of backfill during 30s..40s} mismatches with
+  insert-if-absent and {newer-wins: drift_found of backfill during 30s..40s} when the newer version won. Without a
+  recheck they reported {one-look: drift_found of backfill during 0s..10s} in the first 10 s.
 run_for: 40s
 network: { preset: lan }
 
@@ -32,13 +33,13 @@ faults:
   - { id: fails, during: 10s..15s, outage: customers, rate: 33% }
 
 variants:
-  - { id: inserts, title: What is absent is inserted, set: { system.backfill.mends: absent } }
-  - { id: newer-wins, title: The newer version wins, set: {} }
-  - { id: one-look, title: Nobody looks twice, set: { system.backfill.patience: 0ns, system.backfill.mends: nothing } }
+  - { id: inserts, title: Insert if absent, set: { system.backfill.repair: absent } }
+  - { id: newer-wins, title: Newer version wins, set: {} }
+  - { id: one-look, title: "No recheck, no repair", set: { system.backfill.recheck_after: 0ns, system.backfill.repair: nothing } }
 
 knobs:
-  - { path: system.clerk.arrivals, label: Changes, values: [poisson rate=5/s, poisson rate=25/s, poisson rate=100/s] }
-  - { path: system.customers.service_time, label: Time between both writes, values: [exponential mean=2ms, exponential mean=10ms, exponential mean=40ms] }
+  - { path: system.clerk.arrivals, label: Request rate per client, values: [poisson rate=5/s, poisson rate=25/s, poisson rate=100/s] }
+  - { path: system.customers.service_time, label: Duration of the second write, values: [exponential mean=2ms, exponential mean=10ms, exponential mean=40ms] }
 
 expect:
   - { invariants: all }

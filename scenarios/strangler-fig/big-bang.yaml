@@ -1,14 +1,17 @@
 orrery: 1
-title: A big bang, and the same move route by route
+title: "Big-bang migration: one slow service rolls everything back"
 patterns: [strangler-fig]
+terms: [big-bang migration, canary, rollback, blast radius]
 story: >
-  The new shop is ready, and nobody knows yet that its account service is far too slow for everybody at once. In the big bang all users
-  are sent to the new services in one night. Accounts pile up, people try again, and it takes twenty seconds until all of it is taken
-  back. Route by route the same service meets one user in twenty first, then one in four: its answers get slow, those few are sent back,
-  and the other four services go on.
+  A big-bang migration moves all users together; a canary rollout, as with Flagger, limits the blast radius. The
+  `facade` proxies route `browser` requests from the legacy `shop` to five new services, of which `account` is too
+  slow for full load. In the big bang, `account` is overloaded for about 30 seconds, until the controller `migration`
+  rolls back all five routes. Route by route, the latency check detects the problem early. The rollback affects only
+  `account`, and the other four routes complete.
 result: >
-  After the big bang {big-bang: success_rate of browser during 10s..30s} of what people asked for was done, and everything was taken
-  back. Route by route it was {route-by-route: success_rate of browser}, and four of five services have moved.
+  With the big bang, {big-bang: success_rate of browser during 10s..30s} of the requests succeeded from 10 s to 30 s,
+  and all five routes were rolled back. Route by route, {route-by-route: success_rate of browser} succeeded overall
+  and four routes moved.
 run_for: 90s
 network: { preset: lan }
 
@@ -32,7 +35,7 @@ system:
       checkout: { timeout: 800ms }
   migration:
     kind: migration
-    at_once: 2
+    max_concurrent: 2
     plan: 5%, 25%, primary, retired
     guards: { good: 2, requests: 20, latency: 200ms }
   shop: { kind: service, workers: 32, service_time: exponential mean=12ms }
@@ -45,17 +48,17 @@ system:
 variants:
   - { id: route-by-route, title: Route by route, set: {} }
   - id: big-bang
-    title: Everything in one night
+    title: Big bang
     set:
       system.migration.plan: primary, retired
-      system.migration.at_once: 5
+      system.migration.max_concurrent: 5
       system.migration.interval: 10s
       system.migration.together: true
       system.migration.guards.good: 6
       system.migration.guards.bad: 2
 
 knobs:
-  - { path: system.account.workers, label: Workers of the account service, values: [1, 2, 4, 8] }
+  - { path: system.account.workers, label: Account service workers, values: [1, 2, 4, 8] }
 
 expect:
   - { invariants: all }
@@ -64,5 +67,6 @@ expect:
   - { metric: new_share, of: facade, during: 85s..90s, at_least: 75%, variant: route-by-route }
   - { metric: success_rate, of: browser, during: 12s..30s, at_most: 90%, variant: big-bang }
   - { metric: rollbacks, of: migration, is: 5, variant: big-bang }
+  - { state: routes_moved, of: each facade, during: 89s..90s, is: 4, variant: route-by-route }
 
 show: { layout: layers, hide: [migration] }

@@ -1,14 +1,16 @@
 orrery: 1
-title: A test system that slows the real one
+title: "Traffic mirroring: a slow shadow service throttles users"
 patterns: [strangler-fig]
+terms: [traffic mirroring]
 story: >
-  Every request to the shop is copied to a new system, which is still small: it manages half of the load. Where copies run beside the
-  requests, as with Envoy, no user notices. nginx's mirror answers at once as well, but takes the next request on a connection only when
-  the copy is done, so that the users' own throughput falls to that of the test system. Scientist runs both one after the other, and each
-  answer waits for the copy.
+  Traffic mirroring can slow production down, and Envoy, nginx and Scientist differ in whether it does. The controller
+  `migration` has `facade` mirror the `shopper` requests for the legacy `shop` to `new-shop`, which has half the
+  capacity. Envoy mirrors asynchronously, so users are unaffected. nginx responds immediately, but holds the
+  connection's next request until the mirrored one completes. Scientist calls both systems in sequence before
+  responding. In the last two cases, throughput falls to the capacity of `new-shop`.
 result: >
-  Fifty connections made {beside: goodput of shopper} with copies beside the requests, {next-waits: goodput of shopper} where the next
-  request waits for the copy, and {in-line: goodput of shopper} where each answer does.
+  Goodput was {beside: goodput of shopper} with asynchronous mirroring, {next-waits: goodput of shopper} when the next
+  request waited, and {in-line: goodput of shopper} when the response waited.
 run_for: 30s
 network: { preset: lan }
 
@@ -16,20 +18,20 @@ system:
   shopper: { kind: client, arrivals: 'closed outstanding=50 think=0ms', operation: page, calls: { facade: { timeout: 20s } } }
   facade:
     kind: facade
-    shadow: { control: 0%, at_once: 100 }
+    shadow: { control: 0%, max_in_flight: 100 }
     calls: { shop: { timeout: 10s }, new-shop: { timeout: 10s } }
   migration: { kind: migration, plan: shadow, interval: 500ms }
   shop: { kind: service, workers: 12, service_time: uniform 15ms..25ms }
   new-shop: { kind: service, workers: 6, service_time: uniform 15ms..25ms }
 
 variants:
-  - { id: beside, title: Beside the request (Envoy), set: {} }
-  - { id: next-waits, title: The next request waits (nginx), set: { system.facade.shadow.copies: next-waits } }
-  - { id: in-line, title: The answer waits (Scientist), set: { system.facade.shadow.copies: in-line } }
+  - { id: beside, title: Asynchronous (Envoy), set: {} }
+  - { id: next-waits, title: Next request waits (nginx), set: { system.facade.shadow.copies: next-waits } }
+  - { id: in-line, title: Response waits (Scientist), set: { system.facade.shadow.copies: in-line } }
 
 knobs:
-  - { path: system.new-shop.workers, label: Workers of the test system, values: [3, 6, 12, 24] }
-  - { path: system.facade.shadow.at_once, label: Copies at once, values: [10, 100, 1000] }
+  - { path: system.new-shop.workers, label: Shadow service workers, values: [3, 6, 12, 24] }
+  - { path: system.facade.shadow.max_in_flight, label: Maximum shadow requests in flight, values: [10, 100, 1000] }
 
 expect:
   - { invariants: all }

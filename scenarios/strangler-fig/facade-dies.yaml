@@ -1,13 +1,16 @@
 orrery: 1
-title: The facade dies
+title: "Single point of failure: the facade crashes"
 patterns: [strangler-fig]
+terms: [single point of failure, facade]
 story: >
-  Every request goes through the facade, to whichever system it goes after that. Ten seconds in, in the middle of a canary, a facade
-  crashes for five seconds. Where it is the only one the whole shop is gone, though both systems are well. Where there are two, the
-  clients try the other; and when the first is back it splits the users as it did before, since that stands on its disk.
+  Every request in a strangler fig migration passes through the facade, so a lone nginx proxy is a single point of
+  failure. The `facade` group splits `browser` users between the legacy `shop` and `new-shop`, in a 25% canary set by
+  the controller `migration`. At 10 s one facade crashes for five seconds. With a single instance the site is down,
+  although both systems are healthy. With two, clients retry on the other. The restarted facade restores its routes
+  from disk.
 result: >
-  While a facade was down {one: success_rate of browser during dies} of the requests succeeded where it was alone, and {two: success_rate
-  of browser during dies} where there was a second one.
+  During the crash, {one: success_rate of browser during dies} of the requests succeeded with a single facade and
+  {two: success_rate of browser during dies} with redundant facades.
 run_for: 30s
 network: { preset: lan }
 
@@ -27,8 +30,8 @@ faults:
   - { id: dies, at: 10s, crash: facade-1, for: 5s }
 
 variants:
-  - { id: one, title: One facade, set: { system.facade.count: 1 } }
-  - { id: two, title: Two facades, set: {} }
+  - { id: one, title: Single facade, set: { system.facade.count: 1 } }
+  - { id: two, title: Redundant facades, set: {} }
 
 knobs:
   - { path: system.facade.count, label: Facades, values: [1, 2, 4] }

@@ -1,14 +1,17 @@
 orrery: 1
-title: One answer in a hundred is wrong, and nobody is hurt
+title: "Shadow traffic: finding wrong responses before users do"
 patterns: [strangler-fig]
+terms: [shadow traffic, response comparison, response noise]
 story: >
-  The new price service gets one article in a hundred wrong. And the old one is no model of order either: one of a hundred answers holds
-  a time or a list that is never the same twice. So the facade asks the old service twice and the new one once, and compares: what
-  differs more often than the old service from itself is a mistake. It is found while the new answers are still thrown away. Without the
-  shadow the first to find it are customers.
+  Shadow traffic with response comparison, as in Twitter's Diffy, tests a service without exposing users to it. The
+  new service `prices` is wrong for 1% of the products, but 1% of correct responses also differ, for example in a
+  timestamp. To measure this response noise, `facade` sends each `shopper` request to the legacy `old-prices` twice
+  and to `prices` once. The controller `migration` rolls back when mismatches clearly exceed the noise. Without the
+  shadow stage, the canary sees no errors and users receive wrong prices.
 result: >
-  {with-shadow: answers_differ of facade} of the answers differed where the noise was {with-shadow: answer_noise of facade}: the service
-  went back before anybody was sent to it. Without the shadow {no-shadow: wrong_answers of facade} wrong prices were shown.
+  With shadow traffic, {with-shadow: answers_differ of facade} of the responses differed against noise of
+  {with-shadow: answer_noise of facade}, and the route was rolled back before it served any user. Without it, users
+  received {no-shadow: wrong_answers of facade} wrong prices.
 run_for: 60s
 network: { preset: lan }
 
@@ -22,17 +25,17 @@ system:
   migration:
     kind: migration
     plan: shadow, 5%, 50%, retired
-    guards: { differences: { tolerated: 0.3% } }  # the default, 1%, is as much as the new service gets wrong
+    guards: { differences: { tolerated: 0.3% } }  # the default, 1%, would tolerate this bug
   old-prices: { kind: service, workers: 32, service_time: exponential mean=10ms }
   prices: { kind: service, workers: 16, service_time: exponential mean=4ms }
 
 variants:
-  - { id: with-shadow, title: Copies are compared first, set: {} }
-  - { id: no-shadow, title: Users come at once, set: { system.migration.plan: '5%, 50%, retired' } }
+  - { id: with-shadow, title: Shadow stage first, set: {} }
+  - { id: no-shadow, title: Canary only, set: { system.migration.plan: '5%, 50%, retired' } }
 
 knobs:
-  - { path: system.facade.translation.wrong, label: Articles that it gets wrong, range: 0%..10% }
-  - { path: system.facade.noise, label: Answers that are never the same, range: 0%..20% }
+  - { path: system.facade.translation.wrong, label: Incorrect products, range: 0%..10% }
+  - { path: system.facade.noise, label: Response noise, range: 0%..20% }
 
 expect:
   - { invariants: all }

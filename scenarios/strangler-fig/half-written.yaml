@@ -1,13 +1,16 @@
 orrery: 1
-title: Written twice, or half
+title: "Dual writes: a partial failure causes data drift"
 patterns: [strangler-fig]
+terms: [dual write, data drift, change data capture, reconciliation]
 story: >
-  While both systems are in use both need every order. The facade writes each order to the old system and then to the new one. For five
-  seconds the new service fails every third request: the first half of these writes is done, the second is not, and nobody tries again.
-  The data drift apart and stay so, and now and then even without a failure, where two writes of one order overtake each other. A change capture reads the old system's own log instead: what fails it writes again, a little later.
+  A dual write is not atomic, which is why migrations use change data capture tools such as Debezium. While
+  `migration` holds the route in the shadow stage, `facade` sends each write from `browser` to the legacy `shop` and
+  then to the new `orders`. From 10 s to 15 s, `orders` fails a third of its requests. Those writes are not retried,
+  and `reconciler` finds data drift. Alternatively, `capture` reads the legacy log and retries each change until it
+  succeeds. The third variant repairs the drift by reconciliation.
 result: >
-  After the failure a reconciler found {twice: drift_found of reconciler during 25s..40s} entities that differ where the facade writes
-  twice, and {captured: drift_found of reconciler during 25s..40s} where changes are captured.
+  From 25 s to 40 s, the reconciler's repeated scans reported {twice: drift_found of reconciler during 25s..40s}
+  mismatches with dual writes and {captured: drift_found of reconciler during 25s..40s} with change data capture.
 run_for: 40s
 network: { preset: lan }
 
@@ -22,7 +25,7 @@ system:
   facade: { kind: facade, dual_writes: waited-for, calls: { shop: { timeout: 500ms }, orders: { timeout: 500ms } } }
   migration: { kind: migration, plan: shadow, interval: 10ms }
   capture: { kind: change-capture, lag: 20ms, calls: { shop: { timeout: 500ms }, orders: { timeout: 500ms } } }
-  reconciler: { kind: reconciler, entities: 1000, mends: nothing, calls: { shop: { timeout: 500ms }, orders: { timeout: 500ms } } }
+  reconciler: { kind: reconciler, entities: 1000, repair: nothing, calls: { shop: { timeout: 500ms }, orders: { timeout: 500ms } } }
   shop: { kind: service, data: key-value, workers: 16, service_time: exponential mean=5ms }
   orders: { kind: service, data: key-value, workers: 16, service_time: exponential mean=3ms }
 
@@ -30,12 +33,12 @@ faults:
   - { id: fails, during: 10s..15s, outage: orders, rate: 33% }
 
 variants:
-  - { id: twice, title: The facade writes twice, set: { system.capture.lag: 1h } }
-  - { id: captured, title: Changes are captured, set: { system.facade.dual_writes: none } }
-  - { id: mended, title: 'Written twice, and mended', set: { system.capture.lag: 1h, system.reconciler.mends: newer } }
+  - { id: twice, title: Dual writes, set: { system.capture.lag: 1h } }
+  - { id: captured, title: Change data capture, set: { system.facade.dual_writes: none } }
+  - { id: mended, title: Dual writes with repair, set: { system.capture.lag: 1h, system.reconciler.repair: newer } }
 
 knobs:
-  - { path: faults.fails.rate, label: Requests that fail, range: 0%..100% }
+  - { path: faults.fails.rate, label: Failure rate, range: 0%..100% }
 
 expect:
   - { invariants: all }

@@ -1,14 +1,17 @@
 orrery: 1
-title: A canary that nobody asks
+title: "Canary analysis: too little traffic for a reliable check"
 patterns: [strangler-fig]
+terms: [canary analysis, canary]
 story: >
-  A service is asked once every two seconds, and one user in ten is sent to its new version, which fails one time in ten. A controller
-  that is content with a single answer has seen a good one, most probably: it moves on, and soon everybody meets the errors. One that
-  calls too little data neither good nor bad waits for forty answers, and by then the errors show. A third one knows two answers alone:
-  an interval in which nobody came has no success rate, fails the check, and the service goes back before it has made a mistake.
+  Canary analysis, as in Flagger, needs enough samples. The `auditor` client sends about one request every two
+  seconds, and `facade` moves 10% of the users from `old-reports` to `reports`, which fails 10% of its requests. If
+  the controller `migration` accepts a single response per check, it usually promotes the faulty service. Requiring 40
+  responses takes many minutes and usually detects the errors, although a step can still pass by chance. Treating an
+  interval without traffic as a failure causes a rollback regardless of the service's quality.
 result: >
-  With the patient controller {patient: success_rate of auditor} of the reports were made, with the hasty one {hasty: success_rate of auditor}.
-  Where silence is a failure the service went back {silence: rollbacks of migration} time, whatever it answered.
+  The success rate was {patient: success_rate of auditor} with a minimum sample size and
+  {hasty: success_rate of auditor} when one response was enough. Rollbacks when no traffic counted as failure:
+  {silence: rollbacks of migration}.
 run_for: 20min
 network: { preset: lan }
 
@@ -24,12 +27,12 @@ system:
   reports: { kind: service, workers: 4, service_time: exponential mean=20ms, error_rate: 10% }
 
 variants:
-  - { id: patient, title: Forty answers for a verdict, set: {} }
-  - { id: hasty, title: One answer is enough, set: { system.migration.guards.requests: 1 } }
-  - { id: silence, title: Silence is a failure, set: { system.migration.guards.silence: bad } }
+  - { id: patient, title: Minimum sample size, set: {} }
+  - { id: hasty, title: One response is enough, set: { system.migration.guards.requests: 1 } }
+  - { id: silence, title: No traffic fails the check, set: { system.migration.guards.silence: bad } }
 
 knobs:
-  - { path: system.migration.guards.requests, label: Answers for a verdict, values: [1, 10, 40, 100] }
+  - { path: system.migration.guards.requests, label: Minimum responses per check, values: [1, 10, 40, 100] }
 
 expect:
   - { invariants: all }

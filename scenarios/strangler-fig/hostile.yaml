@@ -1,13 +1,16 @@
 orrery: 1
-title: A migration on the worst of days
+title: "Online migration: staying consistent under random faults"
 patterns: [strangler-fig]
+terms: [online migration, cutover]
 story: >
-  The same five routes move while a nemesis crashes, pauses and cuts off facades, controller, change capture and both systems, as the seed
-  says. Steps are put off, a route may go back, and users wait now and then. What a user was told must stay true all the same, whichever
-  system told him: no order may be lost between the two.
+  An online migration must stay consistent when its components fail, which this scenario tests in the style of Jepsen.
+  The `facade` proxies route `browser` requests to the legacy `shop` or to five new services. The controller
+  `migration` runs the rollout, and `capture` replicates the data. From 5 s to 90 s, a nemesis crashes, pauses and
+  partitions the servers at random. Depending on the seed, cutovers are postponed, routes roll back and the migration
+  may not finish. The clients' history must remain linearizable throughout.
 result: >
-  While the nemesis struck, {success_rate of browser during nemesis} of the requests were answered, afterwards {success_rate of browser
-  during nemesis.end..120s}, and nothing that a user was told was lost.
+  During the faults {success_rate of browser during nemesis} of the requests succeeded, and afterwards
+  {success_rate of browser during nemesis.end..120s}. No invariant was violated.
 run_for: 120s
 network: { preset: lan, stream: { reset_after: 1s } }
 
@@ -34,7 +37,7 @@ system:
       checkout: { timeout: 800ms }
   migration:
     kind: migration
-    at_once: 2
+    max_concurrent: 2
     plan: shadow, 5%, 25%, primary, retired
     retry_after: 3s
     guards: { good: 2, requests: 20, bad: 2 }
@@ -58,8 +61,8 @@ system:
 nemesis: { profile: hostile, during: 5s..90s, of: 'facade and migration and capture and shop and catalogue and search and cart and account and checkout' }
 
 knobs:
-  - { path: nemesis.profile, label: Profile, values: [calm, rough, hostile] }
-  - { path: nemesis.rate, label: Faults, values: [20/min, 60/min, 200/min] }
+  - { path: nemesis.profile, label: Fault profile, values: [calm, rough, hostile] }
+  - { path: nemesis.rate, label: Fault rate, values: [20/min, 60/min, 200/min] }
 
 expect:
   - { invariants: all }

@@ -1,16 +1,17 @@
 orrery: 1
-title: The numbers begin again at one
+title: "Id collisions: the sequence restarts at 1 after cutover"
 patterns: [strangler-fig]
+terms: [id collision, cutover, logical replication]
 story: >
-  Each order gets the next number of the store that takes it. Every order is copied to the new service, and every check is green. What is
-  not copied is the counter: it belongs to the old database. At thirty seconds all orders go to the new one, which hands out number one.
-  That number is taken, and so are the next hundreds: each new order fails until the counter has gone past all of them. Where the counter
-  was set beyond the last order beforehand nobody notices anything. Where the facade writes each order to both systems instead, both count
-  for themselves: the switch is smooth, and a number on a customer's receipt belongs to somebody else's order.
+  PostgreSQL logical replication copies rows but not sequences, which causes id collisions after a cutover. The
+  `buyer` client creates orders through `facade`, and `capture` replicates them from the legacy `shop` to the new
+  `orders`. At 30 s, `migration` switches all traffic. The new store generates ids from 1, so inserts fail until its
+  sequence passes the existing rows. Setting the sequence ahead avoids this. With dual writes, each system generates
+  its own ids: no request fails, but the reconciler `auditor` finds different orders under the same id.
 result: >
-  In the twenty seconds after the switch {forgotten: success_rate of buyer during 30s..50s} of the orders were taken where the counter
-  began again, and {set-ahead: success_rate of buyer during 30s..50s} where it was set ahead. Where both systems counted
-  {both-count: drift_found of auditor during 20s..30s} numbers meant two different orders before the switch.
+  From 30 s to 50 s, {forgotten: success_rate of buyer during 30s..50s} of the orders succeeded when the sequence
+  restarted and {set-ahead: success_rate of buyer during 30s..50s} when it was set ahead. Independent sequences
+  produced {both-count: drift_found of auditor during 20s..30s} mismatches from 20 s to 30 s.
 run_for: 60s
 network: { preset: lan }
 
@@ -19,7 +20,7 @@ system:
   facade: { kind: facade, calls: { shop: { timeout: 500ms }, orders: { timeout: 500ms } } }
   migration: { kind: migration, plan: legacy }
   capture: { kind: change-capture, lag: 20ms, calls: { shop: { timeout: 500ms }, orders: { timeout: 500ms } } }
-  auditor: { kind: reconciler, every: 10ms, mends: nothing, calls: { shop: { timeout: 500ms }, orders: { timeout: 500ms } } }
+  auditor: { kind: reconciler, every: 10ms, repair: nothing, calls: { shop: { timeout: 500ms }, orders: { timeout: 500ms } } }
   shop: { kind: service, data: key-value, workers: 8, service_time: exponential mean=8ms }
   orders: { kind: service, data: key-value, workers: 8, service_time: exponential mean=4ms }
 
@@ -27,10 +28,10 @@ faults:
   - { id: switch, at: 30s, set-route: migration, route: orders, state: primary }
 
 variants:
-  - { id: forgotten, title: The counter begins at one, set: { system.capture.counter_lead: 0 } }
-  - { id: set-ahead, title: The counter is set ahead, set: {} }
+  - { id: forgotten, title: Sequence restarts at 1, set: { system.capture.counter_lead: 0 } }
+  - { id: set-ahead, title: Sequence set ahead, set: {} }
   - id: both-count
-    title: Both systems count
+    title: Independent sequences
     set: { system.facade.dual_writes: in-background, system.migration.plan: shadow, system.capture.lag: 1h }
 
 expect:

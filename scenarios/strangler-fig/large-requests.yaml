@@ -1,13 +1,16 @@
 orrery: 1
-title: What is never compared is never wrong
+title: "Shadow coverage: large requests are never mirrored"
 patterns: [strangler-fig]
+terms: [shadow coverage, shadow traffic]
 story: >
-  The new service for pictures gets large uploads wrong, and only these. All requests are to be copied to it and compared; but the proxy
-  copies a request when it has all of it in its buffer, and the large ones do not fit. So the comparison is spotless, and users find the
-  mistake. A guard that asks how much of each size was compared does not let the service pass.
+  Shadow traffic tests only the requests that are mirrored, and a proxy such as Envoy skips those that exceed its
+  buffer. The `visitor` client sends small requests and `uploader` large ones, through `facade` to the legacy
+  `old-pictures`. The new service `pictures` mishandles only large requests. These are never mirrored, so every
+  comparison matches and the controller `migration` sends users to the faulty service. A shadow coverage check
+  requires comparisons in each size class, and holds the route in the shadow stage.
 result: >
-  Without the guard {no-guard: wrong_answers of facade} uploads went wrong; with it {guarded: wrong_answers of facade}, and the service
-  stays in the shadow until somebody looks.
+  Users received {no-guard: wrong_answers of facade} wrong responses without the coverage check. With it they received
+  {guarded: wrong_answers of facade}, and no user was routed to the new service.
 run_for: 60s
 network: { preset: lan }
 
@@ -27,11 +30,11 @@ system:
   pictures: { kind: service, workers: 16, service_time: exponential mean=5ms }
 
 variants:
-  - { id: guarded, title: A tenth of each size must be compared, set: {} }
-  - { id: no-guard, title: Nobody asks what was compared, set: { system.migration.guards.coverage: 0% } }
+  - { id: guarded, title: Coverage check, set: {} }
+  - { id: no-guard, title: No coverage check, set: { system.migration.guards.coverage: 0% } }
 
 knobs:
-  - { path: system.facade.shadow.largest, label: Buffer of the proxy, values: [16KiB, 32KiB, 64KiB] }
+  - { path: system.facade.shadow.largest, label: Mirror buffer limit, values: [16KiB, 32KiB, 64KiB] }
 
 expect:
   - { invariants: all }

@@ -1,14 +1,16 @@
 orrery: 1
-title: A facade that goes by an old map
+title: "Fencing: a facade with stale routes writes to the old system"
 patterns: [strangler-fig]
+terms: [fencing, stale route, system of record]
 story: >
-  Two facades stand before the shop and its new cart service. One of them is cut off from the controller, and does not hear that ever
-  more users have moved: it sends them to the old shop. Each request bears the epoch of the map by which it was sent. Before anybody moves
-  both systems are told the new epoch, and refuse whatever bears an older one; users come to the new service by the other facade.
-  Without epochs the old shop takes these orders, and what was put into a cart is missing a moment later.
+  Fencing by epoch, like Kafka's leader epoch, keeps one system of record per user. Two `facade` proxies move
+  `browser` users from the legacy `shop` to the new `cart`. From 5 s to 30 s, `facade-2` is partitioned from the
+  controller `migration` and keeps using stale routes. Before each cutover, `capture` raises the epoch in both stores,
+  which then reject requests with an older epoch; clients retry on the other facade. Without fencing, both systems
+  accept writes for the same user, and reads miss acknowledged writes.
 result: >
-  With epochs {epochs: success_rate of browser during 8s..30s} of the requests were done while a facade was cut off, and users found what
-  they had left. Without epochs they did not.
+  With fencing, {epochs: success_rate of browser during 8s..30s} of the requests succeeded from 8 s to 30 s and the
+  history was linearizable. Without fencing, the two systems diverged and linearizability was violated.
 run_for: 42s
 network: { preset: lan }
 
@@ -21,7 +23,7 @@ system:
     mix: { get: 60%, put: 30%, add: 10% }
     calls: { facade: { deadline: 10s, timeout: 2s, retry: { max_attempts: 6, backoff: 10ms..100ms } } }
   facade: { kind: facade, count: 2, captures: capture, calls: { shop: { timeout: 300ms }, cart: { timeout: 300ms } } }
-  migration: { kind: migration, plan: '10%, 50%, primary', guards: { good: 5, requests: 20 }, patience: 2s }
+  migration: { kind: migration, plan: '10%, 50%, primary', guards: { good: 5, requests: 20 }, cutover_timeout: 2s }
   capture: { kind: change-capture, lag: 700ms, calls: { shop: { timeout: 500ms }, cart: { timeout: 500ms } } }
   shop: { kind: service, data: key-value, workers: 16, service_time: exponential mean=5ms }
   cart: { kind: service, data: key-value, workers: 16, service_time: exponential mean=3ms }
@@ -30,8 +32,8 @@ faults:
   - { id: cut-off, during: 5s..30s, partition: facade-2 <-> migration }
 
 variants:
-  - { id: epochs, title: Requests bear epochs, set: {} }
-  - { id: no-epochs, title: Requests bear none, set: { system.facade.fencing: false } }
+  - { id: epochs, title: Fencing, set: {} }
+  - { id: no-epochs, title: No fencing, set: { system.facade.fencing: false } }
 
 expect:
   - { invariants: all, variant: epochs }

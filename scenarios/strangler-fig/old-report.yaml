@@ -1,13 +1,16 @@
 orrery: 1
-title: A report that still reads the old database
+title: "Decommissioning: a hidden dependency reads the legacy database"
 patterns: [strangler-fig]
+terms: [decommissioning, hidden dependency, reverse replication]
 story: >
-  A nightly report reads the tables of the old shop directly: nobody told the people who move the shop. While the old system stands by
-  every change comes back to it, and the report is right. Then the old system is retired. It still answers, so that no alarm is raised;
-  but what it tells grows older by the day.
+  Decommissioning exposes hidden dependencies, such as a report that queries a legacy PostgreSQL database directly.
+  The `browser` clients use `facade`, and the controller `migration` moves them to `new-shop`. The `report` client
+  bypasses the facade and reads the legacy `shop`. While `shop` is on standby, reverse replication by `capture` keeps
+  it current. At 30 s the route is retired and replication stops. The legacy database still responds, so nothing
+  fails. Watch the report's stale reads rise.
 result: >
-  While the old system stood by {stale_reads of report during 10s..25s} of what the report read was out of date; in the last ten seconds
-  it was {stale_reads of report during 50s..60s}.
+  From 10 s to 25 s, {stale_reads of report during 10s..25s} of the report's reads were stale; from 50 s to 60 s,
+  {stale_reads of report during 50s..60s} were.
 run_for: 60s
 network: { preset: lan }
 
@@ -30,7 +33,7 @@ faults:
   - { id: retired, at: 30s, set-route: migration, route: new-shop, state: retired }
 
 knobs:
-  - { path: faults.retired.state, label: The old system, values: [primary, retired] }
+  - { path: faults.retired.state, label: Route state from 30 s, values: [primary, retired] }
 
 expect:
   - { invariants: all }

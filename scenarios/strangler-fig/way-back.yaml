@@ -1,13 +1,16 @@
 orrery: 1
-title: The way back, with and without what happened since
+title: "Rollback: writes are lost without reverse replication"
 patterns: [strangler-fig]
+terms: [rollback, reverse replication]
 story: >
-  Half of the users buy in the new cart service when it begins to fail. The controller sends them back to the old shop within seconds.
-  What they have put into their carts meanwhile is in the new service. Where its changes come back to the old system all the time, the
-  users find everything; where nobody thought of the way back, their carts are those of half an hour ago.
+  A rollback is safe only with reverse replication from the new store to the old one, as in Vitess MoveTables. The
+  `facade` proxies route half of the `browser` users to the new service `cart`, which starts failing at 30 s. At 32 s
+  an admin command has the controller `migration` roll back to the legacy `shop`. If `capture` replicates in both
+  directions, users find all their data. If it replicates only forwards, the writes that `cart` acknowledged are
+  missing. Watch the linearizability invariant.
 result: >
-  With changes copied both ways {both-ways: success_rate of browser} of the requests were done, and nothing was missing afterwards. With
-  changes copied one way alone users lost what they had been told was stored.
+  With reverse replication, {both-ways: success_rate of browser} of the requests succeeded and no write was lost.
+  Without it, acknowledged writes were missing after the rollback.
 run_for: 60s
 network: { preset: lan }
 
@@ -20,7 +23,7 @@ system:
     mix: { get: 60%, put: 30%, add: 10% }
     calls: { facade: { deadline: 3s, timeout: 700ms, retry: { max_attempts: 5, backoff: 20ms..200ms } } }
   facade: { kind: facade, count: 2, captures: capture, calls: { shop: { timeout: 500ms }, cart: { timeout: 500ms } } }
-  migration: { kind: migration, plan: '10%, 50%', guards: { good: 2, requests: 40, errors: 5% }, patience: 3s }
+  migration: { kind: migration, plan: '10%, 50%', guards: { good: 2, requests: 40, errors: 5% }, cutover_timeout: 3s }
   capture: { kind: change-capture, lag: 20ms, calls: { shop: { timeout: 500ms }, cart: { timeout: 500ms } } }
   shop: { kind: service, data: key-value, workers: 16, service_time: exponential mean=8ms }
   cart: { kind: service, data: key-value, workers: 16, service_time: exponential mean=4ms }
@@ -30,8 +33,8 @@ faults:
   - { id: back, at: 32s, set-route: migration, route: cart, state: legacy }
 
 variants:
-  - { id: both-ways, title: Changes come back, set: {} }
-  - { id: one-way, title: Changes go one way, set: { system.capture.reverse: false } }
+  - { id: both-ways, title: Reverse replication, set: {} }
+  - { id: one-way, title: Forward replication only, set: { system.capture.reverse: false } }
 
 expect:
   - { invariants: all, variant: both-ways }

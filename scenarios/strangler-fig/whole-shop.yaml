@@ -1,13 +1,16 @@
 orrery: 1
-title: A shop moves, route by route, while people buy
+title: "Strangler fig: migrating a monolith route by route"
 patterns: [strangler-fig]
+terms: [strangler fig, monolith, facade, backfill, shadow traffic, canary, cutover]
 story: >
-  An old shop does everything in one program. Five new services are to take its place: the catalogue, the search, the cart, the accounts
-  and the checkout. A facade stands before all of them. First the data of a route are copied, while people go on buying. Then the new
-  service answers copies that are only compared, then one user in twenty, one in four, and in the end all of them. Every change is
-  written to the other side as well, so that a user finds what he left wherever he is sent, and at any moment one could go back.
+  A strangler fig migration replaces a monolith gradually, behind a proxy such as nginx or Envoy. The `facade` proxies
+  route requests from `browser` to the legacy `shop` or to five new services: `catalogue`, `search`, `cart`, `account`
+  and `checkout`. After a backfill of its data, the controller `migration` takes each route through shadow traffic, a
+  canary at 5% and 25% of the users, cutover and retirement. Until retirement, `capture` replicates writes in both
+  directions, so users find their data in either system. Watch the routes move while requests keep succeeding.
 result: >
-  All five routes have moved, and {success_rate of browser} of what people asked for was done meanwhile.
+  From 90 s to 95 s the new services received {new_share of facade during 90s..95s} of the traffic. Over the whole
+  run, {success_rate of browser} of the requests succeeded.
 run_for: 95s
 network: { preset: lan }
 
@@ -34,7 +37,7 @@ system:
       checkout: { timeout: 800ms }
   migration:
     kind: migration
-    at_once: 2
+    max_concurrent: 2
     plan: shadow, 5%, 25%, primary, retired
     guards: { good: 2, requests: 20 }
   capture:
@@ -56,8 +59,8 @@ system:
   checkout: { kind: service, data: key-value, workers: 8, service_time: exponential mean=9ms }
 
 knobs:
-  - { path: system.migration.at_once, label: Routes at once, values: [1, 2, 5] }
-  - { path: system.capture.lag, label: Lag of the changes, values: [1ms, uniform 10ms..30ms, 200ms, 1s] }
+  - { path: system.migration.max_concurrent, label: Concurrent routes, values: [1, 2, 5] }
+  - { path: system.capture.lag, label: Replication lag, values: [1ms, uniform 10ms..30ms, 200ms, 1s] }
 
 expect:
   - { invariants: all }

@@ -1,0 +1,328 @@
+- term: event sourcing
+  definition: >-
+    Storing every change as an immutable event, and deriving the current state by replaying the events.
+  synonyms: [event-sourced]
+  see: [event-sourcing]
+- term: event store
+  definition: >-
+    A database that appends events to streams, checks versions and delivers the events to subscribers.
+  synonyms: [journal, event journal]
+  see: [event-store]
+- term: domain event
+  definition: >-
+    An immutable record of a business fact, named in the past tense, such as an order being paid.
+  synonyms: [business event]
+  see: [events_stored, command-handler.data]
+- term: event stream
+  definition: >-
+    The ordered events of one aggregate.
+  synonyms: [stream]
+  see: [event-store]
+- term: append-only log
+  definition: >-
+    A log in which entries are added at the end and never modified.
+  synonyms: [event log, append-only, immutability, immutable event]
+  see: [unchanged-past]
+- term: aggregate
+  definition: >-
+    An entity, such as an account, whose business rules are enforced as a unit. Each aggregate has its own event stream.
+  synonyms: [aggregate root, entity, consistency boundary]
+  see: [command-handler.data]
+- term: business rule
+  definition: >-
+    A condition that every state of an aggregate must satisfy, such as a non-negative balance.
+  synonyms: [business invariant, domain invariant]
+  see: [sound-entities]
+- term: command handler
+  definition: >-
+    A component that loads an aggregate, validates a command against its state and appends the resulting events.
+  synonyms: [decider]
+  see: [command-handler]
+- term: event handler
+  definition: >-
+    A subscriber that reacts to stored events with a side effect or a command.
+  synonyms: [event processor, event listener]
+  see: [event-handler]
+- term: rehydration
+  definition: >-
+    Computing an aggregate's state by applying its events in order.
+  synonyms: [fold, left fold, rehydrate, hydration, state reconstruction]
+  see: [events_loaded, load_time]
+- term: event replay
+  definition: >-
+    Processing stored events again, to reconstruct state or build a view. A replay must not repeat external side
+    effects.
+  synonyms: [replaying events]
+  see: [event-handler.start_from, effects-once]
+- term: audit log
+  definition: >-
+    A complete record of what changed and when. In event sourcing, the events themselves form this record.
+  synonyms: [audit trail, auditing]
+  see: [event-store]
+- term: time travel
+  definition: >-
+    Reconstructing the state at an earlier time from the events up to that time, as `orrery replay --at` does.
+  synonyms: [temporal query, point-in-time query, time-travel debugging]
+  see: [event-store]
+- term: retroactive event
+  definition: >-
+    A correction applied to past history to compute what the state would have been. `orrery replay --without` and
+    `--change` do this without altering the log.
+  synonyms: [what-if analysis]
+  see: [event-sourcing/wrong-balance]
+- term: stream version
+  definition: >-
+    The number of an event within its stream. Versions start at 1 in Orrery.
+  synonyms: [stream revision, aggregate version]
+  see: [dense-versions]
+- term: global position
+  definition: >-
+    The number of an event in the log of all streams, by which subscribers track their progress.
+  synonyms: [global sequence number, $all]
+  see: [event-store.number_step]
+- term: optimistic concurrency
+  definition: >-
+    Writers take no locks. A write succeeds only if the data is still at the version that was read; otherwise the writer
+    reloads and retries.
+  synonyms: [optimistic concurrency control, optimistic locking, OCC]
+  see: [command-handler.expects, experiments/backoff]
+- term: expected version
+  definition: >-
+    The stream version on which a command was validated. The store rejects the append if the stream has advanced.
+  synonyms: [conditional write, conditional append, compare-and-set, compare-and-swap, CAS]
+  see: [command-handler.expects]
+- term: version conflict
+  definition: >-
+    The rejection of a write because another writer changed the data first.
+  synonyms: [write conflict, concurrency conflict, WrongExpectedVersion]
+  see: [append_conflicts, command-handler.conflicts]
+- term: race condition
+  definition: >-
+    A result that depends on the timing of concurrent operations, as when two writers read the same state and each
+    ignores the other's update.
+  synonyms: [lost update, read-modify-write, check-then-act, double spend]
+  see: [event-sourcing/two-writers]
+- term: idempotent command
+  definition: >-
+    A command that takes effect once even if it is sent repeatedly.
+  synonyms: [command deduplication, idempotent append]
+  see: [commands-once, commands_recognised]
+- term: event id
+  definition: >-
+    An identifier by which a store recognises a repeated append. It must stay the same across retries.
+  see: [command-handler.event_ids]
+- term: zombie writer
+  definition: >-
+    A process that resumes after a pause and writes, although another process has taken over its work.
+  synonyms: [stale writer]
+  see: [command-handler.expects]
+- term: snapshot
+  definition: >-
+    The saved state of an aggregate at one stream version. Loading then replays only the later events.
+  synonyms: [aggregate snapshot, snapshotting, rolling snapshot]
+  see: [command-handler.snapshot_every, faithful-snapshots]
+- term: snapshot invalidation
+  definition: >-
+    Discarding snapshots whose schema no longer matches the code, which forces a full replay.
+  synonyms: [snapshot versioning]
+  see: [command-handler.schema]
+- term: schema evolution
+  definition: >-
+    Changing the format of events while those already stored remain readable.
+  synonyms: [event versioning, schema versioning, schema change, backward compatibility]
+  see: [command-handler.schema, upgrade]
+- term: upcasting
+  definition: >-
+    Converting an event from an old schema to the current one when it is read. The stored event is unchanged.
+  synonyms: [upcaster, upcast]
+  see: [command-handler.upcast]
+- term: version skew
+  definition: >-
+    Old and new versions of a service running together, as during a rolling upgrade.
+  synonyms: [mixed versions]
+  see: [upgrade, event-sourcing/new-form]
+- term: stream truncation
+  definition: >-
+    Deleting the oldest events of a stream. Only a snapshot can then supply the state that they produced.
+  synonyms: [scavenging, scavenge]
+  see: [truncate-stream, event-store.history]
+- term: hard delete
+  definition: >-
+    Deleting a stream permanently, so that it accepts no further events.
+  synonyms: [stream deletion]
+  see: [bury-stream]
+- term: saga
+  definition: >-
+    A business process made of local transactions. If a step is rejected, compensating transactions undo the earlier
+    steps. Intermediate states are visible.
+  synonyms: [saga pattern, long-running transaction]
+  see: [event-handler.compensates, conserved-money]
+- term: compensating transaction
+  definition: >-
+    A new transaction that reverses the business effect of an earlier one, such as a refund.
+  synonyms: [compensation, compensating action, compensating event, compensate]
+  see: [compensations]
+- term: process manager
+  definition: >-
+    An event handler that coordinates a saga by sending the command for each next step.
+  synonyms: [orchestration, orchestrator, saga orchestration, saga coordinator]
+  see: [event-handler]
+- term: persistent subscription
+  definition: >-
+    A subscription whose position the event store maintains. The store distributes events over a group of handlers and
+    redelivers unacknowledged ones.
+  see: [event-store, event-handler]
+- term: catch-up subscription
+  definition: >-
+    A subscription in which the reader maintains its own position, reads the history and then follows new events.
+  synonyms: [tracking event processor]
+  see: [read-model.follows, cqrs/statement]
+- term: subscription lag
+  definition: >-
+    The number of events between the one being delivered and the end of the log.
+  see: [events_behind]
+- term: parked event
+  definition: >-
+    An event that a subscription has stopped delivering until an operator replays it. The parked list is KurrentDB's
+    dead-letter queue.
+  synonyms: [parked message, parking]
+  see: [events_parked, replay-parked]
+- term: checkpoint interval
+  definition: >-
+    The number of events, or the time, between checkpoints. A longer interval saves writes but causes more redelivery
+    after a restart.
+  see: [event-store.delivery.checkpoint_events, event-store.delivery.checkpoint_after]
+
+- term: KurrentDB
+  type: product
+  definition: >-
+    An event store. Orrery follows its append rules and approximates its persistent subscriptions.
+  synonyms: [EventStoreDB, EventStore, Kurrent]
+  see: [event-store]
+- term: Axon
+  type: product
+  definition: >-
+    A Java framework for CQRS, event sourcing and sagas.
+  synonyms: [Axon Framework]
+  see: [command-handler, event-handler, read-model]
+- term: Akka Persistence
+  type: product
+  definition: >-
+    Event sourcing for Akka actors. Actors keep their state in memory; Orrery's handlers reload it for each command.
+  synonyms: [Akka, Pekko]
+  see: [command-handler, event-sourcing/former-owner]
+- term: Commanded
+  type: product
+  definition: >-
+    An Elixir framework for CQRS and event sourcing, in which a command can wait for event handlers.
+  see: [command-handler.answers, cqrs/waiting-for-oneself]
+- term: Eventuous
+  type: product
+  definition: >-
+    A .NET library for event sourcing.
+  see: [event-sourcing/quiet-store]
+- term: Git
+  type: product
+  definition: >-
+    A version control system with an immutable history. `orrery export` can write an event log as Git commits.
+  see: [event-store]
+
+- term: expectedRevision
+  type: product-setting
+  definition: >-
+    KurrentDB: the revision that a stream must have for an append to succeed.
+  synonyms: [expectedVersion]
+  see: [command-handler.expects]
+- term: messageTimeout
+  type: product-setting
+  definition: >-
+    KurrentDB: the time after which an unacknowledged event is retried.
+  see: [event-store.delivery.deadline]
+- term: maxRetryCount
+  type: product-setting
+  definition: >-
+    KurrentDB: the number of retries before an event is parked. Orrery counts attempts, so add one.
+  see: [event-store.delivery.max_attempts]
+- term: startFrom
+  type: product-setting
+  definition: >-
+    KurrentDB: the position at which a new subscription starts.
+  see: [event-handler.start_from]
+- term: checkPointAfter
+  type: product-setting
+  definition: >-
+    KurrentDB: the time after which a checkpoint is attempted. Unlike KurrentDB, Orrery requires no minimum event count.
+  see: [event-store.delivery.checkpoint_after]
+- term: maxCheckPointCount
+  type: product-setting
+  definition: >-
+    KurrentDB: the number of processed events that forces a checkpoint.
+  synonyms: [checkPointUpperBound]
+  see: [event-store.delivery.checkpoint_events]
+- term: historyBufferSize
+  type: product-setting
+  definition: >-
+    KurrentDB: the number of events that a subscription buffers. Orrery has one buffer for past and live events.
+  synonyms: [liveBufferSize]
+  see: [event-store.delivery.buffer]
+- term: bufferSize
+  type: product-setting
+  definition: >-
+    KurrentDB client: the number of unacknowledged events that a subscriber may hold.
+  see: [event-handler.max_in_flight]
+- term: truncateBefore
+  type: product-setting
+  definition: >-
+    KurrentDB: stream metadata that marks earlier events as deleted.
+  synonyms: [$tb, truncate-before]
+  see: [truncate-stream]
+- term: snapshotEvery
+  type: product-setting
+  definition: >-
+    Akka Persistence: the number of events between snapshots.
+  see: [command-handler.snapshot_every]
+- term: withDeleteEventsOnSnapshot
+  type: product-setting
+  definition: >-
+    Akka Persistence: delete old events when a snapshot is saved.
+  see: [event-store.history]
+- term: auto_increment_increment
+  type: product-setting
+  definition: >-
+    MySQL: the step between generated ids. Multi-primary clusters raise it, which leaves gaps.
+  see: [event-store.number_step]
+
+- term: two-phase commit
+  type: not-modelled
+  definition: >-
+    A protocol that commits one transaction atomically on several databases. A saga commits each step separately and
+    compensates on failure.
+  synonyms: [2PC, distributed transaction, atomic commit, XA, three-phase commit, 3PC]
+  see: [saga]
+- term: choreography
+  type: not-modelled
+  definition: >-
+    A saga in which services react to each other's events without a coordinator. Orrery's sagas are run by a process
+    manager.
+  synonyms: [saga choreography]
+  see: [event-handler]
+- term: pessimistic locking
+  type: not-modelled
+  definition: >-
+    Locking data before using it, so that other writers wait. Command handlers use optimistic concurrency instead.
+  synonyms: [pessimistic concurrency, two-phase locking, 2PL]
+  see: [command-handler.expects]
+- term: crypto-shredding
+  type: not-modelled
+  definition: >-
+    Erasing personal data in an immutable log by destroying its encryption key. Orrery can only truncate or delete a
+    stream.
+  synonyms: [right to be forgotten]
+  see: [bury-stream]
+- term: durable execution
+  type: not-modelled
+  definition: >-
+    Running workflow code that recovers from a stored history. Orrery's process manager has fixed steps and no state of
+    its own.
+  synonyms: [workflow engine, Temporal]
+  see: [event-handler]
