@@ -12,6 +12,7 @@
 #include "cli/loading.h"
 #include "cli/usage_error.h"
 #include "core/value_text.h"
+#include "patterns/aliases.h"
 #include "run_file/run_file.h"
 #include "views/panels/panel.h"
 
@@ -137,7 +138,10 @@ tl::expected<WindowCommand, CommandError> readCommand(const std::vector<std::str
   CLI::App app{kAbout, "orrery gui"};
   declare(app, texts, command);
   try {
-    std::vector<std::string> reversed(arguments.rbegin(), arguments.rend());
+    std::vector<std::string> words = arguments;
+    words.insert(words.begin(), "gui");
+    words = declared_arguments(std::move(words));
+    std::vector<std::string> reversed(words.rbegin(), words.rend() - 1);
     app.parse(reversed);
   } catch (const CLI::CallForHelp&) {
     return tl::unexpected(CommandError{app.help(), 0});

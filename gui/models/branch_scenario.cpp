@@ -46,7 +46,8 @@ tl::expected<std::string, std::string> withFault(const std::string& text, const 
   Reporter reporter;
   reporter.add_source("", text);
   const std::optional<YamlNode> root = parse_yaml(text, reporter);
-  if (!root || !root->is_map() || !fault.starts_with('{')) return tl::unexpected(std::string("this is no scenario"));
+  if (!root || !root->is_map() || !fault.starts_with('{'))
+    return tl::unexpected(std::string("the text is not a scenario"));
   const bool hasId = fault.find(" id:") != std::string::npos;
   const std::string item = hasId ? fault : fmt::format("{{ id: {},{}", id, fault.substr(1));
   std::vector<std::string> lines = linesOf(text);
@@ -61,7 +62,8 @@ tl::expected<std::string, std::string> withFault(const std::string& text, const 
     const std::string& first = lines[static_cast<std::size_t>(list->value.place.line - 1)];
     if (list->value.is_list() && first[static_cast<std::size_t>(list->value.place.column - 1)] == '[') {
       const std::size_t bracket = end.rfind(']');
-      if (bracket == std::string::npos) return tl::unexpected(std::string("the end of its faults is not to be found"));
+      if (bracket == std::string::npos)
+        return tl::unexpected(std::string("cannot find the end of the scenario's fault list"));
       std::size_t before = bracket;
       while (before > 0 && end[before - 1] == ' ') --before;
       end.replace(before, bracket - before, list->value.items.empty() ? " " + item + " " : ", " + item + " ");

@@ -14,7 +14,7 @@ Branches::~Branches() = default;
 
 int Branches::run(const RunOrder& order) {
   auto trunk = std::make_unique<Branch>();
-  trunk->name = order.variant.isEmpty() ? tr("as it was") : tr("variant %1").arg(order.variant);
+  trunk->name = order.variant.isEmpty() ? tr("original run") : tr("variant %1").arg(order.variant);
   trunk->order = order;
   const int number = add(std::move(trunk));
   start(number);
@@ -36,9 +36,25 @@ int Branches::branchOff(int from, const RunOrder& order, const QString& name, st
   branch->name = name;
   branch->order = order;
   branch->at = at;
+  checkStoredRun(from);
   const int number = add(std::move(branch));
   start(number);
   return number;
+}
+
+void Branches::checkStoredRun(int number) {
+  Branch& branch = *all_[static_cast<std::size_t>(number)];
+  if (branch.child != nullptr || branch.check != nullptr) return;
+  branch.check = std::make_unique<ReproductionCheck>(program_, branch.path, [this, number] {
+    changed(number);
+    emit warned(warning(number));
+  });
+}
+
+QString Branches::warning(int number) const {
+  const Branch& branch = one(number);
+  if (branch.parent) return warning(*branch.parent);
+  return branch.check != nullptr ? branch.check->warning() : QString();
 }
 
 int Branches::add(std::unique_ptr<Branch> branch) {
@@ -57,6 +73,7 @@ void Branches::start(int number) {
     branch.progress = Progress::running;
     changed(number);
     emit opened(number);
+    if (const QString text = warning(number); !text.isEmpty()) emit warned(text);
   });
   connect(branch.child.get(), &ChildRun::ended, this, [this, number, &branch] {
     branch.progress = Progress::ended;
@@ -76,7 +93,7 @@ void Branches::cancel(int number) {
   if (branch.child == nullptr || !branch.child->isRunning()) return;
   branch.child->cancel();
   branch.progress = branch.path.isEmpty() ? Progress::failed : Progress::ended;
-  branch.why = tr("it was stopped");
+  branch.why = tr("the run was cancelled");
   changed(number);
 }
 
@@ -135,10 +152,11 @@ QVariant Branches::data(const QModelIndex& index, int role) const {
   switch (role) {
     case Qt::DisplayRole: {
       QString text = branch.name;
+      if (!branch.parent && !warning(number).isEmpty()) text += tr(" · not reproduced");
       if (branch.at) text = tr("%1: %2").arg(QString::fromStdString(to_text(*branch.at)), text);
       switch (branch.progress) {
-        case Progress::starting: return text + tr(" · starts");
-        case Progress::running: return text + tr(" · runs");
+        case Progress::starting: return text + tr(" · starting");
+        case Progress::running: return text + tr(" · running");
         case Progress::failed: return text + tr(" · ✗ failed");
         case Progress::ended: return text;
       }
@@ -146,7 +164,7 @@ QVariant Branches::data(const QModelIndex& index, int role) const {
     }
     case Qt::ToolTipRole:
       return data(index, Qt::DisplayRole).toString() + QLatin1Char('\n') +
-             (branch.why.isEmpty() ? tr("Enter shows this run") : branch.why);
+             (branch.why.isEmpty() ? tr("Press Enter to show this run") : branch.why);
     case Qt::FontRole:
       if (number == shown_) {
         QFont bold;
@@ -187,7 +205,7 @@ QString Branches::changeText(const RunOrder& before, const RunOrder& after, cons
     const QString path = change.section(QLatin1Char('='), 0, 0);
     const bool isKept = std::any_of(after.set.begin(), after.set.end(),
                                     [&](const QString& one) { return one.startsWith(path + QLatin1Char('=')); });
-    if (!isKept) changes << tr("%1 as the scenario has it").arg(path);
+    if (!isKept) changes << tr("%1 reset to the scenario's value").arg(path);
   }
   return changes.isEmpty() ? tr("run again") : changes.join(QLatin1String(", "));
 }

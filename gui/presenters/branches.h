@@ -9,6 +9,7 @@
 
 #include "core/time.h"
 #include "presenters/child_run.h"
+#include "presenters/reproduction_check.h"
 
 namespace orrery::gui {
 
@@ -61,6 +62,8 @@ class Branches final : public QAbstractItemModel {
  signals:
   void opened(int branch);                      // its run file can be read from now on
   void failed(int branch, const QString& why);  // no run, or no more of it
+  // Branches start from a stored run that this version does not reproduce. Repeated after each `opened`.
+  void warned(const QString& text);
 
  private:
   struct Branch {
@@ -71,12 +74,16 @@ class Branches final : public QAbstractItemModel {
     Progress progress = Progress::starting;
     QString why;  // of failed
     std::optional<Instant> at;
+    std::unique_ptr<ReproductionCheck> check;  // of a stored run, from its first branch on
   };
 
   const Branch& one(int branch) const { return *all_[static_cast<std::size_t>(branch)]; }
   std::vector<int> childrenOf(std::optional<int> parent) const;
   int add(std::unique_ptr<Branch> branch);
   void start(int branch);
+  void checkStoredRun(int branch);
+  // Why the stored run at the root of the branch is not reproduced; empty if it is, or if that is not yet known.
+  QString warning(int branch) const;
   void changed(int branch);
 
   QString program_;

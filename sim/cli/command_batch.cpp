@@ -59,10 +59,10 @@ class ProgressLine {
     if (progress.done > 0 && seconds > 0) {
       const double rate = static_cast<double>(progress.done) / seconds;
       const auto left = static_cast<std::int64_t>(static_cast<double>(progress.total - progress.done) / rate) + 1;
-      text += fmt::format(", {:.{}f} a second, {} left", rate, rate < 10 ? 1 : 0,
+      text += fmt::format(", {:.{}f} per second, {} left", rate, rate < 10 ? 1 : 0,
                           left < 120 ? fmt::format("{} s", left) : fmt::format("{} min", (left + 59) / 60));
     }
-    if (progress.broken > 0) text += fmt::format(", {} broke off", progress.broken);
+    if (progress.broken > 0) text += fmt::format(", {} aborted", progress.broken);
     return text;
   }
 
@@ -229,12 +229,13 @@ ExitCode batch(const BatchOptions& options) {
   // What is precise enough takes all parts to tell.
   if (!options.part.empty()) experiment->precision.reset();
   if (const std::string error = merge(options, *experiment, *store); !error.empty()) return refuse("batch", error);
+  for (const std::string& note : store->notes()) complain("note: " + note, "batch");
   const auto seeds = run_all(options, folder, *experiment, *store);
   if (!seeds) return refuse("batch", seeds.error());
   experiment->seeds = *seeds;
   if (options.json) return ExitCode::held;
   if (!options.part.empty()) {
-    print(fmt::format("Part {} is in {}: the same command with --merge in place of --part puts the parts together\n",
+    print(fmt::format("Part {} is in {}. To combine the parts, run the same command with --merge instead of --part\n",
                       options.part, folder.string()));
     return ExitCode::held;
   }
@@ -254,6 +255,7 @@ ExitCode rerun(const RerunOptions& options) {
   run.variant = recorded->variant;
   for (const auto& [path, value] : recorded->settings) run.set.push_back(fmt::format("{}={}", path, value));
   run.fingerprint = recorded->run.fingerprint;
+  run.recorded_by = recorded->version;
   return cli::run(run);
 }
 

@@ -30,7 +30,7 @@ std::string run_text(const RunFile& run) {
 // The event at which a run goes its own way, under the causes that lead to it.
 void print_parting(const RunFile& run, const std::optional<run_file::Event>& event, const Paint& paint) {
   if (!event) {
-    print("  ends before it\n");
+    print("  the run ends before this event\n");
     return;
   }
   run_file::EventTeller teller(run);
@@ -48,15 +48,15 @@ void print_sequel(const RunFile& run, RecordId from, const Paint& paint) {
   for (std::size_t i = 0; i < std::min(notes.size(), kNotesTold); ++i)
     print(fmt::format("{:>14}  {}  {}\n", to_text(notes[i].time, columns.step),
                       paint.bold(padded(notes[i].who, columns.who)), paint.tone(notes[i].tone, notes[i].text)));
-  if (notes.size() > kNotesTold) print(fmt::format("  and {} lines more\n", notes.size() - kNotesTold));
-  if (notes.empty()) print("  nothing that its story tells\n");
+  if (notes.size() > kNotesTold) print(fmt::format("  and {} more lines\n", notes.size() - kNotesTold));
+  if (notes.empty()) print("  no narrated events\n");
 }
 
 void print_metrics(const RunFile& a, const RunFile& b, const Paint& paint) {
   const auto of_a = a.result();
   const auto of_b = b.result();
   if (!of_a || !of_b) {
-    print("\nOne of the runs did not come to its end: its metrics are not known.\n");
+    print("\nOne of the runs is incomplete, so the metrics cannot be compared.\n");
     return;
   }
   const auto differences = run_file::differences(*of_a, *of_b);

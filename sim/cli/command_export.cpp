@@ -48,7 +48,7 @@ std::string missing_call(const ExportOptions& options) {
   const auto scenario = load(options.scenario, options.variant, options.set);
   const Calls calls = scenario ? calls_of(*scenario) : Calls();
   if (calls.empty()) return needed + " CALLER.TARGET";
-  return fmt::format("{}, here {}", needed, fmt::join(names_of(calls), ", "));
+  return fmt::format("{}; the calls are {}", needed, fmt::join(names_of(calls), ", "));
 }
 
 // Of the facade's routes, as a migration goes through them, while both systems are in use.
@@ -132,7 +132,7 @@ ExitCode export_settings(const ExportOptions& options) {
       std::find_if(calls.begin(), calls.end(), [&](const auto& known) { return known.first == options.call; });
   if (asked == calls.end()) {
     const std::vector<std::string_view> names = names_of(calls);
-    if (names.empty()) return refuse("export", fmt::format("nobody calls anybody in {}", options.scenario));
+    if (names.empty()) return refuse("export", fmt::format("{} has no calls", options.scenario));
     return refuse("export", fmt::format("--call takes CALLER.TARGET, in this scenario {}; found '{}'{}",
                                         fmt::join(names, ", "), options.call, suggestion(options.call, names)));
   }

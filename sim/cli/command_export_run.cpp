@@ -36,12 +36,13 @@ ExitCode export_run(const ExportOptions& options) {
     if (*since)
       exported.first = RecordId{static_cast<std::uint64_t>(run->last_until(**since - Duration::nanoseconds(1))) + 1};
     if (*until) exported.last = run->last_until(**until);
-    if (exported.last < exported.first) return refuse("export", "there are no events in that time");
+    if (exported.last < exported.first) return refuse("export", "there are no events in that time range");
     const std::size_t count = static_cast<std::size_t>(exported.last) - static_cast<std::size_t>(exported.first) + 1;
     if (format->event_limit != 0 && count > format->event_limit)
-      return refuse("export",
-                    fmt::format("{} holds at most {} events, these are {}: --since and --until take a part of the run",
-                                format->name, format->event_limit, count));
+      return refuse(
+          "export",
+          fmt::format("{} supports at most {} events, found {}: select a part of the run with --since and --until",
+                      format->name, format->event_limit, count));
     auto output = OutputFile::open(options.output, options.scenario);
     if (!output) return refuse("export", output.error());
     format->write(exported, [&](std::string_view text) { output->write(text); });

@@ -10,6 +10,7 @@
 #include "cli/option_values.h"
 #include "cli/usage_error.h"
 #include "core/value_text.h"
+#include "patterns/aliases.h"
 
 namespace orrery::cli {
 
@@ -49,7 +50,8 @@ ExitCode carry_out(int argc, char** argv) {
   CommandGrammar grammar;
   CLI::App& app = grammar.app();
   try {
-    app.parse(argc, argv);
+    const std::vector<std::string> arguments = declared_arguments({argv + 1, argv + argc});
+    app.parse(std::vector<std::string>(arguments.rbegin(), arguments.rend()));
   } catch (const CLI::Success& asked) {
     // Help or version.
     app.exit(asked);

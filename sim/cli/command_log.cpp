@@ -26,7 +26,7 @@ struct Filter {
 
   bool lets_pass(const RunFile& run, const Record& record) const {
     return (!node || record.node == *node || record.peer == *node) && (!kind || record.kind == *kind) &&
-           (name.empty() || run.name(record.name) == name);
+           (name.empty() || has_name(run, record, name));
   }
 };
 
@@ -115,8 +115,8 @@ ExitCode log(const LogOptions& options) {
     const std::size_t told =
         filter->all ? tell_all(*run, *filter, options, paint) : tell_story(*run, *filter, options, paint);
     if (told == options.limit)
-      complain(fmt::format("note: there may be more; --limit shows more than {}", told), "log");
-    if (told == 0) complain("note: nothing in the run is as asked for", "log");
+      complain(fmt::format("note: output stopped after {} events; raise --limit to see more", told), "log");
+    if (told == 0) complain("note: no events match", "log");
     return ExitCode::held;
   });
 }

@@ -10,9 +10,10 @@
 #include "cli/commands.h"
 #include "cli/run_queries.h"
 #include "core/value_text.h"
+#include "export/stored_events.h"
 #include "patterns/event_sourcing/time_travel.h"
 #include "run/text_table.h"
-#include "export/stored_events.h"
+#include "run_file/output_aliases.h"
 
 namespace orrery::cli {
 
@@ -37,11 +38,12 @@ tl::expected<std::int64_t, std::string> read_whole_number(std::string_view what,
 
 tl::expected<NodeId, std::string> read_store(const RunFile& run, const std::string& text) {
   const std::vector<NodeId> stores = run_file::event_stores(run);
-  if (stores.empty()) return tl::unexpected(std::string("this run has no event store, and so no events to replay"));
+  if (stores.empty()) return tl::unexpected(std::string("this run has no event store to replay"));
   if (text.empty()) return stores.front();
   const auto store = read_node(run, text);
   if (store && std::find(stores.begin(), stores.end(), *store) == stores.end())
-    return tl::unexpected(fmt::format("--store: {} is no event store; {} is", text, run.node_name(stores.front())));
+    return tl::unexpected(
+        fmt::format("--store: {} is not an event store; try {}", text, run.node_name(stores.front())));
   return store;
 }
 
@@ -49,7 +51,7 @@ tl::expected<NodeId, std::string> read_store(const RunFile& run, const std::stri
 tl::expected<std::optional<Alteration>, std::string> read_alteration(const ReplayOptions& options) {
   if (options.without.empty() && options.change.empty()) return std::nullopt;
   if (!options.without.empty() && !options.change.empty())
-    return tl::unexpected(std::string("one event can be another: --without or --change, not both"));
+    return tl::unexpected(std::string("use either --without or --change, not both"));
   if (!options.without.empty())
     return read_whole_number("--without", options.without).map([](std::int64_t version) {
       return std::optional(Alteration{version});
@@ -70,7 +72,7 @@ tl::expected<Question, std::string> read_question(const RunFile& run, const Repl
   if (!store) return tl::unexpected(store.error());
   asked.store = *store;
   if (!options.stream.empty()) {
-    const auto stream = read_whole_number("the entity", options.stream);
+    const auto stream = read_whole_number("aggregate id", options.stream);
     if (!stream) return tl::unexpected(stream.error());
     asked.stream = *stream;
   }
@@ -80,14 +82,14 @@ tl::expected<Question, std::string> read_question(const RunFile& run, const Repl
   if (!options.position.empty()) {
     const auto position = read_whole_number("--position", options.position);
     if (!position) return tl::unexpected(position.error());
-    if (*position < 0) return tl::unexpected(fmt::format("--position: the first is 0, found {}", *position));
+    if (*position < 0) return tl::unexpected(fmt::format("--position: must be at least 0, found {}", *position));
     asked.position = *position;
   }
   const auto alteration = read_alteration(options);
   if (!alteration) return tl::unexpected(alteration.error());
   asked.alteration = *alteration;
   if (asked.alteration && !asked.stream)
-    return tl::unexpected(std::string("which entity's event is meant must be said: orrery replay RUN ENTITY"));
+    return tl::unexpected(std::string("--without and --change require an aggregate id after the run file"));
   return asked;
 }
 
@@ -109,7 +111,7 @@ void print_steps(const RunFile& run, const std::vector<TravelStep>& steps, const
   TableRows table;
   const bool is_altered = !steps.back().altered_state.empty();
   table.push_back(
-      {"version", "position", "time", "#", "event", "written by", "state", is_altered ? "otherwise" : "", ""});
+      {"version", "position", "time", "#", "event", "written by", "state", is_altered ? "altered state" : "", ""});
   for (const TravelStep& step : steps) {
     const StoredEvent& event = step.event.event;
     table.push_back({fmt::format("{}", event.version), fmt::format("{}", step.position), to_text(step.event.time),
@@ -123,7 +125,7 @@ void print_steps(const RunFile& run, const std::vector<TravelStep>& steps, const
       std::find_if(steps.begin(), steps.end(), [](const TravelStep& step) { return !step.fault.empty(); });
   if (wrong == steps.end()) return;
   print(
-      paint.bold(fmt::format("\nIt went wrong with version {}. `orrery why {} {}` tells what led there.\n",
+      paint.bold(fmt::format("\nThe first invalid event is version {}. `orrery why {} {}` shows its causes.\n",
                              wrong->event.event.version, run.path(), static_cast<std::uint64_t>(wrong->event.record))));
 }
 
@@ -132,13 +134,14 @@ void print_entities(std::span<const RecordedEvent> log) {
   std::map<std::int64_t, std::vector<TravelStep>> entities;
   for (const RecordedEvent& recorded : log) entities.try_emplace(recorded.event.key);
   TableRows table;
-  table.push_back({"entity", "version", "state", ""});
+  table.push_back({"aggregate", "version", "state", ""});
   for (auto& [key, steps] : entities) {
     steps = travel(log, key);
     const auto wrong =
         std::find_if(steps.begin(), steps.end(), [](const TravelStep& step) { return !step.fault.empty(); });
-    table.push_back({fmt::format("{}", key), fmt::format("{}", steps.back().event.event.version), steps.back().state,
-                     wrong == steps.end() ? "" : fmt::format("<- wrong since version {}", wrong->event.event.version)});
+    table.push_back(
+        {fmt::format("{}", key), fmt::format("{}", steps.back().event.event.version), steps.back().state,
+         wrong == steps.end() ? "" : fmt::format("<- invalid since version {}", wrong->event.event.version)});
   }
   print(table_text(table));
 }
@@ -159,7 +162,7 @@ ExitCode replay(const ReplayOptions& options) {
     if (asked->position < static_cast<std::int64_t>(log.size()))
       log = log.first(static_cast<std::size_t>(asked->position) + 1);
     if (log.empty()) {
-      print(fmt::format("{} had no events by then.\n", run->node_name(asked->store)));
+      print(fmt::format("{} had no events at that point.\n", run->node_name(asked->store)));
       return ExitCode::held;
     }
     if (!asked->stream) {
@@ -168,14 +171,15 @@ ExitCode replay(const ReplayOptions& options) {
     }
     const std::vector<TravelStep> steps = travel(log, *asked->stream, asked->alteration);
     if (steps.empty()) {
-      complain(fmt::format("{} had no event of entity {} by then", run->node_name(asked->store), *asked->stream),
-               "replay");
+      complain(
+          fmt::format("{} had no events for aggregate {} at that point", run->node_name(asked->store), *asked->stream),
+          "replay");
       return ExitCode::bad_input;
     }
     if (options.json) {
       nlohmann::ordered_json list = nlohmann::ordered_json::array();
       for (const TravelStep& step : steps) list.push_back(step_json(*run, step));
-      print(list.dump(2) + "\n");
+      print(with_key_aliases(list.dump(2)) + "\n");
     } else {
       print_steps(*run, steps, Paint(wants_color(options.color)));
     }

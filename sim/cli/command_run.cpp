@@ -17,6 +17,8 @@
 #include "run/report.h"
 #include "run/report_end.h"
 #include "run/run.h"
+#include "run_file/output_aliases.h"
+#include "run_file/versions.h"
 #include "run_file/writer.h"
 
 namespace orrery::cli {
@@ -236,7 +238,7 @@ void print_json(const RunOptions& options, const Plan& plan, const Outline& outl
                                     {"result", sentence_text(outline.sentence, results, all_held(comparisons))},
                                     {"runs", std::move(runs)},
                                     {"comparisons", comparisons_json(comparisons)}};
-  print(json.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n");
+  print(with_key_aliases(json.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace)) + "\n");
 }
 
 }  // namespace
@@ -283,10 +285,7 @@ ExitCode run(const RunOptions& asked) {
   for (const RunResult& result : results)
     if (!result.run_file_error.empty()) complain(result.run_file_error, "run");
   if (options.fingerprint.empty() || results.front().fingerprint == options.fingerprint) return code;
-  complain(fmt::format("this is not the run that was recorded, whose fingerprint is {}: Orrery has changed since, or a "
-                       "file that the scenario reads",
-                       options.fingerprint),
-           "rerun");
+  complain(run_file::not_reproduced_text(options.recorded_by, options.fingerprint), "rerun");
   return worse(code, ExitCode::failed);
 }
 

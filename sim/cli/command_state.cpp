@@ -8,6 +8,7 @@
 #include "cli/run_queries.h"
 #include "run/state_text.h"
 #include "run_file/frame.h"
+#include "run_file/output_aliases.h"
 
 namespace orrery::cli {
 
@@ -96,7 +97,7 @@ ExitCode state(const StateOptions& options) {
       nodes.push_back(*node);
     }
     if (*at && **at > run->reached())
-      return refuse(fmt::format("--at {} is after what the file holds: {}", options.at, to_text(run->reached())));
+      return refuse(fmt::format("--at {} is after the end of the recording ({})", options.at, to_text(run->reached())));
     run_file::FrameReader frames(*run);
     const Frame& frame = frames.at(at->value_or(run->reached()));
     if (options.json) {
@@ -105,7 +106,7 @@ ExitCode state(const StateOptions& options) {
       const nlohmann::ordered_json json{{"time_ns", frame.time.nanoseconds()},
                                         {"event", static_cast<std::uint64_t>(frame.event)},
                                         {"nodes", std::move(list)}};
-      print(json.dump(2) + "\n");
+      print(with_key_aliases(json.dump(2)) + "\n");
       return ExitCode::held;
     }
     const Paint paint(wants_color(options.color));

@@ -5,6 +5,7 @@
 #include "cli/loading.h"
 #include "experiment/experiment_file.h"
 #include "experiment/plan.h"
+#include "reference/check_terms.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/knob_check.h"
@@ -51,6 +52,7 @@ ExitCode validate(const std::vector<std::string>& files) {
     }
     complain_text(scenario->warnings.str());
     complain_text(check_knobs(*text, *scenario).str());
+    complain_text(reference::check_terms(text->shown_name, text->text).str());
     if (const std::string error = find_platform_error(*scenario); !error.empty()) {
       complain_text(error);
       code = ExitCode::bad_input;

@@ -31,6 +31,7 @@ struct RunOptions {
   // Of a run that is repeated: the scenario's text as it was then, without any of its variants where `variant` is
   // empty, and the fingerprint. Empty: none is.
   std::string text, fingerprint;
+  std::string recorded_by;  // the version of Orrery that recorded that run
 };
 ExitCode run(const RunOptions& options);
 

@@ -14,6 +14,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/value_text.h"
+#include "run_file/output_aliases.h"
 
 namespace orrery::cli {
 
@@ -26,7 +27,7 @@ void secure_standard_streams() {
 void print(std::string_view text) { std::fwrite(text.data(), 1, text.size(), stdout); }
 
 void print_line(const nlohmann::ordered_json& json) {
-  print(json.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n");
+  print(with_key_aliases(json.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace)) + "\n");
   std::fflush(stdout);
 }
 

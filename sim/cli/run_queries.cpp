@@ -8,6 +8,7 @@
 
 #include "cli/console.h"
 #include "core/value_text.h"
+#include "patterns/aliases.h"
 #include "run_file/sqlite.h"
 #include "scenario/diagnostics.h"
 
@@ -24,10 +25,14 @@ constexpr RecordKind kAskedKinds[] = {RecordKind::started,     RecordKind::crash
                                       RecordKind::fault_began, RecordKind::event,   RecordKind::reset};
 
 bool is_called(const RunFile& run, const Record& record, std::string_view name) {
-  return record_kind_text(record.kind) == name || run.name(record.name) == name;
+  return record_kind_text(record.kind) == name || has_name(run, record, name);
 }
 
 }  // namespace
+
+bool has_name(const RunFile& run, const Record& record, std::string_view name) {
+  return run.name(record.name) == (record.kind == RecordKind::event ? declared_name(NameCategory::event, name) : name);
+}
 
 std::optional<RunFile> open_run(const std::string& path, std::string_view command) {
   auto run = RunFile::open(path);
@@ -39,13 +44,14 @@ std::optional<RunFile> open_run(const std::string& path, std::string_view comman
   switch (run->completeness()) {
     case Completeness::complete: break;
     case Completeness::recording:
-      complain(fmt::format("note: {} is still being written; it holds the run up to {}", path, reached), command);
+      complain(fmt::format("note: {} is still being written; it contains the run up to {}", path, reached), command);
       break;
     case Completeness::broken_off:
-      complain(fmt::format("note: the run broke off at {}: {}", reached, run->why()), command);
+      complain(fmt::format("note: the run was aborted at {}: {}", reached, run->why()), command);
       break;
     case Completeness::cut_off:
-      complain(fmt::format("note: the run was cut off; {} holds it up to {}", path, reached), command);
+      complain(fmt::format("note: the recording was interrupted; {} contains the run up to {}", path, reached),
+               command);
       break;
   }
   return *std::move(run);
@@ -58,7 +64,7 @@ ExitCode reading(std::string_view command, const std::string& path, const std::f
     complain(fmt::format("{} is damaged: {}", path, error.what()), command);
     return ExitCode::bad_input;
   } catch (const nlohmann::json::exception&) {
-    complain(fmt::format("{} is damaged: a text in it is none", path), command);
+    complain(fmt::format("{} is damaged: it contains invalid text or JSON", path), command);
     return ExitCode::bad_input;
   }
 }
@@ -74,7 +80,7 @@ tl::expected<std::optional<Instant>, std::string> read_time(std::string_view opt
   if (text.empty()) return std::nullopt;
   const auto time = read_duration(text);
   if (!time || *time < Duration())
-    return tl::unexpected(fmt::format("{} needs a time of the run such as 2.5s, found {}", option, in_quotes(text)));
+    return tl::unexpected(fmt::format("{} needs a simulated time such as 2.5s, found {}", option, in_quotes(text)));
   return Instant::at(*time);
 }
 

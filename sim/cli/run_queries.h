@@ -43,4 +43,7 @@ Columns columns_for(const run_file::RunFile& run);
 std::string event_line(const Columns& columns, const run_file::Event& event, const run_file::EventText& told,
                        const Paint& paint);
 
+// Whether the record has this name; events also match their aliases.
+bool has_name(const run_file::RunFile& run, const Record& record, std::string_view name);
+
 }  // namespace orrery::cli

@@ -34,16 +34,16 @@ tl::expected<NumberText, std::string> split_number(std::string_view text) {
   const std::size_t begin = text[0] == '-' ? 1 : 0;
   std::size_t end = digits_from(text, begin);
   if (end == begin)
-    return because(end < text.size() && text[end] == '.' ? "a digit must stand before the point"
+    return because(end < text.size() && text[end] == '.' ? "a digit must precede the decimal point"
                                                          : "it does not begin with a number");
   if (end < text.size() && text[end] == '.') {
     const std::size_t point = end;
     end = digits_from(text, point + 1);
-    if (end == point + 1) return because("a digit must follow the point");
+    if (end == point + 1) return because("a digit must follow the decimal point");
   }
   const std::string_view rest = text.substr(end);
   if (is_exponent(rest)) return because("no exponents");
-  if (!rest.empty() && rest[0] == ',') return because("no commas; a point begins the fraction");
+  if (!rest.empty() && rest[0] == ',') return because("no commas; use a decimal point");
   if (!rest.empty() && rest[0] == ' ') return because("no spaces");
   return NumberText{text.substr(0, end), rest};
 }
@@ -82,7 +82,7 @@ tl::expected<double, std::string> nearest_double(std::string_view number, int ex
   const std::string text = fmt::format("{}e{}", number, exponent);
   double value = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc() || end != text.data() + text.size()) return because("it is too large or too fine");
+  if (error != std::errc() || end != text.data() + text.size()) return because("it is too large or too precise");
   return value == 0.0 ? 0.0 : value;
 }
 

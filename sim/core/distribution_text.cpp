@@ -68,7 +68,7 @@ Read<Distribution> read_samples(std::string_view file, std::string_view director
     samples.push_back(*plain);
   }
   if (samples.empty())
-    return tl::unexpected(ValueError{fmt::format("file: {} holds no values", in_quotes(path.generic_string()))});
+    return tl::unexpected(ValueError{fmt::format("file: {} contains no values", in_quotes(path.generic_string()))});
   return Distribution::empirical(std::move(samples));
 }
 

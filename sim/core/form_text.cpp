@@ -21,7 +21,7 @@ class FormReader {
  public:
   FormReader(const Form& form, std::string_view directory)
       : form_(form),
-        expected_(form.arguments.empty() ? fmt::format("{} alone", form.name)
+        expected_(form.arguments.empty() ? fmt::format("{} without arguments", form.name)
                                          : fmt::format("{} with {}", form.name, arguments_text(form))),
         directory_(directory),
         values_(form.arguments) {}
@@ -118,7 +118,7 @@ Read<Shares> read_shares(std::span<const ShareText> given, const std::vector<std
   for (const ShareText& one : given) {
     const auto known = std::find(words.begin(), words.end(), one.word);
     if (known == words.end()) {
-      ValueError error = unexpected(fmt::format("shares of {}", fmt::join(words, ", ")), one.word);
+      ValueError error = unexpected(fmt::format("percentages for {}", fmt::join(words, ", ")), one.word);
       error.text += suggestion(one.word, words);
       return tl::unexpected(std::move(error));
     }
@@ -130,7 +130,7 @@ Read<Shares> read_shares(std::span<const ShareText> given, const std::vector<std
     sum += *share;
   }
   if (std::fabs(sum - 1.0) > kSumTolerance)
-    return wrong("expected shares that add up to 100%, found {:.6g}%", sum * 100.0);
+    return wrong("expected percentages that add up to 100%, found {:.6g}%", sum * 100.0);
   return shares;
 }
 
@@ -139,7 +139,7 @@ Read<Shares> read_shares(std::string_view text, const std::vector<std::string_vi
     const std::size_t begin = std::min(part.find_first_not_of(' '), part.size());
     return part.substr(begin, part.find_last_not_of(' ') + 1 - begin);
   };
-  constexpr auto kExpected = "shares such as { get: 80%, put: 20% }";
+  constexpr auto kExpected = "percentages such as { get: 80%, put: 20% }";
   std::string_view rest = trimmed(text);
   if (rest.size() < 2 || rest.front() != '{' || rest.back() != '}') return tl::unexpected(unexpected(kExpected, text));
   rest = rest.substr(1, rest.size() - 2);

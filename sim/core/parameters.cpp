@@ -49,7 +49,7 @@ bool is_optional(const Parameter& parameter) {
 
 std::string expected_text(const Parameter& parameter) {
   if (parameter.forms != nullptr) return fmt::format("{} such as {}", parameter.forms->name, parameter.forms->example);
-  if (parameter.type == ParameterType::shares) return fmt::format("shares such as {}", shares_example(parameter));
+  if (parameter.type == ParameterType::shares) return fmt::format("percentages such as {}", shares_example(parameter));
   if (parameter.type == ParameterType::section) return "a map";
   return a_type_text(parameter.type);
 }
@@ -100,7 +100,7 @@ tl::expected<ParameterValue, ValueError> read_value(const Parameter& parameter, 
     case ParameterType::shares: return read_shares(text, choice_words(parameter));
     case ParameterType::section: return tl::unexpected(unexpected(expected_text(parameter), text));
   }
-  return tl::unexpected(ValueError{"a type that is unknown"});
+  return tl::unexpected(ValueError{"unknown type"});
 }
 
 // The ends of a declared range; either text may be empty.
@@ -139,8 +139,8 @@ Checked check_distribution(const Parameter& parameter, const Distribution& value
   };
   // A sample below 0 becomes the duration 0.
   const double least = std::max(0.0, value.minimum());
-  return check_bounds(parameter, least, seconds, "its least value ", text).and_then([&] {
-    return check_bounds(parameter, value.mean(), seconds, "its mean ", text);
+  return check_bounds(parameter, least, seconds, "the minimum ", text).and_then([&] {
+    return check_bounds(parameter, value.mean(), seconds, "the mean ", text);
   });
 }
 
@@ -165,8 +165,8 @@ tl::expected<void, ValueError> check_range(const Parameter& parameter, const Par
     case ParameterType::duration: return check_bounds(parameter, std::get<Duration>(value), read_duration, "", text);
     case ParameterType::duration_range: {
       const auto& range = std::get<DurationRange>(value);
-      return check_bounds(parameter, range.low, read_duration, "its low end ", text).and_then([&] {
-        return check_bounds(parameter, range.high, read_duration, "its high end ", text);
+      return check_bounds(parameter, range.low, read_duration, "the lower bound ", text).and_then([&] {
+        return check_bounds(parameter, range.high, read_duration, "the upper bound ", text);
       });
     }
     case ParameterType::distribution: return check_distribution(parameter, std::get<Distribution>(value), text);

@@ -63,7 +63,7 @@ class TraceReader {
     if (columns_.empty()) return read_columns(found);
     if (found.size() != columns_.size())
       return wrong(
-          fmt::format("expected {} values, as the first line has columns, found {}", columns_.size(), found.size()));
+          fmt::format("expected {} values, one for each header column, found {}", columns_.size(), found.size()));
     Trace::Arrival arrival;
     for (std::size_t i = 0; i < found.size(); ++i)
       if (auto error = read_cell(columns_[i], found[i], arrival)) return error;
@@ -87,7 +87,7 @@ class TraceReader {
         return wrong(unexpected("a line of column names: time, size, operation", column).text +
                      suggestion(column, known));
       if (std::count(found.begin(), found.end(), column) > 1)
-        return wrong(fmt::format("the column '{}' is there twice", column));
+        return wrong(fmt::format("duplicate column '{}'", column));
       columns_.emplace_back(column);
     }
     if (std::find(found.begin(), found.end(), kTime) == found.end()) return wrong("the column 'time' is missing");
@@ -128,7 +128,7 @@ Read<std::shared_ptr<const Trace>> read_trace(std::string_view file, std::string
     if (auto error = reader.read_line(line)) return tl::unexpected(*std::move(error));
   auto trace = std::make_shared<const Trace>(reader.take());
   if (trace->arrivals.empty())
-    return tl::unexpected(ValueError{fmt::format("{} holds no arrivals", in_quotes(path.generic_string()))});
+    return tl::unexpected(ValueError{fmt::format("{} contains no arrivals", in_quotes(path.generic_string()))});
   return trace;
 }
 

@@ -77,7 +77,7 @@ Reasoned<typename Units::value_type> find_unit(const Units& units, std::string_v
   // "Mbps" is near to MB/s, which is eight times as much.
   if (symbol.ends_with("bps")) nearest.clear();
   const std::string hint = nearest.empty() ? "" : fmt::format("; did you mean '{}'?", nearest);
-  return because(fmt::format("{} is none of {}{}", in_quotes(symbol), list, hint));
+  return because(fmt::format("{} is not one of {}{}", in_quotes(symbol), list, hint));
 }
 
 // A number without unit: what follows it is a mistake.
@@ -100,12 +100,12 @@ Reasoned<Duration> parse_duration(std::string_view text) {
 
 Reasoned<DurationRange> parse_duration_range(std::string_view text) {
   const std::size_t dots = text.find("..");
-  if (dots == std::string_view::npos) return because("the two ends are joined by '..'");
+  if (dots == std::string_view::npos) return because("separate the two bounds with '..'");
   const auto low = parse_duration(text.substr(0, dots));
-  if (!low) return because(fmt::format("its low end: {}", low.error()));
+  if (!low) return because(fmt::format("lower bound: {}", low.error()));
   const auto high = parse_duration(text.substr(dots + 2));
-  if (!high) return because(fmt::format("its high end: {}", high.error()));
-  if (*low > *high) return because("the low end is above the high end");
+  if (!high) return because(fmt::format("upper bound: {}", high.error()));
+  if (*low > *high) return because("the lower bound exceeds the upper bound");
   return DurationRange{*low, *high};
 }
 
@@ -116,7 +116,7 @@ Reasoned<double> parse_percent(std::string_view text) {
   if (split->rest != "%") return because(fmt::format("{} is not '%'", in_quotes(split->rest)));
   const auto fraction = nearest_double(split->number, -2);
   if (!fraction) return because(fraction.error());
-  if (*fraction < 0.0 || *fraction > 1.0) return because("it is between 0% and 100%");
+  if (*fraction < 0.0 || *fraction > 1.0) return because("it must be between 0% and 100%");
   return *fraction;
 }
 
@@ -127,7 +127,7 @@ Reasoned<double> parse_rate(std::string_view text) {
   if (!unit) return because(unit.error());
   const auto number = nearest_double(split->number, 0);
   if (!number) return because(number.error());
-  if (*number < 0.0) return because("it is never negative");
+  if (*number < 0.0) return because("it must not be negative");
   return *number / static_cast<double>(unit->factor);
 }
 
@@ -137,7 +137,7 @@ Reasoned<std::int64_t> parse_size(std::string_view text) {
   const auto unit = find_unit(kSizeUnits, split->rest);
   if (!unit) return because(unit.error());
   const auto bytes = scale_exactly(split->number, unit->factor, "bytes");
-  if (bytes && *bytes < 0) return because("it is never negative");
+  if (bytes && *bytes < 0) return because("it must not be negative");
   return bytes;
 }
 
@@ -148,7 +148,7 @@ Reasoned<double> parse_bandwidth(std::string_view text) {
   if (!unit) return because(unit.error());
   const auto number = nearest_double(split->number, unit->exponent);
   if (!number) return because(number.error());
-  if (*number < 0.0) return because("it is never negative");
+  if (*number < 0.0) return because("it must not be negative");
   return *number * unit->factor;
 }
 
@@ -169,11 +169,12 @@ Reasoned<std::string> parse_name(std::string_view text) {
   const auto letter = [](char c) { return c >= 'a' && c <= 'z'; };
   const auto digit = [](char c) { return c >= '0' && c <= '9'; };
   if (text.empty()) return because("it is empty");
-  if (!letter(text[0])) return because("it begins with a small letter");
+  if (!letter(text[0])) return because("it must start with a lower-case letter");
   for (const char c : text)
-    if (!letter(c) && !digit(c) && c != '-') return because("only small letters, digits and '-'");
+    if (!letter(c) && !digit(c) && c != '-') return because("only lower-case letters, digits and '-' are allowed");
   const std::size_t dash = text.find_last_not_of("0123456789");
-  if (dash + 1 < text.size() && text[dash] == '-') return because("only an instance ends in '-' and a number");
+  if (dash + 1 < text.size() && text[dash] == '-')
+    return because("names that end in '-' and a number are reserved for instances");
   return std::string(text);
 }
 

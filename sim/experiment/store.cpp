@@ -8,14 +8,19 @@
 #include <cstring>
 #include <map>
 #include <optional>
+#include <set>
 #include <thread>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "core/check.h"
+#include "core/installation.h"
 #include "core/value_text.h"
+#include "run_file/output_aliases.h"
+#include "run_file/versions.h"
 #include "scenario/diagnostics.h"
+#include "scenario/loader.h"
 
 namespace orrery::experiment {
 
@@ -23,8 +28,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-// Settings, figures and runs of one scenario with one text belong together: a text that was changed is another
-// scenario.
+// Texts with the same name and the same ParsedScenario::definition() share one row of `scenarios`.
 constexpr std::string_view kSchema = R"(
 CREATE TABLE scenarios (
   scenario INTEGER PRIMARY KEY,
@@ -35,9 +39,9 @@ CREATE TABLE levels (
   level INTEGER PRIMARY KEY,
   scenario INTEGER NOT NULL REFERENCES scenarios,
   variant TEXT NOT NULL,           -- '' where there is none
-  name TEXT NOT NULL               -- what tells it from the others: '75ms..150ms'
+  name TEXT NOT NULL               -- label of the level: '75ms..150ms'
 );
-CREATE TABLE settings (            -- what was set at a level, in the order of the command line
+CREATE TABLE settings (            -- overrides of each level, in command-line order
   level INTEGER NOT NULL REFERENCES levels,
   position INTEGER NOT NULL,
   path TEXT NOT NULL,              -- 'system.server.count'
@@ -47,30 +51,43 @@ CREATE TABLE settings (            -- what was set at a level, in the order of t
 CREATE TABLE measures (
   measure INTEGER PRIMARY KEY,
   name TEXT NOT NULL UNIQUE,       -- 'p99 latency of client during 3s..10s'
-  unit TEXT NOT NULL               -- of the figures: ns, bytes, count, fraction, ratio, per second
+  unit TEXT NOT NULL               -- ns, bytes, count, fraction, ratio, per second
 );
 CREATE TABLE runs (
   level INTEGER NOT NULL REFERENCES levels,
   seed INTEGER NOT NULL,
-  outcome TEXT NOT NULL,           -- held, failed, undecided; of a run that broke off: refused, stopped, died
-  why TEXT NOT NULL,               -- what did not hold, or how it broke off
-  fingerprint TEXT NOT NULL,       -- of everything that happened; '' of a run that broke off
-  records INTEGER NOT NULL,        -- how much that was
+  outcome TEXT NOT NULL,           -- held, failed, undecided; for an aborted run: refused, stopped, died
+  why TEXT NOT NULL,               -- the failed check, or the reason for the abort
+  fingerprint TEXT NOT NULL,       -- hash of all events; '' for an aborted run
+  records INTEGER NOT NULL,        -- number of events
   PRIMARY KEY (level, seed)
 ) WITHOUT ROWID;
 CREATE TABLE figures (
   measure INTEGER NOT NULL REFERENCES measures,
   level INTEGER NOT NULL REFERENCES levels,
   seed INTEGER NOT NULL,
-  figure REAL,                     -- NULL: nothing was measured; infinite: it never came
+  figure REAL,                     -- NULL: nothing was measured; infinite: the awaited event never occurred
   PRIMARY KEY (measure, level, seed)
 ) WITHOUT ROWID;
-CREATE VIEW results AS             -- one row for each run and measure, in words
+CREATE VIEW results AS             -- one row for each run and measure, with names resolved
   SELECT levels.name AS level, seed, measures.name AS measure, figure, unit, outcome, fingerprint
   FROM figures JOIN measures USING (measure) JOIN levels USING (level) JOIN runs USING (level, seed);
 )";
 
-constexpr std::string_view kTables[] = {"scenarios", "levels", "settings", "measures", "runs", "figures"};
+// Optional in format 1: a run without a row was recorded by run_file::kSecondRelease.
+constexpr const char* kVersionsSchema = R"(
+CREATE TABLE IF NOT EXISTS versions (
+  level INTEGER NOT NULL REFERENCES levels,
+  seed INTEGER NOT NULL,
+  version TEXT NOT NULL,           -- version of Orrery that recorded the run
+  PRIMARY KEY (level, seed)
+) WITHOUT ROWID;
+)";
+constexpr std::string_view kTables[] = {"scenarios", "levels", "settings", "measures", "runs", "figures", "versions"};
+
+bool has_versions(Database& database) {
+  return database.number("SELECT count(*) FROM sqlite_master WHERE name = 'versions'") != 0;
+}
 
 // Held for as long as the folder's results may be written.
 class FolderLock {
@@ -103,15 +120,15 @@ std::string in_sql_quotes(const std::string& text) {
 }
 
 std::string make_sql() {
-  return fmt::format("PRAGMA application_id = {}; PRAGMA user_version = {}; BEGIN;{}COMMIT;", kApplicationId, kVersion,
-                     kSchema);
+  return fmt::format("PRAGMA application_id = {}; PRAGMA user_version = {}; BEGIN;{}{}COMMIT;", kApplicationId,
+                     kVersion, kSchema, kVersionsSchema);
 }
 
 Trial::Outcome outcome_from(std::string_view text) {
   for (const auto outcome : {Trial::Outcome::held, Trial::Outcome::failed, Trial::Outcome::undecided,
                              Trial::Outcome::refused, Trial::Outcome::stopped, Trial::Outcome::died})
     if (text == outcome_text(outcome)) return outcome;
-  throw SqliteError::damage(fmt::format("an outcome that there is not: {}", text));
+  throw SqliteError::damage(fmt::format("unknown outcome: {}", text));
 }
 
 }  // namespace
@@ -125,10 +142,13 @@ class Store::Impl {
     if (is_new) database_->execute(make_sql());
     check_format(*database_);
     database_->execute("PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; BEGIN");
+    database_->execute(kVersionsSchema);
+    add_column_aliases(*database_);
     for (const Level& level : experiment.levels) levels_.push_back(number_of(level));
     for (const Measure& measure : experiment.measures) measures_.push_back(number_of(measure));
     database_->execute("COMMIT");
     add_run_.emplace(*database_, "INSERT OR REPLACE INTO runs VALUES (?,?,?,?,?,?)");
+    add_version_.emplace(*database_, "INSERT OR REPLACE INTO versions VALUES (?,?,?)");
     add_figure_.emplace(*database_, "INSERT OR REPLACE INTO figures VALUES (?,?,?,?)");
   }
 
@@ -156,6 +176,7 @@ class Store::Impl {
     try {
       add_run_->bind(1, level).bind(2, seed).bind(3, outcome_text(trial.outcome)).bind(4, trial.why);
       add_run_->bind(5, trial.fingerprint).bind(6, static_cast<std::int64_t>(trial.records)).run();
+      add_version_->bind(1, level).bind(2, seed).bind(3, program_version()).run();
       for (std::size_t i = 0; i < trial.figures.size(); ++i) {
         add_figure_->bind(1, measures_[i]).bind(2, level).bind(3, seed);
         if (trial.figures[i])
@@ -178,7 +199,18 @@ class Store::Impl {
     database_->execute(fmt::format("ATTACH {} AS part; BEGIN", in_sql_quotes(path.string())));
     for (std::size_t level = 0; level < levels_.size(); ++level) {
       const auto its_level = find(part, experiment.levels[level]);
-      if (!its_level) continue;
+      if (!its_level) {
+        notes_.insert(fmt::format("{} lacks some levels of this experiment, or has them for a different scenario",
+                                  path.string()));
+        continue;
+      }
+      database_->execute(
+          fmt::format("DELETE FROM versions WHERE level = {} AND seed IN (SELECT seed FROM part.runs WHERE level = {})",
+                      levels_[level], *its_level));
+      if (has_versions(part))
+        database_->execute(
+            fmt::format("INSERT OR REPLACE INTO versions SELECT {}, seed, version FROM part.versions WHERE level = {}",
+                        levels_[level], *its_level));
       database_->execute(
           fmt::format("INSERT OR REPLACE INTO runs SELECT {}, seed, outcome, why, fingerprint, records "
                       "FROM part.runs WHERE level = {}",
@@ -198,21 +230,41 @@ class Store::Impl {
     const fs::path ordered = fs::path(path_) += ".new";
     add_run_.reset();
     add_figure_.reset();
+    add_version_.reset();
     database_.reset();
     fs::remove(ordered);
     try {
       Database copy(ordered, Database::Mode::create);
       copy.execute(make_sql());
       copy.execute(fmt::format("ATTACH {} AS old; BEGIN", in_sql_quotes(path_.string())));
-      for (const std::string_view table : kTables)
-        copy.execute(fmt::format("INSERT INTO main.{0} SELECT * FROM old.{0}", table));
+      for (const std::string_view table : kTables) {
+        // Not `*`: the old file may have computed alias columns.
+        const std::string columns =
+            copy.text(fmt::format("SELECT group_concat(name) FROM pragma_table_info('{}', 'main')", table));
+        copy.execute(fmt::format("INSERT INTO main.{0} SELECT {1} FROM old.{0}", table, columns));
+      }
       copy.execute("COMMIT; DETACH old");
+      add_column_aliases(copy);
     } catch (const SqliteError&) {
       fs::remove(ordered);
       throw;
     }
     fs::rename(ordered, path_);
     database_.emplace(path_, Database::Mode::read);
+  }
+
+  std::vector<std::string> notes() {
+    for (const std::int64_t level : levels_) {
+      Statement versions(
+          *database_,
+          "SELECT DISTINCT ifnull(version, ?) FROM runs LEFT JOIN versions USING (level, seed) WHERE level = ?");
+      versions.bind(1, run_file::kSecondRelease).bind(2, level);
+      while (versions.step())
+        if (versions.text(0) != program_version())
+          notes_.insert(fmt::format("reusing runs recorded by Orrery {}; this is Orrery '{}'",
+                                    in_quotes(versions.text(0)), program_version()));
+    }
+    return {notes_.begin(), notes_.end()};
   }
 
   std::vector<KeptRun> runs(std::size_t level, SeedRange seeds) {
@@ -251,18 +303,32 @@ class Store::Impl {
 
   static void check_format(Database& database) {
     if (database.number("PRAGMA application_id") != kApplicationId)
-      throw SqliteError("this is no file of results: it is left as it is", 0);
+      throw SqliteError("not a results database; the file was not changed", 0);
     if (database.number("PRAGMA user_version") != kVersion)
-      throw SqliteError("these results are of another version of Orrery", 0);
+      throw SqliteError("this results database has a format that this version of Orrery cannot read", 0);
   }
 
-  // The number that a file has for a scenario with this very text, for a level or a measure; nothing where it has none.
-  static std::optional<std::int64_t> find(const Database& database, const Scenario& scenario) {
-    Statement known(database, "SELECT scenario FROM scenarios WHERE name = ? AND text = ?");
-    known.bind(1, scenario.name).bind(2, scenario.source);
-    return known.step() ? std::optional(known.number(0)) : std::nullopt;
+  const std::string& definition_of(const std::string& text) {
+    const auto [known, is_new] = definitions_.try_emplace(text);
+    if (is_new) known->second = ParsedScenario({text, {}, {}, {}}).definition();
+    return known->second;
   }
-  static std::optional<std::int64_t> find(const Database& database, const Level& level) {
+
+  // The number that a file has for an equivalent scenario, for a level or a measure; nothing where it has none.
+  std::optional<std::int64_t> find(const Database& database, const Scenario& scenario) {
+    Statement known(database,
+                    "SELECT scenario, text FROM scenarios WHERE name = ? ORDER BY text = ? DESC, scenario DESC");
+    known.bind(1, scenario.name).bind(2, scenario.source);
+    if (!known.step()) return std::nullopt;
+    do {
+      const std::string text(known.text(1));
+      if (text == scenario.source || definition_of(text) == definition_of(scenario.source)) return known.number(0);
+    } while (known.step());
+    notes_.insert(fmt::format(
+        "the settings or expectations of {} have changed; its earlier runs are kept but not reused", scenario.name));
+    return std::nullopt;
+  }
+  std::optional<std::int64_t> find(const Database& database, const Level& level) {
     const auto scenario = find(database, level.scenario);
     if (!scenario) return std::nullopt;
     Statement candidates(database, "SELECT level FROM levels WHERE scenario = ? AND variant = ?");
@@ -322,14 +388,16 @@ class Store::Impl {
   FolderLock lock_;
   fs::path path_;
   std::optional<Database> database_;
-  std::optional<Statement> add_run_, add_figure_;
+  std::optional<Statement> add_run_, add_figure_, add_version_;
+  std::map<std::string, std::string> definitions_;  // by scenario text
+  std::set<std::string> notes_;
   std::vector<std::int64_t> levels_, measures_;  // their numbers in the file, by position in the experiment
 };
 
 tl::expected<Store, std::string> Store::open(const fs::path& folder, const Experiment& experiment) try {
   std::error_code error;
   fs::create_directories(folder, error);
-  if (!fs::is_directory(folder)) return tl::unexpected(fmt::format("{} cannot be made a folder", folder.string()));
+  if (!fs::is_directory(folder)) return tl::unexpected(fmt::format("cannot create the folder {}", folder.string()));
   auto lock = FolderLock::take(folder);
   if (!lock) return tl::unexpected(fmt::format("another batch is writing to {}", folder.string()));
   return Store(std::make_unique<Impl>(folder / kResultsFile, *std::move(lock), experiment));
@@ -349,6 +417,7 @@ void Store::merge(const fs::path& folder, const Experiment& experiment) {
   impl_->merge(folder / kResultsFile, experiment);
 }
 void Store::conclude() { impl_->conclude(); }
+std::vector<std::string> Store::notes() const { return impl_->notes(); }
 std::vector<KeptRun> Store::runs(std::size_t level, SeedRange seeds) const { return impl_->runs(level, seeds); }
 std::vector<SeedFigure> Store::figures(std::size_t level, std::size_t measure, SeedRange seeds) const {
   return impl_->figures(level, measure, seeds);
@@ -360,7 +429,7 @@ tl::expected<Recorded, std::string> find_recorded(const fs::path& folder, const 
   if (!fs::is_regular_file(path)) return tl::unexpected(fmt::format("there are no results in {}", folder.string()));
   Database database(path, Database::Mode::read);
   if (database.number("PRAGMA application_id") != kApplicationId)
-    return tl::unexpected(fmt::format("{} is no file of results", path.string()));
+    return tl::unexpected(fmt::format("{} is not a results database", path.string()));
   Statement levels(
       database,
       "SELECT level, levels.name, scenarios.name, text, variant FROM levels JOIN scenarios USING (scenario) "
@@ -379,14 +448,18 @@ tl::expected<Recorded, std::string> find_recorded(const fs::path& folder, const 
   if (!found)
     return tl::unexpected(fmt::format("there is no level {}; levels are: {}", in_quotes(level), one_of(known)));
   if (level.empty() && names.size() > 1)
-    return tl::unexpected(fmt::format("--level must say which of the levels is meant: {}", one_of(known)));
+    return tl::unexpected(fmt::format("choose a level with --level: {}", one_of(known)));
   Statement settings(database, "SELECT path, value FROM settings WHERE level = ? ORDER BY position");
   settings.bind(1, number);
   while (settings.step()) found->settings.emplace_back(settings.text(0), settings.text(1));
   Statement run(database, "SELECT outcome, why, fingerprint FROM runs WHERE level = ? AND seed = ?");
   run.bind(1, number).bind(2, static_cast<std::int64_t>(seed));
-  if (!run.step()) return tl::unexpected(fmt::format("these results hold no run of seed {}", seed));
+  if (!run.step()) return tl::unexpected(fmt::format("these results contain no run with seed {}", seed));
   found->run = {seed, outcome_from(run.text(0)), std::string(run.text(1)), std::string(run.text(2))};
+  if (has_versions(database))
+    found->version = database.text(fmt::format("SELECT version FROM versions WHERE level = {} AND seed = {}", number,
+                                               static_cast<std::int64_t>(seed)));
+  if (found->version.empty()) found->version = run_file::kSecondRelease;
   return *std::move(found);
 } catch (const SqliteError& error) {
   return tl::unexpected(fmt::format("{}: {}", folder.string(), error.what()));

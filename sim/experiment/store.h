@@ -52,6 +52,9 @@ class Store {
   // Puts everything in order. Afterwards nothing can be added.
   void conclude();
 
+  // What the user should know about stored runs: those that are not reused, and those from other versions of Orrery.
+  std::vector<std::string> notes() const;
+
   // Of all runs of a level within the seeds, by seed.
   std::vector<KeptRun> runs(std::size_t level, SeedRange seeds) const;
   // Of those that gave one.
@@ -69,6 +72,7 @@ struct Recorded {
   std::string variant;
   std::vector<std::pair<std::string, std::string>> settings;
   KeptRun run;
+  std::string version = {};  // of the Orrery that recorded the run
 };
 // From the results in a folder; `level` may be empty where there is only one. The error is one line.
 tl::expected<Recorded, std::string> find_recorded(const std::filesystem::path& folder, const std::string& level,

@@ -31,7 +31,7 @@ NodeId EventRows::node_from(const Statement& row, int column) const {
   if (row.is_null(column)) return kNoNode;
   const std::int64_t node = row.number(column);
   if (node < 0 || node >= static_cast<std::int64_t>(node_count_))
-    throw SqliteError::damage(fmt::format("a row is about node {}, and the run has {}", node, node_count_));
+    throw SqliteError::damage(fmt::format("a row refers to node {}, but the run has {} nodes", node, node_count_));
   return NodeId{static_cast<std::uint32_t>(node)};
 }
 
@@ -40,7 +40,7 @@ Event EventRows::read_event(const Statement& row) const {
   event.record.id = event_from(row, 0);
   event.record.time = Instant::nanoseconds(row.number(1));
   const auto kind = kind_of(row.number(2));
-  if (!kind) throw SqliteError::damage(fmt::format("event {} is of no kind that there is", row.number(0)));
+  if (!kind) throw SqliteError::damage(fmt::format("event {} has an unknown kind", row.number(0)));
   event.record.kind = *kind;
   event.record.node = node_from(row, 3);
   event.record.name = name_from(row, 4);

@@ -19,110 +19,111 @@ constexpr std::int64_t kFirstApart = 6;
 static_assert(is_traffic(kKinds[kFirstApart - 2]) && !is_traffic(kKinds[kFirstApart - 1]));
 
 constexpr Table kTables[] = {
-    {"meta", "what the run was and how far its file came, by key",
+    {"meta", "Run metadata and recording state, as key-value pairs",
      R"(  key TEXT PRIMARY KEY, -- scenario, title, story, source, variant, seed, overrides, planned_end, end, records,
                         -- fingerprint, state (recording, complete, broken off), why, result, version
   value)",
      "WITHOUT ROWID"},
-    {"kinds", "the kinds of events",
+    {"kinds", "Event kinds",
      R"(  id INTEGER PRIMARY KEY,
   text TEXT NOT NULL -- delivered, timer_fired, state ...)",
      ""},
-    {"names", "the names of messages, timers, fields, events and faults",
+    {"names", "Names of messages, timers, fields, events and faults",
      R"(  id INTEGER PRIMARY KEY,
   text TEXT NOT NULL)",
      ""},
-    {"nodes", "the nodes of the run",
+    {"nodes", "Nodes of the run",
      R"(  id INTEGER PRIMARY KEY, -- from 0
   name TEXT NOT NULL,       -- server-1
   "group" TEXT NOT NULL,    -- server
   kind TEXT NOT NULL,       -- raft
-  host TEXT NOT NULL        -- the host it lives on)",
+  host TEXT NOT NULL        -- host on which the node runs)",
      ""},
-    {"hosts", "the hosts of a platform that was built from the scenario",
+    {"hosts", "Hosts of the network that the scenario defines",
      R"(  name TEXT PRIMARY KEY,
   zone TEXT NOT NULL,
-  latency INTEGER NOT NULL, -- of its uplink, one way, in ns
-  bandwidth REAL NOT NULL   -- of its uplink, in bytes a second)",
+  latency INTEGER NOT NULL, -- one-way uplink latency in ns
+  bandwidth REAL NOT NULL   -- uplink bandwidth in bytes per second)",
      "WITHOUT ROWID"},
-    {"links", "which groups speak to which, and the links that join zones",
+    {"links", "Connections between groups, and network links between zones",
      R"(  "from" TEXT NOT NULL,
   "to" TEXT NOT NULL,
-  what TEXT NOT NULL, -- calls, peers, peers of N (sets of so many), zones
+  what TEXT NOT NULL, -- calls, peers, peers of N (replica sets of N nodes), zones
   PRIMARY KEY ("from", "to", what))",
      "WITHOUT ROWID"},
-    {"faults", "the faults of the scenario",
+    {"faults", "Faults of the scenario",
      R"(  id TEXT PRIMARY KEY,
-  target TEXT NOT NULL,  -- of a fault on nodes: leader of server
-  link TEXT NOT NULL,    -- of a fault on a link: client -> server
-  options TEXT NOT NULL  -- those that are not at their defaults)",
+  target TEXT NOT NULL,  -- selector of a node fault: leader of server
+  link TEXT NOT NULL,    -- link of a network fault: client -> server
+  options TEXT NOT NULL  -- options that differ from their defaults)",
      "WITHOUT ROWID"},
-    {"events", "everything that happened, in order",
+    {"events", "Every event of the run, in order",
      R"(  id INTEGER PRIMARY KEY, -- from 1
   time INTEGER NOT NULL,    -- ns since the start of the run
-  kind INTEGER NOT NULL,    -- kinds.id; it says what the columns behind it hold (sim/core/record.h)
+  kind INTEGER NOT NULL,    -- kinds.id; determines the meaning of the following columns (sim/core/record.h)
   node INTEGER,             -- nodes.id
   name INTEGER,             -- names.id
   peer INTEGER,             -- nodes.id
-  cause INTEGER,            -- events.id: the event whose handler made this one
+  cause INTEGER,            -- events.id: the event whose handler caused this one
   a INTEGER NOT NULL,
   b INTEGER NOT NULL,
   c INTEGER NOT NULL,
-  details TEXT              -- what a message holds, or whom a fault hit, as a JSON object)",
+  details TEXT              -- message contents or fault targets, as a JSON object)",
      ""},
-    {"operations", "the operations of clients that have ended",
+    {"operations", "Client operations and their outcomes",
      R"(  invoked INTEGER PRIMARY KEY, -- events.id
-  ended INTEGER,                 -- events.id; NULL where it is open when the run ends
+  ended INTEGER,                 -- events.id; NULL if still in flight when the run ends
   node INTEGER NOT NULL,         -- nodes.id: the client
   number INTEGER NOT NULL,
   name INTEGER NOT NULL,         -- names.id
   key INTEGER NOT NULL,
-  value INTEGER NOT NULL,        -- asked with
+  value INTEGER NOT NULL,        -- argument of the operation
   began INTEGER NOT NULL,        -- ns
   took INTEGER,                  -- ns
   outcome TEXT NOT NULL,         -- ok, failed, info, open
   result INTEGER                 -- value returned)",
      ""},
-    {"notes", "the story, sentence by sentence",
+    {"notes", "Narration of the run, one sentence per row",
      R"(  id INTEGER PRIMARY KEY,
-  event INTEGER NOT NULL, -- events.id at which it is told
-  time INTEGER NOT NULL,  -- ns: of what it tells, which may be a little earlier
+  event INTEGER NOT NULL, -- events.id at which the sentence is narrated
+  time INTEGER NOT NULL,  -- ns; can be slightly earlier than that event
   who TEXT NOT NULL,      -- a node, a group, or "fault"
   tone TEXT NOT NULL,     -- plain, in-charge, serving, undecided, failing, down, paused, slow, fault
   text TEXT NOT NULL)",
      ""},
-    {"timers", "what handlers did to timers; a timer that fires ends by its event timer_fired, whose c is its number",
-     R"(  event INTEGER NOT NULL,  -- events.id: the event whose handler did it
-  number INTEGER NOT NULL, -- of the timer
+    {"timers",
+     "Timers that were set or cancelled; a timer that fires is a timer_fired event with the timer number in column c",
+     R"(  event INTEGER NOT NULL,  -- events.id: the event whose handler set or cancelled the timer
+  number INTEGER NOT NULL, -- timer number
   node INTEGER NOT NULL,   -- nodes.id
   name INTEGER NOT NULL,   -- names.id
-  due INTEGER,             -- ns; NULL where the timer is cancelled
-  replaces INTEGER,        -- number of the timer that ends by this one
+  due INTEGER,             -- ns; NULL if the timer is cancelled
+  replaces INTEGER,        -- number of the timer that this one replaces
   PRIMARY KEY (event, number))",
      "WITHOUT ROWID"},
-    {"keyframes", "events after which the whole state is written down",
+    {"keyframes", "Events after which a snapshot of the whole state is stored",
      R"(  event INTEGER PRIMARY KEY, -- events.id
   time INTEGER NOT NULL)",
      ""},
-    {"keyframe_nodes", "the nodes at a keyframe",
+    {"keyframe_nodes", "Node status at each keyframe",
      R"(  keyframe INTEGER NOT NULL,
   node INTEGER NOT NULL,
   up INTEGER NOT NULL,     -- 1 or 0
   paused INTEGER NOT NULL, -- 1 or 0
-  since INTEGER NOT NULL,  -- ns: when it started or crashed last
+  since INTEGER NOT NULL,  -- ns: time of the last start or crash
   PRIMARY KEY (keyframe, node))",
      "WITHOUT ROWID"},
-    {"keyframe_fields", "the exposed state at a keyframe",
+    {"keyframe_fields", "Node state fields at each keyframe",
      R"(  keyframe INTEGER NOT NULL,
   node INTEGER NOT NULL,
   field INTEGER NOT NULL, -- names.id
   value INTEGER NOT NULL,
-  type INTEGER NOT NULL,  -- as c of an event of kind state
-  event INTEGER NOT NULL, -- events.id: which set it
+  type INTEGER NOT NULL,  -- value type, as in column c of a state event
+  event INTEGER NOT NULL, -- events.id: the event that set the value
   since INTEGER NOT NULL, -- ns
   PRIMARY KEY (keyframe, node, field))",
      "WITHOUT ROWID"},
-    {"keyframe_timers", "the pending timers at a keyframe",
+    {"keyframe_timers", "Pending timers at each keyframe",
      R"(  keyframe INTEGER NOT NULL,
   number INTEGER NOT NULL,
   node INTEGER NOT NULL,
@@ -131,33 +132,33 @@ constexpr Table kTables[] = {
   due INTEGER NOT NULL,    -- ns
   PRIMARY KEY (keyframe, number))",
      "WITHOUT ROWID"},
-    {"keyframe_messages", "the messages that are under way at a keyframe",
+    {"keyframe_messages", "Messages in flight at each keyframe",
      R"(  keyframe INTEGER NOT NULL,
   event INTEGER NOT NULL, -- events.id of its arrival or its loss, which comes later
   PRIMARY KEY (keyframe, event))",
      "WITHOUT ROWID"},
-    {"metrics", "the figures of the whole run",
+    {"metrics", "Metric values for the whole run",
      R"(  name TEXT NOT NULL,
   statistic TEXT NOT NULL,
   "of" TEXT NOT NULL, -- a group; empty: the whole system
-  figure REAL,        -- in ns, bytes, 1, 1/s; a share for percent
+  figure REAL,        -- in ns, bytes, 1, 1/s; percentages as fractions
   PRIMARY KEY (name, statistic, "of"))",
      "WITHOUT ROWID"},
-    {"expectations", "the scenario's expectations and how they came out",
+    {"expectations", "Expectations and their verdicts",
      R"(  id INTEGER PRIMARY KEY,
   claim TEXT NOT NULL,
   verdict TEXT NOT NULL, -- held, failed, undecided
   figure TEXT NOT NULL,
-  line INTEGER NOT NULL  -- of the scenario file)",
+  line INTEGER NOT NULL  -- line in the scenario file)",
      ""},
-    {"invariants", "the invariants and how they came out",
+    {"invariants", "Invariants, with counts of checks and violations",
      R"(  name TEXT PRIMARY KEY,
   claim TEXT NOT NULL,
-  exercised INTEGER NOT NULL, -- how often the run put it to the test
+  exercised INTEGER NOT NULL, -- number of times the invariant was checked
   violations INTEGER NOT NULL,
   doubts INTEGER NOT NULL)",
      "WITHOUT ROWID"},
-    {"violations", "the first violations of each invariant",
+    {"violations", "The first violations of each invariant",
      R"(  id INTEGER PRIMARY KEY,
   event INTEGER NOT NULL, -- events.id
   time INTEGER NOT NULL,  -- ns
@@ -168,17 +169,17 @@ constexpr Table kTables[] = {
 };
 
 constexpr View kViews[] = {
-    {"log", "events with their names and times in seconds",
+    {"log", "Events with names resolved and times in seconds",
      R"(SELECT e.id, e.time / 1e9 AS seconds, k.text AS kind, n.name AS node, w.text AS name, p.name AS peer, e.cause,
        e.a, e.b, e.c, e.details
 FROM events e JOIN kinds k ON k.id = e.kind LEFT JOIN nodes n ON n.id = e.node LEFT JOIN names w ON w.id = e.name
      LEFT JOIN nodes p ON p.id = e.peer)"},
-    {"messages", "messages that arrived or were lost",
+    {"messages", "Messages that were delivered or lost",
      R"(SELECT e.id, e.a / 1e9 AS sent, e.time / 1e9 AS ended, p.name AS "from", n.name AS "to", w.text AS name,
        e.b AS bytes, CASE WHEN k.text = 'dropped' THEN r.text END AS lost, e.details
 FROM events e JOIN kinds k ON k.id = e.kind AND k.text IN ('delivered', 'dropped') JOIN nodes n ON n.id = e.node
      JOIN nodes p ON p.id = e.peer JOIN names w ON w.id = e.name LEFT JOIN names r ON r.id = e.c)"},
-    {"states", "changes of exposed state",
+    {"states", "Changes of node state fields",
      R"(SELECT e.id, e.time / 1e9 AS seconds, n.name AS node, f.text AS field,
        CASE e.c WHEN 1 THEN v.text WHEN 2 THEN m.name WHEN 3 THEN (e.a / 1e9) || ' s'
                 WHEN 5 THEN CASE e.a WHEN 1 THEN 'yes' ELSE 'no' END ELSE e.a END AS value, e.cause
@@ -188,7 +189,7 @@ FROM events e JOIN kinds k ON k.id = e.kind AND k.text = 'state' JOIN nodes n ON
 };
 
 constexpr ExampleQuery kExamples[] = {
-    {"What was the run, and did its file come to its end?", "SELECT key, value FROM meta WHERE key <> 'source'"},
+    {"Which scenario was run, and is the recording complete?", "SELECT key, value FROM meta WHERE key <> 'source'"},
     {"Who became leader, and when?", "SELECT seconds, node FROM states WHERE field = 'role' AND value = 'leader'"},
     {"Which messages were lost, and why?",
      "SELECT name, lost, count(*) FROM messages WHERE lost IS NOT NULL GROUP BY 1, 2"},

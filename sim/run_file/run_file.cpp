@@ -16,6 +16,7 @@
 #include "run_file/sqlite.h"
 #include "run_file/statements.h"
 #include "run_file/target_file.h"
+#include "run_file/versions.h"
 
 namespace orrery::run_file {
 
@@ -23,7 +24,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::string_view kTooYoung = "has only begun to be written: nothing can be read yet";
+constexpr std::string_view kTooYoung = "is still being created and cannot be read yet";
 constexpr std::string_view kMeta = "SELECT value FROM meta WHERE key = ?";
 
 std::string meta_text(Statements& statements, std::string_view key) {
@@ -40,8 +41,8 @@ std::int64_t meta_number(Statements& statements, std::string_view key) {
 std::string find_fault(const std::string& path) {
   std::error_code ignored;
   const fs::file_status status = fs::status(path, ignored);
-  if (!fs::exists(status)) return fmt::format("{}: there is no such file", path);
-  if (!fs::is_regular_file(status)) return fmt::format("{} is no file", path);
+  if (!fs::exists(status)) return fmt::format("{}: no such file", path);
+  if (!fs::is_regular_file(status)) return fmt::format("{} is not a file", path);
   std::ifstream file(path, std::ios::binary);
   if (!file) return fmt::format("{} cannot be read", path);
   constexpr std::string_view kMagic("SQLite format 3\0", 16);
@@ -51,7 +52,7 @@ std::string find_fault(const std::string& path) {
   const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
   const bool is_young = descriptor >= 0 && fs::file_size(path, ignored) == 0 && is_being_written(descriptor);
   if (descriptor >= 0) ::close(descriptor);
-  return fmt::format("{} {}", path, is_young ? kTooYoung : "is no run file");
+  return fmt::format("{} {}", path, is_young ? kTooYoung : "is not a run file");
 }
 
 // A file that ends before its pages do. One that is being written may have pages in its journal alone.
@@ -77,7 +78,7 @@ class RunFile::Impl {
 
   // An error, or empty.
   std::string check() {
-    if (database_.number("PRAGMA application_id") != kApplicationId) return fmt::format("{} is no run file", path_);
+    if (database_.number("PRAGMA application_id") != kApplicationId) return fmt::format("{} is not a run file", path_);
     const std::int64_t version = database_.number("PRAGMA user_version");
     if (version == 0) return fmt::format("{} {}", path_, kTooYoung);
     if (version > kVersion)
@@ -94,6 +95,9 @@ class RunFile::Impl {
     head_.story = meta_text(statements_, "story");
     head_.source = meta_text(statements_, "source");
     head_.variant = meta_text(statements_, "variant");
+    head_.version = meta_text(statements_, "version");
+    if (head_.version.empty())
+      head_.version = database_.number("PRAGMA user_version") == 1 ? kFirstRelease : kSecondRelease;
     head_.seed = static_cast<std::uint64_t>(meta_number(statements_, "seed"));
     using Json = nlohmann::json;
     for (const Json& item : Json::parse(meta_text(statements_, "overrides"), nullptr, false))
@@ -166,7 +170,7 @@ class RunFile::Impl {
     if (last < 0 || reached_ < Instant() || info_.end < Instant()) throw SqliteError::damage("its length is negative");
     if (last > 0 && info_.nodes.empty()) throw SqliteError::damage("it has no nodes");
     if (const std::int64_t held = database_.number("SELECT max(id) FROM events"); held < last)
-      throw SqliteError::damage(fmt::format("it has events up to {}, and says {}", held, last));
+      throw SqliteError::damage(fmt::format("its events end at {}, but its metadata lists {}", held, last));
   }
 };
 
@@ -186,7 +190,7 @@ tl::expected<RunFile, std::string> RunFile::open(const std::string& path) {
     return tl::unexpected(error.is_damage() ? fmt::format("{} is damaged: {}", path, error.what())
                                             : fmt::format("{} cannot be read: {}", path, error.what()));
   } catch (const nlohmann::json::exception&) {
-    return tl::unexpected(fmt::format("{} is damaged: its head cannot be read", path));
+    return tl::unexpected(fmt::format("{} is damaged: its metadata cannot be read", path));
   }
 }
 
@@ -230,8 +234,10 @@ const std::string& RunFile::fingerprint() const { return impl_->fingerprint_; }
 
 std::optional<RunResult> RunFile::result() const {
   const std::string text = meta_text(impl_->statements_, "result");
-  const auto json = nlohmann::ordered_json::parse(text, nullptr, false);
-  if (json.is_discarded()) return std::nullopt;
+  auto json = nlohmann::ordered_json::parse(text, nullptr, false);
+  if (!json.is_object()) return std::nullopt;
+  // Format 1 lacks these lists.
+  for (const char* key : {"told", "topics"}) json.emplace(key, nlohmann::ordered_json::array());
   auto result = result_from_json(json);
   if (!result) return std::nullopt;
   return *std::move(result);

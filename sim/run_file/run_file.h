@@ -35,6 +35,7 @@ struct Head {
   std::uint64_t seed = 0;
   std::vector<std::pair<std::string, std::string>> overrides;
   std::vector<std::string> patterns;
+  std::string version = {};  // of the Orrery that recorded the run
 };
 
 struct Host {

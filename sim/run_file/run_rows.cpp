@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/parameters.h"
+#include "scenario/replica_sets.h"
 
 namespace orrery::run_file {
 
@@ -27,9 +28,8 @@ void write_platform(Database& database, const Scenario& scenario) {
     for (const Parameter& parameter : group.values.declared())
       if (parameter.type == ParameterType::group_name && group.values.has(parameter.path))
         link(group.name, group.values.word(parameter.path), parameter.path);
-    const bool has_sets = group.values.declared().find("replicas") != nullptr && group.values.integer("replicas") > 1;
-    if (has_sets)
-      link(group.name, group.name, fmt::format("peers of {}", group.values.integer("replicas")));
+    if (const std::int64_t replicas = replica_set_size(group.values); replicas > 1)
+      link(group.name, group.name, fmt::format("peers of {}", replicas));
     else if (!roles_of(*group.kind).empty() && group.count > 1)
       link(group.name, group.name, "peers");
   }

@@ -54,11 +54,11 @@ tl::expected<TargetFile, std::string> TargetFile::claim(const fs::path& path) {
   std::error_code ignored;
   const fs::path directory = path.has_parent_path() ? path.parent_path() : fs::path(".");
   if (!fs::is_directory(directory, ignored)) return refuse(": there is no directory " + directory.string());
-  if (::access(directory.c_str(), W_OK) != 0) return refuse(": nothing can be written in " + directory.string());
+  if (::access(directory.c_str(), W_OK) != 0) return refuse(": cannot write to directory " + directory.string());
   for (;;) {
     // One look at the path: another run may remove the file between two.
     const fs::file_status status = fs::status(path, ignored);
-    if (fs::exists(status) && !fs::is_regular_file(status)) return refuse(" is there already and is no file");
+    if (fs::exists(status) && !fs::is_regular_file(status)) return refuse(" already exists and is not a file");
     const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666);
     if (file < 0) return refuse(fmt::format(" cannot be written: {}", std::strerror(errno)));
     TargetFile claimed(path, file);
@@ -70,7 +70,7 @@ tl::expected<TargetFile, std::string> TargetFile::claim(const fs::path& path) {
         locked.st_dev != named.st_dev)
       continue;
     if (locked.st_size > 0 && !is_run_file(file))
-      return refuse(" is there already and is no run file: it is left as it is");
+      return refuse(" already exists and is not a run file; it was not overwritten");
     remove_journals(path);
     if (locked.st_size == 0) {
       claimed.is_kept_ = false;

@@ -8,10 +8,12 @@
 
 #include <fmt/format.h>
 
+#include "core/installation.h"
 #include "run/story.h"
 #include "run_file/background.h"
 #include "run_file/format.h"
 #include "run_file/json_text.h"
+#include "run_file/output_aliases.h"
 #include "run_file/portion_rows.h"
 #include "run_file/run_rows.h"
 #include "run_file/sqlite.h"
@@ -35,6 +37,7 @@ class Writer::Impl {
         fmt::format("PRAGMA page_size = 8192; PRAGMA synchronous = OFF; PRAGMA application_id = {}; BEGIN;",
                     kApplicationId) +
         schema_sql());
+    add_column_aliases(database_);
     meta_.emplace(database_, "INSERT OR REPLACE INTO meta VALUES (?,?)");
     write_scenario(seed);
     database_.execute("COMMIT; PRAGMA journal_mode = WAL; BEGIN");
@@ -109,7 +112,7 @@ class Writer::Impl {
     try {
       body();
     } catch (const SqliteError& error) {
-      error_ = fmt::format("{}: {}; the file holds the run up to {}", path_, error.what(), to_text(committed_time_));
+      error_ = fmt::format("{}: {}; the file contains the run up to {}", path_, error.what(), to_text(committed_time_));
       give_up();
       if (info_ == nullptr || is_run_over_) return;
       has_cut_run_ = true;
@@ -147,6 +150,7 @@ class Writer::Impl {
     for (const auto& [path, value] : scenario_.overrides) overrides.push_back({path, value});
     write_meta("overrides", std::string_view(overrides.dump(-1, ' ', false, Json::error_handler_t::replace)));
     write_meta("patterns", std::string_view(Json(scenario_.patterns).dump()));
+    write_meta("version", program_version());
     write_meta("state", kRecording);
     write_platform(database_, scenario_);
   }

@@ -41,9 +41,9 @@ bool can_be_hit(const NodeKind& kind, const FaultVerb& verb) {
 }
 
 std::string_view why_not(const FaultVerb& verb) {
-  if (verb.needs_load) return "offer no load";
-  if (verb.needs_configuration) return "take no new configuration while they run";
-  return verb.needs_calls ? "answer no calls" : "know no such order";
+  if (verb.needs_load) return "generate no load";
+  if (verb.needs_configuration) return "cannot be reconfigured at run time";
+  return verb.needs_calls ? "serve no calls" : "do not support this admin command";
 }
 
 bool picks_one(const Selector& selector) {
@@ -102,14 +102,14 @@ std::optional<Fault> FaultReader::schedule_alone() const {
 bool FaultReader::check_verb() {
   if (verbs_.size() == 1) return true;
   if (verbs_.size() > 1) {
-    load_.reporter.error(verbs_[1]->key_place, fmt::format("{} has two verbs, '{}' and '{}': write two faults",
+    load_.reporter.error(verbs_[1]->key_place, fmt::format("{} has two fault types, '{}' and '{}': write two faults",
                                                            fields_->what(), verbs_[0]->key, verbs_[1]->key));
     return false;
   }
   // The key that is unknown is most probably the verb, misspelt.
   if (!has_unknown_keys_)
-    load_.reporter.error(item_.place, fmt::format("{} does nothing: it needs a verb, one of {}", fields_->what(),
-                                                  one_of(verb_names(), 20)));
+    load_.reporter.error(item_.place,
+                         fmt::format("{} needs a fault type, one of {}", fields_->what(), one_of(verb_names(), 20)));
   return false;
 }
 
@@ -119,12 +119,14 @@ void FaultReader::check_id() {
   const auto text = read_scalar(load_, *node, "a name such as leader-dies", "id");
   if (!text) return;
   if (!is_fault_id(*text)) {
-    load_.reporter.error(node->place, "id: " + unexpected("a name such as leader-dies or rolling-1", *text,
-                                                          "small letters, digits and dashes, a letter first")
-                                                   .text);
-  } else if (is_nemesis_id(*text)) {
     load_.reporter.error(node->place,
-                         fmt::format("id: '{}' is kept for what a nemesis draws: choose another name", *text));
+                         "id: " + unexpected("a name such as leader-dies or rolling-1", *text,
+                                             "lower-case letters, digits and hyphens, starting with a letter")
+                                      .text);
+  } else if (is_nemesis_id(*text)) {
+    load_.reporter.error(
+        node->place,
+        fmt::format("id: '{}' is reserved for faults that the nemesis generates: choose another name", *text));
   }
 }
 
@@ -154,10 +156,10 @@ void FaultReader::check_ability(const Selector& term, Place place) {
     if (other.target == FaultTarget::nodes && can_be_hit(*group->kind, other)) others.push_back(other.name.text());
   load_.reporter.error(
       place,
-      fmt::format("nodes of kind '{}' {}: '{}' cannot hit '{}'; {}", group->kind->name, why_not(verb), verb.name.text(),
-                  group->name,
-                  able.empty() ? "no group of this scenario can be hit" : "groups that it can hit: " + one_of(able)),
-      fmt::format("verbs for '{}' are {}", group->name, one_of(others, others.size())));
+      fmt::format("nodes of kind '{}' {}: '{}' cannot target '{}'; {}", group->kind->name, why_not(verb),
+                  verb.name.text(), group->name,
+                  able.empty() ? "this scenario has no valid target" : "valid targets: " + one_of(able)),
+      fmt::format("fault types for '{}' are {}", group->name, one_of(others, others.size())));
 }
 
 std::optional<Selector> FaultReader::read_one_node(const YamlEntry& entry, std::string_view examples) {
@@ -177,8 +179,9 @@ void FaultReader::read_to() {
   for (const Selector* term : target->terms())
     if (const KnownGroup* group = references_.group_of(*term);
         group != nullptr && group != references_.group_of(*selector))
-      load_.reporter.error(to->value.place, fmt::format("to: expected a node of '{}', as {} is, found {}", group->name,
-                                                        in_quotes(term->text()), in_quotes(selector->text())));
+      load_.reporter.error(to->value.place,
+                           fmt::format("to: expected a node of '{}', the group of {}, found {}", group->name,
+                                       in_quotes(term->text()), in_quotes(selector->text())));
   fault_.to = std::move(*selector);
 }
 
@@ -214,9 +217,9 @@ void FaultReader::read_call() {
     if (std::find(known.begin(), known.end(), called) != known.end()) continue;
     const bool is_called =
         std::any_of(calls.begin(), calls.end(), [&](const Call& one) { return one.target == called; });
-    const std::string head = is_called
-                                 ? fmt::format("the calls of '{}' to '{}' have no breaker", group->group.name, called)
-                                 : fmt::format("'{}' does not call '{}'", group->group.name, called);
+    const std::string head =
+        is_called ? fmt::format("calls from '{}' to '{}' have no circuit breaker", group->group.name, called)
+                  : fmt::format("'{}' does not call '{}'", group->group.name, called);
     load_.reporter.error(call->value.place, fmt::format("call: {}{}", head, suggestion(called, known)));
   }
   Selector first;
@@ -255,12 +258,13 @@ void FaultReader::read_set() {
   if (!fault_.verb->needs_configuration) {
     if (set != nullptr)
       load_.reporter.error(fields_->place_of("set"),
-                           fmt::format("'{}' sets nothing: leave out 'set'", fault_.verb->name.text()));
+                           fmt::format("'{}' does not change settings: remove 'set'", fault_.verb->name.text()));
     return;
   }
   if (set == nullptr) {
-    load_.reporter.error(verbs_.front()->key_place,
-                         fmt::format("{} lacks the key 'set': which policies, and to what", fields_->what()));
+    load_.reporter.error(
+        verbs_.front()->key_place,
+        fmt::format("{} lacks the key 'set': the call policies to change and their new values", fields_->what()));
     return;
   }
   if (const auto* target = std::get_if<Selector>(&fault_.target))
@@ -273,11 +277,13 @@ void FaultReader::check_link(const LinkSelector& link, Place place) {
   const auto to = references_.certain_instances(link.to);
   if (!from || from != to) return;
   if (from->size() == 1) {
-    load_.reporter.error(place, fmt::format("{} joins no two nodes", in_quotes(link.text())));
+    load_.reporter.error(place, fmt::format("{} connects a node to itself", in_quotes(link.text())));
   } else if (fault_.verb->name == Name("partition")) {
-    load_.reporter.error(place, fmt::format("both sides of {} are the same nodes: to cut each of them off from all "
-                                            "others, write 'isolate: {}'",
-                                            in_quotes(link.text()), link.from.text()));
+    load_.reporter.error(
+        place,
+        fmt::format(
+            "both sides of {} are the same nodes: to disconnect each of them from all other nodes, write 'isolate: {}'",
+            in_quotes(link.text()), link.from.text()));
   }
 }
 
@@ -285,16 +291,16 @@ void FaultReader::check_bridge(const Selector& selector, Place place) {
   const KnownGroup* group = references_.group_of(selector);
   for (const Selector* term : selector.terms())
     if (references_.group_of(*term) != group)
-      load_.reporter.error(place,
-                           fmt::format("a bridge stands within one group, found {}", in_quotes(selector.text())));
+      load_.reporter.error(
+          place, fmt::format("the nodes of a bridge must belong to one group, found {}", in_quotes(selector.text())));
   if (group == nullptr || !group->count) return;
   const auto bridge = references_.certain_instances(selector);
   const std::size_t least = bridge ? bridge->size() : 1;
   if (static_cast<std::size_t>(*group->count) >= least + 2) return;
-  load_.reporter.error(place,
-                       fmt::format("a bridge joins two halves of its group: '{}' has {} instances, and {} leaves "
-                                   "fewer than two",
-                                   group->name, *group->count, in_quotes(selector.text())));
+  load_.reporter.error(
+      place,
+      fmt::format("a bridge connects two halves of its group: '{}' has {} instances, and {} leaves fewer than two",
+                  group->name, *group->count, in_quotes(selector.text())));
 }
 
 void FaultReader::read_schedule() {
@@ -323,14 +329,14 @@ void FaultReader::read_during(const YamlNode& node) {
   fault_.schedule.kind = FaultSchedule::Kind::during;
   if (const auto window = references_.window(node)) fault_.schedule.when = *window;
   if (fields_->has("for"))
-    load_.reporter.error(fields_->place_of("for"), "'during' says already how long the fault lasts: leave out 'for'");
+    load_.reporter.error(fields_->place_of("for"), "'during' already sets the duration of the fault: remove 'for'");
 }
 
 void FaultReader::refuse_lasting() {
   for (const std::string_view key : {"for", "during"})
     if (fields_->has(key))
-      load_.reporter.error(fields_->place_of(key), fmt::format("'{}' strikes and is over: '{}' makes no sense with it",
-                                                               fault_.verb->name.text(), key));
+      load_.reporter.error(fields_->place_of(key),
+                           fmt::format("'{}' is instantaneous: remove '{}'", fault_.verb->name.text(), key));
 }
 
 }  // namespace orrery

@@ -17,14 +17,15 @@ std::optional<ParameterValue> read_mixture_node(LoadContext& load, const YamlNod
     const YamlEntry* weight = item.find("weight");
     const YamlEntry* of = item.find("of");
     if (item.entries.size() != 2 || !weight || !of || !weight->value.is_text() || !of->value.is_text()) {
-      load.reporter.error(item.place, "expected a part of a mixture such as { weight: 90%, of: exponential mean=5ms }");
+      load.reporter.error(item.place, "expected a mixture component such as { weight: 90%, of: exponential mean=5ms }");
       return std::nullopt;
     }
     parts.push_back({weight->value.text, of->value.text});
   }
   if (parts.empty()) {
-    load.reporter.error(mixture.value.place,
-                        "expected a list of parts such as [ { weight: 90%, of: 1ms }, { weight: 10%, of: 20ms } ]");
+    load.reporter.error(
+        mixture.value.place,
+        "expected a list of components such as [ { weight: 90%, of: 1ms }, { weight: 10%, of: 20ms } ]");
     return std::nullopt;
   }
   Read<Distribution> distribution = read_mixture(parts, load.directory);
@@ -149,7 +150,7 @@ std::vector<std::pair<std::string, Place>> Fields::words(std::string_view key) c
     return out;
   }
   for (const YamlNode& item : given->items)
-    if (std::optional<std::string> text = read_scalar(load_, item, "a text")) out.emplace_back(*text, item.place);
+    if (std::optional<std::string> text = read_scalar(load_, item, "a string")) out.emplace_back(*text, item.place);
   return out;
 }
 
@@ -160,7 +161,7 @@ std::vector<const YamlNode*> Fields::items(std::string_view key) const {
   if (!given->is_list()) {
     load_.reporter.error(
         given->kind == YamlNode::Kind::nothing ? place_of(key) : given->place,
-        fmt::format("{}: expected a list, one '- {{ ... }}' an item, found {}", key, found_text(*given)));
+        fmt::format("{}: expected a list with items of the form '- {{ ... }}', found {}", key, found_text(*given)));
     return out;
   }
   for (const YamlNode& item : given->items) out.push_back(&item);
@@ -189,7 +190,7 @@ bool Fields::exactly_one_of(const std::vector<std::string_view>& keys) const {
   if (there.empty()) {
     load_.reporter.error(place_, fmt::format("{} needs one of the keys {}", what_, one_of(keys)));
   } else {
-    load_.reporter.error(place_of(there[1]), fmt::format("{} has both '{}' and '{}': only one of {} can stand", what_,
+    load_.reporter.error(place_of(there[1]), fmt::format("{} has both '{}' and '{}': only one of {} is allowed", what_,
                                                          there[0], there[1], one_of(keys)));
   }
   return false;

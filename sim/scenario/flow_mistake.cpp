@@ -105,12 +105,12 @@ class FlowScan {
 
 std::string FlowMistake::text() const {
   if (kind == Kind::never_closed) return fmt::format("not valid YAML: this '{}' is never closed", bracket);
-  return "not valid YAML: a list cannot stand in a link";
+  return "not valid YAML: a link cannot contain a list";
 }
 
 std::string FlowMistake::note() const {
   if (kind == Kind::never_closed) return fmt::format("a '{}' is missing", bracket == '{' ? '}' : ']');
-  return "join the names by 'and': server-1 and server-2 <-> server-3";
+  return "join the names with 'and': server-1 and server-2 <-> server-3";
 }
 
 FlowMistake find_flow_mistake(std::string_view text) { return FlowScan(text).scan(); }

@@ -38,12 +38,12 @@ Diagnostics check_knobs(const ScenarioText& text, const Scenario& scenario) {
       const Place place{0, knob.line, knob.column};
       const std::string offers = fmt::format("the knob '{}' offers {}", knob.path, value);
       if (!turned) {
-        reporter.warning(place, offers + ", which the scenario refuses", turned.error().front().text);
+        reporter.warning(place, offers + ", which makes the scenario invalid", turned.error().front().text);
         continue;
       }
       for (const Diagnostic& warning : turned->warnings)
         if (!has_warning_there(scenario, warning))
-          reporter.warning(place, fmt::format("{}, with which {}", offers, warning.text));
+          reporter.warning(place, fmt::format("{}; with that value {}", offers, warning.text));
     }
   }
   return reporter.warnings();

@@ -22,30 +22,34 @@ constexpr Key required_shaped(std::string_view name, Shape shape, std::string_vi
 
 constexpr Key kStream[] = {
     value("retransmit_after", duration, "200ms", "1us..1h",
-          "first retransmission timeout; it doubles at each loss in a row (RFC 6298, with Linux's least timeout)"),
+          "Initial retransmission timeout; doubles after each consecutive loss (RFC 6298, with Linux's minimum)"),
     value("retransmit_limit", duration, "120s", "1us..1h",
-          "where that doubling stops: after a long partition a stream may be silent for so long"),
-    value("reset_after", duration, "15s", "1ms..24h", "a stream that delivered nothing for so long is reset"),
+          "Maximum retransmission timeout; a stream can stay silent this long after a long partition heals"),
+    value("reset_after", duration, "15s", "1ms..24h",
+          "Time without a successful delivery after which a stream is reset"),
 };
 
 constexpr Key kCondition[] = {
-    required_shaped("link", Shape::link, "between whom: groups or instances, also by region or zone"),
-    value("loss", percent, "", "", "chance that a message is lost"),
-    value("duplicate", percent, "", "", "chance that a datagram arrives twice"),
-    value("reorder", percent, "", "", "chance that a datagram is held back"),
-    value("reorder_by", distribution, "uniform 1ms..10ms", "0ns..", "by how much"),
-    value("delay", distribution, "", "0ns..", "extra latency"),
-    value("bandwidth", bandwidth, "", "1B/s..", "at most so much"),
-    value("cut", boolean, "false", "", "nothing passes"),
+    required_shaped("link", Shape::link,
+                    "Affected link, between groups or instances, optionally restricted to a region or zone"),
+    value("loss", percent, "", "", "Probability that a message is lost"),
+    value("duplicate", percent, "", "", "Probability that a datagram is delivered twice"),
+    value("reorder", percent, "", "", "Probability that a datagram is delayed, so that later ones can overtake it"),
+    value("reorder_by", distribution, "uniform 1ms..10ms", "0ns..", "Extra delay of a reordered datagram"),
+    value("delay", distribution, "", "0ns..", "Extra latency added to every message"),
+    value("bandwidth", bandwidth, "", "1B/s..", "Bandwidth limit of the link"),
+    value("cut", boolean, "false", "", "Block all messages on the link"),
 };
 
-constexpr std::string_view kUplinkLatency = "one way between a host and its switch; a message crosses two";
-constexpr std::string_view kUplinkBandwidth = "of a host's uplink, each direction";
-constexpr std::string_view kSpeed = "of a host's processor, in Gflop/s";
-constexpr std::string_view kDisk = "of a host's disk, reading and writing";
+constexpr std::string_view kUplinkLatency =
+    "One-way latency between a host and its switch; a message between hosts crosses two such uplinks";
+constexpr std::string_view kUplinkBandwidth = "Bandwidth of a host's uplink in each direction";
+constexpr std::string_view kSpeed = "Processor speed of a host, in Gflop/s";
+constexpr std::string_view kDisk = "Read and write bandwidth of a host's disk";
 
 constexpr Key kZone[] = {
-    value("hosts", integer, "", "0..100000", "that many, named ZONE-1, ZONE-2 ...; otherwise one a node placed here"),
+    value("hosts", integer, "", "0..100000",
+          "Number of hosts, named ZONE-1, ZONE-2 ...; by default one for each node placed in the zone"),
     value("latency", duration, "", "0ns..1h", kUplinkLatency),
     value("bandwidth", bandwidth, "", "1B/s..", kUplinkBandwidth),
     value("speed", number, "", "0.000001..1000000", kSpeed),
@@ -53,7 +57,7 @@ constexpr Key kZone[] = {
 };
 
 constexpr Key kHost[] = {
-    value("zone", name, "", "", "the zone it is in; need not be said where there is one only"),
+    value("zone", name, "", "", "Zone of the host; optional if there is only one zone"),
     value("latency", duration, "", "0ns..1h", kUplinkLatency),
     value("bandwidth", bandwidth, "", "1B/s..", kUplinkBandwidth),
     value("speed", number, "", "0.000001..1000000", kSpeed),
@@ -61,178 +65,200 @@ constexpr Key kHost[] = {
 };
 
 constexpr Key kZoneLink[] = {
-    required_shaped("between", Shape::zone_pair, "the two zones that it joins"),
-    required_value("latency", duration, "0ns..1h", "one way"),
-    required_value("bandwidth", bandwidth, "1B/s..", "each direction, shared by all that crosses it"),
+    required_shaped("between", Shape::zone_pair, "The two zones that the link connects"),
+    required_value("latency", duration, "0ns..1h", "One-way latency of the link"),
+    required_value("bandwidth", bandwidth, "1B/s..", "Bandwidth in each direction, shared by all traffic on the link"),
 };
 
 constexpr Key kNetwork[] = {
-    value("preset", choice, "", "lan|wan", "lan: one switch; wan: named regions far apart"),
-    shaped("regions", Shape::words, "of the preset wan: which regions; otherwise us-east, us-west and eu-west"),
-    value("platform", text, "", "", "a SimGrid platform file (XML), beside the scenario file"),
-    shaped("zones", Shape::section_map, "one's own network: a switch each, by name", &zone),
-    shaped("links", Shape::section_list, "what joins the zones", &zone_link),
-    shaped("hosts", Shape::section_map, "one's own hosts, by name", &host),
+    value("preset", choice, "", "lan|wan",
+          "Built-in topology. lan: all hosts on one switch; wan: distant cloud regions"),
+    shaped("regions", Shape::words, "Regions of the wan preset; by default us-east, us-west and eu-west"),
+    value("platform", text, "", "", "SimGrid platform file (XML), relative to the scenario file"),
+    shaped("zones", Shape::section_map, "Zones of a custom network, by name; each zone has one switch", &zone),
+    shaped("links", Shape::section_list, "Links between the zones", &zone_link),
+    shaped("hosts", Shape::section_map, "Hosts of a custom network, by name", &host),
     value("latency", duration, "50us", "0ns..1h", kUplinkLatency),
     value("bandwidth", bandwidth, "10Gbit/s", "1B/s..", kUplinkBandwidth),
     value("speed", number, "10", "0.000001..1000000", kSpeed),
     value("disk", bandwidth, "500MB/s", "1B/s..", kDisk),
-    value("messages", choice, "fabric", "fabric|flow",
-          "fabric: small messages ride on Orrery's own event queue; flow: every message is a SimGrid flow"),
-    shaped("stream", Shape::section, "how ordered, reliable transport behaves", &stream),
-    shaped("conditions", Shape::section_list, "what holds on some links from the start", &condition),
+    value(
+        "messages", choice, "fabric", "fabric|flow",
+        "Network model. fabric: small messages use Orrery's faster event queue; flow: every message is a SimGrid flow"),
+    shaped("stream", Shape::section, "Timeouts of the ordered, reliable (TCP-like) transport", &stream),
+    shaped("conditions", Shape::section_list,
+           "Loss, delay and other link conditions that apply from the start of the run", &condition),
 };
 
 constexpr Key kGroup[] = {
-    required_value("kind", name, "", "what its nodes are: a node kind"),
-    value("count", integer, "1", "1..100000", "how many instances: GROUP-1, GROUP-2 ..."),
-    shaped("on", Shape::words, "zones, regions or hosts, used in turn; otherwise all of them in turn"),
+    required_value("kind", name, "", "Node kind of the group's instances; `orrery list kinds` shows the choices"),
+    value("count", integer, "1", "1..100000", "Number of instances, named GROUP-1, GROUP-2 ..."),
+    shaped("on", Shape::words,
+           "Zones, regions or hosts on which instances are placed round-robin; by default all of them"),
     value("beside", name, "", "",
-          "a group of as many instances: each of this one stands on the host of its own of that, as a sidecar does"),
-    value("per_host", integer, "1", "1..100000", "instances that share a host, where hosts are made for them"),
-    shaped("calls", Shape::section_map, "of kinds that call others: whom, and with which policies", &call),
+          "Group of the same size whose hosts this group shares, instance by instance, like a sidecar"),
+    value("per_host", integer, "1", "1..100000", "Number of instances per host, when hosts are created automatically"),
+    shaped("calls", Shape::section_map,
+           "Groups that this group calls, each with its call policies (timeout, retry, breaker ...)", &call),
 };
 
 constexpr Key kSelector[] = {
-    required_value("group", text, "", "a group or an instance of it"),
-    value("role", text, "", "", "only nodes in this role"),
-    value("region", text, "", "", "only instances that live in this region of the preset wan"),
-    value("zone", text, "", "", "only instances that live in this zone, or on this host, of one's own network"),
-    value("pick", text, "", "", "any, each, a number, most FIELD or least FIELD"),
+    required_value("group", text, "", "Name of a group or of one instance"),
+    value("role", text, "", "", "Select only nodes in this role"),
+    value("region", text, "", "", "Select only instances in this region of the wan preset"),
+    value("zone", text, "", "", "Select only instances in this zone, or on this host, of a custom network"),
+    value("pick", text, "", "",
+          "Which of the matching nodes to select: any, each, a number, most FIELD or least FIELD"),
 };
 
 constexpr Key kFault[] = {
-    shaped("id", Shape::fault_id, "its name in the story and in other instants; otherwise fault-1, fault-2 ..."),
-    shaped("at", Shape::moment, "when it strikes; of a window one instant is drawn"),
-    value("every", duration, "", "1ns..", "it strikes again and again, first after this time"),
-    shaped("during", Shape::window, "from when to when it lasts"),
-    value("for", duration, "", "1ns..", "how long it lasts; otherwise to the end of the run"),
-    shaped("set", Shape::settings, "of configure: policies of the nodes' calls by their paths, calls.TARGET.POLICY"),
-    value("optional", boolean, "false", "", "true: that it hits nothing is no error"),
+    shaped("id", Shape::fault_id,
+           "Name of the fault in the narration and in time expressions; by default fault-1, fault-2 ..."),
+    shaped("at", Shape::moment,
+           "Time at which the fault starts; a window such as 1s..2s gives a random time within it"),
+    value("every", duration, "", "1ns..",
+          "Interval at which the fault repeats; the first occurrence is after one interval"),
+    shaped("during", Shape::window, "Time window in which the fault is active"),
+    value("for", duration, "", "1ns..", "Duration of the fault; by default until the end of the run"),
+    shaped("set", Shape::settings, "Call policies that a configure fault changes, as calls.TARGET.POLICY: VALUE"),
+    value("optional", boolean, "false", "", "Allow the fault to match no node; otherwise that is an error"),
 };
 
 constexpr Key kNemesis[] = {
-    value("profile", choice, "rough", "calm|rough|hostile", "what it draws, how often and how hard"),
-    required_shaped("during", Shape::window, "when it strikes; whatever it did is undone at the end"),
-    required_shaped("of", Shape::selector, "whom it hits: groups or instances, also by region or zone"),
-    shaped("kinds", Shape::words, "the verbs that it draws, each as likely as any other; otherwise the profile's"),
+    value("profile", choice, "rough", "calm|rough|hostile",
+          "Preset for the types, frequency and severity of the random faults, from calm (mildest) to hostile"),
+    required_shaped("during", Shape::window,
+                    "Time window in which faults are injected; all of them are reverted at its end"),
+    required_shaped("of", Shape::selector, "Target groups or instances, optionally restricted to a region or zone"),
+    shaped("kinds", Shape::words, "Fault types to choose from with equal probability; by default those of the profile"),
     value("down", integer, "", "0..100000",
-          "how many nodes of each group it may take away at one time; otherwise a minority"),
+          "Maximum number of nodes per group that the nemesis takes down at the same time; by default a minority"),
 };
 
 constexpr Key kVariant[] = {
-    required_value("id", name, "", "its name: --variant ID runs it alone"),
-    value("title", text, "", "", "one line"),
-    shaped("set", Shape::settings, "what it changes: paths and values; none takes an optional part away"),
+    required_value("id", name, "", "Name of the variant; --variant ID runs only this variant"),
+    value("title", text, "", "", "One-line description of the variant"),
+    shaped("set", Shape::settings,
+           "Settings that the variant overrides, as PATH: VALUE; the value none removes an optional setting"),
 };
 
 constexpr Key kKnob[] = {
-    required_shaped("path", Shape::path, "the setting that it turns"),
-    value("label", text, "", "", "what the window calls it; otherwise the path"),
-    shaped("values", Shape::values, "the settings to choose from"),
-    shaped("range", Shape::range, "the lowest and the highest setting"),
+    required_shaped("path", Shape::path, "Path of the setting that the knob changes"),
+    value("label", text, "", "", "Label of the knob in the window; by default the path"),
+    shaped("values", Shape::values, "Values that the knob offers"),
+    shaped("range", Shape::range, "Minimum and maximum value of the knob"),
 };
 
 constexpr Key kExpectation[] = {
     value("invariants", text, "", "",
-          "all, or a checker's name: it is never violated; with `is: violated` it is, and that is the lesson"),
-    value("metric", text, "", "", "a metric is within bounds"),
-    value("event", text, "", "", "a node records this event"),
-    value("state", text, "", "", "a field of a node's state has a value, throughout"),
-    shaped("of", Shape::selector, "of whom: any: one at least; each: all; otherwise the aggregate"),
-    shaped("during", Shape::window, "when; otherwise the whole run"),
-    shaped("after", Shape::instant, "of an event: from when on"),
-    value("within", duration, "", "1ns..", "of an event: how long after"),
-    value("stat", choice, "", "mean|p50|p90|p99|p99.9|min|max", "which statistic of a histogram"),
-    shaped(
-        "at_least", Shape::bound,
-        "of a metric: the least figure that will do; `3 times VARIANT`: three times that of another variant, or more"),
+          "Invariant that must never be violated, or all; with `is: violated`, the run must violate it"),
+    value("metric", text, "", "", "Metric whose value must be within the bounds"),
+    value("event", text, "", "", "Event that the selected nodes must record"),
+    value("state", text, "", "", "State field that must satisfy the bounds throughout the window"),
+    shaped("of", Shape::selector,
+           "Nodes to check. any GROUP: at least one node; each GROUP: every node; GROUP: the aggregate"),
+    shaped("during", Shape::window, "Time window to check; by default the whole run"),
+    shaped("after", Shape::instant, "Start of the period in which the event must occur; requires `within`"),
+    value("within", duration, "", "1ns..", "Length of the period in which the event must occur; requires `after`"),
+    value("stat", choice, "", "mean|p50|p90|p99|p99.9|min|max",
+          "Statistic to check, for a metric with many samples such as latency"),
+    shaped("at_least", Shape::bound,
+           "Lower bound; for a metric, `3 times VARIANT` means three times its value in that variant"),
     shaped("at_most", Shape::bound,
-           "of a metric: the greatest figure that will do; `0.5 times VARIANT`: half of another variant's, or less"),
-    shaped("is", Shape::bound, "the only figure or value that will do"),
-    value("variant", name, "", "", "only in this variant"),
+           "Upper bound; for a metric, `0.5 times VARIANT` means half its value in that variant"),
+    shaped("is", Shape::bound, "Exact value required"),
+    value("variant", name, "", "", "Check the expectation only in this variant"),
 };
 
 constexpr Key kShow[] = {
-    value("layout", choice, "", "ring|row|grid|layers|map", "how the window places the nodes"),
-    shaped("hide", Shape::words, "groups and messages that are not drawn"),
-    shaped("slow_motion", Shape::words, "events at which the window slows down"),
+    value("layout", choice, "", "ring|row|grid|layers|map", "Arrangement of the nodes in the window"),
+    shaped("hide", Shape::words, "Groups and message types that the window does not draw"),
+    shaped("slow_motion", Shape::words, "Events at which playback slows down"),
 };
 
 constexpr Key kScenario[] = {
-    required_value("orrery", integer, "", "the version of this format: 1"),
-    required_value("title", text, "", "what it shows, in one line"),
-    shaped("patterns", Shape::words, "the patterns that it shows"),
+    required_value("orrery", integer, "", "Version of the file format; must be 1"),
+    required_value("title", text, "", "One-line title of the scenario"),
+    shaped("patterns", Shape::words, "Patterns that the scenario demonstrates"),
     shaped("terms", Shape::words, "Glossary terms that the scenario teaches; search finds it by them"),
-    value("story", text, "", "", "what happens and why, for the one who watches"),
-    shaped("result", Shape::sentence, "what came of the run, in a sentence that its figures complete"),
-    required_value("run_for", duration, "1ns..2222h", "how long the run is, in virtual time"),
-    shaped("network", Shape::section, "what joins the nodes; otherwise the preset lan", &network),
-    required_shaped("system", Shape::section_map, "the groups of nodes, by name", &group),
-    shaped("faults", Shape::section_list, "what goes wrong, and when", &fault),
-    shaped("nemesis", Shape::section, "faults drawn at random", &nemesis),
-    shaped("variants", Shape::section_list, "the same scenario with other settings, told side by side", &variant),
-    shaped("knobs", Shape::section_list, "settings that are worth turning", &knob),
-    shaped("expect", Shape::section_list, "what must hold for the run to pass", &expectation),
-    shaped("show", Shape::section, "guides the eye and changes nothing in the run", &show),
+    value("story", text, "", "", "Introduction for the reader: what happens in the scenario and what to watch"),
+    shaped("result", Shape::sentence,
+           "Sentence printed after the run; each {METRIC of GROUP} is replaced by the measured value"),
+    required_value("run_for", duration, "1ns..2222h", "Length of the run in simulated time"),
+    shaped("network", Shape::section, "Network topology and link conditions; by default the lan preset", &network),
+    required_shaped("system", Shape::section_map, "Groups of nodes, by name", &group),
+    shaped("faults", Shape::section_list, "Scheduled faults and admin commands", &fault),
+    shaped("nemesis", Shape::section, "Random fault injection", &nemesis),
+    shaped("variants", Shape::section_list, "Alternative settings that are run and compared side by side", &variant),
+    shaped("knobs", Shape::section_list, "Settings that the window offers as controls", &knob),
+    shaped("expect", Shape::section_list, "Conditions that must hold for the run to pass", &expectation),
+    shaped("show", Shape::section, "Display options for the window; they do not affect the run", &show),
 };
 
 constexpr Key kPublished[] = {
-    value("level", text, "", "", "at which level, by its name; otherwise the first"),
-    value("measure", text, "", "", "which measure; otherwise the first"),
-    value("stat", choice, "mean", "mean|p50|p90|p99|min|max", "of the figures of all runs"),
-    required_shaped("is", Shape::bound, "the figure that was published"),
-    shaped("within", Shape::bound, "how far ours may be away: 5% of it, or a figure; otherwise it must be the same"),
-    value("because", text, "", "", "why ours is further away, where it is"),
+    value("level", text, "", "", "Name of the level that the published value applies to; by default the first level"),
+    value("measure", text, "", "", "Measure that the published value applies to; by default the first measure"),
+    value("stat", choice, "mean", "mean|p50|p90|p99|min|max",
+          "Statistic over all runs that is compared with the published value"),
+    required_shaped("is", Shape::bound,
+                    "Published value, or a bound such as 'at most 5%', 'at least 10s' or 'at most 0.1 times LEVEL'"),
+    shaped("within", Shape::bound,
+           "Tolerance, as a percentage or an absolute value; by default the values must be equal"),
+    value("because", text, "", "", "Explanation of a known miss; the miss is reported but does not fail the batch"),
 };
 
 constexpr Key kExperiment[] = {
-    required_value("experiment", integer, "", "the version of this format: 1"),
-    value("title", text, "", "", "what it asks, in one line; otherwise the scenario's title"),
-    value("story", text, "", "", "what is compared, and why"),
-    required_value("scenario", text, "", "what is run: a scenario's name, or a file beside this one"),
-    shaped("set", Shape::settings, "what is changed at every level: paths and values"),
-    value("variant", name, "", "", "of the scenario's variants this one alone"),
-    shaped(
-        "vary", Shape::factors,
-        "the levels: values of settings, of variant or of scenario. Every combination of the items is a level; paths "
-        "of one item change together. Without it the scenario's variants are compared"),
-    value("seeds", text, "1..100", "", "every level is run at each of them"),
+    required_value("experiment", integer, "", "Version of the file format; must be 1"),
+    value("title", text, "", "", "One-line title of the experiment; by default the scenario's title"),
+    value("story", text, "", "", "Introduction for the reader: what the experiment compares and why"),
+    required_value("scenario", text, "",
+                   "Scenario to run: a shipped scenario's name, or a path relative to the experiment file"),
+    shaped("set", Shape::settings, "Settings overridden at every level, as PATH: VALUE"),
+    value("variant", name, "", "", "Run only this variant of the scenario"),
+    shaped("vary", Shape::factors,
+           "Factors to vary: values for settings, `variant` or `scenario`. Each combination is one level; paths in the "
+           "same list item change together. By default the scenario's variants are compared"),
+    value("seeds", text, "1..100", "", "Range of seeds; every level is run once per seed"),
     value("precision", percent, "", "",
-          "no more seeds once the 95% interval of every mean of the first measure is within so much of it"),
-    shaped("measures", Shape::words,
-           "figures of a run, such as p99 latency of client during 3s..10s, or requests of database per operations of "
-           "client; a name for people may follow, as in p99 latency of client as delay. Otherwise those of the "
-           "scenario's result"),
+          "Stop adding seeds when, at every level, the 95% confidence interval of the first measure is within this "
+          "percentage of its mean"),
+    shaped(
+        "measures", Shape::words,
+        "Values to measure in each run, such as 'p99 latency of client during 3s..10s' or 'requests of database per "
+        "operations of client'; append 'as NAME' for a label. By default the values in the scenario's result sentence"),
     value("judged", boolean, "true", "",
-          "false: the runs are not held to what the scenario expects, and take less time"),
-    value("source", text, "", "", "where the figures below were published"),
-    shaped("published", Shape::section_list, "figures to be seen beside ours", &published),
+          "Check the scenario's expectations in every run; false skips the checks and is faster"),
+    value("source", text, "", "", "Citation for the published values"),
+    shaped("published", Shape::section_list, "Published values to compare the results with", &published),
 };
 
 }  // namespace
 
 constinit const Section experiment{
-    "experiment", "a whole experiment file: a scenario at several levels, each at many seeds", kExperiment};
-constinit const Section published{"published", "a figure that somebody has published, for one level of an experiment",
+    "experiment", "Experiment file: runs a scenario with several configurations (levels), each with many seeds",
+    kExperiment};
+constinit const Section published{"published", "Published value to compare with one level of an experiment",
                                   kPublished};
-constinit const Section scenario{"scenario", "the whole file", kScenario};
-constinit const Section network{"network", "what joins the nodes", kNetwork};
-constinit const Section zone{"zone", "hosts around one switch", kZone};
-constinit const Section zone_link{"link", "joins two zones, both ways", kZoneLink};
-constinit const Section host{"host", "a machine that nodes live on", kHost};
-constinit const Section stream{"stream", "ordered, reliable transport", kStream};
-constinit const Section condition{"condition", "what a link does to messages on top of its own delay", kCondition};
-constinit const Section group{"group", "nodes of one kind; the kind's own parameters stand beside these keys", kGroup};
-constinit const Section call{"call", "how a group calls another: the policies of the call, outermost first", {}};
-constinit const Section selector{"selector", "the long form of a selector", kSelector};
-constinit const Section fault{"fault", "a schedule, one verb with what it hits, and the verb's own options", kFault};
+constinit const Section scenario{"scenario", "Top-level keys of a scenario file", kScenario};
+constinit const Section network{"network", "Network topology and link conditions", kNetwork};
+constinit const Section zone{"zone", "Hosts connected to one switch", kZone};
+constinit const Section zone_link{"link", "Bidirectional link between two zones", kZoneLink};
+constinit const Section host{"host", "Machine on which nodes run", kHost};
+constinit const Section stream{"stream", "Ordered, reliable (TCP-like) transport", kStream};
+constinit const Section condition{"condition", "Loss, duplication, reordering or extra delay on a link", kCondition};
+constinit const Section group{"group", "Nodes of one kind; the kind's own settings go in the same map as these keys",
+                              kGroup};
+constinit const Section call{"call", "Policies for calls from one group to another, listed outermost first", {}};
+constinit const Section selector{"selector", "Node selector written as a map", kSelector};
+constinit const Section fault{
+    "fault", "Fault: a schedule, one fault type with its target, and the options of that type", kFault};
 constinit const Section nemesis{
-    "nemesis", "faults drawn at random; the figures that they are drawn by stand beside these keys", kNemesis};
-constinit const Section variant{"variant", "the same scenario with other settings", kVariant};
-constinit const Section knob{"knob", "a setting that is worth turning", kKnob};
-constinit const Section expectation{"expectation", "what must hold for the run to pass", kExpectation};
-constinit const Section show{"show", "guides the eye and changes nothing in the run", kShow};
+    "nemesis", "Random fault injection; settings that override the profile go in the same map as these keys", kNemesis};
+constinit const Section variant{"variant", "Named set of overrides, run and compared with the other variants",
+                                kVariant};
+constinit const Section knob{"knob", "Setting that the window offers as a control", kKnob};
+constinit const Section expectation{"expectation", "Condition that must hold for the run to pass", kExpectation};
+constinit const Section show{"show", "Display options for the window; they do not affect the run", kShow};
 
 const Key* Section::find(std::string_view key) const {
   for (const Key& known : keys)

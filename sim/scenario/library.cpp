@@ -9,6 +9,7 @@
 
 #include "core/installation.h"
 #include "core/value_text.h"
+#include "patterns/aliases.h"
 #include "scenario/text_file.h"
 #include "scenario/yaml_tree.h"
 
@@ -136,18 +137,18 @@ tl::expected<FoundScenario, Diagnostic> find_scenario(std::string_view path_or_n
     return FoundScenario{path, path};
   }
   for (const File& file : files)
-    if (file.name == name) return FoundScenario{file.path.string(), file.name};
+    if (file.name == declared_name(NameCategory::scenario, name)) return FoundScenario{file.path.string(), file.name};
 
   Diagnostic diagnostic;
   diagnostic.file = path;
   const bool is_directory = fs::is_directory(path, error);
-  diagnostic.text =
-      is_directory ? "this is a directory, not a scenario file" : "there is no such file and no such scenario";
+  diagnostic.text = is_directory ? "this is a directory, not a scenario file" : "no such file or scenario";
   const std::string nearest = is_pattern(name, files) ? "" : nearest_scenario(name, files);
   diagnostic.note = nearest.empty() ? siblings_text(name, files) : fmt::format("did you mean '{}'?", nearest);
   // Whoever names a file by its ending has not looked for it in the library.
   if (name == path_or_name && !is_directory)
-    diagnostic.note += fmt::format("{}`orrery list scenarios` shows every one", diagnostic.note.empty() ? "" : "\n");
+    diagnostic.note +=
+        fmt::format("{}`orrery list scenarios` lists all scenarios", diagnostic.note.empty() ? "" : "\n");
   return tl::unexpected(std::move(diagnostic));
 }
 

@@ -28,20 +28,17 @@ struct Override {
 bool is_our_version(const YamlNode& root, Reporter& reporter) {
   const YamlEntry* entry = root.find("orrery");
   if (entry == nullptr) {
-    reporter.error(root.place, fmt::format("the version of the format is missing: a scenario begins with 'orrery: {}'",
+    reporter.error(root.place, fmt::format("the format version is missing: a scenario begins with 'orrery: {}'",
                                            language::kVersion));
     return false;
   }
   const auto version = read_integer(entry->value.is_text() ? entry->value.text : "");
   if (version && *version == language::kVersion) return true;
-  reporter.error(
-      entry->value.place,
-      version && *version > language::kVersion
-          ? fmt::format(
-                "this file is of version {} of the scenario format; this Orrery reads version {}: a newer one is "
-                "needed",
-                *version, language::kVersion)
-          : fmt::format("expected the version {}, found {}", language::kVersion, found_text(entry->value)));
+  reporter.error(entry->value.place,
+                 version && *version > language::kVersion
+                     ? fmt::format("this file uses scenario format {}, but this Orrery reads format {}: upgrade Orrery",
+                                   *version, language::kVersion)
+                     : fmt::format("expected the version {}, found {}", language::kVersion, found_text(entry->value)));
   return false;
 }
 
@@ -74,6 +71,23 @@ class Loader {
       scenario.warnings = reporter_.warnings();
     }
     return scenarios;
+  }
+
+  std::string definition() {
+    if (!root_) return {};
+    std::vector<ReadVariant> variants = variants_of(*root_);
+    variants.emplace_back();  // the scenario without a variant
+    LoadContext load{reporter_, text_.directory};
+    std::string text;
+    for (const ReadVariant& variant : variants) {
+      YamlNode root = *root_;
+      apply_variant(root, variant, reporter_);
+      resolve_aliases(load, root);
+      text += variant.variant.id + "\n";
+      for (const std::string_view key : {"run_for", "network", "system", "faults", "nemesis", "expect"})
+        if (const YamlEntry* entry = root.find(key)) text += fmt::format("{}: {}\n", key, flow_text(entry->value));
+    }
+    return text;
   }
 
  private:
@@ -146,11 +160,19 @@ class Loader {
   Scenario validate_one(YamlNode root, const std::vector<ReadVariant>& variants, const ReadVariant* variant,
                         Reporter& found) {
     LoadContext load{found, text_.directory, !overrides_.empty(), variant != nullptr ? &variants : nullptr};
-    if (variant != nullptr)
-      for (const ReadVariant::Change& change : variant->changes)
-        change_setting(root, {change.path, change.path_place, change.value}, found);
+    if (variant != nullptr) apply_variant(root, *variant, found);
     for (const Override& one : overrides_) change_setting(root, one, found);
+    resolve_aliases(load, root);
     return read_scenario(load, root, variant != nullptr ? variant->variant.id : "");
+  }
+
+  static void apply_variant(YamlNode& root, const ReadVariant& variant, Reporter& found) {
+    std::map<std::string, std::string_view> spellings;
+    for (const ReadVariant::Change& change : variant.changes) {
+      const auto [first, is_new] = spellings.emplace(spell_path(root, change.path).declared, change.path);
+      if (!is_new) found.error(change.path_place, two_spellings_text(first->second, change.path));
+      change_setting(root, {change.path, change.path_place, change.value}, found);
+    }
   }
 
   static void change_setting(YamlNode& root, const Override& change, Reporter& found) {
@@ -212,6 +234,12 @@ tl::expected<Scenario, Diagnostics> ParsedScenario::load(const LoadOptions& opti
 tl::expected<std::vector<Scenario>, Diagnostics> ParsedScenario::load_each(const LoadOptions& options) const {
   return Loader(text_, root_, reporter_, options).load(true);
 }
+
+std::string ParsedScenario::declared_path(std::string_view path) const {
+  return spell_path(root_ ? *root_ : empty_map(), path).declared;
+}
+
+std::string ParsedScenario::definition() const { return Loader(text_, root_, reporter_, {}).definition(); }
 
 void ParsedScenario::drop_knobs() {
   if (root_) std::erase_if(root_->entries, [](const YamlEntry& entry) { return entry.key == "knobs"; });

@@ -49,6 +49,11 @@ class ParsedScenario {
   tl::expected<Scenario, Diagnostics> load(const LoadOptions& options = {}) const;
   // Every variant, in their order. Where there is none, or `options` names one, that one alone.
   tl::expected<std::vector<Scenario>, Diagnostics> load_each(const LoadOptions& options = {}) const;
+  // The path of a setting with aliases replaced by declared names.
+  std::string declared_path(std::string_view path) const;
+  // Equal for two texts that differ only in prose, comments, knobs and aliases, and so give the same runs and verdicts.
+  // Empty if the text is not valid YAML.
+  std::string definition() const;
   // From now on it has no knobs.
   void drop_knobs();
   // From now on its sentence is made of these figures, such as `p99 latency of client`. A mistake in one is told as that

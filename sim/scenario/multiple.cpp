@@ -33,8 +33,8 @@ std::string objection_to_multiple(std::string_view other, std::string_view varia
     return fmt::format("there is no variant {}; variants are: {}", in_quotes(other), one_of(names));
   }
   if (variant.empty())
-    return fmt::format("'variant' must say whose figure is held against that of {}", in_quotes(other));
-  if (other == variant) return "a variant is held against another than itself";
+    return fmt::format("add 'variant' to name the variant that is compared with {}", in_quotes(other));
+  if (other == variant) return "a variant cannot be compared with itself";
   return {};
 }
 

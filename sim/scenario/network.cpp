@@ -83,7 +83,7 @@ class NetworkReader {
         read_file();
         break;
       case Form::own:
-        refuse("zones of one's own", {"regions"});
+        refuse("custom zones", {"regions"});
         read_zones();
         break;
     }
@@ -92,7 +92,8 @@ class NetworkReader {
   void refuse(std::string_view beside, const std::vector<std::string_view>& keys) {
     for (const std::string_view key : keys)
       if (fields_.has(key))
-        load_.reporter.error(fields_.place_of(key), fmt::format("network: '{}' says nothing beside {}", key, beside));
+        load_.reporter.error(fields_.place_of(key),
+                             fmt::format("network: '{}' cannot be combined with {}", key, beside));
   }
 
   HostFigures figures() const { return read_figures(fields_, {}); }
@@ -135,7 +136,7 @@ class NetworkReader {
     const Place place = fields_.node("platform")->place;
     if (!std::filesystem::exists(path, error)) {
       load_.reporter.error(place, fmt::format("platform: there is no file {}", in_quotes(*name)),
-                           "the path starts where the scenario file is");
+                           "the path is relative to the scenario file");
     } else if (!std::filesystem::is_regular_file(path, error)) {
       load_.reporter.error(place, fmt::format("platform: {} is not a file", in_quotes(*name)));
     }
@@ -151,7 +152,8 @@ class NetworkReader {
       zones_.add_zone({"net", fields_.place_of("hosts"), around, false, {}});
     for (const YamlEntry* entry : fields_.entries("hosts")) read_host(*entry);
     for (const YamlNode* item : fields_.items("links")) read_link(*item);
-    if (zones_.zones().empty()) load_.reporter.error(fields_.place(), "network: links join zones, and there are none");
+    if (zones_.zones().empty())
+      load_.reporter.error(fields_.place(), "network: links require zones, but none are defined");
     // A link that is wrong may be the one that is missing.
     if (load_.reporter.error_count() == errors_before) zones_.check_paths();
   }
@@ -159,7 +161,7 @@ class NetworkReader {
   void read_zone(const YamlEntry& entry, const HostFigures& around) {
     const std::string what = fmt::format("zone '{}'", entry.key);
     if (const auto name = read_name(entry.key); !name)
-      load_.reporter.error(entry.key_place, fmt::format("the name of a zone: {}", name.error().text));
+      load_.reporter.error(entry.key_place, fmt::format("zone name: {}", name.error().text));
     const Fields fields(load_, entry.value, language::zone, what, entry.key_place);
     if (!fields.is_map()) return;
     zones_.add_zone({entry.key, entry.key_place, read_figures(fields, around), !fields.has("hosts"), {}});
@@ -172,8 +174,8 @@ class NetworkReader {
   void read_host(const YamlEntry& entry) {
     const std::string what = fmt::format("host '{}'", entry.key);
     if (!is_host_name(entry.key))
-      load_.reporter.error(entry.key_place, fmt::format("the name of a host: expected a name such as rack-1, found {}",
-                                                        in_quotes(entry.key)));
+      load_.reporter.error(entry.key_place,
+                           fmt::format("host name: expected a name such as rack-1, found {}", in_quotes(entry.key)));
     const Fields fields(load_, entry.value, language::host, what, entry.key_place);
     if (!fields.is_map()) return;
     Zone* zone = nullptr;
@@ -211,10 +213,12 @@ class NetworkReader {
     for (const std::string& name : {from, to})
       if (zones_.find_zone(name) == nullptr) report_zone(name, between->place);
     if (from == to)
-      load_.reporter.error(between->place, fmt::format("a link joins two zones, found {}", in_quotes(*text)));
+      load_.reporter.error(between->place,
+                           fmt::format("a link must connect two different zones, found {}", in_quotes(*text)));
     for (const ZoneLinkSpec& link : zones_.links())
       if ((link.from == from && link.to == to) || (link.from == to && link.to == from))
-        load_.reporter.error(between->place, fmt::format("zones '{}' and '{}' are joined by a link already", from, to));
+        load_.reporter.error(between->place,
+                             fmt::format("zones '{}' and '{}' are already connected by a link", from, to));
     if (latency && bandwidth) zones_.add_link({from, to, *latency, *bandwidth});
   }
 
@@ -260,7 +264,7 @@ class NetworkReader {
     condition.bandwidth = fields.value<double>("bandwidth");
     const std::vector<std::string_view> effects = {"loss", "duplicate", "reorder", "delay", "bandwidth", "cut"};
     if (std::none_of(effects.begin(), effects.end(), [&](std::string_view key) { return fields.has(key); }))
-      load_.reporter.error(item.place, fmt::format("this condition changes nothing: it needs {}", one_of(effects)));
+      load_.reporter.error(item.place, fmt::format("this condition has no effect: add {}", one_of(effects)));
     const YamlNode* link = fields.node("link");
     if (link == nullptr) return;
     if (const auto selector = references_.link(*link, SelectorUse::nodes))

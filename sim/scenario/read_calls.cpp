@@ -25,7 +25,7 @@ class CallReader {
         groups_(groups),
         entry_(entry),
         group_(group),
-        what_(fmt::format("the call of '{}' to '{}'", group.name, entry.key)) {}
+        what_(fmt::format("the call from '{}' to '{}'", group.name, entry.key)) {}
 
   void read() {
     const std::size_t errors_before = load_.reporter.error_count();
@@ -60,8 +60,8 @@ class CallReader {
       const NodeKind* kind = kind_of(*group);
       if (kind != nullptr && kind->serves && group->key != group_.name) serving.push_back(group->key);
     }
-    const std::string who_serves =
-        serving.empty() ? "no group of this scenario does" : "groups that do: " + one_of(serving);
+    const std::string who_serves = serving.empty() ? "this scenario has no group that can be called"
+                                                   : "groups that can be called: " + one_of(serving);
     if (target == groups_.end()) {
       load_.reporter.error(entry_.key_place,
                            fmt::format("there is no group {}; groups are: {}", in_quotes(entry_.key), one_of(names)),
@@ -69,7 +69,7 @@ class CallReader {
       return;
     }
     load_.reporter.error(entry_.key_place,
-                         fmt::format("group '{}' cannot be called: nodes of kind '{}' answer no requests; {}",
+                         fmt::format("group '{}' cannot be called: nodes of kind '{}' serve no requests; {}",
                                      entry_.key, called->name, who_serves));
   }
 
@@ -114,8 +114,8 @@ class CircleSearch {
   void follow(const YamlEntry& call) {
     const auto begin = std::find(path_.begin(), path_.end(), call.key);
     if (begin != path_.end()) {
-      load_.reporter.error(call.key_place, fmt::format("calls go in a circle: {} -> {}",
-                                                       fmt::join(begin, path_.end(), " -> "), call.key));
+      load_.reporter.error(
+          call.key_place, fmt::format("calls form a cycle: {} -> {}", fmt::join(begin, path_.end(), " -> "), call.key));
       return;
     }
     for (const YamlEntry* group : groups_)
@@ -138,7 +138,7 @@ void read_calls(LoadContext& load, const Fields& fields, const std::vector<const
   if (!fields.has("calls")) return;
   if (group.kind != nullptr && !group.kind->calls) {
     load.reporter.error(fields.place_of("calls"),
-                        fmt::format("nodes of kind '{}' call nobody: leave out 'calls'", group.kind->name));
+                        fmt::format("nodes of kind '{}' make no calls: remove 'calls'", group.kind->name));
     return;
   }
   for (const YamlEntry* entry : fields.entries("calls")) CallReader(load, groups, *entry, group).read();
@@ -159,7 +159,7 @@ void check_own(LoadContext& load, const std::vector<const YamlEntry*>& groups, c
       const auto callers = count_of(group->key), targets = count_of(call.key);
       if (!callers || !targets || *callers == *targets) continue;
       load.reporter.error(balance->value.place,
-                          fmt::format("balance: own needs an instance of '{}' for each of '{}': they have {} and {}",
+                          fmt::format("balance: own requires '{}' and '{}' to have the same count, found {} and {}",
                                       call.key, group->key, *targets, *callers));
     }
   }

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "patterns/aliases.h"
 
 namespace orrery {
 namespace {
@@ -65,7 +66,7 @@ class KnobReader {
       load_.reporter.error(place, setting.error().text, setting.error().note);
     } else if (setting->parameter == nullptr && !setting->is_of_unknown_kind) {
       load_.reporter.error(node->place,
-                           fmt::format("{} is not a single value that a knob could turn", in_quotes(out_.path)));
+                           fmt::format("a knob needs a setting with a single value, found {}", in_quotes(out_.path)));
     } else {
       parameter_ = setting->parameter;
     }
@@ -122,7 +123,7 @@ class KnobReader {
     }
     if (!is_ordered)
       load_.reporter.error(range.place,
-                           fmt::format("range: expected its low end first, found {}", in_quotes(range.text)));
+                           fmt::format("range: expected the lower bound first, found {}", in_quotes(range.text)));
   }
 
   LoadContext& load_;
@@ -147,8 +148,7 @@ std::vector<ReadVariant> read_variants(LoadContext& load, const Fields& scenario
     std::optional<ReadVariant> variant = read_variant(load, *item);
     if (!variant) continue;
     if (!ids.insert(variant->variant.id).second)
-      load.reporter.error(item->find("id")->value.place,
-                          fmt::format("there are two variants '{}'", variant->variant.id));
+      load.reporter.error(item->find("id")->value.place, fmt::format("duplicate variant '{}'", variant->variant.id));
     out.push_back(std::move(*variant));
   }
   return out;
@@ -166,8 +166,9 @@ Show read_show(LoadContext& load, const Fields& scenario) {
   if (given == nullptr) return {};
   const Fields fields(load, *given, language::show, "show", scenario.place_of("show"));
   if (!fields.is_map()) return {};
-  return {fields.value<std::string>("layout").value_or(""), texts(fields.words("hide")),
-          texts(fields.words("slow_motion"))};
+  std::vector<std::string> events = texts(fields.words("slow_motion"));
+  for (std::string& event : events) event = declared_name(NameCategory::event, event);
+  return {fields.value<std::string>("layout").value_or(""), texts(fields.words("hide")), std::move(events)};
 }
 
 }  // namespace orrery

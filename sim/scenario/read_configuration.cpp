@@ -1,10 +1,12 @@
 #include "scenario/read_configuration.h"
 
 #include <algorithm>
+#include <map>
 
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "scenario/setting_aliases.h"
 #include "services/calls/policies.h"
 
 namespace orrery {
@@ -28,8 +30,8 @@ class ConfigurationReader {
     if (load_.reporter.error_count() != errors_before) return {};
     for (const Call& call : calls_)
       if (const std::string contradiction = contradiction_of_policies(call.policies); !contradiction.empty())
-        load_.reporter.error(node.place, fmt::format("set: the call of '{}' to '{}' would have: {}", group_.name,
-                                                     call.target, contradiction));
+        load_.reporter.error(node.place, fmt::format("set: the call from '{}' to '{}' would be invalid: {}",
+                                                     group_.name, call.target, contradiction));
     return std::move(changes_);
   }
 
@@ -41,10 +43,10 @@ class ConfigurationReader {
     const std::string_view path = entry.key;
     const std::size_t dot = path.starts_with(kHead) ? path.find('.', kHead.size()) : std::string_view::npos;
     if (dot == std::string_view::npos) {
-      load_.reporter.error(entry.key_place,
-                           fmt::format("set: while '{}' runs only the policies of its calls can be set, such as "
-                                       "calls.{}.timeout, found {}",
-                                       group_.name, example_target(), in_quotes(path)));
+      load_.reporter.error(
+          entry.key_place,
+          fmt::format("set: only the call policies of '{}' can change at run time, such as calls.{}.timeout, found {}",
+                      group_.name, example_target(), in_quotes(path)));
       return;
     }
     const std::string_view target = path.substr(kHead.size(), dot - kHead.size());
@@ -61,9 +63,15 @@ class ConfigurationReader {
     read_policy(entry, *call, path.substr(dot + 1));
   }
 
-  void read_policy(const YamlEntry& entry, Call& call, std::string_view policy) {
-    const auto text = read_scalar(load_, entry.value, "the text of a policy", entry.key);
+  void read_policy(const YamlEntry& entry, Call& call, std::string_view given) {
+    const PathSpelling spelling = spell_policy(given);
+    const std::string& policy = spelling.declared;
+    const std::string path = fmt::format("calls.{}.{}", call.target, policy);
+    if (const auto [first, is_new] = spellings_.emplace(path, entry.key); !is_new)
+      load_.reporter.error(entry.key_place, two_spellings_text(first->second, entry.key));
+    auto text = read_scalar(load_, entry.value, "a single policy value", entry.key);
     if (!text) return;
+    if (spelling.given != nullptr) text = spelling.given->to_declared(*text);
     const Parameter* parameter = call_policies.find(policy);
     if (parameter == nullptr || policy == "times") {
       std::vector<std::string_view> known;
@@ -79,13 +87,14 @@ class ConfigurationReader {
       load_.reporter.error(entry.value.place, fmt::format("{}: {}", entry.key, set.error().text));
       return;
     }
-    changes_.push_back({entry.key, *text});
+    changes_.push_back({path, *text});
   }
 
   LoadContext& load_;
   const Group& group_;
   std::vector<Call> calls_;  // as they would be
   std::vector<ConfigurationChange> changes_;
+  std::map<std::string, std::string> spellings_;  // as given, by declared path
 };
 
 }  // namespace

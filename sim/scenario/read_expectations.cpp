@@ -8,6 +8,7 @@
 #include "core/value_text.h"
 #include "faults/fault_times.h"
 #include "kit/metric.h"
+#include "patterns/aliases.h"
 #include "patterns/registry.h"
 #include "scenario/multiple.h"
 
@@ -23,7 +24,7 @@ double as_figure(Duration duration) { return static_cast<double>(duration.nanose
 
 tl::expected<double, ValueError> read_amount(std::string_view text) {
   return read_number(text).and_then([&](double amount) -> tl::expected<double, ValueError> {
-    if (amount < 0) return tl::unexpected(unexpected("a number from 0", text));
+    if (amount < 0) return tl::unexpected(unexpected("a non-negative number", text));
     return amount;
   });
 }
@@ -87,13 +88,14 @@ class ExpectationReader {
 
   void read_invariants() {
     read_subject(ExpectationKind::invariants, "invariants");
+    out_.subject = declared_name(NameCategory::invariant, out_.subject);
     refuse("'invariants'", {"of", "during", "after", "within", "stat", "at_least", "at_most"});
     read_bounds([](std::string_view value) -> tl::expected<double, ValueError> {
       if (value == kViolated) return 0.0;
       return tl::unexpected(unexpected(in_quotes(kViolated), value));
     });
     if (out_.is && out_.subject == "all")
-      load_.reporter.error(fields_.place_of("is"), "which of the invariants is violated must be said: name one");
+      load_.reporter.error(fields_.place_of("is"), "'is: violated' requires the name of one invariant, not 'all'");
     if (out_.subject == "all" || expected_of_.checkers == nullptr) return;
     std::vector<std::string_view> known(expected_of_.checkers->begin(), expected_of_.checkers->end());
     known.push_back("all");
@@ -115,6 +117,7 @@ class ExpectationReader {
   // What is measured, of whom and when; nullptr where there is no such metric.
   const Metric* read_measured() {
     read_subject(ExpectationKind::metric, "metric");
+    out_.subject = declared_name(NameCategory::metric, out_.subject);
     read_of(SelectorUse::nodes);
     read_during();
     const Metric* metric = find_metric(out_.subject);
@@ -129,13 +132,12 @@ class ExpectationReader {
     }
     out_.statistic = fields_.value<std::string>("stat").value_or("");
     if (metric->form == MetricForm::histogram && !fields_.has("stat"))
-      load_.reporter.error(
-          fields_.place_of("metric"),
-          fmt::format("the metric '{}' has many samples: 'stat' must say which statistic, one of {}", metric->name,
-                      one_of({std::begin(kMetricStatistics), std::end(kMetricStatistics)})));
+      load_.reporter.error(fields_.place_of("metric"),
+                           fmt::format("the metric '{}' has many samples: set 'stat' to one of {}", metric->name,
+                                       one_of({std::begin(kMetricStatistics), std::end(kMetricStatistics)})));
     if (metric->form == MetricForm::figure && fields_.has("stat"))
       load_.reporter.error(fields_.place_of("stat"),
-                           fmt::format("the metric '{}' is one figure: 'stat' makes no sense with it", metric->name));
+                           fmt::format("the metric '{}' is a single value: remove 'stat'", metric->name));
     check_source(*metric);
     return metric;
   }
@@ -149,15 +151,16 @@ class ExpectationReader {
     std::vector<std::string_view> feeding;
     for (const NodeKind& kind : node_kinds())
       if (family_of(metric).concerns(kind)) feeding.push_back(kind.name);
-    load_.reporter.error(
-        subject_place("metric"),
-        fmt::format("the metric '{}' needs nodes with {}: {} has none", metric.name, family_of(metric).of,
-                    out_.of ? in_quotes(out_.of->text()) : "this system"),
-        feeding.empty() ? "no node kind has them yet" : fmt::format("node kinds that have: {}", one_of(feeding)));
+    load_.reporter.error(subject_place("metric"),
+                         fmt::format("the metric '{}' needs nodes with {}: {} has none", metric.name,
+                                     family_of(metric).of, out_.of ? in_quotes(out_.of->text()) : "this system"),
+                         feeding.empty() ? "no node kind provides this metric"
+                                         : fmt::format("node kinds that provide this metric: {}", one_of(feeding)));
   }
 
   void read_event() {
     read_subject(ExpectationKind::event, "event");
+    out_.subject = declared_name(NameCategory::event, out_.subject);
     refuse("'event'", {"stat"});
     read_of(SelectorUse::expectation);
     read_when();
@@ -178,7 +181,7 @@ class ExpectationReader {
       for (const Field& field : kind->fields) known.push_back(field.name.text());
     check_subject("field", known);
     if (kinds_meant().size() > 1)
-      load_.reporter.error(fields_.node("of")->place, "an expectation of a state is about nodes of one kind");
+      load_.reporter.error(fields_.node("of")->place, "a state expectation must select nodes of a single kind");
     for (const NodeKind* kind : kinds_meant())
       for (const Field& field : kind->fields)
         if (field.name.text() == out_.subject) {
@@ -235,7 +238,7 @@ class ExpectationReader {
       out_.of = references_.selector(*of, use);
       of_is_wrong_ = !out_.of;
     } else if (use == SelectorUse::expectation) {
-      load_.reporter.error(fields_.place(), "this expectation lacks the key 'of': whose it is");
+      load_.reporter.error(fields_.place(), "this expectation lacks the key 'of': the nodes to check");
       of_is_wrong_ = true;
     }
   }
@@ -262,7 +265,7 @@ class ExpectationReader {
     }
     for (const auto& [one, other] : {std::pair{"after", "within"}, std::pair{"within", "after"}})
       if (fields_.has(one) && !fields_.has(other))
-        load_.reporter.error(fields_.place_of(one), fmt::format("'{}' goes together with '{}'", one, other));
+        load_.reporter.error(fields_.place_of(one), fmt::format("'{}' requires '{}'", one, other));
     if (const YamlNode* after = fields_.node("after")) {
       out_.after = references_.instant(*after);
       if (out_.after) check_instant_of(*out_.after, after->place);
@@ -279,7 +282,7 @@ class ExpectationReader {
     const std::string run_for = duration_text(expected_of_.run_for);
     if (earliest(*begin, faults) >= run_end) {
       load_.reporter.warning(fields_.place(),
-                             fmt::format("{} is about a time after the end of the run ({})", fields_.what(), run_for));
+                             fmt::format("{} refers to a time after the end of the run ({})", fields_.what(), run_for));
       return;
     }
     const InstantExpression& last = out_.during ? out_.during->end : *begin;
@@ -288,7 +291,7 @@ class ExpectationReader {
     const Instant end = latest(last, faults);
     if (end > run_end || within > run_end - end)
       load_.reporter.warning(fields_.place(),
-                             fmt::format("{} may stay undecided: its window goes on after the end of the run ({})",
+                             fmt::format("{} may stay undecided: its window extends past the end of the run ({})",
                                          fields_.what(), run_for));
   }
   // Where a fault is wrong, only what counts from the start of the run.
@@ -313,16 +316,17 @@ class ExpectationReader {
       const bool is_known = std::find(known.begin(), known.end(), multiple->variant) != known.end();
       std::string objection = objection_to_multiple(multiple->variant, out_.variant, known);
       if (objection.empty() && !than.empty() && than != multiple->variant)
-        objection = "both bounds must be multiples of one variant's figure";
+        objection = "both bounds must refer to the same variant";
       if (!objection.empty() && !is_other_side())
         load_.reporter.error(node->place, fmt::format("{}: {}", key, objection),
                              is_known ? std::string() : did_you_mean(multiple->variant, {known.begin(), known.end()}));
       than = multiple->variant;
     }
     if (!than.empty() && no_multiple != nullptr && !is_other_side())
-      load_.reporter.error(no_multiple->place,
-                           fmt::format("beside a multiple of the figure of {} this must be one too", in_quotes(than)));
-    if (!than.empty()) refuse("a multiple of another variant's figure", {"is"});
+      load_.reporter.error(
+          no_multiple->place,
+          fmt::format("the other bound is a multiple of variant {}, so this bound must be one too", in_quotes(than)));
+    if (!than.empty()) refuse("a multiple of another variant's value", {"is"});
     return than;
   }
   bool is_other_side() const { return !out_.variant.empty() && out_.variant != expected_of_.variant; }
@@ -338,7 +342,7 @@ class ExpectationReader {
       const YamlNode* node = fields_.node(key);
       if (node == nullptr && key == "is" && fields_.place_of("is") != fields_.place()) read_none(read);
       if (node == nullptr) continue;
-      const auto text = read_scalar(load_, *node, "a figure");
+      const auto text = read_scalar(load_, *node, "a value");
       if (!text) continue;
       const auto multiple = out_.than.empty() ? std::nullopt : read_multiple(*text);
       (key == "at_least"  ? out_.at_least
@@ -348,19 +352,21 @@ class ExpectationReader {
       if (!read || (!out_.than.empty() && !multiple)) continue;
       const auto figure = read(*text);
       if (!figure && !is_other_side())
-        load_.reporter.error(node->place, fmt::format("{}: {}", key,
-                                                      out_.than.empty() && read_multiple(*text)
-                                                          ? "multiples of another variant's figure are for "
-                                                            "'at_least' and 'at_most' of a metric"
-                                                          : figure.error().text));
+        load_.reporter.error(
+            node->place,
+            fmt::format(
+                "{}: {}", key,
+                out_.than.empty() && read_multiple(*text)
+                    ? "a multiple of another variant's value is allowed only in 'at_least' and 'at_most' of a metric"
+                    : figure.error().text));
       if (figure && key == "at_least") least = *figure;
       if (figure && key == "at_most") most = *figure;
     }
     if (least && most && *least > *most)
       load_.reporter.error(fields_.place_of("at_most"),
-                           fmt::format("nothing is at least {} and at most {}", *out_.at_least, *out_.at_most));
+                           fmt::format("at_least ({}) is greater than at_most ({})", *out_.at_least, *out_.at_most));
     if (out_.is && (out_.at_least || out_.at_most))
-      load_.reporter.error(fields_.place_of("is"), "'is' says it all: leave out at_least and at_most");
+      load_.reporter.error(fields_.place_of("is"), "'is' cannot be combined with at_least or at_most");
   }
   // `is: none`: of a field that names a node, or has that word, a value; of what is counted or measured 0.
   void read_none(const ReadBound& read) {
@@ -382,8 +388,8 @@ class ExpectationReader {
     for (const std::string_view key : keys) {
       if (!fields_.has(key)) continue;
       const bool is_window = beside == "'metric'" && (key == "after" || key == "within");
-      load_.reporter.error(fields_.place_of(key), fmt::format("'{}' makes no sense with {}", key, beside),
-                           is_window ? "a metric is of a window, such as during: 30s..35s" : "");
+      load_.reporter.error(fields_.place_of(key), fmt::format("'{}' cannot be used with {}", key, beside),
+                           is_window ? "a metric is measured over a window, such as during: 30s..35s" : "");
     }
   }
 
@@ -430,7 +436,7 @@ bool check_variant(LoadContext& load, const YamlNode& variant, const ExpectedOf&
 }
 
 std::optional<Expectation> read_figure(LoadContext& load, const YamlNode& item, const ExpectedOf& expected_of) {
-  return ExpectationReader(load, item, expected_of, "this figure").read_figure();
+  return ExpectationReader(load, item, expected_of, "this placeholder").read_figure();
 }
 
 std::vector<Expectation> read_expectations(LoadContext& load, const Fields& scenario, const ExpectedOf& expected_of) {

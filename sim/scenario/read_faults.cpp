@@ -26,12 +26,13 @@ void warn_if_late(LoadContext& load, const Fault& fault, const FaultTimeRange& t
   const Instant end = Instant::at(run_for);
   const std::string run_ends = fmt::format("the run ends at {}", duration_text(run_for));
   if (times.earliest > end) {
-    load.reporter.warning(place, fmt::format("fault '{}' never strikes: {}", fault.id, run_ends));
+    load.reporter.warning(place, fmt::format("fault '{}' never starts: {}", fault.id, run_ends));
   } else if (times.latest > end) {
-    load.reporter.warning(place, fmt::format("fault '{}' may be drawn to strike after the run, and then never does: {}",
-                                             fault.id, run_ends));
+    load.reporter.warning(
+        place, fmt::format("fault '{}' may never start, because its random start time can be too late: {}", fault.id,
+                           run_ends));
   } else if (fault.schedule.kind == FaultSchedule::Kind::during && *times.end > end) {
-    load.reporter.warning(place, fmt::format("fault '{}' is not undone at {}: {}", fault.id,
+    load.reporter.warning(place, fmt::format("fault '{}' is not reverted at {}: {}", fault.id,
                                              duration_text(times.end->since_start()), run_ends));
   }
 }
@@ -47,16 +48,16 @@ void warn_if_piling_up(LoadContext& load, const Fault& fault, const References& 
   if (fault.schedule.kind != FaultSchedule::Kind::every || !fault.verb->lasting || fault.schedule.lasts) return;
   const std::string every = duration_text(fault.schedule.every);
   if (fault.verb->takes == nullptr) {
-    load.reporter.warning(place, fmt::format("fault '{}' strikes again every {} and is never undone: without 'for' the "
-                                             "strikes pile up",
-                                             fault.id, every));
+    load.reporter.warning(
+        place, fmt::format("fault '{}' repeats every {} and is never reverted: without 'for' its effects accumulate",
+                           fault.id, every));
     return;
   }
   const auto nodes = references.certain_instances(std::get<Selector>(fault.target));
   if (!nodes) return;
   const Duration takes = fault.verb->takes(nodes->size(), fault.options);
   if (takes > fault.schedule.every)
-    load.reporter.warning(place, fmt::format("fault '{}' strikes again every {}, and one strike takes {}: they overlap",
+    load.reporter.warning(place, fmt::format("fault '{}' repeats every {}, but each occurrence takes {}: they overlap",
                                              fault.id, every, duration_text(takes)));
 }
 
@@ -77,8 +78,8 @@ void collect_faults(LoadContext& load, const Fields& scenario, References& refer
     const Place place = given != nullptr ? given->value.place : item.place;
     const std::string id = fault_id(item, at);
     if (const auto first = references.faults().find(id); first != references.faults().end()) {
-      load.reporter.error(place, fmt::format("there are two faults '{}': the first is at {}", id,
-                                             load.reporter.place_text(first->second)));
+      load.reporter.error(
+          place, fmt::format("duplicate fault '{}': the first is at {}", id, load.reporter.place_text(first->second)));
     } else {
       references.add_fault(id, place);
     }

@@ -7,6 +7,7 @@
 
 #include "core/check.h"
 #include "core/value_text.h"
+#include "patterns/aliases.h"
 #include "scenario/system.h"
 
 namespace orrery {
@@ -51,10 +52,11 @@ class NemesisReader {
     if (!fields_.has("kinds")) return;
     out_.kinds.clear();
     const std::vector<std::string_view> known = nemesis_kinds();
-    for (const auto& [kind, place] : fields_.words("kinds")) {
+    for (const auto& [given, place] : fields_.words("kinds")) {
+      const std::string kind(declared_name(NameCategory::fault, given));
       if (std::find(known.begin(), known.end(), kind) == known.end()) {
         load_.reporter.error(place,
-                             fmt::format("a nemesis draws no {}; it can draw {}", in_quotes(kind), one_of(known, 20)),
+                             fmt::format("a nemesis cannot inject {}; expected {}", in_quotes(kind), one_of(known, 20)),
                              did_you_mean(kind, known));
       } else if (std::find(out_.kinds.begin(), out_.kinds.end(), kind) != out_.kinds.end()) {
         load_.reporter.error(place, fmt::format("the kind '{}' is listed twice", kind));
@@ -76,8 +78,8 @@ class NemesisReader {
     for (NemesisGroup& group : out_.groups) {
       if (!out_.down || *out_.down <= static_cast<int>(group.nodes.size())) continue;
       load_.reporter.error(fields_.node("down")->place,
-                           fmt::format("down: of '{}' it may hit {} node{}, found {}", group.name, group.nodes.size(),
-                                       group.nodes.size() == 1 ? "" : "s", *out_.down));
+                           fmt::format("down: group '{}' has only {} target node{}, found {}", group.name,
+                                       group.nodes.size(), group.nodes.size() == 1 ? "" : "s", *out_.down));
     }
   }
 

@@ -23,7 +23,7 @@ class SentenceReader {
     for (std::size_t open = find_brace(at); open != std::string_view::npos; open = find_brace(at)) {
       out_.texts.emplace_back(text_.substr(at, open - at));
       const std::size_t close = find_brace(open + 1);
-      if (text_[open] == '}') return refuse(open, "this brace closes no figure");
+      if (text_[open] == '}') return refuse(open, "this brace has no matching opening brace");
       if (close == std::string_view::npos || text_[close] == '{') return refuse(open, "this brace is never closed");
       read_between(open + 1, close);
       at = close + 1;
@@ -37,7 +37,7 @@ class SentenceReader {
   std::size_t find_brace(std::size_t from) const { return text_.find_first_of("{}", from); }
   Place place(std::size_t at) const { return load_.reporter.place_within(node_.place, text_, at); }
   Sentence refuse(std::size_t at, std::string_view text) {
-    load_.reporter.error(place(at), std::string(text), fmt::format("a figure is written as {}", kFigureExample));
+    load_.reporter.error(place(at), std::string(text), fmt::format("a placeholder is written as {}", kFigureExample));
     return {};
   }
 
@@ -72,7 +72,7 @@ class SentenceReader {
     }
     begin = std::min(text_.find_first_not_of(' ', begin), end);
     if (begin == end) {
-      refuse(begin, "this figure names no metric");
+      refuse(begin, "this placeholder names no metric");
       return;
     }
     if (const std::size_t space = find(" "); text_.find_first_not_of(' ', space) < end) {
@@ -101,7 +101,7 @@ class SentenceReader {
     const auto count = std::count_if(out_.figures.begin(), out_.figures.end(), names_none);
     if (count == 0 || count == static_cast<std::ptrdiff_t>(out_.figures.size())) return;
     load_.reporter.error(node_.place,
-                         "where one figure names its variant all must: {VARIANT: METRIC of SELECTOR during WINDOW}");
+                         "if one placeholder names a variant, all must: {VARIANT: METRIC of SELECTOR during WINDOW}");
   }
 
   LoadContext& load_;

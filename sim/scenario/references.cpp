@@ -130,7 +130,7 @@ std::optional<Selector> References::long_form(const YamlNode& node) const {
     return std::nullopt;
   }
   if (!selector->instance.empty() && node.entries.size() > 1) {
-    load_.reporter.error(node.place, fmt::format("the instance '{}' is one node: leave out everything beside 'group'",
+    load_.reporter.error(node.place, fmt::format("the instance '{}' is a single node: remove all keys except 'group'",
                                                  selector->instance));
     return std::nullopt;
   }
@@ -180,9 +180,9 @@ bool References::check(Selector& selector, SelectorUse use, Place place) const {
   for (Selector* term : selector.terms()) {
     holds = check_term(*term, use, place) && holds;
     if (use != SelectorUse::expectation || !holds || term->pick == selector.pick) continue;
-    load_.reporter.error(place, fmt::format("an expectation is about any, each or all of what it lists: expected the "
-                                            "same word before every part of {}",
-                                            in_quotes(selector.text())));
+    load_.reporter.error(
+        place, fmt::format("an expectation must use the same quantifier (any, each or neither) for every part of {}",
+                           in_quotes(selector.text())));
     return false;
   }
   return holds;
@@ -213,7 +213,7 @@ bool References::check_term(Selector& term, SelectorUse use, Place place) const 
     load_.reporter.error(
         place,
         fmt::format("expected groups or instances of them, without pick or role, found {}", in_quotes(term.text())),
-        fmt::format("write '{}': it always means all of them together", term.group));
+        fmt::format("write '{}' to select the whole group", term.group));
     return false;
   }
   const bool role_holds = check_role(term, *group, place);
@@ -225,9 +225,11 @@ bool References::check_term(Selector& term, SelectorUse use, Place place) const 
 bool References::find_members(Selector& selector, Place place) const {
   if (selector.zone.empty() || !zones_are_set_) return true;
   if (!zones_) {
-    load_.reporter.error(place, fmt::format("the zones of a platform file are known only in a run, found {}: list "
-                                            "instances, such as '{}-1 and {}-2'",
-                                            in_quotes(selector.text()), selector.group, selector.group));
+    load_.reporter.error(
+        place,
+        fmt::format(
+            "zones of a platform file cannot be used in selectors, found {}: list instances, such as '{}-1 and {}-2'",
+            in_quotes(selector.text()), selector.group, selector.group));
     return false;
   }
   const auto zone =
@@ -289,13 +291,13 @@ bool References::check_role(const Selector& selector, const KnownGroup& group, P
 bool References::check_pick(const Selector& selector, const KnownGroup& group, SelectorUse use, Place place) const {
   using Pick = Selector::Pick;
   if (selector.pick == Pick::others && use != SelectorUse::link) {
-    load_.reporter.error(place, fmt::format("'others' are those that the other side of a link leaves, found {}",
+    load_.reporter.error(place, fmt::format("'others' is allowed only on one side of a fault's link, found {}",
                                             in_quotes(selector.text())));
     return false;
   }
   const bool is_quantifier = selector.pick == Pick::all || selector.pick == Pick::any || selector.pick == Pick::each;
   if (use == SelectorUse::expectation && !is_quantifier) {
-    load_.reporter.error(place, fmt::format("an expectation is about any, each or all nodes of a group, found {}",
+    load_.reporter.error(place, fmt::format("an expectation must select any, each or all nodes of a group, found {}",
                                             in_quotes(selector.text())));
     return false;
   }
@@ -321,11 +323,11 @@ bool References::check_field(const Selector& selector, const KnownGroup& group, 
   for (const Field& field : group.kind->fields)
     if (is_whole_number(field.type)) comparable.push_back(field.name.text());
   if (std::find(comparable.begin(), comparable.end(), selector.field) != comparable.end()) return true;
-  load_.reporter.error(
-      place,
-      fmt::format("nodes of kind '{}' have no field {} that can be compared{}", group.kind->name,
-                  in_quotes(selector.field), comparable.empty() ? "" : "; such fields are: " + one_of(comparable)),
-      did_you_mean(selector.field, comparable));
+  load_.reporter.error(place,
+                       fmt::format("nodes of kind '{}' have no field {} that can be compared{}", group.kind->name,
+                                   in_quotes(selector.field),
+                                   comparable.empty() ? "" : "; comparable fields are: " + one_of(comparable)),
+                       did_you_mean(selector.field, comparable));
   return false;
 }
 

@@ -14,6 +14,7 @@
 #include "patterns/registry.h"
 #include "scenario/language.h"
 #include "scenario/regions.h"
+#include "scenario/setting_aliases.h"
 #include "services/calls/policies.h"
 
 namespace orrery {
@@ -240,6 +241,44 @@ void add_parameters(Json& object, const Parameters& parameters) {
   }
 }
 
+void add_spellings(Json& names, NameCategory category, std::string_view declared) {
+  names.push_back(declared);
+  for (const Alias* alias : aliases_of(category, declared)) names.push_back(alias->spelling);
+}
+
+// Allows the alias instead of the declared key, but not both. `at` is where the object's keys start in the path.
+void add_alias(Json& object, const Alias& alias, std::size_t at = 0) {
+  if (object.contains("anyOf")) return add_alias(object["anyOf"][0], alias, at);  // an optional section
+  const std::size_t dot = alias.declared.find('.', at);
+  const std::string key(alias.declared.substr(at, dot - at));
+  if (!object.contains("properties") || !object["properties"].contains(key)) return;
+  Json& properties = object["properties"];
+  if (dot != std::string_view::npos) return add_alias(properties[key], alias, dot + 1);
+  const std::string spelling(alias.spelling.substr(at));
+  Json schema = properties[key];
+  if (const Parameter* parameter = alias_parameter(alias)) {
+    if (alias.converts_values())
+      schema = is_optional(*parameter) ? or_none(value_schema(*parameter)) : value_schema(*parameter);
+    schema = described(std::move(schema), *parameter);
+  }
+  properties[spelling] = std::move(schema);
+  object["dependentSchemas"][spelling]["properties"][key] = false;
+  if (!object.contains("required") || std::erase(object["required"].get_ref<Json::array_t&>(), Json(key)) == 0) return;
+  Json choices = Json::array({{{"required", {key}}}});
+  for (const Alias* other : aliases_of(alias.category, alias.declared, alias.scope))
+    choices.push_back({{"required", {other->spelling.substr(at)}}});
+  object["allOf"].push_back({{"anyOf", std::move(choices)}});
+}
+
+// Inner keys first: the alias of a section copies the section's schema.
+void add_setting_aliases(Json& object, std::string_view scope) {
+  std::vector<const Alias*> rows;
+  for (const Alias& alias : aliases())
+    if (alias.category == NameCategory::setting && alias.scope == scope) rows.push_back(&alias);
+  std::ranges::stable_sort(rows, std::greater(), [](const Alias* row) { return row->declared.size(); });
+  for (const Alias* row : rows) add_alias(object, *row);
+}
+
 Json call_schema() {
   Json schema = object_schema(language::call);
   add_parameters(schema, call_policies);
@@ -250,8 +289,13 @@ Json kind_schema(const NodeKind& kind) {
   Json schema = object_schema(language::group);
   schema["description"] = kind.help;
   schema["properties"]["kind"] = {{"const", kind.name}, {"description", kind.help}};
+  if (!aliases_of(NameCategory::kind, kind.name).empty()) {
+    schema["properties"]["kind"].erase("const");
+    add_spellings(schema["properties"]["kind"]["enum"], NameCategory::kind, kind.name);
+  }
   if (!kind.calls) schema["properties"].erase("calls");
   add_parameters(schema, *kind.parameters);
+  for (const std::string_view scope : {kind.name, language::group.name}) add_setting_aliases(schema, scope);
   return schema;
 }
 
@@ -271,6 +315,8 @@ Json verb_schema(const FaultVerb& verb) {
   for (const char* key : {"at", "every", "during"})
     if (schema["properties"].contains(key)) schedules.push_back({{"required", {key}}});
   schema["oneOf"] = std::move(schedules);
+  for (const std::string_view scope : {verb.name.text(), language::fault.name}) add_setting_aliases(schema, scope);
+  for (const Alias* alias : aliases_of(NameCategory::fault, name)) add_alias(schema, *alias);
   return schema;
 }
 
@@ -284,7 +330,7 @@ Json one_of_definitions(const std::vector<std::string>& names) {
 Json expectation_schema() {
   Json schema = object_schema(language::expectation);
   Json metrics = Json::array();
-  for (const Metric* metric : orrery::metrics()) metrics.push_back(metric->name);
+  for (const Metric* metric : orrery::metrics()) add_spellings(metrics, NameCategory::metric, metric->name);
   schema["properties"]["metric"] = {{"enum", std::move(metrics)},
                                     {"description", language::expectation.find("metric")->parameter.help}};
   schema["oneOf"] = Json::array();
@@ -307,7 +353,7 @@ Json network_schema() {
 Json nemesis_schema() {
   Json schema = object_schema(language::nemesis);
   Json kinds = Json::array();
-  for (const std::string_view kind : nemesis_kinds()) kinds.push_back(kind);
+  for (const std::string_view kind : nemesis_kinds()) add_spellings(kinds, NameCategory::fault, kind);
   schema["properties"]["kinds"] = {{"type", "array"},
                                    {"items", {{"enum", std::move(kinds)}}},
                                    {"minItems", 1},
@@ -329,6 +375,7 @@ Json definitions() {
   defs["expectation"] = expectation_schema();
   defs["nemesis"] = nemesis_schema();
   defs["call"] = call_schema();
+  for (const auto& item : defs.items()) add_setting_aliases(item.value(), item.key());
 
   std::vector<std::string> names;
   for (const NodeKind& kind : node_kinds()) {
@@ -354,6 +401,7 @@ namespace {
 std::string whole_schema(const char* title, const language::Section& section, const char* version, Json defs) {
   Json schema = {{"$schema", "https://json-schema.org/draft/2020-12/schema"}, {"title", title}};
   schema.update(object_schema(section));
+  add_setting_aliases(schema, section.name);
   schema["properties"][version]["const"] = language::kVersion;
   schema["$defs"] = std::move(defs);
   constexpr int kIndent = 2;

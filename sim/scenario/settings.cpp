@@ -33,13 +33,12 @@ class PathWalk {
   }
 
   tl::expected<Setting, SettingError> walk() {
-    for (const std::string_view key : keys_) setting_.keys.emplace_back(key);
     if (std::find(keys_.begin(), keys_.end(), "") != keys_.end())
       return wrong(0, fmt::format("expected a path such as system.server.count, found {}", in_quotes(path_)));
     const std::vector<std::string_view> settable(std::begin(kSettable), std::end(kSettable));
     if (std::find(settable.begin(), settable.end(), keys_[0]) == settable.end()) {
       const bool is_known = language::scenario.find(keys_[0]) != nullptr;
-      return wrong(0, fmt::format("{} cannot be set; what can begins with {}", in_quotes(keys_[0]), one_of(settable)),
+      return wrong(0, fmt::format("{} cannot be set; a path must start with {}", in_quotes(keys_[0]), one_of(settable)),
                    is_known ? "" : did_you_mean(keys_[0], settable));
     }
     return in_section(language::scenario, &root_, 0);
@@ -70,8 +69,8 @@ class PathWalk {
 
   Result found_value(std::size_t at, const Parameter* parameter, bool is_optional) {
     if (!is_last(at))
-      return wrong(at + 1,
-                   fmt::format("{} is a value and has no part {}", in_quotes(keys_[at]), in_quotes(keys_[at + 1])));
+      return wrong(at + 1, fmt::format("{} is a single value and has no key {}", in_quotes(keys_[at]),
+                                       in_quotes(keys_[at + 1])));
     setting_.parameter = parameter;
     setting_.is_optional = is_optional;
     return setting_;
@@ -163,7 +162,7 @@ class PathWalk {
   Result added_fault(std::size_t at) {
     const YamlEntry* id = value_->find("id");
     if (id != nullptr && id->value.text != keys_[at])
-      return wrong(at, fmt::format("the fault is {} here, and {} by its own id", in_quotes(keys_[at]),
+      return wrong(at, fmt::format("the path names the fault {}, but its id is {}", in_quotes(keys_[at]),
                                    in_quotes(id->value.text)));
     setting_.adds_fault = true;
     return found_value(at, nullptr, false);
@@ -250,14 +249,22 @@ void remove(YamlNode& parent, const std::string& key) {
 }  // namespace
 
 tl::expected<Setting, SettingError> find_setting(const YamlNode& root, std::string_view path, const YamlNode* value) {
-  return PathWalk(root, path, value).walk();
+  const PathSpelling spelling = spell_path(root, path);
+  auto setting = PathWalk(root, spelling.declared, value).walk();
+  if (!setting) return setting;
+  setting->keys = spelling.file_keys;
+  setting->spelling = spelling;
+  if (setting->parameter != nullptr && spelling.given != nullptr) setting->parameter = alias_parameter(*spelling.given);
+  return setting;
 }
 
 void apply_setting(YamlNode& root, const Setting& setting, YamlNode value) {
   if (setting.adds_fault) return add_fault(root, setting.keys.back(), std::move(value));
   YamlNode* node = &root;
   for (std::size_t i = 0; i + 1 < setting.keys.size(); ++i) node = step(*node, setting.keys[i], value.place);
-  const std::string& last = setting.keys.back();
+  // The new value belongs to the given spelling, so the file's key takes that spelling.
+  const std::string& last = setting.spelling.given_key;
+  if (YamlEntry* entry = node->find(setting.keys.back())) entry->key = last;
   if (setting.is_optional && value.is_none()) {
     remove(*node, last);
     return;

@@ -10,16 +10,18 @@
 #include <tl/expected.hpp>
 
 #include "core/parameters.h"
+#include "scenario/setting_aliases.h"
 #include "scenario/yaml_tree.h"
 
 namespace orrery {
 
 struct Setting {
-  std::vector<std::string> keys;         // of the path
+  std::vector<std::string> keys;         // of the path, spelt as in the file
   const Parameter* parameter = nullptr;  // of a single value of a declared type
   bool is_optional = false;              // `none` takes it away
   bool is_of_unknown_kind = false;       // below a group whose kind is not known: nothing can be said of it
   bool adds_fault = false;               // faults.ID, where the scenario has no fault of this name yet
+  PathSpelling spelling;
 };
 
 struct SettingError {

@@ -8,6 +8,7 @@
 #include "core/value_text.h"
 #include "patterns/registry.h"
 #include "scenario/read_calls.h"
+#include "scenario/replica_sets.h"
 #include "scenario/ways.h"
 
 namespace orrery {
@@ -160,11 +161,11 @@ class GroupReader {
   void check_name() {
     const auto name = read_name(entry_.key);
     if (!name) {
-      load_.reporter.error(entry_.key_place, fmt::format("the name of a group: {}", name.error().text));
+      load_.reporter.error(entry_.key_place, fmt::format("group name: {}", name.error().text));
     } else if (std::find(std::begin(kReservedNames), std::end(kReservedNames), entry_.key) !=
                std::end(kReservedNames)) {
       load_.reporter.error(entry_.key_place,
-                           fmt::format("a group cannot be called '{}': selectors use this word", entry_.key));
+                           fmt::format("a group cannot be named '{}': the word is reserved for selectors", entry_.key));
     }
   }
   // How many there are and where they stand: the same for every kind.
@@ -172,10 +173,9 @@ class GroupReader {
     read.group.count = static_cast<int>(fields.value<std::int64_t>("count").value_or(1));
     const NodeKind* kind = read.group.kind;
     if (read.group.count > 1 && kind != nullptr && kind->is_single)
-      load_.reporter.error(fields.place_of("count"),
-                           fmt::format("{}: one node of kind '{}' stands for the whole service: "
-                                       "leave 'count' out",
-                                       what_, kind->name));
+      load_.reporter.error(
+          fields.place_of("count"),
+          fmt::format("{}: one node of kind '{}' models the whole service: remove 'count'", what_, kind->name));
     read.group.per_host = static_cast<int>(fields.value<std::int64_t>("per_host").value_or(1));
     for (auto& [name, place] : fields.words("on")) {
       read.group.on.push_back(name);
@@ -193,9 +193,8 @@ class GroupReader {
   void check_beside(const Fields& fields) {
     for (const std::string_view key : {"on", "per_host"})
       if (entry_.value.find(key) != nullptr)
-        load_.reporter.error(
-            fields.place_of(key),
-            fmt::format("{}: 'beside' says already where its instances stand: leave out '{}'", what_, key));
+        load_.reporter.error(fields.place_of(key),
+                             fmt::format("{}: 'beside' already places the instances: remove '{}'", what_, key));
   }
   const NodeKind* find_kind() {
     std::vector<std::string_view> kinds;
@@ -242,8 +241,7 @@ class GroupReader {
   }
   // Sets of replicas are made of a group's nodes in their order.
   static std::string contradiction_of_sets(const Group& group) {
-    if (group.values.declared().find("replicas") == nullptr) return {};
-    const std::int64_t replicas = group.values.integer("replicas");
+    const std::int64_t replicas = replica_set_size(group.values);
     if (group.count % replicas == 0) return {};
     return fmt::format("count: {} nodes cannot be divided into sets of {} replicas", group.count, replicas);
   }
@@ -330,14 +328,14 @@ void check_beside(LoadContext& load, const std::vector<ReadGroup>& groups, const
                           did_you_mean(group.beside, others));
     } else if (named->count && *named->count != group.count) {
       load.reporter.error(read.beside_place,
-                          fmt::format("beside: each instance stands beside one of '{}', which has {}; '{}' has {}",
+                          fmt::format("beside: both groups must have the same count, but '{}' has {} and '{}' has {}",
                                       group.beside, *named->count, group.name, group.count));
     } else if (std::any_of(groups.begin(), groups.end(), [&](const ReadGroup& other) {
                  return other.group.name == group.beside && !other.group.beside.empty();
                })) {
-      load.reporter.error(read.beside_place, fmt::format("beside: '{0}' stands beside another group itself: name that "
-                                                         "one",
-                                                         group.beside));
+      load.reporter.error(
+          read.beside_place,
+          fmt::format("beside: '{0}' is itself placed beside another group: name that group instead", group.beside));
     }
   }
 }
@@ -368,12 +366,11 @@ void check_ties(LoadContext& load, const std::vector<const YamlEntry*>& entries,
         if (!contradiction.empty()) load.reporter.error(place_of(read, parameter.path), contradiction);
         continue;
       }
-      load.reporter.error(
-          place_of(read, parameter.path),
-          fmt::format("{}: expected another group{}, found {}; {}", parameter.path,
-                      kinds.empty() ? "" : fmt::format(" of the kind {}", one_of(kinds)), in_quotes(named),
-                      fitting.empty() ? "there is none" : "there are: " + one_of(fitting)),
-          did_you_mean(named, fitting));
+      load.reporter.error(place_of(read, parameter.path),
+                          fmt::format("{}: expected another group{}, found {}; {}", parameter.path,
+                                      kinds.empty() ? "" : fmt::format(" of kind {}", one_of(kinds)), in_quotes(named),
+                                      fitting.empty() ? "there is none" : "there are: " + one_of(fitting)),
+                          did_you_mean(named, fitting));
     }
   }
 }
@@ -398,21 +395,20 @@ void check_operations(LoadContext& load, const std::vector<ReadGroup>& groups) {
         for (const auto& [operation, share] : client->values.shares("mix"))
           if (share > 0 && !is_answered(operation))
             load.reporter.error(read->place,
-                                fmt::format("mix: the operations of '{}' reach '{}', which answers {}, "
-                                            "found {}",
+                                fmt::format("mix: the operations of '{}' reach '{}', which supports {}, found {}",
                                             client->name, store.group.name, one_of(answers), in_quotes(operation)));
         continue;
       }
       if (!has_choice || is_answered(client->values.word("operation"))) continue;
       if (!is_answered("put"))
-        load.reporter.error(read->place, fmt::format("operation: the operations of '{}' reach '{}', which answers {}, "
-                                                     "found {}",
-                                                     client->name, store.group.name, one_of(answers),
-                                                     in_quotes(client->values.word("operation"))));
+        load.reporter.error(
+            read->place,
+            fmt::format("operation: the operations of '{}' reach '{}', which supports {}, found {}", client->name,
+                        store.group.name, one_of(answers), in_quotes(client->values.word("operation"))));
       else
         load.reporter.error(read->place,
-                            fmt::format("group '{}' lacks the key 'mix': its operations reach '{}', which answers {}; "
-                                        "say how many of each, such as {{ get: 90%, put: 10% }}",
+                            fmt::format("group '{}' lacks the key 'mix': its operations reach '{}', which supports {}; "
+                                        "give their percentages, such as {{ get: 90%, put: 10% }}",
                                         client->name, store.group.name, one_of(answers)));
     }
   }

@@ -43,7 +43,7 @@ std::optional<TextFault> find_text_fault(std::string_view bytes) {
     const auto first = static_cast<std::uint8_t>(bytes[at]);
     const int column = static_cast<int>(at - line_start) + 1;
     const bool is_control = (first < 0x20 && first != '\n' && first != '\r' && first != '\t') || first == 0x7F;
-    if (is_control) return TextFault{"not a text file: it holds a control character here", line, column};
+    if (is_control) return TextFault{"not a text file: it contains a control character here", line, column};
     const std::size_t length = character_length(bytes.substr(at));
     if (length == 0) return TextFault{"not a text file: this is not UTF-8", line, column};
     at += length;
@@ -55,7 +55,8 @@ std::optional<TextFault> find_text_fault(std::string_view bytes) {
 }
 
 tl::expected<std::string, TextFault> check_text(std::string bytes) {
-  if (bytes.starts_with(kDatabase)) return fault("this is no text but a database: to read a run file see `orrery log`");
+  if (bytes.starts_with(kDatabase))
+    return fault("this is a database, not a text file: use `orrery log` to read a run file");
   if (bytes.size() > kTextFileBytesMost)
     return fault(fmt::format("the file is larger than {} KiB", kTextFileBytesMost / 1024));
   if (bytes.starts_with(kByteOrderMark)) bytes.erase(0, kByteOrderMark.size());
@@ -66,7 +67,7 @@ tl::expected<std::string, TextFault> check_text(std::string bytes) {
 tl::expected<std::string, TextFault> read_text_file(const std::string& path) {
   std::error_code error;
   const std::filesystem::file_status status = std::filesystem::status(path, error);
-  if (!std::filesystem::exists(status)) return fault("there is no such file");
+  if (!std::filesystem::exists(status)) return fault("no such file");
   if (std::filesystem::is_directory(status)) return fault("this is a directory, not a file");
   if (!std::filesystem::is_regular_file(status)) return fault("this is not a regular file");
   std::ifstream stream(path, std::ios::binary);

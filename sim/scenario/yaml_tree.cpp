@@ -28,12 +28,12 @@ struct KnownFault {
 
 // What yaml-cpp says of the most frequent slips, and what they usually are.
 constexpr KnownFault kKnownFaults[] = {
-    {"illegal map value", "check the indentation and the line above; a text that contains ': ' needs quotes"},
-    {"illegal block entry", "a list begins on a line of its own below its key, one '- ' an item"},
+    {"illegal map value", "check the indentation and the line above; a string that contains ': ' needs quotes"},
+    {"illegal block entry", "start a list on a new line below its key, with '- ' before each item"},
     {"illegal map key", "check the indentation of this line"},
     {"end of map not found", "check the indentation of this line"},
     {"end of sequence not found", "check the indentation of this line"},
-    {"unknown token", "a text that begins with this character needs quotes"},
+    {"unknown token", "a string that begins with this character needs quotes"},
 };
 
 // Builds the tree from yaml-cpp's events.
@@ -53,7 +53,7 @@ class TreeBuilder final : public YAML::EventHandler {
 
   void OnDocumentStart(const YAML::Mark& mark) override {
     if (root_) {
-      reporter_.error(place(mark), "a second document begins here; a file holds one");
+      reporter_.error(place(mark), "a second YAML document begins here; only one is allowed");
       throw Refused();
     }
   }
@@ -282,12 +282,12 @@ std::optional<YamlNode> parse_yaml(const std::string& text, Reporter& reporter, 
     // What the builder refused already is the better reason.
     if (reporter.error_count() == errors_before) report_syntax(error, text, builder, reporter);
   } catch (const std::exception&) {
-    reporter.error({source, 0, 0}, "not valid YAML: the parser cannot make sense of it");
+    reporter.error({source, 0, 0}, "not valid YAML: the text cannot be parsed");
   }
   if (reporter.error_count() != errors_before) return std::nullopt;
   std::optional<YamlNode> root = builder.take();
   if (!root || root->kind == YamlNode::Kind::nothing) {
-    reporter.error({source, 1, 1}, "there is nothing in it: a scenario begins with 'orrery: 1'");
+    reporter.error({source, 1, 1}, "the file is empty: a scenario begins with 'orrery: 1'");
     return std::nullopt;
   }
   return root;

@@ -22,7 +22,7 @@ std::vector<std::string_view> Zones::zone_names() const {
 
 void Zones::add_host(Zone& zone, const std::string& name, const HostFigures& figures, Place place) {
   if (!host_names_.insert(name).second) {
-    load_.reporter.error(place, fmt::format("there is a host '{}' already", name));
+    load_.reporter.error(place, fmt::format("duplicate host '{}'", name));
     return;
   }
   zone.hosts.push_back(name);
@@ -43,9 +43,8 @@ void Zones::check_paths() const {
   }
   for (const Zone& zone : zones_)
     if (!reached.contains(zone.name))
-      load_.reporter.error(
-          zone.place, fmt::format("zone '{}' cannot be reached from zone '{}': no path of links joins them", zone.name,
-                                  zones_.front().name));
+      load_.reporter.error(zone.place, fmt::format("zone '{}' cannot be reached from zone '{}': add a link", zone.name,
+                                                   zones_.front().name));
 }
 
 std::optional<Zones::Target> Zones::find_target(std::string_view name) const {
@@ -112,7 +111,7 @@ std::vector<Scenario::Placement> Zones::place(const std::vector<ReadGroup>& grou
     }
     const std::vector<Target> targets = targets_of(read);
     if (targets.empty() && group.on.empty())
-      load_.reporter.error(read.place, fmt::format("group '{}' has nowhere to live: no zone has a host", group.name));
+      load_.reporter.error(read.place, fmt::format("group '{}' cannot be placed: no zone has a host", group.name));
     if (targets.empty()) continue;
     std::vector<int> placed(zones_.size(), 0);  // of this group
     for (int instance = 0; instance < group.count; ++instance) {

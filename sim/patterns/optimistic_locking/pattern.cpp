@@ -1,15 +1,29 @@
 // Optimistic locking: a write is carried out only where nobody has written since the row was read.
 #include "kit/pattern.h"
 #include "patterns/optimistic_locking/row_writer.h"
+#include "patterns/optimistic_locking/versioned_row.h"
+#include "services/data/key_value.h"
+#include "services/protocol/health_probe.h"
 
 namespace orrery {
 namespace {
 
 const std::vector<NodeKind>& kinds() {
+  static const Parameters no_parameters;
   static const std::vector<NodeKind> kinds{
+      {.name = "versioned-row",
+       .pattern = "optimistic-locking",
+       .help = "Single in-memory row with a version; rejects a conditional write if the row changed since it was read",
+       .parameters = &no_parameters,
+       .fields = {VersionedRow::kVersion},
+       .events = {VersionedRow::kWriteConflicted},
+       .messages = message_types<ServiceAnswer, HealthReport>(),
+       .make = [](const ParameterValues&) { return std::make_unique<VersionedRow>(); },
+       .serves = true,
+       .answers = [](const ParameterValues&) { return std::vector<Name>{KeyValueStore::kGet, KeyValueStore::kPut}; }},
       {.name = "row-writer",
        .pattern = "optimistic-locking",
-       .help = "a client that reads a row of a store and writes it, and begins anew where another came first",
+       .help = "Client that updates one row with a read and a conditional write, and retries after a conflict",
        .parameters = &RowWriter::parameters,
        .events = RowWriter::events,
        .messages = message_types<ServiceCall>(),
@@ -29,21 +43,15 @@ const Pattern& optimistic_locking_pattern() {
       .name = "optimistic-locking",
       .explanation =
           {.title = "Optimistic locking",
-           .everyday =
-               "Two people edit one page of a wiki. Whoever saves second is told that the page has changed, and looks "
-               "again before he saves.",
-           .does =
-               "A row has a version. A writer reads it, works, and writes only if the version is still the one that it "
-               "read; otherwise it begins anew.",
-           .good_for =
-               "data that is read often and rarely written by two at once: nobody waits for a lock, and nobody can "
-               "forget to release one.",
-           .costs = "When many write the same row most of their work is thrown away, the more so the longer it takes "
-                    "and the "
-                    "less they pause before they try again.",
+           .everyday = "Two people edit the same wiki page. The second to save is told that the page has changed and "
+                       "must reload it.",
+           .does = "Each row has a version. A writer reads the row and writes it back only if the version is "
+                   "unchanged; after a conflict the writer retries.",
+           .good_for = "data that is read often and rarely written concurrently: no client waits for a lock or can "
+                       "fail to release one.",
+           .costs = "Under contention most attempts are wasted, especially with long transactions or short backoff.",
            .systems = "DynamoDB's conditional writes, HTTP's If-Match, resourceVersion in Kubernetes, @Version in JPA.",
-           .first = "experiments/backoff",
-           .also = "compare and swap, conditional write, concurrency control, lost update"},
+           .first = "experiments/backoff"},
       .kinds = kinds()};
   return pattern;
 }

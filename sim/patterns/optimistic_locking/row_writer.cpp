@@ -23,13 +23,13 @@ std::unique_ptr<Node> RowWriter::make(const ParameterValues& values) { return st
 
 std::string RowWriter::contradiction(const ParameterValues& values) {
   if (values.calls().size() != 1)
-    return fmt::format("a row-writer calls one store, found {}: say which with calls: {{ GROUP: {{ timeout: ... }} }}",
+    return fmt::format("a row-writer calls one store, found {}: name it with calls: {{ GROUP: {{ timeout: ... }} }}",
                        values.calls().empty() ? "none" : fmt::format("{}", values.calls().size()));
   const ParameterValues& policies = values.calls().front().policies;
   for (const Parameter& row : call_policies) {
     const bool is_known = std::find(std::begin(kPolicies), std::end(kPolicies), row.path) != std::end(kPolicies);
     if (is_known || !policies.has(row.path) || policies.text(row.path) == row.default_text) continue;
-    return fmt::format("a row-writer has no use for '{}': its policies are retry and timeout", row.path);
+    return fmt::format("a row-writer does not support '{}': its policies are retry and timeout", row.path);
   }
   return {};
 }

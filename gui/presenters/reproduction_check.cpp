@@ -1,0 +1,42 @@
+#include "presenters/reproduction_check.h"
+
+#include <QJsonDocument>
+#include <QJsonValue>
+
+#include "presenters/child_run.h"
+#include "run_file/run_file.h"
+#include "run_file/versions.h"
+
+namespace orrery::gui {
+
+ReproductionCheck::ReproductionCheck(const QString& program, const QString& runFile,
+                                     const std::function<void()>& onMismatch) {
+  const auto file = run_file::RunFile::open(runFile.toStdString());
+  if (!file || file->fingerprint().empty()) return;
+  const RunOrder order = orderOf(file->head());
+  QStringList arguments{QStringLiteral("run"), QStringLiteral("--json"), QStringLiteral("--seed=%1").arg(order.seed),
+                        QStringLiteral("--until=%1ns").arg(file->reached().nanoseconds())};
+  if (!order.variant.isEmpty()) arguments << QStringLiteral("--variant") << order.variant;
+  for (const QString& change : order.set) arguments << QStringLiteral("--set") << change;
+  arguments << QStringLiteral("--") << order.scenario;
+
+  const auto compare = [this, onMismatch, stored = file->fingerprint(), version = file->head().version] {
+    const QJsonDocument result = QJsonDocument::fromJson(process_.readAllStandardOutput());
+    const std::string fingerprint = result[u"runs"][0][u"fingerprint"].toString().toStdString();
+    // If the scenario cannot be run, the branch fails with its own error.
+    if (fingerprint.empty() || fingerprint == stored) return;
+    warning_ = QObject::tr("%1. Branches may differ from the stored run before they branch off.")
+                   .arg(QString::fromStdString(run_file::not_reproduced_text(version, stored)));
+    onMismatch();
+  };
+  QObject::connect(&process_, &QProcess::finished, &process_, compare);
+  process_.start(program, arguments, QIODevice::ReadOnly);
+}
+
+ReproductionCheck::~ReproductionCheck() {
+  process_.disconnect();
+  process_.kill();
+  process_.waitForFinished();
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,30 @@
+// A single row with a version, held in memory: a crash resets it. Every key refers to this row. A conditional write
+// succeeds only if the row still has the version that the writer read.
+#pragma once
+
+#include <cstdint>
+
+#include "core/node.h"
+#include "core/observed.h"
+#include "services/protocol/service_call.h"
+
+namespace orrery {
+
+class VersionedRow final : public Node {
+ public:
+  static constexpr Field kVersion{"version"};  // number of successful writes
+  static constexpr DomainEvent kWriteConflicted{"write_conflicted", Tone::failing, Weight::detail,
+                                                "rejects {peer}'s write: expected version {a}, found {b}"};
+
+  void on_start(Context& ctx) override;
+  void on_message(Context& ctx, const Envelope& envelope) override;
+  void on_timer(Context& /*ctx*/, TimerId /*timer*/) override {}
+
+ private:
+  Result execute(Context& ctx, NodeId caller, const Operation& operation);
+
+  std::int64_t value_ = 0;
+  std::int64_t version_ = 0;
+};
+
+}  // namespace orrery

@@ -1,0 +1,66 @@
+"""Runs the built programs in a temporary folder, with access to the released files."""
+import contextlib
+import csv
+import gzip
+import json
+import os
+import sqlite3
+import subprocess
+import tarfile
+import tempfile
+import unittest
+from pathlib import Path
+
+RELEASED = Path(__file__).resolve().parent / "released"
+WINDOW = os.environ.get("ORRERY_WINDOW")
+VERDICTS = (0, 1, 4)
+
+
+class ProgramTest(unittest.TestCase):
+    program = os.environ["ORRERY_PROGRAM"]
+    maxDiff = None
+
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+        self.environment = dict(os.environ, QT_QPA_PLATFORM="offscreen", XDG_CONFIG_HOME=folder.name)
+
+    def orrery(self, *arguments, codes=(0,), program=None):
+        done = subprocess.run([program or self.program, *map(str, arguments)], cwd=self.folder, env=self.environment,
+                              stdin=subprocess.DEVNULL, capture_output=True, encoding="utf-8", check=False)
+        self.assertIn(done.returncode, codes, f"{arguments}\n{done.stderr}")
+        return done
+
+    def json(self, *arguments, codes=VERDICTS):
+        return json.loads(self.orrery(*arguments, "--json", codes=codes).stdout)
+
+    def json_lines(self, *arguments):
+        return [json.loads(line) for line in self.orrery(*arguments, "--json", codes=VERDICTS).stdout.splitlines()]
+
+    def sql(self, file, query):
+        with contextlib.closing(sqlite3.connect(self.folder / file, isolation_level=None)) as database:
+            return database.execute(query).fetchall()
+
+    def csv(self, file):
+        with open(self.folder / file, encoding="utf-8", newline="") as text:
+            return list(csv.DictReader(text))
+
+    def version(self):
+        return self.orrery("--version").stdout.strip().removeprefix("orrery ")
+
+    def write(self, name, content):
+        path = self.folder / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(content.encode() if isinstance(content, str) else content)
+        return name
+
+    def unpack(self, name, target=None):
+        return self.write(target or name, gzip.decompress((RELEASED / f"{name}.gz").read_bytes()))
+
+    def unpack_scenarios(self, release):
+        with tarfile.open(RELEASED / f"scenarios.{release}.tar.gz") as archive:
+            for member in archive:
+                if member.isfile():
+                    self.write(f"{release}/{member.name}", archive.extractfile(member).read())
+        return self.folder / release / "scenarios"

@@ -1,0 +1,60 @@
+"""Every name in released/names.txt still works, under its own declaration or as an alias."""
+import hashlib
+import unittest
+
+from harness import WINDOW
+from public_names import PublicNames, released_names
+
+# The length of the list at each release, and the SHA-256 of those lines. Add a row for a release; never change one.
+RELEASES = [(3498, "d1c803a75da0691ea0dc82d09b537b9d14e0303a88f6c3b449096b503554c900")]
+
+
+def released(category):
+    return [line.split(" ", 1)[1] for line in released_names() if line.startswith(category + " ")]
+
+
+class Names(PublicNames):
+    def missing(self, found, *categories):
+        return sorted({f"{category} {name}" for category in categories for name in released(category)} - set(found))
+
+    def test_the_list_is_append_only(self):
+        for length, digest in RELEASES:
+            self.assertEqual(hashlib.sha256("\n".join(released_names()[:length]).encode()).hexdigest(), digest)
+
+    def test_commands_and_flags(self):
+        for command in released("command"):
+            self.orrery("help", command)
+        self.assertEqual(self.missing(self.command_names(), "script-flag"), [])
+        for topic in released("topic"):
+            self.assertTrue(self.orrery("list", topic).stdout, topic)
+        self.assertRegex(self.version(), r"^\d+\.\d+")
+        self.assertFalse(self.accepts_flag("run", "--never-released"))
+        for command, flag in map(str.split, released("flag")):
+            if command != "gui":
+                self.assertTrue(self.accepts_flag(command, flag), f"{command} {flag}")
+
+    @unittest.skipUnless(WINDOW, "built without the window")
+    def test_flags_of_the_window(self):
+        self.assertFalse(self.accepts_flag("gui", "--never-released"))
+        for command, flag in map(str.split, released("flag")):
+            if command == "gui":
+                self.assertTrue(self.accepts_flag(command, flag), flag)
+
+    def test_scenario_language(self):
+        found = set(self.language_names())
+        self.assertEqual(self.missing(found, "kind", "setting", "choice", "fault", "metric"), [])
+        # `list` omits aliases; `describe` resolves them.
+        for category, name in map(str.split, self.missing(found, "event", "invariant")):
+            self.assertIn(name, self.orrery("describe", f"{category}:{name}").stdout)
+
+    def test_shipped_scenarios(self):
+        found = self.scenario_names(released("scenario"))
+        self.assertEqual(self.missing(found, "variant", "group", "fault-id"), [])
+        self.orrery("validate", *released("experiment"))
+
+    def test_json_keys_and_columns(self):
+        self.assertEqual(self.missing(self.output_names(), "json", "sql", "csv"), [])
+
+
+if __name__ == "__main__":
+    unittest.main()

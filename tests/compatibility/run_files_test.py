@@ -1,0 +1,69 @@
+"""Run files written by released versions open whole in every command and in the window."""
+import unittest
+
+from harness import WINDOW, ProgramTest
+
+RECORDS = {"first-election.v1.orrery": 130, "first-trip.v1.orrery": 819, "first-election.v2.orrery": 130,
+           "wrong-balance.v2.orrery": 1047}
+
+
+class RunFiles(ProgramTest):
+    def setUp(self):
+        super().setUp()
+        for file in RECORDS:
+            self.unpack(file)
+
+    def test_log_why_and_state_reach_every_record(self):
+        for file, records in RECORDS.items():
+            with self.subTest(file):
+                before = (self.folder / file).read_bytes()
+                events = self.json_lines("log", file, "--all", "--limit", 9999)
+                self.assertEqual([event["event"] for event in events], list(range(1, records + 1)))
+                self.assertEqual([(line["text"],) for line in self.json_lines("log", file, "--limit", 9999)],
+                                 self.sql(file, "SELECT text FROM notes ORDER BY event, id"))
+                self.assertIn(f"#{records}", self.orrery("why", file, records).stdout)
+                state = self.json("state", file)
+                self.assertEqual(state["event"], records)
+                self.assertEqual([(node["node"],) for node in state["nodes"]], self.sql(file, "SELECT name FROM nodes"))
+                self.assertEqual((self.folder / file).read_bytes(), before)
+
+    def test_export(self):
+        for file, records in RECORDS.items():
+            with self.subTest(file):
+                text = {name: self.orrery("export", file, "--to", name).stdout
+                        for name in ("html", "shiviz", "perfetto", "edn", "jsonl", "csv", "git")}
+                self.assertEqual(len(text["jsonl"].splitlines()), records)
+                self.assertEqual(len(text["csv"].splitlines()), records + 1)
+                self.assertEqual([(text["edn"].count(":invoke"),)], self.sql(file, "SELECT count(*) FROM operations"))
+                for name in ("html", "shiviz", "perfetto"):
+                    self.assertTrue(self.sql(file, "SELECT name FROM nodes")[0][0] in text[name], name)
+
+    def test_diff_reads_the_records_and_metrics_of_both_formats(self):
+        self.assertIn("130 events", self.orrery("diff", "first-election.v1.orrery", "first-election.v2.orrery").stdout)
+        self.assertIn("Metrics that differ",
+                      self.orrery("diff", "first-trip.v1.orrery", "wrong-balance.v2.orrery", codes=(1,)).stdout)
+
+    def test_replay(self):
+        aggregate, version = self.orrery("replay", "wrong-balance.v2.orrery").stdout.splitlines()[1].split()[:2]
+        self.assertEqual(self.json("replay", "wrong-balance.v2.orrery", aggregate)[-1]["version"], int(version))
+
+    def test_the_stored_scenario_reproduces_the_run(self):
+        for file in RECORDS:
+            with self.subTest(file):
+                meta = dict(self.sql(file, "SELECT key, value FROM meta"))
+                variant = ["--variant", meta["variant"]] if meta["variant"] else []
+                self.json("run", self.write("s.yaml", meta["source"]), *variant, f"--until={meta['end']}ns",
+                          "--trace", "new.orrery")
+                self.orrery("diff", file, "new.orrery")
+                self.assertIn(("version", self.version()), self.sql("new.orrery", "SELECT key, value FROM meta"))
+
+    @unittest.skipUnless(WINDOW, "built without the window")
+    def test_window(self):
+        for file in RECORDS:
+            with self.subTest(file):
+                self.orrery(file, "--seek", "900ms", "--screenshot", f"{file}.png", program=WINDOW)
+                self.assertEqual((self.folder / f"{file}.png").read_bytes()[:4], b"\x89PNG")
+
+
+if __name__ == "__main__":
+    unittest.main()

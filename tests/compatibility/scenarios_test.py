@@ -1,0 +1,33 @@
+"""Users copy shipped scenarios, so the scenario and experiment files of every release keep working."""
+import unittest
+
+from harness import RELEASED, ProgramTest
+
+
+class Scenarios(ProgramTest):
+    def test_every_released_file_is_valid(self):
+        for release, count in (("b23dc4a", 50), ("f0f4e28", 158)):
+            files = sorted(self.unpack_scenarios(release).glob("*/*.yaml"))
+            done = self.orrery("validate", *files)
+            self.assertEqual(done.stdout.count(": valid"), count)
+            self.assertEqual(done.stderr, "")
+
+    def test_files_with_renamed_settings_give_the_released_fingerprints(self):
+        scenarios = self.unpack_scenarios("f0f4e28")
+        for line in (RELEASED / "fingerprints.f0f4e28.txt").read_text().splitlines():
+            name, *fingerprints = line.split()
+            with self.subTest(name):
+                runs = self.json("run", scenarios / f"{name}.yaml", codes=(0,))["runs"]
+                self.assertEqual([run["fingerprint"] for run in runs], fingerprints)
+
+    def test_versioned_row(self):
+        backoff = self.unpack_scenarios("b23dc4a") / "experiments/backoff.yaml"
+        self.assertEqual(self.json("run", backoff)["verdict"], "held")
+        self.orrery("run", backoff, "--variant", "full", "--trace", "run.orrery")
+        counts = dict(self.sql("run.orrery", "SELECT name, count(*) FROM log WHERE kind = 'event' GROUP BY name"))
+        self.assertGreaterEqual(counts["write_conflicted"], 49)
+        self.assertEqual(counts["write_conflicted"], counts["retried"])
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,41 @@
+// The window with aliases and with runs recorded by other versions.
+#include "core/installation.h"
+#include "gui/patience.h"
+#include "gui/run_files.h"
+#include "models/knob_values.h"
+#include "presenters/branches.h"
+#include "run_file/sqlite.h"
+
+namespace orrery::gui {
+namespace {
+
+TEST_CASE("a knob converts between its own spelling of a setting and the file's") {
+  const std::string text = "system:\n  store: { kind: event-store, delivery: { retries: 2 } }\n";
+  Knob knob;
+  knob.path = "system.store.delivery.max_attempts";
+  CHECK(knobValues(text, {knob}, "", {}).value_or(std::vector<KnobValue>()).at(0).value == "3");
+  const auto edit = settingEdit(text, "", knob.path, "6");
+  REQUIRE(edit);
+  CHECK(edit->offset == text.find('2'));
+  CHECK(edit->replacement == "5");
+}
+
+TEST_CASE("branching from a stored run that is not reproduced names both versions") {
+  const test::MadeRun stored("leader-election/first-election");
+  Database(stored.path(), Database::Mode::create)
+      .execute(
+          "UPDATE meta SET value = 'different' WHERE key = 'fingerprint';"
+          "DELETE FROM meta WHERE key = 'version'; PRAGMA user_version = 1");
+  const RunOrder order{"leader-election/first-election", 1, {}, {}};
+  Branches branches(ORRERY_PROGRAM);
+  QSignalSpy warned(&branches, &Branches::warned);
+  branches.branchOff(branches.take(QString::fromStdString(stored.path()), order, "stored"), order, "again", {});
+  REQUIRE(test::comes(warned));
+  const std::string text = warned[0][0].toString().toStdString();
+  CHECK(text.find("0.1.0 (b23dc4a)") != std::string::npos);
+  CHECK(text.find(program_version()) != std::string::npos);
+  CHECK(branches.indexOf(0).data().toString().endsWith("not reproduced"));
+}
+
+}  // namespace
+}  // namespace orrery::gui
