@@ -4,6 +4,7 @@
 #include <map>
 
 #include "patterns/registry.h"
+#include "scenario/replica_sets.h"
 
 namespace orrery::gui {
 
@@ -89,10 +90,9 @@ LayoutInput layoutInputOf(const Scenario& scenario, double aspect) {
     for (const Parameter& parameter : group.values.declared())
       if (parameter.type == ParameterType::group_name && group.values.has(parameter.path))
         input.links.push_back(linkOf(group.name, group.values.word(parameter.path), parameter.path));
-    const bool hasSets = group.values.declared().find("directory") != nullptr &&
-                         group.values.declared().find("replication_factor") != nullptr &&
-                         group.values.integer("replication_factor") > 1;
-    const std::int64_t size = hasSets ? group.values.integer("replication_factor") : 0;
+    const std::int64_t replicas = replica_set_size(group.values);
+    const bool hasSets = replicas > 1;
+    const std::int64_t size = hasSets ? replicas : 0;
     if (hasSets || (!roles_of(*group.kind).empty() && group.count > 1))
       input.links.push_back({group.name, group.name, LayoutLink::What::peers, static_cast<std::size_t>(size)});
   }

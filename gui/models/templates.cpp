@@ -59,7 +59,7 @@ faults:
   - { id: trouble, during: 8s..12s, outage: stock }
 
 knobs:
-  - { path: system.shop.calls.stock.breaker.wait_open, label: Open state duration, range: 500ms..10s }
+  - { path: system.shop.calls.stock.breaker.wait_open, label: Open duration, range: 500ms..10s }
 
 expect:
   - { event: breaker_opened, of: any shop, after: trouble, within: 5s }

@@ -266,7 +266,7 @@ TEST_CASE("the page plays in a browser: it goes to the event that its address na
   REQUIRE(elected.size() == 2);
   const auto id = static_cast<std::uint64_t>(elected[1].record.id);
   const std::string page = test::rendered_page(run.directory.file("run.html"), "1366,768", "#" + std::to_string(id));
-  CHECK(page.find("<title>The leader crashes</title>") != std::string::npos);
+  CHECK(page.find("<title>Failover: the leader crashes and the followers elect another</title>") != std::string::npos);
   CHECK(page.find("Causal chain, earliest cause first") != std::string::npos);
   CHECK(page.find("timer election-timeout fires") != std::string::npos);
   CHECK(page.find("<td class=\"quiet\">leader</td><td>server-4</td>") != std::string::npos);

@@ -68,7 +68,7 @@ TEST_CASE("a branch is named by what was changed") {
   CHECK(told(order) == "run again");
   CHECK(told({kScenario, 2, "calm", {"system.server.count=3"}}) == "seed 2");
   CHECK(told({kScenario, 1, "rough", {"system.server.count=5"}}) == "variant rough, system.server.count = 5");
-  CHECK(told({kScenario, 1, "calm", {}}) == "system.server.count as the scenario has it");
+  CHECK(told({kScenario, 1, "calm", {}}) == "system.server.count reset to the scenario's value");
   // What was set is in the edited text, whether or not it stayed.
   CHECK(told({kScenario, 1, "calm", {}, "system: { server: { count: 5 } }"}) == "system.server.count = 5");
   CHECK(told({kScenario, 2, "calm", {}, text}) == "seed 2");

@@ -195,7 +195,7 @@ TEST_CASE("undo from within a field of the form takes back what it did to the te
   const QString before = one.editor().code().toPlainText();
   QDoubleSpinBox* wait = nullptr;
   for (QDoubleSpinBox* spin : one.editor().knobs().findChildren<QDoubleSpinBox*>())
-    if (spin->accessibleName() == "Breaker stays open for") wait = spin;
+    if (spin->accessibleName() == "Open duration") wait = spin;
   REQUIRE(wait != nullptr);
   wait->setFocus();
   auto& field = *wait->findChild<QLineEdit*>();
@@ -253,7 +253,7 @@ TEST_CASE("a scenario that got another title is saved under another name") {
   one.window.desk().open();
   CHECK_FALSE(one.window.desk().save());
   CHECK(one.proposed == "first-election.yaml");
-  one.replace("title: A first election", "title: \"My shop, in the rain\"");
+  one.replace("title: \"Leader election: three Raft servers choose a leader\"", "title: \"My shop, in the rain\"");
   CHECK_FALSE(one.window.desk().save());
   CHECK(one.proposed == "my-shop-in-the-rain.yaml");
 }
@@ -274,8 +274,8 @@ TEST_CASE("F1 on a word of the text says what it means, and Escape leads back to
     CHECK_FALSE(page->isVisible());
     return text;
   };
-  CHECK(explained("wait_open").contains("breaker.wait_open: a parameter of call"));
-  CHECK(explained("constant").contains("after each interval"));
+  CHECK(explained("wait_open").contains("breaker.wait_open: a setting of call"));
+  CHECK(explained("constant").contains("at fixed intervals"));
   // Of a figure the key is told.
   CHECK(explained("2s\n").contains("breaker.wait_open"));
 }

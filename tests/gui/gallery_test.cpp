@@ -24,7 +24,7 @@ TEST_CASE("the gallery is a sound model, before its pictures are read and after"
   const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
   CHECK(model.rowCount() > 20);
   CHECK(model.entry(0).isRunFile);
-  CHECK(model.entry(0).title == "A first election");
+  CHECK(model.entry(0).title == "Leader election: three Raft servers choose a leader");
   CHECK_FALSE(model.entry(1).isRunFile);
   CHECK(model.entry(1).picture.at.empty());
   for (int i = 0; i < 3; ++i) REQUIRE(model.readNext());

@@ -129,7 +129,7 @@ TEST_CASE("on the page one counts the votes, each under way for a second, and se
   // The end is not given away before one asks.
   CHECK(breaker.at("ahead") == Json({0, breaker.at("ahead").at(2), breaker.at("ahead").at(2), 0}));
   CHECK(breaker.at("told").at(0) == "2.400 s");
-  CHECK(breaker.at("told").at(1).get<std::string>().find("of 10 calls 5 failed") != std::string::npos);
+  CHECK(breaker.at("told").at(1).get<std::string>().find("5 of 10 calls failed") != std::string::npos);
   CHECK(breaker.at("told").at(2) == "served served served served served failed failed failed failed failed");
 }
 

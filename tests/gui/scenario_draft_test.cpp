@@ -28,10 +28,10 @@ TEST_CASE("every mistake of a draft is found with its place and what was meant")
   const DraftCheck& check = draft.check();
   CHECK_FALSE(check.isValid());
   REQUIRE(check.found.size() >= 2);
-  CHECK(check.found[0].line == 16);
+  CHECK(check.found[0].line == 19);
   CHECK(check.found[0].column == 5);
   CHECK(check.found[0].note.find("count") != std::string::npos);
-  CHECK(check.found[1].line == 18);
+  CHECK(check.found[1].line == 21);
   CHECK(check.found[1].text.find("a unit is missing") != std::string::npos);
 }
 

@@ -85,7 +85,7 @@ TEST_CASE("a choice in the form changes the text in its place, and undo takes ba
 
 TEST_CASE("a range has its unit beside the figure, and follows what is typed into the text") {
   Editor one("circuit-breaker/first-trip");
-  auto& wait = one.field<QDoubleSpinBox>("Breaker stays open for");
+  auto& wait = one.field<QDoubleSpinBox>("Open duration");
   CHECK(wait.suffix() == " ms");
   CHECK(wait.minimum() == 500);
   CHECK(wait.maximum() == 5000);
@@ -94,18 +94,18 @@ TEST_CASE("a range has its unit beside the figure, and follows what is typed int
   one.check();
   one.replace("wait_open: 1500ms", "wait_open: 3s");
   one.check();
-  CHECK(one.field<QDoubleSpinBox>("Breaker stays open for").value() == 3000);
+  CHECK(one.field<QDoubleSpinBox>("Open duration").value() == 3000);
 }
 
 TEST_CASE("a knob of a part that the variant does without says so, and cannot be turned") {
   Editor without("circuit-breaker/cascade", "without-breaker");
-  CHECK_FALSE(without.field<QDoubleSpinBox>("Breaker stays open for").isEnabled());
-  CHECK(without.field<QDoubleSpinBox>("Breaker stays open for").text() == "–");
+  CHECK_FALSE(without.field<QDoubleSpinBox>("Open duration").isEnabled());
+  CHECK(without.field<QDoubleSpinBox>("Open duration").text() == "–");
   const auto labels = without.editor.knobs().findChildren<QLabel*>();
   CHECK(std::any_of(labels.begin(), labels.end(),
-                    [](const QLabel* label) { return label->text() == "Breaker stays open for (no breaker)"; }));
+                    [](const QLabel* label) { return label->text() == "Open duration (no breaker)"; }));
   Editor with("circuit-breaker/cascade", "with-breaker");
-  CHECK(with.field<QDoubleSpinBox>("Breaker stays open for").isEnabled());
+  CHECK(with.field<QDoubleSpinBox>("Open duration").isEnabled());
 }
 
 TEST_CASE("mistakes are counted and stand under their lines, and a key goes to the next") {
@@ -119,13 +119,13 @@ TEST_CASE("mistakes are counted and stand under their lines, and a key goes to t
   CHECK(one.editor.code().document()->size().height() == height);
   one.editor.code().moveCursor(QTextCursor::Start);
   one.editor.showMistake(true);
-  CHECK(one.editor.code().textCursor().blockNumber() + 1 == 16);
+  CHECK(one.editor.code().textCursor().blockNumber() + 1 == 19);
   one.editor.showMistake(true);
-  CHECK(one.editor.code().textCursor().blockNumber() + 1 == 18);
+  CHECK(one.editor.code().textCursor().blockNumber() + 1 == 21);
   one.editor.showMistake(true);
-  CHECK(one.editor.code().textCursor().blockNumber() + 1 == 16);
+  CHECK(one.editor.code().textCursor().blockNumber() + 1 == 19);
   one.editor.showMistake(false);
-  CHECK(one.editor.code().textCursor().blockNumber() + 1 == 18);
+  CHECK(one.editor.code().textCursor().blockNumber() + 1 == 21);
   one.editor.undo();
   one.editor.undo();
   one.check();
@@ -151,7 +151,7 @@ TEST_CASE("a draft with a mistake does not run: it shows the mistake") {
   one.replace("    count: 5", "    count: many");
   one.editor.run();
   CHECK(wanted.isEmpty());
-  CHECK(one.editor.code().textCursor().blockNumber() + 1 == 16);
+  CHECK(one.editor.code().textCursor().blockNumber() + 1 == 19);
   one.editor.undo();
   one.editor.run();
   CHECK(wanted.count() == 1);

@@ -42,7 +42,7 @@ TEST_CASE("two runs are shown side by side, and a second one that is none is ref
   CHECK_THAT(missing.err, Catch::Contains(".gone"));
   const test::Outcome scenario = window({"leader-election/first-election", "--compare", other.path()});
   CHECK(scenario.exit_code == 2);
-  CHECK_THAT(scenario.err, Catch::Contains("--compare is of two run files"));
+  CHECK_THAT(scenario.err, Catch::Contains("--compare requires two run files"));
 }
 
 TEST_CASE("a scenario is run for its picture, and the stage alone can be a vector picture") {

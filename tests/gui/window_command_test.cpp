@@ -49,9 +49,9 @@ TEST_CASE("what is wrong is refused before a window opens, with what would be va
   CHECK(has(refusal({"--view", "stag"}), "did you mean 'stage'?"));
   CHECK(has(refusal({"--screenshot", "out.gif"}), ".png or .svg"));
   CHECK(has(refusal({"--seed", "-1"}), "--seed needs a whole number"));
-  CHECK(has(refusal({"--seed", "3"}), "of a scenario"));
+  CHECK(has(refusal({"--seed", "3"}), "requires a scenario"));
   CHECK(has(refusal({"--sede", "3"}), "--sede"));
-  CHECK(has(refusal({"missing.orrery"}), "there is no such file"));
+  CHECK(has(refusal({"missing.orrery"}), "no such file"));
   CHECK(has(refusal({ORRERY_PROGRAM}), "the file is larger than"));
 }
 
@@ -73,9 +73,9 @@ TEST_CASE("a film needs a run, a file that ends with .gif, and a passage with a 
       {{run, "--gif", "out.gif"}, "--gif needs --until"},
       {{run, "--gif", "out.png", "--until", "2s"}, "ends with .gif"},
       {{run, "--gif", "out.gif", "--seek", "3s", "--until", "2s"}, "later than --seek"},
-      {{run, "--until", "2s"}, "needs --gif"},
-      {{"--gif", "out.gif", "--until", "2s"}, "films a run"},
-      {{run, "--gif", "out.gif", "--until", "2s", "--screenshot", "out.png"}, "one of them"}};
+      {{run, "--until", "2s"}, "requires --gif"},
+      {{"--gif", "out.gif", "--until", "2s"}, "requires a scenario or a run file"},
+      {{run, "--gif", "out.gif", "--until", "2s", "--screenshot", "out.png"}, "cannot be combined"}};
   for (const auto& [arguments, why] : wrong) {
     const auto read = readCommand(arguments);
     REQUIRE_FALSE(read);

@@ -123,10 +123,10 @@ TEST_CASE("F1 explains the words under the pointer: of a sentence, of a row and 
   CHECK(explained(one.window, {-5, -5}).empty());
   const auto labels = room.findChildren<QLabel*>();
   const QLabel& sentence = **std::ranges::find(labels, QString("Latest narration"), &QWidget::accessibleName);
-  CHECK_THAT(explained(sentence, {9, 9}), Catch::Contains("term: a numbered period"));
+  CHECK_THAT(explained(sentence, {9, 9}), Catch::Contains("term: A numbered period"));
   const auto& chapters = *room.findChild<ChaptersView*>();
   CHECK_THAT(explained(*chapters.viewport(), chapters.visualRect(chapters.currentIndex()).center()),
-             Catch::Contains("term: a numbered period"));
+             Catch::Contains("term: A numbered period"));
   CHECK_THAT(explained(*charts.viewport(), {9, charts.rulerHeight() + 9}), Catch::Contains("leaderless_time: "));
 }
 

@@ -51,7 +51,7 @@ TEST_CASE("at its end a run says what came of it") {
   room.session().seek(Instant::at(900_ms));
   CHECK(told().contains("becomes leader of term 1"));
   room.session().seek(room.session().reached());
-  CHECK(told().contains("The servers were without a leader for 169 ms."));
+  CHECK(told().contains("The cluster had no leader for 169 ms."));
 }
 
 TEST_CASE("what varies a setting steps aside while two of its runs are compared") {
@@ -406,7 +406,7 @@ TEST_CASE("a variant ends with its own figures and leads to the next, and the la
   one.opened.clear();
   one.press(Qt::Key_N, Qt::ShiftModifier);
   REQUIRE(test::comes(one.opened));
-  CHECK_THAT(watchToEnd(), Catch::Contains("modulo moved 91% of the data and the ring 8.6%"));
+  CHECK_THAT(watchToEnd(), Catch::Contains("modulo variant reassigned 91% of the data, and the ring variant 8.6%"));
 }
 
 TEST_CASE("no sentence of a story moves the stage on a laptop's screen") {

@@ -152,7 +152,7 @@ void MainWindow::makeMenus() {
   makeAction(*this, tr("Exit mode"), tr("Exit presentation mode, or close the comparison"),
              {QKeySequence(Qt::Key_Escape)}, [this] { isPresenting_ ? setPresenting(false) : leaveComparison(); });
   QMenu& help = *menuBar()->addMenu(tr("&Help"));
-  add(help, tr("Shortcuts, legend and glossary"),
+  add(help, tr("Shortcuts, symbols and glossary"),
       tr("Show the keyboard shortcuts, the stage's symbols and the glossary"),
       {QKeySequence(Qt::Key_F1), QKeySequence(Qt::Key_Question)}, [this] { showKeys(); });
   resetRoomMenus();
