@@ -12,11 +12,9 @@ namespace orrery::test {
 
 namespace {
 
-void check_cases(const char* pattern) {
+void check_cases(const std::filesystem::path& folder) {
   namespace fs = std::filesystem;
-  const std::set<fs::path> files(
-      fs::directory_iterator(fs::path(ORRERY_SOURCE_DIR) / "tests/patterns" / pattern / "cases"),
-      fs::directory_iterator());
+  const std::set<fs::path> files(fs::directory_iterator{folder}, fs::directory_iterator{});
   REQUIRE_FALSE(files.empty());
   for (const fs::path& file : files) {
     const auto scenario = load_scenario(file.string());
@@ -33,7 +31,14 @@ void check_cases(const char* pattern) {
 
 }  // namespace
 
-TEST_CASE("the hard cases of publish and subscribe hold") { check_cases("publish_subscribe"); }
-TEST_CASE("the hard cases of sharding hold") { check_cases("sharding"); }
+TEST_CASE("the regression scenarios in every pattern's cases folder hold") {
+  int folders = 0;
+  for (const auto& pattern : std::filesystem::directory_iterator(ORRERY_SOURCE_DIR "/tests/patterns")) {
+    if (!std::filesystem::is_directory(pattern.path() / "cases")) continue;
+    check_cases(pattern.path() / "cases");
+    ++folders;
+  }
+  CHECK(folders > 0);
+}
 
 }  // namespace orrery::test

@@ -4,14 +4,26 @@ orrery_tests(run
   LINKS orrery_run rapidcheck)
 add_dependencies(run_tests orrery)
 
-# The twin is the `orrery` command built once more, in a build directory of its own, by another compiler where there is one
-# and with another optimisation: its runs must have the same fingerprints.
-find_program(ORRERY_TWIN_COMPILER NAMES clang++ ${CMAKE_CXX_COMPILER})
+# The twin is the `orrery` command built by a different compiler at a different optimisation level. Its runs must have
+# the same fingerprints.
+if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
+  find_program(ORRERY_SECOND_COMPILER NAMES g++)
+else()
+  find_program(ORRERY_SECOND_COMPILER NAMES clang++-19 clang++)
+endif()
+if(NOT ORRERY_SECOND_COMPILER)
+  add_test(NAME "run: the twin has the same fingerprints"
+    COMMAND sh -c [[echo "SKIPPED: this test needs both g++ and clang++" && test -z "$ORRERY_CI" && exit 77]])
+  set_tests_properties("run: the twin has the same fingerprints" PROPERTIES SKIP_RETURN_CODE 77)
+  return()
+endif()
+
+# An explicit CMAKE_CXX_FLAGS overrides CXXFLAGS, so the twin does not inherit -Werror.
 set(twin ${PROJECT_BINARY_DIR}/twin)
 add_test(NAME "run: the twin builds"
   COMMAND ${CMAKE_CTEST_COMMAND} --build-and-test ${PROJECT_SOURCE_DIR} ${twin}
           --build-generator ${CMAKE_GENERATOR} --build-noclean --build-target orrery
-          --build-options -DCMAKE_CXX_COMPILER=${ORRERY_TWIN_COMPILER} -DCMAKE_BUILD_TYPE=None
+          --build-options -DCMAKE_CXX_COMPILER=${ORRERY_SECOND_COMPILER} -DCMAKE_BUILD_TYPE=None
                           -DCMAKE_CXX_FLAGS=$<IF:$<CONFIG:Debug>,-O2,-O0>)
 add_test(NAME "run: the twin has the same fingerprints" COMMAND run_tests "[twin]")
 set_tests_properties("run: the twin builds" PROPERTIES FIXTURES_SETUP twin PROCESSORS 2 TIMEOUT 1800)
