@@ -1,9 +1,13 @@
 experiment: 1
-title: How long does a view take to catch up?
+title: "Projection catch-up: a read model clears its backlog"
+story: >
+  A CQRS read model restarts with a backlog of 800 changes. It applies 100 changes per second while 80 new ones
+  arrive, so only its spare capacity reduces the backlog.
 scenario: experiments/catch-up
 seeds: 1..100
-measures: [mean catch_up_time of page as time to catch up]
+measures: [mean catch_up_time of page as catch-up time]
 judged: false
-source: 800 changes wait for a view that does 100 a second, while 80 more come each second
+source: >
+  Queueing theory: catch-up time = backlog / (service rate - arrival rate)
 published:
   - { is: 40s, within: 5% }

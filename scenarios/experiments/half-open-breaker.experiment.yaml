@@ -1,9 +1,13 @@
 experiment: 1
-title: How often does a half-open breaker open again?
+title: "Half-open circuit breaker: failed probe calls reopen it"
+story: >
+  A half-open circuit breaker sends ten probe calls and reopens if at least five fail. The backend fails 30% of calls,
+  which is below that threshold, but some breakers reopen by chance.
 scenario: experiments/half-open
 seeds: 1..100
-measures: [reopening_rate of caller as share that opens again]
+measures: [reopening_rate of caller as probability of reopening]
 judged: false
-source: P(Bin(10, 0.3) >= 5), of ten probes to a backend that fails three calls in ten
+source: >
+  Binomial distribution: P(X >= 5) for 10 calls that each fail with probability 0.3
 published:
   - { is: 15.03%, within: 1% }

@@ -1,10 +1,14 @@
 experiment: 1
-title: When is a change on the page?
+title: "Projection lag: a read model behaves as an M/M/1 queue"
+story: >
+  A CQRS read model can apply 100 changes per second and receives 80. The projection lag is the time from a write
+  until the read model shows it.
 scenario: experiments/projector
 set: { run_for: 781s }
 seeds: 1..16
-measures: [mean projection_lag of page during 100s..781s as time until a change is shown]
+measures: [mean projection_lag of page during 100s..781s as projection lag]
 judged: false
-source: M/M/1, the time in the system is 1 / (mu - lambda), with 100 and 80 changes a second
+source: >
+  Queueing theory: M/M/1 response time = 1 / (service rate - arrival rate)
 published:
   - { is: 50ms, within: 5% }

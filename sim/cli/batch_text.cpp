@@ -24,10 +24,10 @@ std::string measure_table(const Experiment& experiment, const Summary& summary, 
   const std::vector<LevelFigures>& levels = summary.figures[measure];
   const bool compares = levels.size() > 1;
   TableRows rows{{"", "mean", "95% interval", "median", "p90"}};
-  if (compares) rows.front().push_back("beside " + experiment.levels.front().name);
+  if (compares) rows.front().push_back("difference from " + experiment.levels.front().name);
   for (std::size_t i = 0; i < levels.size(); ++i) {
     const LevelFigures& level = levels[i];
-    std::vector<std::string>& row = rows.emplace_back(std::vector<std::string>{experiment.levels[i].name});
+    std::vector<std::string>& row = rows.emplace_back(std::vector<std::string>{experiment.levels[i].label()});
     if (level.runs == 0) {
       row.push_back("-");
       continue;
@@ -38,23 +38,15 @@ std::string measure_table(const Experiment& experiment, const Summary& summary, 
     if (!level.difference) continue;
     row.push_back(fmt::format("{} ({}){}", experiment::mean_text(unit, level.difference->value, true),
                               experiment::interval_text(unit, level.difference->interval, true),
-                              level.differs() ? "  differs" : ""));
+                              level.differs() ? "  significant" : ""));
   }
   return fmt::format("{}\n{}", paint.bold(name), table_text(rows));
 }
 
 std::string published_table(const Experiment& experiment, const Summary& summary, const Paint& paint) {
   if (experiment.published.empty()) return {};
-  TableRows rows{{"", "published", "here", "tolerance", ""}};
-  for (const experiment::Compared& one : experiment::compare(experiment, summary)) {
-    const auto& [asked, unit, is_quotient, name] = experiment.measures[one.published->measure];
-    rows.push_back({fmt::format("{}: {}", experiment.levels[one.published->level].name,
-                                experiment::published_text(experiment, *one.published)),
-                    experiment::mean_text(unit, one.published->value),
-                    one.ours ? experiment::mean_text(unit, *one.ours) : "-",
-                    experiment::mean_text(unit, one.published->tolerance), one.holds() ? "within" : "outside"});
-  }
-  return fmt::format("{}\n{}\n", paint.bold("Beside what was published"), table_text(rows));
+  return fmt::format("{}\n{}\n", paint.bold("Comparison with published values"),
+                     experiment::comparison_table(experiment, summary));
 }
 
 // What did not go as it should, each with how to see it again.
@@ -64,18 +56,18 @@ std::string runs_text(const Experiment& experiment, const Summary& summary, cons
   const auto list = [&](const std::vector<BrokenRun>& runs) {
     for (std::size_t i = 0; i < std::min(runs.size(), kShown); ++i) {
       text += wrapped(
-          fmt::format("{}, seed {}: {}", experiment.levels[runs[i].level].name, runs[i].run.seed, runs[i].run.why),
+          fmt::format("{}, seed {}: {}", experiment.levels[runs[i].level].label(), runs[i].run.seed, runs[i].run.why),
           page().width, "  ");
-      text +=
-          fmt::format("  again: {}\n", experiment::rerun_command(folder, experiment, runs[i].level, runs[i].run.seed));
+      text += fmt::format("  reproduce: {}\n",
+                          experiment::rerun_command(folder, experiment, runs[i].level, runs[i].run.seed));
     }
   };
   if (!summary.broken.empty())
-    text += fmt::format("{} of {} runs broke off and have no figures\n", summary.broken.size(), summary.runs);
+    text += fmt::format("{} of {} runs were aborted and have no measurements\n", summary.broken.size(), summary.runs);
   list(summary.broken);
   if (!experiment.is_judged) return text;
   const std::size_t held = std::accumulate(summary.held.begin(), summary.held.end(), std::size_t{0});
-  text += fmt::format("{} of {} runs held all that the scenario expects\n", held, summary.runs);
+  text += fmt::format("{} of {} runs met all expectations and invariants\n", held, summary.runs);
   list(summary.failed);
   return text;
 }

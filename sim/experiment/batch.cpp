@@ -128,7 +128,7 @@ tl::expected<std::optional<SeedRange>, std::string> run_batch(const Experiment& 
       if (auto gathered = execution.gather(seeds); !gathered) return tl::unexpected(gathered.error());
     if (!batch.run(seeds)) {
       if (batch.error().empty()) return std::nullopt;
-      return tl::unexpected(fmt::format("{}; {} runs are kept, and the same command goes on", batch.error(),
+      return tl::unexpected(fmt::format("{}; {} runs are saved; repeat the command to resume", batch.error(),
                                         batch.progress().kept + batch.progress().done));
     }
     if (seeds.last == experiment.seeds.last || is_precise(experiment, store, seeds)) break;
@@ -137,7 +137,7 @@ tl::expected<std::optional<SeedRange>, std::string> run_batch(const Experiment& 
   store.conclude();
   return seeds;
 } catch (const SqliteError& error) {
-  return tl::unexpected(fmt::format("{}; what was finished is kept, and the same command goes on", error.what()));
+  return tl::unexpected(fmt::format("{}; completed runs are saved; repeat the command to resume", error.what()));
 }
 
 }  // namespace orrery::experiment

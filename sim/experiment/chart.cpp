@@ -184,7 +184,7 @@ std::string svg_of(const SpreadChart& chart) {
     body += text_at(x.at(tick), y.at(0) + 18, number_text(tick), "middle", kQuiet);
   }
   body += text_at((kLeft + right) / 2, kHeight - 8, axis_title(chart.title, scale), "middle");
-  body += text_at(16, (y.at(0) + y.at(1)) / 2, "share of runs", "middle", kInk,
+  body += text_at(16, (y.at(0) + y.at(1)) / 2, "fraction of runs", "middle", kInk,
                   fmt::format(" transform=\"rotate(-90 16 {:.1f})\"", (y.at(0) + y.at(1)) / 2));
 
   for (std::size_t i = 0; i < chart.curves.size(); ++i) {

@@ -26,6 +26,11 @@ std::string seeds_text(SeedRange seeds) {
   return seeds.first == seeds.last ? fmt::format("{}", seeds.first) : fmt::format("{}..{}", seeds.first, seeds.last);
 }
 
+std::string_view relation_prefix(Published::Relation relation) {
+  if (relation == Published::Relation::equal) return "";
+  return relation == Published::Relation::at_most ? "at most " : "at least ";
+}
+
 std::string_view outcome_text(Trial::Outcome outcome) {
   switch (outcome) {
     case Trial::Outcome::held: return "held";

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -14,10 +15,15 @@
 
 namespace orrery::experiment {
 
+// Stored name of the only level of an experiment that varies nothing. Result files and `rerun --level` use it.
+inline constexpr std::string_view kDefaultLevel = "as it stands";
+
 struct Level {
   std::string name;                 // "150ms..300ms": what tells it from the others
   std::vector<std::string> values;  // of Experiment::paths, in their order
   Scenario scenario;                // with all of them set; its sentence asks for the measures
+
+  std::string label() const { return name == kDefaultLevel ? "default" : name; }
 };
 
 struct Measure {
@@ -37,12 +43,18 @@ std::string seeds_text(SeedRange seeds);
 
 // A figure that was published, for one level.
 struct Published {
+  enum class Relation : std::uint8_t { equal, at_most, at_least };
   std::size_t level = 0, measure = 0;
   std::string statistic;  // of the figures of all runs: mean, p50, p90, p99, min or max
   double value = 0;       // in the measure's base unit, as the tolerance
   double tolerance = 0;
   std::string because;  // why ours is further away, where it is
+  Relation relation = Relation::equal;
+  std::optional<std::size_t> baseline = {};  // if set, `value` is a multiple of the same statistic at this level
+
+  bool is_point() const { return relation == Relation::equal && !baseline; }
 };
+std::string_view relation_prefix(Published::Relation relation);  // "", "at most " or "at least "
 
 struct Experiment {
   std::string name;  // of the folder of its results

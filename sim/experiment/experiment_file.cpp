@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "patterns/aliases.h"
 #include "scenario/fields.h"
 #include "scenario/language.h"
 #include "scenario/library.h"
@@ -51,7 +52,7 @@ class QuestionReader {
     if (version && *version != language::kVersion)
       load_.reporter.error(
           fields_.place_of("experiment"),
-          fmt::format("this file is of version {}; this Orrery reads version {}", *version, language::kVersion));
+          fmt::format("this file has format version {}; this program reads version {}", *version, language::kVersion));
   }
 
   std::string beside(const std::string& scenario) const {
@@ -65,10 +66,9 @@ class QuestionReader {
     if (const auto seeds = experiment::read_seeds(given))
       out_.seeds = *seeds;
     else
-      load_.reporter.error(
-          fields_.place_of("seeds"),
-          fmt::format("seeds: expected FIRST..LAST such as 1..300, at most a million of them, found {}",
-                      in_quotes(given)));
+      load_.reporter.error(fields_.place_of("seeds"),
+                           fmt::format("seeds: expected FIRST..LAST such as 1..300, at most a million seeds, found {}",
+                                       in_quotes(given)));
   }
 
   // `{ system.server.count: [3, 5, 7] }`; of several paths, the values that stand in one place belong together.
@@ -83,11 +83,10 @@ class QuestionReader {
       if (values.empty()) return;
       if (factor.paths.empty()) factor.rows.resize(values.size());
       if (values.size() != factor.rows.size())
-        return load_.reporter.error(
-            entry.key_place,
-            fmt::format("{} has {} values beside {} of {}: what stands in one item changes together", entry.key,
-                        values.size(), factor.rows.size(), factor.paths.front()),
-            "for every combination, give each path an item of its own");
+        return load_.reporter.error(entry.key_place,
+                                    fmt::format("{} has {} values but {} has {}; paths in one item need equally many",
+                                                entry.key, values.size(), factor.paths.front(), factor.rows.size()),
+                                    "to run every combination, put each path in a separate item");
       factor.paths.push_back(entry.key);
       for (std::size_t i = 0; i < values.size(); ++i) factor.rows[i].push_back(values[i]);
     }
@@ -119,7 +118,7 @@ class QuestionReader {
     const auto word = [&](std::string_view key) { return fields.value<std::string>(key).value_or(""); };
     const auto bound = [&](std::string_view key) {
       const YamlNode* node = fields.node(key);
-      return node == nullptr ? std::string() : read_scalar(load_, *node, "a figure", key).value_or("");
+      return node == nullptr ? std::string() : read_scalar(load_, *node, "a value", key).value_or("");
     };
     out_.published.push_back({word("level"), word("measure"), word("stat"), bound("is"), bound("within"),
                               word("because"), fmt::format("{}:{}:{}", file_, item.place.line, item.place.column)});
@@ -151,7 +150,7 @@ std::string find_experiment(const std::string& path_or_name) {
   std::error_code error;
   if (path_or_name.ends_with(kFileEnding) && fs::is_regular_file(path_or_name, error)) return path_or_name;
   for (const fs::path& file : library_files())
-    if (name_in_library(file) == path_or_name) return file.string();
+    if (name_in_library(file) == declared_name(NameCategory::scenario, path_or_name)) return file.string();
   return {};
 }
 

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <map>
 #include <optional>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -78,7 +79,7 @@ std::vector<std::string> short_names(const std::vector<std::string>& paths) {
 // By the first path of each factor: the others change with it.
 std::string level_name(const std::vector<Factor>& factors, const std::vector<std::string>& names,
                        const std::vector<std::string>& values) {
-  if (factors.empty()) return "as it stands";
+  if (factors.empty()) return std::string(kDefaultLevel);
   if (factors.size() == 1) return values.front();
   std::string text;
   std::size_t at = 0;
@@ -113,7 +114,7 @@ tl::expected<std::vector<std::string>, std::string> own_measures(const ScenarioT
   }
   if (measures.empty())
     return tl::unexpected(
-        fmt::format("orrery batch: {} has no figures of its own: say with --measure what is measured, such as "
+        fmt::format("orrery batch: {} has no metrics in its result sentence; specify one, such as "
                     "--measure 'p99 latency of client'\n",
                     text.name));
   return measures;
@@ -235,18 +236,42 @@ tl::expected<std::size_t, std::string> find_named(const char* what, const std::s
   return tl::unexpected(fmt::format("there is no {} {}; expected {}", what, in_quotes(text), one_of(names)));
 }
 
+// Removes a leading "at most" or "at least".
+Published::Relation take_relation(std::string& figure) {
+  for (const auto relation : {Published::Relation::at_most, Published::Relation::at_least}) {
+    if (!figure.starts_with(relation_prefix(relation))) continue;
+    figure.erase(0, relation_prefix(relation).size());
+    return relation;
+  }
+  return Published::Relation::equal;
+}
+
 tl::expected<Published, std::string> read_published(const PublishedText& text, const Experiment& experiment) {
-  const auto level =
-      find_named("level", text.level, experiment.levels, [](const Level& one) { return std::string_view(one.name); });
+  const auto find_level = [&](const std::string& name) {
+    return find_named("level", name, experiment.levels, [](const Level& one) { return std::string_view(one.name); });
+  };
+  const auto level = find_level(text.level);
   if (!level) return tl::unexpected(level.error());
   const auto measure = find_named("measure", in_words(text.measure), experiment.measures,
                                   [](const Measure& one) { return std::string_view(one.name); });
   if (!measure) return tl::unexpected(measure.error());
-  const MetricUnit unit = experiment.measures[*measure].unit;
-  const auto value = read_figure(unit, text.is);
+  Published published{*level, *measure, text.statistic, 0, 0, text.because};
+  std::string figure = text.is;
+  published.relation = take_relation(figure);
+  constexpr std::string_view kTimes = " times ";
+  if (const std::size_t times = figure.find(kTimes); times != std::string::npos) {
+    const auto baseline = find_level(figure.substr(times + kTimes.size()));
+    if (!baseline) return tl::unexpected("is: " + baseline.error());
+    published.baseline = *baseline;
+    figure.resize(times);
+  }
+  const MetricUnit unit = published.baseline ? MetricUnit::ratio : experiment.measures[*measure].unit;
+  const auto value = read_figure(unit, figure);
   if (!value) return tl::unexpected("is: " + value.error());
-  Published published{*level, *measure, text.statistic, *value, 0, text.because};
+  published.value = *value;
   if (text.within.empty()) return published;
+  if (published.relation != Published::Relation::equal)
+    return tl::unexpected(std::string("within cannot be combined with 'at most' or 'at least'"));
   // Of a share, 5% is five points; of anything else, a twentieth of the figure.
   const auto share = read_percent(text.within);
   if (share && unit != MetricUnit::percent) {
@@ -344,16 +369,18 @@ tl::expected<Experiment, std::string> plan(const Question& question) {
   experiment.precision = question.precision;
   experiment.is_judged = question.is_judged;
   const std::vector<Factor> factors = factors_of(question, *as_it_stands);
+  const ParsedScenario parsed(*text);
+  std::set<std::string> varied;
   std::size_t count = 1;
   for (const Factor& factor : factors) {
     for (const std::string& path : factor.paths) {
-      if (std::find(experiment.paths.begin(), experiment.paths.end(), path) != experiment.paths.end())
+      if (!varied.insert(parsed.declared_path(path)).second)
         return tl::unexpected(fmt::format("orrery batch: {} is varied twice\n", path));
       experiment.paths.push_back(path);
     }
     count *= factor.rows.size();
     if (count > kLevelsMost)
-      return tl::unexpected(fmt::format("orrery batch: these are more than {} levels\n", kLevelsMost));
+      return tl::unexpected(fmt::format("orrery batch: too many levels; the limit is {}\n", kLevelsMost));
   }
   const std::vector<std::string> names = short_names(experiment.paths);
   Loading loading(question, figures_of(measures));

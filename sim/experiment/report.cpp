@@ -10,6 +10,7 @@
 
 #include "experiment/chart.h"
 #include "experiment/plan.h"
+#include "run_file/output_aliases.h"
 
 namespace orrery::experiment {
 
@@ -77,12 +78,12 @@ std::string spread_svg(const Experiment& experiment, const Store& store, std::si
   if (experiment.levels.size() > kCurvesMost) return {};
   SpreadChart chart{experiment.measures[measure].name, experiment.measures[measure].unit, {}};
   for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
-    SpreadCurve& curve = chart.curves.emplace_back(SpreadCurve{experiment.levels[level].name, {}, {}});
+    SpreadCurve& curve = chart.curves.emplace_back(SpreadCurve{experiment.levels[level].label(), {}, {}});
     for (const SeedFigure& one : store.figures(level, measure, experiment.seeds)) curve.sorted.push_back(one.figure);
     std::sort(curve.sorted.begin(), curve.sorted.end());
     for (const Published& published : experiment.published)
       if (const auto share = share_of_statistic(published.statistic);
-          share && published.level == level && published.measure == measure)
+          share && published.is_point() && published.level == level && published.measure == measure)
         curve.marks.push_back({published.value, *share});
   }
   return svg_of(chart);
@@ -99,11 +100,12 @@ std::string means_svg(const Experiment& experiment, const Summary& summary, std:
     const LevelFigures& figures = summary.figures[measure][level];
     if (figures.runs == 0) continue;
     LevelMean& mean = chart.levels.emplace_back();
-    mean.name = experiment.levels[level].name;
+    mean.name = experiment.levels[level].label();
     mean.mean = figures.mean;
     if (factor) mean.at = factor->values[level];
     for (const Published& published : experiment.published)
-      if (published.statistic == "mean" && published.level == level && published.measure == measure)
+      if (published.statistic == "mean" && published.is_point() && published.level == level &&
+          published.measure == measure)
         mean.published = published.value;
   }
   return svg_of(chart);
@@ -113,11 +115,11 @@ std::string measure_table(const Experiment& experiment, const Summary& summary, 
   const MetricUnit unit = experiment.measures[measure].unit;
   std::string table = "<table><tr>" + head("") + head("mean") + head("95% interval") + head("median") + head("p90") +
                       head("p99") + head("runs");
-  if (experiment.levels.size() > 1) table += head("beside " + experiment.levels.front().name);
+  if (experiment.levels.size() > 1) table += head("difference from " + experiment.levels.front().name);
   table += "</tr>\n";
   for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
     const LevelFigures& figures = summary.figures[measure][level];
-    table += "<tr>" + cell(experiment.levels[level].name);
+    table += "<tr>" + cell(experiment.levels[level].label());
     if (figures.runs == 0) {
       table += cell("-") + "</tr>\n";
       continue;
@@ -137,16 +139,14 @@ std::string measure_table(const Experiment& experiment, const Summary& summary, 
 
 std::string published_section(const Experiment& experiment, const Summary& summary) {
   if (experiment.published.empty()) return {};
-  std::string html = "<h2>Beside what was published</h2>\n" + paragraph(experiment.source) + "<table><tr>" + head("") +
-                     head("") + head("published") + head("here") + head("tolerance") + head("") + "</tr>\n";
+  std::string html = "<h2>Comparison with published values</h2>\n" + paragraph(experiment.source) + "<table><tr>" +
+                     head("") + head("") + head("published") + head("simulated") + head("tolerance") + head("") +
+                     "</tr>\n";
   for (const Compared& one : compare(experiment, summary)) {
-    const auto& [asked, unit, is_quotient, name] = experiment.measures[one.published->measure];
-    html += "<tr>" + cell(experiment.levels[one.published->level].name) +
-            fmt::format("<td class=\"words\">{}</td>", escaped(published_text(experiment, *one.published))) +
-            cell(mean_text(unit, one.published->value)) + cell(one.ours ? mean_text(unit, *one.ours) : "-") +
-            cell(mean_text(unit, one.published->tolerance)) +
-            fmt::format("<td class=\"{}\">{}</td></tr>\n", one.holds() ? "quiet" : "off",
-                        one.holds() ? "within" : "outside");
+    const ComparedText row = compared_text(experiment, one);
+    html += "<tr>" + cell(row.level) + fmt::format("<td class=\"words\">{}</td>", escaped(row.statistic)) +
+            cell(row.published) + cell(row.simulated) + cell(row.tolerance) +
+            fmt::format("<td class=\"{}\">{}</td></tr>\n", one.holds() ? "quiet" : "off", row.result);
     if (!one.published->because.empty())
       html +=
           fmt::format("<tr><td class=\"words quiet\" colspan=\"6\">{}</td></tr>\n", escaped(one.published->because));
@@ -166,13 +166,13 @@ std::string runs_section(const fs::path& folder, const Experiment& experiment, c
       const auto& [asked, unit, is_quotient, name] = experiment.measures[measure];
       const Outlier& far = figures.outliers.front();
       html += fmt::format(
-          "<details><summary>{}: {} of {} runs. The furthest is seed {} with {}, the median seed {} with "
+          "<details><summary>{}: {} of {} runs. The most extreme is seed {} with {}; the median is seed {} with "
           "{}</summary>{}</details>\n",
-          escaped(experiment.measures.size() > 1 ? fmt::format("{}, {}", experiment.levels[level].name, name)
-                                                 : experiment.levels[level].name),
+          escaped(experiment.measures.size() > 1 ? fmt::format("{}, {}", experiment.levels[level].label(), name)
+                                                 : experiment.levels[level].label()),
           figures.outliers.size(), figures.runs, far.seed, mean_text(unit, far.figure), figures.median_seed,
           mean_text(unit, figures.median.value),
-          code(fmt::format("{} --trace far.orrery\n{} --trace median.orrery\norrery gui far.orrery "
+          code(fmt::format("{} --trace outlier.orrery\n{} --trace median.orrery\norrery gui outlier.orrery "
                            "--compare median.orrery",
                            rerun_command(folder, experiment, level, far.seed),
                            rerun_command(folder, experiment, level, figures.median_seed))));
@@ -180,23 +180,24 @@ std::string runs_section(const fs::path& folder, const Experiment& experiment, c
   if (!html.empty())
     html =
         paragraph(
-            "Some runs are far from all others of their level. Each line opens to the commands that show where such a "
-            "run and the median one part.") +
+            "Some runs are outliers within their level. Expand a line for the commands that compare the most extreme "
+            "run with the median run.") +
         html;
   constexpr std::size_t kShown = 5;
   const auto list = [&](const std::string& title, const std::vector<BrokenRun>& runs) {
     if (runs.empty()) return;
     html += paragraph(title);
     for (std::size_t i = 0; i < std::min(runs.size(), kShown); ++i)
-      html += paragraph(fmt::format("{}, seed {}: {}", experiment.levels[runs[i].level].name, runs[i].run.seed,
+      html += paragraph(fmt::format("{}, seed {}: {}", experiment.levels[runs[i].level].label(), runs[i].run.seed,
                                     runs[i].run.why),
                         " class=\"quiet\"") +
               code(rerun_command(folder, experiment, runs[i].level, runs[i].run.seed));
   };
-  list(fmt::format("{} runs broke off and have no figures, such as:", summary.broken.size()), summary.broken);
+  list(fmt::format("{} runs were aborted and have no measurements, for example:", summary.broken.size()),
+       summary.broken);
   if (experiment.is_judged)
-    list("Runs in which not everything held that the scenario expects, such as:", summary.failed);
-  return html.empty() ? "" : "<h2>Runs to look at</h2>\n" + html;
+    list("Runs with a failed or undecided expectation or invariant, for example:", summary.failed);
+  return html.empty() ? "" : "<h2>Runs to inspect</h2>\n" + html;
 }
 
 // Diamonds are drawn by one path of its own shape.
@@ -218,25 +219,24 @@ std::string page(const fs::path& folder, const Experiment& experiment, const Sum
   for (std::size_t measure = 0; measure < experiment.measures.size(); ++measure) {
     const auto& [asked, unit, is_quotient, name] = experiment.measures[measure];
     html += fmt::format("<h2>{}</h2>\n", escaped(name));
-    if (name != asked) html += fmt::format("<p class=\"quiet\">Of each run: <code>{}</code></p>\n", escaped(asked));
+    if (name != asked)
+      html += fmt::format("<p class=\"quiet\">Measured in each run: <code>{}</code></p>\n", escaped(asked));
     if (measure > 0) html += paragraph(answer_text(experiment, summary, measure));
-    const char* captions[] = {"The mean of each level with its 95% interval.",
-                              "How the runs are spread: the share of them whose figure is at most x."};
+    const char* captions[] = {"The mean of each level with its 95% confidence interval.",
+                              "Cumulative distribution: the fraction of runs at or below each value."};
     for (std::size_t kind = 0; kind < 2; ++kind)
       if (const std::string& chart = charts[2 * measure + kind]; !chart.empty())
         html += fmt::format("<figure>{}<figcaption>Figure {}. {}{}</figcaption></figure>\n", chart, ++figure,
-                            captions[kind], has_marks(chart) ? " Diamonds are the published figures." : "");
+                            captions[kind], has_marks(chart) ? " Diamonds mark published values." : "");
     html += measure_table(experiment, summary, measure);
   }
   html += published_section(experiment, summary);
   html += runs_section(folder, experiment, summary);
-  html += "<h2>To do it again</h2>\n" + code(command);
+  html += "<h2>Reproducing this report</h2>\n" + code(command);
   html += paragraph(
-      "Every run is determined by its scenario, settings and seed. Intervals of means are Student's, those of "
-      "quantiles "
-      "come from order statistics; both hold what they estimate in 95 of 100 such experiments. Levels ran at the same "
-      "seeds, and their differences are taken seed by seed; all differences in a table lie in their intervals together "
-      "with 95%.",
+      "A run is determined by its scenario, settings and seed. Intervals are 95% confidence intervals: Student's t for "
+      "means, order statistics for quantiles. All levels use the same seeds, so differences are paired by seed. The "
+      "intervals of the differences in a table are Bonferroni-corrected.",
       " class=\"quiet\"");
   return html + "</main>\n</html>\n";
 }
@@ -288,11 +288,10 @@ std::string summary_csv(const Experiment& experiment, const Summary& summary) {
 std::string published_csv(const Experiment& experiment, const Summary& summary) {
   std::string text = "level,figure,published,here,tolerance,holds,because\n";
   for (const Compared& one : compare(experiment, summary)) {
-    const auto& [asked, unit, is_quotient, name] = experiment.measures[one.published->measure];
+    const ComparedText row = compared_text(experiment, one);
     text += fmt::format("{},{},{},{},{},{},{}\n", csv_field(experiment.levels[one.published->level].name),
-                        csv_field(published_text(experiment, *one.published)), mean_text(unit, one.published->value),
-                        one.ours ? mean_text(unit, *one.ours) : "-", mean_text(unit, one.published->tolerance),
-                        one.holds() ? "yes" : "no", csv_field(one.published->because));
+                        csv_field(row.statistic), csv_field(row.published), csv_field(row.simulated),
+                        csv_field(row.tolerance), one.holds() ? "yes" : "no", csv_field(one.published->because));
   }
   return text;
 }
@@ -333,9 +332,10 @@ tl::expected<void, std::string> write_file(const fs::path& path, std::string_vie
 // A row for each run, one level after the other.
 tl::expected<void, std::string> write_runs(const fs::path& path, const Experiment& experiment, const Store& store) {
   NewFile file(path);
+  CsvAliases aliased("runs.csv");
   std::string line = csv_head(experiment) + ",seed,outcome,fingerprint";
   for (const Measure& measure : experiment.measures) line += "," + csv_field(measure.text);
-  file.write(line + "\n");
+  file.write(aliased(line + "\n"));
   for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
     std::vector<std::vector<SeedFigure>> figures;
     for (std::size_t measure = 0; measure < experiment.measures.size(); ++measure)
@@ -348,7 +348,7 @@ tl::expected<void, std::string> write_runs(const fs::path& path, const Experimen
         const bool has = at[i] < figures[i].size() && figures[i][at[i]].seed == run.seed;
         line += has ? fmt::format(",{}", figures[i][at[i]++].figure) : std::string(",");
       }
-      file.write(line + "\n");
+      file.write(aliased(line + "\n"));
     }
   }
   return file.finish();
@@ -382,10 +382,14 @@ tl::expected<void, std::string> write_report(const fs::path& folder, const Exper
     if (!chart.empty())
       if (auto written = write_file(folder / fmt::format("figure-{}.svg", ++figure), chart); !written) return written;
   return write_file(folder / kReportFile, page(folder, experiment, summary, charts, command))
-      .and_then([&] { return write_file(folder / "summary.csv", summary_csv(experiment, summary)); })
       .and_then([&] {
-        return experiment.published.empty() ? tl::expected<void, std::string>()
-                                            : write_file(folder / "published.csv", published_csv(experiment, summary));
+        return write_file(folder / "summary.csv", CsvAliases("summary.csv")(summary_csv(experiment, summary)));
+      })
+      .and_then([&] {
+        return experiment.published.empty()
+                   ? tl::expected<void, std::string>()
+                   : write_file(folder / "published.csv",
+                                CsvAliases("published.csv")(published_csv(experiment, summary)));
       })
       .and_then([&] { return write_runs(folder / "runs.csv", experiment, store); });
 }

@@ -71,8 +71,8 @@ tl::expected<void, std::string> run_on_slurm(const SlurmArray& array, const Expe
     tries = runs == before ? tries + 1 : 0;
     if (tries == kTries)
       return tl::unexpected(
-          fmt::format("{} runs are missing, and submitting them again brings no more: see {}; the "
-                      "same command goes on",
+          fmt::format("{} runs are still missing after repeated submissions; see {}, then "
+                      "repeat the command to resume",
                       runs, (parts / "*.log").string()));
     std::string tasks;
     std::size_t count = 0;
@@ -82,7 +82,7 @@ tl::expected<void, std::string> run_on_slurm(const SlurmArray& array, const Expe
                            count == 1 ? "" : "s", before == 0 ? "to Slurm" : "again"));
     before = runs;
     if (!submit(parts, script, tasks))
-      return tl::unexpected(std::string("Slurm has not taken the job: a batch is submitted where sbatch works"));
+      return tl::unexpected(std::string("could not submit the job to Slurm; check that sbatch works on this machine"));
   }
   fs::remove_all(parts, error);
   return {};

@@ -69,7 +69,10 @@ double statistic_of(const LevelFigures& figures, const std::string& statistic) {
 bool Compared::holds() const {
   // What was published has as many digits as it has: equal to the twelfth is equal.
   const double slack = 1e-12 * std::fabs(published->value);
-  return ours && std::fabs(*ours - published->value) <= published->tolerance + slack;
+  if (!ours) return false;
+  if (published->relation == Published::Relation::at_most) return *ours <= published->value + slack;
+  if (published->relation == Published::Relation::at_least) return *ours >= published->value - slack;
+  return std::fabs(*ours - published->value) <= published->tolerance + slack;
 }
 
 std::vector<Compared> compare(const Experiment& experiment, const Summary& summary) {
@@ -77,7 +80,10 @@ std::vector<Compared> compare(const Experiment& experiment, const Summary& summa
   for (const Published& published : experiment.published) {
     const LevelFigures& figures = summary.figures[published.measure][published.level];
     all.push_back({&published, {}});
-    if (figures.runs > 0) all.back().ours = statistic_of(figures, published.statistic);
+    const double divisor =
+        published.baseline ? statistic_of(summary.figures[published.measure][*published.baseline], published.statistic)
+                           : 1;
+    if (figures.runs > 0 && divisor != 0) all.back().ours = statistic_of(figures, published.statistic) / divisor;
   }
   return all;
 }

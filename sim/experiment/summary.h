@@ -59,8 +59,16 @@ struct Compared {
 };
 std::vector<Compared> compare(const Experiment& experiment, const Summary& summary);
 
-// Which figure was published: "median", or of several measures "median, time without a leader".
-std::string published_text(const Experiment& experiment, const Published& published);
+// The cells of one row of a comparison table.
+struct ComparedText {
+  std::string level;
+  std::string statistic;  // "median", or with several measures "median, time without a leader"
+  std::string published, simulated, tolerance;
+  std::string result;  // "met" or "missed"
+};
+ComparedText compared_text(const Experiment& experiment, const Compared& compared);
+// All comparisons as a plain-text table.
+std::string comparison_table(const Experiment& experiment, const Summary& summary);
 
 // The sentence that answers what was asked, of one measure.
 std::string answer_text(const Experiment& experiment, const Summary& summary, std::size_t measure);

@@ -8,7 +8,6 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/cli_fixture.h"
-#include "support/golden_text.h"
 #include "support/traced_run.h"
 
 using orrery::test::folded;
@@ -104,47 +103,6 @@ done
   CHECK_FALSE(std::filesystem::exists(there + "/parts"));
 }
 
-namespace {
-
-std::vector<std::string> fields_of(const std::string& row) {
-  std::vector<std::string> fields(1);
-  bool is_quoted = false;
-  for (const char c : row) {
-    if (c == '"')
-      is_quoted = !is_quoted;
-    else if (c == ',' && !is_quoted)
-      fields.emplace_back();
-    else
-      fields.back() += c;
-  }
-  return fields;
-}
-
-}  // namespace
-
-TEST_CASE("one table has all published figures beside those of the committed results") {
-  const std::filesystem::path results = ORRERY_SOURCE_DIR "/results";
-  std::string table =
-      "# Published figures, and ours\n\nThe page of each experiment names the source of its figures.\n\n"
-      "| experiment | level | figure | published | here | tolerance | |\n|---|---|---|---:|---:|---:|---|\n";
-  std::ifstream ignored(ORRERY_SOURCE_DIR "/.gitignore");
-  const std::string committed = "!/results/";
-  for (std::string line; std::getline(ignored, line);) {
-    if (!line.starts_with(committed)) continue;
-    const std::string name = line.substr(committed.size(), line.size() - committed.size() - 1);
-    std::ifstream rows(results / name / "published.csv");
-    std::string row;
-    REQUIRE(std::getline(rows, row));
-    while (std::getline(rows, row)) {
-      const std::vector<std::string> is = fields_of(row);
-      REQUIRE(is.size() == 7);
-      table += "| [" + name + "](" + name + "/report.html) | " + is[0] + " | " + is[1] + " | " + is[2] + " | " + is[3] +
-               " | " + is[4] + " | " + (is[5] == "yes" ? "" : "**missed** ") + is[6] + " |\n";
-    }
-  }
-  orrery::test::check_golden_text(results / "published.md", table);
-}
-
 TEST_CASE("what a batch cannot do is said in a line") {
   const TemporaryFolder directory;
   const std::string out = directory.file("results");
@@ -154,7 +112,7 @@ TEST_CASE("what a batch cannot do is said in a line") {
       {{"--launcher", "slrum"}, "--launcher needs slurm, found 'slrum'"},
       {{"--launcher", "slurm", "--part", "1/2"}, "--part and --launcher contradict each other"},
       {{"--merge", directory.file("nowhere")}, "there are no results in " + directory.file("nowhere")},
-      {{"--launcher", "slurm"}, "Slurm has not taken the job"},
+      {{"--launcher", "slurm"}, "could not submit the job to Slurm"},
       {{"--measure", "latnecy of client"}, "latnecy"},
   };
   for (const auto& [words, why] : slips) {

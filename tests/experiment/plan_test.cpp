@@ -5,6 +5,7 @@
 #include <catch2/catch.hpp>
 
 #include "experiment/experiment_file.h"
+#include "experiment/summary.h"
 #include "support/temporary_folder.h"
 
 using namespace orrery;
@@ -109,13 +110,35 @@ published:
   CHECK(experiment->published[1].tolerance == Approx(0.02));
 }
 
+TEST_CASE("a published value can be a bound or a multiple of another level") {
+  const auto holds = [](const std::string& claim) {
+    const Experiment experiment = planned(kHead + "vary: [{ system.server.count: [3, 5] }]\nmeasures: [elections]\n" +
+                                          "published: [{ level: 5, is: " + claim + " }]\n")
+                                      .value();
+    Summary summary;
+    summary.figures.push_back(figures_of({{SeedFigure{1, 40}}, {SeedFigure{1, 10}}}));
+    return compare(experiment, summary).at(0).holds();
+  };
+  for (const char* claim : {"10", "11, within: 1", "at most 10", "at least 9", "0.25 times 3", "at most 0.3 times 3"}) {
+    INFO(claim);
+    CHECK(holds(claim));
+  }
+  for (const char* claim : {"11", "12, within: 1", "at most 9", "at least 11", "4 times 3", "at most 0.2 times 3"}) {
+    INFO(claim);
+    CHECK_FALSE(holds(claim));
+  }
+  CHECK_THAT(planned(kHead + "measures: [elections]\npublished: [{ is: at most 3, within: 1 }]").error(),
+             Catch::Contains(":5:13: error: within cannot be combined"));
+  CHECK_THAT(planned(kHead + "published: [{ is: 2 times other }]").error(), Catch::Contains("no level 'other'"));
+}
+
 TEST_CASE("mistakes in a file are named with their lines") {
   const auto error_of = [](const std::string& text) { return planned(kHead + text).error(); };
   CHECK_THAT(error_of("seeds: 5..1\n"),
              Catch::Contains("mine.experiment.yaml:4:1: error: seeds: expected FIRST..LAST"));
   CHECK_THAT(error_of("mesures: [x]\n"), Catch::Contains("did you mean 'measures'?"));
   CHECK_THAT(error_of("vary:\n  - { system.server.count: [3, 5], run_for: [1s] }\n"),
-             Catch::Contains(":5:36: error: run_for has 1 values beside 2 of system.server.count"));
+             Catch::Contains(":5:36: error: run_for has 1 values but system.server.count has 2"));
   CHECK_THAT(error_of("published:\n  - { level: none-such, is: 1ms }\n"),
              Catch::Contains(":5:5: error: there is no level 'none-such'"));
 }

@@ -55,22 +55,22 @@ int run(SeedRange range, unsigned jobs) {
     fmt::print(stderr, "orrery sweep: {}\n", done.error());
     return kBug;
   }
-  fmt::print("{} hostile seed{}, {} failed, {} that a checker could not judge throughout\n", runs, runs == 1 ? "" : "s",
-             failed, undecided);
-  for (const auto& [invariant, count] : exercised) fmt::print("  {:<22} put to the test by {}\n", invariant, count);
+  fmt::print("{} seed{}, {} failed, {} undecided\n", runs, runs == 1 ? "" : "s", failed, undecided);
+  for (const auto& [invariant, count] : exercised)
+    fmt::print("  {:<22} exercised in {} of {} runs\n", invariant, count, runs);
   return failed == 0 ? 0 : kFailed;
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
-  CLI::App app("Runs Raft with clients under a hostile nemesis, each seed with a configuration of its own drawing.",
+  CLI::App app("Runs Raft and its clients under random faults. Each seed generates a different configuration.",
                "./orrery sweep");
   std::string seeds = "1..1000", shown;
   unsigned jobs = std::max(1u, std::thread::hardware_concurrency());
-  app.add_option("SEEDS", seeds, "FIRST..LAST, or one seed (1..1000)");
-  app.add_option("--show", shown, "print the scenario that this seed draws, and run nothing")->type_name("SEED");
-  app.add_option("--jobs", jobs, "runs at one time (as many as there are processors)")
+  app.add_option("SEEDS", seeds, "FIRST..LAST, or one seed (default: 1..1000)");
+  app.add_option("--show", shown, "Print the scenario generated from this seed without running it")->type_name("SEED");
+  app.add_option("--jobs", jobs, "Number of parallel runs (default: one per processor)")
       ->check(CLI::Range(1, 1024))
       ->type_name("N");
   try {

@@ -109,7 +109,7 @@ std::string scenario_text(std::uint64_t seed) {
   const std::string_view grace = transport == "stream" ? "7s" : "4s";
   std::string text = fmt::format(
       "orrery: 1\n"
-      "title: Hostile seed {}\n"
+      "title: 'Chaos testing: Raft under random faults, seed {}'\n"
       "run_for: 18s\n"
       "network: {{ preset: lan, stream: {{ reset_after: 2s }} }}\n"
       "system:\n{}{}"

@@ -124,7 +124,7 @@ SeedReport run_seed(std::uint64_t seed, const NodeKind* server) {
 tl::expected<void, std::string> sweep(SeedRange range, unsigned jobs, const Tell& tell) {
   std::fflush(nullptr);
   int pipe[2];
-  if (::pipe(pipe) != 0) return tl::unexpected(fmt::format("no pipe for the runs: {}", std::strerror(errno)));
+  if (::pipe(pipe) != 0) return tl::unexpected(fmt::format("cannot create a pipe: {}", std::strerror(errno)));
   std::vector<pid_t> workers;
   std::string error;
   for (unsigned job = 0; job < jobs && error.empty(); ++job) {
@@ -136,21 +136,21 @@ tl::expected<void, std::string> sweep(SeedRange range, unsigned jobs, const Tell
     if (worker > 0)
       workers.push_back(worker);
     else
-      error = fmt::format("no process for the runs: {}", std::strerror(errno));
+      error = fmt::format("cannot start a worker process: {}", std::strerror(errno));
   }
   ::close(pipe[1]);
   read_reports(pipe[0], tell);
   ::close(pipe[0]);
-  if (!all_went_well(workers) && error.empty()) error = "a process that ran seeds broke off";
+  if (!all_went_well(workers) && error.empty()) error = "a worker process exited abnormally";
   if (!error.empty()) return tl::unexpected(error);
   return {};
 }
 
 std::string replay_text(const SeedReport& report) {
-  std::string text = fmt::format("hostile seed {}\n", report.seed);
+  std::string text = fmt::format("seed {} failed\n", report.seed);
   for (const std::string& problem : report.problems) text += fmt::format("  {}\n", problem);
   return text + fmt::format(
-                    "  again: ./orrery sweep --show {0} > hostile-{0}.yaml && ./orrery run hostile-{0}.yaml --seed "
+                    "  reproduce: ./orrery sweep --show {0} > hostile-{0}.yaml && ./orrery run hostile-{0}.yaml --seed "
                     "{0}\n",
                     report.seed);
 }

@@ -1,12 +1,11 @@
-add_library(orrery_published_results STATIC election_trials.cpp experiment.cpp raft_results.cpp request_path_results.cpp
-            sharding_results.cpp)
-target_include_directories(orrery_published_results PUBLIC ${PROJECT_SOURCE_DIR}/tests)
-target_compile_definitions(orrery_published_results PRIVATE ORRERY_SCENARIOS="${PROJECT_SOURCE_DIR}/scenarios")
-target_link_libraries(orrery_published_results PUBLIC orrery_engine orrery_patterns orrery_run fmt::fmt)
+add_library(orrery_published_results OBJECT custom_election.cpp measurement.cpp placement_test.cpp)
+target_link_libraries(orrery_published_results PUBLIC orrery_experiment orrery_test_main)
 
-# The full experiments, as a command: ./orrery published
+# ./orrery published
 add_executable(orrery_published main.cpp)
 target_link_libraries(orrery_published PRIVATE orrery_published_results CLI11::CLI11)
 
-orrery_tests(published SOURCES raft_results_test.cpp request_path_results_test.cpp sharding_results_test.cpp
-             LINKS orrery_published_results)
+orrery_tests(published SOURCES committed_results_test.cpp experiments_test.cpp
+  LINKS orrery_published_results Boost::headers)
+target_compile_definitions(published_tests PRIVATE ORRERY_PUBLISHED="$<TARGET_FILE:orrery_published>")
+add_dependencies(published_tests orrery orrery_published)

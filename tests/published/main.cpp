@@ -1,7 +1,6 @@
-// Reproduces what is published about Raft's elections, or any other point of the same experiments, and what is
-// published about services under load, the policies of their calls, and sharding. Any other point of services is a
-// scenario's: `orrery run experiments/m-m-c --set system.server.workers=8`.
+// `./orrery published`: runs the shipped experiment files and the key placement tests.
 #include <algorithm>
+#include <array>
 #include <cstdio>
 #include <string>
 #include <vector>
@@ -9,126 +8,95 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
-#include "published/raft_results.h"
-#include "published/request_path_results.h"
-#include "published/sharding_results.h"
+#include "experiment/experiment_file.h"
+#include "published/custom_election.h"
+#include "published/measurement.h"
+#include "support/run_tests.h"
 
 using namespace orrery;
 using namespace orrery::published;
 
 namespace {
 
-constexpr int kBadInput = 2;
+constexpr int kMissed = 1, kBadInput = 2, kBug = 3;
+constexpr std::uint64_t kDefaultTrials = 1000;  // corresponds to the seed counts in the experiment files
+
+struct Options {
+  std::uint64_t trials = kDefaultTrials;
+  std::uint64_t seed = 1;
+  std::string only;
+  std::vector<std::string> settings;
+
+  bool includes(std::string_view part) const { return only.empty() || only == part; }
+  experiment::SeedRange seeds(std::uint64_t count) const { return {seed, seed + count - 1}; }
+};
 
 std::string settings_help() {
-  std::string text = "Settings of --set, and their defaults:\n";
-  for (const Parameter& parameter : ElectionSetup::parameters)
+  std::string text = "Paths for --set, with their defaults:\n";
+  for (const Parameter& parameter : election_parameters)
     text += fmt::format("  {:<18}{:<24}{}\n", parameter.path, parameter.default_text, parameter.help);
   return text;
 }
 
-int refuse(const std::string& what) {
-  std::fputs(fmt::format("orrery published: {}\n", what).c_str(), stderr);
-  return kBadInput;
+int fail(int code, const std::string& error) {
+  fmt::print(stderr, "orrery published: {}\n", error);
+  return code;
 }
 
-constexpr double kErrors = 3;  // standard errors that a tolerance is to cover at least
+int run_experiment(const std::string& name, const Options& options) {
+  auto planned = load_experiment(name);
+  if (!planned) return fail(kBadInput, planned.error());
+  const bool is_election = std::ranges::count(planned->levels.front().scenario.patterns, "leader-election") > 0;
+  if (planned->published.empty() || !options.includes(is_election ? "elections" : "request-path")) return 0;
+  std::uint64_t count = planned->seeds.count();
+  if (is_election) count = (count * options.trials + kDefaultTrials - 1) / kDefaultTrials;
+  planned->seeds = options.seeds(count);
 
-// What is wrong with it; empty where nothing is.
-std::string_view remark(const Result& result) {
-  if (!result.holds()) return "  out of tolerance";
-  const bool is_vague = !result.is_at_most && result.tolerance > 0 && kErrors * result.error > result.tolerance;
-  return is_vague ? "  too few samples" : "";
-}
-
-std::string error_text(const Result& result) { return result.error == 0 ? "" : fmt::format("{:.3f}", result.error); }
-
-bool print(std::string_view title, const std::vector<Result>& results) {
-  fmt::print("{}\n{:<46}{:>11}{:>11}{:>11}{:>11}\n", title, "", "published", "reached", "tolerance", "st. error");
-  for (const Result& result : results)
-    fmt::print("  {:<44}{:>11.2f}{:>11.2f}{:>11}{:>11} {:<5}{}\n", result.what, result.published, result.reached,
-               result.is_at_most ? "at most" : fmt::format("{:.2f}", result.tolerance), error_text(result), result.unit,
-               remark(result));
+  fmt::print("{} ({}, seeds {})\n", planned->title, name, seeds_text(planned->seeds));
   std::fflush(stdout);
-  return std::all_of(results.begin(), results.end(), [](const Result& result) { return remark(result).empty(); });
+  const auto result = measure(*planned);
+  if (!result) return fail(kBug, result.error());
+  fmt::print("{}\n", comparison_table(*planned, result->summary));
+  return meets_published(*planned, result->summary) ? 0 : kMissed;
 }
 
-bool print_elections(std::uint64_t seed, std::size_t trials) {
-  bool hold = print("Time without a leader after a crash (Raft paper, figure 16)", election_times(seed, trials));
-  constexpr std::size_t kFiner = 10;  // times as many trials where the tolerance is a percent
-  hold &= print("First campaigns that elect no one", split_votes(seed, kFiner * trials));
-  // A percent of the mean is three standard errors of so many.
-  constexpr std::size_t kFinest = 75;
-  hold &= print("First of the timeouts", first_timeouts(seed, kFinest * trials));
-  return hold;
-}
-
-bool print_request_path(std::uint64_t seed) {
-  constexpr double kFull = 1;
-  bool hold = print("Queues", queueing(seed, kFull));
-  hold &= print("Two random choices (Mitzenmacher 2001)", random_choices(seed, kFull));
-  hold &= print("Layered retries", layered_retries(seed));
-  hold &= print("Backoff and jitter (AWS Architecture Blog 2015), 50 clients", backoff_and_jitter(seed, kFull));
-  hold &= print("Metastable failure (HotOS 2021), a database of 300/s", metastable_failure(seed, kFull));
-  hold &= print("Adaptive throttling (Google SRE), 1000/s to a backend of 100/s", adaptive_throttling(seed, kFull));
-  hold &= print("Fan-out (The Tail at Scale 2013)", fan_out_tail(seed, kFull));
-  hold &= print("Hedged requests (The Tail at Scale 2013)", hedged_requests(seed, kFull));
-  hold &= print("Circuit breaker (resilience4j's defaults)", breakers(seed, kFull));
-  hold &= print("Staleness of partial quorums (PBS, VLDB 2012)", bounded_staleness(seed, kFull));
-  hold &= print("Projectors (as M/M/1)", projectors(seed, kFull));
-  return hold;
-}
-
-bool print_sharding() {
-  bool hold = print("Rings (the jump hash paper, 2014), 1000 shards: standard error of their shares", uneven_rings());
-  hold &= print("Jump hash", jump_buckets());
-  hold &= print("Slots of Redis Cluster", redis_slots());
-  hold &= print("From 10 shards to 11", moved_keys());
-  hold &= print("Maglev (NSDI 2016), 100 backends, 65537 entries", maglev_tables());
-  hold &= print("Bounded loads (2016), c = 1.25: at most", bounded_loads());
-  hold &= print("MongoDB's balancer, ranges of 128 MB", balanced_ranges());
-  return hold;
+// The only test cases linked into this program are those of placement_test.cpp.
+int run_placement_tests(char* program) {
+  fmt::print("Sharding: key placement\n");
+  std::string show_passed = "--success", reporter = "--reporter=compact";
+  std::array arguments{program, show_passed.data(), reporter.data()};
+  return test::run_tests(static_cast<int>(arguments.size()), arguments.data()) == 0 ? 0 : kMissed;
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
-  CLI::App app("Runs the published experiments; with --set, one experiment on elections of your own.",
-               "./orrery published");
-  std::size_t trials = 1000;
-  std::uint64_t seed = 1;
-  std::string only;
-  std::vector<std::string> settings;
-  app.add_option("--trials", trials, "elections an experiment (1000)")->check(CLI::Range(1, 1'000'000))->type_name("N");
-  app.add_option("--seed", seed, "of the first trial (1)")->type_name("N");
-  app.add_option("--only", only, "one part: elections, request-path or sharding")
+  CLI::App app("Compares simulated results with published values.", "./orrery published");
+  Options options;
+  app.add_option("--trials", options.trials,
+                 "Leader crashes per timeout range; the other election experiments scale with it (default: 1000)")
+      ->check(CLI::Range(1, 1'000'000))
+      ->type_name("N");
+  app.add_option("--seed", options.seed, "First seed of each experiment (default: 1)")->type_name("N");
+  app.add_option("--only", options.only, "Run only this part")
       ->check(CLI::IsMember({"elections", "request-path", "sharding"}))
       ->type_name("PART");
-  app.add_option("--set", settings, "path=value, as often as you like")->type_name("PATH=VALUE");
+  app.add_option("--set", options.settings, "Run one custom election experiment instead; may be repeated")
+      ->type_name("PATH=VALUE");
   app.footer(settings_help());
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& error) {
     return app.exit(error) == 0 ? 0 : kBadInput;
   }
-  if (settings.empty()) {
-    const auto is_asked = [&](std::string_view part) { return only.empty() || only == part; };
-    bool hold = !is_asked("elections") || print_elections(seed, trials);
-    hold &= !is_asked("request-path") || print_request_path(seed);
-    hold &= !is_asked("sharding") || print_sharding();
-    return hold ? 0 : 1;
+  if (!options.settings.empty()) {
+    const auto summary = run_custom_election(options.settings, options.seeds(options.trials));
+    if (!summary) return fail(kBadInput, summary.error());
+    fmt::print("{}\n", *summary);
+    return 0;
   }
-  ParameterValues values(ElectionSetup::parameters);
-  for (const std::string& setting : settings) {
-    const std::size_t equals = setting.find('=');
-    const std::string path = setting.substr(0, equals);
-    if (equals == std::string::npos || ElectionSetup::parameters.find(path) == nullptr)
-      return refuse("--set takes path=value with a path that --help lists, found '" + setting + "'");
-    if (const auto set = values.set(path, setting.substr(equals + 1)); !set)
-      return refuse(path + ": " + set.error().text);
-  }
-  const ElectionSetup setup(values);
-  if (setup.ineligible >= setup.servers)
-    return refuse("ineligible must be less than servers, or no one can be elected");
-  fmt::print("{}", summary(setup, seed, trials));
+  int code = 0;
+  for (const std::string& name : experiment::experiment_names()) code = std::max(code, run_experiment(name, options));
+  if (options.includes("sharding")) code = std::max(code, run_placement_tests(argv[0]));
+  return code;
 }

@@ -1,0 +1,84 @@
+// Keeps the files in results/ consistent with the program and the experiment files.
+#include <algorithm>
+#include <filesystem>
+#include <sstream>
+
+#include <fmt/format.h>
+#include <boost/algorithm/string/replace.hpp>
+#include <catch2/catch.hpp>
+
+#include "experiment/experiment_file.h"
+#include "published/measurement.h"
+#include "support/command.h"
+#include "support/golden_text.h"
+#include "support/temporary_folder.h"
+
+namespace orrery::published {
+
+namespace {
+
+const std::filesystem::path kResults = ORRERY_SOURCE_DIR "/results";
+
+std::vector<std::string> read_csv_row(std::istream& input) {
+  std::string row;
+  REQUIRE(std::getline(input, row));
+  std::vector<std::string> fields(1);
+  bool is_quoted = false;
+  for (const char c : row) {
+    if (c == '"')
+      is_quoted = !is_quoted;
+    else if (c == ',' && !is_quoted)
+      fields.emplace_back();
+    else
+      fields.back() += c;
+  }
+  return fields;
+}
+
+}  // namespace
+
+// This also pins the known misses of election-timeouts, which no tolerance guards.
+TEST_CASE("rerunning a committed result gives the same files") {
+  const std::string name = GENERATE("breaker-trip", "election-timeouts");
+  const test::TemporaryFolder folder;
+  REQUIRE(test::run_command(ORRERY_PROGRAM, {"batch", "experiments/" + name, "--out", folder.path()}).exit_code == 0);
+  for (const char* file : {"summary.csv", "published.csv", "report.html"}) {
+    // The report's rerun commands contain the output folder.
+    const std::string text =
+        boost::replace_all_copy(test::file_text(folder.file(file)), folder.path().string(), "results/" + name);
+    CHECK(text == test::file_text(kResults / name / file));
+  }
+}
+
+TEST_CASE("the table of published values matches the experiment files and the committed results") {
+  std::string table =
+      "# Published and simulated values\n\n"
+      "Generated from the committed results. Each report names its source; see also "
+      "[Validation](../docs/validation.md).\n\n"
+      "| Experiment | Level | Statistic | Published | Simulated | Tolerance | Result |\n"
+      "|---|---|---|---:|---:|---:|---|\n";
+  for (const std::string& name : experiment::experiment_names()) {
+    INFO("regenerate with: orrery batch " << name);
+    const auto planned = load_experiment(name).value();
+    std::istringstream csv(test::file_text(kResults / planned.name / "published.csv"));
+    const auto header = read_csv_row(csv);
+    for (const experiment::Published& value : planned.published) {
+      const auto declared = compared_text(planned, {&value, {}});
+      const auto row = read_csv_row(csv);
+      const auto field = [&](std::string_view column) {
+        return row.at(static_cast<std::size_t>(std::ranges::find(header, column) - header.begin()));
+      };
+      CHECK(field("figure") == declared.statistic);
+      CHECK(field("published") == declared.published);
+      CHECK(field("tolerance") == declared.tolerance);
+      const bool is_met = field("holds") == "yes";
+      CHECK(is_met == value.because.empty());  // every miss is explained, and no explanation is stale
+      table += fmt::format("| [{0}]({0}/report.html) | {1} | {2} | {3} | {4} | {5} | {6} |\n", planned.name,
+                           declared.level, declared.statistic, declared.published, field("here"), declared.tolerance,
+                           is_met ? "met" : "**missed**: " + value.because);
+    }
+  }
+  test::check_golden_text(kResults / "published.md", table);
+}
+
+}  // namespace orrery::published

@@ -1,0 +1,20 @@
+// `./orrery published --set`: the scenario experiments/raft-elections with the user's parameters.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include <tl/expected.hpp>
+
+#include "core/parameters.h"
+#include "experiment/experiment.h"
+
+namespace orrery::published {
+
+extern const Parameters election_parameters;
+
+// Runs one leader crash per seed and returns a one-line summary. Each setting has the form PATH=VALUE.
+tl::expected<std::string, std::string> run_custom_election(const std::vector<std::string>& settings,
+                                                           experiment::SeedRange seeds);
+
+}  // namespace orrery::published

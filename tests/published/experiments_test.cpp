@@ -1,0 +1,75 @@
+// Checks the shipped experiments against the published values and tolerances in their files.
+#include <map>
+
+#include <catch2/catch.hpp>
+
+#include "experiment/experiment_file.h"
+#include "published/measurement.h"
+#include "support/command.h"
+
+namespace orrery::published {
+
+TEST_CASE("every shipped experiment meets its published values") {
+  // Expensive experiments use fewer seeds here, at unchanged tolerances; 0 only validates the file.
+  // committed_results_test.cpp runs election-timeouts in full.
+  // If a model change causes a narrow miss, run the whole experiment to rule out sampling error.
+  const std::map<std::string, std::uint64_t> seed_counts{
+      {"catch-up", 40}, {"election-timeouts", 0}, {"first-timeout", 40}, {"four-servers", 4}, {"half-open-breaker", 20},
+      {"hedging", 1},   {"jitter", 150},          {"metastable", 1},     {"projector", 6},    {"queues", 8},
+      {"staleness", 1}, {"staleness-window", 0},  {"tail-at-scale", 3},  {"throttling", 1},   {"two-choices", 1}};
+  const std::vector<std::string> names = experiment::experiment_names();
+  REQUIRE_FALSE(names.empty());
+  for (const std::string& name : names) {
+    DYNAMIC_SECTION(name) {
+      auto planned = load_experiment(name);
+      if (!planned) FAIL(planned.error());
+      REQUIRE_FALSE(planned->published.empty());
+      if (const auto count = seed_counts.find(planned->name); count != seed_counts.end()) {
+        if (count->second == 0) continue;
+        planned->seeds.last = planned->seeds.first + count->second - 1;
+      }
+      const auto result = measure(*planned);
+      if (!result) FAIL(result.error());
+      INFO(comparison_table(*planned, result->summary));
+      CHECK(meets_published(*planned, result->summary));
+    }
+  }
+}
+
+TEST_CASE("a model with the wrong jitter misses the published values") {
+  auto planned = load_experiment("experiments/jitter").value();
+  planned.seeds = {1, 10};
+  // Ten seeds are enough for the call counts, but not for the completion times.
+  std::erase_if(planned.published, [&](const experiment::Published& value) {
+    return value.measure != 0 || planned.levels[value.level].name != "full";
+  });
+  CHECK(meets_published(planned, measure(planned).value().summary));
+  REQUIRE(planned.levels.back().name == "decorrelated");
+  planned.levels[planned.published.at(0).level].scenario = planned.levels.back().scenario;
+  planned.levels.pop_back();
+  CHECK_FALSE(meets_published(planned, measure(planned).value().summary));
+}
+
+TEST_CASE("the published command selects a part and exits with 1 on a miss") {
+  const auto outcome = test::run_command(ORRERY_PUBLISHED, {"--only", "elections", "--trials", "2", "--seed", "7"});
+  CHECK(outcome.exit_code == 1);
+  CHECK_THAT(outcome.out, Catch::Contains("election-timeouts, seeds 7..8") && !Catch::Contains("jitter"));
+  CHECK(test::run_command(ORRERY_PUBLISHED, {"--only", "everything"}).exit_code == 2);
+}
+
+TEST_CASE("the published command runs a custom election experiment") {
+  const auto run = [](std::vector<std::string> settings) {
+    settings.insert(settings.begin(), {"--trials", "3", "--set"});
+    return test::run_command(ORRERY_PUBLISHED, settings);
+  };
+  CHECK_THAT(
+      run({"servers=3", "ineligible=0", "heartbeat=20ms", "one_way=1ms", "candidate_disk=1ms", "voter_disk=0ms"}).out,
+      Catch::StartsWith("3 trials, 3 elected"));
+  CHECK_THAT(run({"election_timeout=150ms..150ms", "limit=2s"}).out, Catch::StartsWith("3 trials, 0 elected") &&
+                                                                         Catch::Contains("3 with a split vote") &&
+                                                                         Catch::Contains("mean 2.00 s"));
+  for (const char* invalid : {"servers", "colour=red", "servers=0", "ineligible=5"})
+    CHECK(run({invalid}).exit_code == 2);
+}
+
+}  // namespace orrery::published
