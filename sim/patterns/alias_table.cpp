@@ -40,7 +40,6 @@ std::span<const Alias> aliases() {
       {setting, "subscriber", "extends", "max_lease"},
       {setting, "subscriber", "poison", "poison_rate"},
       {event, "", "drift_repaired", "drift_mended"},
-      {event, "", "log_truncated", "log_cut"},
       {event, "", "message_delivered", "handed_out"},
       {event, "", "message_requeued", "taken_back"},
       {event, "", "offset_out_of_range", "position_deleted"},
