@@ -181,7 +181,7 @@ StateSection leadershipOf(const Moment& moment) {
 }
 
 StateSection troublesOf(const Moment& moment) {
-  StateSection section{StateModel::tr("Degraded nodes"), {}};
+  StateSection section{StateModel::tr("Degraded or in transition"), {}};
   std::vector<StateRow> rows;
   const RunInfo& info = moment.file.info();
   for (std::uint32_t i = 0; i < info.nodes.size(); ++i) {

@@ -246,7 +246,7 @@ void AmbassadorPanel::paintGutter(QPainter& painter, const QRect& visible) {
   painter.setPen(look.quietInk());
   painter.setFont(look.words(11));
   painter.drawText(QRectF(10 * s, waterfallTop() + 4 * s, visible.width() - 14 * s, 60 * s),
-                   Qt::AlignTop | Qt::AlignLeft | Qt::TextWordWrap, tr("one request\n(J next, K previous)"));
+                   Qt::AlignTop | Qt::AlignLeft | Qt::TextWordWrap, tr("one request\nJ: next\nK: previous"));
 }
 
 TimeView::Hit AmbassadorPanel::hitAt(const QPointF& at) {

@@ -213,7 +213,7 @@ void CqrsPanel::paintGutter(QPainter& painter, const QRect& visible) {
   }
   double y = (kStoreHeight * static_cast<double>(history_.stores().size()) + kReadsTop) * s;
   const std::pair<QString, Standing> key[] = {{tr("fresh read"), Standing::serving},
-                                              {tr("legacy"), Standing::undecided},
+                                              {tr("stale read"), Standing::undecided},
                                               {tr("own write missed"), Standing::refusing}};
   painter.setFont(look.words(9.5));
   for (const auto& [text, standing] : key) {

@@ -64,7 +64,7 @@ TEST_CASE("a failed expectation is seen and told above the stage while the edito
     const bool isOpen = QTest::qWaitFor([&] { return menu->isVisible(); }, test::kPatienceMs);
     const QString told = menu->findChild<QLabel*>()->text();
     menu->close();
-    return isOpen && told.contains("leaderless_time of server") && told.contains("✗ failed:");
+    return isOpen && told.contains("leaderless_time of server") && told.contains("✗ not as expected:");
   };
   CHECK(opens([&] { button->click(); }));
   CHECK(opens([&] { QTest::keyClick(&window.room()->stage(), Qt::Key_V); }));

@@ -26,8 +26,8 @@ QColor colourOf(const std::optional<Verdict>& verdict) {
 QString wordOf(const std::optional<Verdict>& verdict) {
   if (!verdict) return QString::fromUtf8("○ pending:");
   switch (*verdict) {
-    case Verdict::held: return QString::fromUtf8("✓ held:");
-    case Verdict::failed: return QString::fromUtf8("✗ failed:");
+    case Verdict::held: return QString::fromUtf8("✓ as expected:");
+    case Verdict::failed: return QString::fromUtf8("✗ not as expected:");
     case Verdict::undecided: return QStringLiteral("? undecided:");
   }
   return {};

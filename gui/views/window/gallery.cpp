@@ -21,7 +21,7 @@ namespace orrery::gui {
 
 namespace {
 
-constexpr int kCardWidth = 346, kCardHeight = 236, kPictureHeight = 104, kCardGap = 12;
+constexpr int kCardWidth = 346, kCardHeight = 254, kPictureHeight = 104, kCardGap = 12;
 
 void paintTopology(QPainter& painter, const StageLayout& layout, const QRectF& area) {
   Look& look = Look::instance();
@@ -99,7 +99,9 @@ class CardPainter final : public QStyledItemDelegate {
     line(entry.isRunFile ? QObject::tr("run file") : entry.subject, look.words(11), look.of(Tone::serving));
     QFont title = look.words(14);
     title.setWeight(QFont::DemiBold);
-    line(entry.title.isEmpty() ? entry.subject : entry.title, title, look.ink());
+    const QSizeF twoLines(area.width(), 2 * QFontMetricsF(title).lineSpacing() + 1);
+    for (const QString& one : linesWithin(entry.title.isEmpty() ? entry.subject : entry.title, title, twoLines))
+      line(one, title, look.ink());
     painter->setFont(look.words(12));
     painter->setPen(look.quietInk());
     double top = area.top();
