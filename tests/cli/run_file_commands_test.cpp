@@ -126,21 +126,21 @@ TEST_CASE("what is asked wrongly of a run file is answered with what was meant",
   check({"why", "0"}, "the run has events 1 to 52122, not 0");
   check({"why", "became_leader", "--at", "10ms"}, "there is no event 'became_leader' up to 0.010 s");
   check({"state", "server-9"}, "the run has no node 'server-9'");
-  check({"state", "--at", "11s"}, "--at 11s is after what the file holds: 10.000 s");
-  check({"state", "--at", "soon"}, "--at needs a time of the run such as 2.5s, found 'soon'");
+  check({"state", "--at", "11s"}, "--at 11s is after the end of the recording ()10.000 s");
+  check({"state", "--at", "soon"}, "--at needs a simulated time such as 2.5s, found 'soon'");
   check({"log", "--kind", "delivred"}, "(did you mean 'delivered'?)");
   check({"log", "--from", "3s", "--to", "2s"}, "--to is before --from");
   check({"export", "--to", "shivi"}, "(did you mean 'shiviz'?)");
-  check({"export", "--to", "csv", "--since", "11s"}, "there are no events in that time");
+  check({"export", "--to", "csv", "--since", "11s"}, "there are no events in that time range");
   for (const char* command : {"log", "state"}) {
     const Outcome missing = orrery_command({command, "nowhere.orrery"});
     CHECK(missing.exit_code == 2);
-    CHECK_THAT(missing.err, Catch::Contains("nowhere.orrery: there is no such file"));
+    CHECK_THAT(missing.err, Catch::Contains("nowhere.orrery: no such file"));
   }
   const Outcome scenario =
       orrery_command({"log", std::string(ORRERY_SOURCE_DIR) + "/scenarios/leader-election/leader-crash.yaml"});
   CHECK(scenario.exit_code == 2);
-  CHECK_THAT(scenario.err, Catch::Contains("is no run file"));
+  CHECK_THAT(scenario.err, Catch::Contains("is not a run file"));
 }
 
 TEST_CASE("each variant has a run file of its own, and many seeds have none", "[run-file]") {
@@ -172,6 +172,6 @@ TEST_CASE("the tables of the run file are described, and the example queries are
   const LeaderCrash crash;
   const Outcome page = orrery_command({"describe", "run-file"});
   CHECK(page.exit_code == 0);
-  CHECK_THAT(page.out, Catch::Contains("events: everything that happened, in order"));
+  CHECK_THAT(page.out, Catch::Contains("events: Every event of the run, in order"));
   CHECK_THAT(page.out, Catch::Contains("Who became leader, and when?"));
 }

@@ -47,7 +47,7 @@ TEST_CASE("what is wrong with a distribution is said") {
   CHECK(error_of(read_distribution("pareto scale=1ms shape=0")) == "shape: must be above 0, found '0'");
   CHECK(error_of(read_distribution("lognormal median=5ms sigma=-1")) == "sigma: must not be negative, found '-1'");
   CHECK(error_of(read_distribution("uniform 3ms..1ms")) ==
-        "expected a duration range such as 150ms..300ms, found '3ms..1ms' (the low end is above the high end)");
+        "expected a duration range such as 150ms..300ms, found '3ms..1ms' (the lower bound exceeds the upper bound)");
   CHECK(error_of(read_distribution("uniform 1ms 3ms")) ==
         "expected uniform with one range, as in uniform 1ms..3ms, found 'uniform 1ms 3ms'");
   CHECK(error_of(read_distribution("-5ms")) == "must not be negative, found '-5ms'");
@@ -91,7 +91,7 @@ TEST_CASE("a file of samples that is wrong is named with its line") {
                                "/bad.csv:2: expected one duration such as 5ms or a number of seconds, not negative, "
                                "found 'soon'");
   CHECK(read("negative.csv").find("/negative.csv:3: ") != std::string::npos);
-  CHECK(read("empty.csv") == "file: '" + directory.path().string() + "/empty.csv' holds no values");
+  CHECK(read("empty.csv") == "file: '" + directory.path().string() + "/empty.csv' contains no values");
   CHECK(read("none.csv") == "file: cannot read '" + directory.path().string() + "/none.csv'");
   CHECK(read(".").find("cannot read") != std::string::npos);
 }

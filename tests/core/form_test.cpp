@@ -59,7 +59,7 @@ TEST_CASE("a wrong form says what would be right, with the nearest name") {
   CHECK(error_of(kTrip, "train 5ms") == "expected train with at=, found '5ms' (not of the form key=value)");
   CHECK(error_of(kTrip, "train at=5ms at=6ms") == "expected train with at=, found 'at=6ms' (at is given twice)");
   CHECK(error_of(kTrip, "train at=2s") == "at: must be at most 1s, found 2s");
-  CHECK(error_of(kTrip, "stay at=5ms") == "expected stay alone, found 'at'");
+  CHECK(error_of(kTrip, "stay at=5ms") == "expected stay without arguments, found 'at'");
   CHECK(error_of(kTrip, "walk pause=1ms stesp=4") ==
         "expected walk with pause= [steps=], found 'stesp' (did you mean 'steps'?)");
   CHECK(error_of(kTrip, "walk pause=exponential maen=4ms") ==
@@ -71,11 +71,11 @@ TEST_CASE("shares are percents of the declared words that add up to 100%") {
   CHECK(std::get<Shares>(read_parameter(kMix, "{ put: 20%, get: 80% }").value()) ==
         Shares{{"get", 0.8}, {"put", 0.2}, {"add", 0.0}});
   CHECK(error_of(kMix, "{get:33.3%,put:33.3%,add:33.4%}") == "no error");
-  CHECK(error_of(kMix, "{ get: 50% }") == "expected shares that add up to 100%, found 50%");
+  CHECK(error_of(kMix, "{ get: 50% }") == "expected percentages that add up to 100%, found 50%");
   CHECK(error_of(kMix, "{ get: 50%, get: 50% }") == "get is given twice");
-  CHECK(error_of(kMix, "{ got: 100% }") == "expected shares of get, put, add, found 'got' (did you mean 'get'?)");
+  CHECK(error_of(kMix, "{ got: 100% }") == "expected percentages for get, put, add, found 'got' (did you mean 'get'?)");
   CHECK(error_of(kMix, "{ get: 100 }") == "get: expected a percentage such as 99.9%, found '100' ('%' is missing)");
-  CHECK(error_of(kMix, "{}") == "expected shares that add up to 100%, found 0%");
+  CHECK(error_of(kMix, "{}") == "expected percentages that add up to 100%, found 0%");
   for (const char* text : {"get", "{ get", "{ get }", "", "{"})
-    CHECK(error_of(kMix, text).starts_with("expected shares such as { get: 80%, put: 20% }, found "));
+    CHECK(error_of(kMix, text).starts_with("expected percentages such as { get: 80%, put: 20% }, found "));
 }

@@ -86,20 +86,20 @@ TEST_CASE("values keep to the declared range, both ends included") {
 }
 
 TEST_CASE("the range bounds both ends of a duration range") {
-  CHECK(error_of("election_timeout", "1us..1s") == "its low end must be at least 1ms, found 1us..1s");
-  CHECK(error_of("election_timeout", "1s..11s") == "its high end must be at most 10s, found 1s..11s");
+  CHECK(error_of("election_timeout", "1us..1s") == "the lower bound must be at least 1ms, found 1us..1s");
+  CHECK(error_of("election_timeout", "1s..11s") == "the upper bound must be at most 10s, found 1s..11s");
 }
 
 TEST_CASE("the range bounds a distribution's least value and its mean") {
-  CHECK(error_of("disk.sync", "exponential mean=2s") == "its mean must be at most 1s, found exponential mean=2s");
+  CHECK(error_of("disk.sync", "exponential mean=2s") == "the mean must be at most 1s, found exponential mean=2s");
   CHECK(error_of("disk.sync", "pareto scale=1ms shape=1") ==
-        "its mean must be at most 1s, found pareto scale=1ms shape=1");
-  CHECK(error_of("disk.sync", "2s") == "its least value must be at most 1s, found 2s");
+        "the mean must be at most 1s, found pareto scale=1ms shape=1");
+  CHECK(error_of("disk.sync", "2s") == "the minimum must be at most 1s, found 2s");
   // What a normal distribution gives below 0 becomes the duration 0, which is in range.
   CHECK(error_of("disk.sync", "normal mean=5ms deviation=1ms") == "no error");
   const Parameter above_zero{"delay", ParameterType::distribution, "", "1us..", ""};
   CHECK(read_parameter(above_zero, "normal mean=5ms deviation=1ms").error().text ==
-        "its least value must be at least 1us, found normal mean=5ms deviation=1ms");
+        "the minimum must be at least 1us, found normal mean=5ms deviation=1ms");
 }
 
 TEST_CASE("a choice is one of its words") {
@@ -126,7 +126,7 @@ TEST_CASE("a value without text, such as a mixture, keeps to the range too") {
   const Distribution slow = Distribution::mixture({{1, Distribution::constant(0.001)}, {1, Distribution::constant(9)}});
   const auto done = values.set_value("disk.sync", slow, "a mixture");
   REQUIRE_FALSE(done.has_value());
-  CHECK(done.error().text == "its mean must be at most 1s, found a mixture");
+  CHECK(done.error().text == "the mean must be at most 1s, found a mixture");
   CHECK(values.set_value("disk.sync", Distribution::constant(0.5), "a mixture").has_value());
   CHECK(values.distribution("disk.sync").mean() == 0.5);
   CHECK(values.text("disk.sync") == "a mixture");

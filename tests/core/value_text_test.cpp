@@ -48,13 +48,15 @@ TEST_CASE("a duration that is none says what was expected, what was found and wh
         "expected a duration such as 150ms, found '9223372036854775808ns' (it is too large)");
   CHECK(error_of(read_duration("99999999999999999999999999999999999999h")) ==
         "expected a duration such as 150ms, found '99999999999999999999999999999999999999h' (it is too large)");
-  CHECK(error_of(read_duration("5sec")) ==
-        "expected a duration such as 150ms, found '5sec' ('sec' is none of ns, us, ms, s, min, h; did you mean 's'?)");
+  CHECK(
+      error_of(read_duration("5sec")) ==
+      "expected a duration such as 150ms, found '5sec' ('sec' is not one of ns, us, ms, s, min, h; did you mean 's'?)");
   CHECK(error_of(read_duration("5msec")) ==
-        "expected a duration such as 150ms, found '5msec' ('msec' is none of ns, us, ms, s, min, h; did you mean "
+        "expected a duration such as 150ms, found '5msec' ('msec' is not one of ns, us, ms, s, min, h; did you mean "
         "'ms'?)");
-  CHECK(error_of(read_duration("5MS")) ==
-        "expected a duration such as 150ms, found '5MS' ('MS' is none of ns, us, ms, s, min, h; did you mean 'ms'?)");
+  CHECK(
+      error_of(read_duration("5MS")) ==
+      "expected a duration such as 150ms, found '5MS' ('MS' is not one of ns, us, ms, s, min, h; did you mean 'ms'?)");
   CHECK(error_of(read_duration("1e3ms")) == "expected a duration such as 150ms, found '1e3ms' (no exponents)");
   CHECK(error_of(read_duration("+5ms")) == "expected a duration such as 150ms, found '+5ms' (no leading +)");
   CHECK(error_of(read_duration("5 ms")) == "expected a duration such as 150ms, found '5 ms' (no spaces)");
@@ -108,11 +110,12 @@ TEST_CASE("a duration range has two ends in order") {
   CHECK(read_duration_range("150ms..300ms") == DurationRange{150_ms, 300_ms});
   CHECK(read_duration_range("1.5ms..1.5ms") == DurationRange{1500_us, 1500_us});
   CHECK(error_of(read_duration_range("150ms")) ==
-        "expected a duration range such as 150ms..300ms, found '150ms' (the two ends are joined by '..')");
-  CHECK(error_of(read_duration_range("300ms..150ms")) ==
-        "expected a duration range such as 150ms..300ms, found '300ms..150ms' (the low end is above the high end)");
+        "expected a duration range such as 150ms..300ms, found '150ms' (separate the two bounds with '..')");
+  CHECK(
+      error_of(read_duration_range("300ms..150ms")) ==
+      "expected a duration range such as 150ms..300ms, found '300ms..150ms' (the lower bound exceeds the upper bound)");
   CHECK(error_of(read_duration_range("150..300ms")) ==
-        "expected a duration range such as 150ms..300ms, found '150..300ms' (its low end: a unit is missing: ns, us, "
+        "expected a duration range such as 150ms..300ms, found '150..300ms' (lower bound: a unit is missing: ns, us, "
         "ms, s, min, h)");
   CHECK_FALSE(read_duration_range("1ms..2ms..3ms").has_value());
   CHECK_FALSE(read_duration_range("1ms...3ms").has_value());
@@ -143,7 +146,7 @@ TEST_CASE("a percentage is the fraction nearest to its decimals, between 0 and 1
   CHECK(read_percent("0%") == 0.0);
   CHECK(error_of(read_percent("50")) == "expected a percentage such as 99.9%, found '50' ('%' is missing)");
   CHECK(error_of(read_percent("101%")) ==
-        "expected a percentage such as 99.9%, found '101%' (it is between 0% and 100%)");
+        "expected a percentage such as 99.9%, found '101%' (it must be between 0% and 100%)");
   CHECK_FALSE(read_percent("-1%").has_value());
 }
 
@@ -153,7 +156,7 @@ TEST_CASE("rates are per second") {
   CHECK(read_rate("36/h") == 0.01);
   CHECK(error_of(read_rate("5")) == "expected a rate such as 5/s, found '5' (a unit is missing: /s, /min, /h)");
   CHECK(error_of(read_rate("5/sec")) ==
-        "expected a rate such as 5/s, found '5/sec' ('/sec' is none of /s, /min, /h; did you mean '/s'?)");
+        "expected a rate such as 5/s, found '5/sec' ('/sec' is not one of /s, /min, /h; did you mean '/s'?)");
   CHECK_FALSE(read_rate("-5/s").has_value());
 }
 
@@ -167,7 +170,7 @@ TEST_CASE("sizes are whole bytes") {
   CHECK(error_of(read_size("1.5B")) ==
         "expected a size such as 16KiB, found '1.5B' (it is not a whole number of bytes)");
   CHECK(error_of(read_size("16KB")) ==
-        "expected a size such as 16KiB, found '16KB' ('KB' is none of B, kB, MB, GB, KiB, MiB, GiB; did you mean "
+        "expected a size such as 16KiB, found '16KB' ('KB' is not one of B, kB, MB, GB, KiB, MiB, GiB; did you mean "
         "'kB'?)");
   CHECK_FALSE(read_size("9000000000GiB").has_value());
   CHECK_FALSE(read_size("-1B").has_value());
@@ -187,7 +190,8 @@ TEST_CASE("a name is small letters, digits and dashes, and no instance") {
   CHECK(read_name("server") == "server");
   CHECK(read_name("us-east-1a") == "us-east-1a");
   CHECK(error_of(read_name("server-1")) ==
-        "expected a name such as server, found 'server-1' (only an instance ends in '-' and a number)");
+        "expected a name such as server, found 'server-1' (names that end in '-' and a number are reserved for "
+        "instances)");
   for (const char* text : {"", "Server", "1server", "-a", "a_b", "a b", "a-1", "ä"}) {
     INFO(text);
     CHECK_FALSE(read_name(text).has_value());

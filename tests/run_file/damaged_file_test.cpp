@@ -23,15 +23,15 @@ std::string error_of(const std::string& path) {
 
 TEST_CASE("what is no run file is refused in words") {
   const TemporaryFolder directory;
-  CHECK(error_of(directory.file("missing")) == ": there is no such file");
+  CHECK(error_of(directory.file("missing")) == ": no such file");
   std::ofstream(directory.file("empty")).flush();
-  CHECK(error_of(directory.file("empty")) == " is no run file");
+  CHECK(error_of(directory.file("empty")) == " is not a run file");
   std::ofstream(directory.file("text")) << "orrery: 1\ntitle: A scenario is no run\n";
-  CHECK(error_of(directory.file("text")) == " is no run file");
+  CHECK(error_of(directory.file("text")) == " is not a run file");
   Database(directory.file("other.db"), Database::Mode::create).execute("CREATE TABLE t(a)");
-  CHECK(error_of(directory.file("other.db")) == " is no run file");
+  CHECK(error_of(directory.file("other.db")) == " is not a run file");
   std::filesystem::create_directory(directory.file("folder"));
-  CHECK(error_of(directory.file("folder")) == " is no file");
+  CHECK(error_of(directory.file("folder")) == " is not a file");
 }
 
 TEST_CASE("a run file of a newer format is refused") {

@@ -176,7 +176,7 @@ TEST_CASE("a disk that fills up ends the run with an error, and the file opens")
   REQUIRE_FALSE(result.has_value());
   INFO(result.error().text);
   CHECK(result.error().text.find(path) == 0);
-  CHECK(result.error().text.find("holds the run up to") != std::string::npos);
+  CHECK(result.error().text.find("contains the run up to") != std::string::npos);
   const RunFile run = open_run(path);
   CHECK(run.completeness() != Completeness::complete);
   CHECK(run.completeness() != Completeness::recording);
@@ -202,7 +202,7 @@ TEST_CASE("a disk that fills when the run is over costs neither the run nor its 
   });
   if (!result) FAIL(result.error().text);
   CHECK(result->end == result->planned_end);
-  CHECK(result->run_file_error.find("holds the run up to 10.000 s") != std::string::npos);
+  CHECK(result->run_file_error.find("contains the run up to 10.000 s") != std::string::npos);
   CHECK(open_run(path).reached() == result->end);
 }
 
@@ -243,7 +243,7 @@ TEST_CASE("a file that comes and goes is never taken for a directory or a device
   int refused_writers = 0, misled_readers = 0;
   for (int round = 0; round < 20'000; ++round) {
     refused_writers += !TargetFile::claim(path).has_value();
-    misled_readers += RunFile::open(path).error() == path + " is no file";
+    misled_readers += RunFile::open(path).error() == path + " is not a file";
   }
   CHECK(refused_writers == 0);
   CHECK(misled_readers == 0);
@@ -314,13 +314,14 @@ TEST_CASE("a run file replaces another, and nothing else") {
   std::ofstream(directory.file("thesis.tex")) << "years of work";
   const auto refused = Writer::create(directory.file("thesis.tex"), scenario, 1);
   REQUIRE_FALSE(refused.has_value());
-  CHECK(refused.error() == directory.file("thesis.tex") + " is there already and is no run file: it is left as it is");
+  CHECK(refused.error() ==
+        directory.file("thesis.tex") + " already exists and is not a run file; it was not overwritten");
   CHECK(content(directory.file("thesis.tex")) == "years of work");
 
   std::filesystem::create_directory(directory.file("runs"));
   const auto folder = Writer::create(directory.file("runs"), scenario, 1);
   REQUIRE_FALSE(folder.has_value());
-  CHECK(folder.error() == directory.file("runs") + " is there already and is no file");
+  CHECK(folder.error() == directory.file("runs") + " already exists and is not a file");
 
   const auto nowhere = Writer::create(directory.file("missing/run.orrery"), scenario, 1);
   REQUIRE_FALSE(nowhere.has_value());

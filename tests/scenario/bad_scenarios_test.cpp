@@ -61,7 +61,7 @@ TEST_CASE("every kind of mistake has its error, with its place and what would be
 TEST_CASE("a file that is not there, or is a directory, is an error without a place") {
   const auto missing = load_scenario((kBad / "nowhere.yaml").string());
   REQUIRE(!missing);
-  CHECK(shown(missing.error().str()) == "nowhere.yaml: error: there is no such file and no such scenario\n");
+  CHECK(shown(missing.error().str()) == "nowhere.yaml: error: no such file or scenario\n");
   const auto directory = load_scenario(kBad.string());
   REQUIRE(!directory);
   CHECK(directory.error().front().text == "this is a directory, not a scenario file");
@@ -82,7 +82,7 @@ TEST_CASE("a run file in place of a scenario is told as what it is") {
   const auto scenario = load_scenario(path.string());
   std::filesystem::remove(path);
   REQUIRE(!scenario);
-  CHECK(scenario.error().front().text == "this is no text but a database: to read a run file see `orrery log`");
+  CHECK(scenario.error().front().text == "this is a database, not a text file: use `orrery log` to read a run file");
 }
 
 TEST_CASE("an override without '=' says what was expected") {

@@ -114,19 +114,20 @@ expect:
 
 TEST_CASE("what is wrong with a nemesis is told") {
   CHECK(errors_in(kHead + kServers + "nemesis: {}\n") ==
-        Texts{"nemesis lacks the key 'during': when it strikes; whatever it did is undone at the end",
-              "nemesis lacks the key 'of': whom it hits: groups or instances, also by region or zone"});
+        Texts{"nemesis lacks the key 'during': Time window in which faults are injected; all of them are reverted at "
+              "its end",
+              "nemesis lacks the key 'of': Target groups or instances, optionally restricted to a region or zone"});
   CHECK(errors_in(with("profile: hostil")).at(0).find("profile: expected one of calm, rough, hostile") == 0);
   CHECK(errors_in(with("kinds: [crash, restart, crash]")) ==
-        Texts{"a nemesis draws no 'restart'; it can draw crash, pause, slow, stall, skew, drift, isolate, bridge, "
+        Texts{"a nemesis cannot inject 'restart'; expected crash, pause, slow, stall, skew, drift, isolate, bridge, "
               "partition, loss, delay, duplicate, reorder or bandwidth",
               "the kind 'crash' is listed twice"});
   CHECK(errors_in(with("kinds: []")) == Texts{"kinds: expected at least one, such as [crash, partition]"});
-  CHECK(errors_in(with("down: 6")) == Texts{"down: of 'server' it may hit 5 nodes, found 6"});
+  CHECK(errors_in(with("down: 6")) == Texts{"down: group 'server' has only 5 target nodes, found 6"});
   CHECK(errors_in(with("los: 5%")) == Texts{"unknown key 'los' in nemesis"});
   CHECK(errors_in(with("lasts: 3s")).at(0).find("lasts: expected") == 0);
   CHECK(errors_in(with("", "faults: [{ id: nemesis-3, at: 1s, crash: server-1 }]\n")) ==
-        Texts{"id: 'nemesis-3' is kept for what a nemesis draws: choose another name"});
+        Texts{"id: 'nemesis-3' is reserved for faults that the nemesis generates: choose another name"});
   CHECK(errors_in(with("", "faults: [{ id: nemesis, at: 1s, crash: server-1 }]\n")).size() >= 1);
   CHECK(errors_in(kHead + kServers + "nemesis: { during: 1s..9s, of: any server }\n") ==
         Texts{"expected groups or instances of them, without pick or role, found 'any server'"});
@@ -137,7 +138,7 @@ TEST_CASE("what is wrong with a nemesis is told") {
 TEST_CASE("a nemesis that outlives the run has a warning") {
   const Scenario scenario = load(kHead + kServers + "nemesis: { during: 1s..12s, of: server }\n");
   REQUIRE(scenario.warnings.size() == 1);
-  CHECK(scenario.warnings.front().text == "fault 'nemesis' is not undone at 12s: the run ends at 10s");
+  CHECK(scenario.warnings.front().text == "fault 'nemesis' is not reverted at 12s: the run ends at 10s");
 }
 
 TEST_CASE("a figure of the nemesis can be set, a misspelt one has an answer, and `none` takes the nemesis away") {

@@ -61,12 +61,32 @@ bool is_of_type(const Json& value, const std::string& type) {
 }
 
 // The keywords that the schema uses; another one fails the test, so that none goes unheeded.
-const std::set<std::string> kKeywords = {
-    "$schema",    "$ref",  "$defs", "title",   "description", "default",       "type",
-    "properties", "items", "enum",  "const",   "required",    "minItems",      "additionalProperties",
-    "pattern",    "anyOf", "oneOf", "minimum", "maximum",     "propertyNames", "uniqueItems"};
+const std::set<std::string> kKeywords = {"$schema",
+                                         "$ref",
+                                         "$defs",
+                                         "title",
+                                         "description",
+                                         "default",
+                                         "type",
+                                         "properties",
+                                         "items",
+                                         "enum",
+                                         "const",
+                                         "required",
+                                         "minItems",
+                                         "additionalProperties",
+                                         "pattern",
+                                         "anyOf",
+                                         "oneOf",
+                                         "minimum",
+                                         "maximum",
+                                         "propertyNames",
+                                         "uniqueItems",
+                                         "allOf",
+                                         "dependentSchemas"};
 
 bool is_valid(const Json& value, const Json& rule) {
+  if (rule.is_boolean()) return rule.get<bool>();
   for (const auto& [keyword, unused] : rule.items())
     if (!kKeywords.contains(keyword)) throw std::runtime_error("an unknown keyword: " + keyword);
   const auto count_valid = [&](const Json& rules) {
@@ -79,6 +99,7 @@ bool is_valid(const Json& value, const Json& rule) {
     if (!is_valid(value, schema()["$defs"].at(name))) return false;
   }
   if (rule.contains("anyOf") && count_valid(rule["anyOf"]) == 0) return false;
+  if (rule.contains("allOf") && count_valid(rule["allOf"]) != rule["allOf"].size()) return false;
   if (rule.contains("oneOf") && count_valid(rule["oneOf"]) != 1) return false;
   if (rule.contains("const") && value != rule["const"]) return false;
   if (rule.contains("enum") && std::find(rule["enum"].begin(), rule["enum"].end(), value) == rule["enum"].end())
@@ -104,6 +125,8 @@ bool is_valid(const Json& value, const Json& rule) {
   for (const Json& key : rule.value("required", Json::array()))
     if (!value.contains(key.get<std::string>())) return false;
   for (const auto& [key, item] : value.items()) {
+    if (rule.contains("dependentSchemas") && !is_valid(value, rule["dependentSchemas"].value(key, Json(true))))
+      return false;
     if (rule.contains("propertyNames") && !is_valid(key, rule["propertyNames"])) return false;
     if (rule.contains("properties") && rule["properties"].contains(key)) {
       if (!is_valid(item, rule["properties"][key])) return false;

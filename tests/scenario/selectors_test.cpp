@@ -83,8 +83,7 @@ TEST_CASE("an expectation is about a region or a list, its word before every par
   CHECK(scenario.expectations[0].of->members == Names{"server-2", "server-5"});
   CHECK(scenario.expectations[2].of->terms().size() == 2);
   CHECK(error_of(text + "  - { state: term, of: each server and spare, at_least: 0 }\n") ==
-        "an expectation is about any, each or all of what it lists: expected the same word before every part of 'each "
-        "server and spare'");
+        "an expectation must use the same quantifier (any, each or neither) for every part of 'each server and spare'");
 }
 
 TEST_CASE("a zone that is not there, or holds nobody of the group, is an error") {
@@ -104,22 +103,23 @@ TEST_CASE("a bridge without two halves and a link between a node and itself are 
   const std::string pair = kHead + "system: { server: { kind: raft, count: 2 }, spare: { kind: raft, count: 4 } }\n";
   const auto error = [&](const std::string& fault) { return error_of(pair + "faults: [{ at: 2s, " + fault + " }]\n"); };
   CHECK(error("bridge: any server") ==
-        "a bridge joins two halves of its group: 'server' has 2 instances, and 'any server' leaves fewer than two");
+        "a bridge connects two halves of its group: 'server' has 2 instances, and 'any server' leaves fewer than two");
   CHECK(error("bridge: spare-1 and spare-2 and spare-4").ends_with("leaves fewer than two"));
-  CHECK(error("bridge: spare-1 and server-1") == "a bridge stands within one group, found 'spare-1 and server-1'");
+  CHECK(error("bridge: spare-1 and server-1") ==
+        "the nodes of a bridge must belong to one group, found 'spare-1 and server-1'");
   CHECK(error("partition: spare <-> spare") ==
-        "both sides of 'spare <-> spare' are the same nodes: to cut each of them "
-        "off from all others, write 'isolate: spare'");
-  CHECK(error("loss: spare-1 -> spare-1, probability: 5%") == "'spare-1 -> spare-1' joins no two nodes");
+        "both sides of 'spare <-> spare' are the same nodes: to disconnect each of them from all other nodes, write "
+        "'isolate: spare'");
+  CHECK(error("loss: spare-1 -> spare-1, probability: 5%") == "'spare-1 -> spare-1' connects a node to itself");
   CHECK(load(pair + "faults: [{ at: 2s, loss: spare <-> spare, probability: 5% }]\n").faults.size() == 1);
   CHECK(load(pair + "faults: [{ at: 2s, bridge: 2 spare }]\n").faults.size() == 1);
 }
 
 TEST_CASE("others make sense on one side of a fault's link only") {
   CHECK(error_of(fault_on("others of server")) ==
-        "'others' are those that the other side of a link leaves, found 'others of server'");
-  CHECK(error_of(kWan + "expect: [{ event: became_leader, of: others of server }]\n").find("other side of a link") !=
-        std::string::npos);
+        "'others' is allowed only on one side of a fault's link, found 'others of server'");
+  CHECK(error_of(kWan + "expect: [{ event: became_leader, of: others of server }]\n")
+            .find("one side of a fault's link") != std::string::npos);
 }
 
 TEST_CASE("the zones of a platform file are not known when a scenario is read") {

@@ -61,7 +61,7 @@ TEST_CASE("what adds no fault by a setting is told at its place") {
   };
   CHECK_THAT(error_of("faults.strke", "none"), Catch::Contains("has no fault 'strke'"));
   CHECK_THAT(error_of("faults.more", "{ id: other, at: 2s, crash: server-1 }"),
-             Catch::Contains("'more' here, and 'other' by its own id"));
+             Catch::Contains("'more', but its id is 'other'"));
   CHECK_THAT(error_of("faults.more", "{ at: 2s, crash: server-9 }"), Catch::Contains("server-9"));
   CHECK_THAT(error_of("faults.more", "{ at: 2s }"), Catch::Contains("--set"));
 }

@@ -23,7 +23,7 @@ std::string scenario_with(const Grammar& grammar, std::string_view example) {
     return kSystem + "faults:\n" + kNamed + "  - { during: " + text + ", crash: server-1 }\n";
   if (grammar.name == "expectation") return kSystem + "faults:\n" + kNamed + "expect:\n  - " + text + "\n";
   if (grammar.name == "sentence")
-    return kSystem + "faults:\n" + kNamed + "variants: [ { id: patient }, { id: hasty } ]\nresult: >\n  " + text + "\n";
+    return kSystem + "faults:\n" + kNamed + "variants: [ { id: slow }, { id: fast } ]\nresult: >\n  " + text + "\n";
   const std::string fault = kSystem + "faults:\n  - { at: 1s, ";
   if (grammar.name == "duration") return fault + "crash: server-1, for: " + text + " }\n";
   if (grammar.name == "bandwidth") return fault + "bandwidth: client -> server, limit: " + text + " }\n";
@@ -59,7 +59,7 @@ TEST_CASE("what an example of a selector means in an expectation, an expectation
     INFO(form.example);
     const std::string selector(form.example);
     const auto scenario = test::try_load(kSystem + "expect:\n  - { event: became_leader, of: " + selector + " }\n");
-    CHECK(scenario.has_value() == (form.in_expectation != "makes no sense"));
+    CHECK(scenario.has_value() == (form.in_expectation != "not allowed"));
   }
 }
 

@@ -25,9 +25,8 @@ expect:
 )");
   REQUIRE(scenario.warnings.size() == 2);
   CHECK(scenario.warnings.front().str() ==
-        "test.yaml:9:5: warning: fault 'late' never strikes: the run ends at 10s\n"
-        "    - { id: late, at: 20s, crash: any server }\n"
-        "      ^\n");
+        "test.yaml:9:5: warning: fault 'late' never starts: the run ends at 10s\n    - { id: late, at: 20s, crash: any "
+        "server }\n      ^\n");
 }
 
 TEST_CASE("a fault that strikes or ends after the run has a warning, however its time is said") {
@@ -37,17 +36,17 @@ TEST_CASE("a fault that strikes or ends after the run has a warning, however its
   const std::string early = "  - { id: early, at: 4s, crash: server-1, for: 1s }\n";
   CHECK(warnings(early).empty());
   CHECK(warnings(early + "  - { id: a, at: early.end + 6s, crash: server-2 }\n") ==
-        Texts{"fault 'a' never strikes: the run ends at 10s"});
+        Texts{"fault 'a' never starts: the run ends at 10s"});
   CHECK(warnings("  - { id: a, every: 11s, crash: server-2, for: 1s }\n") ==
-        Texts{"fault 'a' never strikes: the run ends at 10s"});
+        Texts{"fault 'a' never starts: the run ends at 10s"});
   CHECK(warnings("  - { id: a, during: 11s..12s, crash: server-2 }\n") ==
-        Texts{"fault 'a' never strikes: the run ends at 10s"});
+        Texts{"fault 'a' never starts: the run ends at 10s"});
   CHECK(warnings("  - { id: a, at: 8s..12s, crash: server-2 }\n") ==
-        Texts{"fault 'a' may be drawn to strike after the run, and then never does: the run ends at 10s"});
+        Texts{"fault 'a' may never start, because its random start time can be too late: the run ends at 10s"});
   CHECK(warnings("  - { id: a, during: 8s..12s, crash: server-2 }\n") ==
-        Texts{"fault 'a' is not undone at 12s: the run ends at 10s"});
+        Texts{"fault 'a' is not reverted at 12s: the run ends at 10s"});
   CHECK(warnings(early + "  - { id: a, during: early..early.end + 7s, crash: server-2 }\n") ==
-        Texts{"fault 'a' is not undone at 12s: the run ends at 10s"});
+        Texts{"fault 'a' is not reverted at 12s: the run ends at 10s"});
   CHECK(warnings("  - { id: a, during: 8s..10s, crash: server-2 }\n").empty());
 }
 
@@ -58,11 +57,11 @@ TEST_CASE("an expectation whose window leaves the run has a warning") {
                         .warnings);
   };
   CHECK(warnings("{ metric: elections, during: a.end + 1s..a.end + 2s, at_least: 1 }") ==
-        Texts{"this expectation is about a time after the end of the run (10s)"});
+        Texts{"this expectation refers to a time after the end of the run (10s)"});
   CHECK(warnings("{ metric: elections, during: 2s..11s, at_least: 1 }") ==
-        Texts{"this expectation may stay undecided: its window goes on after the end of the run (10s)"});
+        Texts{"this expectation may stay undecided: its window extends past the end of the run (10s)"});
   CHECK(warnings("{ event: became_leader, of: any server, after: a, within: 3s }") ==
-        Texts{"this expectation may stay undecided: its window goes on after the end of the run (10s)"});
+        Texts{"this expectation may stay undecided: its window extends past the end of the run (10s)"});
   CHECK(warnings("{ metric: elections, during: 2s..10s, at_least: 1 }").empty());
   CHECK(warnings("{ event: became_leader, of: any server, after: a, within: 2s }").empty());
 }
@@ -93,11 +92,11 @@ expect:
   for (const Diagnostic& diagnostic : loaded.error())
     if (diagnostic.severity == Diagnostic::Severity::warning)
       late.push_back(std::to_string(diagnostic.line) + ": " + diagnostic.text);
-  CHECK(late == std::vector<std::string>{"7: fault 'late' never strikes: the run ends at 10s",
-                                         "8: fault 'misspelt' never strikes: the run ends at 10s",
-                                         "9: fault 'after-it' never strikes: the run ends at 10s",
-                                         "12: fault 'nemesis' never strikes: the run ends at 10s",
-                                         "14: this expectation is about a time after the end of the run (10s)"});
+  CHECK(late == std::vector<std::string>{"7: fault 'late' never starts: the run ends at 10s",
+                                         "8: fault 'misspelt' never starts: the run ends at 10s",
+                                         "9: fault 'after-it' never starts: the run ends at 10s",
+                                         "12: fault 'nemesis' never starts: the run ends at 10s",
+                                         "14: this expectation refers to a time after the end of the run (10s)"});
 }
 
 TEST_CASE("a variant that moves a fault behind the end of the run has a warning of its own") {
@@ -105,22 +104,21 @@ TEST_CASE("a variant that moves a fault behind the end of the run has a warning 
 variants: [{ id: late, set: { faults.strike.at: 20s } }, { id: early, set: { faults.strike.at: 1s } }]
 )");
   CHECK(texts_of(scenario.warnings) ==
-        std::vector<std::string>{"fault 'strike' never strikes: the run ends at 10s (in variant 'late')"});
+        std::vector<std::string>{"fault 'strike' never starts: the run ends at 10s (in variant 'late')"});
 }
 
 TEST_CASE("strikes that pile up have a warning") {
   const auto warnings = [](const std::string& fault) {
     return texts_of(load(kHead + kServers + "faults: [" + fault + "]\n").warnings);
   };
-  CHECK(
-      warnings("{ every: 2s, crash: any server, optional: true }") ==
-      std::vector<std::string>{"fault 'fault-1' strikes again every 2s and is never undone: without 'for' the strikes "
-                               "pile up"});
+  CHECK(warnings("{ every: 2s, crash: any server, optional: true }") ==
+        std::vector<std::string>{
+            "fault 'fault-1' repeats every 2s and is never reverted: without 'for' its effects accumulate"});
   CHECK(warnings("{ every: 2s, crash: any server, for: 1s }").empty());
   CHECK(warnings("{ every: 2s, restart: server }").empty());
   CHECK(warnings("{ every: 9s, rolling-restart: server }").empty());
   CHECK(warnings("{ every: 5s, rolling-restart: server }") ==
-        std::vector<std::string>{"fault 'fault-1' strikes again every 5s, and one strike takes 9s: they overlap"});
+        std::vector<std::string>{"fault 'fault-1' repeats every 5s, but each occurrence takes 9s: they overlap"});
 }
 
 TEST_CASE("a knob that offers what contradicts another setting is found, with the reason") {
@@ -136,7 +134,7 @@ TEST_CASE("a knob that offers what contradicts another setting is found, with th
   REQUIRE(refused.size() == 1);
   CHECK(refused.front().severity == Diagnostic::Severity::warning);
   CHECK(refused.front().line == 9);
-  CHECK(refused.front().text == "the knob 'system.server.heartbeat' offers 1s, which the scenario refuses");
+  CHECK(refused.front().text == "the knob 'system.server.heartbeat' offers 1s, which makes the scenario invalid");
   CHECK_THAT(refused.front().note, Catch::Contains("heartbeat (1s) must be shorter"));
 }
 
@@ -152,7 +150,7 @@ TEST_CASE("a knob that offers a run too short for its faults is found, but not f
   REQUIRE(scenario);
   CHECK(texts_of(check_knobs(text, *scenario)) ==
         std::vector<std::string>{
-            "the knob 'run_for' offers 1s, with which fault 'strike' never strikes: the run ends at 1s"});
+            "the knob 'run_for' offers 1s; with that value fault 'strike' never starts: the run ends at 1s"});
 }
 
 }  // namespace

@@ -95,7 +95,7 @@ TEST_CASE("a writer that has used its attempts up fails, or does not know where 
 TEST_CASE("a row-writer has one call, with the policies that it can carry out") {
   CHECK(RowWriter::contradiction(writer_values({{"timeout", "1s"}})).empty());
   CHECK(RowWriter::contradiction(writer_values({{"timeout", "1s"}, {"deadline", "2s"}})) ==
-        "a row-writer has no use for 'deadline': its policies are retry and timeout");
+        "a row-writer does not support 'deadline': its policies are retry and timeout");
   CHECK(RowWriter::contradiction(ParameterValues(RowWriter::parameters)) ==
-        "a row-writer calls one store, found none: say which with calls: { GROUP: { timeout: ... } }");
+        "a row-writer calls one store, found none: name it with calls: { GROUP: { timeout: ... } }");
 }
