@@ -49,14 +49,16 @@ std::vector<CatalogEntry> summary_rows(const reference::Entries& entries) {
 
 std::string entries_text(const std::vector<CatalogEntry>& entries) {
   std::size_t width = 0;
-  for (const CatalogEntry& entry : entries) width = std::max(width, columns(entry.name));
+  constexpr std::size_t kWidestName = 44;  // a longer name gets its own line
+  for (const CatalogEntry& entry : entries)
+    if (columns(entry.name) <= kWidestName) width = std::max(width, columns(entry.name));
   const std::string indent(width + 4, ' ');
   constexpr std::size_t kLeast = 28;  // what stands beside a name; where there is less room, it goes below it
   const bool stands_below = page().width < indent.size() + kLeast;
   const std::size_t text_width = page().width;
   std::string text;
   for (const CatalogEntry& entry : entries) {
-    if (stands_below) {
+    if (stands_below || columns(entry.name) > width) {
       text += "  " + entry.name + "\n" + wrapped(entry.help, text_width, "      ");
       continue;
     }

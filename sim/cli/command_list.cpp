@@ -70,8 +70,8 @@ ExitCode list_matches(const std::string& query, const Topic* only) {
   constexpr std::size_t kBestMatches = 4;
   const reference::SearchResult result = reference::search(query, only ? listed(only->category) : all_listed());
   if (result.hits.empty())
-    return refuse("list",
-                  fmt::format("no {} match '{}'; try fewer or other words", only ? only->name : "entries", query));
+    return cli::refuse("list",
+                       fmt::format("no {} match '{}'; try fewer or other words", only ? only->name : "entries", query));
   if (!result.corrected.empty()) print(fmt::format("Showing results for '{}'.\n\n", result.corrected));
   for (const reference::Entry* meaning : result.meanings)
     if (meaning->category == Category::not_modelled)
@@ -110,8 +110,8 @@ ExitCode list(const std::string& topic, const std::string& search) {
     if (!topic.empty() && (topic == one.name || topic == one.other_name)) chosen = &one;
   if (!topic.empty() && chosen == nullptr) {
     const std::vector<std::string> topics = list_topics();
-    return refuse("list", fmt::format("unknown topic '{}'{}; use --search WORDS, or one of the topics: {}", topic,
-                                      suggestion(topic, {topics.begin(), topics.end()}), fmt::join(topics, ", ")));
+    return cli::refuse("list", fmt::format("unknown topic '{}'{}; use --search WORDS, or one of the topics: {}", topic,
+                                           suggestion(topic, {topics.begin(), topics.end()}), fmt::join(topics, ", ")));
   }
   if (!search.empty()) return list_matches(search, chosen);
   if (chosen == nullptr)

@@ -65,7 +65,7 @@
 - term: bulkhead
   definition: >-
     A limit on concurrent calls to one dependency, so that a slow dependency cannot occupy all of the caller's workers.
-  synonyms: [bulkhead pattern, concurrency limit, semaphore isolation]
+  synonyms: [bulkhead pattern, concurrency limit, semaphore isolation, semaphore]
   see: [call.bulkhead, shed_by_bulkhead]
 - term: rate limiting
   definition: >-
@@ -108,12 +108,12 @@
   definition: >-
     A request queue with a maximum length. It limits queueing delay by rejecting requests when full, whereas an
     unbounded queue grows throughout an overload.
-  synonyms: [request queue, unbounded queue, queue depth]
+  synonyms: [request queue, unbounded queue, queue depth, queue]
   see: [service.queue.limit, circuit-breaker/slow-not-failing]
 - term: queue discipline
   definition: >-
     The order in which a server takes waiting requests: oldest first (FIFO) or newest first (LIFO).
-  synonyms: [LIFO, first come first served, FCFS]
+  synonyms: [LIFO, first come first served, FCFS, FIFO]
   see: [service.queue.discipline]
 - term: CoDel
   definition: >-
@@ -157,7 +157,7 @@
     The property that executing a request several times has the same effect as executing it once, which makes retries
     safe.
   synonyms: [idempotent, idempotence, idempotent operation]
-  see: [call.idempotent, service.idempotent, double_effects]
+  see: [call.idempotent, service.idempotent, double_effects, event-sourcing/lost-answer, cqrs/told-from-the-journal]
 - term: idempotency key
   definition: >-
     An identifier shared by all attempts of one request, which lets the server detect duplicates.
@@ -301,6 +301,62 @@
     An independently deployed service that communicates with other services over the network.
   synonyms: [call chain]
   see: [service, circuit-breaker/cascade]
+- term: distributed system
+  definition: >-
+    A set of nodes that cooperate by sending messages over a network and that can fail independently.
+  synonyms: [distributed computing]
+  see: [node, unreliable network, leader-election/first-election]
+- term: node
+  definition: >-
+    One simulated process. A scenario declares groups of nodes, and the kind of a group determines how its nodes behave.
+  synonyms: [instance]
+  see: [group]
+- term: scalability
+  definition: >-
+    The ability to handle more load by adding resources: more nodes (horizontal scaling) or more powerful ones (vertical
+    scaling).
+  synonyms: [horizontal scaling, vertical scaling, scale out, scale up]
+  see: [sharding, read scaling, load balancing, service.workers]
+- term: bottleneck
+  definition: >-
+    The resource that saturates first and so limits the throughput of the whole system.
+  see: [utilisation, hot spot]
+- term: stateless service
+  definition: >-
+    A service that stores no data between requests, so any instance can handle any request.
+  synonyms: [stateless]
+  see: [service, load balancing]
+- term: noisy neighbour
+  definition: >-
+    A workload that degrades others by consuming a resource that they share.
+  synonyms: [noisy neighbor, multi-tenancy]
+  see: [bulkhead, hot key]
+- term: starvation
+  definition: >-
+    A request or client waits indefinitely because others are always served first.
+  see: [queue discipline]
+- term: brownout
+  definition: >-
+    A period in which a service still responds, but slowly or with more errors.
+  see: [slow, grey failure]
+- term: cold cache
+  definition: >-
+    An empty cache, for example after a restart. Every request misses and reaches the backend.
+  see: [cache stampede, call.cache]
+- term: deduplication
+  definition: >-
+    Recognising a repeated request or message by its id or sequence number, so that it takes effect only once.
+  synonyms: [dedup, idempotent consumer, idempotent receiver, duplicate detection]
+  see: [idempotency key, idempotent producer, idempotent projection]
+- term: confidence interval
+  definition: >-
+    A range, computed from runs with different seeds, that expresses the sampling uncertainty of an estimate.
+  see: [experiment, seed]
+- term: warm-up
+  definition: >-
+    The start of a run, before queues and caches reach a steady state. Exclude it by measuring during a later window.
+  synonyms: [steady state]
+  see: [window]
 - term: gRPC
   type: product
   definition: >-
@@ -416,3 +472,37 @@
     A rate limit shared by many processes. Orrery's rate limiters are local to each caller.
   synonyms: [distributed rate limiting]
   see: [call.rate_limit]
+- term: HTTP status code
+  type: not-modelled
+  definition: >-
+    The result code of an HTTP response. Orrery has no HTTP layer; a call ends with an outcome such as success, error,
+    rejection or timeout.
+  synonyms: [HTTP, "429", "503", Retry-After]
+  see: [call.retry.on, load shedding, rate limiting]
+- term: write-through cache
+  type: not-modelled
+  definition: >-
+    A cache that applications write to, and that forwards each write to the store. Orrery's caches store responses until
+    they expire.
+  synonyms: [write-through, write-behind]
+  see: [call.cache]
+- term: content delivery network
+  type: not-modelled
+  definition: >-
+    Caches placed near users in many regions. Orrery has only a cache in each caller.
+  synonyms: [CDN]
+  see: [call.cache]
+- term: observability
+  type: not-modelled
+  definition: >-
+    Inspecting a production system through metrics, logs and traces. Orrery simulates no telemetry, but a run file
+    records each event with its cause, and `orrery why` follows that chain.
+  synonyms: [distributed tracing, correlation id, OpenTelemetry, Jaeger, Prometheus, Grafana]
+  see: [run-file, access log]
+- term: actor framework
+  type: not-modelled
+  definition: >-
+    A runtime for lightweight objects that communicate by messages. Orrery's nodes also handle one message at a time,
+    but there is no supervision or actor placement.
+  synonyms: [actor model]
+  see: [node]

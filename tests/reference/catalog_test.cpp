@@ -57,7 +57,7 @@ TEST_CASE("the catalog has every invariant that a variant of a shipped scenario 
   for (const Entry& scenario : library_scenarios()) {
     INFO(scenario.name);
     const auto variants = ParsedScenario(read_scenario_text(scenario.name).value()).load_each();
-    REQUIRE(variants);
+    if (!variants) FAIL(variants.error().str());
     for (const Scenario& variant : *variants) {
       const Invariants invariants(variant);
       for (const auto& checker : invariants.checkers()) {

@@ -5,8 +5,9 @@
   synonyms: [sidecar proxy, sidecar pattern, ambassador pattern]
   see: [ambassador]
 - term: proxy
-  definition: An intermediary that receives requests and forwards them to another service.
-  synonyms: [egress proxy, outbound proxy]
+  definition: >-
+    An intermediary that receives requests and forwards them to another service.
+  synonyms: [egress proxy, outbound proxy, reverse proxy]
   see: [ambassador, ambassador/proxy-overhead]
 - term: service mesh
   definition: A network of sidecar proxies, configured centrally, that carries the traffic between services.
@@ -85,7 +86,7 @@
     A periodic probe of an endpoint. After several consecutive failures, the load balancer stops using the endpoint
     until it passes again.
   synonyms: [active health check, health checking, healthcheck, health probe, readiness probe,
-    health endpoint monitoring]
+    health endpoint monitoring, liveness probe]
   see: [ambassador.health_check]
 - term: outlier detection
   definition: Temporarily ejecting an endpoint from the load balancer because too many of its real requests fail.
@@ -123,8 +124,9 @@
   definition: A proxy's time limit for a whole request, including all retries.
   see: [call.deadline]
 - term: connection limit
-  definition: The maximum number of connections from a proxy to a service. Further requests wait in a bounded queue.
-  synonyms: [upstream overflow]
+  definition: >-
+    The maximum number of connections from a proxy to a service. Further requests wait in a bounded queue.
+  synonyms: [upstream overflow, connection pool]
   see: [ambassador.limits.connections, proxy_overflows]
 - term: access log
   definition: A proxy's record of each request and its outcome.
@@ -270,6 +272,26 @@
   type: product-setting
   definition: "gRPC: the time to wait before sending a hedged request."
   see: [call.hedge.delay]
+- term: max_fails
+  type: product-setting
+  definition: >-
+    nginx: failed attempts within fail_timeout that mark a server as unavailable. Orrery counts consecutive failures.
+  see: [call.outlier_detection.consecutive]
+- term: fail_timeout
+  type: product-setting
+  definition: >-
+    nginx: the period in which failures are counted, and for which a server is then unavailable.
+  see: [call.outlier_detection.ejection]
+- term: proxy_next_upstream
+  type: product-setting
+  definition: >-
+    nginx: the failures after which a request is retried on another server.
+  see: [call.retry.on]
+- term: proxy_read_timeout
+  type: product-setting
+  definition: >-
+    nginx: the time to wait for data from the upstream server. Orrery has one timeout for the whole attempt.
+  see: [call.timeout]
 
 - term: service discovery
   type: not-modelled
@@ -306,3 +328,26 @@
     A request queued on two replicas, where the first to start cancels the other copy. A hedged request is sent after
     a delay instead.
   see: [hedged request]
+- term: Kubernetes
+  type: not-modelled
+  definition: >-
+    A container orchestrator. Orrery does not model scheduling, but does model sidecars, health checks and Raft, which
+    Kubernetes uses through etcd.
+  synonyms: [k8s]
+  see: [sidecar, health check, etcd]
+- term: Dapr
+  type: not-modelled
+  definition: >-
+    A runtime that provides service calls, messaging and state through a sidecar. Orrery's sidecar proxies calls only.
+  see: [ambassador]
+- term: Finagle
+  type: not-modelled
+  definition: >-
+    An RPC library with client-side load balancing and retry budgets. Orrery's call policies provide similar mechanisms.
+  see: [call.balance, call.retry_budget]
+- term: connect_timeout
+  type: not-modelled
+  definition: >-
+    Envoy: the time allowed for establishing a connection. Orrery has one timeout for the whole attempt.
+  synonyms: [proxy_connect_timeout]
+  see: [call.timeout]

@@ -44,7 +44,8 @@
   see: [call.breaker.window.calls, call.breaker.window.time]
 - term: failure rate threshold
   definition: >-
-    The percentage of failed calls in the sliding window at which a circuit breaker opens.
+    The percentage of failed calls in the sliding window at which a circuit breaker opens. resilience4j calls it
+    failureRateThreshold.
   synonyms: [failure threshold, error threshold]
   see: [call.breaker.failure_rate]
 - term: slow-call rate
@@ -55,13 +56,14 @@
   see: [call.breaker.slow_call, call.breaker.slow_rate]
 - term: minimum number of calls
   definition: >-
-    The sample size that a circuit breaker needs before it evaluates its thresholds.
-  synonyms: [volume threshold, minimum throughput]
+    The sample size that a circuit breaker needs before it evaluates its thresholds. resilience4j calls it
+    minimumNumberOfCalls.
+  synonyms: [volume threshold]
   see: [call.breaker.min_calls, circuit-breaker/jumpy]
 - term: open duration
   definition: >-
     The time for which a circuit breaker stays open before it allows probe calls.
-  synonyms: [sleep window, reset timeout, cooldown, cool-down period, break duration]
+  synonyms: [sleep window, reset timeout, cooldown, cool-down period]
   see: [call.breaker.wait_open]
 - term: half-open timeout
   definition: >-
@@ -115,12 +117,12 @@
 - term: dependency
   definition: >-
     A service that another service must call to handle a request.
-  synonyms: [downstream service, integration point, callee]
+  synonyms: [downstream service, integration point, callee, dependency failure]
   see: [circuit-breaker/cascade]
 - term: resilience
   definition: >-
     The ability of a system to keep serving requests during failures and to recover afterwards.
-  synonyms: [resiliency, stability pattern]
+  synonyms: [resiliency, stability pattern, reliability, self-healing]
   see: [call.breaker, call.bulkhead, call.timeout, circuit-breaker/cascade]
 - term: resilience4j
   type: product
@@ -147,11 +149,6 @@
     A Go circuit breaker library. Its exact rules are not modelled, but it has the same three states as Orrery's
     breaker.
   see: [call.breaker]
-- term: failureRateThreshold
-  type: product-setting
-  definition: >-
-    resilience4j: percentage of failed calls that opens the breaker.
-  see: [call.breaker.failure_rate]
 - term: slowCallRateThreshold
   type: product-setting
   definition: >-
@@ -168,11 +165,6 @@
     resilience4j: window size, in calls or seconds according to slidingWindowType.
   synonyms: [slidingWindowType]
   see: [call.breaker.window.calls, call.breaker.window.time]
-- term: minimumNumberOfCalls
-  type: product-setting
-  definition: >-
-    resilience4j: calls required before rates are evaluated.
-  see: [call.breaker.min_calls]
 - term: waitDurationInOpenState
   type: product-setting
   definition: >-

@@ -134,7 +134,7 @@
   see: [read-model.projection.gaps, service.feed.numbers]
 - term: gap timeout
   definition: >-
-    The time after which a projection stops expecting a change at a missing sequence number.
+    The time after which a projection stops expecting a change at a missing sequence number. Axon calls it gapTimeout.
   see: [read-model.projection.gap_timeout]
 - term: transaction
   definition: >-
@@ -193,6 +193,11 @@
     A cycle in which each participant waits for the next, so that none proceeds until a timeout or abort.
   synonyms: [circular wait]
   see: [command-handler.answers]
+- term: polyglot persistence
+  definition: >-
+    Using different kinds of data store for different needs, such as a database for writes and a search index for
+    queries.
+  see: [read model]
 
 - term: Debezium
   type: product
@@ -258,11 +263,6 @@
     SQL: skip rows that another transaction has locked, so that pollers take different batches.
   synonyms: [FOR UPDATE SKIP LOCKED]
   see: [relay.shares, cqrs/two-relays]
-- term: gapTimeout
-  type: product-setting
-  definition: >-
-    Axon: the age after which a gap may be removed from a tracking token.
-  see: [read-model.projection.gap_timeout]
 - term: readPreference
   type: product-setting
   definition: >-
@@ -320,3 +320,20 @@
   definition: >-
     PostgreSQL's limit on the log that replication slots retain. Orrery measures the backlog but does not limit it.
   see: [unrelayed_changes]
+- term: bounded staleness
+  type: not-modelled
+  definition: >-
+    A guarantee that reads lag behind writes by at most a fixed time or number of versions. Orrery measures the lag and
+    offers session guarantees.
+  see: [projection lag, session guarantee]
+- term: synchronous_commit
+  type: not-modelled
+  definition: >-
+    PostgreSQL: whether a commit waits for the disk and for standby servers. Orrery's read models are asynchronous; Raft
+    commits wait for a majority.
+  see: [asynchronous replication, synchronous replication]
+- term: readConcern
+  type: not-modelled
+  definition: >-
+    MongoDB: the consistency level of a read. Orrery offers session guarantees and linearizable reads.
+  see: [session guarantee, linearizable read]

@@ -11,7 +11,7 @@
 - term: domain event
   definition: >-
     An immutable record of a business fact, named in the past tense, such as an order being paid.
-  synonyms: [business event]
+  synonyms: [business event, event]
   see: [events_stored, command-handler.data]
 - term: event stream
   definition: >-
@@ -21,7 +21,7 @@
 - term: append-only log
   definition: >-
     A log in which entries are added at the end and never modified.
-  synonyms: [event log, append-only, immutability, immutable event]
+  synonyms: [event log, append-only, immutability, immutable event, log, commit log]
   see: [unchanged-past]
 - term: aggregate
   definition: >-
@@ -89,7 +89,7 @@
 - term: expected version
   definition: >-
     The stream version on which a command was validated. The store rejects the append if the stream has advanced.
-  synonyms: [conditional write, conditional append, compare-and-set, compare-and-swap, CAS]
+  synonyms: [conditional write, conditional append, compare-and-set, compare-and-swap, CAS, ETag]
   see: [command-handler.expects]
 - term: version conflict
   definition: >-
@@ -114,7 +114,7 @@
 - term: zombie writer
   definition: >-
     A process that resumes after a pause and writes, although another process has taken over its work.
-  synonyms: [stale writer]
+  synonyms: [stale writer, zombie]
   see: [command-handler.expects]
 - term: snapshot
   definition: >-
@@ -192,6 +192,12 @@
     The number of events, or the time, between checkpoints. A longer interval saves writes but causes more redelivery
     after a restart.
   see: [event-store.delivery.checkpoint_events, event-store.delivery.checkpoint_after]
+- term: contention
+  definition: >-
+    Competition between concurrent operations for the same data. Under optimistic concurrency it causes conflicts and
+    retries.
+  synonyms: [write contention]
+  see: [version conflict, hot key]
 
 - term: KurrentDB
   type: product
@@ -231,7 +237,6 @@
   type: product-setting
   definition: >-
     KurrentDB: the revision that a stream must have for an append to succeed.
-  synonyms: [expectedVersion]
   see: [command-handler.expects]
 - term: messageTimeout
   type: product-setting
@@ -317,7 +322,7 @@
   definition: >-
     Erasing personal data in an immutable log by destroying its encryption key. Orrery can only truncate or delete a
     stream.
-  synonyms: [right to be forgotten]
+  synonyms: [right to be forgotten, GDPR]
   see: [bury-stream]
 - term: durable execution
   type: not-modelled
@@ -326,3 +331,10 @@
     its own.
   synonyms: [workflow engine, Temporal]
   see: [event-handler]
+- term: domain-driven design
+  type: not-modelled
+  definition: >-
+    A method that structures software around the business domain, divided into bounded contexts. Orrery models some of
+    its building blocks.
+  synonyms: [DDD, bounded context]
+  see: [aggregate, domain event, anti-corruption layer]

@@ -98,8 +98,10 @@
   synonyms: [replica, replicate]
   see: [leader-election/leader-crash]
 - term: log replication
-  definition: Copying the leader's ordered log of writes to its followers.
-  synonyms: [replicated log, AppendEntries, single-leader replication, leader-follower replication, primary-backup]
+  definition: >-
+    Copying the leader's ordered log of writes to its followers.
+  synonyms: [replicated log, AppendEntries, single-leader replication, leader-follower replication, primary-backup,
+    leader-follower, master-slave, active-passive]
   see: [log-matching]
 - term: synchronous replication
   definition: >-
@@ -130,7 +132,9 @@
   synonyms: [log divergence, uncommitted entry]
   see: [log_truncated]
 - term: log compaction
-  definition: In Raft, discarding the log entries that a snapshot already covers.
+  definition: >-
+    In Raft, discarding the log entries that a snapshot already covers.
+  synonyms: [compaction]
   see: [raft.snapshot_after]
 - term: snapshot
   definition: >-
@@ -266,8 +270,9 @@
   synonyms: [GC pause, stop-the-world, garbage collection pause]
   see: [pause]
 - term: rolling restart
-  definition: Restarting the nodes of a cluster one at a time so that the cluster stays available.
-  synonyms: [rolling upgrade]
+  definition: >-
+    Restarting the nodes of a cluster one at a time so that the cluster stays available.
+  synonyms: [rolling upgrade, rolling update]
   see: [restart]
 - term: clock drift
   definition: A difference in the rates at which clocks advance.
@@ -298,8 +303,9 @@
   synonyms: [checker]
   see: [leader-election/clock-drift]
 - term: chaos testing
-  definition: Injecting faults deliberately to check that a system keeps its guarantees.
-  synonyms: [chaos engineering, fault injection, chaos]
+  definition: >-
+    Injecting faults deliberately to check that a system keeps its guarantees.
+  synonyms: [chaos engineering, fault injection, chaos, Chaos Monkey]
   see: [nemesis]
 - term: nemesis
   definition: The component that injects random faults during a run. The name comes from Jepsen.
@@ -324,6 +330,46 @@
   definition: A hash of all the records of a run, used to check that two runs are identical.
   synonyms: [run hash]
   see: [deterministic simulation]
+- term: consistency model
+  definition: >-
+    A guarantee about which values reads of replicated data may return.
+  synonyms: [consistency]
+  see: [linearizability, eventual consistency, session guarantee]
+- term: no-op entry
+  definition: >-
+    An empty log entry that a new Raft leader appends. Committing it also commits the entries of earlier terms.
+  see: [commit index]
+- term: livelock
+  definition: >-
+    Nodes remain active but make no progress, as when every election ends in a split vote.
+  see: [split vote, liveness]
+- term: availability zone
+  definition: >-
+    A location that can fail independently of others. A scenario can place nodes in zones and set the latency between
+    zones.
+  synonyms: [region, data centre, data center]
+  see: [zone, geo-replication]
+- term: happens-before
+  definition: >-
+    The order in which one event can influence another, on the same node or through messages. `orrery why` prints the
+    chain of causes of an event.
+  synonyms: [causality, happened-before]
+  see: [run-file, Lamport clock]
+- term: two generals
+  definition: >-
+    Two nodes cannot be certain of agreement over a link that may lose messages, because the last acknowledgement can
+    always be lost.
+  see: [timeout, event-sourcing/lost-answer]
+- term: fallacies of distributed computing
+  definition: >-
+    Common false assumptions about networks, for example that they are reliable and have no latency and unlimited
+    bandwidth.
+  see: [unreliable network, network]
+- term: data loss
+  definition: >-
+    The loss of acknowledged writes, typically because a node fails before they are replicated or flushed to disk.
+  synonyms: [lost write]
+  see: [durability, unclean leader election, publish-subscribe/fail-over]
 
 - term: etcd
   type: product
@@ -349,9 +395,9 @@
 - term: Jepsen
   type: product
   definition: >-
-    A framework that injects faults into real databases and checks their operation histories for consistency
-    violations.
-  synonyms: [Knossos]
+    A framework that injects faults into real databases and checks their operation histories for consistency violations.
+    Maelstrom, built on Jepsen, tests toy implementations.
+  synonyms: [Knossos, Maelstrom]
   see: [linearizability, leader-election/hostile]
 - term: SimGrid
   type: product
@@ -484,3 +530,48 @@
   definition: Exploring every reachable state of a specification. Orrery samples executions, one per seed.
   synonyms: [TLA+, formal verification]
   see: [deterministic simulation]
+- term: sequential consistency
+  type: not-modelled
+  definition: >-
+    Operations appear in one order that respects each client's order, but not necessarily real time. Orrery checks
+    linearizability, which is stronger.
+  see: [linearizability]
+- term: disaster recovery
+  type: not-modelled
+  definition: >-
+    Restoring a system from backups or at another site, within limits on lost data (RPO) and downtime (RTO). Orrery
+    models failover between live replicas.
+  synonyms: [backup, RPO, RTO, failback]
+  see: [failover, geo-replication]
+- term: distributed snapshot
+  type: not-modelled
+  definition: >-
+    A consistent global state recorded by the nodes themselves. The simulator needs no such protocol: `orrery state`
+    shows the nodes at any instant.
+  synonyms: [Chandy-Lamport, consistent cut]
+  see: [run-file]
+- term: STONITH
+  type: not-modelled
+  definition: >-
+    Powering off a suspected node so that it cannot act as a second leader. Orrery's protocols reject outdated terms and
+    epochs instead.
+  see: [fencing token, split brain]
+- term: witness
+  type: not-modelled
+  definition: >-
+    A cluster member that votes but stores no data. Every Raft server in Orrery stores the log.
+  synonyms: [arbiter]
+  see: [raft, quorum]
+- term: FoundationDB
+  type: not-modelled
+  definition: >-
+    A database that, like TigerBeetle, tests its production code by deterministic simulation. Orrery applies the
+    technique to models.
+  synonyms: [TigerBeetle]
+  see: [deterministic simulation]
+- term: packet-level simulation
+  type: not-modelled
+  definition: >-
+    Simulating individual packets and protocol stacks, as OMNeT++ and ns-3 do. Orrery simulates whole messages.
+  synonyms: [OMNeT++, ns-3]
+  see: [discrete-event simulation, network]

@@ -30,8 +30,9 @@
   synonyms: [fanout, fanout exchange, broadcast]
   see: [subscriber.subscription]
 - term: competing consumers
-  definition: "Several consumers that take messages from one queue, so that each message goes to only one of them."
-  synonyms: [message queue, work queue, task queue, job queue, point-to-point channel]
+  definition: >-
+    Several consumers that take messages from one queue, so that each message goes to only one of them.
+  synonyms: [message queue, work queue, task queue, job queue, point-to-point channel, point-to-point, queue]
   see: [subscriber.subscription]
 - term: backlog
   definition: "The messages that a subscription has stored but its subscribers have not yet acknowledged."
@@ -223,8 +224,9 @@
   synonyms: [ISR, in-sync replica, in-sync replica set]
   see: [broker.min_in_sync, broker.lag_max]
 - term: high watermark
-  definition: "The offset up to which all in-sync replicas have a partition's log. Consumers cannot read beyond it."
-  synonyms: [high-water mark, HWM]
+  definition: >-
+    The offset up to which all in-sync replicas have a partition's log. Consumers cannot read beyond it.
+  synonyms: [high-water mark, HWM, watermark]
   see: [committed_to, publish-subscribe/fail-over]
 - term: producer acks
   definition: >-
@@ -242,8 +244,9 @@
   synonyms: [producer idempotence]
   see: [publisher.idempotent]
 - term: producer batching
-  definition: "Collecting messages into one request, which raises throughput at the cost of latency."
-  synonyms: [message batching, record batch]
+  definition: >-
+    Collecting messages into one request, which raises throughput at the cost of latency.
+  synonyms: [message batching, record batch, batching]
   see: [publisher.linger, publisher.batch_size]
 - term: Kafka transaction
   definition: "An atomic commit of messages in several partitions, optionally together with consumer offsets."
@@ -302,6 +305,15 @@
     The interval at which an MQTT client must send a packet. The broker disconnects it after 1.5 silent intervals.
   synonyms: [keep-alive, keepalive]
   see: [mqtt-client.keep_alive]
+- term: log end offset
+  definition: >-
+    The offset that the next message appended to a replica will receive.
+  synonyms: [LEO]
+  see: [high watermark, consumer lag]
+- term: under-replicated partition
+  definition: >-
+    A partition with fewer in-sync replicas than its replication factor.
+  see: [in-sync replicas, in_sync_changed]
 
 # Products
 - term: Kafka
@@ -605,12 +617,13 @@
   definition: >-
     Continuous computation over messages, with state, windows and joins. The nearest thing is a consumer that publishes
     one result per message.
-  synonyms: [Kafka Streams, Flink, windowing, stream join]
+  synonyms: [Kafka Streams, Flink, windowing, stream join, pipes and filters]
   see: [consumer.publishes_to]
 - term: content-based routing
   type: not-modelled
-  definition: "Selecting messages by their attributes or content. Orrery filters only by MQTT topic name."
-  synonyms: [subscription filter, message filter, routing key, topic exchange]
+  definition: >-
+    Selecting messages by their attributes or content. Orrery filters only by MQTT topic name.
+  synonyms: [subscription filter, message filter, routing key, topic exchange, exchange]
   see: [mqtt-client.filter]
 - term: retry topic
   type: not-modelled
@@ -656,3 +669,38 @@
   definition: "Java's API for brokers with queues and topics. The nearest model is a topic with subscribers."
   synonyms: [ActiveMQ]
   see: [topic, subscriber]
+- term: Azure Service Bus
+  type: not-modelled
+  definition: >-
+    A managed broker with queues, topics and message locks. A lock resembles the acknowledgement deadline of Orrery's
+    subscribers.
+  synonyms: [Service Bus]
+  see: [subscriber, acknowledgement deadline]
+- term: Redpanda
+  type: not-modelled
+  definition: >-
+    A Kafka-compatible broker that replicates each partition with Raft. Orrery's brokers use in-sync replicas.
+  see: [broker, raft]
+- term: schema registry
+  type: not-modelled
+  definition: >-
+    A service that stores message schemas and checks their compatibility. Orrery does not serialize messages.
+  synonyms: [Avro, Protobuf, serialization]
+  see: [schema evolution]
+- term: fetch.min.bytes
+  type: not-modelled
+  definition: >-
+    Kafka: the amount of data that a fetch request waits for. In Orrery, only the maximum wait can be set.
+  see: [broker.fetch_wait]
+- term: compression.type
+  type: not-modelled
+  definition: >-
+    Kafka: the codec that compresses a batch. Orrery models batching without compression.
+  synonyms: [compression]
+  see: [producer batching]
+- term: group.protocol
+  type: not-modelled
+  definition: >-
+    Kafka: selects the classic rebalance protocol or the newer, broker-driven one. Orrery models the classic protocol.
+  synonyms: [KIP-848]
+  see: [eager rebalance, cooperative rebalance]

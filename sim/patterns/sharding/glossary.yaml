@@ -274,7 +274,9 @@
   see: [quorum-store.grace]
 - term: consistency level
   type: product-setting
-  definition: "Cassandra: how many replicas must respond, such as ONE, QUORUM or ALL."
+  definition: >-
+    Cassandra: how many replicas must respond, such as ONE, QUORUM or ALL.
+  synonyms: [LOCAL_QUORUM]
   see: [quorum-store.reads, quorum-store.writes]
 - term: num_tokens
   type: product-setting
@@ -399,3 +401,37 @@
     delays.
   synonyms: [log-structured merge tree, SSTable, memtable]
   see: [shard.disk_time]
+- term: shuffle sharding
+  type: not-modelled
+  definition: >-
+    Assigning each tenant its own small subset of nodes, so that few tenants share all of their nodes. Orrery assigns
+    each key to one shard.
+  see: [shard, blast radius]
+- term: cell-based architecture
+  type: not-modelled
+  definition: >-
+    Running independent copies of a whole system, each for a subset of users. Orrery's shards partition only the data.
+  synonyms: [deployment stamp]
+  see: [shard, blast radius]
+- term: Spanner
+  type: not-modelled
+  definition: >-
+    A database with Paxos-replicated shards and cross-shard transactions. Orrery has Raft-replicated shards without such
+    transactions.
+  see: [replica-shard]
+- term: Bloom filter
+  type: not-modelled
+  definition: >-
+    A compact structure that can show that a key is absent. Orrery does not model the internals of storage engines.
+  see: [quorum-store]
+- term: MapReduce
+  type: not-modelled
+  definition: >-
+    Batch processing of partitioned data in parallel. The nearest mechanism is a query sent to all shards.
+  synonyms: [batch processing, Hadoop, Spark]
+  see: [scatter-gather]
+- term: min-replicas-to-write
+  type: not-modelled
+  definition: >-
+    Redis: rejects writes when too few replicas are connected. Orrery has such a limit for Kafka-style brokers.
+  see: [broker.min_in_sync]

@@ -36,7 +36,7 @@
 - term: online migration
   definition: >-
     Moving data and traffic while the system continues to serve requests.
-  synonyms: [zero-downtime migration, database migration]
+  synonyms: [zero-downtime migration, database migration, data migration, zero downtime]
   see: [change-capture]
 - term: progressive delivery
   definition: >-
@@ -152,6 +152,11 @@
     An unknown consumer that bypasses a system's interface, for example by reading its database.
   synonyms: [shared database, integration database]
   see: [stale_reads]
+- term: database per service
+  definition: >-
+    Each service owns its data, which other services access only through its interface. Extracting a service therefore
+    requires migrating its data.
+  see: [system of record, backfill]
 
 - term: Flagger
   type: product
@@ -274,5 +279,5 @@
   type: not-modelled
   definition: >-
     One entry point that routes, authenticates and aggregates requests. The facade models only routing for a migration.
-  synonyms: [backend for frontend]
+  synonyms: [backend for frontend, BFF]
   see: [facade]
