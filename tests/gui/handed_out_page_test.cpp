@@ -3,6 +3,7 @@
 #include <fstream>
 
 #include <QTest>
+#include <QWidget>
 
 #include <nlohmann/json.hpp>
 
