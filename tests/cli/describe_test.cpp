@@ -40,8 +40,8 @@ TEST_CASE("the statistics of a metric are defined where it is described") {
 
 TEST_CASE("the expressions of the language are described by example, for faults and for expectations") {
   const Outcome selector = orrery_command({"describe", "selector"});
-  CHECK(has(selector.out, "  any server in eu-west\n      in a fault: one of those, drawn\n"));
-  CHECK(has(selector.out, "      in an expectation: at least one of those\n"));
+  CHECK(has(selector.out, "  any server in eu-west\n      in a fault: one random node in that region\n"));
+  CHECK(has(selector.out, "      in an expectation: at least one node in that region\n"));
   for (const std::string name : {"link", "instant", "window", "fault", "expectation"}) {
     const Outcome outcome = orrery_command({"describe", name});
     CHECK(outcome.exit_code == 0);
@@ -142,7 +142,7 @@ TEST_CASE("what a scenario is written with has a page: events, distributions, un
   CHECK(has(orrery_command({"describe", "duration"}).out, "ns, us, ms, s, min or h"));
   CHECK(has(orrery_command({"describe", "poisson"}).out, "arrivals: a value type"));
   CHECK(has(folded(orrery_command({"describe", "raft"}).out), "orrery describe distribution"));
-  CHECK(has(orrery_command({"describe", "one-vote-per-term"}).out, "\"Exercised\" counts every vote"));
+  CHECK(has(orrery_command({"describe", "one-vote-per-term"}).out, "\"Exercised\" counts each vote"));
   CHECK(has(orrery_command({"describe", "partition"}).out, "retransmit_limit"));
   std::istringstream keys(orrery_command({"describe", "keys"}).out);
   for (std::string line; std::getline(keys, line);) CHECK(line.size() <= 96);
