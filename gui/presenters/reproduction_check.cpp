@@ -18,7 +18,7 @@ ReproductionCheck::ReproductionCheck(const QString& program, const QString& runF
                         QStringLiteral("--until=%1ns").arg(file->reached().nanoseconds())};
   if (!order.variant.isEmpty()) arguments << QStringLiteral("--variant") << order.variant;
   for (const QString& change : order.set) arguments << QStringLiteral("--set") << change;
-  arguments << QStringLiteral("--") << order.scenario;
+  arguments << order.scenario;
 
   const auto compare = [this, onMismatch, stored = file->fingerprint(), version = file->head().version] {
     const QJsonDocument result = QJsonDocument::fromJson(process_.readAllStandardOutput());
