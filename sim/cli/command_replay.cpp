@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <limits>
 #include <map>
+#include <set>
 #include <span>
 #include <vector>
 
@@ -130,6 +131,18 @@ void print_steps(const RunFile& run, const std::vector<TravelStep>& steps, const
 }
 
 // Every entity in a line.
+// The latest step of each aggregate.
+nlohmann::ordered_json entities_json(const run_file::RunFile& run, std::span<const RecordedEvent> log) {
+  std::set<std::int64_t> keys;
+  for (const RecordedEvent& recorded : log) keys.insert(recorded.event.key);
+  nlohmann::ordered_json list = nlohmann::ordered_json::array();
+  for (const std::int64_t key : keys) {
+    list.push_back(step_json(run, travel(log, key).back()));
+    list.back()["aggregate"] = key;
+  }
+  return list;
+}
+
 void print_entities(std::span<const RecordedEvent> log) {
   std::map<std::int64_t, std::vector<TravelStep>> entities;
   for (const RecordedEvent& recorded : log) entities.try_emplace(recorded.event.key);
@@ -141,7 +154,7 @@ void print_entities(std::span<const RecordedEvent> log) {
         std::find_if(steps.begin(), steps.end(), [](const TravelStep& step) { return !step.fault.empty(); });
     table.push_back(
         {fmt::format("{}", key), fmt::format("{}", steps.back().event.event.version), steps.back().state,
-         wrong == steps.end() ? "" : fmt::format("<- invalid since version {}", wrong->event.event.version)});
+         wrong == steps.end() ? "" : fmt::format("<- wrong state since version {}", wrong->event.event.version)});
   }
   print(table_text(table));
 }
@@ -161,6 +174,10 @@ ExitCode replay(const ReplayOptions& options) {
     std::span<const RecordedEvent> log = recorded.events();
     if (asked->position < static_cast<std::int64_t>(log.size()))
       log = log.first(static_cast<std::size_t>(asked->position) + 1);
+    if (options.json && (log.empty() || !asked->stream)) {
+      print(with_key_aliases(entities_json(*run, log).dump(2)) + "\n");
+      return ExitCode::held;
+    }
     if (log.empty()) {
       print(fmt::format("{} had no events at that point.\n", run->node_name(asked->store)));
       return ExitCode::held;

@@ -62,6 +62,8 @@ TEST_CASE("replay tells how events made an account, at any time or position, and
               .exit_code <= 1);
   std::string text;
   const std::vector<std::vector<std::string>> questions = {{},
+                                                           {"--json"},
+                                                           {"--json", "--at", "0s"},
                                                            {"1", "--at", "400ms"},
                                                            {"1", "--position", "4"},
                                                            {"1", "--position", "9", "--without", "2"},
@@ -174,4 +176,18 @@ TEST_CASE("the tables of the run file are described, and the example queries are
   CHECK(page.exit_code == 0);
   CHECK_THAT(page.out, Catch::Contains("events: Every event of the run, in order"));
   CHECK_THAT(page.out, Catch::Contains("Who became leader, and when?"));
+}
+
+TEST_CASE("a line of the story has the same time with and without a run file", "[run-file]") {
+  const TemporaryFolder directory;
+  std::vector<std::string> arguments{"run", "ambassador/slow-replica", "--variant", "per-try", "--until", "15s"};
+  const auto time_of_retries = [](const std::string& text) {
+    const std::size_t at = text.find("frequent retries");
+    REQUIRE(at != std::string::npos);
+    return std::stod(text.substr(text.rfind('\n', at)));
+  };
+  const double printed = time_of_retries(orrery_command(arguments).out);
+  arguments.insert(arguments.end(), {"--trace", directory.file("run.orrery")});
+  CHECK(time_of_retries(orrery_command(arguments).out) == printed);
+  CHECK(time_of_retries(orrery_command({"log", arguments.back()}).out) == printed);
 }
