@@ -74,9 +74,7 @@ endforeach()
 
 # These run before or after a simulation, never in its loop. Less optimisation shortens a user's first build.
 foreach(target orrery_scenario orrery_reference orrery_experiment orrery_export orrery_cli)
-  if(TARGET ${target})
-    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
-  endif()
+  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
 endforeach()
 
 if(ORRERY_GUI)

@@ -317,10 +317,9 @@ void CommandGrammar::add_batch() {
 
 void CommandGrammar::add_list() {
   CLI::App& command = add(kWriting, "list", "List or search scenarios, terms, node kinds, faults and metrics",
-                          [this] { return list(asked_.word, asked_.search); });
+                          [this] { return list(asked_.word, fmt::format("{}", fmt::join(asked_.words, " "))); });
   command.add_option("what", asked_.word, fmt::format("List only one category: {}", fmt::join(list_topics(), ", ")));
-  command
-      .add_option("--search", asked_.search, "List only what matches these words: terms, products or their settings")
+  command.add_option("--search", asked_.words, "List only what matches these words: terms, products or their settings")
       ->type_name("WORDS");
 }
 

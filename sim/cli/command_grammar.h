@@ -38,7 +38,6 @@ struct Asked {
   std::string jobs_text;
   std::string color_text = "auto";
   std::string word;
-  std::string search;           // of list
   std::string drawn_seed_text;  // of describe
   std::string limit_text;       // of log
   std::optional<std::uint64_t> drawn_seed;

@@ -284,8 +284,8 @@ void Story::tell_leadership(Instant when) {
     const std::string lasted = clock_.between(group.lost, when);
     std::string text = "has no leader";
     if (led)
-      text = group.ever_led ? fmt::format("has a leader again, after {} without", lasted)
-                            : fmt::format("has its first leader, after {}", lasted);
+      text = group.ever_led ? fmt::format("has a leader again after {}", lasted)
+                            : fmt::format("has its first leader after {}", lasted);
     hand_on({when, group.group, led ? Tone::plain : Tone::failing, Weight::story, text});
     group.ever_led = group.ever_led || led;
     group.told_as_led = led;

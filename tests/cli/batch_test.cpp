@@ -108,7 +108,7 @@ TEST_CASE("what a batch cannot do is said in a line") {
   const std::string out = directory.file("results");
   const std::pair<std::vector<std::string>, std::string> slips[] = {
       {{"--seeds", "9..1"}, "--seeds needs FIRST..LAST"},
-      {{"--part", "3/2"}, "--part needs one of so many, such as 2/8, found '3/2'"},
+      {{"--part", "3/2"}, "--part needs K/N, such as 2/8, found '3/2'"},
       {{"--launcher", "slrum"}, "--launcher needs slurm, found 'slrum'"},
       {{"--launcher", "slurm", "--part", "1/2"}, "--part and --launcher contradict each other"},
       {{"--merge", directory.file("nowhere")}, "there are no results in " + directory.file("nowhere")},

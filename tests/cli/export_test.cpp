@@ -86,7 +86,7 @@ TEST_CASE("the file that is read is never written, whatever it is called", "[exp
   const auto check = [&](const std::string& output) {
     const Outcome refused = run.to("html", output);
     CHECK(refused.exit_code == 2);
-    CHECK_THAT(refused.err, Catch::Contains("is the file that is read: name another\n"));
+    CHECK_THAT(refused.err, Catch::Contains("is the input file: choose another name\n"));
     CHECK(std::count(refused.err.begin(), refused.err.end(), '\n') == 1);
     CHECK(file_text(run.run) == before);
   };
@@ -108,7 +108,7 @@ TEST_CASE("the settings of a call go to the file that -o names, and not to their
   const Outcome refused = settings_of(scenario, "shop.payments", directory.file("./mine.yaml"));
   CHECK(refused.exit_code == 2);
   CHECK(refused.out.empty());
-  CHECK_THAT(refused.err, Catch::Contains("is the file that is read: name another"));
+  CHECK_THAT(refused.err, Catch::Contains("is the input file: choose another name"));
   CHECK(file_text(scenario) == before);
   const Outcome written = settings_of(scenario, "shop.payments", directory.file("envoy.yaml"));
   CHECK(written.exit_code == 0);

@@ -104,7 +104,7 @@ TEST_CASE("the option --metrics ends a run with every figure and invariant, with
   const Outcome told = orrery_command({"run", "leader-election/leader-crash", "--metrics"});
   check_golden_text(golden_path("leader-crash-metrics"), told.out);
   const Outcome quiet = orrery_command({"run", "leader-election/leader-crash", "--metrics", "--quiet"});
-  CHECK_FALSE(has(quiet.out, "stands for election"));
+  CHECK_FALSE(has(quiet.out, "starts an election"));
   CHECK(has(told.out, quiet.out.substr(quiet.out.find("\nMetrics"))));
 }
 
@@ -138,7 +138,7 @@ TEST_CASE("a seed changes the run, and the same seed repeats it") {
 TEST_CASE("an early end leaves undecided what was not reached") {
   const Outcome outcome = orrery_command({"run", "leader-election/leader-crash", "--until", "1s"});
   CHECK(outcome.exit_code == 4);
-  CHECK(has(outcome.out, "The run ended too early to tell the leaderless time of server.\n"));
+  CHECK(has(outcome.out, "The run ended too early to measure the leaderless time of server.\n"));
   CHECK(has(outcome.out, "the run ended at 1 s, before 10 s"));
   CHECK(has(outcome.out, "within 1 s after leader-dies: the run ended at 1 s, before 3 s"));
   CHECK(has(outcome.out, "leader-election/leader-crash, seed 1, until 1s\n"));
@@ -199,7 +199,7 @@ TEST_CASE("what is expected between two variants is judged where both are run, a
   const Outcome seeds = orrery_command({"run", wrong.path(), "--seeds", "1..3"});
   CHECK(seeds.exit_code == 1);
   CHECK(has(seeds.out, "  held 0 of 3         leaderless_time, hasty against patient\n"));
-  CHECK(has(seeds.out, "  again: orrery run " + wrong.path() + " --seed 1\n"));
+  CHECK(has(seeds.out, "  reproduce: orrery run " + wrong.path() + " --seed 1\n"));
   CHECK(has(orrery_command({"run", wrong.path(), "--seeds", "1..3", "--metrics"}).out, "\nBetween the variants\n"));
 }
 
@@ -218,18 +218,18 @@ TEST_CASE("a fault that hits nothing breaks the story off at its place, and is b
   const Outcome outcome = orrery_command({"run", file.path()});
   CHECK(outcome.exit_code == 2);
   CHECK(has(outcome.out,
-            "    0.010 s  fault     crash aims at leader of server and hits nothing (\"early\")\n"
-            "    0.010 s  the run breaks off\n"));
+            "    0.010 s  fault     crash has no effect: nothing matches leader of server (\"early\")\n"
+            "    0.010 s  the run aborts\n"));
   CHECK(outcome.err == file.path() +
                            ":8:35: error: the fault 'early' at 10 ms: 'leader of server' matches no node\n"
                            "    - { id: early, at: 10ms, crash: leader of server }\n"
                            "                                    ^\n"
-                           "with 'optional: true' a fault may hit nothing\n");
+                           "with 'optional: true' a fault is allowed to match no node\n");
   const Outcome changed = orrery_command({"run", file.path(), "--set", "faults.early.crash=2 leader of server"});
   CHECK(changed.err ==
         file.path() +
-            ": error: the fault 'early' at 10 ms: '2 leader of server' finds no node that crash would change\n"
-            "with 'optional: true' a fault may hit nothing\n");
+            ": error: the fault 'early' at 10 ms: '2 leader of server' matches no node that crash would affect\n"
+            "with 'optional: true' a fault is allowed to match no node\n");
   const Outcome allowed = orrery_command({"run", file.path(), "--set", "faults.early.optional=true"});
   CHECK(allowed.exit_code == 0);
   CHECK_FALSE(has(allowed.out, "early:"));
@@ -262,7 +262,7 @@ TEST_CASE("an expectation on a metric that no node of the scenario can feed is r
   const ScenarioFile file(kThreeServers + "expect:\n  - { metric: latency, stat: p99, at_most: 1s }\n");
   const Outcome outcome = orrery_command({"run", file.path()});
   CHECK(outcome.exit_code == 2);
-  CHECK(has(outcome.err, ":8:15: error: the metric 'latency' needs nodes with operations of clients"));
+  CHECK(has(outcome.err, ":8:15: error: the metric 'latency' needs nodes with client operations"));
 }
 
 TEST_CASE("a platform file that SimGrid refuses is told before anything runs") {
@@ -289,7 +289,7 @@ TEST_CASE("many seeds are told by expectation, with the seeds that fail and how 
   CHECK(two.out == seven.out);
   CHECK(has(two.out, "  held 20 of 20       all invariants\n"));
   CHECK(has(two.out, "leaderless_time\n    failed: seed"));
-  const std::size_t again = two.out.find("  again: orrery run ");
+  const std::size_t again = two.out.find("  reproduce: orrery run ");
   REQUIRE(again != std::string::npos);
   const std::size_t seed = two.out.find("--seed ", again) + 7;
   const std::string number = two.out.substr(seed, two.out.find('\n', seed) - seed);
@@ -348,7 +348,7 @@ TEST_CASE("a host that a platform file does not have is told with its place and 
     const Outcome outcome = orrery_command({command, file.path()});
     CHECK(outcome.exit_code == 2);
     CHECK(has(outcome.err,
-              ":6:39: error: node 'server-2' lives on host 'h9', which the platform does not have; its "
+              ":6:39: error: node 'server-2' is placed on host 'h9', which the platform does not have; its "
               "hosts are: h1\n"));
     CHECK(has(outcome.err, "did you mean 'h1'?"));
   }

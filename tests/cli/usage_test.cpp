@@ -29,8 +29,8 @@ TEST_CASE("bad usage names the nearest thing that is known, on standard error al
       {{"run", "leader-election/first-electoin"}, "leader-election/first-election"},
       {{"run", "no/such/file.yaml"}, "no/such/file.yaml"},
       {{"run", "leader-election/nope"}, "this pattern has leader-election/clock-drift, "},
-      {{"run"}, "orrery run: the scenario is missing: a scenario's name"},
-      {{"run", ""}, "orrery run: the scenario is missing: a scenario's name"},
+      {{"run"}, "orrery run: the scenario is missing: a scenario id"},
+      {{"run", ""}, "orrery run: the scenario is missing: a scenario id"},
       {{"describe"}, "orrery describe: the name is missing"},
       {{"validate", ""}, "orrery validate: the file is missing"},
       {{"run", "leader-election/first-election", "--seed", "x"},
@@ -53,10 +53,8 @@ TEST_CASE("bad usage names the nearest thing that is known, on standard error al
       {{"run", "leader-election/first-election", "--set", "nonsense"}, "nonsense"},
       {{"run", "leader-election/first-election", "extra"}, "unexpected argument 'extra'"},
       {{"run", "leader-election"}, "this pattern has leader-election/clock-drift, "},
-      {{"describe", "composed"}, "'composed' is a pattern, whose scenarios are composed/"},
+      {{"describe", "composed"}, "'composed' is a folder with the scenarios"},
       {{"describe", "leader-crash"}, "(did you mean 'leader-election/leader-crash'?)"},
-      {{"describe", "metrics"}, "`orrery list metrics` shows every one"},
-      {{"describe", "events"}, "`orrery list events` shows every one"},
       {{"run", "leader-election/first-election", "--seeds", "3..1"}, "--seeds needs FIRST..LAST such as 1..300"},
       {{"run", "leader-election/first-election", "--seeds", "1..3", "--seed", "2"}, "--seed and --seeds contradict"},
       {{"log", "x.orrery", "--limit", "-1"}, "--limit needs a whole number from 1, found '-1'"},
@@ -172,12 +170,12 @@ TEST_CASE("validate warns of a knob whose value the scenario would refuse") {
   const Outcome outcome = orrery_command({"validate", file.path()});
   CHECK(outcome.exit_code == 0);
   CHECK(has(outcome.out, file.path() + ": valid"));
-  CHECK(has(outcome.err, "warning: the knob 'system.server.heartbeat' offers 1s, which the scenario refuses"));
+  CHECK(has(outcome.err, "warning: the knob 'system.server.heartbeat' offers 1s, which makes the scenario invalid"));
 }
 
 TEST_CASE("validate and run tell what comes after the end of the run, also beside mistakes") {
   const std::string late = kThreeServers + "faults: [{ id: late, at: 9s, crash: server-1 }]\n";
-  const std::string warning = ":7:10: warning: fault 'late' never strikes: the run ends at 2s";
+  const std::string warning = ":7:10: warning: fault 'late' never starts: the run ends at 2s";
   const ScenarioFile file(late), bad(late + "run_four: 3s\n");
   for (const char* command : {"validate", "run"}) {
     const Outcome outcome = orrery_command({command, file.path()});

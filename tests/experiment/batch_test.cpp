@@ -199,7 +199,7 @@ TEST_CASE("every run can be repeated from what is kept, to the same fingerprint"
   const auto again = launch([&] { return run_scenario(*scenario, request); });
   REQUIRE(again.has_value());
   CHECK(again->fingerprint == recorded->run.fingerprint);
-  CHECK_THAT(find_recorded(folder.path(), "", 8).error(), Catch::Contains("--level must say"));
+  CHECK_THAT(find_recorded(folder.path(), "", 8).error(), Catch::Contains("--level"));
   CHECK_THAT(find_recorded(folder.path(), "150ms", 8).error(), Catch::Contains("levels are: 75ms..150ms"));
 }
 

@@ -41,7 +41,7 @@ TEST_CASE("a breaker that an operator holds open is kept as opened by order, unt
     BreakerLog log;
     run.play(log);
     REQUIRE(log.findings().size() == 1);
-    CHECK(log.findings().front().why == "by order");
+    CHECK(log.findings().front().why == "by admin command");
     CHECK(log.findings().front().closed == Instant::at(2_s));
   }
 }

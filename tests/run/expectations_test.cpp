@@ -239,7 +239,7 @@ TEST_CASE("a state that fails tells what it was and since when, of three nodes a
   expectation.at_least = "2";
   expectation.during = during(1_s, 2_s);
   CHECK(judged.find(expectation).figure ==
-        "not at 1.000 s: server-2 had term 1 since 0.500 s, server-3 had shown no term since 0.000 s (at least 2)");
+        "not at 1.000 s: server-2 had term 1 since 0.500 s, server-3 had reported no term since 0.000 s (at least 2)");
 
   expectation.of = server(Selector::Pick::any, "leader");
   CHECK(judged.find(expectation).figure == "not at 1.000 s: there was no leader of server (at least 2)");
@@ -263,7 +263,7 @@ TEST_CASE("an invariant that was never put to the test is not proven, and all of
   InvariantFinding safety{"election-safety", "", 4, {}, 0};
   InvariantFinding liveness{"election-liveness", "", 0, {}, 0};
   const Expectation all = expect(ExpectationKind::invariants, "all");
-  CHECK(judged.find(all, 10_s, {safety, liveness}).figure == "1 held, 1 had nothing to check");
+  CHECK(judged.find(all, 10_s, {safety, liveness}).figure == "1 held, 1 not exercised");
   CHECK(judged.find(all, 10_s, {safety, liveness}).verdict == Verdict::held);
   CHECK(judged.find(expect(ExpectationKind::invariants, "election-liveness"), 10_s, {safety, liveness}).verdict ==
         Verdict::undecided);
@@ -274,14 +274,14 @@ TEST_CASE("an invariant that was never put to the test is not proven, and all of
         Verdict::undecided);
 }
 
-TEST_CASE("an invariant that could not be judged throughout is neither held nor failed") {
+TEST_CASE("an invariant that could not be fully checked is neither held nor failed") {
   Judged judged;
   InvariantFinding safety{"election-safety", "", 4, {}, 0};
   const InvariantFinding doubtful{"linearizability", "", 4, {}, 0, {}, 1};
   const Expectation all = expect(ExpectationKind::invariants, "all");
   const Finding found = judged.find(all, 10_s, {safety, doubtful});
   CHECK(found.verdict == Verdict::undecided);
-  CHECK(found.figure == "could not be judged throughout: linearizability");
+  CHECK(found.figure == "could not be fully checked: linearizability");
   safety.breach_count = 1;
   CHECK(judged.find(all, 10_s, {safety, doubtful}).verdict == Verdict::failed);
 }
@@ -295,7 +295,7 @@ TEST_CASE("a violation that a scenario is to show must happen, and does not coun
   violated.is = "violated";
   CHECK(judged.find(violated, 10_s, {safety, reads}).verdict == Verdict::held);
   CHECK(judged.find(violated, 10_s, {safety, reads}).figure ==
-        "2 times in 4 tests, first at 3.000 s, client-1: reads the past");
+        "2 times in 4 checks, first at 3.000 s, client-1: reads the past");
   CHECK(judged.claim == "invariant linearizability is violated");
   CHECK(judged.find(expect(ExpectationKind::invariants, "all"), 10_s, {safety, reads}).figure == "1 held");
   RunResult result;

@@ -67,7 +67,7 @@ TEST_CASE("a child that is killed or breaks off is told apart from one that ende
   const auto left = launch([]() -> tl::expected<RunResult, std::string> { std::_Exit(3); });
   REQUIRE_FALSE(left.has_value());
   CHECK(left.error().kind == RunError::Kind::died);
-  CHECK(left.error().text == "the run broke off with exit code 3");
+  CHECK(left.error().text == "the run aborted with exit code 3");
 }
 
 TEST_CASE("a run that somebody else ends is no bug") {

@@ -90,12 +90,12 @@ TEST_CASE("whoever subtracts two instants of the story gets the duration that is
   run.at(Duration::microseconds(2'000'499)).role(0, "follower");
   run.at(Duration::microseconds(2'134'501)).role(1, "leader");
   const std::string text = narrated(run);
-  CHECK(text.find("0.165 s  server-1  stands for election in term 1: it waited 165 ms") != std::string::npos);
-  CHECK(text.find("0.169 s  server    has its first leader, after 169 ms") != std::string::npos);
+  CHECK(text.find("0.165 s  server-1  starts an election for term 1 after 165 ms") != std::string::npos);
+  CHECK(text.find("0.169 s  server    has its first leader after 169 ms") != std::string::npos);
   CHECK(text.find("2.000 s  server    has no leader") != std::string::npos);
-  CHECK(text.find("2.135 s  server    has a leader again, after 135 ms without") != std::string::npos);
+  CHECK(text.find("2.135 s  server    has a leader again after 135 ms") != std::string::npos);
   const std::string account = narrated(run, Weight::detail);
-  CHECK(account.find("2.134501 s  server    has a leader again, after 134.002 ms without") != std::string::npos);
+  CHECK(account.find("2.134501 s  server    has a leader again after 134.002 ms") != std::string::npos);
 }
 
 TEST_CASE("only an operation whose timeout ran out is told to have had no answer") {
@@ -105,7 +105,7 @@ TEST_CASE("only an operation whose timeout ran out is told to have had no answer
   run.at(200_ms).add(RecordKind::timer_fired, 0, "arrival", (100_ms).nanoseconds());
   run.because().event(0, "gave_up", 8, 1);
   const std::string account = narrated(run, Weight::detail);
-  CHECK(account.find("gives operation 7 up after 2 attempts; the last was not answered within 50 ms\n") !=
+  CHECK(account.find("gives up on operation 7 after 2 attempts; the last had no response within 50 ms\n") !=
         std::string::npos);
   CHECK(account.find("gives operation 8 up after 1 attempt\n") != std::string::npos);
 }
@@ -123,9 +123,9 @@ TEST_CASE("a candidate that hears of a leader of its term, or of a later term, i
   run.because().role(1, "follower");
   run.show(1, "term", 6);
   const std::string text = narrated(run);
-  CHECK(text.find("0.110 s  server-2  gives up its candidacy in term 4: server-3 leads that term\n") !=
+  CHECK(text.find("0.110 s  server-2  abandons its candidacy in term 4: server-3 leads that term\n") !=
         std::string::npos);
-  CHECK(text.find("0.210 s  server-2  gives up its candidacy in term 5: server-1 knows of term 6\n") !=
+  CHECK(text.find("0.210 s  server-2  abandons its candidacy in term 5: server-1 reports term 6\n") !=
         std::string::npos);
 }
 
@@ -152,9 +152,9 @@ TEST_CASE("a fault that hits nothing is told at its place with whom it was aimed
   narrator.on_batch({run.records, {}});
   narrator.on_finish(Instant::at(1_s));
   CHECK(text ==
-        "    1.000 s  fault     crash aims at leader of server and hits nothing (\"early\")\n"
-        "    1.000 s  fault     delay aims at server -> client and hits nothing (by 20 ms; \"cut\")\n"
-        "    1.000 s  the run breaks off\n");
+        "    1.000 s  fault     crash has no effect: nothing matches leader of server (\"early\")\n"
+        "    1.000 s  fault     delay has no effect: nothing matches server -> client (by 20 ms; \"cut\")\n"
+        "    1.000 s  the run aborts\n");
 }
 
 TEST_CASE("an operator's order is told in the words of the fault that gives it") {
@@ -165,8 +165,8 @@ TEST_CASE("an operator's order is told in the words of the fault that gives it")
   run.at(2_s).fault(RecordKind::fault_began, "weigh", "weigh", {"server-1"});
   run.because().add(RecordKind::ordered, 0, "weigh", 7);
   const std::string story = narrated(run);
-  CHECK(story.find("server-1  is told: truncate-stream (stream 3, keep 30)\n") != std::string::npos);
-  CHECK(story.find("server-1  is told: weigh, 7\n") != std::string::npos);
+  CHECK(story.find("server-1  receives admin command truncate-stream (stream 3, keep 30)\n") != std::string::npos);
+  CHECK(story.find("server-1  receives admin command weigh, 7\n") != std::string::npos);
 }
 
 TEST_CASE("on a terminal no line of the story is wider than it, and no word is lost") {
@@ -188,7 +188,7 @@ TEST_CASE("a story that is too long is cut and says so, the full account is not"
   for (int i = 0; i < 50; ++i) run.at(Duration::seconds(i)).add(RecordKind::paused, 0);
   const std::string cut = narrated(run, Weight::story, false, 10);
   CHECK(std::count(cut.begin(), cut.end(), '\n') == 12);
-  CHECK(cut.find("40 lines more") != std::string::npos);
+  CHECK(cut.find("40 more lines") != std::string::npos);
   const std::string full = narrated(run, Weight::detail, false, 10);
   CHECK(std::count(full.begin(), full.end(), '\n') == 51);
 }
@@ -257,11 +257,11 @@ TEST_CASE("that a breaker opens is told with the thresholds that were reached, a
   reached(2, 26, 500'000);
   run.add(RecordKind::event, 0, "breaker_reopened", 30, 20, 26, NodeId{2});
   CHECK(narrated(run) ==
-        "    1.000 s  server-1    opens its breaker on database: of 100 calls 13 failed, 50 were slow; the slow-call "
+        "    1.000 s  server-1    opens its breaker on database: 13 of 100 calls failed, 50 slow; the slow-call "
         "rate, 50%, reached the threshold, 50%\n"
-        "    1.000 s  server-2    opens its breaker on database: of 100 calls 50 failed, 0 were slow\n"
-        "    2.000 s  server-1    opens its breaker on database again: of 30 calls that ended while it was half-open "
-        "20 failed, 26 were slow; the failure rate, 66.7%, reached the threshold, 33.3% and the slow-call rate, 86.7%, "
+        "    1.000 s  server-2    opens its breaker on database: 50 of 100 calls failed, 0 slow\n"
+        "    2.000 s  server-1    reopens its breaker on database: 20 of 30 calls failed while half-open, "
+        "26 slow; the failure rate, 66.7%, reached the threshold, 33.3% and the slow-call rate, 86.7%, "
         "reached the threshold, "
         "50%\n"
         "   10.000 s  the run ends\n");

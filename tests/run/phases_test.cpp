@@ -121,7 +121,7 @@ TEST_CASE("variants whose phases are not the same are not told side by side") {
 
 TEST_CASE("each breaker is told with when it opened and closed, and many are told as one") {
   RunResult result;
-  result.breakers = {{"shop-1", "database", Instant::at(10_s), "by order", Instant::at(20500_ms), 2},
+  result.breakers = {{"shop-1", "database", Instant::at(10_s), "by admin command", Instant::at(20500_ms), 2},
                      {"shop-2", "database", Instant::at(11_s), "", {}, 1}};
   CHECK(breakers_text({&result, 1}, {}) ==
         "  shop-1 on database  opened at 10.000 s (by order), half-open 2 times, closed at 20.500 s\n"

@@ -34,7 +34,7 @@ RunResult a_result() {
   result.metrics.push_back({"time_to_recover", "", "client", std::numeric_limits<double>::infinity()});
   result.phases = {{"before", Instant::at(0_s), Instant::at(2_s), {{"goodput", "", "client", 9.7}}},
                    {"leader-dies", Instant::at(2_s), Instant::at(10_s), {{"goodput", "", "client", 4.1}}}};
-  result.breakers = {{"client-1", "server", Instant::at(2500_ms), "by order", Instant::at(5_s), 2},
+  result.breakers = {{"client-1", "server", Instant::at(2500_ms), "by admin command", Instant::at(5_s), 2},
                      {"client-2", "server-1", Instant::at(3_s), "", std::nullopt, 0}};
   result.told = {{"leaderless_time", "", "server", 231e6}, {"latency", "p50", "client", std::nullopt}};
   result.topics = {{"the whole run", Instant::at(0_s), Instant::at(10_s), {{"elections", "", "server", 2.0}}}};

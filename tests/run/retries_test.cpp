@@ -37,8 +37,9 @@ TEST_CASE("that a group tries many calls again is told with whom they were tried
   call(run, 2, 6, true);
   call(run, 6, 9, false);
   CHECK(story(run) ==
-        "    3.000 s  server-1   retries: 25 within a second, all of them after backend-1, beside 100 new calls\n"
-        "    8.000 s  server-1   hardly has to retry any more\n"
+        "    3.000 s  server-1   sends frequent retries: 25 in one second, all of them after a failure at backend-1, "
+        "alongside 100 new calls\n"
+        "    8.000 s  server-1   returns to a low retry rate\n"
         "   10.000 s  the run ends\n");
 }
 
@@ -48,8 +49,9 @@ TEST_CASE("retries that come in bursts are told once") {
   for (int second = 2; second < 6; ++second) call(run, second, second + 1, second % 2 == 0);
   call(run, 6, 9, false);
   CHECK(story(run) ==
-        "    3.000 s  server-1   retries: 25 within a second, all of them after backend-1, beside 100 new calls\n"
-        "    7.000 s  server-1   hardly has to retry any more\n"
+        "    3.000 s  server-1   sends frequent retries: 25 in one second, all of them after a failure at backend-1, "
+        "alongside 100 new calls\n"
+        "    7.000 s  server-1   returns to a low retry rate\n"
         "   10.000 s  the run ends\n");
 }
 

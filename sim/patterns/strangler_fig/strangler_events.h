@@ -98,7 +98,7 @@ inline constexpr DomainEvent kShadowed{"route_shadowed", Tone::undecided, Weight
                                        "starts shadow traffic to {peer}"};
 inline constexpr DomainEvent kSplit{"route_split", Tone::undecided, Weight::story, "sends {a}% of the users to {peer}"};
 inline constexpr DomainEvent kSwitched{"route_switched", Tone::in_charge, Weight::story,
-                                       "sends everybody to {peer} (cutover); the legacy system is on standby"};
+                                       "sends all users to {peer} (cutover); the legacy system is on standby"};
 inline constexpr DomainEvent kRetired{"route_retired", Tone::serving, Weight::story,
                                       "retires the legacy route that {peer} replaces"};
 // b: Reason.

@@ -82,7 +82,7 @@ std::optional<Outages::Told> Outages::on_end(std::size_t position, const Record&
   std::optional<Told> told;
   if (lasts && !group.waits && !group.is_told_to_fail) {
     told = {record.time, position, false,
-            fmt::format("cannot be served reliably: {} of {} operations in the last second failed", ends.failed,
+            fmt::format("cannot be served reliably: {} of {} operations failed in the last second", ends.failed,
                         ends.all())};
     group.is_lost = group.is_told_to_fail = true;
   }
@@ -118,8 +118,8 @@ std::string Outages::wait_text(const Group& group, Instant now) const {
 }
 
 std::string Outages::failures_text(const Ends& ends) {
-  return fmt::format(": of {} operation{} in the last second {} failed", ends.all(), ends.all() == 1 ? "" : "s",
-                     ends.failed == 0 ? "none" : std::to_string(ends.failed));
+  return fmt::format(": {} of {} operation{} failed in the last second", ends.failed, ends.all(),
+                     ends.all() == 1 ? "" : "s");
 }
 
 }  // namespace orrery

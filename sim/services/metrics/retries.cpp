@@ -63,8 +63,8 @@ std::string Retries::again_text(const Group& group) const {
   if (most != group.blamed.end() && *most * 2 > group.again)
     whom = fmt::format(", {} of them after a failure at {}", *most == group.again ? "all" : std::to_string(*most),
                        info_->nodes[static_cast<std::size_t>(most - group.blamed.begin())].name);
-  return fmt::format("retries {} times in one second{}, alongside {} new call{}", group.again, whom, group.calls,
-                     group.calls == 1 ? "" : "s");
+  return fmt::format("sends frequent retries: {} in one second{}, alongside {} new call{}", group.again, whom,
+                     group.calls, group.calls == 1 ? "" : "s");
 }
 
 void Retries::follow(const Record& record) {
