@@ -24,8 +24,8 @@ constexpr Metric kOfTraffic[] = {
     {.name = "message_delay",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "Simulated time from sending a network message to its delivery, including retransmissions and stream "
-             "stalls; sampled at the receiver",
+     .help = "Simulated time from sending a network message to its delivery, recorded at the receiver. Includes "
+             "retransmissions and time spent waiting behind earlier messages on the same connection",
      .summary = "p50 p99"},
     {.name = "timers_fired", .unit = MetricUnit::count, .help = "Number of timers that expired and were handled"},
 };

@@ -34,8 +34,9 @@ void add_alias(Entry& entry, const Alias& alias) {
   if (!alias.scope.empty() && !contains(entry.owners, alias.scope)) return;
   entry.synonyms.emplace_back(alias.spelling);
   std::string& note = entry.alias_notes.emplace_back(alias.spelling);
-  if (!alias.words.empty()) note += fmt::format(" with {}", alias.words);
-  if (alias.offset != 0) note += fmt::format(", where N means N{:+} here", alias.offset);
+  if (!alias.words.empty()) note += fmt::format(", whose values translate to this setting as {}", alias.words);
+  if (alias.offset != 0)
+    note += fmt::format("; setting the alias to N is the same as setting this to N{:+}", alias.offset);
 }
 
 class CatalogBuilder {

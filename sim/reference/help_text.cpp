@@ -85,8 +85,9 @@ std::string_view section_role(const language::Section& section) {
 
 std::string_view duration_help(const FaultVerb& fault) {
   if (fault.takes != nullptr)
-    return "Runs until it completes. `for: DURATION` or `during: WINDOW` ends it earlier, and `ID.end` requires one of "
-           "them. With `every`, it starts again even if it has not completed.";
+    return "Runs until it completes, unless `for: DURATION` or `during: WINDOW` ends it earlier. To refer to its end "
+           "time elsewhere in the scenario (as `ID.end`, where ID is the fault's id), you must set `for` or `during`. "
+           "With `every`, each repetition starts even if the previous one is still running.";
   if (fault.lasting) return "Lasts until the end of the run, unless `for: DURATION` or `during: WINDOW` limits it.";
   return "Happens at one instant and has no duration.";
 }

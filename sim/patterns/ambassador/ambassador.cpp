@@ -22,8 +22,8 @@ constexpr Parameter kRows[] = {
     {"work", ParameterType::number, "0", "0..1000000",
      "CPU work per request, in Mflop; the proxy shares the processor with all other work on its host"},
     {"limits.connections", ParameterType::integer, "1024", "1..1000000",
-     "Maximum number of connections to the backends, each carrying one attempt, retry or hedged request; further "
-     "attempts wait (Envoy: max_connections)"},
+     "Maximum number of connections to the backends. A connection carries one request at a time, and further requests "
+     "wait for a free connection (Envoy: max_connections)"},
     {"limits.pending", ParameterType::integer, "1024", "0..1000000",
      "Maximum number of attempts waiting for a connection; the proxy rejects further attempts (Envoy: "
      "max_pending_requests)"},

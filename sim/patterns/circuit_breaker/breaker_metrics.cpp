@@ -21,9 +21,9 @@ constexpr Metric kOfBreakers[] = {
      .policy = "breaker"},
     {.name = "false_trips",
      .unit = MetricUnit::count,
-     .help = "Circuit breaker trips while no injected fault affected the called group (for a per-endpoint breaker, "
-             "that instance) or the network path to it. A fault further downstream does not justify a trip, except for "
-             "a breaker shared by several groups, where any active fault does",
+     .help = "Number of times a circuit breaker opened although no injected fault affected its target (the called "
+             "group or instance) or the network path to it. Faults in the target's own dependencies are ignored. If "
+             "several targets share a breaker, a trip is false only when no fault is active anywhere",
      .summary = "figure",
      .policy = "breaker"},
     {.name = "breaker_open_time",

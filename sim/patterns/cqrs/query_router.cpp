@@ -25,7 +25,7 @@ const Parameters QueryRouter::parameters{
      "wait up to max_wait, then query the primary; another: try the other read models, then the primary; primary: "
      "query the primary immediately"},
     {"max_wait", ParameterType::duration, "50ms", "1us..1h",
-     "Maximum time that a query waits for a read model to catch up, with on_stale: wait"},
+     "Maximum time that a query waits for a read model to catch up. Applies only when `on_stale` is wait"},
     {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},
 };
 const std::vector<DomainEvent> QueryRouter::events = calls::events_with({kAskedElsewhere});

@@ -15,9 +15,9 @@ constexpr Name kWhich{"which-view"};
 
 constexpr Parameter kRows[] = {
     {"follows", ParameterType::group_name, "none", "service|event-store",
-     "Source of changes: a service group with `data`, or an event store; none: use `subscribes_to` instead"},
+     "Source of changes: a service group with `data`, or an event store. Set either this or `subscribes_to`"},
     {"subscribes_to", ParameterType::group_name, "none", "broker",
-     "Broker group whose topic supplies the changes; none: use `follows` instead"},
+     "Broker group whose topic supplies the changes. Set either this or `follows`"},
     {"projection.time", ParameterType::distribution, "100us", "0ns..1h",
      "Processing time to apply one change to the view"},
     {"projection.batch", ParameterType::integer, "100", "1..100000",
@@ -26,18 +26,20 @@ constexpr Parameter kRows[] = {
      "When the projection saves its log position. with-view: atomically with the view; after-view: afterwards, so a "
      "crash can apply changes twice; before-view: first, so a crash can lose changes"},
     {"projection.gaps", ParameterType::choice, "wait", "wait|skip|remember",
-     "Action at a gap in the source's sequence numbers. wait: stop until the open transaction ends; skip: continue and "
-     "miss that change; remember: continue and recheck the gap later"},
+     "What the read model does when a sequence number is missing because its transaction has not committed. wait: stop "
+     "until that transaction ends; skip: continue and miss that change; remember: continue and recheck the gap later"},
     {"projection.gap_timeout", ParameterType::duration, "none", "1ms..8760h",
-     "Age at which a tracked sequence gap is abandoned, with gaps: remember; none: never (Axon: gapTimeout)"},
+     "Time after which the read model stops looking for a missing sequence number. Applies only when projection.gaps "
+     "is remember. If unset, it never stops looking (Axon: gapTimeout)"},
     {"projection.gap_clock", ParameterType::choice, "reader", "reader|writer",
-     "How the age of a sequence gap is measured. reader: since the read model first saw the gap; writer: since the "
-     "transaction of the event after the gap began"},
+     "When projection.gap_timeout starts counting for a missing sequence number. With reader, it starts when the read "
+     "model notices the gap. With writer, it starts at the timestamp of the next event, which is when that event's "
+     "transaction began"},
     {"projection.repeated", ParameterType::choice, "taken", "taken|ignored",
      "Handling of a change that is delivered twice. taken: apply it again; ignored: detect the duplicate by its "
      "version and drop it"},
     {"projection.poison_key", ParameterType::integer, "none", "0..",
-     "Key of an entity whose changes always fail to apply (poison events); none: no change fails"},
+     "Key of an entity whose changes always fail to apply (poison events). If unset, no change fails"},
     {"projection.on_poison", ParameterType::choice, "stop", "stop|skip",
      "Action when a change fails to apply. stop: retry forever, blocking all later changes; skip: drop the change and "
      "continue"},

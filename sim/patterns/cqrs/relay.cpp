@@ -32,17 +32,19 @@ constexpr Parameter kRelayRows[] = {
     {"batch", ParameterType::integer, "100", "1..100000",
      "Maximum number of changes fetched in one request (Debezium: max.batch.size)"},
     {"poll", ParameterType::duration, "100ms", "1ms..24h",
-     "Interval between polls for unsent messages, with reads: outbox"},
+     "Interval between polls for unsent messages. Applies only when `reads` is outbox"},
     {"lock", ParameterType::duration, "30s", "1ms..24h",
-     "Time for which a relay locks an outbox batch before another relay may take it, with shares: messages"},
+     "Time for which a relay locks an outbox batch before another relay may take it. Applies only when `shares` is "
+     "messages"},
     {"save_every", ParameterType::duration, "1s", "1ms..24h",
-     "Interval between checkpoints of the relay's log position, with reads: capture (Kafka Connect: "
+     "Interval between checkpoints of the relay's log position. Applies only when `reads` is capture (Kafka Connect: "
      "offset.flush.interval.ms)"},
     {"confirm_every", ParameterType::duration, "none", "1ms..24h",
-     "Interval at which the relay reports how much of its log the store may delete, with reads: capture; none: never"},
+     "Interval at which the relay tells the store which log entries it no longer needs, so that the store can delete "
+     "them. Applies only when `reads` is capture. If unset, the relay never tells the store"},
     {"confirms", ParameterType::choice, "saved", "saved|published",
-     "Position up to which the store may delete its log, with reads: capture. saved: the relay's last checkpoint; "
-     "published: the last published change, which is unsafe if the relay restarts"},
+     "Log position up to which the relay lets the store delete entries, when `reads` is capture. saved: the relay's "
+     "last checkpoint; published: the last published change, which is unsafe if the relay restarts"},
 };
 
 }  // namespace

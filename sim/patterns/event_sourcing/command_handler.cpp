@@ -25,19 +25,20 @@ const Parameters CommandHandler::parameters{
      "concurrency); nothing: append unconditionally"},
     {"answers", ParameterType::choice, "stored", "stored|handled",
      "When a command is acknowledged. stored: once its events are durable; handled: once every event handler group has "
-     "also processed them (Commanded: strong consistency)"},
+     "also processed them (strong consistency in the Commanded framework)"},
     {"conflicts", ParameterType::integer, "10", "0..1000000",
-     "Maximum times a command is reloaded and retried after a version conflict; 0: return the first conflict to the "
-     "client"},
+     "Maximum times a command is reloaded and retried after a version conflict. With 0, the first conflict is returned "
+     "to the client"},
     {"event_ids", ParameterType::choice, "command", "command|fresh",
      "How event ids are generated. command: from the command's idempotency key, so retries are detected; fresh: a new "
      "id per attempt, so a retry can be stored twice"},
     {"snapshot_every", ParameterType::integer, "none", "1..1000000000",
-     "Number of events in a stream between snapshots of its aggregate; none: no snapshots"},
+     "Number of events in a stream between snapshots of its aggregate. If unset, no snapshots are taken"},
     {"schema", ParameterType::integer, "1", "1..2",
      "Schema version of the events and snapshots that the handler writes; snapshots of another version are ignored"},
     {"upcast", ParameterType::boolean, "true", "",
-     "Convert events of an older schema to the current one when loading (upcasting); false: skip unknown event types"},
+     "Convert events of an older schema to the current one when loading (upcasting). If false, the handler skips "
+     "events of unknown types"},
 };
 const std::vector<DomainEvent> CommandHandler::events{kAggregateLoaded, kDecidedAgain, kCommandRecognised,
                                                       kRebuildFailed};

@@ -29,11 +29,12 @@ const Parameters EventHandler::parameters{
     {"max_in_flight", ParameterType::integer, "10", "1..1000000",
      "Maximum unacknowledged events per handler; the handler processes them one at a time"},
     {"idempotent", ParameterType::boolean, "true", "",
-     "Skip the side effect of an event that this handler has already processed; a crash erases this memory"},
+     "Skip the side effect of an event that this handler has already processed. The handler forgets which events it "
+     "has processed when it crashes"},
     {"poison_key", ParameterType::integer, "none", "0..",
-     "Key of a stream whose events always fail in this handler (poison events); none: no event fails"},
+     "Key of a stream whose events always fail in this handler (poison events). If unset, no event fails"},
     {"poison_time", ParameterType::duration, "none", "0ns..24h",
-     "Time that the handler spends on a poison event before failing; none: the normal service_time"},
+     "Time that the handler spends on a poison event before failing. If unset, service_time applies"},
     {"on_poison", ParameterType::choice, "retry", "retry|park|skip",
      "Response to a poison event. retry: request redelivery; park: move it to the parked (dead-letter) list; skip: "
      "drop it"},

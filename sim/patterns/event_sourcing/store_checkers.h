@@ -128,7 +128,7 @@ class CommandsOnce final : public LogChecker {
       : LogChecker(std::move(store)), clients_(std::move(clients)) {}
   std::string name() const override { return "commands-once"; }
   std::string claim() const override {
-    return "A command's events are stored at most once, and those of an acknowledged command are never missing";
+    return "A command's events are stored at most once. If the command was acknowledged, its events are in the store";
   }
   std::string counts() const override { return "every command that appends events, and every acknowledgement"; }
   void on_start(const RunInfo& info) override {

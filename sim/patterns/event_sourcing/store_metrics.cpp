@@ -94,7 +94,8 @@ constexpr Metric kOfEventHandlers[] = {
      .help = "Times an event handler group processed an event that it had already processed"},
     {.name = "events_out_of_order",
      .unit = MetricUnit::count,
-     .help = "Events that a handler group first processed after a later event of the same stream"},
+     .help = "Events that a handler group processed out of order, after a newer event of the same stream. Duplicates "
+             "are not counted"},
     {.name = "events_behind",
      .unit = MetricUnit::count,
      .form = MetricForm::histogram,

@@ -11,7 +11,8 @@ std::vector<Parameter> subscription_parameters() {
       {"delivery.deadline", ParameterType::duration, "30s", "1ms..24h",
        "Time that a handler has to acknowledge an event before it is redelivered (KurrentDB: messageTimeout)"},
       {"delivery.max_attempts", ParameterType::integer, "11", "1..1000001",
-       "Maximum deliveries of an event, including the first, before it is parked (KurrentDB: maxRetryCount + 1)"},
+       "Maximum deliveries of an event, including the first, before it is moved to the parked (dead-letter) list "
+       "(KurrentDB: maxRetryCount + 1)"},
       {"delivery.retry_backoff", ParameterType::duration_range, "0ms..0ms", "0ms..24h",
        "Initial and maximum delay before an event is redelivered; the delay doubles with each attempt"},
       {"delivery.ordering", ParameterType::boolean, "false", "",

@@ -17,8 +17,8 @@ CommitLiveness::CommitLiveness(std::vector<NodeId> nodes, Duration bound)
 
 std::string CommitLiveness::claim() const {
   if (bound_ == Duration::max()) return "Not checked: a fixed election timeout gives no bound on the time to commit";
-  return "A running, connected and fault-free majority commits each appended entry within " + to_text(bound_) +
-         " (twice the bound of election-liveness)";
+  return "If a majority of servers are healthy and connected, they commit each new log entry within " +
+         to_text(bound_) + " (twice the time limit of election-liveness)";
 }
 
 void CommitLiveness::on_batch(const RecordBatch& batch) {

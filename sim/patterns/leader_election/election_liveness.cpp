@@ -20,8 +20,9 @@ ElectionLiveness::ElectionLiveness(std::vector<NodeId> nodes, Duration bound)
 std::string ElectionLiveness::claim() const {
   if (bound_ == Duration::max())
     return "Not checked: a fixed election timeout gives no bound on the time to elect a leader";
-  return "A running, connected and fault-free majority elects a leader within " + to_text(bound_) +
-         "; for an election timeout of low..high, the bound is 5 x high x (1 + low / (high - low))";
+  return "If a majority of servers are healthy and connected, they elect a leader within " + to_text(bound_) +
+         ". This limit is 5 x high x (1 + low / (high - low)), where low and high are the shortest and longest "
+         "election timeouts";
 }
 
 void ElectionLiveness::on_batch(const RecordBatch& batch) {

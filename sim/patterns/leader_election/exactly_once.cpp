@@ -9,8 +9,8 @@ ExactlyOnce::ExactlyOnce(std::vector<NodeId> servers, std::vector<NodeId> client
     : servers_(std::move(servers)), clients_(std::move(clients)), keys_(keys), open_(clients_.size()) {}
 
 std::string ExactlyOnce::claim() const {
-  return "A Raft cluster executes each client request at most once, and before acknowledging it (Raft paper, section "
-         "8)";
+  return "A Raft cluster never executes a client request twice, and acknowledges a request only after executing it "
+         "(Raft paper, section 8)";
 }
 
 void ExactlyOnce::on_start(const RunInfo& info) {

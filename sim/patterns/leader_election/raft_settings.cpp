@@ -43,8 +43,8 @@ const Parameters Raft::parameters{
      "Largest difference between server clock rates that lease reads tolerate. A lease lasts the minimum election "
      "timeout divided by (1 + this value)"},
     {"initial_members", ParameterType::integer, "0", "0..1000000",
-     "Number of servers, counted from the first, that are cluster members at the start; 0 means all. The admin command "
-     "`join` adds the others"},
+     "Initial size of the cluster: 3 means that the first three servers are members, and 0 means that all are. The "
+     "admin command `join` adds the others"},
     {"catch_up_rounds", ParameterType::integer, "10", "1..1000",
      "Maximum number of replication rounds for a joining server to catch up before the leader aborts the membership "
      "change (Raft dissertation 4.2.1)"},

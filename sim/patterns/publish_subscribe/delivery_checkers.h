@@ -61,8 +61,8 @@ class OneOwner final : public Checker {
   explicit OneOwner(std::vector<NodeId> consumers) : consumers_(std::move(consumers)) {}
   std::string name() const override { return "partition-owner"; }
   std::string claim() const override {
-    return "In each generation of a consumer group, a partition has one owner, and offset commits from other "
-           "generations are rejected";
+    return "Between two rebalances of a consumer group (one generation), each partition has one owner. Offset commits "
+           "from any other generation are rejected";
   }
   std::string counts() const override { return "partition assignments"; }
   void on_start(const RunInfo& info) override { consumers_.on_start(info); }

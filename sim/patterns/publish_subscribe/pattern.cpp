@@ -217,9 +217,9 @@ std::string objection_to_partitions(const FaultEffects& effects, const FaultHit&
   return {};
 }
 
-const Parameters seek_options{
-    {"back", ParameterType::duration, "", "0ms..744h",
-     "How far to rewind: messages published within this period are redelivered; 0ms: skip the whole backlog"}};
+const Parameters seek_options{{"back", ParameterType::duration, "", "0ms..744h",
+                               "How far to rewind: messages published within this period are redelivered. With 0ms, "
+                               "the subscription skips all waiting messages instead"}};
 
 // One of those that share a subscription speaks for all.
 FaultUndo strike_seek(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {

@@ -31,8 +31,8 @@ const Parameters Publisher::parameters{with_producer({
     {"keys", ParameterType::form, "uniform items=1000", "",
      "Distribution of message keys; messages with the same key go to the same partition", &key_forms},
     {"transaction", ParameterType::duration, "0ms", "0ms..1h",
-     "Period whose messages are committed as one atomic transaction; requires a destination of kind broker; 0ms: no "
-     "transactions"},
+     "Length of each transaction: all messages published during this time are committed together or not at all. 0ms "
+     "disables transactions. Transactions require `publishes_to` to name a broker group"},
     {"transaction_timeout", ParameterType::duration, "60s", "1ms..15min",
      "Time after which the coordinator aborts a transaction that is still open (Kafka's transaction.timeout.ms: 60s)"},
     {"metadata_age", ParameterType::duration, "5min", "1ms..24h",

@@ -30,7 +30,8 @@ constexpr Metric kOfSubscriptions[] = {
      .by_phase = "figure"},
     {.name = "out_of_order",
      .unit = MetricUnit::count,
-     .help = "Messages first processed after a later message with the same publisher and key",
+     .help = "Messages processed out of order: a newer message with the same publisher and key had already been "
+             "processed. Duplicates are not counted",
      .summary = "figure"},
     {.name = "lost_messages",
      .unit = MetricUnit::count,
@@ -47,7 +48,8 @@ constexpr Metric kOfSubscriptions[] = {
     {.name = "lag",
      .unit = MetricUnit::count,
      .form = MetricForm::histogram,
-     .help = "Consumer lag: messages waiting in the partition when processing of one starts",
+     .help = "Consumer lag: number of messages waiting in a partition, sampled each time a consumer starts processing "
+             "a message from that partition",
      .summary = "max",
      .by_phase = "max"},
     {.name = "lag_time",
@@ -68,8 +70,8 @@ constexpr Metric kOfSubscriptions[] = {
      .summary = "max"},
     {.name = "unowned_time",
      .unit = MetricUnit::duration,
-     .help = "Time during which partitions had no running consumer after their first assignment, summed over all "
-             "partitions",
+     .help = "Time that partitions spent without a running consumer, for example after a consumer crashed, summed over "
+             "all partitions. Time before a partition is first assigned is not counted",
      .summary = "figure",
      .by_phase = "figure"},
 };

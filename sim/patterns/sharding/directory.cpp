@@ -29,28 +29,31 @@ const Parameters ShardDirectory::parameters{
      "Number of chunks into which the key space is divided; a chunk is the unit of migration (Redis Cluster: 16384 "
      "hash slots)"},
     {"load_max", ParameterType::number, "none", "1..100",
-     "Maximum chunks per shard as a multiple of the mean, for ring and rendezvous placement (bounded loads); none: no "
-     "limit"},
+     "Maximum chunks per shard as a multiple of the mean: 1.25 allows 25% more than the mean (bounded loads). Applies "
+     "to ring and rendezvous placement. If unset, there is no limit"},
     {"members", ParameterType::integer, "none", "1..1000000",
-     "Number of shards that own data at the start; the rest wait for an add-shard command; none: all shards"},
+     "Number of shards that own data at the start. The others join when an add-shard command names them. If unset, all "
+     "shards start with data"},
     {"items", ParameterType::integer, "10000", "0..1000000000000",
      "Number of keys that exist at the start, numbered from 1"},
     {"span", ParameterType::integer, "none", "1..1000000000000",
-     "Highest key covered by the initial chunks of `ranges` placement; higher keys go to the last chunk; none: the "
-     "value of `items`"},
+     "With `ranges` placement, the keys up to this number are divided among the initial chunks. Higher keys go to the "
+     "last chunk. If unset, the value of `items` is used"},
     {"value_size", ParameterType::size, "1KiB", "1B..1GiB", "Size of each stored value"},
     {"large.key", ParameterType::integer, "none", "1..1000000000000",
-     "Key whose value has the size large.size instead of value_size; none: no such key"},
+     "Key whose value has the size large.size instead of value_size. If unset, all values have the same size"},
     {"large.size", ParameterType::size, "100MiB", "1B..1024GiB", "Size of the value stored under large.key"},
     {"keys_per_tag", ParameterType::integer, "1", "1..1000000",
      "Number of consecutive keys that share a hash tag and are therefore stored on the same shard"},
     {"range_max", ParameterType::size, "none", "1B..1GiB",
-     "Size above which a chunk of `ranges` placement is split; chunks migrate while two shards differ by three times "
-     "this size; none: balance by chunk count (MongoDB's chunk size: 128MiB)"},
+     "Size above which a chunk is split. Requires `ranges` placement. The balancer moves chunks when one shard's data "
+     "exceeds another's by at least three times this size. If unset, shards are balanced by their number of chunks "
+     "(MongoDB's chunk size: 128MiB)"},
     {"balancer", ParameterType::choice, "own", "own|others",
      "Component that plans migrations when range_max is set. own: the directory; others: nodes of kind shard-balancer"},
     {"moves.max_concurrent", ParameterType::integer, "none", "1..1000000",
-     "Maximum concurrent chunk migrations; each shard takes part in at most one; none: half the number of shards"},
+     "Maximum number of chunks that migrate at the same time. A shard takes part in only one migration at a time. If "
+     "unset, the limit is half the number of shards"},
     {"moves.pause", ParameterType::duration, "0ns", "0ns..24h",
      "Delay after a chunk migration before the next one starts"},
 };

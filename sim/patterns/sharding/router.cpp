@@ -30,7 +30,8 @@ const Parameters ShardRouter::parameters{
     {"directory", ParameterType::group_name, "", "shard-directory",
      "Shard directory that stores the map from chunks to shards"},
     {"refresh", ParameterType::duration, "none", "1ms..8760h",
-     "Interval between refreshes of the cached shard map; none: update the map only after redirects and failed calls"},
+     "Interval between refreshes of the cached shard map. If unset, the router updates the map only after redirects "
+     "and failed calls"},
 };
 const std::vector<Field> ShardRouter::fields{kMapEpoch, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone,
                                              calls::kProbesFailed};

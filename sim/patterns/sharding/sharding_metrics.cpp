@@ -26,8 +26,8 @@ constexpr Metric kOfShards[] = {
     {.name = "range_pause",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "Cutover pause of each migrated chunk: from the old owner blocking requests until it learns that "
-             "ownership has changed",
+     .help = "Time for which requests to a chunk are blocked at the end of its migration. The pause ends when the old "
+             "shard learns that the new shard owns the chunk",
      .samples = {kHandedOver, &Record::c},
      .summary = "p50 max"},
     {.name = "copied_bytes",

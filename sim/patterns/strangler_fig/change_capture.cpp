@@ -27,8 +27,8 @@ const Parameters ChangeCapture::parameters{
     {"reverse", ParameterType::boolean, "true", "",
      "Also replicate writes from the new services to the legacy system, so that a rollback loses no data"},
     {"counter_lead", ParameterType::integer, "1000", "0..1000000000",
-     "How far the new store's id sequence is set ahead of the legacy store's; 0: the sequence is not replicated and "
-     "starts at 1, as with PostgreSQL logical replication"},
+     "How far the new store's id sequence is set ahead of the legacy store's, so that new ids do not collide with old "
+     "ones. With 0, the sequence is not replicated and starts at 1, as with PostgreSQL logical replication"},
     {"backfill.batch", ParameterType::size, "1MiB", "1KiB..1GiB",
      "Amount of existing legacy data copied in one backfill batch"},
     {"backfill.pause", ParameterType::duration, "0ns", "0ns..24h",

@@ -45,12 +45,14 @@ const Parameters Facade::parameters{
     {"translation.time", ParameterType::distribution, "0ns", "0ns..24h",
      "Time to translate a request into a new service's model (anti-corruption layer)"},
     {"translation.wrong", ParameterType::percent, "0%", "",
-     "Percentage of entities for which a new service returns incorrect responses; always the same entities"},
+     "Percentage of entities for which a new service returns incorrect responses. The same entities are affected "
+     "throughout the run"},
     {"translation.wrong_above", ParameterType::size, "none", "1B..1GiB",
-     "Request size above which a new service returns incorrect responses; none: size has no effect"},
+     "Request size above which a new service returns incorrect responses. If unset, request size causes no incorrect "
+     "responses"},
     {"shadow.copies", ParameterType::choice, "beside", "beside|next-waits|in-line",
-     "How shadow requests delay users. beside: not at all (Envoy); next-waits: the next request on the connection "
-     "waits for them (nginx mirror); in-line: the response waits for them (Scientist)"},
+     "Whether users wait for shadow (mirrored) requests. beside: no request waits for them (Envoy); next-waits: the "
+     "next request on the connection waits for them (nginx mirror); in-line: the response waits for them (Scientist)"},
     {"shadow.sample", ParameterType::percent, "100%", "",
      "Percentage of reads that are mirrored to the new service while a route is in the shadow stage"},
     {"shadow.control", ParameterType::percent, "100%", "",
@@ -59,17 +61,19 @@ const Parameters Facade::parameters{
     {"shadow.max_in_flight", ParameterType::integer, "1024", "1..1000000",
      "Maximum shadow requests in flight; further requests are not mirrored"},
     {"shadow.largest", ParameterType::size, "none", "1B..1GiB",
-     "Largest request that is mirrored, like Envoy's request buffer limit; none: no limit"},
+     "Largest request that is mirrored, like Envoy's request buffer limit. If unset, there is no limit"},
     {"dual_writes", ParameterType::choice, "none", "none|waited-for|in-background",
-     "Repeat each write in the other system while a route is migrating; a failed second write is not repaired. none: "
-     "off; waited-for: respond after both writes; in-background: respond after the first"},
+     "Whether the facade writes to both the legacy and the new system while a route migrates. With none, it writes to "
+     "only one. With waited-for, it responds after both writes. With in-background, it responds after the first. A "
+     "failed second write is not repaired"},
     {"noise", ParameterType::percent, "0%", "",
      "Probability that two correct responses to one request differ, for example in a timestamp"},
     {"captures", ParameterType::group_name, "none", "change-capture",
-     "Change-capture group that keeps the legacy and new data in sync; none: cutovers do not wait for data"},
+     "Change-capture group that keeps the legacy and new data in sync. If unset, a route switches systems without "
+     "waiting for its data to be copied"},
     {"fencing", ParameterType::boolean, "true", "",
-     "Attach the route's epoch to each request as a fencing token, so that stores reject facades with stale routes; "
-     "applies only with `captures`"},
+     "Attach the route's version number (epoch) to each request as a fencing token, so that stores reject requests "
+     "from a facade with outdated routes. Applies only when `captures` is set"},
     {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},
 };
 const std::vector<Field> Facade::fields{

@@ -29,18 +29,21 @@ Guards guards_of(const ParameterValues& values) {
 const Parameters Migration::parameters{
     {"facades", ParameterType::group_name, "facade", "facade", "Facade group whose routes this controller migrates"},
     {"plan", ParameterType::text, "shadow, 1%, 10%, 50%, primary, retired", "",
-     "Rollout steps for each route, in order. legacy: old system only; shadow: mirror reads; a percentage: canary for "
-     "that fraction of users; primary: all users, with the legacy system on standby; retired: no standby"},
+     "Rollout steps for each route, in order. legacy: old system only; shadow: reads are also copied to the new "
+     "service; a percentage: that share of users goes to the new service (canary); primary: all users go to the new "
+     "service, with the legacy system on standby; retired: the legacy system is no longer used"},
     {"interval", ParameterType::duration, "1s", "1ms..24h",
      "Interval at which the controller collects metrics from the facades and checks each route (Flagger: "
      "analysis.interval)"},
     {"max_concurrent", ParameterType::integer, "1", "1..1000",
-     "Maximum routes migrated concurrently, taken in the order of the facade's calls"},
+     "Maximum number of routes that the controller migrates at the same time. Routes start in the order in which their "
+     "new services are listed under the facade's `calls`"},
     {"cutover_timeout", ParameterType::duration, "1s", "1ms..24h",
      "Maximum time that a cutover holds requests while waiting for both systems to be in sync; on timeout the step is "
      "postponed"},
     {"retry_after", ParameterType::duration, "none", "1ms..8760h",
-     "Delay before a rolled-back route is migrated again; none: wait for a release-route admin command"},
+     "Delay before a rolled-back route is migrated again. If unset, the controller waits for a release-route admin "
+     "command"},
     {"force_rollback", ParameterType::boolean, "false", "",
      "Roll back even if the data is not in sync within cutover_timeout; users may then miss their recent writes"},
     {"together", ParameterType::boolean, "false", "",
@@ -57,21 +60,22 @@ const Parameters Migration::parameters{
     {"guards.comparisons", ParameterType::integer, "500", "1..1000000000",
      "Minimum number of compared responses before a shadow check can pass or fail"},
     {"guards.coverage", ParameterType::percent, "0%", "",
-     "Minimum percentage of reads in each request-size class that must be compared for a shadow check to pass; 0%: no "
-     "minimum"},
+     "Minimum percentage of reads in each request-size class that must be compared for a shadow check to pass. With "
+     "0%, there is no minimum"},
     {"guards.errors", ParameterType::percent, "1%", "",
      "Maximum error rate of the new service for a canary check to pass"},
     {"guards.latency", ParameterType::duration, "none", "1us..24h",
-     "Maximum p99 latency of the new service for a canary check to pass; none: no limit"},
+     "Maximum p99 latency of the new service for a canary check to pass. If unset, latency is not checked"},
     {"guards.differences.relative", ParameterType::percent, "20%", "",
      "Relative threshold for failing a shadow check: (mismatch rate - noise rate) / (mismatch rate + noise rate). The "
-     "absolute threshold must also be exceeded (Diffy)"},
+     "noise rate is how often two legacy responses differ. The check fails only if the absolute threshold is also "
+     "exceeded (Diffy)"},
     {"guards.differences.absolute", ParameterType::percent, "0.03%", "",
-     "Absolute threshold for failing a shadow check: mismatch rate minus noise rate. The relative threshold must also "
-     "be exceeded (Diffy)"},
+     "Absolute threshold for failing a shadow check: mismatch rate minus noise rate (how often two legacy responses "
+     "differ). The check fails only if the relative threshold is also exceeded (Diffy)"},
     {"guards.differences.tolerated", ParameterType::percent, "1%", "",
-     "A shadow check passes once the mismatch rate is, with statistical confidence, less than this margin above the "
-     "legacy system's own noise rate"},
+     "Margin by which the mismatch rate may exceed the noise rate (how often two legacy responses differ). A shadow "
+     "check passes once the excess is below this margin with statistical confidence"},
 };
 const std::vector<Field> Migration::fields{kProgress};
 const std::vector<DomainEvent> Migration::events{kShadowed,   kSplit,  kSwitched,    kRetired,

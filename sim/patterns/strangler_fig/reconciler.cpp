@@ -21,7 +21,8 @@ const Parameters Reconciler::parameters{
      "Number of keys that the reconciler scans in a loop, starting at key 0"},
     {"every", ParameterType::duration, "5ms", "1us..24h", "Interval between the comparison of one key and the next"},
     {"recheck_after", ParameterType::duration, "500ms", "0ns..24h",
-     "Delay before a mismatch is checked again, to rule out a write still in flight; 0ns: report drift immediately"},
+     "Delay before a mismatch is checked again, to rule out a write still in flight. With 0ns, a mismatch is reported "
+     "immediately"},
     {"repair", ParameterType::choice, "newer", "newer|absent|nothing",
      "How an entity that differs between the systems is repaired. newer: the higher version overwrites the other; "
      "absent: only insert missing entities; nothing: only count the drift"},

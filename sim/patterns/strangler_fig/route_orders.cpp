@@ -13,7 +13,8 @@ namespace orrery::strangler {
 namespace {
 
 constexpr Parameter kRouteOption{"route", ParameterType::name, "", "",
-                                 "Route to change, identified by the group name of its new service"};
+                                 "Name of the new service's group. The command applies to the facade's route for the "
+                                 "requests that this service takes over from the legacy system"};
 
 FaultUndo order_each(FaultEffects& effects, const FaultHit& hit, Name order, std::int64_t value) {
   for (const NodeId node : hit.nodes) effects.world().order(node, {order, hit.peer, value});
@@ -25,10 +26,11 @@ FaultUndo order_each(FaultEffects& effects, const FaultHit& hit, Name order, std
 const Parameters set_route_options{
     kRouteOption,
     {"state", ParameterType::choice, "", "legacy|shadow|canary|primary|retired",
-     "Target stage. legacy: old system only; shadow: mirror reads; canary: `share` of the users; primary: all users, "
-     "with the legacy system on standby; retired: no standby"},
+     "Target stage. legacy: old system only; shadow: reads are also copied to the new service; canary: the percentage "
+     "of users given by `share` goes to the new service; primary: all users go to the new service, with the legacy "
+     "system on standby; retired: the legacy system is no longer used"},
     {"share", ParameterType::percent, "10%", "0.01%..99.99%",
-     "Percentage of users routed to the new service, with state: canary"}};
+     "Percentage of users routed to the new service. Applies only when `state` is canary"}};
 const Parameters release_route_options{kRouteOption};
 
 FaultUndo strike_set_route(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {

@@ -31,7 +31,8 @@ constexpr Parameter kTimesRows[] = {
 };
 constexpr Parameter kDeadlineRows[] = {
     {"deadline", ParameterType::duration, "none", "1us..24h",
-     "Total time limit for a call, including all attempts and the backoff between them; none sets no overall limit"},
+     "Total time limit for a call, including all attempts and the backoff between them. If unset, there is no overall "
+     "limit"},
 };
 constexpr Parameter kRetryRows[] = {
     {"idempotent", ParameterType::boolean, "true", "",
@@ -44,8 +45,9 @@ constexpr Parameter kRetryRows[] = {
      "Exponential backoff before a retry, written base..cap: the delay starts at base and doubles with each retry, up "
      "to cap"},
     {"retry.jitter", ParameterType::choice, "full", "none|full|equal|decorrelated|envoy",
-     "Randomisation of the backoff delay d: none waits exactly d; full picks from 0..d; equal from d/2..d; "
-     "decorrelated from base to 3 times the previous delay; envoy from 0 to 2d - base"},
+     "Randomisation of the backoff delay d: none waits exactly d; full picks from 0..d; equal picks from d/2..d; "
+     "decorrelated picks between base and 3 times the previous delay; envoy picks between 0 and (2d - base). Here, "
+     "base is the lower end of retry.backoff"},
 };
 constexpr Parameter kTimeoutRows[] = {
     {"timeout", ParameterType::duration, "", "1us..24h",
@@ -53,8 +55,8 @@ constexpr Parameter kTimeoutRows[] = {
 };
 constexpr Parameter kWeightRows[] = {
     {"weights", ParameterType::text, "equal", "",
-     "Load-balancing weights of the target's instances in order, such as 3 1 1; the last weight applies to any "
-     "remaining instances, and equal gives all the same weight"},
+     "Load-balancing weights of the target's instances in order, such as 3 1 1. The last weight applies to any "
+     "remaining instances. The value `equal` gives every instance the same weight"},
 };
 
 // What the client of a replicated store carries out.

@@ -19,11 +19,12 @@ const Parameters RequestClient::parameters{
     {"operation", ParameterType::name, "request", "",
      "Name of the operation that the client sends, unless `mix` or an arrival trace specifies one"},
     {"value", ParameterType::integer, "0", "0..1000000000",
-     "Numeric argument of each operation, such as the amount of a deposit; with `mix`, applies only to deposit and "
-     "withdraw"},
+     "Number that the client sends with each operation, such as the amount of a deposit. If `mix` is set, only deposit "
+     "and withdraw operations use this number"},
     {"mix", ParameterType::shares, "none", "get|put|add|create|delete|get-many|count|deposit|withdraw",
-     "Percentage of each operation type: get, put, add (increment by 1), create, delete, get-many (multi-key read), "
-     "count (count all keys), deposit, withdraw; none always sends `operation`"},
+     "Percentage of each operation type that the client sends. Among the types, add increments a value by 1, get-many "
+     "reads several keys, and count counts all keys. If unset, the client always sends the operation named by "
+     "`operation`"},
     {"many", ParameterType::integer, "10", "1..10000", "Number of consecutive keys read by one get-many operation"},
     {"session", ParameterType::boolean, "false", "",
      "Request read-your-writes and monotonic reads: each get in `mix` asks for at least the newest version of the key "

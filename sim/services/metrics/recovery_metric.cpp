@@ -13,9 +13,9 @@ namespace {
 constexpr Metric kOfRecovery[] = {
     {.name = "time_to_recover",
      .unit = MetricUnit::duration,
-     .help = "Time from the end of the last fault (or the start of a permanent fault) until the success rate stays at "
-             "or above 95% in every second; 'never' if the last second is below 95%, and undefined without a fault "
-             "followed by a full second",
+     .help = "Time from the end of the last fault until the success rate, measured each second, reaches 95% and stays "
+             "there. For a permanent fault, timing begins when the fault starts. The value is 'never' if the final "
+             "second is below 95%. It is undefined if there is no fault or less than a second remains to measure",
      .summary = "figure",
      .by_phase = "figure"},
 };

@@ -21,8 +21,8 @@ const Parameters Service::parameters{
     {"service_time", ParameterType::distribution, "5ms", "0ns..24h",
      "Time a worker spends processing one request, excluding queueing and downstream calls"},
     {"queue.limit", ParameterType::integer, "none", "0..1000000",
-     "Maximum number of requests waiting for a worker; further requests are rejected, and none means an unbounded "
-     "queue"},
+     "Maximum number of requests waiting for a worker. Further requests are rejected. If unset, the queue is "
+     "unbounded"},
     {"queue.discipline", ParameterType::choice, "fifo", "fifo|lifo|codel",
      "Order in which queued requests are served: fifo is oldest first; lifo is newest first; codel is oldest first, "
      "but drops requests while queueing delay stays high (RFC 8289)"},
@@ -52,8 +52,8 @@ const Parameters Service::parameters{
      "Storage model: none is stateless; key-value gives each instance its own store on disk and responds only once "
      "writes are durable"},
     {"data_size", ParameterType::size, "none", "1B..1GiB",
-     "Amount of data stored before the run, which determines how long a backfill takes; none means empty (applies with "
-     "data: key-value)"},
+     "Amount of data stored before the run, which determines how long a backfill takes. Applies only when `data` is "
+     "key-value. If unset, the store starts empty"},
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min",
      "Time to flush writes to disk (fsync) on a node that stores data"},
     {"feed.numbers", ParameterType::choice, "at-commit", "at-commit|at-begin",

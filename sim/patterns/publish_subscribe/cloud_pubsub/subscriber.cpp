@@ -43,25 +43,26 @@ const Parameters Subscriber::parameters{
      "Time after which the topic redelivers an unacknowledged message (Cloud Pub/Sub: 10s..600s; RabbitMQ: "
      "consumer_timeout, 30min; SQS: visibility timeout, 30s)"},
     {"max_lease", ParameterType::duration, "60min", "0ms..24h",
-     "Total time for which a pull subscriber keeps extending a message's acknowledgement deadline; 0ms: no extensions "
-     "(Cloud Pub/Sub client libraries: 60min; SQS: ChangeMessageVisibility)"},
+     "Total time for which a pull subscriber keeps extending a message's acknowledgement deadline. With 0ms, the "
+     "deadline is never extended (Cloud Pub/Sub client libraries: 60min; SQS: ChangeMessageVisibility)"},
     {"extension", ParameterType::choice, "deadline", "deadline|learned",
-     "Length of each acknowledgement deadline extension. deadline: ack_deadline; learned: the 99th percentile of past "
-     "times to acknowledge, as in the Cloud Pub/Sub client libraries"},
+     "Length of each acknowledgement deadline extension. With deadline, it equals ack_deadline. With learned, it is "
+     "the 99th percentile of the times taken to acknowledge earlier messages, as in the Cloud Pub/Sub client "
+     "libraries"},
     {"extension_max", ParameterType::duration, "10min", "1ms..1h",
      "Maximum length of one deadline extension when extension is set to learned"},
     {"exactly_once", ParameterType::boolean, "false", "",
      "Whether the topic persists and confirms each acknowledgement, so that a confirmed message is never redelivered; "
      "requires pull delivery (Cloud Pub/Sub: exactly-once delivery)"},
     {"retry_backoff", ParameterType::duration_range, "0ms..0ms", "0ms..10min",
-     "Minimum and maximum backoff before a failed message is redelivered; 0ms..0ms: immediately (Cloud Pub/Sub: "
-     "immediately, or a retry policy that defaults to 10s..600s)"},
+     "Minimum and maximum backoff before a failed message is redelivered. With 0ms..0ms, there is no delay (Cloud "
+     "Pub/Sub: immediately, or a retry policy that defaults to 10s..600s)"},
     {"max_attempts", ParameterType::integer, "0", "0..100",
-     "Maximum delivery attempts before a message is dead-lettered; 0: unlimited (Cloud Pub/Sub: 5..100; RabbitMQ: "
-     "delivery-limit; SQS: maxReceiveCount)"},
+     "Maximum delivery attempts before a message is dead-lettered. With 0, there is no limit (Cloud Pub/Sub: 5..100; "
+     "RabbitMQ: delivery-limit; SQS: maxReceiveCount)"},
     {"dead_letters_to", ParameterType::group_name, "none", "topic",
-     "Dead-letter topic for messages that reach max_attempts; none: discard them (RabbitMQ: dead-letter exchange; SQS: "
-     "dead-letter queue)"},
+     "Dead-letter topic for messages that reach max_attempts. If unset, those messages are discarded (RabbitMQ: "
+     "dead-letter exchange; SQS: dead-letter queue)"},
     {"retention", ParameterType::duration, "168h", "1ms..744h",
      "Time for which the subscription retains an unacknowledged message (Cloud Pub/Sub: 7 days; RabbitMQ: message TTL; "
      "SQS: MessageRetentionPeriod, 4 days)"},
@@ -72,8 +73,9 @@ const Parameters Subscriber::parameters{
      "Delay between processing a message and acknowledging it, which models batched acknowledgements; a crash loses "
      "the unsent ones (SQS: DeleteMessageBatch)"},
     {"connection_of", ParameterType::group_name, "none", "publisher",
-     "Publisher whose connection this subscriber shares, so that a memory alarm also blocks its acknowledgements; "
-     "none: a separate connection (RabbitMQ: two channels on one connection)"},
+     "Publisher whose connection this subscriber shares. When the topic runs low on memory and blocks that publisher, "
+     "the subscriber's acknowledgements are blocked too. If unset, the subscriber has its own connection (RabbitMQ: "
+     "two channels on one connection)"},
     {"poison_rate", ParameterType::percent, "0%", "",
      "Percentage of keys whose messages always fail processing (poison messages)"},
 };

@@ -47,7 +47,8 @@ const Parameters Broker::parameters{
      "Time for which a new consumer group waits for more members before its first rebalance (Kafka's "
      "group.initial.rebalance.delay.ms: 3s)"},
     {"retention", ParameterType::duration, "none", "1ms..8760h",
-     "Age at which messages are deleted, whether consumed or not; none: never (Kafka's retention.ms: 7 days)"},
+     "Age at which messages are deleted, whether consumed or not. If unset, messages are kept forever (Kafka's "
+     "retention.ms: 7 days)"},
     {"flush", ParameterType::duration, "1s", "1ms..1h",
      "Interval between flushes of the log to disk; a crash can lose unflushed writes (Kafka's flush.ms, by default "
      "left to the operating system)"},

@@ -44,17 +44,18 @@ const Parameters Consumer::parameters{
      "When offsets are committed. before: before processing a batch (at-most-once); after: after processing "
      "(at-least-once); with-results: in one transaction with the published results (exactly-once)"},
     {"commit_every", ParameterType::duration, "0ms", "0ms..1h",
-     "Interval between offset commits when commit is set to after; 0ms: commit after every batch (Kafka's "
-     "auto.commit.interval.ms: 5s)"},
+     "Interval between offset commits when commit is set to after. With 0ms, the consumer commits after every batch "
+     "(Kafka's auto.commit.interval.ms: 5s)"},
     {"publishes_to", ParameterType::group_name, "none", "broker",
-     "Broker group to which the consumer publishes one result per processed message; none: publish no results"},
+     "Broker group to which the consumer publishes one result per processed message. If unset, no results are "
+     "published"},
     {"transaction_timeout", ParameterType::duration, "60s", "1ms..15min",
      "Time after which the coordinator aborts a transaction that is still open (Kafka's transaction.timeout.ms: 60s)"},
     {"poll_max", ParameterType::integer, "500", "1..1000000",
      "Maximum number of messages in one polled batch (Kafka's max.poll.records: 500)"},
     {"max_poll_interval", ParameterType::duration, "5min", "1ms..24h",
-     "Maximum time to process a batch before the consumer leaves its group; also the longest that a rebalance waits "
-     "for a member (Kafka's max.poll.interval.ms: 5min)"},
+     "Maximum time to process a batch before the consumer leaves its group. A rebalance also waits at most this long "
+     "for a consumer to rejoin (Kafka's max.poll.interval.ms: 5min)"},
     {"session", ParameterType::duration, "45s", "1ms..1h",
      "Time without a heartbeat after which the coordinator evicts a consumer from its group (Kafka's "
      "session.timeout.ms: 45s)"},
@@ -73,12 +74,13 @@ const Parameters Consumer::parameters{
     {"poison_rate", ParameterType::percent, "0%", "",
      "Percentage of keys whose messages always fail processing (poison messages)"},
     {"max_attempts", ParameterType::integer, "0", "0..1000000",
-     "Maximum attempts at a poison message before it is dead-lettered; 0: retry forever, which blocks later messages "
-     "(Spring Kafka: 10)"},
+     "Maximum attempts to process a failing (poison) message before it is dead-lettered. With 0, the consumer retries "
+     "forever, which blocks later messages (Spring Kafka: 10)"},
     {"retry_backoff", ParameterType::duration_range, "1s..1s", "1ms..10min",
      "Minimum and maximum backoff between attempts at a poison message"},
     {"dead_letters_to", ParameterType::group_name, "none", "broker",
-     "Broker group that hosts the dead-letter topic for messages that reach max_attempts; none: discard them"},
+     "Broker group that hosts the dead-letter topic for messages that reach max_attempts. If unset, those messages are "
+     "discarded"},
     {"request_timeout", ParameterType::duration, "30s", "1ms..1h",
      "Time to wait for a broker's response (Kafka's request.timeout.ms: 30s)"},
     {"metadata_age", ParameterType::duration, "5min", "1ms..24h",

@@ -21,11 +21,11 @@ Acks acks_of(const std::string& word) {
 
 const std::vector<Parameter> Producer::parameters{
     {"acks", ParameterType::choice, "all", "none|leader|all",
-     "When a publish succeeds. none: once sent; leader: once in the partition leader's log; all: once on every in-sync "
-     "replica (Kafka's acks: 0, 1 and all)"},
+     "When the producer treats a message as published. none: as soon as it is sent; leader: when the partition leader "
+     "has stored it; all: when every in-sync replica has stored it (Kafka's acks: 0, 1 and all)"},
     {"idempotent", ParameterType::boolean, "true", "",
-     "Whether batches carry sequence numbers, so that retries cannot duplicate or reorder them; applies only with "
-     "acks: all (Kafka's enable.idempotence: true)"},
+     "Whether batches carry sequence numbers, so that retries cannot duplicate or reorder them. Applies only when "
+     "`acks` is all (Kafka's enable.idempotence: true)"},
     {"linger", ParameterType::duration, "5ms", "0ms..1h",
      "Time for which the producer waits for more messages before sending a batch (Kafka's linger.ms: 5ms)"},
     {"batch_size", ParameterType::size, "16KiB", "1B..1GiB",

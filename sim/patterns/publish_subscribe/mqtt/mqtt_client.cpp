@@ -29,20 +29,22 @@ constexpr Name kAnnounce{"announce"};
 const Parameters MqttClient::parameters{
     {"connects_to", ParameterType::group_name, "", "mqtt-broker", "MQTT broker to connect to"},
     {"topic", ParameterType::text, "none", "",
-     "Topic to publish to, in which `{n}` stands for the client's instance number; none: do not publish"},
+     "Topic to publish to, in which `{n}` stands for the client's instance number. If unset, the client does not "
+     "publish"},
     {"arrivals", ParameterType::form, "poisson rate=1/s", "",
      "Arrival process that determines when the client publishes to its topic", &arrival_forms},
     {"retain", ParameterType::boolean, "false", "",
      "Whether the broker retains the last message on the client's topic and sends it to each new subscriber"},
     {"filter", ParameterType::text, "none", "",
-     "Topic filter to subscribe to, such as home/+/door, home/# or $share/group/jobs; none: do not subscribe"},
+     "Topic filter to subscribe to, such as home/+/door, home/# or $share/group/jobs. If unset, the client does not "
+     "subscribe"},
     {"qos", ParameterType::integer, "1", "0..2",
      "Quality of service between client and broker. 0: at most once; 1: at least once; 2: exactly once"},
     {"clean_start", ParameterType::boolean, "false", "",
      "Whether the client discards its previous session each time it connects (MQTT's Clean Start)"},
     {"session_expiry", ParameterType::duration, "0ms", "0ms..8760h",
-     "Time for which the broker stores the client's subscriptions and messages after a disconnect; 0ms: the session "
-     "ends with the connection"},
+     "Time for which the broker stores the client's subscriptions and messages after a disconnect. With 0ms, the "
+     "session ends with the connection"},
     {"receive_maximum", ParameterType::integer, "20", "1..65535",
      "Maximum unacknowledged QoS 1 and 2 messages in flight to the client (Mosquitto's max_inflight_messages: 20)"},
     {"keep_alive", ParameterType::duration, "60s", "1ms..18h",

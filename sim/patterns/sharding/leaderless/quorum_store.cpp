@@ -41,13 +41,15 @@ const Parameters QuorumStore::parameters{
     {"time.row", ParameterType::distribution, "0ms", "0ns..1h",
      "Extra delay of a read response from a replica to the coordinator"},
     {"members", ParameterType::integer, "none", "1..1000000",
-     "Number of nodes on the ring at the start; the rest wait for an add-shard command; none: all nodes"},
+     "Number of nodes on the ring at the start. The others join when an add-shard command names them. If unset, all "
+     "nodes start on the ring"},
     {"value_size", ParameterType::size, "64B", "1B..1GiB", "Size of one row when rows are streamed between nodes"},
     {"grace", ParameterType::duration, "none", "1ms..8760h",
-     "Age at which a tombstone (the record of a delete) is purged; none: never (Cassandra's gc_grace_seconds: 10 "
-     "days)"},
+     "Age at which a tombstone (the record of a delete) is purged. If unset, tombstones are kept forever (Cassandra's "
+     "gc_grace_seconds: 10 days)"},
     {"repair", ParameterType::duration, "none", "1ms..8760h",
-     "Interval between anti-entropy repairs, in which a node sends its rows to their other replicas; none: no repair"},
+     "Interval between anti-entropy repairs, in which a node sends its rows to the other nodes that replicate them. If "
+     "unset, no repairs run"},
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min", "Time to sync writes to disk"},
 };
 

@@ -17,7 +17,7 @@ constexpr Parameter kBulkheadRows[] = {
     {"bulkhead.max_pending", ParameterType::integer, "1024", "0..1000000",
      "Maximum number of calls queued at a full bulkhead; further calls are rejected"},
     {"bulkhead.max_wait", ParameterType::duration, "none", "0ms..24h",
-     "Maximum time a call queues at a full bulkhead before being rejected; none waits until the call's deadline "
+     "Maximum time a call queues at a full bulkhead before being rejected. If unset, the call waits until its deadline "
      "(resilience4j: maxWaitDuration)"},
 };
 

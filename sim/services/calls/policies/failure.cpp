@@ -16,12 +16,14 @@ namespace {
 
 constexpr Parameter kRetryClassRows[] = {
     {"retry.on", ParameterType::text, "5xx", "",
-     "Failure classes to retry, separated by spaces: timeout; refused (the target rejected the request); reset or "
-     "gateway-error (both of these, and broken connections); 5xx (all of these, and error responses). connect-failure "
-     "and retriable-4xx match no simulated failure (Envoy: retry_on)"},
+     "Types of failure to retry, separated by spaces. `timeout` covers timeouts, and `refused` covers requests that "
+     "the target rejected. `reset` and `gateway-error` each cover timeouts, rejections and broken connections. `5xx` "
+     "also covers error responses. `connect-failure` and `retriable-4xx` are accepted but never occur in a simulation "
+     "(Envoy: retry_on)"},
     {"retry.non_idempotent", ParameterType::choice, "never", "never|unstarted|always",
-     "When to retry a call marked idempotent: false: never, always, or unstarted (only if the target never started "
-     "processing the request)"},
+     "Whether to retry a call that is unsafe to repeat (its `idempotent` setting is false). With never, it is not "
+     "retried. With unstarted, it is retried only if the target never started processing it. With always, it is "
+     "retried like any other call"},
 };
 
 struct RetryClass {

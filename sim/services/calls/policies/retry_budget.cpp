@@ -23,8 +23,8 @@ std::string share_contradiction(const ParameterValues& share) {
 
 constexpr Parameter kRetryBudgetRows[] = {
     {"retry_budget", ParameterType::form, "none", "",
-     "Retry budget: limits retries across all calls to this target, and a call over budget fails without retrying; "
-     "none means no limit",
+     "Retry budget: limits retries across all calls to this target. When the budget is used up, a failed call is not "
+     "retried. If unset, there is no budget",
      &retry_budget_forms},
 };
 
