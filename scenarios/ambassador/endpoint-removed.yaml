@@ -5,9 +5,10 @@ terms: [ring hash, Maglev, session affinity]
 story: >
   Ring hash and Maglev are Envoy's consistent hashing load balancers, used for session affinity and caches. Sidecar
   proxies (ambassador) route requests from applications (app) to ten cache servers by key. At 15 s cache-4 is removed.
-  Its keys must move; moving any other key would cause a needless cache miss. A ring with one point per server moves
-  no others but balances poorly. Envoy's ring keeps at least 1,024 points, so it adds points and moves some keys.
-  Maglev moves very few unless its table is small. Round robin ignores keys.
+  Its keys must move, but moving any other key causes a needless cache miss. Ring hash places servers at points on a
+  circle and sends each key to the next point. With one point per server, no other keys move, but load is uneven.
+  Envoy keeps at least 1,024 points, so the remaining servers get new points, which moves some of their keys. Maglev
+  uses a lookup table, and moves very few keys unless the table is small. Round robin ignores keys.
 result: >
   Keys remapped among the remaining servers: {envoys-ring: moved_keys of ambassador during removed..30s} with Envoy's
   ring, {plain-ring: moved_keys of ambassador during removed..30s} with a plain ring,

@@ -7,7 +7,7 @@ story: >
   checks, the proxy uses all backends regardless. The application (app) calls four backend replicas through a sidecar
   proxy (ambassador). From 10 s to 20 s three replicas fail 90% of requests and probes. Watch the proxy enter panic
   mode and keep calling all four. This protection has a cost: here the healthy replica has just enough capacity for
-  the whole load, so at most seeds more requests succeed with a panic threshold of 0%.
+  the whole load, so in most runs more requests succeed with a panic threshold of 0%.
 result: >
   During the outage, {success_rate of app during outage} of the requests succeeded; afterwards,
   {success_rate of app during outage.end..30s} of them succeeded.

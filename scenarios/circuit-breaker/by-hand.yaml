@@ -6,8 +6,8 @@ story: >
   A manual override sets a circuit breaker's state by admin command, as resilience4j allows. Clients (shopper) call
   the payments service, whose breaker protects a database. A migration makes the database five times slower for ten
   seconds. Left alone, the breaker opens after ten slow calls and then probes the database every two seconds. Forced
-  open in advance, it sends no calls and payments uses a fallback. In metrics-only mode it records outcomes but never
-  opens, so every request waits for the slow database.
+  open in advance, it sends no calls and the payments service uses a fallback. In metrics-only mode it records
+  outcomes but never opens, so every request waits for the slow database.
 result: >
   During the migration the database received {by-itself: requests of database during migration} requests with the
   automatic breaker, {by-hand: requests of database during migration} with the breaker forced open, and

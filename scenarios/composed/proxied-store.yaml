@@ -5,9 +5,9 @@ terms: [failover, client session]
 story: >
   Retries can hide the failover of a replicated store such as etcd. Clients (browser) call Envoy-style proxies with
   circuit breakers (ambassador). The proxies call a service (shop), which keeps its data in a five-node Raft cluster
-  (store). At 2 s the store's leader crashes. Watch shop retry until a new leader is elected. Every layer is allowed
-  to retry, so a write can arrive more than once; the store detects duplicates through client sessions and applies
-  each write at most once.
+  (store). At 2 s the store's leader crashes. Watch the service retry until a new leader is elected. Every layer is
+  allowed to retry, so a write can arrive more than once; the store detects duplicates through client sessions and
+  applies each write at most once.
 result: >
   After the crash the store had no leader for {leaderless_time of store during leader-dies..10s}, and
   {success_rate of browser during leader-dies..10s} of the requests succeeded. No write was applied twice.

@@ -3,11 +3,11 @@ title: "Projection checkpoints: a crash loses or duplicates changes"
 patterns: [cqrs]
 terms: [checkpoint, projection, transaction]
 story: >
-  A projection stores a view and a checkpoint, its position in the source log (Axon's tracking token). The `till`
-  clients record sales in the store `sales`. The read model `page` totals them and crashes every second. If it saves
-  the checkpoint first, a crash between the two writes loses sales. If it saves the view first, a crash makes it count
-  sales twice. Only one transaction for both keeps the totals correct. Watch the view-is-fold invariant, which
-  compares the view with its source.
+  A projection, as in Axon Framework, builds a view from a log of changes and saves its position in that log as a
+  checkpoint. Clients (till) record sales in a database (sales). A read model (page) totals them and crashes every
+  second. If it saves the checkpoint first, a crash between the two writes loses sales. If it saves the view first, a
+  crash makes it count sales twice. Only one transaction for both keeps the totals correct. Watch the view-is-fold
+  invariant, which compares the view with its source.
 result: >
   The read model applied {position-first: changes_shown of page} changes when it saved the checkpoint first,
   {figures-first: changes_shown of page} when it saved the view first, and {together: changes_shown of page} with one

@@ -3,11 +3,12 @@ title: "Change data capture: the log is deleted before the checkpoint"
 patterns: [cqrs, publish-subscribe]
 terms: [change data capture, checkpoint]
 story: >
-  A change data capture connector must confirm only log positions that it has saved; this bug was reported for
-  RisingWave. The connector `capture` publishes the writes of `customer` from the database `orders`, through the
-  broker `news`, to the read model `page`. It saves a checkpoint every five seconds, but confirms a position every
-  second, and the database deletes the log up to there. At 9 s the connector restarts from its checkpoint. If it
-  confirmed everything it had published, the log it needs is gone and it never recovers.
+  A change data capture connector reads a database's log and confirms its progress, so that the database can delete
+  old entries. A client (customer) writes to a database (orders). The connector (capture) publishes the changes
+  through a broker (news) to a read model (page). The connector confirms every second, but saves its own position, the
+  checkpoint, only every five seconds. At 9 s it restarts from that checkpoint. If it confirmed everything it had
+  published, the entries it needs are gone and it never recovers. Confirming only up to the checkpoint is safe. This
+  bug was reported for the streaming database RisingWave.
 result: >
   After the restart the read model applied {published: changes_shown of page during update..20s} changes when the
   connector confirmed its published position, and {saved: changes_shown of page during update..20s} when it confirmed

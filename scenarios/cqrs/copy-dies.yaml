@@ -3,10 +3,10 @@ title: "Read replica: a crash and catch-up do not affect writes"
 patterns: [cqrs]
 terms: [read replica, catch-up, checkpoint]
 story: >
-  An asynchronous read replica, such as a PostgreSQL standby, can fail without affecting the primary. The `buyer`
-  client updates the primary store `stock`. The `visitor` clients query the replica `copy`, which applies the
-  primary's changes in order. At 2 s the replica crashes for one second. After the restart it resumes from its
-  checkpoint and catches up. Watch the visitors' goodput drop to zero while the buyer's requests continue.
+  An asynchronous read replica, such as a PostgreSQL standby, can fail without affecting the primary. A writer (buyer)
+  updates the primary (stock). Readers (visitor) query the replica (copy), which applies the primary's changes in
+  order. At 2 s the replica crashes for one second. After the restart it resumes from its checkpoint, the last
+  position it saved, and catches up. Watch the readers' successful requests drop to zero while the writer's continue.
 result: >
   The primary served {success_rate of buyer} of its requests ({goodput of buyer}). The replica served
   {goodput of visitor} on average.

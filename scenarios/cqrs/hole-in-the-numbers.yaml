@@ -3,11 +3,11 @@ title: "Sequence gaps: a projection skips slow transactions"
 patterns: [cqrs]
 terms: [sequence gap, projection, transaction]
 story: >
-  A PostgreSQL sequence assigns numbers before transactions commit, so a slow transaction leaves a temporary sequence
-  gap. The `clerk` clients write concurrently to the store `stock`, and the read model `page` fetches the changes by
-  sequence number. A projection that continues from the highest number it has seen never applies the late commits, and
-  reports no error. A projection that waits at each gap until the transaction ends misses nothing. Compare the number
-  of changes applied.
+  PostgreSQL assigns sequence numbers before transactions commit, so change 8 can become visible while change 7 is
+  still missing: a sequence gap. Clients (clerk) write concurrently to a database (stock). A projection copies the
+  changes, by number, into a read model (page). A projection that continues from the highest number it has seen never
+  applies the late commits, and reports no error. A projection that waits at each gap until the transaction ends
+  misses nothing. Compare the number of changes applied.
 result: >
   The read model applied {skips: changes_shown of page} changes when it skipped gaps and
   {waits: changes_shown of page} when it waited for them.

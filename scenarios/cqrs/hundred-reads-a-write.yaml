@@ -4,10 +4,10 @@ patterns: [cqrs]
 terms: [CQRS, read scaling, write model, read model]
 story: >
   CQRS allows read scaling: queries go to separate read models, as when Elasticsearch serves a catalogue stored in
-  PostgreSQL. The `visitor` clients send about a hundred reads per write through the `front` routers. When the write
-  model `shop` serves everything, its queue fills and it rejects requests. When the `page` read models serve the
-  queries, `shop` executes only commands. Read models are cheaper to query and can be replicated. Compare success rate
-  and goodput.
+  PostgreSQL. Clients (visitor) send about a hundred reads per write through routers (front). When the write model
+  (shop) serves everything, its queue fills and it rejects requests. When read models (page) serve the queries, the
+  write model handles only writes. Read models are cheaper to query and can be replicated. Compare success rate and
+  goodput.
 result: >
   A single model served {one-model: success_rate of visitor} of the requests ({one-model: goodput of visitor}).
   Separate read and write models served {two-models: success_rate of visitor} ({two-models: goodput of visitor}).

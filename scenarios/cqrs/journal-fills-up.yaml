@@ -3,9 +3,9 @@ title: "Replication slot: the log grows while the connector is down"
 patterns: [cqrs, publish-subscribe]
 terms: [replication slot, change data capture]
 story: >
-  A PostgreSQL replication slot retains the write-ahead log until a change data capture connector has read it. The
-  `customer` client writes to the database `orders`. The connector `capture` publishes the changes to the broker
-  `news`, which feeds the read model `search`. At 10 s the connector crashes and stays down. Writes still succeed, so
+  A PostgreSQL replication slot retains the write-ahead log until a change data capture connector has read it. A
+  client (customer) writes to a database (orders). The connector (capture) publishes the logged changes to a broker
+  (news), which feeds a read model (search). At 10 s the connector crashes and stays down. Writes still succeed, so
   clients see no error, but the retained log keeps growing. Watch unrelayed_changes: in production this backlog fills
   the disk. The simulated disk has no limit.
 result: >

@@ -4,10 +4,11 @@ patterns: [cqrs]
 terms: [read-your-writes, CQRS, eventual consistency, monotonic reads, session token, read model, write model]
 story: >
   CQRS read models offer only eventual consistency, like PostgreSQL read replicas, so a client may miss its own write.
-  The `front` routers send commands from `customer` to the write model `orders`, and queries to the `page` read
-  models, which lag slightly. Routing each key to a fixed replica gives monotonic reads, but not read-your-writes.
-  With a session token, each query carries the latest version that the client has seen. A stale replica then waits, or
-  the router tries another replica or the primary. Compare missed writes and latency across the variants.
+  Clients (customer) call routers (front), which send writes to the primary, or write model (orders), and queries to
+  slightly lagging replicas, the read models (page). Routing each key to a fixed replica gives monotonic reads (data
+  never goes back in time), but not read-your-writes. With a session token, each query carries the latest version that
+  the client has seen. A stale replica then waits, or the router tries another replica or the primary. Compare missed
+  writes and latency across the variants.
 result: >
   Reads missed the client's own write in {first-that-comes: own_writes_missed of customer} of the cases with random
   routing and {same-copy: own_writes_missed of customer} with a fixed replica. With session tokens none did; p99

@@ -1,13 +1,14 @@
 orrery: 1
-title: "Gap timeout: the wrong clock makes a projection lose changes"
+title: "Gap timeout: a read model gives up too early on a late change"
 patterns: [cqrs]
 terms: [gap timeout, sequence gap]
 story: >
-  A gap timeout limits how long a projection rechecks a sequence gap; this bug was reported for Axon Framework. The
-  `clerk` clients write to `stock`, whose transactions get a number and timestamp at the start and commit over a
-  second later. The read model `page` abandons gaps after one second. If it dates a gap by the next event's timestamp,
-  the gap expires immediately and the late change is lost. If it measures from when it first saw the gap, every change
-  arrives in time.
+  When numbered changes commit out of order, a reader sees a missing number: a sequence gap. A gap timeout limits how
+  long the reader keeps checking for it. Clients (clerk) write to a database (stock). Each change gets its number and
+  timestamp at the start, but commits over a second later. A read model (page) copies the changes, with a one-second
+  gap timeout. If it counts from the timestamp of the change after the gap, that second has already passed, so the
+  missing change is lost. If it counts from when it first saw the gap, every change arrives in time. This bug was
+  reported for Axon, a Java CQRS framework.
 result: >
   The read model applied {writer: changes_shown of page} changes when it dated gaps by event timestamps and
   {reader: changes_shown of page} when it used its own clock.

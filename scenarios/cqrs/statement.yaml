@@ -3,11 +3,11 @@ title: "CQRS with event sourcing: a stale account balance"
 patterns: [cqrs, event-sourcing]
 terms: [CQRS, materialized view, session token]
 story: >
-  CQRS is often combined with event sourcing, as in Axon. The `counter` routers send deposits and withdrawals from
-  `customer` to the `bank` command handlers, which append events to the event store `journal`. Balance queries go to
-  the `page` read models, each a materialized view of those events. A query just after a payment may return the old
-  balance. With a session token, the router detects the stale view and sends the query elsewhere. Compare how often
-  customers miss their own payment.
+  CQRS is often combined with event sourcing, as in Axon Framework. Clients (customer) send deposits and withdrawals
+  through routers (counter) to command handlers (bank), which append events to an event store (journal). Balance
+  queries go to read models (page), each a materialized view of those events. A query just after a payment may return
+  the old balance. With a session token, the query carries the latest version that the client has seen, so the router
+  detects a stale view and sends the query elsewhere. Compare how often customers miss their own payment.
 result: >
   Reads missed the customer's own payment in {whatever: own_writes_missed of customer} of the cases without session
   tokens and {seen: own_writes_missed of customer} with them.

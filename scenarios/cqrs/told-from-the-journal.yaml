@@ -3,11 +3,12 @@ title: "Change data capture: a restarted connector sends duplicates"
 patterns: [cqrs, event-sourcing, publish-subscribe]
 terms: [change data capture, idempotent projection, checkpoint]
 story: >
-  A change data capture connector such as Debezium delivers at least once. The `bank` command handlers append deposits
-  from `customer` to the event store `journal`. The connector `messenger` publishes that log to the broker `news`,
-  from which the read model `page` computes balances. Every nine seconds the connector crashes, resumes from its last
-  checkpoint and republishes the events after it. A naive projection counts those deposits twice. An idempotent
-  projection recognises them by version and applies each once.
+  A change data capture connector such as Debezium publishes each entry of a database's log at least once. A client
+  (customer) sends deposits to a service (bank), which records them in an event store (journal). The connector
+  (messenger) publishes them to a broker (news), from which a read model (page) computes balances. Every nine seconds
+  the connector crashes, resumes from its last checkpoint and republishes the events after it. If the read model
+  applies every message, it counts those deposits twice. With an idempotent projection, it recognises duplicates by
+  their version and applies each deposit once.
 result: >
   The connector published {adds: changes_relayed of messenger} messages for {adds: events_stored of journal} events.
   The idempotent projection applied {knows: changes_shown of page}.

@@ -3,11 +3,11 @@ title: "Outbox relays: two pollers duplicate or reorder messages"
 patterns: [cqrs, publish-subscribe]
 terms: [outbox relay, polling publisher]
 story: >
-  Two outbox relays (polling publishers) share one outbox table, as with a replicated service on PostgreSQL. The
-  `customer` client writes to `orders`. The `messenger` relays publish its outbox to the broker `news`, which feeds
-  the read model `page`. Without coordination both relays publish every message. Locking rows, as with SKIP LOCKED,
-  removes the duplicates, but one batch can overtake another and reorder an entity's changes. Partitioning the outbox
-  by key prevents both problems. Watch the entity-order invariant.
+  An outbox relay, or polling publisher, publishes messages that wait in a database table, the outbox. A client
+  (customer) writes to a database (orders). Two relays (messenger) publish its outbox to a broker (news), which feeds
+  a read model (page). Without coordination both relays publish every message. Locking rows, as with PostgreSQL's SKIP
+  LOCKED, removes the duplicates, but one batch can overtake another and reorder the changes to a key. Partitioning
+  the outbox by key prevents both problems. Watch the entity-order invariant.
 result: >
   The relays published {everything: changes_relayed of messenger} messages without coordination and
   {lines: changes_relayed of messenger} with row locks, some of them out of order. Partitioning by key preserved the

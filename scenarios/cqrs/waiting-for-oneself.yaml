@@ -3,11 +3,12 @@ title: "Deadlock: a process manager waits for its own event"
 patterns: [cqrs, event-sourcing]
 terms: [deadlock, process manager]
 story: >
-  A command that waits for all event handlers causes a deadlock if an event handler sent it, as reported for
-  Commanded. The `employer` and `payer` clients send deposits and transfers through `bank` to the event store
-  `ledger`. The process manager `clerk` completes each transfer with a command to `back-office`. If `back-office`
-  responds only after every handler has processed the new event, it waits for `clerk`, which is waiting for that
-  response. Only a timeout breaks the cycle. Compare the number of events processed.
+  A process manager reacts to events by sending commands, which can cause a deadlock. Clients (employer, payer) send
+  deposits and transfers to a service (bank), which records them in an event store (ledger). The process manager
+  (clerk) completes each transfer by calling a command handler (back-office), which stores a new event. In one
+  variant, the handler responds only after the process manager has processed that event. But the process manager is
+  still waiting for the response, so both are stuck until a timeout. Responding as soon as the event is stored avoids
+  this. The deadlock was reported for Commanded, an Elixir CQRS framework. Compare the number of events processed.
 result: >
   The process manager handled {everybody: events_handled of clerk} events when commands waited for all handlers, and
   {stored: events_handled of clerk} when they returned once stored.

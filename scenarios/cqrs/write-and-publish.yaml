@@ -4,9 +4,9 @@ patterns: [cqrs]
 terms: [transactional outbox, dual write]
 story: >
   Committing to a database and then publishing to a broker such as Kafka is a dual write; a transactional outbox makes
-  it atomic. The `customer` clients write to `orders`, which publishes each change to the read model `page` 20 ms
-  after the commit. Every two seconds `orders` crashes. Without an outbox, changes that were committed but not yet
-  published never reach `page`. With an outbox, the message is stored in the same transaction as the order and
+  it atomic. Clients (customer) write to a service (orders), which publishes each change to a read model (page) 20 ms
+  after the commit. Every two seconds the service crashes. Without an outbox, changes that were committed but not yet
+  published never reach the read model. With an outbox, the message is stored in the same transaction as the order and
   published after the restart.
 result: >
   The read model applied {told-once: changes_shown of page} changes without an outbox and

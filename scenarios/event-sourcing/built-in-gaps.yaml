@@ -3,10 +3,12 @@ title: "Sequence gaps: permanent gaps make a checkpoint grow forever"
 patterns: [event-sourcing, cqrs]
 terms: [sequence gap, gap timeout]
 story: >
-  A three-node database cluster may use only every third sequence number, leaving permanent sequence gaps, as reported
-  for Axon Framework. The `customer` client deposits through `bank` into the event store `ledger`, which numbers its
-  events this way. The read model `balances` treats each missing number as an uncommitted event, rechecks it on every
-  fetch and stores it in its checkpoint. The list grows by two gaps per event. A gap timeout keeps it bounded.
+  A three-node database cluster may use only every third sequence number, as users of Axon Framework reported. The
+  unused numbers are permanent sequence gaps. A client (customer) sends deposits to a service (bank), which records
+  them in an event store (ledger) that numbers events this way. A read model (balances) assumes that each missing
+  number is an event yet to commit. It rechecks these numbers on every fetch and lists them in its checkpoint, the
+  record of its progress. The list grows by two gaps per event. A gap timeout, which forgets old gaps, keeps the list
+  bounded.
 result: >
   The read model tracked up to {for-ever: holes_remembered of balances} gaps without a timeout and
   {a-second: holes_remembered of balances} with one.

@@ -3,11 +3,12 @@ title: "Zombie writer: a paused handler appends after failover"
 patterns: [event-sourcing]
 terms: [zombie writer, expected version, event id]
 story: >
-  A zombie writer resumes after another node has taken over its work, as reported for Akka Persistence. The `buyer`
-  client places orders through two `shop` command handlers. Every three seconds `shop-1` pauses for a second, often
-  between loading an order and appending to the event store `journal`. The client times out and retries on `shop-2`,
-  which stores the order. Then `shop-1` resumes and appends it too. Unconditional appends store the order twice. With
-  an expected version and a stable event id, the store detects the duplicate.
+  A zombie writer is a node that resumes writing after another has taken over its work, as reported for the event
+  sourcing library Akka Persistence. A client (buyer) places orders through two command handlers (shop). Every three
+  seconds shop-1 pauses for a second, often just before appending an order to the event store (journal). The client
+  times out and retries on shop-2, which stores the order. Then shop-1 resumes and appends it too. Unconditional
+  appends store the order twice. The store detects the duplicate if each append states the order's expected version
+  and both attempts use the same event id.
 result: >
   Unconditional appends stored some orders twice. With versions and stable ids, the store detected
   {version: appends_repeated of journal} duplicate appends and stored no order twice.

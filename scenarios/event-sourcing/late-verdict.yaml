@@ -1,13 +1,14 @@
 orrery: 1
-title: "Parked events: a late response parks an event twice"
+title: "Dead-lettering: a late response sets a poison event aside twice"
 patterns: [event-sourcing]
 terms: [parked event, poison event]
 story: >
-  A response that arrives after the delivery deadline can duplicate a parked event, as reported for KurrentDB. The
-  `customer` client deposits through `bank` into the event store `ledger`, which allows the `auditor` handlers one
-  second per event. A handler needs 1.5 s to fail on a poison event of account 7, and then requests parking. By then
-  the store has redelivered the event. If the store acts on late responses, it parks the event twice, and a replay
-  would process it twice.
+  The event store KurrentDB moves a poison event, one that always fails, to a dead-letter list, where it is called a
+  parked event. A client (customer) sends deposits to a service (bank), which records them in an event store (ledger).
+  The store delivers each event to a subscriber (auditor), and redelivers it after one second without a response.
+  Events of account 7 take 1.5 s to fail, so the subscriber's request to park one arrives after the redelivery. If the
+  store accepts such late responses, as reported for KurrentDB, it parks the event twice, and replaying the list would
+  process it twice. Ignoring late responses prevents this.
 result: >
   The parked list had {obeyed: events_parked of ledger} entries when late responses were accepted, and
   {ignored: events_parked of ledger} when they were ignored.

@@ -3,11 +3,12 @@ title: "Persistent subscription: competing handlers reorder events"
 patterns: [event-sourcing]
 terms: [persistent subscription, stream truncation]
 story: >
-  A KurrentDB persistent subscription spreads events over competing handlers and does not guarantee their order. The
-  `customer` client deposits through `bank` into the event store `ledger`, and the `printer` handlers send a letter
-  per deposit. Processing times vary, so one account's letters can overtake each other. Per-stream ordering prevents
-  this while different accounts still run in parallel. The printers are also down from 20 s to 32 s, and a stream
-  truncation at 31 s deletes events that they have not yet received.
+  In the event store KurrentDB, a persistent subscription spreads events over competing handlers and does not
+  guarantee their order. A client (customer) sends deposits to a service (bank), which records them in an event store
+  (ledger). Event handlers (printer) send a letter per deposit. Processing times vary, so one account's letters can
+  overtake each other. Delivering each account's stream of events in order prevents this, while different accounts
+  still run in parallel. The run also shows a second risk. The event handlers are down from 20 s to 32 s. At 31 s a
+  stream truncation deletes one account's older events, including some not yet delivered.
 result: >
   Events processed out of order: {any: events_out_of_order of printer} with unordered delivery and
   {in-turn: events_out_of_order of printer} with per-stream ordering. Truncation deleted

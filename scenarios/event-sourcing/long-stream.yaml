@@ -3,10 +3,11 @@ title: "Snapshots: bounding the load time of a long event stream"
 patterns: [event-sourcing]
 terms: [snapshot, event stream, rehydration, aggregate]
 story: >
-  A snapshot stores an aggregate's state at one version, as in Axon or Akka Persistence, so that rehydration replays
-  only the later events. The `customer` client makes 30 deposits a second into a single account. For each one, the
-  command handler `bank` loads the account's event stream from the store `ledger`. Without snapshots, the load time
-  grows with the stream. With a snapshot every hundred events, it stays bounded. Compare events_loaded and load_time.
+  In event sourcing, an entity (an aggregate) is loaded by replaying its events, which is called rehydration. A
+  snapshot, as in Axon Framework, saves the state so that only later events need replaying. A client (customer) makes
+  30 deposits a second into a single account. For each one, a command handler (bank) loads the account's event stream
+  from the event store (ledger). Without snapshots, the load time grows with the stream. With a snapshot every hundred
+  events, it stays bounded. Compare events_loaded and load_time.
 result: >
   One command replayed up to {replay: max events_loaded of bank} events without snapshots, and at most
   {snapshots: max events_loaded of bank} with them.

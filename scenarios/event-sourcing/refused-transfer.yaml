@@ -3,11 +3,12 @@ title: "Saga: compensating a failed transfer"
 patterns: [event-sourcing]
 terms: [saga, compensating transaction, process manager]
 story: >
-  A saga, as in Axon, splits a transfer into local transactions and undoes a partial transfer with a compensating
-  transaction. Through the `bank` command handlers, `employer` deposits, `payer` starts transfers and `closer` closes
-  accounts. The process manager `clerk` reads each debit from the event store `ledger` and credits the target account,
-  or refunds the sender if the target is closed. It also crashes every two seconds. Money is lost if `clerk` does not
-  compensate, or if it acknowledges events before processing them.
+  A saga, as in Axon Framework, splits a transfer into local transactions and undoes a partial transfer with a
+  compensating transaction. Three clients call a service (bank) to make deposits (employer), start transfers (payer)
+  and close accounts (closer). A process manager (clerk) coordinates the saga: it reads each debit from the event
+  store (ledger) and credits the target account, or refunds the sender if the target is closed. The process manager
+  crashes every two seconds. Money is lost if it makes no refunds, or if it acknowledges an event and then crashes
+  before processing it.
 result: >
   The complete saga sent {back: compensations of clerk} refund commands and lost no money. The amount left in transit
   was {left: money_under_way of ledger} without compensation and {ticked: money_under_way of ledger} with early

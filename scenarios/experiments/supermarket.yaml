@@ -4,10 +4,10 @@ patterns: [load-balancing, queueing]
 terms: [power of two choices, supermarket model]
 story: >
   With the power of two choices, a load balancer such as Envoy samples two servers and picks the less loaded one. In
-  this supermarket model, a client (user) keeps 500 servers (server), each with its own queue, 90% busy. The mean
-  service time is 1 s. Theory predicts a steady-state mean latency of 10 s with random selection and 2.6 s with two
-  choices (Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, 2001). This short run ends before the
-  queues under random selection reach their steady state.
+  this setup, known as the supermarket model, a client (user) keeps 500 servers, each with its own queue, 90% busy.
+  The mean service time is 1 s. Theory predicts a steady-state mean latency of 10 s with random selection and 2.6 s
+  with two choices (Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, 2001). This short run ends
+  before the queues under random selection reach their steady state.
 result: >
   From 60 s to 100 s, mean latency was {random: mean latency of user during 60s..100s} with random selection and
   {two-choices: mean latency of user during 60s..100s} with least-request balancing.

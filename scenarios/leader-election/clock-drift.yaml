@@ -4,10 +4,11 @@ patterns: [leader-election]
 terms: [leader lease, clock drift, linearizability]
 story: >
   A leader lease, as in TiKV, lets a Raft leader serve reads without contacting its followers, provided that clock
-  drift is bounded. In the five-node server group, the leader's clock runs 10% slow and the followers' clocks 10%
-  fast. At 3 s a partition separates the leader from its followers, which elect a new leader. The writer clients
-  switch to it while the reader clients still use the old one. If clock_drift_bound covers the drift, the old lease
-  expires in time. Otherwise the old leader returns overwritten values, which violates linearizability.
+  drift is bounded. Among five Raft servers, the leader's clock runs 10% slow and the followers' clocks 10% fast. At 3
+  s a partition separates the leader from its followers, which elect a new leader. Writing clients (writer) switch to
+  it while reading clients (reader) still use the old one. If the configured bound (clock_drift_bound) covers the
+  drift, the old lease expires in time. Otherwise the old leader returns overwritten values, which violates
+  linearizability.
 result: >
   During the partition, {within-the-bound: success_rate of reader during cut-off} of the reads succeeded with the
   drift within the bound, and none was stale. Beyond the bound,

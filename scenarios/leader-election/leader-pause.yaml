@@ -4,10 +4,11 @@ patterns: [leader-election]
 terms: [linearizable read, process pause, read index, leader lease]
 story: >
   Linearizable reads, etcd's default, must stay correct across a process pause such as a long garbage collection. The
-  leader of the five-node Raft group (server) pauses for 3 s, and the client group continues with a new leader. The
-  old leader resumes with queued reads and stale data. Each read mode prevents a stale response: the leader lease has
-  expired, read index needs confirmation from a majority, and a read through the log cannot commit. Compare their
-  latency: a lease needs no extra messages, read index adds a round trip, and the log also adds an fsync.
+  leader of five Raft servers pauses for 3 s, and the clients continue with a new leader. The old leader resumes with
+  queued reads and stale data. Three read modes each prevent a stale response. A leader lease permits local reads for
+  a limited time, and has expired. Read index first asks a majority to confirm the leader, which fails. A read
+  appended to the log cannot commit. Compare their latency: a lease needs no extra messages, read index adds a round
+  trip, and the log also adds a disk write.
 result: >
   After the pause, median latency was {lease: p50 latency of client during sleeps.end..10s} with lease reads,
   {read-index: p50 latency of client during sleeps.end..10s} with read index and

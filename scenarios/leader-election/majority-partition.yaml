@@ -4,10 +4,10 @@ patterns: [leader-election]
 terms: [split brain, quorum, network partition, log truncation]
 story: >
   Split brain means that two nodes act as leader at the same time; Raft, as in etcd, makes it harmless by requiring a
-  quorum. At 2 s a network partition leaves the leader of the five-node server group with one follower. That leader
-  still accepts writes but cannot commit them. The other three servers elect a leader with a higher term, which the
-  client group finds by retrying. When the partition heals, watch the old leader step down. Log truncation discards
-  its uncommitted entries, and no acknowledged write is lost.
+  quorum. At 2 s a network partition leaves the leader of the five-server cluster with one follower. That leader still
+  accepts writes but cannot commit them. The other three servers elect a leader with a higher term, which the clients
+  find by retrying. When the partition heals, watch the old leader step down. Log truncation discards its uncommitted
+  entries, and no acknowledged write is lost.
 result: >
   During the partition, {success_rate of client during split} of the requests succeeded, and p99 latency was
   {p99 latency of client during split}.

@@ -5,7 +5,7 @@ terms: [asymmetric partition, CheckQuorum]
 story: >
   An asymmetric partition blocks messages in one direction only; etcd handles it with CheckQuorum. From 2 s to 7 s the
   leader of the five-node Raft group (server) can send to its followers but receives nothing from them. Its heartbeats
-  prevent an election, yet without acknowledgements it cannot commit, so requests from the client group fail. With
+  prevent an election, yet without acknowledgements it cannot commit, so requests from the clients fail. With
   CheckQuorum, a leader that has no contact with a majority for one election timeout steps down, and another server
   takes over. Compare the success rates.
 result: >

@@ -3,11 +3,10 @@ title: "Rolling restart: the cluster keeps its quorum during an upgrade"
 patterns: [leader-election]
 terms: [rolling restart, crash recovery]
 story: >
-  A rolling restart upgrades a cluster such as etcd one node at a time. Each of the five Raft nodes in the server
-  group is down for one second while the client group reads and writes. Restarting a follower does not interrupt
-  service. Restarting the leader causes an election, which client retries cover. Watch for several elections: the new
-  leader may be a server that has yet to restart. In crash recovery, each server reloads its term, vote and log from
-  disk, then catches up with the leader.
+  A rolling restart upgrades a cluster such as etcd one node at a time. Each of five Raft servers is down for one
+  second while clients read and write. Restarting a follower does not interrupt service. Restarting the leader causes
+  an election, which client retries cover. Watch for several elections: the new leader may be a server that has yet to
+  restart. In crash recovery, each server reloads its term, vote and log from disk, then catches up with the leader.
 result: >
   From the first restart onwards, the cluster had no leader for a total of
   {leaderless_time of server during upgrade..16s}, and {success_rate of client during upgrade..16s} of the requests

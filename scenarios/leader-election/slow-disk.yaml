@@ -3,11 +3,10 @@ title: "Quorum commit: a minority of slow disks barely delays writes"
 patterns: [leader-election]
 terms: [quorum, write-ahead log, fsync]
 story: >
-  Raft, as in etcd, commits an entry once a quorum of servers has flushed it to the write-ahead log with fsync. The
-  server group has five nodes, and the client group only writes. From 3 s to 9 s some disks are twenty times slower.
-  Any three disks are enough, and the leader's need not be among them, because the leader replicates an entry while
-  writing it locally. Compare write latency: one or two slow disks barely matter, but with three, every commit waits
-  for a slow disk.
+  Raft, as in etcd, commits an entry once a quorum of servers has flushed it to the write-ahead log with fsync.
+  Clients write to a cluster of five servers. From 3 s to 9 s some disks are twenty times slower. Any three disks are
+  enough, and the leader's need not be among them, because the leader replicates an entry while writing it locally.
+  Compare write latency: one or two slow disks barely matter, but with three, every commit waits for a slow disk.
 result: >
   Median write latency was {leader-slow: p50 latency of client during slow-disks} with a slow disk on the leader,
   {two-followers-slow: p50 latency of client during slow-disks} with slow disks on two followers and

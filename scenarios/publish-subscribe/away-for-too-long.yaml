@@ -3,11 +3,11 @@ title: "Message retention: a backlog expires during an outage"
 patterns: [publish-subscribe]
 terms: [retention, subscription, backlog]
 story: >
-  A Cloud Pub/Sub subscription stores unacknowledged messages only for its retention period. The till publishes to the
-  sales topic, and the reporter subscriber is down from 10 s to 40 s. With ten seconds of retention, the older part of
-  the backlog expires before the reporter returns, and neither the publisher nor the subscriber sees an error. With two
-  minutes of retention the reporter catches up completely. Retention must exceed the longest outage, including the time
-  needed to notice it.
+  A Cloud Pub/Sub subscription stores unacknowledged messages only for its retention period. A publisher (till) sends
+  messages to a topic (sales), whose subscriber (reporter) is down from 10 s to 40 s. With ten seconds of retention,
+  the older part of the backlog expires before the subscriber returns, and neither side sees an error. With two
+  minutes of retention the subscriber catches up completely. Retention must exceed the longest outage, including the
+  time needed to notice it.
 result: >
   The reporter lost {short: lost_messages of reporter} messages in the short-retention variant, and
   {long: lost_messages of reporter} in the long-retention variant.

@@ -4,10 +4,10 @@ patterns: [publish-subscribe]
 terms: [message replay, subscription]
 story: >
   Cloud Pub/Sub supports message replay if acknowledged messages are retained: a subscription can seek to an earlier
-  time. The shop publishes to the orders topic, and two invoicing subscribers process the orders. Suppose that a bug,
-  which is not simulated, has produced wrong invoices since 10 s. At 20 s an operator seeks back ten seconds. The topic
-  redelivers every order from that period, including any that were processed correctly, so the subscribers must be
-  idempotent.
+  time. A publisher (shop) sends orders to a topic (orders), and two subscribers (invoicing) create the invoices.
+  Suppose that a bug, which is not simulated, has produced wrong invoices since 10 s. At 20 s an operator rewinds the
+  subscription by ten seconds. The topic redelivers every order from that period, including any that were processed
+  correctly, so the subscribers must be idempotent.
 result: >
   The invoicing subscribers processed {handled_again of invoicing} orders a second time.
 run_for: 30s

@@ -3,11 +3,12 @@ title: "Producer acks: a leader failover loses acknowledged messages"
 patterns: [publish-subscribe, leader-election]
 terms: [producer acks, in-sync replicas, partition leader]
 story: >
-  In Kafka, producer acks determine whether an acknowledged message survives a failover. Two shop producers publish to
-  three broker nodes that replicate every partition, and the mailer group consumes. From 5 s to 10 s, broker-1 can reach
-  its clients but not the other brokers or the controller, which elects new partition leaders. With acks=1, broker-1
-  keeps acknowledging orders and truncates them when the network heals. With acks=all it must wait for the in-sync
-  replicas (ISR), so the shops time out and retry at the new leaders.
+  Kafka's producer acks setting determines which replicas must store a message before it is acknowledged. Two
+  producers (shop) publish orders to three brokers that replicate every partition, and consumers (mailer) read them.
+  From 5 s to 10 s, broker-1 can reach its clients but not the other brokers or the controller, which elects new
+  partition leaders. With acks=1, broker-1 keeps acknowledging orders on its own, and discards them when the network
+  heals. With acks=all it must wait for all in-sync replicas (those considered up to date), so the producers time out
+  and retry at the new leaders.
 result: >
   The mailers lost {leader: lost_messages of mailer} acknowledged orders with acks=1, and {all: lost_messages of mailer}
   with acks=all.

@@ -3,11 +3,11 @@ title: "Hot partition: one key causes consumer lag"
 patterns: [publish-subscribe]
 terms: [hot partition, consumer lag, partition key, partition]
 story: >
-  Kafka sends all messages with the same partition key to one partition, so a skewed key creates a hot partition. The
-  shop publishes orders to six partitions on broker, and six packer consumers read one each. With the customer as the
-  key, one customer accounts for half of all orders. Consumer lag on that partition grows steadily while the other five
-  packers have spare capacity. A key that combines customer and warehouse, modelled as uniform keys, spreads the load
-  but preserves order only within each combination.
+  Kafka sends all messages with the same partition key to one partition, so a skewed key creates a hot partition. A
+  producer (shop) publishes orders to six partitions on a broker, and six consumers (packer) read one partition each.
+  With the customer as the key, one customer accounts for half of all orders. That partition's backlog, the consumer
+  lag, grows steadily while the other five consumers have spare capacity. A key that combines customer and warehouse,
+  modelled as uniform keys, spreads the load but preserves order only within each combination.
 result: >
   The longest wait for an order was {by-customer: max lag_time of packer} when keyed by customer, and
   {by-warehouse: max lag_time of packer} when keyed by customer and warehouse.

@@ -3,11 +3,11 @@ title: "Last will: a healthy client is reported offline"
 patterns: [publish-subscribe]
 terms: [last will, client ID, MQTT keep-alive]
 story: >
-  An MQTT broker publishes a client's last will when the client's connection is lost. The sensor publishes "online" on
-  connecting and registers "offline" as its will with the mosquitto broker; the dashboard shows the latest status. At
-  10 s the sensor restarts. With the same client ID, the old connection ends immediately, so the will precedes the new
-  "online". With a new ID, the old connection lasts until the MQTT keep-alive times out at 30 s. The will then
-  overwrites the status of a healthy sensor.
+  A last will is a message that an MQTT broker publishes for a client whose connection is lost. A sensor publishes
+  "online" on connecting and registers "offline" as its will with the broker (mosquitto). A dashboard shows the latest
+  status. At 10 s the sensor restarts. With the same client ID, the old connection ends immediately, so the will
+  precedes the new "online". With a new ID, the old connection lasts until the MQTT keep-alive times out at 30 s. The
+  will then overwrites the status of a healthy sensor.
 result: >
   From 45 s to 60 s the dashboard showed the connected sensor as online with a stable client ID, but as offline with a
   new client ID.

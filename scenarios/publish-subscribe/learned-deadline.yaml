@@ -3,10 +3,12 @@ title: "Lease extension: long leases delay recovery from a crash"
 patterns: [publish-subscribe]
 terms: [lease extension, redelivery]
 story: >
-  Cloud Pub/Sub client libraries size each lease extension from the 99th percentile of past processing times. The studio
-  publishes to the films topic, and three encoder subscribers process the films; one film in ten takes 20 s. At 60 s two
-  encoders crash, and redelivery of their films must wait until the leases expire. With fixed one-second extensions that
-  takes at most a second. With adaptive extensions the films stay leased to the crashed encoders for about 20 s.
+  Cloud Pub/Sub reserves, or leases, each message to one subscriber for a limited time. A subscriber that needs longer
+  requests a lease extension. A publisher (studio) sends films to a topic (films), and three subscribers (encoder)
+  process them; one film in ten takes 20 s. At 60 s two subscribers crash, and redelivery of their films must wait
+  until the leases expire. With fixed one-second extensions, that takes at most a second. Adaptive extensions, as in
+  the Pub/Sub client libraries, last as long as the slowest past messages took (the 99th percentile), so the films
+  wait about 20 s.
 result: >
   After the crash, the topic took up to {deadline: max abandoned_time of encoder} to requeue a film with fixed
   extensions, and up to {learned: max abandoned_time of encoder} with adaptive extensions.

@@ -1,13 +1,13 @@
 orrery: 1
-title: "Message ordering: adding partitions reorders a key"
+title: "Message ordering: adding partitions reorders a key's messages"
 patterns: [publish-subscribe]
 terms: [message ordering, partition]
 story: >
-  Kafka guarantees message ordering only within a partition. The depot publishes parcel updates to broker, keyed by
-  parcel, and six tracker consumers process them. With three partitions only three trackers have work, and they fall
-  behind. At 10 s an operator increases the partition count to six, which remaps about half of the keys. New updates for
-  those parcels enter an empty partition and overtake older ones that still wait in the previous partition. A topic that
-  starts with six partitions never remaps a key.
+  Kafka guarantees message ordering only within a partition. A producer (depot) publishes parcel updates to a broker,
+  keyed by parcel, and six consumers (tracker) process them. With three partitions only three consumers have work, and
+  they fall behind. At 10 s an operator increases the partition count to six, which remaps about half of the keys. New
+  updates for those parcels enter an empty partition and overtake older ones that still wait in the previous
+  partition. A topic that starts with six partitions never remaps a key.
 result: >
   The trackers processed {grown: out_of_order of tracker} updates out of order when partitions were added, and
   {ample: out_of_order of tracker} when all partitions existed from the start.

@@ -3,8 +3,8 @@ title: "Retained message: an old command repeats on every reconnect"
 patterns: [publish-subscribe]
 terms: [retained message]
 story: >
-  An MQTT broker sends a topic's retained message to every new subscription. The telephone client publishes a single
-  command, through the mosquitto broker, that opens a gate. The gate client restarts every nine seconds and subscribes
+  An MQTT broker stores a topic's retained message and sends it to every new subscription. A publisher (telephone)
+  sends one command through the broker (mosquitto) to open a gate. The gate restarts every nine seconds and subscribes
   again each time. If the command was retained, the broker delivers it after every restart, and the gate opens again.
   Retain messages that describe state, not messages that request an action.
 result: >

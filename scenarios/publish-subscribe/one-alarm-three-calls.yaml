@@ -3,10 +3,11 @@ title: "Shared subscription: each message goes to one subscriber"
 patterns: [publish-subscribe]
 terms: [shared subscription, topic filter]
 story: >
-  An MQTT 5 shared subscription divides messages among subscribers instead of copying them to all. Twenty detector
-  clients publish smoke alarms to the mosquitto broker, and three caller clients phone the fire brigade for each alarm
-  that they receive. With the ordinary topic filter alarms/+, every caller receives every alarm, so each alarm causes
-  three calls. With $share/brigade/alarms/+, the broker delivers each alarm to just one caller.
+  An MQTT 5 shared subscription divides messages among subscribers instead of copying them to all. Twenty smoke
+  detectors publish alarms to a broker (mosquitto), and three subscribers (caller) phone the fire brigade for each
+  alarm that they receive. With the ordinary topic filter alarms/+, every subscriber receives every alarm, so each
+  alarm causes three calls. With the shared filter $share/brigade/alarms/+, the broker delivers each alarm to just one
+  subscriber.
 result: >
   The callers made {each: handled of caller} calls with individual subscriptions, and {shared: handled of caller} with a
   shared subscription.

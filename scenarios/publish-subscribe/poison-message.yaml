@@ -1,13 +1,13 @@
 orrery: 1
-title: "Dead-letter queue: poison messages stop consuming capacity"
+title: "Dead-letter queue: setting poison messages aside frees subscribers"
 patterns: [publish-subscribe]
 terms: [dead-letter queue, poison message, negative acknowledgement]
 story: >
-  A dead-letter queue, as in Cloud Pub/Sub or Amazon SQS, collects poison messages, which fail on every attempt. The
-  shop publishes to the orders topic, and three packer subscribers process the orders. About 2% have an invalid address.
-  Each failure sends a negative acknowledgement, and the topic redelivers the order immediately. Without an attempt
-  limit these orders accumulate until the packers process little else. With a limit of five attempts they move to the
-  unpackable topic, which the clerk subscriber reads.
+  A dead-letter queue, as in Cloud Pub/Sub or Amazon SQS, collects poison messages, which fail on every attempt. A
+  publisher (shop) sends orders to a topic (orders), and three subscribers (packer) process them. About 2% have an
+  invalid address. A subscriber reports each failure with a negative acknowledgement, and the topic redelivers the
+  order immediately. Without an attempt limit these orders accumulate until the subscribers process little else. With
+  a limit of five attempts they move to a dead-letter queue (unpackable), which a separate subscriber (clerk) reads.
 result: >
   From 50 s to 60 s the packers completed {for-ever: handled of packer during 50s..60s} orders with unlimited
   redelivery, and {put-aside: handled of packer during 50s..60s} with a dead-letter queue. The clerk processed

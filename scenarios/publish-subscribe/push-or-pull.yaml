@@ -3,11 +3,11 @@ title: "Push delivery: a burst overloads the subscriber, unlike pull"
 patterns: [publish-subscribe]
 terms: [push delivery, pull delivery]
 story: >
-  Cloud Pub/Sub offers push delivery, where the topic sets the pace, and pull delivery, where the subscriber does. Every
-  ten seconds the camera publishes 400 messages to the pictures topic; the resizer subscriber processes 50 per second.
-  With push, the topic sends more and more messages concurrently until they miss the one-second acknowledgement deadline
-  and are redelivered. With pull, the resizer holds at most ten and processes each once. The real service also pauses
-  pushes after failures, which is not modelled.
+  Cloud Pub/Sub offers push delivery, where the topic sets the pace, and pull delivery, where the subscriber does.
+  Every ten seconds a publisher (camera) sends 400 messages to a topic (pictures). The subscriber (resizer) processes
+  50 per second. With push, the topic sends more and more messages concurrently until they miss the one-second
+  acknowledgement deadline and are redelivered. With pull, the subscriber holds at most ten messages and processes
+  each once. The real service also pauses pushes after failures, which is not modelled.
 result: >
   The resizer processed {push: handled_again of resizer} duplicates with push delivery, and
   {pull: handled_again of resizer} with pull delivery.

@@ -4,10 +4,10 @@ patterns: [publish-subscribe]
 terms: [backpressure, flow control, competing consumers]
 story: >
   Flow control in Cloud Pub/Sub, like RabbitMQ's prefetch count, applies backpressure by limiting a subscriber's
-  unacknowledged messages. The source publishes bursts of 400 messages to the jobs topic. The two worker subscribers are
-  competing consumers, and worker-1 is ten times slower than worker-2. With a limit of 1,000, messages queue at the slow
-  worker while the fast one is idle. With a limit of two, the backlog stays in the topic and goes to whichever worker is
-  ready.
+  unacknowledged messages. A publisher (source) sends bursts of 400 messages to a topic (jobs). Two workers share the
+  messages as competing consumers, and one is ten times slower than the other. With a limit of 1,000, messages queue
+  at the slow worker while the fast one is idle. With a limit of two, the backlog stays in the topic and goes to
+  whichever worker is ready.
 result: >
   The p99 delivery time was {without: p99 delivery_time of worker} in the high-limit variant, and
   {with: p99 delivery_time of worker} in the low-limit variant.

@@ -3,10 +3,12 @@ title: "Consistent hashing: adding a shard moves little data"
 patterns: [sharding]
 terms: [consistent hashing, modulo hashing, resharding, virtual node]
 story: >
-  Consistent hashing, used by Cassandra and memcached clients, limits how much data resharding moves. The user clients
-  send requests through a router to ten shard nodes that store 1 GB; the directory assigns data to shards. At 2 s an
-  eleventh shard is added. With modulo hashing, about nine tenths of the keys change owner, and requests wait behind the
-  migration. On a hash ring with virtual nodes, only the data that the new shard will own moves, about one eleventh.
+  Consistent hashing, used by Cassandra and memcached clients, limits how much data resharding moves. Clients (user)
+  send requests through a router to ten shards that store 1 GB; the coordinator (directory) assigns data to shards. At
+  2 s an eleventh shard is added. With modulo hashing (the key's hash modulo the number of shards), about nine tenths
+  of the keys change owner, and requests wait behind the migration. Consistent hashing gives each shard many
+  positions, called virtual nodes, on a ring of hash values. Only the data that the new shard will own moves, about
+  one eleventh.
 result: >
   The modulo variant reassigned {modulo: moved_share of directory} of the data, and the ring variant
   {ring: moved_share of directory}. Mean latency from 2 s to 14 s was {modulo: mean latency of user during 2s..14s} and

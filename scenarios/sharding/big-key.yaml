@@ -4,10 +4,10 @@ patterns: [sharding]
 terms: [big key, hash slot]
 story: >
   Redis Cluster migrates each key in one blocking step, so a big key can make a healthy master appear failed
-  (redis/redis #13122). The shard nodes form pairs of master and replica, and the user clients reach them through router
-  nodes. At 2 s the directory starts moving hash slots to a new master. One key holds 300 MB and blocks its master for
-  about five seconds. With a node timeout of 1 s, a replica is promoted, retries the migration and blocks too. A timeout
-  of 15 s avoids the failovers.
+  (redis/redis #13122). Each shard is a pair of master and replica, which clients (user) reach through routers. At 2 s
+  the coordinator (directory) starts moving hash slots (groups of keys) to a new master. One key holds 300 MB and
+  blocks its master for about five seconds. If nodes are declared failed after a 1 s timeout, a replica takes over,
+  retries the migration and blocks too. A timeout of 15 s avoids the failovers.
 result: >
   In the long-timeout variant a master blocked for up to {patient: max stall of shard}, and
   {patient: promotions of shard} replicas were promoted. Promotions in the short-timeout variant:

@@ -3,10 +3,11 @@ title: "Orphaned documents: a count includes migrated records twice"
 patterns: [sharding]
 terms: [orphaned document, chunk migration]
 story: >
-  In MongoDB, a chunk migration leaves orphaned documents on the old shard until they are cleaned up (SERVER-3645). The
-  auditor repeatedly counts all records through the router nodes while the user clients read and write. At 2 s the
-  directory adds a fourth shard. If each shard reports how many records it stores, the count is fast but includes
-  migrated records twice. If each shard checks which records it owns, the count is slower but correct.
+  In MongoDB, a chunk migration moves a group of records to another shard. The old copies, called orphaned documents,
+  remain until they are cleaned up (issue SERVER-3645). One client (auditor) repeatedly counts all records through
+  routers while other clients (user) read and write. At 2 s a fourth shard is added. If each shard reports how many
+  records it stores, the count is fast but includes migrated records twice. If each shard checks which records it
+  owns, the count is slower but correct.
 result: >
   Counting owned records returned at most {owned: max counted of router}, in a median of
   {owned: p50 latency of auditor}. Counting stored records returned up to {held: max counted of router}, in a median of

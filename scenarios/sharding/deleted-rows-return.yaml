@@ -2,12 +2,13 @@ orrery: 1
 title: "Tombstones: deleted rows return after an early purge"
 patterns: [sharding]
 terms: [tombstone, anti-entropy repair]
+# No hints (writes saved for an unavailable replica) are stored for store-3.
 story: >
-  In Cassandra, a delete writes a tombstone, which is purged after a grace period. The user clients read, write and
-  delete rows that are replicated on three store nodes. From 3 s to 9 s store-3 is down and misses the deletes; no hints
-  are stored for it. With a grace period of two seconds, many tombstones are gone before it returns, so reads and
-  anti-entropy repair bring its old rows back. A grace period longer than the outage plus the repair interval prevents
-  this.
+  Cassandra records a delete with a marker, called a tombstone, which it purges after a grace period. Clients (user)
+  read, write and delete rows on three replicas (store). From 3 s to 9 s one replica is down and misses the deletes.
+  With a grace period of two seconds, many tombstones are gone before it returns, so nothing shows that its old rows
+  were deleted. Reads and anti-entropy repair, the periodic synchronisation of replicas, then bring those rows back. A
+  grace period longer than the outage plus the repair interval prevents this.
 result: >
   In the short-grace variant {short: stale_reads of user} of the reads were stale; in the long-grace variant
   {long: stale_reads of user} of the reads were.

@@ -3,10 +3,11 @@ title: "Leaderless replication: a node joins the ring"
 patterns: [sharding]
 terms: [leaderless replication, read and write quorums, replication factor]
 story: >
-  Leaderless replication, as in Dynamo and Cassandra, relies on overlapping read and write quorums. The user clients
-  call any store node. Five nodes hold the data with a replication factor of three, and each read or write waits for two
-  replicas. At 2 s store-6 starts joining the ring: writes go to both old and new owners while rows are streamed, and
-  reads switch afterwards. From 4 s to 6 s store-2 is down. The join waits for it, but requests still reach a quorum.
+  Leaderless replication, as in Dynamo and Cassandra, relies on overlapping read and write quorums. Clients (user)
+  call any of the storage nodes (store). Five nodes hold the data with a replication factor of three, and each read or
+  write waits for two replicas. At 2 s a sixth node starts joining. While its share of the rows is copied to it,
+  writes go to both the old and new owners; reads switch to the new owners afterwards. From 4 s to 6 s store-2 is
+  down. The join waits for it, but requests still reach a quorum.
 result: >
   From the start of the join until 10 s, {success_rate of user during joins..10s} of the requests succeeded. Over the
   whole run, {stale_reads of user} of the reads were stale.

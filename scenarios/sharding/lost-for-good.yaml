@@ -3,11 +3,11 @@ title: "Shard failure: data without replicas is lost"
 patterns: [sharding]
 terms: [shard failure]
 story: >
-  Sharding adds capacity but not durability: without replicas, as in a memcached pool, a shard failure loses data. The
-  user clients send requests through a router to four shard nodes. At 2 s shard-3 crashes and loses its disk. Requests
-  for its keys fail, while the other shards are unaffected. At 5 s an operator abandons the shard, and the directory
-  reassigns its chunks without their data. Requests succeed again, but the nothing-lost and linearizability invariants
-  are violated, as this scenario expects.
+  Sharding adds capacity but not durability: without replicas, as in a memcached pool, a shard failure loses data.
+  Clients (user) send requests through a router to four shards. At 2 s shard-3 crashes and loses its disk. Requests
+  for its keys fail, while the other shards are unaffected. At 5 s an operator abandons the shard, and the coordinator
+  (directory) reassigns its keys without their data. Requests succeed again, but the nothing-lost and linearizability
+  invariants are violated, as this scenario expects.
 result: >
   Between the crash and the reassignment, {success_rate of user during dies..given-up} of the requests succeeded; from
   6 s to 10 s, {success_rate of user during 6s..10s} did. Acknowledged writes were lost.

@@ -3,10 +3,11 @@ title: "Stale shard map: routers are redirected after a migration"
 patterns: [sharding]
 terms: [shard map, request routing, chunk]
 story: >
-  Request routing in MongoDB and Redis Cluster relies on a cached shard map, which a migration makes stale. The user
-  clients call four router nodes, each with its own copy of the directory's map. At 2 s a fifth shard is added. A router
-  that contacts a chunk's previous owner is redirected to the new one and updates its map. Each router learns each
-  migrated chunk once, so the redirects come in a short burst. Refreshing the map every 100 ms avoids most of them.
+  Request routing in MongoDB and Redis Cluster relies on a shard map, which lists the owner of each chunk (group of
+  keys). Clients (user) call four routers, each of which caches the map from a central directory. At 2 s a fifth shard
+  is added and chunks move to it, so the cached maps become stale. A router that contacts a chunk's previous owner is
+  redirected to the new one and updates its map. Each router learns each migrated chunk once, so the redirects come in
+  a short burst. Refreshing the map every 100 ms avoids most of them.
 result: >
   The shards redirected {learning: misrouted of shard} requests in the redirect-only variant, and
   {refreshing: misrouted of shard} with periodic refresh.

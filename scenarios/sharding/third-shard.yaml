@@ -1,13 +1,13 @@
 orrery: 1
-title: "Fragmentation: a new shard frees no memory"
+title: "Memory fragmentation: adding a shard frees no memory"
 patterns: [sharding]
 terms: [fragmentation, working set]
 story: >
-  Fragmentation can cancel the benefit of resharding, as in Foursquare's MongoDB outage of 2010. The user clients send
-  requests through router nodes to two shard nodes whose working set slightly exceeds their memory. Some requests
-  therefore read from disk, which is a hundred times slower. At 6 s the directory adds a third shard. The migrated
-  records leave gaps in memory pages that remain in use, so tail latency does not improve. Only compaction frees the
-  memory.
+  Fragmentation can cancel the benefit of resharding, as in Foursquare's MongoDB outage of 2010. Clients (user) send
+  requests through routers to two shards. The data in active use, the working set, slightly exceeds the shards'
+  memory. Some requests therefore read from disk, which is a hundred times slower. At 6 s a third shard is added. The
+  records that move leave gaps in memory pages, but other records keep those pages in use, so tail latency does not
+  improve. Only compaction, which packs the remaining records together, frees the memory.
 result: >
   Without compaction, p99 latency was {holes: p99 latency of user during 3s..6s} from 3 s to 6 s and
   {holes: p99 latency of user during 12s..16s} from 12 s to 16 s. With compaction it was

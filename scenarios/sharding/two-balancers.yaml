@@ -3,11 +3,11 @@ title: "Shard balancers: the directory rejects conflicting migrations"
 patterns: [sharding]
 terms: [shard balancer, fencing token]
 story: >
-  A shard balancer, as in MongoDB, migrates chunks from the fullest shard to the emptiest. The user clients write
-  sequential keys through router nodes, so the four shard nodes fill unevenly. Two balancer nodes inspect the cluster at
-  the same moment and request the same migration. The directory accepts the first request and advances the chunk's
-  epoch. The epoch acts as a fencing token: the second request carries the old value and is rejected, so the migration
-  runs only once.
+  A shard balancer, as in MongoDB, migrates chunks (ranges of keys) from the fullest shard to the emptiest. Clients
+  (user) write sequential keys through routers, so the four shards fill unevenly. Two balancers inspect the cluster at
+  the same moment and request the same migration. The directory, which records who owns each chunk, accepts the first
+  request and increases the chunk's version number, or epoch. The epoch acts as a fencing token: the second request
+  carries the old value and is rejected, so the migration runs only once.
 result: >
   With one balancer the directory started {one: ranges_moved of directory} migrations and rejected
   {one: moves_refused of directory}. With two it started {two: ranges_moved of directory} and rejected

@@ -3,11 +3,12 @@ title: "Backfill: insert-if-absent skips the stale rows"
 patterns: [strangler-fig]
 terms: [backfill, dual write, data drift]
 story: >
-  A backfill that only inserts missing rows, like PostgreSQL's ON CONFLICT DO NOTHING, cannot repair data drift. While
-  `migration` holds the route in the shadow stage, `facade` makes dual writes for `clerk` to the legacy `crm` and the
-  new `customers`. From 10 s to 15 s, a third of the second writes fail. The `backfill` job scans both stores
-  continuously. Inserting absent rows leaves stale ones untouched; comparing versions repairs them. A scan that does
-  not recheck a mismatch also reports writes that are merely in flight.
+  A backfill copies existing rows to a new database. Clients (clerk) call a proxy (facade) that makes dual writes:
+  first to the old database (crm), then to the new one (customers). From 10 s to 15 s, a third of the writes to the
+  new database fail, so the two diverge. This is data drift. A backfill job compares them continuously. If it only
+  inserts missing rows, like PostgreSQL's ON CONFLICT DO NOTHING, outdated rows stay wrong. If it copies the newer
+  version, they are repaired. A third variant reports mismatches without checking them a second time, so writes still
+  in progress cause false alarms.
 result: >
   From 30 s to 40 s, the scans reported {inserts: drift_found of backfill during 30s..40s} mismatches with
   insert-if-absent and {newer-wins: drift_found of backfill during 30s..40s} when the newer version won. Without a

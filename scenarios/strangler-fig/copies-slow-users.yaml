@@ -3,11 +3,12 @@ title: "Traffic mirroring: a slow shadow service throttles users"
 patterns: [strangler-fig]
 terms: [traffic mirroring]
 story: >
-  Traffic mirroring can slow production down, and Envoy, nginx and Scientist differ in whether it does. The controller
-  `migration` has `facade` mirror the `shopper` requests for the legacy `shop` to `new-shop`, which has half the
-  capacity. Envoy mirrors asynchronously, so users are unaffected. nginx responds immediately, but holds the
-  connection's next request until the mirrored one completes. Scientist calls both systems in sequence before
-  responding. In the last two cases, throughput falls to the capacity of `new-shop`.
+  Traffic mirroring tests a new service by sending it copies of real requests. A client (shopper) calls the legacy
+  system (shop) through a proxy (facade). The proxy copies requests to a new service (new-shop) that has half the
+  capacity. The variants imitate three tools. Envoy never waits for the copy, so users are unaffected. The nginx proxy
+  responds without waiting, but holds the connection's next request until the copy completes. GitHub's Scientist
+  library calls both systems in turn before responding. In the last two cases, throughput falls to the capacity of the
+  new service.
 result: >
   Goodput was {beside: goodput of shopper} with asynchronous mirroring, {next-waits: goodput of shopper} when the next
   request waited, and {in-line: goodput of shopper} when the response waited.

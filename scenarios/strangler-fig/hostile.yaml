@@ -4,10 +4,10 @@ patterns: [strangler-fig]
 terms: [online migration, cutover]
 story: >
   An online migration must stay consistent when its components fail, which this scenario tests in the style of Jepsen.
-  The `facade` proxies route `browser` requests to the legacy `shop` or to five new services. The controller
-  `migration` runs the rollout, and `capture` replicates the data. From 5 s to 90 s, a nemesis crashes, pauses and
-  partitions the servers at random. Depending on the seed, cutovers are postponed, routes roll back and the migration
-  may not finish. The clients' history must remain linearizable throughout.
+  Proxies (facade) route requests from clients (browser) to either the legacy system (shop) or five new services. A
+  controller (migration) runs the rollout, and a replicator (capture) copies the data. From 5 s to 90 s, servers are
+  crashed, paused and partitioned at random. Depending on the seed, cutovers (switches to a new service) are postponed
+  or undone, and the migration may not finish. The clients' history must remain linearizable throughout.
 result: >
   During the faults {success_rate of browser during nemesis} of the requests succeeded, and afterwards
   {success_rate of browser during nemesis.end..120s}. No invariant was violated.

@@ -1,13 +1,14 @@
 orrery: 1
-title: "Shadow coverage: large requests are never mirrored"
+title: "Shadow traffic coverage: large requests are never mirrored"
 patterns: [strangler-fig]
 terms: [shadow coverage, shadow traffic]
 story: >
-  Shadow traffic tests only the requests that are mirrored, and a proxy such as Envoy skips those that exceed its
-  buffer. The `visitor` client sends small requests and `uploader` large ones, through `facade` to the legacy
-  `old-pictures`. The new service `pictures` mishandles only large requests. These are never mirrored, so every
-  comparison matches and the controller `migration` sends users to the faulty service. A shadow coverage check
-  requires comparisons in each size class, and holds the route in the shadow stage.
+  Shadow traffic tests a new service on copies of real requests, but a proxy such as Envoy does not copy requests that
+  exceed its buffer. One client (visitor) sends small requests and another (uploader) sends large ones, through a
+  proxy (facade) to the old service (old-pictures). The new service (pictures) mishandles only large requests. These
+  are never copied, so all compared responses match and the controller (migration) sends users to the faulty service.
+  A shadow coverage check requires comparisons for both small and large requests, and so keeps users on the old
+  service.
 result: >
   Users received {no-guard: wrong_answers of facade} wrong responses without the coverage check. With it they received
   {guarded: wrong_answers of facade}, and no user was routed to the new service.

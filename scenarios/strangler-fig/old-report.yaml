@@ -3,11 +3,11 @@ title: "Decommissioning: a hidden dependency reads the legacy database"
 patterns: [strangler-fig]
 terms: [decommissioning, hidden dependency, reverse replication]
 story: >
-  Decommissioning exposes hidden dependencies, such as a report that queries a legacy PostgreSQL database directly.
-  The `browser` clients use `facade`, and the controller `migration` moves them to `new-shop`. The `report` client
-  bypasses the facade and reads the legacy `shop`. While `shop` is on standby, reverse replication by `capture` keeps
-  it current. At 30 s the route is retired and replication stops. The legacy database still responds, so nothing
-  fails. Watch the report's stale reads rise.
+  Decommissioning exposes hidden dependencies, such as a report that queries a legacy PostgreSQL database directly. A
+  proxy (facade) moves clients (browser) from the legacy database (shop) to a new service (new-shop). A reporting job
+  (report) bypasses the proxy and still reads the legacy database. At first, reverse replication keeps that database
+  current by copying new writes back to it. At 30 s the migration is declared complete and replication stops. The
+  legacy database still responds, so nothing fails. Watch the report's stale reads rise.
 result: >
   From 10 s to 25 s, {stale_reads of report during 10s..25s} of the report's reads were stale; from 50 s to 60 s,
   {stale_reads of report during 50s..60s} were.

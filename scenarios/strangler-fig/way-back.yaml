@@ -3,11 +3,12 @@ title: "Rollback: writes are lost without reverse replication"
 patterns: [strangler-fig]
 terms: [rollback, reverse replication]
 story: >
-  A rollback is safe only with reverse replication from the new store to the old one, as in Vitess MoveTables. The
-  `facade` proxies route half of the `browser` users to the new service `cart`, which starts failing at 30 s. At 32 s
-  an admin command has the controller `migration` roll back to the legacy `shop`. If `capture` replicates in both
-  directions, users find all their data. If it replicates only forwards, the writes that `cart` acknowledged are
-  missing. Watch the linearizability invariant.
+  A migration's rollback is safe only with reverse replication, which copies writes from the new store back to the old
+  one, as in the MySQL sharding system Vitess. Proxies (facade) route requests from clients (browser) to either the
+  legacy system (shop) or a new service (cart). Half of the users are on the new service when it starts failing at 30
+  s. At 32 s an operator moves them back. If the replicator (capture) copies writes in both directions, users find all
+  their data. If it copies only from old to new, the writes that the new service acknowledged are missing. Watch the
+  linearizability invariant.
 result: >
   With reverse replication, {both-ways: success_rate of browser} of the requests succeeded and no write was lost.
   Without it, acknowledged writes were missing after the rollback.
