@@ -52,7 +52,7 @@ constexpr Parameter kRelayRows[] = {
 const Parameters& Relay::parameters() {
   static const Parameters parameters = [] {
     std::vector<Parameter> all(std::begin(kRelayRows), std::end(kRelayRows));
-    all.insert(all.end(), pubsub::Producer::parameters.begin(), pubsub::Producer::parameters.end());
+    all.insert(all.end(), pubsub::Producer::parameters().begin(), pubsub::Producer::parameters().end());
     return Parameters(std::move(all));
   }();
   return parameters;

@@ -17,7 +17,7 @@ namespace {
 constexpr Name kTransactionOver{"transaction-over"};
 
 std::vector<Parameter> with_producer(std::vector<Parameter> own) {
-  own.insert(own.end(), Producer::parameters.begin(), Producer::parameters.end());
+  own.insert(own.end(), Producer::parameters().begin(), Producer::parameters().end());
   return own;
 }
 

@@ -9,7 +9,7 @@ namespace orrery::pubsub {
 namespace {
 
 // It tries for as long as it lives.
-ParameterValues patient() { return {Parameters(Producer::parameters), {{"delivery_timeout", "24h"}}}; }
+ParameterValues patient() { return {Parameters(Producer::parameters()), {{"delivery_timeout", "24h"}}}; }
 
 }  // namespace
 

@@ -133,7 +133,7 @@ Consumer::Consumer(const ParameterValues& values)
   for (const Call& call : values_.calls())
     callers_.push_back(
         std::make_unique<Caller>(static_cast<std::uint32_t>(callers_.size()), call, static_cast<CallOwner&>(*this)));
-  ParameterValues own{Parameters(Producer::parameters)};
+  ParameterValues own{Parameters(Producer::parameters())};
   own.set("request_timeout", values.text("request_timeout"));
   const auto publish_with = [&](std::optional<Producer>& producer) {
     producer.emplace(own, values.duration("metadata_age"), static_cast<ProducerOwner&>(*this));

@@ -41,8 +41,8 @@ class ProducerOwner {
 
 class Producer {
  public:
-  // Those of the nodes that hold one.
-  static const std::vector<Parameter> parameters;
+  // Those of the nodes that hold one. A function, because other static initializers read them.
+  static const std::vector<Parameter>& parameters();
 
   // `values` has them. `age_max`: of what it knows of the topic.
   Producer(const ParameterValues& values, Duration age_max, ProducerOwner& owner);
