@@ -5,9 +5,9 @@ terms: [retention, subscription, backlog]
 story: >
   A Cloud Pub/Sub subscription stores unacknowledged messages only for its retention period. A publisher (till) sends
   messages to a topic (sales), whose subscriber (reporter) is down from 10 s to 40 s. With ten seconds of retention,
-  the older part of the backlog expires before the subscriber returns, and neither side sees an error. With two
-  minutes of retention the subscriber catches up completely. Retention must exceed the longest outage, including the
-  time needed to notice it.
+  the older part of the backlog of waiting messages expires before the subscriber returns, and neither side sees an
+  error. With two minutes of retention the subscriber catches up completely. Retention must exceed the longest outage,
+  including the time needed to notice it.
 result: >
   The reporter lost {short: lost_messages of reporter} messages in the short-retention variant, and
   {long: lost_messages of reporter} in the long-retention variant.

@@ -3,11 +3,12 @@ title: "Message replay: a subscription seeks to an earlier time"
 patterns: [publish-subscribe]
 terms: [message replay, subscription]
 story: >
-  Cloud Pub/Sub supports message replay if acknowledged messages are retained: a subscription can seek to an earlier
-  time. A publisher (shop) sends orders to a topic (orders), and two subscribers (invoicing) create the invoices.
-  Suppose that a bug, which is not simulated, has produced wrong invoices since 10 s. At 20 s an operator rewinds the
-  subscription by ten seconds. The topic redelivers every order from that period, including any that were processed
-  correctly, so the subscribers must be idempotent.
+  Cloud Pub/Sub supports message replay if acknowledged messages are retained: a subscription can seek (rewind) to an
+  earlier time and receive its messages again. A publisher (shop) sends orders to a topic (orders), and two
+  subscribers (invoicing) create the invoices. Suppose that a bug, which is not simulated, has produced wrong invoices
+  since 10 s. At 20 s an operator rewinds the subscription by ten seconds. The topic redelivers every order from that
+  period, including any that were processed correctly. The subscribers must therefore be idempotent: processing an
+  order twice must have the same effect as processing it once.
 result: >
   The invoicing subscribers processed {handled_again of invoicing} orders a second time.
 run_for: 30s

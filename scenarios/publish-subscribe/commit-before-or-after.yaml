@@ -3,12 +3,12 @@ title: "Offset commits: at-most-once or at-least-once"
 patterns: [publish-subscribe]
 terms: [offset commit, at-most-once, at-least-once, offset, auto-commit, consumer]
 story: >
-  A Kafka consumer saves its position in a partition with an offset commit, whose timing determines the delivery
-  guarantee. Two producers (shop) publish orders to a broker, and three consumers (mailer) send one email per order.
-  Shortly after 8 s and again after 14 s, a consumer crashes in the middle of a batch, and processing resumes from its
+  A Kafka consumer fetches messages in batches. It saves how far it has read, its offset, with an offset commit. Two
+  producers (shop) publish orders to a broker, and three consumers (mailer) send one email per order. Shortly after
+  8 s and again after 14 s, a consumer crashes in the middle of a batch. Another consumer resumes from the last
   committed offset. Committing before processing is at-most-once: the rest of the batch is lost. Committing afterwards
-  is at-least-once: part of the batch is repeated. Auto-commit, every five seconds, repeats everything since the last
-  commit.
+  is at-least-once: part of the batch is repeated. Auto-commit saves the offset every five seconds, so all emails
+  since the last commit are sent again.
 result: >
   Committing before processing lost {before: lost_messages of mailer} emails. Committing afterwards sent
   {after: handled_again of mailer} duplicates, and auto-commit sent {automatic: handled_again of mailer}.

@@ -4,10 +4,10 @@ patterns: [publish-subscribe]
 terms: [retention, offset reset]
 story: >
   Kafka's log retention deletes old messages whether or not they have been consumed. A producer (till) publishes to a
-  topic (sales) that retains messages for ten seconds. The consumer (reporter) crashes at 10 s and stays down for 30
-  s. When it returns, the message at its saved position, or offset, has been deleted. The offset reset policy decides
-  where it resumes: latest, the default, skips the whole backlog, while earliest resumes at the oldest retained
-  message. Only a retention period longer than the outage avoids losing messages.
+  topic (sales) that retains messages for ten seconds. The consumer (reporter) crashes at 10 s and stays down for
+  30 s. When it returns, the message at its saved position, or offset, has been deleted. The offset reset policy
+  decides where it resumes. The default policy, "latest", skips all waiting messages. The "earliest" policy resumes at
+  the oldest message still stored. Only a retention period longer than the outage avoids losing messages.
 result: >
   The reporter lost {latest: lost_messages of reporter} messages with a reset to latest,
   {earliest: lost_messages of reporter} with a reset to earliest, and {longer: lost_messages of reporter} in the

@@ -3,11 +3,12 @@ title: "Redelivery: a crash loses unsent acknowledgements"
 patterns: [publish-subscribe]
 terms: [redelivery, acknowledgement, at-least-once]
 story: >
-  Cloud Pub/Sub provides at-least-once delivery, so a lost acknowledgement causes a redelivery. A publisher (bank)
-  sends payments to a topic (payments), and three subscribers (teller) execute them. To model batching, each
-  acknowledgement is delayed by one second. At 10 s one subscriber crashes with payments executed but not yet
-  acknowledged, and the others execute them again. Immediate acknowledgements make duplicates rare, but in a real
-  system only idempotent processing makes them harmless.
+  Cloud Pub/Sub provides at-least-once delivery: unless a subscriber confirms a message with an acknowledgement, the
+  message is sent again. This is a redelivery. A publisher (bank) sends payments to a topic (payments), and three
+  subscribers (teller) execute them. The subscribers delay each acknowledgement by one second, as if collecting a
+  batch. At 10 s one subscriber crashes with payments executed but not yet acknowledged, and the others execute them
+  again. Immediate acknowledgements make duplicates rare, but a real subscriber must still recognise and skip payments
+  that were already executed.
 result: >
   The tellers repeated {collected: handled_again of teller} payments in the batched variant, and
   {at-once: handled_again of teller} in the immediate variant.

@@ -3,12 +3,12 @@ title: "Exactly-once processing: transactions prevent duplicate invoices"
 patterns: [publish-subscribe]
 terms: [exactly-once, Kafka transaction, read-committed]
 story: >
-  Kafka transactions provide exactly-once processing from one topic to another. A producer (shop) publishes to an
-  input topic (orders). Three processors (biller) turn each order into an invoice on an output topic (invoices), which
-  a final consumer (post) reads. Two processors crash in mid-batch, shortly after 8 s and 14 s. Without transactions,
-  those that take over publish some invoices again. A transaction atomically commits both the invoices and the
-  processor's position in the input. This helps only if the final consumer uses read-committed isolation; otherwise it
-  also reads the invoices of aborted transactions.
+  Kafka transactions provide exactly-once processing: each input message affects the output once, even after a crash.
+  A producer (shop) publishes to an input topic (orders). Three processors (biller) turn each order into an invoice on
+  an output topic (invoices), which a final consumer (post) reads. Two processors crash in mid-batch, shortly after
+  8 s and 14 s. Without transactions, the processors that take over publish some invoices again. A transaction saves
+  both the invoices and the processor's position in the input, or neither. The final consumer must use read-committed
+  mode, which hides the invoices of unfinished and aborted transactions. Otherwise it still sees duplicates.
 result: >
   The post consumer processed {after: handled_again of post} duplicate invoices without transactions,
   {transaction: handled_again of post} with transactions and read-committed, and {careless: handled_again of post} with

@@ -3,11 +3,12 @@ title: "Hot partition: one key causes consumer lag"
 patterns: [publish-subscribe]
 terms: [hot partition, consumer lag, partition key, partition]
 story: >
-  Kafka sends all messages with the same partition key to one partition, so a skewed key creates a hot partition. A
-  producer (shop) publishes orders to six partitions on a broker, and six consumers (packer) read one partition each.
-  With the customer as the key, one customer accounts for half of all orders. That partition's backlog, the consumer
-  lag, grows steadily while the other five consumers have spare capacity. A key that combines customer and warehouse,
-  modelled as uniform keys, spreads the load but preserves order only within each combination.
+  Kafka splits a topic into partitions and sends all messages with the same partition key to the same one. A very
+  frequent key therefore creates a hot partition, which receives far more messages than the others. A producer (shop)
+  publishes orders to six partitions on a broker, and six consumers (packer) read one partition each. With the
+  customer as the key, one customer accounts for half of all orders. The backlog in that customer's partition, the
+  consumer lag, grows steadily while the other five consumers have spare capacity. A key that combines customer and
+  warehouse spreads the load evenly. However, one customer's orders then stay in sequence only within each warehouse.
 result: >
   The longest wait for an order was {by-customer: max lag_time of packer} when keyed by customer, and
   {by-warehouse: max lag_time of packer} when keyed by customer and warehouse.

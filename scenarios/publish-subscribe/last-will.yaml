@@ -5,9 +5,10 @@ terms: [last will, client ID, MQTT keep-alive]
 story: >
   A last will is a message that an MQTT broker publishes for a client whose connection is lost. A sensor publishes
   "online" on connecting and registers "offline" as its will with the broker (mosquitto). A dashboard shows the latest
-  status. At 10 s the sensor restarts. With the same client ID, the old connection ends immediately, so the will
-  precedes the new "online". With a new ID, the old connection lasts until the MQTT keep-alive times out at 30 s. The
-  will then overwrites the status of a healthy sensor.
+  status. At 10 s the sensor restarts. If it reconnects under the same name, or client ID, the broker closes the old
+  connection at once. "Offline" then arrives before the new "online". With a new ID, the old connection stays open
+  until 30 s, when the broker's check for silent connections (MQTT keep-alive) closes it. "Offline" then arrives last,
+  although the sensor is healthy.
 result: >
   From 45 s to 60 s the dashboard showed the connected sensor as online with a stable client ID, but as offline with a
   new client ID.

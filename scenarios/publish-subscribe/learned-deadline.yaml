@@ -6,8 +6,8 @@ story: >
   Cloud Pub/Sub reserves, or leases, each message to one subscriber for a limited time. A subscriber that needs longer
   requests a lease extension. A publisher (studio) sends films to a topic (films), and three subscribers (encoder)
   process them; one film in ten takes 20 s. At 60 s two subscribers crash, and redelivery of their films must wait
-  until the leases expire. With fixed one-second extensions, that takes at most a second. Adaptive extensions, as in
-  the Pub/Sub client libraries, last as long as the slowest past messages took (the 99th percentile), so the films
+  until the leases expire. With fixed one-second extensions, that takes at most a second. The Pub/Sub client libraries
+  use adaptive extensions instead: each lasts as long as the 99th percentile of past processing times. The films then
   wait about 20 s.
 result: >
   After the crash, the topic took up to {deadline: max abandoned_time of encoder} to requeue a film with fixed

@@ -3,11 +3,12 @@ title: "Memory alarm: a shared connection deadlocks the queue"
 patterns: [publish-subscribe]
 terms: [memory alarm, backpressure]
 story: >
-  RabbitMQ's memory alarm applies backpressure by blocking every connection that publishes. A publisher (maker) sends
-  messages to a queue (jobs), and three workers consume them. At 10 s the workers pause for three seconds, the backlog
-  passes 300 messages, and the alarm is raised. If the workers share the publisher's connection, their
-  acknowledgements are blocked too, so the backlog never shrinks and the alarm never clears. With separate connections
-  the workers drain the backlog and publishing resumes.
+  When RabbitMQ runs short of memory, it raises a memory alarm and blocks every connection that publishes. Holding
+  senders back like this is called backpressure. A publisher (maker) sends messages to a queue (jobs), and three
+  workers consume them. At 10 s the workers pause for three seconds, the backlog passes 300 messages, and the alarm is
+  raised. If the workers share the publisher's connection, their acknowledgements are blocked too. The queue cannot
+  delete unacknowledged messages, so the alarm never clears. With separate connections the workers drain the backlog
+  and publishing resumes.
 result: >
   From 30 s to 40 s the workers completed {shared: handled of worker during 30s..40s} jobs with a shared connection, and
   {own: handled of worker during 30s..40s} with separate connections.

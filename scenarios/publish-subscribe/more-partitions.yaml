@@ -3,11 +3,12 @@ title: "Message ordering: adding partitions reorders a key's messages"
 patterns: [publish-subscribe]
 terms: [message ordering, partition]
 story: >
-  Kafka guarantees message ordering only within a partition. A producer (depot) publishes parcel updates to a broker,
-  keyed by parcel, and six consumers (tracker) process them. With three partitions only three consumers have work, and
-  they fall behind. At 10 s an operator increases the partition count to six, which remaps about half of the keys. New
-  updates for those parcels enter an empty partition and overtake older ones that still wait in the previous
-  partition. A topic that starts with six partitions never remaps a key.
+  Kafka splits a topic into partitions and guarantees message ordering only within a partition. A producer (depot)
+  publishes parcel updates to a broker, and six consumers (tracker) process them. Each update's key, the parcel ID,
+  determines its partition. A partition has one consumer, so with three partitions only three consumers have work, and
+  they fall behind. At 10 s an operator increases the partition count to six, which assigns about half of the parcels
+  to a new partition. New updates for those parcels enter an empty partition and overtake older ones that still wait
+  in the previous partition. If the topic has six partitions all along, the updates stay in order.
 result: >
   The trackers processed {grown: out_of_order of tracker} updates out of order when partitions were added, and
   {ample: out_of_order of tracker} when all partitions existed from the start.

@@ -3,10 +3,11 @@ title: "Retained message: an old command repeats on every reconnect"
 patterns: [publish-subscribe]
 terms: [retained message]
 story: >
-  An MQTT broker stores a topic's retained message and sends it to every new subscription. A publisher (telephone)
-  sends one command through the broker (mosquitto) to open a gate. The gate restarts every nine seconds and subscribes
-  again each time. If the command was retained, the broker delivers it after every restart, and the gate opens again.
-  Retain messages that describe state, not messages that request an action.
+  In MQTT, a publisher can mark a message as retained. The broker stores each topic's latest retained message and
+  sends it to any client that subscribes later. A publisher (telephone) sends one command through the broker
+  (mosquitto) to open a gate. The subscriber (gate) restarts every nine seconds and subscribes again each time. If the
+  command was retained, the broker delivers it after every restart, and the gate opens again. Retain messages that
+  describe state, not messages that request an action.
 result: >
   The gate repeated the command {retained: handled_again of gate} times when it was retained, and
   {once: handled_again of gate} times when it was not.

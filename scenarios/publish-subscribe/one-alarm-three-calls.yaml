@@ -5,9 +5,10 @@ terms: [shared subscription, topic filter]
 story: >
   An MQTT 5 shared subscription divides messages among subscribers instead of copying them to all. Twenty smoke
   detectors publish alarms to a broker (mosquitto), and three subscribers (caller) phone the fire brigade for each
-  alarm that they receive. With the ordinary topic filter alarms/+, every subscriber receives every alarm, so each
-  alarm causes three calls. With the shared filter $share/brigade/alarms/+, the broker delivers each alarm to just one
-  subscriber.
+  alarm that they receive. A subscriber selects topics with a pattern called a topic filter. The filter alarms/+
+  matches every detector's topic. With this filter, every subscriber receives every alarm, so each alarm causes three
+  calls. The filter $share/brigade/alarms/+ puts the subscribers in a group named brigade, and the broker delivers
+  each alarm to just one member.
 result: >
   The callers made {each: handled of caller} calls with individual subscriptions, and {shared: handled of caller} with a
   shared subscription.

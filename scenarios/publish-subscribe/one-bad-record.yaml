@@ -4,10 +4,10 @@ patterns: [publish-subscribe]
 terms: [head-of-line blocking, poison message, dead-letter topic]
 story: >
   A Kafka consumer processes messages in order, so a poison message, one that always fails, holds up all later ones.
-  This is head-of-line blocking. A producer (shop) publishes to a topic (orders), whose four partitions are read by
-  two consumers (biller). Orders from 0.2% of customers can never be parsed. A consumer that retries such an order
-  forever stops making progress on all of its partitions. In the second variant it gives up after five attempts, moves
-  the order to a dead-letter topic (unreadable) and continues. A separate consumer (clerk) reads that topic.
+  This is head-of-line blocking. A producer (shop) publishes to a topic (orders), and two consumers (biller) each read
+  half of it. Orders from 0.2% of customers can never be parsed. A consumer that retries such an order forever
+  processes nothing else. In the second variant it gives up after five attempts and continues. It moves the order to a
+  dead-letter topic (unreadable), which collects failed messages. A separate consumer (clerk) reads that topic.
 result: >
   From 50 s to 60 s the billers processed {for-ever: handled of biller during 50s..60s} orders with unlimited retries,
   and {put-aside: handled of biller during 50s..60s} with a dead-letter topic. The clerk processed

@@ -3,11 +3,12 @@ title: "Fan-out: five consumer groups read one topic"
 patterns: [publish-subscribe]
 terms: [fan-out, consumer group, producer, offset, consumer lag]
 story: >
-  Fan-out lets one producer notify many services without knowing them, as in Kafka. A producer (profile) publishes
-  address changes to a topic on a broker. Five consumer groups read the topic, each at its own position, or offset.
-  Two groups (search, mail) keep up. The third (statistics) is too slow, so its backlog, the consumer lag, grows
-  without delaying the others. The fourth (billing) crashes at 8 s and catches up after six seconds offline. The fifth
-  (fraud) starts at 10 s and reads the topic from the beginning.
+  Fan-out, as in Kafka, delivers each message to many services that the sender need not know. A producer (profile)
+  publishes address changes to a topic on a broker. Five services read the topic. Each is a consumer group: one or
+  more consumers that share the work. Each group keeps its own position in the topic, its offset. Two groups (search,
+  mail) keep up. The third (statistics) is too slow, so its backlog, the consumer lag, grows without delaying the
+  others. The fourth (billing) crashes at 8 s and catches up after six seconds offline. The fifth (fraud) starts at
+  10 s and reads the topic from the beginning.
 result: >
   Billing lost {lost_messages of billing} messages through its outage. The p99 delivery time for mail was
   {p99 delivery_time of mail}.

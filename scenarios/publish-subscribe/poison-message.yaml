@@ -4,10 +4,11 @@ patterns: [publish-subscribe]
 terms: [dead-letter queue, poison message, negative acknowledgement]
 story: >
   A dead-letter queue, as in Cloud Pub/Sub or Amazon SQS, collects poison messages, which fail on every attempt. A
-  publisher (shop) sends orders to a topic (orders), and three subscribers (packer) process them. About 2% have an
-  invalid address. A subscriber reports each failure with a negative acknowledgement, and the topic redelivers the
-  order immediately. Without an attempt limit these orders accumulate until the subscribers process little else. With
-  a limit of five attempts they move to a dead-letter queue (unpackable), which a separate subscriber (clerk) reads.
+  publisher (shop) sends orders to a topic (orders), and three subscribers (packer) process them. About 2% of the
+  orders have an invalid address. A subscriber reports each failure with a negative acknowledgement, and the topic
+  redelivers the order immediately. Without an attempt limit these orders accumulate until the subscribers process
+  little else. With a limit of five attempts they move to a dead-letter queue (unpackable), which a separate
+  subscriber (clerk) reads.
 result: >
   From 50 s to 60 s the packers completed {for-ever: handled of packer during 50s..60s} orders with unlimited
   redelivery, and {put-aside: handled of packer during 50s..60s} with a dead-letter queue. The clerk processed

@@ -5,9 +5,10 @@ terms: [push delivery, pull delivery]
 story: >
   Cloud Pub/Sub offers push delivery, where the topic sets the pace, and pull delivery, where the subscriber does.
   Every ten seconds a publisher (camera) sends 400 messages to a topic (pictures). The subscriber (resizer) processes
-  50 per second. With push, the topic sends more and more messages concurrently until they miss the one-second
-  acknowledgement deadline and are redelivered. With pull, the subscriber holds at most ten messages and processes
-  each once. The real service also pauses pushes after failures, which is not modelled.
+  50 per second. With push, the topic sends more and more messages at once, so they queue at the subscriber. Any
+  message not acknowledged within one second is sent again, which adds to the load. With pull, the subscriber holds at
+  most ten messages and processes each once. The real service also pauses pushes after failures, which is not
+  modelled.
 result: >
   The resizer processed {push: handled_again of resizer} duplicates with push delivery, and
   {pull: handled_again of resizer} with pull delivery.

@@ -3,12 +3,12 @@ title: "Rebalance storm: a rolling restart pauses a consumer group"
 patterns: [publish-subscribe]
 terms: [rebalance storm, rebalance, eager rebalance, cooperative rebalance, static membership]
 story: >
-  When a consumer joins or leaves a group, Kafka reassigns the partitions in a rebalance. Many in succession are a
-  rebalance storm. A producer (source) publishes to twelve partitions on a broker, and six consumers (worker) restart
-  one at a time, five seconds apart. In an eager rebalance every consumer gives up all its partitions at each restart.
-  A cooperative rebalance pauses only the partitions that change owner. With static membership, a restarted consumer
-  keeps its identity and gets its old partitions back without a rebalance. Compare how long the partitions have no
-  consumer.
+  Kafka divides a topic's partitions (its parts) among a group of consumers. When a consumer joins or leaves, Kafka
+  reassigns them in a rebalance. Many rebalances in succession are a rebalance storm. A producer (source) publishes to
+  twelve partitions on a broker, and six consumers (worker) restart one at a time, five seconds apart. In an eager
+  rebalance every consumer gives up all its partitions at each restart. A cooperative rebalance pauses only the
+  partitions that change owner. With static membership, a restarted consumer keeps its identity and gets its old
+  partitions back without a rebalance. Compare how long the partitions have no consumer.
 result: >
   Summed over partitions, the time without a consumer was {eager: unowned_time of worker} with eager rebalances,
   {cooperative: unowned_time of worker} with cooperative ones and {named: unowned_time of worker} with static

@@ -3,11 +3,11 @@ title: "Backpressure: flow control for a slow subscriber"
 patterns: [publish-subscribe]
 terms: [backpressure, flow control, competing consumers]
 story: >
-  Flow control in Cloud Pub/Sub, like RabbitMQ's prefetch count, applies backpressure by limiting a subscriber's
-  unacknowledged messages. A publisher (source) sends bursts of 400 messages to a topic (jobs). Two workers share the
-  messages as competing consumers, and one is ten times slower than the other. With a limit of 1,000, messages queue
-  at the slow worker while the fast one is idle. With a limit of two, the backlog stays in the topic and goes to
-  whichever worker is ready.
+  Flow control in Cloud Pub/Sub limits how many unacknowledged messages a subscriber may hold. This is backpressure: a
+  busy receiver makes the sender wait. A publisher (source) sends bursts of 400 messages to a topic (jobs). Two
+  workers are competing consumers: each message goes to only one of them. One worker is ten times slower than the
+  other. With a limit of 1,000 messages per worker, messages queue at the slow worker while the fast one is idle. With
+  a limit of two, the backlog stays in the topic and goes to whichever worker is ready.
 result: >
   The p99 delivery time was {without: p99 delivery_time of worker} in the high-limit variant, and
   {with: p99 delivery_time of worker} in the low-limit variant.

@@ -5,9 +5,10 @@ terms: [QoS, delivery guarantee, at-most-once, at-least-once, exactly-once, pers
 story: >
   MQTT's quality of service (QoS) selects one of three delivery guarantees. Three meters publish readings through a
   broker (mosquitto) to a display, which loses its network for two seconds in every eight. The display has a
-  persistent session, so the broker remembers its subscription meanwhile. At QoS 0, readings sent while the display is
-  disconnected are lost. At QoS 1 the broker resends unacknowledged readings, which creates a duplicate when only the
-  acknowledgement was lost. At QoS 2 a four-step handshake lets the display discard duplicates.
+  persistent session, so the broker remembers its subscription meanwhile. At QoS 0 (at-most-once), readings sent while
+  the display is disconnected are lost. At QoS 1 (at-least-once), the broker resends unacknowledged readings, which
+  creates a duplicate when only the acknowledgement was lost. At QoS 2 (exactly-once), the broker and the display
+  exchange four packets per reading, which lets the display discard duplicates.
 result: >
   QoS 0 lost {at-most: lost_messages of display} readings and duplicated {at-most: handled_again of display}. QoS 1 lost
   {at-least: lost_messages of display} and duplicated {at-least: handled_again of display}. QoS 2 lost

@@ -3,10 +3,11 @@ title: "Session takeover: two clients with one ID disconnect each other"
 patterns: [publish-subscribe]
 terms: [session takeover, client ID]
 story: >
-  An MQTT broker allows one connection per client ID, so a second connection causes a session takeover. A publisher
-  (news) sends messages through a broker (mosquitto) to a web page that is open in two browser tabs. If both tabs use
-  the same ID, each new connection disconnects the other tab, which reconnects a second later. The loop never ends,
-  and only one tab receives messages at a time. With unique IDs both tabs stay connected.
+  An MQTT broker allows one connection per client ID, the name that a client connects with. A second connection with
+  the same ID replaces the first. This is a session takeover. A publisher (news) sends messages through a broker
+  (mosquitto) to a web page that is open in two browser tabs. If both tabs use the same ID, each new connection
+  disconnects the other tab, which reconnects a second later. The loop never ends, and only one tab receives messages
+  at a time. With unique IDs both tabs stay connected.
 result: >
   The tabs received {one-name: handled of tab} messages with a shared client ID, and {own-names: handled of tab} with
   unique IDs.

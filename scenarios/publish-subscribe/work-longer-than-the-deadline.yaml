@@ -3,11 +3,12 @@ title: "Acknowledgement deadline: slow messages are processed again"
 patterns: [publish-subscribe]
 terms: [acknowledgement deadline, visibility timeout, lease extension]
 story: >
-  Cloud Pub/Sub redelivers a message when its acknowledgement deadline expires; Amazon SQS calls this the visibility
-  timeout. A publisher (studio) sends films to a topic (films), and three subscribers (encoder) must encode and
-  acknowledge each film within one second. Encoding takes 600 ms on average, so some films miss the deadline and are
-  redelivered while still being encoded. The duplicates delay other films. With lease extension, a subscriber keeps
-  extending the deadline while it works, and each film is encoded once.
+  Cloud Pub/Sub redelivers a message unless the subscriber confirms it within a time limit, the acknowledgement
+  deadline. Amazon SQS calls this limit the visibility timeout. A publisher (studio) sends films to a topic (films),
+  and three subscribers (encoder) must encode and acknowledge each film within one second. Encoding takes 600 ms on
+  average, so some films miss the deadline and are redelivered while still being encoded. The duplicates delay other
+  films. With lease extension, a subscriber keeps extending the deadline while it works, and each film is encoded
+  once.
 result: >
   The encoders processed {fixed: handled_again of encoder} duplicates with a fixed deadline, and
   {extended: handled_again of encoder} with lease extension.

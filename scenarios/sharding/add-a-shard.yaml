@@ -3,12 +3,13 @@ title: "Consistent hashing: adding a shard moves little data"
 patterns: [sharding]
 terms: [consistent hashing, modulo hashing, resharding, virtual node]
 story: >
-  Consistent hashing, used by Cassandra and memcached clients, limits how much data resharding moves. Clients (user)
-  send requests through a router to ten shards that store 1 GB; the coordinator (directory) assigns data to shards. At
-  2 s an eleventh shard is added. With modulo hashing (the key's hash modulo the number of shards), about nine tenths
-  of the keys change owner, and requests wait behind the migration. Consistent hashing gives each shard many
-  positions, called virtual nodes, on a ring of hash values. Only the data that the new shard will own moves, about
-  one eleventh.
+  Consistent hashing, used by Cassandra and memcached clients, limits how much data moves during resharding, a change
+  in the number of shards. Clients (user) send requests through a router to ten shards that store 1 GB; the
+  coordinator (directory) assigns data to shards. At 2 s an eleventh shard is added. With modulo hashing (the key's
+  hash modulo the number of shards), about nine tenths of the keys change owner, and requests wait while that data is
+  copied. Consistent hashing gives each shard many positions, called virtual nodes, on a ring of hash values. A key
+  belongs to the shard at the next position after its hash. Only the new shard's share of the data moves, about one
+  eleventh.
 result: >
   The modulo variant reassigned {modulo: moved_share of directory} of the data, and the ring variant
   {ring: moved_share of directory}. Mean latency from 2 s to 14 s was {modulo: mean latency of user during 2s..14s} and

@@ -4,10 +4,11 @@ patterns: [sharding]
 terms: [scatter-gather, hash tag]
 story: >
   A scatter-gather query, as in MongoDB, contacts several shards and waits for the slowest. Clients (user) read ten
-  consecutive cart items at a time through routers; the coordinator (directory) spreads the items over ten shards.
-  From 3 s to 7 s, shard-4 is eight times slower. When each item is hashed separately, most reads involve the slow
-  shard. In Redis Cluster, keys with the same label, a hash tag, are stored together. When every ten items share a
-  tag, a read needs only one or two shards and usually avoids the slow one.
+  consecutively numbered shopping cart items at a time through routers; the coordinator (directory) spreads the items
+  over ten shards. From 3 s to 7 s, shard-4 is eight times slower. When each item's own hash determines its shard,
+  most reads involve the slow shard. In Redis Cluster, keys with the same label, a hash tag, are stored on the same
+  shard. When each block of ten consecutive items shares a tag, a read needs only one or two shards and usually avoids
+  the slow one.
 result: >
   During the slowdown, median latency was {scattered: p50 latency of user during slow..slow.end} with separately hashed
   items, and {together: p50 latency of user during slow..slow.end} with hash tags.

@@ -3,11 +3,12 @@ title: "Big key: a blocking migration triggers a false failover"
 patterns: [sharding]
 terms: [big key, hash slot]
 story: >
-  Redis Cluster migrates each key in one blocking step, so a big key can make a healthy master appear failed
-  (redis/redis #13122). Each shard is a pair of master and replica, which clients (user) reach through routers. At 2 s
-  the coordinator (directory) starts moving hash slots (groups of keys) to a new master. One key holds 300 MB and
-  blocks its master for about five seconds. If nodes are declared failed after a 1 s timeout, a replica takes over,
-  retries the migration and blocks too. A timeout of 15 s avoids the failovers.
+  A Redis Cluster node answers nothing while it migrates a key. A big key, one with a very large value, can therefore
+  make a healthy node appear failed (Redis issue 13122). Clients (user) reach the shards through routers. Each shard
+  has a master, which serves requests, and a standby replica. At 2 s the coordinator (directory) starts moving hash
+  slots (groups of keys) to a new master. One key holds 300 MB and blocks its master for about five seconds. If nodes
+  are declared failed after 1 s of silence, the replica takes over (a failover). It retries the migration and blocks
+  too. A timeout of 15 s avoids the failovers.
 result: >
   In the long-timeout variant a master blocked for up to {patient: max stall of shard}, and
   {patient: promotions of shard} replicas were promoted. Promotions in the short-timeout variant:

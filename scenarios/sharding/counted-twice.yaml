@@ -4,10 +4,11 @@ patterns: [sharding]
 terms: [orphaned document, chunk migration]
 story: >
   In MongoDB, a chunk migration moves a group of records to another shard. The old copies, called orphaned documents,
-  remain until they are cleaned up (issue SERVER-3645). One client (auditor) repeatedly counts all records through
-  routers while other clients (user) read and write. At 2 s a fourth shard is added. If each shard reports how many
-  records it stores, the count is fast but includes migrated records twice. If each shard checks which records it
-  owns, the count is slower but correct.
+  remain until they are cleaned up (MongoDB issue SERVER-3645). One client (auditor) repeatedly counts all records
+  through routers while other clients (user) read and write. At 2 s a fourth shard is added, and the coordinator
+  (directory) moves records to it. If each shard reports how many records it stores, the count is fast but includes
+  migrated records twice. If each shard counts only the records currently assigned to it, the count is slower but
+  correct.
 result: >
   Counting owned records returned at most {owned: max counted of router}, in a median of
   {owned: p50 latency of auditor}. Counting stored records returned up to {held: max counted of router}, in a median of

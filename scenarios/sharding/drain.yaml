@@ -5,9 +5,9 @@ terms: [shard draining, chunk migration]
 story: >
   Shard draining, as with MongoDB's removeShard command, moves all data off a shard before it is decommissioned.
   Clients (user) read and write through a router to five shards. At 1 s an operator asks the coordinator (directory)
-  to remove shard-3. The data moves in pieces called chunks. Each chunk migration copies one to another shard while
-  requests continue, then briefly pauses that chunk's requests to change its owner. The coordinator removes shard-3
-  only when it owns no more chunks.
+  to remove shard-3. The data moves in pieces called chunks. Each chunk migration copies one chunk to another shard
+  while requests continue, then briefly pauses that chunk's requests to change its owner. The coordinator removes
+  shard-3 only when it owns no more chunks.
 result: >
   From the start of draining until 10 s, {success_rate of user during drained..10s} of the requests succeeded.
 run_for: 10s

@@ -3,10 +3,12 @@ title: "Migration throttling: slower resharding protects latency"
 patterns: [sharding]
 terms: [migration throttling, resharding]
 story: >
-  Migration throttling trades resharding speed for request latency in stores such as MongoDB. Clients (user) read and
-  write through a router to four shards that store 1 GB. At 2 s a fifth shard is added. Migration uses the same
-  workers and network links as requests. With 16 MiB batches it finishes in under four seconds, but a request may wait
-  for a whole batch. With 256 KiB batches and pauses it takes about three times as long, and latency stays low.
+  Resharding, as in MongoDB, moves data when the number of shards changes. Migration throttling slows that move so
+  that client requests stay fast. Clients (user) read and write through a router to four shards that store 1 GB. At
+  2 s a fifth shard is added, and the coordinator (directory) moves data to it. Migration uses the same worker threads
+  and network links as requests. When data is copied in 16 MiB batches, the migration finishes in under four seconds,
+  but a request may wait for a whole batch. With 256 KiB batches and a pause after each, the migration takes about
+  three times as long, and latency stays low.
 result: >
   From the start of resharding until 20 s, p99 latency was {fast: p99 latency of user during added..20s} in the
   unthrottled variant, and {gentle: p99 latency of user during added..20s} in the throttled variant.

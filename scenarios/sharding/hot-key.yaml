@@ -3,12 +3,12 @@ title: "Hot key: adding shards does not help"
 patterns: [sharding]
 terms: [hot key]
 story: >
-  A hot key overloads one shard of a store such as Redis Cluster or DynamoDB, because a single key cannot be split.
-  Clients (user) send requests through a router to four shards. There are 10,000 keys, but a single key receives half
-  of all requests. The shard that holds this key builds a queue, which delays its other keys too. At 3 s four more
-  shards are added. The lightly loaded shards hand over data quickly, but the overloaded one does so slowly. One shard
-  still serves every request for the hot key, so latency stays high. The remedy is fewer requests for the key, for
-  example through a cache.
+  A hot key is one that receives a large share of all requests. It overloads one shard of a store such as Redis
+  Cluster or DynamoDB, because a single key cannot be split. Clients (user) send requests through a router to four
+  shards. There are 10,000 keys, but a single key receives half of all requests. The shard that holds this key builds
+  a queue, which delays its other keys too. At 3 s four more shards are added, and the coordinator (directory) moves
+  keys to them. One shard still serves every request for the hot key, so latency stays high. The remedy is fewer
+  requests for the key, for example through a cache.
 result: >
   The p99 latency was {p99 latency of user during 0s..3s} in the first 3 s, and {p99 latency of user during 4s..6s} from
   4 s to 6 s, after shards were added.

@@ -3,11 +3,12 @@ title: "Range sharding: sequential keys create a hot spot"
 patterns: [sharding]
 terms: [range sharding, hash sharding, hot spot, shard key]
 story: >
-  Range sharding, as in MongoDB and HBase, stores adjacent keys together, so an increasing shard key creates a hot
-  spot. Clients (user) send requests with sequential order numbers through routers to four shards; the coordinator
-  (directory) assigns the ranges. Nearly all requests reach the shard that owns the newest keys, and the hot spot
-  moves from shard to shard as the numbers grow. Hash sharding spreads the load evenly, but a range query would then
-  have to contact every shard.
+  Range sharding, as in MongoDB and HBase, gives each shard ranges of consecutive keys. Here the shard key, the field
+  that determines a record's shard, is an ever-increasing order number. Clients (user) send requests through routers
+  to four shards, and the coordinator (directory) assigns the ranges. Nearly all requests reach the shard that owns
+  the newest keys. This concentration of load, a hot spot, moves from shard to shard as the numbers grow. Hash
+  sharding places each record by the hash of its key and spreads the load evenly. However, a query for a range of
+  order numbers would then have to contact every shard.
 result: >
   The p99 latency was {ranges: p99 latency of user} with range sharding, and {hashed: p99 latency of user} with hash
   sharding.

@@ -6,8 +6,9 @@ story: >
   Sharding adds capacity but not durability: without replicas, as in a memcached pool, a shard failure loses data.
   Clients (user) send requests through a router to four shards. At 2 s shard-3 crashes and loses its disk. Requests
   for its keys fail, while the other shards are unaffected. At 5 s an operator abandons the shard, and the coordinator
-  (directory) reassigns its keys without their data. Requests succeed again, but the nothing-lost and linearizability
-  invariants are violated, as this scenario expects.
+  (directory) assigns its keys to the other shards, without their values. Requests succeed again, but two correctness
+  checks fail, as expected: nothing-lost (acknowledged writes survive) and linearizability (every read returns the
+  latest write).
 result: >
   Between the crash and the reassignment, {success_rate of user during dies..given-up} of the requests succeeded; from
   6 s to 10 s, {success_rate of user during 6s..10s} did. Acknowledged writes were lost.

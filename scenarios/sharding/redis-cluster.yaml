@@ -3,11 +3,12 @@ title: "Hash slots: Redis Cluster reshards, then fails over"
 patterns: [sharding]
 terms: [hash slot, ASK redirect, replica promotion]
 story: >
-  Redis Cluster divides its keys into groups called hash slots. Each shard is a pair of master and replica, which
-  clients (user) reach through a router. At 2 s a fourth pair is added. While a slot migrates, a request for a key
-  that has already moved gets an ASK redirect, a response that points to the new owner. At 7 s the master shard-1
-  crashes, and a majority of masters vote for a replica promotion. Replication is asynchronous, so the last
-  acknowledged writes can be lost, although that is rare on this fast network.
+  Redis Cluster divides its keys into groups called hash slots. Clients (user) reach the shards through a router. Each
+  shard has a master, which serves requests, and a standby replica. At 2 s a fourth shard is added, and the
+  coordinator (directory) moves slots to it. While a slot migrates, a request for a key that has already moved gets an
+  ASK redirect, a response that points to the new owner. At 7 s the master shard-1 crashes. The other masters vote to
+  make its replica a master: a replica promotion. A master acknowledges writes before its replica has them, so the
+  last writes can be lost, although that is rare on this fast network.
 result: >
   Between the start of resharding and the crash, {success_rate of user during added..dies} of the requests succeeded. A
   replica was then promoted, and {stale_reads of user} of the reads were stale.

@@ -4,10 +4,11 @@ patterns: [sharding, leader-election]
 terms: [replica set]
 story: >
   A replica set stores one shard on several nodes, as in MongoDB or CockroachDB. Twelve nodes (shard) form four sets
-  of three, each running Raft, and clients (user) reach them through a router. Three sets hold the data at first. At 2
-  s the fourth is added, and data migrates to it through the Raft logs. At 2.5 s, just after the migration, a randomly
-  chosen leader crashes. Its set elects a new leader, and no acknowledged write is lost. Use --set
-  faults.dies.at=2100ms to crash a leader during the migration.
+  of three, and clients (user) reach them through a router. Each set uses the Raft consensus algorithm to elect a
+  leader and replicate writes. Three sets hold the data at first. At 2 s the fourth is added, and the coordinator
+  (directory) migrates data to it. At 2.5 s, just after the migration, a randomly chosen leader crashes. Its set
+  elects a new leader, and no acknowledged write is lost. Use --set faults.dies.at=2100ms to crash a leader during the
+  migration.
 result: >
   From the start of resharding until 8 s, {success_rate of user during added..8s} of the requests succeeded. Over the
   whole run, {stale_reads of user} of the reads were stale.

@@ -4,10 +4,11 @@ patterns: [sharding]
 terms: [shard map, request routing, chunk]
 story: >
   Request routing in MongoDB and Redis Cluster relies on a shard map, which lists the owner of each chunk (group of
-  keys). Clients (user) call four routers, each of which caches the map from a central directory. At 2 s a fifth shard
-  is added and chunks move to it, so the cached maps become stale. A router that contacts a chunk's previous owner is
-  redirected to the new one and updates its map. Each router learns each migrated chunk once, so the redirects come in
-  a short burst. Refreshing the map every 100 ms avoids most of them.
+  keys). Clients (user) reach the shards through four routers. The coordinator (directory) maintains the map, and each
+  router caches a copy. At 2 s a fifth shard is added and chunks move to it, so the cached maps become stale. A router
+  that contacts a chunk's previous owner is redirected to the new one and updates its map. Its later requests for that
+  chunk go straight to the new owner, so the redirects soon stop. If the routers also fetch the map every 100 ms, most
+  redirects are avoided.
 result: >
   The shards redirected {learning: misrouted of shard} requests in the redirect-only variant, and
   {refreshing: misrouted of shard} with periodic refresh.

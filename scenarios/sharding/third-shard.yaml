@@ -3,11 +3,12 @@ title: "Memory fragmentation: adding a shard frees no memory"
 patterns: [sharding]
 terms: [fragmentation, working set]
 story: >
-  Fragmentation can cancel the benefit of resharding, as in Foursquare's MongoDB outage of 2010. Clients (user) send
-  requests through routers to two shards. The data in active use, the working set, slightly exceeds the shards'
-  memory. Some requests therefore read from disk, which is a hundred times slower. At 6 s a third shard is added. The
-  records that move leave gaps in memory pages, but other records keep those pages in use, so tail latency does not
-  improve. Only compaction, which packs the remaining records together, frees the memory.
+  Fragmentation means that free memory is scattered in small gaps. It can cancel the benefit of adding a shard, as in
+  Foursquare's MongoDB outage of 2010. Clients (user) send requests through routers to two shards. The data in active
+  use, the working set, slightly exceeds the shards' memory. Some requests therefore read from disk, which is a
+  hundred times slower. At 6 s a third shard is added, and the coordinator (directory) moves records to it. But memory
+  is freed only in whole pages, and the old shards' pages still hold other records. The disk reads therefore continue.
+  Only compaction, which packs the remaining records together, frees the memory.
 result: >
   Without compaction, p99 latency was {holes: p99 latency of user during 3s..6s} from 3 s to 6 s and
   {holes: p99 latency of user during 12s..16s} from 12 s to 16 s. With compaction it was

@@ -5,9 +5,10 @@ terms: [shard balancer, fencing token]
 story: >
   A shard balancer, as in MongoDB, migrates chunks (ranges of keys) from the fullest shard to the emptiest. Clients
   (user) write sequential keys through routers, so the four shards fill unevenly. Two balancers inspect the cluster at
-  the same moment and request the same migration. The directory, which records who owns each chunk, accepts the first
-  request and increases the chunk's version number, or epoch. The epoch acts as a fencing token: the second request
-  carries the old value and is rejected, so the migration runs only once.
+  the same moment and request the same migration. The directory, which records which shard owns each chunk, accepts
+  the first request and increases the chunk's version number, or epoch. The second request carries the old epoch and
+  is rejected, so the migration runs only once. A number used like this to reject outdated requests is a fencing
+  token.
 result: >
   With one balancer the directory started {one: ranges_moved of directory} migrations and rejected
   {one: moves_refused of directory}. With two it started {two: ranges_moved of directory} and rejected

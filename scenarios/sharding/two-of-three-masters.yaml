@@ -3,10 +3,12 @@ title: "Replica promotion: failover needs a majority of masters"
 patterns: [sharding]
 terms: [replica promotion]
 story: >
-  Replica promotion in Redis Cluster requires votes from a majority of masters (redis/redis #2989). Six nodes (shard)
-  form three pairs of master and replica, and clients (user) reach them through routers. Masters crash at 3 s and at 8
-  s, and each is replaced by its replica. Both return as replicas at 15 s. At 22 s two masters crash together. The
-  remaining master is not a majority, so the cluster stays down although both failed masters have a running replica.
+  In Redis Cluster, replica promotion replaces a failed master (the node that serves a shard) with its standby
+  replica. This requires votes from a majority of all masters (Redis issue 2989). Six nodes (shard) form three pairs
+  of master and replica, and clients (user) reach them through routers. The coordinator (directory) assigns keys to
+  the pairs. One master crashes at 3 s and another at 8 s, and each is replaced by its replica. Both crashed nodes
+  return as replicas at 15 s. At 22 s two masters crash together. The remaining master is not a majority, so the
+  cluster stays down although both failed masters have a running replica.
 result: >
   From 12 s to 15 s, {success_rate of user during 12s..15s} of the requests succeeded. From 26 s to 30 s,
   {success_rate of user during 26s..30s} of the requests succeeded.
