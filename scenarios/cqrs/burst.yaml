@@ -3,11 +3,11 @@ title: "Projection lag: a write burst leaves the read model stale"
 patterns: [cqrs]
 terms: [projection lag, projection, stale read]
 story: >
-  A projection applies a database's changes to a read model, as in the .NET library Marten. Its delay, the projection
-  lag, grows when writes arrive too fast. Clients (customer) write 150 changes a second to a database (orders). The
-  read model (page) can apply at most 250 a second, and serves readers (visitor). From 5 s to 9 s the write rate
-  triples. The database keeps up, but the read model builds a backlog. Watch how long stale reads continue after the
-  burst ends.
+  A projection, as in the .NET library Marten, applies a database's changes to a read model, a copy used for queries.
+  Its delay, the projection lag, grows when writes arrive too fast. Clients (customer) write 150 changes a second to a
+  database (orders). The read model (page) can apply at most 250 a second, and serves readers (visitor). From 5 s to 9
+  s the write rate triples. The database keeps up, but the read model builds a backlog. Watch how long stale reads,
+  which return outdated data, continue after the burst ends.
 result: >
   The success rate of writes was {success_rate of customer}. From 1 s to 5 s, {stale_reads of visitor during 1s..5s}
   of the reads were stale; from 9 s to 19 s, {stale_reads of visitor during 9s..19s} were.

@@ -6,9 +6,9 @@ story: >
   A change data capture connector reads a database's log and confirms its progress, so that the database can delete
   old entries. A client (customer) writes to a database (orders). The connector (capture) publishes the changes
   through a broker (news) to a read model (page). The connector confirms every second, but saves its own position, the
-  checkpoint, only every five seconds. At 9 s it restarts from that checkpoint. If it confirmed everything it had
-  published, the entries it needs are gone and it never recovers. Confirming only up to the checkpoint is safe. This
-  bug was reported for the streaming database RisingWave.
+  checkpoint, only every five seconds. At 9 s it crashes and resumes from that checkpoint. If it has confirmed entries
+  beyond the checkpoint, the database has deleted them, and the connector never recovers. Confirming only up to the
+  checkpoint is safe. This bug was reported for the streaming database RisingWave.
 result: >
   After the restart the read model applied {published: changes_shown of page during update..20s} changes when the
   connector confirmed its published position, and {saved: changes_shown of page during update..20s} when it confirmed

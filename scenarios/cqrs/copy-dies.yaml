@@ -3,10 +3,11 @@ title: "Read replica: a crash and catch-up do not affect writes"
 patterns: [cqrs]
 terms: [read replica, catch-up, checkpoint]
 story: >
-  An asynchronous read replica, such as a PostgreSQL standby, can fail without affecting the primary. A writer (buyer)
-  updates the primary (stock). Readers (visitor) query the replica (copy), which applies the primary's changes in
-  order. At 2 s the replica crashes for one second. After the restart it resumes from its checkpoint, the last
-  position it saved, and catches up. Watch the readers' successful requests drop to zero while the writer's continue.
+  A read replica, such as a PostgreSQL standby, is a read-only copy of a primary database. The primary does not wait
+  for it, so a replica failure does not affect writes. A writer (buyer) updates the primary (stock). Readers (visitor)
+  query the replica (copy), which applies the primary's changes in order. At 2 s the replica crashes for one second.
+  After the restart it resumes from its checkpoint, its saved position in the primary's log, and catches up. Watch the
+  readers' successful requests drop to zero while the writer's continue.
 result: >
   The primary served {success_rate of buyer} of its requests ({goodput of buyer}). The replica served
   {goodput of visitor} on average.

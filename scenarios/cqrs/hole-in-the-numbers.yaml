@@ -5,9 +5,9 @@ terms: [sequence gap, projection, transaction]
 story: >
   PostgreSQL assigns sequence numbers before transactions commit, so change 8 can become visible while change 7 is
   still missing: a sequence gap. Clients (clerk) write concurrently to a database (stock). A projection copies the
-  changes, by number, into a read model (page). A projection that continues from the highest number it has seen never
-  applies the late commits, and reports no error. A projection that waits at each gap until the transaction ends
-  misses nothing. Compare the number of changes applied.
+  changes, by number, into a read model (page). If the projection skips the gap and continues after change 8, it never
+  applies change 7 and reports no error. If it waits at each gap until the missing transaction ends, it loses nothing.
+  Compare the number of changes applied.
 result: >
   The read model applied {skips: changes_shown of page} changes when it skipped gaps and
   {waits: changes_shown of page} when it waited for them.

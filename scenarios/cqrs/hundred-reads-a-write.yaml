@@ -3,11 +3,12 @@ title: "CQRS: scaling reads independently of writes"
 patterns: [cqrs]
 terms: [CQRS, read scaling, write model, read model]
 story: >
-  CQRS allows read scaling: queries go to separate read models, as when Elasticsearch serves a catalogue stored in
-  PostgreSQL. Clients (visitor) send about a hundred reads per write through routers (front). When the write model
-  (shop) serves everything, its queue fills and it rejects requests. When read models (page) serve the queries, the
-  write model handles only writes. Read models are cheaper to query and can be replicated. Compare success rate and
-  goodput.
+  CQRS (command query responsibility segregation) sends writes to one store, the write model, and queries to copies
+  called read models. For example, Elasticsearch can serve a catalogue stored in PostgreSQL. Clients (visitor) send
+  about a hundred reads per write through routers (front). When the write model (shop) serves everything, its queue
+  fills and it rejects requests. When read models (page) serve the queries, the write model handles only writes.
+  Adding read models increases query capacity, which is called read scaling. Compare the successful requests per
+  second (goodput).
 result: >
   A single model served {one-model: success_rate of visitor} of the requests ({one-model: goodput of visitor}).
   Separate read and write models served {two-models: success_rate of visitor} ({two-models: goodput of visitor}).

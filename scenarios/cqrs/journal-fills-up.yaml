@@ -3,10 +3,11 @@ title: "Replication slot: the log grows while the connector is down"
 patterns: [cqrs, publish-subscribe]
 terms: [replication slot, change data capture]
 story: >
-  A PostgreSQL replication slot retains the write-ahead log until a change data capture connector has read it. A
-  client (customer) writes to a database (orders). The connector (capture) publishes the logged changes to a broker
-  (news), which feeds a read model (search). At 10 s the connector crashes and stays down. Writes still succeed, so
-  clients see no error, but the retained log keeps growing. Watch unrelayed_changes: in production this backlog fills
+  A change data capture connector reads a database's log of changes. In PostgreSQL, a replication slot makes the
+  database keep each log entry until the connector has read it. A client (customer) writes to a database (orders). The
+  connector (capture) publishes the logged changes to a broker (news), which feeds a read model (search). At 10 s the
+  connector crashes and stays down for 30 seconds. Writes still succeed, so clients see no error, but the retained log
+  keeps growing. Watch unrelayed_changes, the number of changes not yet published. In production this backlog fills
   the disk. The simulated disk has no limit.
 result: >
   The database had to retain up to {unrelayed_changes of capture} unpublished changes, while

@@ -3,12 +3,12 @@ title: "Read-your-writes: a customer cannot see their own order"
 patterns: [cqrs]
 terms: [read-your-writes, CQRS, eventual consistency, monotonic reads, session token, read model, write model]
 story: >
-  CQRS read models offer only eventual consistency, like PostgreSQL read replicas, so a client may miss its own write.
-  Clients (customer) call routers (front), which send writes to the primary, or write model (orders), and queries to
-  slightly lagging replicas, the read models (page). Routing each key to a fixed replica gives monotonic reads (data
-  never goes back in time), but not read-your-writes. With a session token, each query carries the latest version that
-  the client has seen. A stale replica then waits, or the router tries another replica or the primary. Compare missed
-  writes and latency across the variants.
+  Read-your-writes means that a client always sees its own updates. In CQRS, writes go to a write model (orders), and
+  queries go to replicas called read models (page). Like PostgreSQL replicas, these catch up after a delay (eventual
+  consistency). Clients (customer) reach both through routers (front). Always reading a key from the same replica
+  gives monotonic reads: data never goes back in time. But clients still miss their own writes. A session token fixes
+  this: each query carries the latest data version that the client has seen. If the replica is behind that version,
+  the query waits, goes to another replica, or goes to the write model. Compare missed writes and latency.
 result: >
   Reads missed the client's own write in {first-that-comes: own_writes_missed of customer} of the cases with random
   routing and {same-copy: own_writes_missed of customer} with a fixed replica. With session tokens none did; p99

@@ -3,12 +3,12 @@ title: "Gap timeout: a read model gives up too early on a late change"
 patterns: [cqrs]
 terms: [gap timeout, sequence gap]
 story: >
-  When numbered changes commit out of order, a reader sees a missing number: a sequence gap. A gap timeout limits how
-  long the reader keeps checking for it. Clients (clerk) write to a database (stock). Each change gets its number and
-  timestamp at the start, but commits over a second later. A read model (page) copies the changes, with a one-second
-  gap timeout. If it counts from the timestamp of the change after the gap, that second has already passed, so the
-  missing change is lost. If it counts from when it first saw the gap, every change arrives in time. This bug was
-  reported for Axon, a Java CQRS framework.
+  If change 8 commits before change 7, a reader sees a missing number: a sequence gap. A gap timeout limits how long
+  it keeps checking for change 7. Clients (clerk) write to a database (stock). Each change is numbered and timestamped
+  when its transaction begins, but commits over a second later. A read model (page) copies the changes, with a
+  one-second gap timeout. Measured from the timestamp of change 8, the timeout has already expired when the gap
+  appears, so change 7 is lost. Measured from when the read model first sees the gap, the timeout is long enough. This
+  bug was reported for the Java framework Axon.
 result: >
   The read model applied {writer: changes_shown of page} changes when it dated gaps by event timestamps and
   {reader: changes_shown of page} when it used its own clock.

@@ -3,11 +3,11 @@ title: "Poison event: a projection must stop or skip it"
 patterns: [cqrs]
 terms: [poison event, projection, stale read]
 story: >
-  A projection applies changes to a read model, and a poison event is a change that always fails. Frameworks such as
-  Marten and Axon can either stop at it or skip it. A writer (clerk) updates products in a database (shop). A reader
-  (visitor) queries the read model (page), which fails on every change to product 7. Retrying forever blocks all later
-  changes, so every product becomes stale. Skipping leaves only product 7 out of date, but readers get no error. Both
-  policies need an alert and a fix. Compare the stale reads.
+  A projection applies a database's changes to a read model, a copy used for queries. A poison event is a change that
+  the projection always fails to apply. Frameworks such as Marten and Axon can either stop at it or skip it. A writer
+  (clerk) updates products in a database (shop). A reader (visitor) queries the read model (page), which fails on
+  every change to product 7. Retrying forever blocks all later changes, so every product becomes stale. Skipping
+  leaves only product 7 out of date, but readers get no error. Compare the stale reads, which return outdated data.
 result: >
   When the projection retried forever, {stops: stale_reads of visitor} of the reads were stale. When it skipped the
   poison events, {skips: stale_reads of visitor} were.

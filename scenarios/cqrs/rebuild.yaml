@@ -3,11 +3,11 @@ title: "Projection rebuild: replacing a view without downtime"
 patterns: [cqrs]
 terms: [projection rebuild, read model]
 story: >
-  When the schema of a read model changes, a projection rebuild replays the entire change history, as in the
-  frameworks Marten and Axon. A writer (clerk) updates a database (stock), and readers (visitor) query three instances
-  of the read model (page). At 6 s an admin command starts the rebuild. Each instance builds a new view while it
-  continues to update and serve the old one, and switches when the new view has caught up. Watch the success rate
-  during the switch.
+  A read model answers queries from a view, a table computed from a database's changes. When the view needs a new
+  schema, a projection rebuild recomputes it from all past changes, as in the frameworks Marten and Axon. A writer
+  (clerk) updates a database (stock), and readers (visitor) query three instances of the read model (page). At 6 s an
+  admin command starts the rebuild. Each instance builds a new view while it continues to update and serve the old
+  one, and switches when the new view has caught up. Watch the success rate during the switch.
 result: >
   After the rebuild started, {success_rate of visitor during new-page..12s} of the queries succeeded. The p99
   projection lag was {p99 projection_lag of page}.

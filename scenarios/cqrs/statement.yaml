@@ -3,11 +3,12 @@ title: "CQRS with event sourcing: a stale account balance"
 patterns: [cqrs, event-sourcing]
 terms: [CQRS, materialized view, session token]
 story: >
-  CQRS is often combined with event sourcing, as in Axon Framework. Clients (customer) send deposits and withdrawals
-  through routers (counter) to command handlers (bank), which append events to an event store (journal). Balance
-  queries go to read models (page), each a materialized view of those events. A query just after a payment may return
-  the old balance. With a session token, the query carries the latest version that the client has seen, so the router
-  detects a stale view and sends the query elsewhere. Compare how often customers miss their own payment.
+  CQRS separates writes from queries. Axon Framework combines it with event sourcing, which stores every change as an
+  event. Clients (customer) send deposits and withdrawals through routers (counter) to command handlers (bank), which
+  append events to an event store (journal). Balance queries go to read models (page). Each holds a materialized view:
+  balances precomputed from those events. A query just after a payment may return the old balance. With a session
+  token, the query carries the latest data version that the client has seen. If a read model is behind that version,
+  the router sends the query elsewhere. Compare how often customers miss their own payment.
 result: >
   Reads missed the customer's own payment in {whatever: own_writes_missed of customer} of the cases without session
   tokens and {seen: own_writes_missed of customer} with them.

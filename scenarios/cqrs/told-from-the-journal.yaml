@@ -6,9 +6,9 @@ story: >
   A change data capture connector such as Debezium publishes each entry of a database's log at least once. A client
   (customer) sends deposits to a service (bank), which records them in an event store (journal). The connector
   (messenger) publishes them to a broker (news), from which a read model (page) computes balances. Every nine seconds
-  the connector crashes, resumes from its last checkpoint and republishes the events after it. If the read model
-  applies every message, it counts those deposits twice. With an idempotent projection, it recognises duplicates by
-  their version and applies each deposit once.
+  the connector crashes. It resumes from its checkpoint, the last log position it saved, and so publishes some events
+  again. If the read model applies every message, it counts those deposits twice. If it checks each event's version
+  number and ignores duplicates, it counts each deposit once. This is called an idempotent projection.
 result: >
   The connector published {adds: changes_relayed of messenger} messages for {adds: events_stored of journal} events.
   The idempotent projection applied {knows: changes_shown of page}.

@@ -3,11 +3,12 @@ title: "Transactional outbox: a crash between commit and publish"
 patterns: [cqrs]
 terms: [transactional outbox, dual write]
 story: >
-  Committing to a database and then publishing to a broker such as Kafka is a dual write; a transactional outbox makes
-  it atomic. Clients (customer) write to a service (orders), which publishes each change to a read model (page) 20 ms
-  after the commit. Every two seconds the service crashes. Without an outbox, changes that were committed but not yet
-  published never reach the read model. With an outbox, the message is stored in the same transaction as the order and
-  published after the restart.
+  A dual write commits to a database and then publishes a message, for example to Kafka. A crash between the two steps
+  loses the message. A transactional outbox, a database table of messages to publish, prevents this. Clients
+  (customer) write to a service (orders), which publishes each change to a read model (page) 20 ms after the commit.
+  Every two seconds the service crashes. Without an outbox, changes that were committed but not yet published never
+  reach the read model. With an outbox, the message is stored in the same transaction as the change and published
+  after the restart.
 result: >
   The read model applied {told-once: changes_shown of page} changes without an outbox and
   {outbox: changes_shown of page} with one.

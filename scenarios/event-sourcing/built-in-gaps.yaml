@@ -3,12 +3,12 @@ title: "Sequence gaps: permanent gaps make a checkpoint grow forever"
 patterns: [event-sourcing, cqrs]
 terms: [sequence gap, gap timeout]
 story: >
-  A three-node database cluster may use only every third sequence number, as users of Axon Framework reported. The
-  unused numbers are permanent sequence gaps. A client (customer) sends deposits to a service (bank), which records
-  them in an event store (ledger) that numbers events this way. A read model (balances) assumes that each missing
-  number is an event yet to commit. It rechecks these numbers on every fetch and lists them in its checkpoint, the
-  record of its progress. The list grows by two gaps per event. A gap timeout, which forgets old gaps, keeps the list
-  bounded.
+  A three-node database cluster may number its events in steps of three, such as 3, 6, 9, as users of Axon Framework
+  reported. The unused numbers are permanent sequence gaps. A client (customer) sends deposits to a service (bank),
+  which records them in an event store (ledger) that numbers events this way. A read model (balances) fetches the
+  events to compute balances. It assumes that each missing number is an event yet to commit. It rechecks these numbers
+  on every fetch and lists them in its checkpoint, the record of its progress. The list grows by two gaps per event. A
+  gap timeout, which forgets old gaps, keeps the list bounded.
 result: >
   The read model tracked up to {for-ever: holes_remembered of balances} gaps without a timeout and
   {a-second: holes_remembered of balances} with one.

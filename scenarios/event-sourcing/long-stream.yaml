@@ -6,8 +6,8 @@ story: >
   In event sourcing, an entity (an aggregate) is loaded by replaying its events, which is called rehydration. A
   snapshot, as in Axon Framework, saves the state so that only later events need replaying. A client (customer) makes
   30 deposits a second into a single account. For each one, a command handler (bank) loads the account's event stream
-  from the event store (ledger). Without snapshots, the load time grows with the stream. With a snapshot every hundred
-  events, it stays bounded. Compare events_loaded and load_time.
+  (its list of events) from the event store (ledger). Without snapshots, the load time grows with the stream. With a
+  snapshot every hundred events, it stays bounded. Compare the number of events replayed per deposit (events_loaded).
 result: >
   One command replayed up to {replay: max events_loaded of bank} events without snapshots, and at most
   {snapshots: max events_loaded of bank} with them.

@@ -3,11 +3,11 @@ title: "Idempotent commands: a retry after a lost response"
 patterns: [event-sourcing]
 terms: [idempotent command, event id, command handler]
 story: >
-  An idempotent command takes effect once, however often it is retried; the event store KurrentDB supports this
+  An idempotent command takes effect once, however often it is retried. The event store KurrentDB supports this
   through event ids. A client (terminal) sends deposits to command handlers (bank), which append them to an event
   store (ledger). Every two seconds a handler crashes, sometimes after appending but before responding, and the client
-  retries on another handler. If the event id is derived from the command, that handler finds the deposit in the
-  stream. With a new id per attempt, the deposit is stored twice.
+  retries on another handler. If every attempt at a deposit uses the same event id, the second handler sees that the
+  deposit is already stored. With a new id per attempt, the deposit is stored twice.
 result: >
   With ids derived from the command, the handlers detected {command: commands_recognised of bank} duplicate commands.
   With a new id per attempt, some deposits were stored twice.

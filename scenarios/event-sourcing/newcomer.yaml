@@ -3,11 +3,11 @@ title: "Event replay: a new subscriber sends letters for old events"
 patterns: [event-sourcing]
 terms: [event replay, side effect, event handler]
 story: >
-  Event replay is useful for building a read model, but harmful when events trigger side effects, as Axon Framework
-  users have reported. A client (customer) sends deposits to a service (bank), which records them in an event store
-  (ledger). At 30 s a new event handler (letters) is deployed to send a letter for each deposit. If its subscription
-  starts at the earliest event, it sends a letter for every deposit ever made. If it starts at the end of the log, it
-  handles only new deposits.
+  Event replay processes stored events again from the beginning. It is harmful when events trigger side effects, such
+  as sending letters, as Axon Framework users have reported. A client (customer) sends deposits to a service (bank),
+  which records them in an event store (ledger). At 30 s a new event handler (letters) is deployed to send a letter
+  for each deposit. If its subscription starts at the earliest event, it sends a letter for every deposit ever made.
+  If it starts at the end of the log, it handles only new deposits.
 result: >
   The handler sent {first: events_handled of letters} letters when it started from the earliest event, and
   {now: events_handled of letters} when it started from the latest.

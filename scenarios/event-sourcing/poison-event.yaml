@@ -3,11 +3,12 @@ title: "Poison event: parking it keeps the subscription moving"
 patterns: [event-sourcing]
 terms: [poison event, parked event]
 story: >
-  A poison event fails on every delivery. After a retry limit, the event store KurrentDB parks it, that is, moves it
-  to a dead-letter list. A client (customer) sends deposits to a service (bank), which records them in an event store
-  (ledger). Event handlers (printer) send a letter per deposit, but always fail on account 7. With unlimited retries,
-  the failing events accumulate until they occupy the handlers completely. With a limit of three attempts they become
-  parked events, which an operator can replay later, and the other letters are sent promptly.
+  A poison event is one that its handler always fails to process. After a retry limit, the event store KurrentDB parks
+  it, that is, moves it to a separate list of failed events. A client (customer) sends deposits to a service (bank),
+  which records them in an event store (ledger). Event handlers (printer) send a letter per deposit, but always fail
+  on account 7. With unlimited retries, the failing events accumulate until they occupy the handlers completely. With
+  a limit of three attempts they become parked events, which an operator can replay later, and the other letters are
+  sent promptly.
 result: >
   The handlers processed {for-ever: events_handled of printer} events with unlimited retries, and
   {parked: events_handled of printer} when failing events were parked.

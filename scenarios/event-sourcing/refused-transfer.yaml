@@ -3,12 +3,13 @@ title: "Saga: compensating a failed transfer"
 patterns: [event-sourcing]
 terms: [saga, compensating transaction, process manager]
 story: >
-  A saga, as in Axon Framework, splits a transfer into local transactions and undoes a partial transfer with a
-  compensating transaction. Three clients call a service (bank) to make deposits (employer), start transfers (payer)
-  and close accounts (closer). A process manager (clerk) coordinates the saga: it reads each debit from the event
-  store (ledger) and credits the target account, or refunds the sender if the target is closed. The process manager
-  crashes every two seconds. Money is lost if it makes no refunds, or if it acknowledges an event and then crashes
-  before processing it.
+  A saga, as in Axon Framework, splits a money transfer into separate transactions: a debit and a credit. If the
+  credit fails, a compensating transaction refunds the debit. Three clients call a service (bank) to make deposits
+  (employer), start transfers (payer) and close accounts (closer). A process manager (clerk) coordinates the saga: it
+  reads each debit from the event store (ledger) and credits the target account, or refunds the sender if the target
+  is closed. The process manager crashes every two seconds. Money is lost in two variants. In one, the process manager
+  makes no refunds. In the other, it acknowledges each debit before processing it, so the store does not redeliver
+  that debit after a crash.
 result: >
   The complete saga sent {back: compensations of clerk} refund commands and lost no money. The amount left in transit
   was {left: money_under_way of ledger} without compensation and {ticked: money_under_way of ledger} with early

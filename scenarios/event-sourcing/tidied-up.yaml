@@ -3,11 +3,11 @@ title: "Stream truncation: an aggregate cannot load without a snapshot"
 patterns: [event-sourcing]
 terms: [stream truncation, snapshot, aggregate]
 story: >
-  Stream truncation, as in the event store KurrentDB, frees disk space by deleting old events. But an aggregate, such
-  as an account, computes its state from those events. A client (customer) deposits into five accounts through a
-  command handler (bank). At 20 s an admin command deletes all but the last 30 events of account 3 from the event
-  store (ledger). Without a snapshot (a saved copy of the state), the balance cannot be computed, and every command on
-  that account fails. With a recent snapshot, the deleted events are not needed.
+  Stream truncation, as in the event store KurrentDB, frees disk space by deleting old events. But those events are
+  needed to compute the state of an aggregate, an entity such as a bank account. A client (customer) deposits into
+  five accounts through a command handler (bank). At 20 s an admin command deletes all but the last 30 events of
+  account 3 from the event store (ledger). Without a snapshot (a saved copy of the state), the balance cannot be
+  computed, and every command on that account fails. With a recent snapshot, the deleted events are not needed.
 result: >
   After the truncation, {bare: success_rate of customer during tidied-up..40s} of the commands succeeded without
   snapshots and {snapshots: success_rate of customer during tidied-up..40s} with them.

@@ -3,11 +3,12 @@ title: "Optimistic concurrency: two writers on one aggregate"
 patterns: [event-sourcing]
 terms: [optimistic concurrency, aggregate, expected version, command handler, event store]
 story: >
-  With optimistic concurrency, an event store such as KurrentDB accepts a write only if the entity, or aggregate, is
-  still at the expected version: the one that the writer read. One client (employer) deposits into an account, and
-  another (shopper) withdraws from it. Two command handlers (bank) each load the account from the event store
-  (ledger), check the balance and append an event. Without a version check, concurrent withdrawals overdraw the
-  account. With it, the second append is rejected, and the handler either returns the conflict or reloads and retries.
+  With optimistic concurrency, a writer reads an entity (an aggregate) and sends the version it read with its write.
+  An event store such as KurrentDB accepts the write only if the entity is still at this expected version. One client
+  (employer) deposits into an account, and another (shopper) withdraws from it. Two command handlers (bank) each load
+  the account from the event store (ledger), check the balance and append an event. Without a version check,
+  concurrent withdrawals overdraw the account. With it, the second append is rejected, and the handler either returns
+  an error to the client or reloads and retries.
 result: >
   Without a version check the account was overdrawn. With the check and retries, the store rejected
   {again: append_conflicts of ledger} appends and the balance never fell below zero.

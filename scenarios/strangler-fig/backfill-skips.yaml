@@ -3,12 +3,12 @@ title: "Backfill: insert-if-absent skips the stale rows"
 patterns: [strangler-fig]
 terms: [backfill, dual write, data drift]
 story: >
-  A backfill copies existing rows to a new database. Clients (clerk) call a proxy (facade) that makes dual writes:
-  first to the old database (crm), then to the new one (customers). From 10 s to 15 s, a third of the writes to the
-  new database fail, so the two diverge. This is data drift. A backfill job compares them continuously. If it only
-  inserts missing rows, like PostgreSQL's ON CONFLICT DO NOTHING, outdated rows stay wrong. If it copies the newer
-  version, they are repaired. A third variant reports mismatches without checking them a second time, so writes still
-  in progress cause false alarms.
+  A backfill copies existing rows to a new database. Clients (clerk) call a proxy (facade), configured by a controller
+  (migration). The proxy makes dual writes: first to the old database (crm), then to the new one (customers). From 10
+  s to 15 s, a third of the writes to the new database fail, so the two diverge (data drift). A job (backfill)
+  compares them continuously and rechecks each mismatch after a delay. If the job only inserts missing rows, like
+  PostgreSQL's ON CONFLICT DO NOTHING, outdated rows stay wrong. If it copies the newer version of each row, they are
+  repaired. A third variant omits the recheck, so writes still in progress cause false alarms.
 result: >
   From 30 s to 40 s, the scans reported {inserts: drift_found of backfill during 30s..40s} mismatches with
   insert-if-absent and {newer-wins: drift_found of backfill during 30s..40s} when the newer version won. Without a

@@ -3,12 +3,13 @@ title: "Big-bang migration: one slow service rolls everything back"
 patterns: [strangler-fig]
 terms: [big-bang migration, canary, rollback, blast radius]
 story: >
-  A big-bang migration moves all users at once. A canary rollout, as with the Kubernetes tool Flagger, moves a few
-  first, which limits the harm a fault can do (its blast radius). Proxies (facade) route requests from clients
-  (browser) to either the legacy system (shop) or five new services. One new service (account) is too slow for its
-  full load. In the big bang, it is overloaded for about 30 seconds, until the controller (migration) returns all
-  traffic to the legacy system. When each service is rolled out separately and gradually, a latency check detects the
-  problem early. The rollback affects only the slow service, and the other four finish migrating.
+  A big-bang migration moves all users to a new system at once. A canary rollout, as with the Kubernetes tool Flagger,
+  moves a few first, which limits the harm a fault can do (its blast radius). Proxies (facade) route requests from
+  clients (browser) to either the legacy system (shop) or five new services (catalogue, search, cart, account,
+  checkout). The account service is too slow for its full load. In the big bang, it is overloaded for about 30
+  seconds, until the controller (migration) returns all traffic to the legacy system. When each service is rolled out
+  separately and gradually, a latency check detects the problem early. The rollback affects only the slow service, and
+  the other four finish migrating.
 result: >
   With the big bang, {big-bang: success_rate of browser during 10s..30s} of the requests succeeded from 10 s to 30 s,
   and all five routes were rolled back. Route by route, {route-by-route: success_rate of browser} succeeded overall

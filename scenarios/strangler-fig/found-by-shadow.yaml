@@ -4,11 +4,12 @@ patterns: [strangler-fig]
 terms: [shadow traffic, response comparison, response noise]
 story: >
   Shadow traffic tests a new service on copies of real requests. Response comparison, as in Twitter's Diffy, checks
-  its responses against the old service's. The new service (prices) is wrong for 1% of the products, but 1% of correct
-  responses also differ, for example in a timestamp. To measure this response noise, a proxy (facade) sends each
-  request from the clients (shopper) twice to the old service (old-prices), as well as to the new one. A controller
-  (migration) cancels the rollout when mismatches clearly exceed the noise. Without shadow traffic, it sees no failed
-  requests and continues, so users receive wrong prices.
+  its responses against the old service's. The new service (prices) is wrong for 1% of the products. Even correct
+  responses to the same request differ 1% of the time, for example in a timestamp. To measure this response noise, a
+  proxy (facade) sends each request from the clients (shopper) twice to the old service (old-prices), as well as to
+  the new one. A controller (migration) cancels the rollout when mismatches between the two services clearly exceed
+  the noise. Without shadow traffic, the controller sees no failed requests and continues, so users receive wrong
+  prices.
 result: >
   With shadow traffic, {with-shadow: answers_differ of facade} of the responses differed against noise of
   {with-shadow: answer_noise of facade}, and the route was rolled back before it served any user. Without it, users

@@ -4,11 +4,11 @@ patterns: [strangler-fig]
 terms: [dual write, data drift, change data capture, reconciliation]
 story: >
   A dual write updates two databases separately, so one update can fail alone. Clients (browser) call a proxy
-  (facade), which writes to the old database (shop) and then to the new one (orders). From 10 s to 15 s, the new
-  database fails a third of its requests. Those writes are not retried, so a comparison job (reconciler) finds rows
-  that differ: data drift. The second variant uses change data capture instead, as with Debezium: a connector
-  (capture) reads the old database's log and retries each change until it is copied. The third keeps dual writes and
-  adds reconciliation, in which the comparison job repairs the differences.
+  (facade), configured by a controller (migration). The proxy writes to the old database (shop) and then to the new
+  one (orders). From 10 s to 15 s, the new database fails a third of its requests. Those writes are not retried, so a
+  comparison job (reconciler) finds rows that differ: data drift. The second variant uses change data capture instead,
+  as with Debezium: a connector (capture) reads the old database's log and retries each change until it is copied. The
+  third keeps dual writes and adds reconciliation, in which the comparison job repairs the differences.
 result: >
   From 25 s to 40 s, the reconciler's repeated scans reported {twice: drift_found of reconciler during 25s..40s}
   mismatches with dual writes and {captured: drift_found of reconciler during 25s..40s} with change data capture.

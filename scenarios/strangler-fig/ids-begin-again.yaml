@@ -5,10 +5,10 @@ terms: [id collision, cutover, logical replication]
 story: >
   PostgreSQL logical replication copies rows but not sequences, the counters that generate ids. This causes id
   collisions after the cutover, the switch to the new store. A client (buyer) creates orders through a proxy (facade),
-  and a replicator (capture) copies them from the old store (shop) to the new one (orders). The cutover is at 30 s.
-  The new store generates ids from 1, so inserts fail until its sequence passes the existing rows. Setting the
-  sequence ahead avoids this. In a third variant the proxy writes to both stores, and each generates its own ids. No
-  request fails, but a comparison job (auditor) finds different orders under the same id.
+  and a replicator (capture) copies them from the old store (shop) to the new one (orders). A controller (migration)
+  performs the cutover at 30 s. The new store generates ids from 1, so inserts fail until it reaches an unused id.
+  Starting its sequence above the copied ids avoids this. In a third variant the proxy writes to both stores, and each
+  generates its own ids. No request fails, but a comparison job (auditor) finds different orders under the same id.
 result: >
   From 30 s to 50 s, {forgotten: success_rate of buyer during 30s..50s} of the orders succeeded when the sequence
   restarted and {set-ahead: success_rate of buyer during 30s..50s} when it was set ahead. Independent sequences

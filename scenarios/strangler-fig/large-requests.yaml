@@ -6,9 +6,9 @@ story: >
   Shadow traffic tests a new service on copies of real requests, but a proxy such as Envoy does not copy requests that
   exceed its buffer. One client (visitor) sends small requests and another (uploader) sends large ones, through a
   proxy (facade) to the old service (old-pictures). The new service (pictures) mishandles only large requests. These
-  are never copied, so all compared responses match and the controller (migration) sends users to the faulty service.
-  A shadow coverage check requires comparisons for both small and large requests, and so keeps users on the old
-  service.
+  are never copied, so the two services agree on every copied request. The controller (migration) therefore sends
+  users to the faulty service. A shadow coverage check requires that both small and large requests have been tested,
+  and so keeps users on the old service.
 result: >
   Users received {no-guard: wrong_answers of facade} wrong responses without the coverage check. With it they received
   {guarded: wrong_answers of facade}, and no user was routed to the new service.

@@ -3,11 +3,12 @@ title: "Decommissioning: a hidden dependency reads the legacy database"
 patterns: [strangler-fig]
 terms: [decommissioning, hidden dependency, reverse replication]
 story: >
-  Decommissioning exposes hidden dependencies, such as a report that queries a legacy PostgreSQL database directly. A
-  proxy (facade) moves clients (browser) from the legacy database (shop) to a new service (new-shop). A reporting job
-  (report) bypasses the proxy and still reads the legacy database. At first, reverse replication keeps that database
-  current by copying new writes back to it. At 30 s the migration is declared complete and replication stops. The
-  legacy database still responds, so nothing fails. Watch the report's stale reads rise.
+  Decommissioning (retiring an old system) exposes hidden dependencies, such as a report that queries a legacy
+  PostgreSQL database directly. A proxy (facade) moves clients (browser) from the legacy database (shop) to a new
+  service (new-shop). A reporting job (report) bypasses the proxy and still reads the legacy database. At first, a
+  replicator (capture) keeps that database current by copying new writes back to it. This is reverse replication. At
+  30 s the controller (migration) completes the migration, and replication stops. The legacy database still responds,
+  so nothing fails. Watch the report read more and more outdated data.
 result: >
   From 10 s to 25 s, {stale_reads of report during 10s..25s} of the report's reads were stale; from 50 s to 60 s,
   {stale_reads of report during 50s..60s} were.

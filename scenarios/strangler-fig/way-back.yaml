@@ -3,12 +3,13 @@ title: "Rollback: writes are lost without reverse replication"
 patterns: [strangler-fig]
 terms: [rollback, reverse replication]
 story: >
-  A migration's rollback is safe only with reverse replication, which copies writes from the new store back to the old
-  one, as in the MySQL sharding system Vitess. Proxies (facade) route requests from clients (browser) to either the
-  legacy system (shop) or a new service (cart). Half of the users are on the new service when it starts failing at 30
-  s. At 32 s an operator moves them back. If the replicator (capture) copies writes in both directions, users find all
-  their data. If it copies only from old to new, the writes that the new service acknowledged are missing. Watch the
-  linearizability invariant.
+  A rollback returns users to the old system. It is safe only with reverse replication, which copies writes from the
+  new store back to the old one, as in the MySQL sharding system Vitess. Proxies (facade) route requests from clients
+  (browser) to either the legacy system (shop) or a new service (cart). Half of the users are on the new service when
+  it starts failing at 30 s. At 32 s an operator tells the controller (migration) to move them back. If the replicator
+  (capture) copies writes in both directions, users find all their data. If it copies only from old to new, the writes
+  that the new service acknowledged are missing. Watch the linearizability invariant, which fails when a read misses a
+  completed write.
 result: >
   With reverse replication, {both-ways: success_rate of browser} of the requests succeeded and no write was lost.
   Without it, acknowledged writes were missing after the rollback.
