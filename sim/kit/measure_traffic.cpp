@@ -27,7 +27,9 @@ constexpr Metric kOfTraffic[] = {
      .help = "Simulated time from sending a network message to its delivery, recorded at the receiver. Includes "
              "retransmissions and time spent waiting behind earlier messages on the same connection",
      .summary = "p50 p99"},
-    {.name = "timers_fired", .unit = MetricUnit::count, .help = "Number of timers that expired and were handled"},
+    {.name = "timers_fired",
+     .unit = MetricUnit::count,
+     .help = "Number of timers, such as timeouts, that expired and were handled by the node that set them"},
 };
 
 }  // namespace

@@ -61,8 +61,8 @@ const std::vector<NodeKind>& kinds() {
        .main_settings = {"arrivals", "keys", "mix"}},
       {.name = "client",
        .pattern = "services",
-       .help = "Load generator: sends operations to one group, or partitions them by key across several groups, and "
-               "records their outcomes",
+       .help = "Load generator: sends operations to a group of servers and records the outcomes. If it calls several "
+               "groups, each operation's key determines the group",
        .parameters = &RequestClient::parameters,
        .fields = RequestClient::fields,
        .events = RequestClient::events,
@@ -95,8 +95,8 @@ const std::vector<NodeKind>& kinds() {
        .main_settings = {"workers", "service_time", "queue.limit", "error_rate", "calling", "data"}},
       {.name = "quorum-store",
        .pattern = "services",
-       .help =
-           "Node of a leaderless replicated store with configurable read and write quorums, as in Dynamo and Cassandra",
+       .help = "Node of a replicated store without a leader, as in Dynamo and Cassandra. Each read or write waits for "
+               "a configurable number of replicas (a quorum)",
        .parameters = &QuorumStore::parameters,
        .fields = QuorumStore::fields,
        .events = QuorumStore::events,

@@ -13,8 +13,8 @@ AccessLogTotals::AccessLogTotals(std::vector<NodeId> proxies)
     : proxies_(std::move(proxies)), totals_(proxies_.size()) {}
 
 std::string AccessLogTotals::claim() const {
-  return "An ambassador's request counters match its access log for each outcome, and every request is either active "
-         "or completed";
+  return "An ambassador's counts of successful, failed, timed-out and rejected requests match its log of requests. "
+         "Every request received is counted as either in progress or completed";
 }
 
 void AccessLogTotals::on_batch(const RecordBatch& batch) {

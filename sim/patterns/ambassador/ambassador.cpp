@@ -20,7 +20,8 @@ constexpr Parameter kRows[] = {
     {"overhead", ParameterType::distribution, "100us", "0ns..24h",
      "Latency that the proxy adds to each request before forwarding it"},
     {"work", ParameterType::number, "0", "0..1000000",
-     "CPU work per request, in Mflop; the proxy shares the processor with all other work on its host"},
+     "CPU work per request, in millions of floating-point operations (Mflop); the proxy shares the processor with all "
+     "other work on its host"},
     {"limits.connections", ParameterType::integer, "1024", "1..1000000",
      "Maximum number of connections to the backends. A connection carries one request at a time, and further requests "
      "wait for a free connection (Envoy: max_connections)"},
@@ -30,8 +31,8 @@ constexpr Parameter kRows[] = {
     {"limits.requests", ParameterType::integer, "1024", "1..1000000",
      "Maximum number of requests in flight to the backends; the proxy rejects further attempts (Envoy: max_requests)"},
     {"limits.retries", ParameterType::integer, "3", "1..1000000",
-     "Maximum number of concurrent retries, including those in backoff; applies only if the call has no retry_budget "
-     "(Envoy: max_retries)"},
+     "Maximum number of retries in progress at the proxy, including those waiting to be sent. A retry_budget under "
+     "`calls` replaces this limit (Envoy: max_retries)"},
     {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},
 };
 constexpr double kFlopInMflop = 1e6;

@@ -11,8 +11,8 @@ EligibleEndpoints::EligibleEndpoints(std::vector<NodeId> proxies)
     : proxies_(std::move(proxies)), state_(proxies_.size()) {}
 
 std::string EligibleEndpoints::claim() const {
-  return "An ambassador never calls a removed endpoint, and calls an unhealthy or ejected endpoint only in panic mode "
-         "(Envoy: panic threshold, outlier detection)";
+  return "An ambassador never calls a backend that was removed from its load balancer. It calls a backend marked as "
+         "failing only when too few healthy backends remain (Envoy: panic threshold, outlier detection)";
 }
 
 void EligibleEndpoints::on_batch(const RecordBatch& batch) {

@@ -14,7 +14,8 @@ constexpr Parameter kEndpoint{
 const Parameters endpoint_options{kEndpoint};
 const Parameters weight_options{kEndpoint,
                                 {"weight", ParameterType::integer, "", "1..1000",
-                                 "New load-balancing weight of the endpoint, relative to the sum of all weights"}};
+                                 "New load-balancing weight of the backend instance. Its share of requests is its "
+                                 "weight divided by the sum of all backends' weights"}};
 
 namespace {
 

@@ -11,9 +11,9 @@ namespace {
 constexpr Metric kOfMovedKeys[] = {
     {.name = "moved_keys",
      .unit = MetricUnit::percent,
-     .help = "Percentage of keys that the load balancer remapped although their previous endpoint is still in use. "
-             "Compares each key's last endpoint before the measurement window with its first endpoint in the window, "
-             "per caller, ignoring retries and hedged requests. Undefined if no key was requested in both periods"},
+     .help = "Percentage of request keys that a load balancer moved to another backend. Each key's last backend before "
+             "the measured period is compared with its first backend in that period. Only first attempts count, and "
+             "only keys whose old backend is still in use. Undefined if there are no such keys"},
 };
 
 }  // namespace

@@ -21,14 +21,14 @@ constexpr Metric kOfProxies[] = {
      .summary = "figure"},
     {.name = "upstream_requests",
      .unit = MetricUnit::count,
-     .help = "Number of requests that an ambassador sent to backends, including retries and hedged requests but not "
-             "health checks",
+     .help = "Number of requests that an ambassador sent to backends, including retries and hedged (duplicate) "
+             "requests but not health checks",
      .counts = {kAttempted, kHedged},
      .summary = "figure"},
     {.name = "upstream_ratio",
      .unit = MetricUnit::ratio,
-     .help = "Load amplification by an ambassador: upstream_requests divided by downstream_requests; undefined if no "
-             "request arrived",
+     .help = "Number of requests that an ambassador sent to backends per request it received from applications; "
+             "undefined if it received none",
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "upstream_retries",
@@ -37,14 +37,15 @@ constexpr Metric kOfProxies[] = {
      .summary = "figure"},
     {.name = "proxy_overflows",
      .unit = MetricUnit::count,
-     .help = "Number of requests that an ambassador rejected because of one of its limits or call policies",
+     .help = "Number of requests that an ambassador rejected itself, for example because too many were already waiting "
+             "or its circuit breaker was open",
      .counts = {kProxyOverflowed},
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "proxy_timeouts",
      .unit = MetricUnit::count,
-     .help =
-         "Number of requests that an ambassador failed because the route timeout or the last attempt's timeout expired",
+     .help = "Number of requests that timed out at an ambassador, because the time limit for the whole call or for its "
+             "last attempt expired",
      .counts = {kProxyTimedOut},
      .summary = "figure",
      .by_phase = "figure"},

@@ -17,8 +17,8 @@ RouteTimeout::RouteTimeout(std::vector<NodeId> proxies, Duration timeout)
     : proxies_(std::move(proxies)), at_start_(timeout), state_(proxies_.size(), Proxy{timeout, {}}) {}
 
 std::string RouteTimeout::claim() const {
-  return "An ambassador completes every request within the route timeout, which is the call's `deadline` (Envoy: route "
-         "timeout)";
+  return "An ambassador completes every request within its `deadline` setting, the time limit for all attempts "
+         "together (Envoy: route timeout)";
 }
 
 void RouteTimeout::on_start(const RunInfo& info) { proxies_.on_start(info); }

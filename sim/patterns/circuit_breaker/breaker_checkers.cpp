@@ -38,8 +38,8 @@ void BreakerEdges::judge(const Record& record, const BreakerFollower::Step& step
 }
 
 std::string BreakerBlocks::claim() const {
-  return "An open or forced-open circuit breaker lets no attempt through; a closed, disabled or metrics-only breaker "
-         "rejects none; and no attempt is counted twice";
+  return "A circuit breaker rejects every attempt while it is open or forced open. It rejects none while it is closed, "
+         "disabled or only recording metrics. It counts no attempt twice";
 }
 
 void BreakerBlocks::judge(const Record& record, const BreakerFollower::Step& step) {
@@ -60,8 +60,8 @@ void BreakerBlocks::judge(const Record& record, const BreakerFollower::Step& ste
 }
 
 std::string HalfOpenPermits::claim() const {
-  return "A half-open circuit breaker sends at most the permitted number of probe calls, and never rejects a call "
-         "while no probe is in flight (no permit leaks)";
+  return "A half-open circuit breaker (one that is testing for recovery) sends at most the permitted number of probe "
+         "calls. It rejects other calls only while a probe call is in flight";
 }
 
 // What was let through before half-open may still be under way, and what waits at a gate further in: both excuse it.
@@ -82,8 +82,8 @@ void HalfOpenPermits::judge(const Record& record, const BreakerFollower::Step& s
 }
 
 std::string BreakerWindow::claim() const {
-  return "A circuit breaker's sliding window matches an independent recount of its calls, and the breaker opens or "
-         "closes only as its thresholds and minimum number of calls require";
+  return "A circuit breaker counts its recent calls and their outcomes correctly. It opens or closes only when those "
+         "counts and its configured thresholds require it";
 }
 
 // Hystrix opens at a snapshot of its health, and from half-open by one call alone. A snapshot that a pause has delayed

@@ -16,34 +16,35 @@ namespace {
 constexpr Metric kOfBreakers[] = {
     {.name = "trips",
      .unit = MetricUnit::count,
-     .help = "Number of times a circuit breaker went from closed to open; reopening from half-open is not counted",
+     .help = "Number of times a circuit breaker went from closed to open and started rejecting calls; reopening after "
+             "a failed test for recovery is not counted",
      .summary = "figure",
      .policy = "breaker"},
     {.name = "false_trips",
      .unit = MetricUnit::count,
-     .help = "Number of times a circuit breaker opened although no injected fault affected its target (the called "
-             "group or instance) or the network path to it. Faults in the target's own dependencies are ignored. If "
-             "several targets share a breaker, a trip is false only when no fault is active anywhere",
+     .help = "Number of times a circuit breaker opened although no injected fault directly affected the called service "
+             "or the network path to it. If one breaker covers several services, an opening counts only when no fault "
+             "is active anywhere",
      .summary = "figure",
      .policy = "breaker"},
     {.name = "breaker_open_time",
      .unit = MetricUnit::duration,
-     .help = "Time that circuit breakers spent open or forced open, summed over all breakers of the selected nodes; a "
-             "node's crash ends its open period",
+     .help = "Total time that circuit breakers spent open (rejecting calls), including when forced open. The times of "
+             "several breakers are added together. Counting stops when a breaker's node crashes",
      .summary = "figure",
      .by_phase = "figure",
      .policy = "breaker"},
     {.name = "time_to_trip",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "Time from the start of the most recent active fault on the called group until the circuit breaker opens; "
-             "one sample per trip, excluding false trips",
+     .help = "Time from the start of a fault in a called service until the caller's circuit breaker opens. If several "
+             "faults are active, the latest is used. Openings without such a fault are not measured",
      .summary = "p50",
      .policy = "breaker"},
     {.name = "reopening_rate",
      .unit = MetricUnit::percent,
-     .help = "Percentage of completed half-open trials that reopened the circuit breaker instead of closing it; "
-             "undefined if no trial completed"},
+     .help = "Percentage of a circuit breaker's tests for recovery (half-open periods) that ended with the breaker "
+             "opening again; undefined if no test finished"},
 };
 
 }  // namespace

@@ -15,7 +15,8 @@ const Parameters breaker_order_options{
      "Name of the called group; the command applies to the circuit breakers on calls to this group"},
     {"state", ParameterType::choice, "", "forced-open|disabled|metrics-only|closed",
      "New breaker state: forced-open rejects all calls; disabled allows all calls and records nothing; metrics-only "
-     "records outcomes but never opens; closed resets the breaker. Each clears the sliding window"}};
+     "records outcomes but never opens; closed resets the breaker. Setting any state clears the breaker's record of "
+     "recent calls"}};
 
 namespace {
 

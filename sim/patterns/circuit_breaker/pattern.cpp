@@ -8,17 +8,17 @@
 namespace orrery {
 namespace {
 
-constexpr FaultVerb kOrders[] = {
-    FaultVerb{.name = "set-breaker",
-              .target = FaultTarget::nodes,
-              .lasting = false,
-              .options = &breaker_order_options,
-              .help = "Admin command that sets the state of the selected nodes' circuit breakers on calls to one group",
-              .strike = strike_set_breaker,
-              .may_draw = runs,
-              .objection = objection_to_set_breaker,
-              .order = calls::kForceBreakerOpen,
-              .example = "payments"}};
+constexpr FaultVerb kOrders[] = {FaultVerb{
+    .name = "set-breaker",
+    .target = FaultTarget::nodes,
+    .lasting = false,
+    .options = &breaker_order_options,
+    .help = "Admin command that sets the state of a calling node's circuit breakers, for example to force them open",
+    .strike = strike_set_breaker,
+    .may_draw = runs,
+    .objection = objection_to_set_breaker,
+    .order = calls::kForceBreakerOpen,
+    .example = "payments"}};
 
 }  // namespace
 

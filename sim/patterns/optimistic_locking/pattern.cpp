@@ -13,7 +13,8 @@ const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
       {.name = "versioned-row",
        .pattern = "optimistic-locking",
-       .help = "Single in-memory row with a version; rejects a conditional write if the row changed since it was read",
+       .help = "In-memory store of one row with a version number; rejects a write if the row has changed since the "
+               "writer read it",
        .parameters = &no_parameters,
        .fields = {VersionedRow::kVersion},
        .events = {VersionedRow::kWriteConflicted},
@@ -23,7 +24,8 @@ const std::vector<NodeKind>& kinds() {
        .answers = [](const ParameterValues&) { return std::vector<Name>{KeyValueStore::kGet, KeyValueStore::kPut}; }},
       {.name = "row-writer",
        .pattern = "optimistic-locking",
-       .help = "Client that updates one row with a read and a conditional write, and retries after a conflict",
+       .help = "Client that reads one row and writes it back on condition that the row is unchanged; retries if "
+               "another client wrote first",
        .parameters = &RowWriter::parameters,
        .events = RowWriter::events,
        .messages = message_types<ServiceCall>(),

@@ -27,7 +27,7 @@ namespace {
 
 constexpr Parameter kTimesRows[] = {
     {"times", ParameterType::integer, "1", "1..1000",
-     "Number of calls that a service makes to this target for each request it handles"},
+     "Number of times that a service calls the target group while handling one incoming request"},
 };
 constexpr Parameter kDeadlineRows[] = {
     {"deadline", ParameterType::duration, "none", "1us..24h",
@@ -45,9 +45,9 @@ constexpr Parameter kRetryRows[] = {
      "Exponential backoff before a retry, written base..cap: the delay starts at base and doubles with each retry, up "
      "to cap"},
     {"retry.jitter", ParameterType::choice, "full", "none|full|equal|decorrelated|envoy",
-     "Randomisation of the backoff delay d: none waits exactly d; full picks from 0..d; equal picks from d/2..d; "
-     "decorrelated picks between base and 3 times the previous delay; envoy picks between 0 and (2d - base). Here, "
-     "base is the lower end of retry.backoff"},
+     "Randomisation of the delay before a retry. Let d be the delay from exponential backoff, and base the lower end "
+     "of retry.backoff. `none` waits exactly d. `full` picks from 0 to d. `equal` picks from d/2 to d. `decorrelated` "
+     "picks from base to 3 times the previous delay. `envoy` picks from 0 to 2d - base"},
 };
 constexpr Parameter kTimeoutRows[] = {
     {"timeout", ParameterType::duration, "", "1us..24h",

@@ -15,9 +15,9 @@ namespace {
 
 constexpr Parameter kPolicyOrderRows[] = {
     {"order", ParameterType::text, "default", "",
-     "Nesting order of retry, breaker, adaptive_throttle, rate_limit and bulkhead (the default order), outermost "
-     "first, separated by spaces. A policy listed before retry applies once per call; one listed after retry applies "
-     "to every attempt"},
+     "Order in which a call passes through its policies, as names separated by spaces. The default order is `retry "
+     "breaker adaptive_throttle rate_limit bulkhead`. A policy listed before retry applies once per call; one listed "
+     "after retry applies to every attempt"},
 };
 
 constexpr std::string_view kRetry = "retry";

@@ -38,13 +38,15 @@ const Forms arrival_forms{
     "poisson rate=100/s",
     {
         {"constant",
-         "Open-loop arrivals at fixed intervals of 1/rate",
+         "Operations start at fixed intervals of 1/rate, without waiting for earlier responses (open loop)",
          {{"rate", ParameterType::rate, "", kRateRange, "Arrival rate of operations per client instance"}}},
         {"poisson",
-         "Open-loop Poisson arrivals: intervals are independent and exponentially distributed with mean 1/rate",
+         "Operations start at random, independent times (a Poisson process), without waiting for earlier responses "
+         "(open loop)",
          {{"rate", ParameterType::rate, "", kRateRange, "Mean arrival rate of operations per client instance"}}},
         {"ramp",
-         "Poisson arrivals whose rate changes linearly and then stays at the final rate",
+         "Operations start at random times (a Poisson process), at a rate that changes linearly and then stays at its "
+         "final value",
          {{"from", ParameterType::rate, "", kRateRange, "Arrival rate at the start of the run"},
           {"to", ParameterType::rate, "", kRateRange, "Arrival rate at the end of the ramp"},
           {"over", ParameterType::duration, "", "1us..8760h", "Time taken to reach the final arrival rate"}}},
@@ -52,8 +54,8 @@ const Forms arrival_forms{
          "Replay arrivals from a CSV file with a time column and optional size and operation columns",
          {{"file", ParameterType::trace, "", "", "Path of the CSV file, relative to the scenario file"}}},
         {"sessions",
-         "Partly open workload: users arrive as a Poisson process, issue several operations separated by think time, "
-         "and leave",
+         "Users arrive at random times (a Poisson process). Each user issues several operations, pausing between them, "
+         "and then leaves",
          {{"rate", ParameterType::rate, "", kRateRange, "Arrival rate of new user sessions"},
           {"requests", ParameterType::number, "", "1..1000000",
            "Mean number of operations per session (geometrically distributed)"},
@@ -69,7 +71,8 @@ const Forms arrival_forms{
         {"closed",
          "Closed-loop workload: each user waits for a response, pauses for the think time, and then starts the next "
          "operation",
-         {{"think", ParameterType::distribution, "", "0ns..24h", "Think time before each of a user's operations"},
+         {{"think", ParameterType::distribution, "", "0ns..24h",
+           "Time that a user pauses before each operation (think time)"},
           {"outstanding", ParameterType::integer, "1", "1..100000",
            "Number of concurrent users per client instance, each with at most one operation in flight"}}},
     }};

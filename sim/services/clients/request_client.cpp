@@ -15,24 +15,26 @@ namespace orrery {
 
 const Parameters RequestClient::parameters{
     {"arrivals", ParameterType::form, "poisson rate=100/s", "",
-     "Arrival process that determines when each client instance starts operations", &arrival_forms},
+     "Timing of the operations that each client instance starts, such as at fixed intervals, at random or in bursts",
+     &arrival_forms},
     {"operation", ParameterType::name, "request", "",
-     "Name of the operation that the client sends, unless `mix` or an arrival trace specifies one"},
+     "Name of the operation that the client sends. Operation types given in the `mix` setting or in a trace file of "
+     "recorded requests take precedence"},
     {"value", ParameterType::integer, "0", "0..1000000000",
-     "Number that the client sends with each operation, such as the amount of a deposit. If `mix` is set, only deposit "
-     "and withdraw operations use this number"},
+     "Number that the client sends with each operation, such as the amount of a deposit. If the `mix` setting chooses "
+     "the operation types, only deposit and withdraw use this number"},
     {"mix", ParameterType::shares, "none", "get|put|add|create|delete|get-many|count|deposit|withdraw",
-     "Percentage of each operation type that the client sends. Among the types, add increments a value by 1, get-many "
-     "reads several keys, and count counts all keys. If unset, the client always sends the operation named by "
-     "`operation`"},
+     "Percentage of each operation type that the client sends. `add` increments a value by 1, `get-many` reads several "
+     "keys, and `count` counts all keys. If unset, the client always sends the type given by its `operation` setting"},
     {"many", ParameterType::integer, "10", "1..10000", "Number of consecutive keys read by one get-many operation"},
     {"session", ParameterType::boolean, "false", "",
-     "Request read-your-writes and monotonic reads: each get in `mix` asks for at least the newest version of the key "
-     "that this client has read or written"},
+     "When reading a key, the client asks for a version at least as new as any it has already read or written "
+     "(read-your-writes and monotonic reads). Applies only if the client's `mix` setting includes get operations"},
     {"keys", ParameterType::form, "uniform items=1000", "", "Distribution of the keys that operations access",
      &key_forms},
     {"request_size", ParameterType::size, "128B", "1B..1GiB",
-     "Size of a request on the network, including headers, unless an arrival trace specifies one"},
+     "Size of a request on the network, including headers. If requests are replayed from a trace file, sizes in that "
+     "file take precedence"},
 };
 const std::vector<Field> RequestClient::fields{calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone,
                                                calls::kProbesFailed};

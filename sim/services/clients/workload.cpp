@@ -4,7 +4,8 @@ namespace orrery {
 
 const Parameters workload::parameters{
     {"arrivals", ParameterType::form, "poisson rate=100/s", "",
-     "Arrival process that determines when each client instance starts operations", &arrival_forms},
+     "Timing of the operations that each client instance starts, such as at fixed intervals, at random or in bursts",
+     &arrival_forms},
     {"keys", ParameterType::form, "uniform items=100", "", "Distribution of the keys that operations access",
      &key_forms},
     {"mix", ParameterType::shares, "{ get: 50%, put: 50% }", "get|put|add",

@@ -22,15 +22,15 @@ constexpr Metric kOfOperations[] = {
      .summary = "figure"},
     {.name = "success_rate",
      .unit = MetricUnit::percent,
-     .help = "Percentage of completed client operations that succeeded, including fallback responses; undefined if "
-             "none completed",
+     .help = "Percentage of completed client operations that succeeded. A fallback (a substitute response for a failed "
+             "call) counts as a success. Undefined if no operation completed",
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "latency",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "End-to-end response time of successful client operations, including retries and backoff. Measured from "
-             "the scheduled start, so a paused client does not hide delay (coordinated omission)",
+     .help = "End-to-end response time of successful client operations, including retries and backoff. Timing begins "
+             "when the operation was due to start, even if the client was paused and sent it late",
      .summary = "p50 p99",
      .by_phase = "p99"},
     {.name = "attempts",
@@ -60,13 +60,13 @@ constexpr Metric kOfOperations[] = {
      .by_phase = "figure"},
     {.name = "full_answer_rate",
      .unit = MetricUnit::percent,
-     .help =
-         "Percentage of completed client operations that succeeded without any fallback; undefined if none completed",
+     .help = "Percentage of completed client operations that succeeded without any fallback (a substitute response for "
+             "a failed call); undefined if none completed",
      .summary = "figure"},
     {.name = "fallback_rate",
      .unit = MetricUnit::percent,
-     .help = "Percentage of completed client operations that succeeded using a fallback anywhere in the call chain; "
-             "fallback_rate plus full_answer_rate equals success_rate",
+     .help = "Percentage of completed client operations that succeeded with a fallback (a substitute response for a "
+             "failed call), used by the client or by any service involved",
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "attempts_per_operation",

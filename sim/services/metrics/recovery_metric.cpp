@@ -13,9 +13,10 @@ namespace {
 constexpr Metric kOfRecovery[] = {
     {.name = "time_to_recover",
      .unit = MetricUnit::duration,
-     .help = "Time from the end of the last fault until the success rate, measured each second, reaches 95% and stays "
-             "there. For a permanent fault, timing begins when the fault starts. The value is 'never' if the final "
-             "second is below 95%. It is undefined if there is no fault or less than a second remains to measure",
+     .help =
+         "Time from the end of the last fault until the clients' success rate, measured each second, stays at 95% or "
+         "more. For a permanent fault, timing begins when the fault starts. The value is 'never' if the rate is below "
+         "95% in the final second. It is undefined if there is no fault or less than a second remains to measure",
      .summary = "figure",
      .by_phase = "figure"},
 };

@@ -18,56 +18,59 @@ namespace {
 constexpr Metric kOfCalls[] = {
     {.name = "calls",
      .unit = MetricUnit::count,
-     .help = "Number of calls started by the caller, including calls that its own policies rejected; a retried call "
-             "counts once",
+     .help = "Number of calls that a node started to other nodes. A retried call counts once. Calls blocked before "
+             "sending, for example by a circuit breaker, also count",
      .summary = "figure"},
     {.name = "call_attempts",
      .unit = MetricUnit::count,
-     .help = "Number of requests sent by the caller, including retries and hedged requests but not attempts that its "
-             "own policies rejected",
+     .help = "Number of requests that a calling node actually sent, including retries and hedged requests (duplicates "
+             "of slow requests)",
      .counts = {kAttempted, kHedged}},
     {.name = "attempts_per_call",
      .unit = MetricUnit::ratio,
-     .help = "Retry amplification: requests sent (call_attempts) divided by calls started; undefined if there were no "
-             "calls",
+     .help = "Mean number of requests sent per call, which retries increase: call_attempts divided by calls. Undefined "
+             "if there were no calls",
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "calls_refused",
      .unit = MetricUnit::count,
-     .help = "Number of attempts that the caller rejected without sending, because of a circuit breaker, rate limiter, "
-             "bulkhead, adaptive throttle, proxy limit or lack of healthy hosts",
+     .help = "Number of attempts that the calling node rejected itself instead of sending, for example because of an "
+             "open circuit breaker, a rate or concurrency limit, or a lack of healthy hosts",
      .counts = {kBreakerRefused, kRateLimitRefused, kBulkheadRefused, kThrottleRefused, kNoHost, kLimitRefused},
      .summary = "figure"},
     {.name = "shed_by_breaker",
      .unit = MetricUnit::count,
-     .help = "Number of attempts rejected by the caller's circuit breaker; with per-endpoint breakers, counted only "
-             "when every endpoint tried was blocked",
+     .help = "Number of attempts rejected by the caller's circuit breaker. If each called instance has its own "
+             "breaker, an attempt counts only if the breakers of all instances tried rejected it",
      .counts = {kBreakerRefused},
      .summary = "figure",
      .by_phase = "figure",
      .policy = "breaker"},
     {.name = "shed_by_rate_limit",
      .unit = MetricUnit::count,
-     .help = "Number of attempts rejected by the caller's rate limiter, including those that would have waited past "
-             "their deadline",
+     .help = "Number of attempts rejected by the caller's rate limiter. Includes attempts rejected because waiting for "
+             "the limiter would have exceeded the call's deadline",
      .counts = {kRateLimitRefused},
      .by_phase = "figure",
      .policy = "rate_limit"},
     {.name = "shed_by_bulkhead",
      .unit = MetricUnit::count,
-     .help = "Number of attempts rejected by the caller's bulkhead, immediately or after the maximum wait",
+     .help = "Number of attempts rejected by the caller's bulkhead (its limit on concurrent calls), immediately or "
+             "after queueing too long",
      .counts = {kBulkheadRefused},
      .by_phase = "figure",
      .policy = "bulkhead"},
     {.name = "shed_by_throttle",
      .unit = MetricUnit::count,
-     .help = "Number of attempts rejected by the caller's adaptive throttle",
+     .help = "Number of attempts that the caller rejected itself because the target had recently accepted too few of "
+             "its requests (adaptive throttling)",
      .counts = {kThrottleRefused},
      .by_phase = "figure",
      .policy = "adaptive_throttle"},
     {.name = "retries_over_budget",
      .unit = MetricUnit::count,
-     .help = "Number of retries skipped because the retry budget was exhausted",
+     .help = "Number of retries skipped because the caller had used up its retry budget (a limit on retries across all "
+             "its calls to one target)",
      .counts = {kBudgetRefused},
      .by_phase = "figure",
      .policy = "retry_budget"},
@@ -77,16 +80,18 @@ constexpr Metric kOfCalls[] = {
      .counts = {kCacheHit}},
     {.name = "ejections",
      .unit = MetricUnit::count,
-     .help = "Number of host ejections by outlier detection; two callers that eject the same host count twice",
+     .help = "Number of times that a caller temporarily removed a failing host from load balancing (outlier "
+             "detection); two callers that remove the same host count twice",
      .counts = {kHostEjected}},
     {.name = "calls_given_up",
      .unit = MetricUnit::count,
-     .help = "Number of calls that failed with no further retry, whether or not a fallback then supplied a response",
+     .help = "Number of calls that failed with no further retry, even if the caller then used a substitute response (a "
+             "fallback)",
      .counts = {kGaveUp},
      .summary = "figure"},
     {.name = "fallbacks",
      .unit = MetricUnit::count,
-     .help = "Number of failed calls for which the caller used a fallback response",
+     .help = "Number of failed calls for which the caller used a substitute response (a fallback)",
      .counts = {kFellBack},
      .summary = "figure",
      .by_phase = "figure",
@@ -108,8 +113,8 @@ constexpr Metric kOfArrivals[] = {
 constexpr Metric kOfRequests[] = {
     {.name = "rejected",
      .unit = MetricUnit::count,
-     .help =
-         "Number of requests that a service rejected because its queue was full or CoDel queue management dropped them",
+     .help = "Number of requests that a service rejected because its queue was full, or because queueing delay stayed "
+             "too high (with queue.discipline set to codel)",
      .counts = {kQueueFull, kCodelDropped},
      .summary = "figure",
      .by_phase = "figure"},
@@ -128,21 +133,22 @@ constexpr Metric kOfRequests[] = {
      .by_phase = "figure"},
     {.name = "effects",
      .unit = MetricUnit::count,
-     .help =
-         "Number of side effects, such as card charges, applied by services with effects: true, including duplicates",
+     .help = "Number of side effects, such as card charges, that services applied, including duplicates. Only services "
+             "whose `effects` setting is true record them",
      .counts = {kEffectApplied},
      .summary = "figure"},
     {.name = "double_effects",
      .unit = MetricUnit::count,
-     .help = "Number of duplicate side effects: times a service applied a request that one of the selected instances "
-             "had already applied, for example after a retry",
+     .help = "Number of times that a request's side effect, such as a card charge, was applied again, for example "
+             "after a retry. A repeat on another instance also counts if both instances are measured",
      .summary = "figure"},
 };
 
 constexpr Metric kOfQueues[] = {
     {.name = "waited",
      .unit = MetricUnit::count,
-     .help = "Number of requests that queued for a free worker, excluding requests rejected on arrival"},
+     .help = "Number of requests that had to queue at a service because all its workers were busy, excluding requests "
+             "rejected on arrival"},
 };
 
 class CallsMeasure final : public EventMeasure {

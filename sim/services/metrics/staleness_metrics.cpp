@@ -10,12 +10,12 @@ namespace {
 constexpr Metric kOfStaleness[] = {
     {.name = "stale_reads",
      .unit = MetricUnit::percent,
-     .help = "Percentage of reads that returned an older version than one already acknowledged to any client before "
-             "the read started"},
+     .help = "Percentage of reads that returned out-of-date data: a newer version of the key had been acknowledged to "
+             "some client before the read started"},
     {.name = "own_writes_missed",
      .unit = MetricUnit::percent,
-     .help = "Read-your-writes violations: among reads of a key that the same client had written, the percentage that "
-             "returned an older version than that write"},
+     .help = "Percentage of reads that missed the same client's earlier write (read-your-writes violations). Only "
+             "reads of keys that the client had written are considered"},
     {.name = "reads_gone_back",
      .unit = MetricUnit::percent,
      .help = "Monotonic-reads violations: percentage of reads that returned an older version than the same client had "
@@ -23,8 +23,8 @@ constexpr Metric kOfStaleness[] = {
     {.name = "staleness",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "How long the returned value had been out of date when a read started, measured from when any client "
-             "first saw the next version; 0 for an up-to-date read"},
+     .help = "How long the value returned by a read had been out of date. Measured from when any client first saw the "
+             "next version until the read started; 0 for an up-to-date read"},
     {.name = "versions_behind",
      .unit = MetricUnit::count,
      .form = MetricForm::histogram,

@@ -24,46 +24,51 @@ const Parameters Service::parameters{
      "Maximum number of requests waiting for a worker. Further requests are rejected. If unset, the queue is "
      "unbounded"},
     {"queue.discipline", ParameterType::choice, "fifo", "fifo|lifo|codel",
-     "Order in which queued requests are served: fifo is oldest first; lifo is newest first; codel is oldest first, "
-     "but drops requests while queueing delay stays high (RFC 8289)"},
+     "Order in which queued requests are served: fifo is oldest first; lifo is newest first; codel (Controlled Delay, "
+     "RFC 8289) is oldest first, but drops requests while queueing delay stays high"},
     {"queue.drop_expired", ParameterType::boolean, "false", "",
      "Drop a queued request instead of processing it if the caller's deadline has already passed"},
     {"queue.target", ParameterType::duration, "5ms", "1us..24h",
-     "Acceptable queueing delay when queue.discipline is codel"},
+     "Acceptable queueing delay: the service drops requests if the delay stays above this value. Applies only if "
+     "queue.discipline is codel (Controlled Delay)"},
     {"queue.interval", ParameterType::duration, "100ms", "1us..24h",
-     "Time that queueing delay must stay above queue.target before the codel discipline starts dropping requests"},
+     "Time that queueing delay must stay above queue.target before the service starts dropping requests. Applies only "
+     "if queue.discipline is codel (Controlled Delay)"},
     {"error_rate", ParameterType::percent, "0%", "",
      "Percentage of processed requests that fail with an error, chosen at random"},
     {"calling", ParameterType::choice, "chain", "chain|fan-out|by-key",
-     "How a request calls the groups under `calls`: chain calls them in sequence; fan-out calls them in parallel; "
-     "by-key calls one group, selected by the request's key"},
+     "How the service calls its dependencies (the groups under `calls`) for each request: chain calls them in "
+     "sequence; fan-out calls them in parallel; by-key calls one, chosen by the request's key"},
     {"hold_worker", ParameterType::boolean, "true", "",
-     "Block the worker during downstream calls (thread per request); false frees the worker for other requests "
-     "(asynchronous I/O)"},
+     "If true, a worker stays occupied while it waits for a call to another service (thread per request). If false, "
+     "the worker handles other requests meanwhile (asynchronous I/O)"},
     {"effects", ParameterType::boolean, "false", "",
      "Record a side effect, such as a card charge, for each successful request, so that duplicates can be counted"},
     {"idempotent", ParameterType::boolean, "false", "",
-     "Deduplicate requests by idempotency key: a repeated request to the same instance succeeds without repeating its "
-     "side effect"},
+     "Recognise repeated requests by their unique id (idempotency key). A repeat sent to the same instance succeeds "
+     "without applying its side effect again"},
     {"idempotency_ttl", ParameterType::duration, "24h", "1us..8760h",
-     "Time for which an idempotent service retains each idempotency key"},
+     "How long the service remembers a request's id (idempotency key) to recognise repeats. Applies only if "
+     "`idempotent` is true"},
     {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},
     {"data", ParameterType::choice, "none", "none|key-value",
      "Storage model: none is stateless; key-value gives each instance its own store on disk and responds only once "
      "writes are durable"},
     {"data_size", ParameterType::size, "none", "1B..1GiB",
-     "Amount of data stored before the run, which determines how long a backfill takes. Applies only when `data` is "
-     "key-value. If unset, the store starts empty"},
+     "Amount of data that the service holds when the run starts. More data takes longer to copy to another service in "
+     "a migration. Applies only when `data` is key-value. If unset, the store starts empty"},
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min",
      "Time to flush writes to disk (fsync) on a node that stores data"},
     {"feed.numbers", ParameterType::choice, "at-commit", "at-commit|at-begin",
-     "When a write gets its sequence number in the change feed: at-commit numbers writes in commit order; at-begin "
-     "acts like a database sequence, so writes can commit out of order and leave gaps"},
+     "When a write gets its sequence number in the change feed (the stream of writes that the service publishes). With "
+     "at-commit, numbers follow commit order. With at-begin, a write is numbered as it starts, so readers can see gaps "
+     "in the numbers"},
     {"feed.delay", ParameterType::duration, "0ms", "0ns..1h",
-     "Delay between a write becoming durable and its publication in the service's change feed"},
+     "Delay from when a write is safely on disk until it appears in the change feed (the stream of writes that the "
+     "service publishes)"},
     {"feed.outbox", ParameterType::boolean, "true", "",
-     "Store change events atomically with the data (transactional outbox); false publishes each event once after the "
-     "commit, so a crash can lose the event"},
+     "If true, each write is stored atomically with the event that announces it to other nodes (transactional outbox). "
+     "If false, the event is sent once after the write commits, so a crash can lose the event"},
 };
 const std::vector<Field> Service::fields{
     kQueueLength,       kBusyWorkers,        kInFlight, calls::kBreaker, calls::kProbesPermitted,

@@ -16,43 +16,45 @@ constexpr Parameter kBreakerRows[] = {
     {"breaker.like", ParameterType::choice, "resilience4j", "resilience4j|hystrix",
      "Library whose circuit breaker rules and defaults apply: resilience4j, or hystrix (version 1.5.12)"},
     {"breaker.per", ParameterType::choice, "target", "caller|target|endpoint",
-     "Scope of a circuit breaker: caller shares one across the node's calls; target has one per called group; endpoint "
-     "has one per called instance"},
+     "Which calls share a circuit breaker. With caller, a node has one breaker for all its calls. With target, it has "
+     "one per called group. With endpoint, it has one per called instance"},
     {"breaker.window.calls", ParameterType::integer, "none", "1..1000000",
-     "Size of the breaker's count-based sliding window, in calls. If unset, the size is 100 (resilience4j: "
-     "slidingWindowSize)"},
+     "Number of recent calls over which the breaker computes its failure rate (a count-based sliding window). If "
+     "unset, the number is 100 (resilience4j: slidingWindowSize)"},
     {"breaker.window.time", ParameterType::duration, "none", "1s..1h",
-     "Length of the breaker's time-based sliding window, in whole seconds. If unset, resilience4j uses a count-based "
-     "window and Hystrix uses 10s"},
+     "Period over which the breaker computes its failure rate (a time-based sliding window), in whole seconds. If "
+     "unset, a resilience4j breaker uses a fixed number of recent calls, and a Hystrix breaker uses 10s"},
     {"breaker.min_calls", ParameterType::integer, "none", "1..1000000",
-     "Minimum number of calls in the sliding window before the breaker can open. If unset, Hystrix uses 20, and "
-     "resilience4j uses 100 or the window size, whichever is smaller (resilience4j: minimumNumberOfCalls)"},
+     "Minimum number of calls in the breaker's sliding window of recent calls before the breaker can open. If unset, "
+     "Hystrix uses 20, and resilience4j uses 100 or the window size, whichever is smaller (resilience4j: "
+     "minimumNumberOfCalls)"},
     {"breaker.failure_rate", ParameterType::percent, "50%", "0.1%..100%",
-     "Percentage of failed calls in the sliding window at which the breaker opens (resilience4j: "
+     "The breaker opens (starts rejecting calls) when at least this percentage of recent calls failed (resilience4j: "
      "failureRateThreshold)"},
     {"breaker.slow_call", ParameterType::duration, "none", "1ns..24h",
      "Duration above which the breaker counts a call as slow, whether or not the call fails. If unset, the threshold "
      "is 60s (resilience4j: slowCallDurationThreshold)"},
     {"breaker.slow_rate", ParameterType::percent, "none", "0.1%..100%",
-     "Percentage of slow calls in the sliding window at which the breaker opens. If unset, the threshold is 100% "
-     "(resilience4j: slowCallRateThreshold)"},
+     "The breaker opens when at least this percentage of recent calls took longer than breaker.slow_call. If unset, "
+     "the threshold is 100% (resilience4j: slowCallRateThreshold)"},
     {"breaker.wait_open", ParameterType::duration, "none", "1ms..24h",
-     "Time the breaker stays open before allowing probe calls. If unset, the wait is 60s, or 5s for Hystrix "
-     "(resilience4j: waitDurationInOpenState)"},
+     "Time for which an open breaker rejects all calls before it lets probe calls test the target. If unset, the wait "
+     "is 60s, or 5s for Hystrix (resilience4j: waitDurationInOpenState)"},
     {"breaker.wait_open_factor", ParameterType::number, "none", "1..100",
-     "Multiplier applied to the breaker's open duration each time it reopens without having closed. If unset, the "
-     "duration stays constant"},
+     "Factor by which the breaker's time in the open state grows after each failed test for recovery; 2 doubles the "
+     "time. If unset, the time stays constant"},
     {"breaker.wait_open_cap", ParameterType::duration, "none", "1ms..24h",
-     "Upper limit on the breaker's open duration as wait_open_factor increases it. If unset, there is no limit"},
+     "Upper limit on the time that the breaker stays open, when wait_open_factor makes that time grow. If unset, there "
+     "is no limit"},
     {"breaker.half_open_calls", ParameterType::integer, "none", "1..1000000",
-     "Number of probe calls allowed while the breaker is half-open. If unset, 10 are allowed. Hystrix always allows 1 "
-     "(resilience4j: permittedNumberOfCallsInHalfOpenState)"},
+     "Number of probe calls that a half-open breaker allows, to test whether the target has recovered. If unset, 10 "
+     "are allowed. Hystrix always allows 1 (resilience4j: permittedNumberOfCallsInHalfOpenState)"},
     {"breaker.half_open_wait", ParameterType::duration, "none", "1ms..24h",
-     "Maximum time a half-open breaker waits for its probe calls before reopening. If unset, the breaker waits "
-     "indefinitely (resilience4j: maxWaitDurationInHalfOpenState)"},
+     "Maximum time that the breaker stays half-open (testing the target with a few calls) before it opens again. If "
+     "unset, there is no limit (resilience4j: maxWaitDurationInHalfOpenState)"},
     {"breaker.automatic", ParameterType::boolean, "false", "",
-     "Move the breaker from open to half-open as soon as wait_open has elapsed, instead of on the next call "
-     "(resilience4j: automaticTransitionFromOpenToHalfOpenEnabled)"},
+     "If true, an open breaker becomes half-open (ready to test the target) as soon as wait_open has elapsed. If "
+     "false, the change waits for the next call (resilience4j: automaticTransitionFromOpenToHalfOpenEnabled)"},
     {"breaker.snapshot", ParameterType::duration, "none", "1ms..1h",
      "Interval at which a Hystrix breaker evaluates its failure rate. If unset, the interval is 500ms (Hystrix: "
      "metrics.healthSnapshot.intervalInMilliseconds)"},

@@ -8,13 +8,13 @@ namespace {
 
 constexpr Parameter kThrottleRows[] = {
     {"adaptive_throttle", ParameterType::section, "none", "",
-     "Client-side adaptive throttling: the caller rejects more of its own requests as the target accepts fewer (Google "
-     "SRE book)"},
+     "Adaptive throttling: when the target stops accepting many requests, the caller rejects some itself instead of "
+     "sending them (from Google's Site Reliability Engineering book)"},
     {"adaptive_throttle.k", ParameterType::number, "2", "1..1000",
-     "Number of requests that the throttle allows for each request the target accepts; lower values throttle more "
-     "aggressively"},
+     "Ratio of attempted requests to requests accepted by the target, above which the caller starts rejecting its own "
+     "requests. With 2, this starts when the target accepts fewer than half"},
     {"adaptive_throttle.window", ParameterType::duration, "2min", "100ms..24h",
-     "Length of the sliding window over which the throttle counts attempted and accepted requests"},
+     "How far back the caller looks when it compares the requests it attempted with those that the target accepted"},
 };
 constexpr std::int64_t kThrottleBuckets = 120;
 

@@ -74,7 +74,9 @@ const Forms balance_forms{
     "Load-balancing algorithm that selects the target instance for each attempt",
     "least-request choices=2",
     {
-        {"own", "Always use the instance with the same index as the caller, such as the caller's sidecar proxy", {}},
+        {"own",
+         "Always use the target instance with the same number as the caller: for example, app-2 calls proxy-2",
+         {}},
         {"leader",
          "Use the last known leader of the target group, follow redirects, and try the next instance after a failure",
          {}},
@@ -82,24 +84,28 @@ const Forms balance_forms{
         {"weighted-round-robin", "Use each host in turn, in proportion to its weight", {}},
         {"random", "Pick a host uniformly at random", {}},
         {"least-request",
-         "Sample a few hosts at random and pick the one with the fewest requests in flight; with unequal weights, use "
-         "round robin weighted by weight / (requests in flight + 1)^bias",
+         "Sample a few hosts at random and pick the one with the fewest requests in flight. If the hosts have unequal "
+         "weights, use weighted round robin instead, and lower the weight of busy hosts",
          {{"choices", ParameterType::integer, "2", "1..100",
-           "Number of hosts sampled per request, with replacement (Envoy: choice_count)"},
+           "Number of hosts picked at random and compared for each request; a host can be picked twice (Envoy: "
+           "choice_count)"},
           {"bias", ParameterType::number, "1", "0..100",
-           "How strongly requests in flight reduce a host's weight when weights are unequal; 0 ignores them (Envoy: "
-           "active_request_bias)"}}},
+           "How strongly the load balancer avoids busy hosts when host weights are unequal. Each weight is divided by "
+           "(requests in flight + 1)^bias, so 0 ignores load (Envoy: active_request_bias)"}}},
         {"ring-hash",
-         "Consistent hashing: use the first host after the key's position on a hash ring",
+         "Consistent hashing: hosts and request keys are hashed to points on a ring, and a request goes to the first "
+         "host after its key",
          {{"min", ParameterType::integer, "1024", "1..8388608",
-           "Minimum number of points on the hash ring (Envoy: minimum_ring_size)"},
+           "Minimum total number of points that the hosts occupy on the hash ring; more points spread keys more evenly "
+           "(Envoy: minimum_ring_size)"},
           {"max", ParameterType::integer, "8388608", "1..8388608",
-           "Maximum number of points on the hash ring (Envoy: maximum_ring_size)"}},
+           "Maximum total number of points that the hosts occupy on the hash ring (Envoy: maximum_ring_size)"}},
          hash_ring_contradiction},
         {"maglev",
-         "Maglev consistent hashing: look up the key in a table whose entries are divided among the hosts by weight",
+         "Google's Maglev consistent hashing: the hash of a request's key selects a host from a lookup table. Each "
+         "host gets table entries in proportion to its weight",
          {{"table", ParameterType::integer, "65537", "2..5000011",
-           "Number of entries in the Maglev lookup table; must be prime (Envoy: table_size)"}},
+           "Number of entries in the lookup table that maps key hashes to hosts; must be prime (Envoy: table_size)"}},
          maglev_contradiction},
     }};
 

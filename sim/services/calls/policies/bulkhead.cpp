@@ -13,12 +13,14 @@ namespace {
 constexpr Parameter kBulkheadRows[] = {
     {"bulkhead", ParameterType::section, "none", "", "Bulkhead: limits the number of concurrent calls to this target"},
     {"bulkhead.max_concurrent", ParameterType::integer, "1024", "1..1000000",
-     "Maximum number of concurrent calls through the bulkhead (resilience4j: maxConcurrentCalls)"},
+     "Maximum number of calls to the target that can be in progress at the same time (resilience4j: "
+     "maxConcurrentCalls)"},
     {"bulkhead.max_pending", ParameterType::integer, "1024", "0..1000000",
-     "Maximum number of calls queued at a full bulkhead; further calls are rejected"},
+     "Maximum number of calls that can queue when the limit on concurrent calls is reached; further calls are "
+     "rejected"},
     {"bulkhead.max_wait", ParameterType::duration, "none", "0ms..24h",
-     "Maximum time a call queues at a full bulkhead before being rejected. If unset, the call waits until its deadline "
-     "(resilience4j: maxWaitDuration)"},
+     "Maximum time that a call queues when the limit on concurrent calls is reached; the call is then rejected. If "
+     "unset, the call waits until its deadline (resilience4j: maxWaitDuration)"},
 };
 
 }  // namespace

@@ -15,10 +15,10 @@ constexpr Parameter kFallbackRows[] = {
     {"fallback", ParameterType::section, "none", "",
      "Fallback: returns a substitute response when a call fails or is rejected"},
     {"fallback.answer", ParameterType::choice, "static", "static|cached",
-     "Fallback response: static returns a fixed default; cached returns the last successful response for the same key, "
-     "however old, and fails if there is none"},
+     "Substitute response for a failed call. `static` returns a fixed default. `cached` returns the last successful "
+     "response for the same key, however old, and fails if there is none"},
     {"fallback.entries", ParameterType::integer, "1000", "1..10000000",
-     "Maximum number of responses stored for a cached fallback"},
+     "Maximum number of past responses kept as substitutes for failed calls, when fallback.answer is cached"},
 };
 
 }  // namespace

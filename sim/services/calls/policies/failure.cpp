@@ -16,10 +16,10 @@ namespace {
 
 constexpr Parameter kRetryClassRows[] = {
     {"retry.on", ParameterType::text, "5xx", "",
-     "Types of failure to retry, separated by spaces. `timeout` covers timeouts, and `refused` covers requests that "
-     "the target rejected. `reset` and `gateway-error` each cover timeouts, rejections and broken connections. `5xx` "
-     "also covers error responses. `connect-failure` and `retriable-4xx` are accepted but never occur in a simulation "
-     "(Envoy: retry_on)"},
+     "Types of failure to retry, separated by spaces. `5xx` retries error responses, timeouts, rejections by the "
+     "target and broken connections. `reset` and `gateway-error` retry all of these except error responses. `timeout` "
+     "retries only timeouts, and `refused` only rejections. `connect-failure` and `retriable-4xx` are valid, but match "
+     "no simulated failure (Envoy: retry_on)"},
     {"retry.non_idempotent", ParameterType::choice, "never", "never|unstarted|always",
      "Whether to retry a call that is unsafe to repeat (its `idempotent` setting is false). With never, it is not "
      "retried. With unstarted, it is retried only if the target never started processing it. With always, it is "

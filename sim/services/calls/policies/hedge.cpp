@@ -12,14 +12,15 @@ constexpr Parameter kHedgeRows[] = {
     {"hedge", ParameterType::section, "none", "",
      "Hedged requests: sends a duplicate of a slow request and uses the first successful response"},
     {"hedge.delay", ParameterType::duration, "none", "1us..24h",
-     "Time to wait for a response before sending a hedged request; required unless on_timeout is true (gRPC: "
-     "hedgingDelay)"},
+     "Time to wait for a response before sending a duplicate (hedged) request; required unless on_timeout is true "
+     "(gRPC: hedgingDelay)"},
     {"hedge.on_timeout", ParameterType::boolean, "false", "",
-     "Send a hedged request when an attempt times out, and keep waiting for the original (Envoy: "
+     "Send a duplicate (hedged) request when an attempt times out, and keep waiting for the original (Envoy: "
      "hedge_on_per_try_timeout)"},
-    {"hedge.max", ParameterType::integer, "1", "1..100", "Maximum number of hedged requests per attempt"},
+    {"hedge.max", ParameterType::integer, "1", "1..100",
+     "Maximum number of duplicate (hedged) requests sent for one slow attempt"},
     {"hedge.extra", ParameterType::percent, "100%", "",
-     "Hedging budget: maximum hedged requests as a percentage of all attempts sent to this target so far"},
+     "Limit on duplicate (hedged) requests, as a percentage of all attempts sent to the target so far"},
 };
 
 }  // namespace

@@ -15,38 +15,45 @@ constexpr Parameter kOutlierRows[] = {
     {"outlier_detection", ParameterType::section, "none", "",
      "Outlier detection (passive health checking): temporarily ejects failing hosts from load balancing"},
     {"outlier_detection.consecutive", ParameterType::integer, "5", "0..1000000",
-     "Consecutive failures that eject a host immediately; 0 disables this rule (Envoy: consecutive_5xx)"},
+     "Number of consecutive failed requests after which a host is ejected from load balancing; 0 disables this rule "
+     "(Envoy: consecutive_5xx)"},
     {"outlier_detection.interval", ParameterType::duration, "10s", "1ms..24h",
-     "Interval at which outlier detection evaluates success rates and restores hosts whose ejection time has elapsed"},
+     "Interval between checks of the hosts' success rates. Each check also returns ejected hosts to load balancing if "
+     "their ejection time is over"},
     {"outlier_detection.ejection", ParameterType::duration_range, "30s..300s", "1ms..24h",
-     "Ejection time, written base..max: base multiplied by the host's number of consecutive ejections, up to max "
-     "(Envoy: base_ejection_time, max_ejection_time)"},
+     "How long a failing host is ejected from load balancing, written base..max. The first ejection lasts base, the "
+     "second in a row twice as long, the third three times, up to max (Envoy: base_ejection_time, max_ejection_time)"},
     {"outlier_detection.max_ejected", ParameterType::percent, "10%", "",
-     "Maximum percentage of hosts that can be ejected at the same time (Envoy: max_ejection_percent)"},
+     "Maximum percentage of hosts that can be ejected from load balancing at the same time (Envoy: "
+     "max_ejection_percent)"},
     {"outlier_detection.always_one", ParameterType::boolean, "false", "",
-     "Allow one host to be ejected even if that exceeds max_ejected (Envoy: always_eject_one_host)"},
+     "Allow one failing host to be ejected from load balancing even if that exceeds the max_ejected percentage (Envoy: "
+     "always_eject_one_host)"},
     {"outlier_detection.success_rate", ParameterType::boolean, "true", "",
-     "Eject hosts whose success rate is more than `deviations` standard deviations below the mean of all hosts"},
+     "Eject a host from load balancing if its success rate is far below the mean of all hosts. The `deviations` "
+     "setting says how far"},
     {"outlier_detection.deviations", ParameterType::number, "1.9", "0..100",
-     "Number of standard deviations below the mean success rate beyond which a host is ejected (Envoy: "
-     "success_rate_stdev_factor / 1000)"},
+     "A host is ejected from load balancing if its success rate is more than this many standard deviations below the "
+     "mean of all hosts (Envoy: success_rate_stdev_factor / 1000)"},
     {"outlier_detection.success_rate_hosts", ParameterType::integer, "5", "1..1000000",
-     "Minimum number of hosts with enough requests in an interval for success-rate ejection to apply (Envoy: "
-     "success_rate_minimum_hosts)"},
+     "Minimum number of hosts needed to compare success rates and eject the outliers. A host counts only if it "
+     "received at least success_rate_requests requests since the last check (Envoy: success_rate_minimum_hosts)"},
     {"outlier_detection.success_rate_requests", ParameterType::integer, "100", "1..1000000000",
-     "Minimum requests to a host in one interval for its success rate to be evaluated (Envoy: "
-     "success_rate_request_volume)"},
+     "Minimum number of requests that a host must receive in one outlier_detection.interval for its success rate to be "
+     "compared with those of other hosts (Envoy: success_rate_request_volume)"},
     {"outlier_detection.failure_percentage", ParameterType::boolean, "false", "",
-     "Eject hosts whose percentage of failed requests reaches failure_share, regardless of the other hosts' rates"},
+     "Eject a host from load balancing if its percentage of failed requests reaches failure_share, however the other "
+     "hosts perform"},
     {"outlier_detection.failure_share", ParameterType::percent, "85%", "",
-     "Percentage of failed requests in one interval that ejects a host when failure_percentage is true (Envoy: "
-     "failure_percentage_threshold)"},
+     "A host is ejected from load balancing if at least this percentage of its requests fail in one "
+     "outlier_detection.interval. Applies only if failure_percentage is true (Envoy: failure_percentage_threshold)"},
     {"outlier_detection.failure_hosts", ParameterType::integer, "5", "1..1000000",
-     "Minimum number of hosts with enough requests in an interval for failure-percentage ejection to apply (Envoy: "
+     "Minimum number of hosts needed before any is ejected for its percentage of failed requests. A host counts only "
+     "if it received at least failure_requests requests since the last check (Envoy: "
      "failure_percentage_minimum_hosts)"},
     {"outlier_detection.failure_requests", ParameterType::integer, "50", "1..1000000000",
-     "Minimum requests to a host in one interval for its failure percentage to be evaluated (Envoy: "
-     "failure_percentage_request_volume)"},
+     "Minimum number of requests that a host must receive in one outlier_detection.interval before it can be ejected "
+     "for its percentage of failed requests (Envoy: failure_percentage_request_volume)"},
 };
 
 double success_rate(std::int64_t requests, std::int64_t failures) {

@@ -34,7 +34,8 @@ const Forms rate_limit_forms{
     {
         {"token-bucket",
          "Token bucket: each call takes one token, and tokens refill at a fixed rate; the bucket starts full",
-         {{"rate", ParameterType::rate, "", "0.000001/s..1000000/s", "Rate at which tokens are added to the bucket"},
+         {{"rate", ParameterType::rate, "", "0.000001/s..1000000/s",
+           "Rate at which tokens are added to the bucket; each call takes one token"},
           {"burst", ParameterType::integer, "1", "1..1000000",
            "Capacity of the bucket in tokens, which is the largest burst of calls"},
           wait("0ms")}},

@@ -40,20 +40,23 @@ const Forms retry_budget_forms{
          {{"max", ParameterType::integer, "3", "1..1000000",
            "Maximum number of concurrent retries (Envoy: max_retries)"}}},
         {"share",
-         "Limit concurrent retries to a percentage of the active and pending calls",
+         "Limit concurrent retries to a percentage of the calls that are in flight or waiting to be sent",
          {{"of", ParameterType::percent, "20%", "",
-           "Concurrent retries allowed, as a percentage of active and pending calls, rounded down (Envoy: "
-           "budget_percent)"},
+           "Concurrent retries allowed, as a percentage of the calls in flight or waiting to be sent, rounded down "
+           "(Envoy: budget_percent)"},
           {"at_least", ParameterType::integer, "3", "0..1000000",
-           "Concurrent retries that are always allowed, regardless of the percentage (Envoy: min_retry_concurrency)"}},
+           "Number of concurrent retries that are always allowed, however few calls are in progress (Envoy: "
+           "min_retry_concurrency)"}},
          share_contradiction},
         {"tokens",
-         "Retry throttling as in gRPC: a failure costs one token and a success earns `ratio` tokens; retries stop "
-         "while half the tokens or fewer remain",
+         "Retry throttling as in gRPC. The caller keeps a balance of tokens: a failure costs one, and a success earns "
+         "`ratio` tokens. Retries are allowed only while the balance is above half its maximum",
          {{"max", ParameterType::integer, "10", "1..1000",
-           "Initial and maximum number of retry tokens (gRPC: maxTokens)"},
+           "Initial and maximum number of the caller's tokens. Each failure costs one, and retries stop while half or "
+           "fewer remain (gRPC: maxTokens)"},
           {"ratio", ParameterType::number, "0.1", "0.001..1000",
-           "Retry tokens earned by each successful attempt (gRPC: tokenRatio)"}}},
+           "Tokens that each successful attempt adds to the retry budget; each failure costs one token (gRPC: "
+           "tokenRatio)"}}},
     }};
 
 constinit const PolicyRows retry_budget_rows = kRetryBudgetRows;
