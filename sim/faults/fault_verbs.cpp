@@ -234,7 +234,7 @@ std::string objection_to_partition(const FaultEffects&, const FaultHit& hit) {
 
 const Parameters kDisk{
     {"disk", ParameterType::choice, "keep", "keep|lose",
-     "Disk contents after the restart: keep preserves synced data; lose starts the node with an empty disk"}};
+     "Disk contents after the restart. keep: data that was flushed to disk (fsync) survives; lose: the disk is empty"}};
 const Parameters kSlow{{"what", ParameterType::choice, "service", "service|cpu|disk|network",
                         "Resource to slow down: service (request processing time), cpu, disk or network"},
                        {"factor", ParameterType::number, "", "0.001..1000000",
@@ -282,16 +282,17 @@ constexpr std::array kVerbs = {
               .strike = strike_restart,
               .may_draw = is_down,
               .example = "each server"},
-    FaultVerb{.name = "rolling-restart",
-              .told = "rolling restart of",
-              .target = FaultTarget::nodes,
-              .lasting = true,
-              .options = &rolling_restart_options,
-              .help = "Restarts the selected nodes one at a time, in order. The fault ends when the last node is back, "
-                      "or earlier if `for` or `during` expires",
-              .strike = strike_rolling_restart,
-              .may_draw = is_up,
-              .takes = rolling_restart_takes},
+    FaultVerb{
+        .name = "rolling-restart",
+        .told = "rolling restart of",
+        .target = FaultTarget::nodes,
+        .lasting = true,
+        .options = &rolling_restart_options,
+        .help =
+            "Restarts the selected nodes one at a time, in order. The fault ends when the last node is running again",
+        .strike = strike_rolling_restart,
+        .may_draw = is_up,
+        .takes = rolling_restart_takes},
     FaultVerb{.name = "pause",
               .told = "pause of",
               .target = FaultTarget::nodes,
@@ -315,8 +316,8 @@ constexpr std::array kVerbs = {
               .target = FaultTarget::nodes,
               .lasting = true,
               .options = &kOverload,
-              .help = "Multiplies the load from the selected clients: open-loop clients send faster, and closed-loop "
-                      "clients have shorter think times",
+              .help = "Increases the load from the selected clients by `factor`. Clients that send at a set rate send "
+                      "faster. Clients that wait for each response pause less between requests",
               .strike = strike_overload,
               .may_draw = is_up,
               .needs_load = true,
@@ -371,8 +372,8 @@ constexpr std::array kVerbs = {
               .target = FaultTarget::nodes,
               .lasting = true,
               .options = &kNoOptions,
-              .help = "Creates a partial partition: the rest of the group splits into two halves that can reach the "
-                      "selected nodes but not each other",
+              .help = "Creates a partial network partition. The other nodes in the selected nodes' group split into "
+                      "two halves that cannot reach each other. Both halves can still reach the selected nodes",
               .strike = strike_bridge,
               .may_draw = is_up,
               .objection = objection_to_bridge,
@@ -414,7 +415,7 @@ constexpr std::array kVerbs = {
               .target = FaultTarget::link,
               .lasting = true,
               .options = &kProbability,
-              .help = "Delivers randomly chosen datagrams twice on the selected links",
+              .help = "Delivers randomly chosen datagrams (UDP-like messages) twice on the selected links",
               .strike = strike_duplicate,
               .may_draw = is_up,
               .disturbs = true},
@@ -423,7 +424,8 @@ constexpr std::array kVerbs = {
               .target = FaultTarget::link,
               .lasting = true,
               .options = &kReorder,
-              .help = "Delays randomly chosen datagrams on the selected links so that they arrive out of order",
+              .help = "Delays randomly chosen datagrams (UDP-like messages) on the selected links so that they arrive "
+                      "out of order",
               .strike = strike_reorder,
               .may_draw = is_up,
               .disturbs = true},
@@ -441,8 +443,8 @@ constexpr std::array kVerbs = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &kNoOptions,
-              .help = "Changes the call policies of the selected nodes to the values in `set`. Calls in flight keep "
-                      "their old policies, and the change survives restarts",
+              .help = "Changes the call policies (such as timeouts and retries) of the selected nodes to the values in "
+                      "the `set` option. Calls in flight keep their old policies, and the change survives restarts",
               .strike = strike_configure,
               .may_draw = runs,
               .needs_configuration = true,

@@ -7,14 +7,15 @@ namespace orrery {
 
 const Parameters nemesis_parameters{
     {"rate", ParameterType::rate, "20/min", "0.01/h..1000/s",
-     "Average rate at which the nemesis injects faults, at exponentially distributed intervals"},
+     "Average rate at which the nemesis (the random fault injector) starts faults. The intervals between faults are "
+     "exponentially distributed"},
     {"lasts", ParameterType::duration_range, "200ms..3s", "1ms..1h",
-     "Range of the duration of each random fault; all faults end when the nemesis stops"},
+     "Shortest and longest duration of a random fault. A fault ends early if random fault injection stops first"},
     {"leaders", ParameterType::percent, "25%", "",
      "Probability that a single-node fault targets a current leader, if there is one"},
     {"disk", ParameterType::choice, "keep", "keep|lose",
-     "Disk contents after a random crash: keep preserves synced data; lose erases the disk, which can violate safety "
-     "invariants"},
+     "Disk contents after a random crash. keep: data that was flushed to disk (fsync) survives; lose: the disk is "
+     "erased, which can violate safety invariants"},
     {"slow", ParameterType::number, "10", "1..1000", "Maximum slowdown factor of a random `slow` fault"},
     {"loss", ParameterType::percent, "20%", "",
      "Maximum probability of dropping a message during a random `loss` fault"},
@@ -53,7 +54,8 @@ const std::vector<NemesisProfile>& profiles() {
         "reorder", "bandwidth"},
        {}},
       {"hostile",
-       "Frequent, severe and overlapping faults that often target the leader; synced data still survives crashes",
+       "Frequent, severe and overlapping faults that often target the leader. Data that was flushed to disk still "
+       "survives crashes",
        {"crash", "pause", "slow", "stall", "skew", "drift", "isolate", "bridge", "partition", "loss", "delay",
         "duplicate", "reorder", "bandwidth"},
        {{"rate", "60/min"},

@@ -14,48 +14,50 @@ constexpr Metric kOfProjection[] = {
     {.name = "projection_lag",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "Time from a write at the source until a read model serves it. One sample per change and read model, plus "
-             "one for the oldest change still unapplied when the run ends",
+     .help = "Time from a write until a read model shows that write to queries. Each read model adds one sample per "
+             "change. The oldest change still unapplied at the end of the run also counts",
      .summary = "p50 p99 max",
      .by_phase = "p99"},
     {.name = "catch_up_time",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help =
-         "Time from a read model's restart until it has applied its backlog; one sample per restart with a backlog"},
+     .help = "Time that a restarted read model takes to catch up on the changes it missed. Restarts with nothing to "
+             "catch up on are not counted"},
     {.name = "holes_remembered",
      .unit = MetricUnit::count,
-     .help =
-         "Peak number of sequence gaps (missing log positions) that a read model tracked and stored in its checkpoint"},
+     .help = "Peak number of missing sequence numbers in the change log that a read model remembered in order to check "
+             "for them again later"},
 };
 
 constexpr Metric kOfViews[] = {
     {.name = "changes_shown",
      .unit = MetricUnit::count,
-     .help = "Changes that read models applied to the views they serve; replay during a rebuild is not counted",
+     .help = "Changes that read models applied and made visible to queries. Changes replayed to rebuild a read model "
+             "are not counted",
      .counts = {cqrs::kProjected}},
     {.name = "queries_too_early",
      .unit = MetricUnit::count,
-     .help = "Queries that a read model refused because it did not reach the requested version in time",
+     .help =
+         "Queries that a read model refused because its data was still older than the version that the client required",
      .counts = {cqrs::kTooOld}},
 };
 
 constexpr Metric kOfRelays[] = {
     {.name = "changes_relayed",
      .unit = MetricUnit::count,
-     .help = "Changes that relays published to a topic, including duplicates",
+     .help = "Changes that relays read from a store and published to a topic, including duplicates",
      .counts = {cqrs::kRelayed},
      .summary = "figure"},
     {.name = "vain_reads",
      .unit = MetricUnit::count,
-     .help = "Relay fetches that failed because the store had already deleted that part of its log",
+     .help = "Times a relay failed to read changes from a store's log because the store had already deleted them",
      .counts = {cqrs::kPositionGone}},
 };
 
 constexpr Metric kOfBacklogs[] = {
     {.name = "unrelayed_changes",
      .unit = MetricUnit::count,
-     .help = "Peak relay backlog: changes written to the store but not yet published, which the store must retain",
+     .help = "Peak number of changes that were written to a store but that a relay had not yet published to a topic",
      .summary = "figure",
      .by_phase = "figure"},
 };

@@ -61,7 +61,8 @@ const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
       {.name = "read-model",
        .pattern = "cqrs",
-       .help = "Serves queries from a view that it updates asynchronously from a store's changes or from a topic",
+       .help = "Answers queries from its own copy of the data, called a view. It updates the view asynchronously with "
+               "changes from a store or a topic",
        .parameters = &ReadModel::parameters(),
        .fields = ReadModel::fields(),
        .events = ReadModel::events(),
@@ -80,7 +81,8 @@ const std::vector<NodeKind>& kinds() {
                          "projection.repeated"}},
       {.name = "relay",
        .pattern = "cqrs",
-       .help = "Publishes a store's changes to a topic, by polling a transactional outbox or by change data capture",
+       .help = "Publishes a store's changes to a topic. It either polls a table of unsent messages (transactional "
+               "outbox) or reads the store's log (change data capture)",
        .parameters = &Relay::parameters(),
        .events = Relay::events,
        .messages = message_types<TakeUnsent, MarkSent, Fetch, ConfirmRead, pubsub::Produce, pubsub::AskMetadata>(),
@@ -91,7 +93,8 @@ const std::vector<NodeKind>& kinds() {
        .main_settings = {"follows", "publishes_to", "reads", "shares", "poll", "save_every"}},
       {.name = "query-router",
        .pattern = "cqrs",
-       .help = "Sends commands to the write model and queries to read models, and handles reads that would be stale",
+       .help = "Sends commands (writes) to the write model and queries (reads) to read models. If a read model is out "
+               "of date, the router can wait or send the query elsewhere",
        .parameters = &QueryRouter::parameters,
        .fields = QueryRouter::fields,
        .events = QueryRouter::events,
@@ -111,16 +114,17 @@ FaultUndo strike_rebuild(FaultEffects& effects, const FaultHit& hit, const Param
   return {};
 }
 
-constexpr FaultVerb kOrders[] = {FaultVerb{.name = "rebuild",
-                                           .target = FaultTarget::nodes,
-                                           .lasting = false,
-                                           .options = &kNoOptions,
-                                           .help = "Admin command: read models replay all changes into a new view, and "
-                                                   "serve the old view until the new one catches up",
-                                           .strike = strike_rebuild,
-                                           .may_draw = runs,
-                                           .order = cqrs::kRebuild,
-                                           .example = "page"}};
+constexpr FaultVerb kOrders[] = {
+    FaultVerb{.name = "rebuild",
+              .target = FaultTarget::nodes,
+              .lasting = false,
+              .options = &kNoOptions,
+              .help = "Admin command: each selected read model builds a new copy of its data by replaying all changes. "
+                      "It answers queries from the old copy until the new one catches up",
+              .strike = strike_rebuild,
+              .may_draw = runs,
+              .order = cqrs::kRebuild,
+              .example = "page"}};
 
 }  // namespace
 

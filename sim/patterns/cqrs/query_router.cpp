@@ -17,13 +17,14 @@ bool is_command(const Operation& operation) { return operation.what != client_hi
 
 const Parameters QueryRouter::parameters{
     {"primary", ParameterType::group_name, "", "",
-     "Group that executes commands (the write model); must be one of the two groups in `calls`"},
+     "Group that executes commands (the write model). The router's `calls` must list this group and the group of read "
+     "models"},
     {"reads", ParameterType::choice, "copies", "copies|primary",
      "Where queries are sent. copies: to the read models; primary: to the write model"},
     {"on_stale", ParameterType::choice, "another", "any|wait|another|primary",
-     "Action when a read model lacks a version that the client's session has seen. any: return the stale value; wait: "
-     "wait up to max_wait, then query the primary; another: try the other read models, then the primary; primary: "
-     "query the primary immediately"},
+     "What the router does when a read model's data is older than what the client has already written or read. any: "
+     "return the stale value; wait: wait up to max_wait, then query the write model; another: try the other read "
+     "models, then the write model; primary: query the write model immediately"},
     {"max_wait", ParameterType::duration, "50ms", "1us..1h",
      "Maximum time that a query waits for a read model to catch up. Applies only when `on_stale` is wait"},
     {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},

@@ -15,36 +15,38 @@ constexpr Name kWhich{"which-view"};
 
 constexpr Parameter kRows[] = {
     {"follows", ParameterType::group_name, "none", "service|event-store",
-     "Source of changes: a service group with `data`, or an event store. Set either this or `subscribes_to`"},
+     "Group whose changes the read model applies: an event store, or a service that stores data (its `data` setting). "
+     "Set either this or `subscribes_to`"},
     {"subscribes_to", ParameterType::group_name, "none", "broker",
-     "Broker group whose topic supplies the changes. Set either this or `follows`"},
+     "Broker group whose topic delivers data changes to the read model. Set either this or `follows`"},
     {"projection.time", ParameterType::distribution, "100us", "0ns..1h",
-     "Processing time to apply one change to the view"},
+     "Time that the read model takes to apply one change to its copy of the data"},
     {"projection.batch", ParameterType::integer, "100", "1..100000",
-     "Maximum number of changes applied in one write to the view"},
+     "Maximum number of changes that the read model applies to its copy of the data in one write"},
     {"projection.checkpoint", ParameterType::choice, "with-view", "with-view|after-view|before-view",
-     "When the projection saves its log position. with-view: atomically with the view; after-view: afterwards, so a "
-     "crash can apply changes twice; before-view: first, so a crash can lose changes"},
+     "When the read model saves its position in the change log. with-view: atomically with its data; after-view: after "
+     "its data, so a crash can apply changes twice; before-view: before its data, so a crash can lose changes"},
     {"projection.gaps", ParameterType::choice, "wait", "wait|skip|remember",
-     "What the read model does when a sequence number is missing because its transaction has not committed. wait: stop "
-     "until that transaction ends; skip: continue and miss that change; remember: continue and recheck the gap later"},
+     "What the read model does at a gap in the change log, where a transaction has taken a sequence number but not yet "
+     "committed. wait: stop until that transaction ends; skip: continue and miss that change; remember: continue and "
+     "recheck the gap later"},
     {"projection.gap_timeout", ParameterType::duration, "none", "1ms..8760h",
-     "Time after which the read model stops looking for a missing sequence number. Applies only when projection.gaps "
-     "is remember. If unset, it never stops looking (Axon: gapTimeout)"},
+     "Time after which the read model stops looking for a sequence number that is missing from the change log. If "
+     "unset, it never stops. Applies only when projection.gaps is remember (Axon Framework: gapTimeout)"},
     {"projection.gap_clock", ParameterType::choice, "reader", "reader|writer",
-     "When projection.gap_timeout starts counting for a missing sequence number. With reader, it starts when the read "
-     "model notices the gap. With writer, it starts at the timestamp of the next event, which is when that event's "
-     "transaction began"},
+     "When the timeout for an event missing from the log (projection.gap_timeout) starts. reader: when the read model "
+     "notices the gap; writer: when the transaction of the first event after the gap began"},
     {"projection.repeated", ParameterType::choice, "taken", "taken|ignored",
      "Handling of a change that is delivered twice. taken: apply it again; ignored: detect the duplicate by its "
      "version and drop it"},
     {"projection.poison_key", ParameterType::integer, "none", "0..",
      "Key of an entity whose changes always fail to apply (poison events). If unset, no change fails"},
     {"projection.on_poison", ParameterType::choice, "stop", "stop|skip",
-     "Action when a change fails to apply. stop: retry forever, blocking all later changes; skip: drop the change and "
-     "continue"},
+     "What the read model does when it fails to apply a change. stop: retry forever, blocking all later changes; skip: "
+     "drop the change and continue"},
     {"partitioned", ParameterType::boolean, "false", "",
-     "Partition the entities across the instances; each instance redirects queries for other keys to their owner"},
+     "Divide the keys among the read model's instances. An instance that does not hold a queried key redirects the "
+     "query to the instance that does"},
 };
 }  // namespace
 

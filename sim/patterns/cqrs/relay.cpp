@@ -19,32 +19,34 @@ constexpr Duration kFeedWait = Duration::milliseconds(500), kPatience = Duration
 
 constexpr Parameter kRelayRows[] = {
     {"follows", ParameterType::group_name, "", "service|event-store",
-     "Source of the changes to publish: a service group with `data`, or an event store"},
+     "Group whose changes the relay publishes: an event store, or a service that stores data (its `data` setting)"},
     {"publishes_to", ParameterType::group_name, "", "broker|topic",
      "Broker or topic group that the relay publishes to"},
     {"reads", ParameterType::choice, "outbox", "outbox|capture",
-     "How the relay finds changes. outbox: poll the store's unsent messages; capture: tail the store's log (change "
-     "data capture, as in Debezium)"},
+     "How the relay finds changes to publish. outbox: poll the store's table of unsent messages; capture: read the "
+     "store's log as it grows (change data capture)"},
     {"shares", ParameterType::choice, "entities", "entities|messages|nothing",
      "How several relays divide the work. entities: each owns a subset of the keys; messages: each locks the next "
      "unsent batch; nothing: every relay publishes every change"},
-    {"time", ParameterType::distribution, "100us", "0ns..1h", "Processing time per change before it is published"},
+    {"time", ParameterType::distribution, "100us", "0ns..1h",
+     "Time that the relay spends processing each change before publishing it"},
     {"batch", ParameterType::integer, "100", "1..100000",
-     "Maximum number of changes fetched in one request (Debezium: max.batch.size)"},
+     "Maximum number of changes that the relay fetches from the store in one request (Debezium: max.batch.size)"},
     {"poll", ParameterType::duration, "100ms", "1ms..24h",
-     "Interval between polls for unsent messages. Applies only when `reads` is outbox"},
+     "Interval at which the relay asks the store for unsent messages. Applies only when `reads` is outbox"},
     {"lock", ParameterType::duration, "30s", "1ms..24h",
-     "Time for which a relay locks an outbox batch before another relay may take it. Applies only when `shares` is "
-     "messages"},
+     "Time for which a relay locks a batch of unsent messages. After this time, another relay may take the batch. "
+     "Applies only when `shares` is messages"},
     {"save_every", ParameterType::duration, "1s", "1ms..24h",
-     "Interval between checkpoints of the relay's log position. Applies only when `reads` is capture (Kafka Connect: "
-     "offset.flush.interval.ms)"},
+     "Interval at which the relay saves its position in the store's log, to resume there after a restart. Applies only "
+     "when `reads` is capture (Kafka Connect: offset.flush.interval.ms)"},
     {"confirm_every", ParameterType::duration, "none", "1ms..24h",
      "Interval at which the relay tells the store which log entries it no longer needs, so that the store can delete "
      "them. Applies only when `reads` is capture. If unset, the relay never tells the store"},
     {"confirms", ParameterType::choice, "saved", "saved|published",
-     "Log position up to which the relay lets the store delete entries, when `reads` is capture. saved: the relay's "
-     "last checkpoint; published: the last published change, which is unsafe if the relay restarts"},
+     "How much of the store's log the relay allows to be deleted. saved: up to the relay's last saved position; "
+     "published: up to the last published change, although a restarted relay may need those entries again. Applies "
+     "only when `reads` is capture"},
 };
 
 }  // namespace

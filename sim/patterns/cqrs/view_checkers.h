@@ -37,7 +37,9 @@ class RebuiltIsLive final : public Checker {
  public:
   explicit RebuiltIsLive(std::vector<NodeId> views) : views_(std::move(views)) {}
   std::string name() const override { return "rebuilt-is-live"; }
-  std::string claim() const override { return "A rebuilt view replaces the old view only after catching up with it"; }
+  std::string claim() const override {
+    return "A read model switches to a rebuilt copy of its data only after that copy has caught up with the old one";
+  }
   std::string counts() const override { return "every switch to a rebuilt view"; }
   void on_start(const RunInfo& info) override { views_.on_start(info); }
   bool reads_traffic() const override { return false; }
@@ -113,7 +115,7 @@ class ConfirmedIsKept final : public Checker {
   explicit ConfirmedIsKept(std::vector<NodeId> relays) : relays_(std::move(relays)) {}
   std::string name() const override { return "confirmed-is-kept"; }
   std::string claim() const override {
-    return "A relay never lets the store delete log entries beyond the relay's own durable checkpoint";
+    return "A relay never lets the store delete log entries that the relay would need after a restart";
   }
   std::string counts() const override { return "every position that a relay confirms"; }
   void on_start(const RunInfo& info) override { relays_.on_start(info); }

@@ -12,7 +12,7 @@ ViewIsFold::ViewIsFold(std::vector<NodeId> views, std::vector<NodeId> sources)
     : views_(std::move(views)), sources_(std::move(sources)), stored_(sources_.size()), shown_(views_.size()) {}
 
 std::string ViewIsFold::claim() const {
-  return "A read model has applied every source change up to its current position exactly once";
+  return "A read model has applied each change exactly once, up to the point that it has reached in the change log";
 }
 
 void ViewIsFold::on_batch(const RecordBatch& batch) {

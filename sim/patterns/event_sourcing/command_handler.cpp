@@ -17,23 +17,25 @@ const Parameters CommandHandler::parameters{
     {"max_attempts", ParameterType::integer, "5", "1..1000000",
      "Maximum attempts per event store request before the command fails"},
     {"data", ParameterType::choice, "accounts", "accounts|orders",
-     "Aggregate type, which determines the commands and events. accounts: bank accounts; orders: shop orders"},
+     "Business domain to simulate, which determines the commands and events. accounts: bank accounts; orders: shop "
+     "orders"},
     {"decide_time", ParameterType::distribution, "1ms", "0ns..1h",
-     "Processing time for a command after its aggregate is loaded"},
+     "Time that the handler spends processing a command, excluding the time to load past events"},
     {"expects", ParameterType::choice, "version", "version|nothing",
-     "Concurrency check on append. version: the stream must still be at the version that was loaded (optimistic "
-     "concurrency); nothing: append unconditionally"},
+     "What the event store checks before it appends the handler's events to a stream. version: the stream has not "
+     "changed since the handler loaded it (optimistic concurrency); nothing: no check"},
     {"answers", ParameterType::choice, "stored", "stored|handled",
-     "When a command is acknowledged. stored: once its events are durable; handled: once every event handler group has "
-     "also processed them (strong consistency in the Commanded framework)"},
+     "When the handler acknowledges a command to the client. stored: once the command's events are on disk; handled: "
+     "once every event handler group has also processed them"},
     {"conflicts", ParameterType::integer, "10", "0..1000000",
-     "Maximum times a command is reloaded and retried after a version conflict. With 0, the first conflict is returned "
-     "to the client"},
+     "Maximum times the handler retries a command after a version conflict (another command changed the same event "
+     "stream first). With 0, the first conflict is returned to the client"},
     {"event_ids", ParameterType::choice, "command", "command|fresh",
-     "How event ids are generated. command: from the command's idempotency key, so retries are detected; fresh: a new "
-     "id per attempt, so a retry can be stored twice"},
+     "How event ids are generated. command: a retried command reuses the same ids, so duplicates are detected; fresh: "
+     "each attempt gets new ids, so a retried command can be stored twice"},
     {"snapshot_every", ParameterType::integer, "none", "1..1000000000",
-     "Number of events in a stream between snapshots of its aggregate. If unset, no snapshots are taken"},
+     "Number of events between snapshots. A snapshot saves the state of one entity, such as an account, so that "
+     "loading it replays only later events. If unset, no snapshots are taken"},
     {"schema", ParameterType::integer, "1", "1..2",
      "Schema version of the events and snapshots that the handler writes; snapshots of another version are ignored"},
     {"upcast", ParameterType::boolean, "true", "",

@@ -27,23 +27,28 @@ const Parameters EventHandler::parameters{
     {"service_time", ParameterType::distribution, "5ms", "0ns..24h",
      "Processing time per event, excluding any command that the handler sends"},
     {"max_in_flight", ParameterType::integer, "10", "1..1000000",
-     "Maximum unacknowledged events per handler; the handler processes them one at a time"},
+     "Maximum number of events delivered to one handler but not yet acknowledged. The handler processes them one at a "
+     "time"},
     {"idempotent", ParameterType::boolean, "true", "",
-     "Skip the side effect of an event that this handler has already processed. The handler forgets which events it "
-     "has processed when it crashes"},
+     "Do not repeat an event's side effect, such as sending an email, when the event is delivered to this handler "
+     "again. A crash makes the handler forget which events it has processed"},
     {"poison_key", ParameterType::integer, "none", "0..",
-     "Key of a stream whose events always fail in this handler (poison events). If unset, no event fails"},
+     "Key of an entity, such as an account, whose events always fail in this handler (poison events). If unset, no "
+     "event fails"},
     {"poison_time", ParameterType::duration, "none", "0ns..24h",
-     "Time that the handler spends on a poison event before failing. If unset, service_time applies"},
+     "Time that the handler spends on each attempt at a poison event (an event that always fails). If unset, "
+     "service_time applies"},
     {"on_poison", ParameterType::choice, "retry", "retry|park|skip",
-     "Response to a poison event. retry: request redelivery; park: move it to the parked (dead-letter) list; skip: "
-     "drop it"},
+     "What the handler does with a poison event (an event that always fails). retry: request redelivery; park: set it "
+     "aside in a dead-letter list; skip: drop it"},
     {"answers", ParameterType::choice, "after", "after|before",
      "When an event is acknowledged. after: after processing (at-least-once); before: on receipt (at-most-once)"},
     {"compensates", ParameterType::boolean, "true", "",
-     "Send a compensating command, such as a refund, when a step of a saga is rejected"},
+     "When a step of a saga (a multi-step transaction) is rejected, send a command that undoes the earlier step, such "
+     "as a refund"},
     {"entities", ParameterType::integer, "100", "1..1000000000",
-     "Number of accounts in transfer sagas: account N transfers to account N + 1, and the last account to the first"},
+     "Number of accounts that take part in money transfers. Account N pays account N + 1, and the last account pays "
+     "the first"},
 };
 const std::vector<Field> EventHandler::fields = [] {
   std::vector<Field> fields{kReading,           kPosition,           calls::kBreaker, calls::kProbesPermitted,

@@ -38,8 +38,8 @@ const Parameters EventStore::parameters = with_subscriptions({
      "Disk read time per event when a stream is loaded; the store reads one stream at a time"},
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min", "Duration of one disk sync (fsync)"},
     {"history", ParameterType::choice, "kept", "kept|since-snapshot",
-     "Event retention. kept: retain every event; since-snapshot: delete the events that a stream's latest snapshot "
-     "covers"},
+     "Which events the store keeps. kept: every event; since-snapshot: only the events after each entity's latest "
+     "snapshot (saved state)"},
     {"number_step", ParameterType::integer, "1", "1..1000",
      "Increment between the global sequence numbers of events; values above 1 leave permanent gaps (MySQL: "
      "auto_increment_increment)"},

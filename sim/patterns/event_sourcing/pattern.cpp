@@ -43,8 +43,8 @@ const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
       {.name = "event-store",
        .pattern = "event-sourcing",
-       .help =
-           "Append-only event log with one stream per aggregate and persistent subscriptions, modelled on KurrentDB",
+       .help = "Append-only event database, modelled on KurrentDB. It keeps one stream of events per entity, such as "
+               "an account, and delivers new events to subscribers",
        .parameters = &EventStore::parameters,
        .fields = EventStore::fields,
        .events = EventStore::events,
@@ -58,7 +58,8 @@ const std::vector<NodeKind>& kinds() {
        .main_settings = {"read_time", "history", "delivery.deadline", "delivery.max_attempts", "delivery.ordering"}},
       {.name = "command-handler",
        .pattern = "event-sourcing",
-       .help = "Executes commands: loads an aggregate from its events, validates the command and appends new events",
+       .help = "Executes commands. It replays the events of an aggregate (an entity such as an account), checks the "
+               "command against the resulting state and appends new events",
        .parameters = &CommandHandler::parameters,
        .events = CommandHandler::events,
        .messages = message_types<event_sourcing::LoadStream, event_sourcing::AppendEvents, event_sourcing::KeepSnapshot,
@@ -75,8 +76,8 @@ const std::vector<NodeKind>& kinds() {
        .main_settings = {"store", "data", "expects", "conflicts", "event_ids", "snapshot_every"}},
       {.name = "event-handler",
        .pattern = "event-sourcing",
-       .help = "Subscribes to an event store and performs a side effect per event; with `calls`, acts as a process "
-               "manager that runs sagas",
+       .help = "Subscribes to an event store and performs a side effect for each event. If `calls` is set, it also "
+               "sends the next command of a multi-step transaction (a saga), such as a money transfer",
        .parameters = &EventHandler::parameters,
        .fields = EventHandler::fields,
        .events = EventHandler::events,
@@ -105,7 +106,8 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &kNoOptions,
-              .help = "Admin command: the event store redelivers its parked (dead-lettered) events",
+              .help = "Admin command: the event store redelivers its parked events, which it set aside because "
+                      "handlers failed to process them",
               .strike = event_sourcing::strike_replay_parked,
               .may_draw = runs,
               .order = event_sourcing::kReplayParked,
@@ -114,23 +116,22 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &event_sourcing::truncate_options,
-              .help = "Admin command: delete the oldest events of a stream; the aggregate then loads only if a "
-                      "snapshot covers them",
+              .help = "Admin command: delete the oldest events in one entity's event stream. Afterwards, the entity "
+                      "can be loaded only from a snapshot that includes the effect of the deleted events",
               .strike = event_sourcing::strike_truncate_stream,
               .may_draw = runs,
               .order = event_sourcing::kTruncateStream,
               .example = "ledger"},
-    FaultVerb{
-        .name = event_sourcing::kBuryStream,
-        .target = FaultTarget::nodes,
-        .lasting = false,
-        .options = &event_sourcing::bury_options,
-        .help =
-            "Admin command: permanently delete a stream, so that later appends are rejected (KurrentDB: hard delete)",
-        .strike = event_sourcing::strike_bury_stream,
-        .may_draw = runs,
-        .order = event_sourcing::kBuryStream,
-        .example = "ledger"}};
+    FaultVerb{.name = event_sourcing::kBuryStream,
+              .target = FaultTarget::nodes,
+              .lasting = false,
+              .options = &event_sourcing::bury_options,
+              .help = "Admin command: permanently delete one entity's event stream, like a hard delete in KurrentDB. "
+                      "Later appends to that stream are rejected",
+              .strike = event_sourcing::strike_bury_stream,
+              .may_draw = runs,
+              .order = event_sourcing::kBuryStream,
+              .example = "ledger"}};
 
 }  // namespace
 

@@ -22,7 +22,8 @@ constexpr Metric kOfStores[] = {
      .by_phase = "figure"},
     {.name = "append_conflicts",
      .unit = MetricUnit::count,
-     .help = "Appends rejected because the stream was not at the expected version",
+     .help = "Appends that the event store rejected because the event stream had changed since the command handler "
+             "loaded it",
      .counts = kAppendConflicted,
      .summary = "figure",
      .by_phase = "figure"},
@@ -32,31 +33,36 @@ constexpr Metric kOfStores[] = {
      .counts = kAppendRepeated},
     {.name = "snapshots",
      .unit = MetricUnit::count,
-     .help = "Aggregate snapshots saved in the event store, including those replaced later",
+     .help = "Snapshots (copies of an entity's state) saved in the event store, including those replaced later",
      .counts = kSnapshotKept},
     {.name = "events_retried",
      .unit = MetricUnit::count,
-     .help = "Redeliveries scheduled because an event handler failed an event or did not acknowledge it",
+     .help = "Redeliveries that the event store scheduled because an event handler failed to process an event or did "
+             "not acknowledge it",
      .counts = kEventRetried},
     {.name = "events_parked",
      .unit = MetricUnit::count,
-     .help = "Events moved to the parked (dead-letter) list; an event parked twice counts twice",
+     .help = "Events that the event store set aside in a dead-letter list (parked) because handlers failed to process "
+             "them. An event parked twice counts twice",
      .counts = kEventParked,
      .summary = "figure"},
     {.name = "events_missed",
      .unit = MetricUnit::count,
-     .help = "Events deleted before they were delivered, counted once per event handler group"},
+     .help = "Events that the event store deleted before delivering them, counted once for each event handler group "
+             "that missed them"},
     {.name = "late_answers",
      .unit = MetricUnit::count,
-     .help = "Event handler responses ignored because they arrived after the delivery deadline",
+     .help = "Responses from event handlers that the event store ignored because the time to acknowledge the event "
+             "(delivery.deadline) had expired",
      .counts = kAnswerLate},
     {.name = "money_under_way",
      .unit = MetricUnit::count,
-     .help = "Money debited by transfers but neither credited nor refunded; always measured at the end of the run",
+     .help = "Money still in transit at the end of the run: taken from the sending account, but neither paid to the "
+             "receiving account nor refunded",
      .is_final = true},
     {.name = "orders_unshipped",
      .unit = MetricUnit::count,
-     .help = "Orders paid but not shipped; always measured at the end of the run",
+     .help = "Shop orders that are paid but not yet shipped at the end of the run",
      .is_final = true},
 };
 
@@ -64,22 +70,25 @@ constexpr Metric kOfCommandHandlers[] = {
     {.name = "events_loaded",
      .unit = MetricUnit::count,
      .form = MetricForm::histogram,
-     .help = "Events replayed each time a command handler loads an aggregate, excluding those covered by a snapshot",
+     .help = "Number of events that a command handler replays each time it loads an entity, such as an account. If it "
+             "loads a snapshot, only later events count",
      .samples = {kAggregateLoaded, &Record::a},
      .summary = "p50 max"},
     {.name = "load_time",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "Time that a command handler waits for the event store to return a stream",
+     .help =
+         "Time that a command handler waits for the event store to return the events of one entity, such as an account",
      .samples = {kAggregateLoaded, &Record::b},
      .summary = "p50 p99"},
     {.name = "decisions_repeated",
      .unit = MetricUnit::count,
-     .help = "Times a command handler reloaded an aggregate and retried a command after a version conflict",
+     .help = "Times a command handler retried a command because another command had changed the same entity first (a "
+             "version conflict)",
      .counts = kDecidedAgain},
     {.name = "commands_recognised",
      .unit = MetricUnit::count,
-     .help = "Duplicate commands that a command handler detected in the stream and did not execute again",
+     .help = "Duplicate commands that a command handler did not execute again because their events were already stored",
      .counts = kCommandRecognised},
 };
 
@@ -99,13 +108,14 @@ constexpr Metric kOfEventHandlers[] = {
     {.name = "events_behind",
      .unit = MetricUnit::count,
      .form = MetricForm::histogram,
-     .help = "Subscription lag: number of newer events in the log when an event was delivered; one sample per "
-             "processed event",
+     .help = "How far event handlers lag behind the event store: the number of newer events already stored when an "
+             "event is delivered. One sample per processed event",
      .samples = {kEventHandled, &Record::b},
      .summary = "p50 max"},
     {.name = "compensations",
      .unit = MetricUnit::count,
-     .help = "Compensating commands sent because a step of a saga was rejected",
+     .help = "Commands, such as refunds, sent to undo a step of a saga (a multi-step transaction) because a later step "
+             "was rejected",
      .counts = kCompensated},
 };
 

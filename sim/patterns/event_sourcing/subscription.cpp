@@ -16,16 +16,19 @@ std::vector<Parameter> subscription_parameters() {
       {"delivery.retry_backoff", ParameterType::duration_range, "0ms..0ms", "0ms..24h",
        "Initial and maximum delay before an event is redelivered; the delay doubles with each attempt"},
       {"delivery.ordering", ParameterType::boolean, "false", "",
-       "Process each stream in order: an event waits for the earlier events of its stream"},
+       "Deliver each entity's events in order: an event waits until handlers have finished with the earlier events of "
+       "the same entity"},
       {"delivery.buffer", ParameterType::integer, "500", "1..1000000",
-       "Maximum events that a subscription reads ahead of its handlers"},
+       "Maximum number of events that the store buffers in memory for delivery to one group of event handlers"},
       {"delivery.late_answers", ParameterType::choice, "ignored", "ignored|obeyed",
-       "Handling of a handler's response after the delivery deadline. ignored: discard it; obeyed: act on it, which "
-       "can park an event twice"},
+       "What the store does when an event handler responds after delivery.deadline. ignored: discard the response; "
+       "obeyed: act on it, which can put the same event in the dead-letter list twice"},
       {"delivery.checkpoint_events", ParameterType::integer, "10", "1..1000000",
-       "Number of processed events that triggers a checkpoint of the subscription's position"},
+       "Number of events that a handler group processes before the store saves the group's position in the log (a "
+       "checkpoint)"},
       {"delivery.checkpoint_after", ParameterType::duration, "2s", "1ms..24h",
-       "Maximum time before a subscription's progress is checkpointed, even if checkpoint_events is not reached"},
+       "Maximum time before the store saves a handler group's position in the log, even if the group has processed "
+       "fewer than checkpoint_events events"},
   };
 }
 

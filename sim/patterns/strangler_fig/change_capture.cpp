@@ -23,16 +23,19 @@ constexpr Duration kRetryPause = Duration::milliseconds(100);
 
 const Parameters ChangeCapture::parameters{
     {"lag", ParameterType::distribution, "20ms", "0ns..24h",
-     "Replication delay before a captured change is written to the other system, including translation"},
+     "Delay before a write in one system (legacy or new) is copied to the other, including the time to convert its "
+     "format"},
     {"reverse", ParameterType::boolean, "true", "",
-     "Also replicate writes from the new services to the legacy system, so that a rollback loses no data"},
+     "Also copy writes from the new services to the legacy system, so that switching users back to the legacy system "
+     "loses no data"},
     {"counter_lead", ParameterType::integer, "1000", "0..1000000000",
-     "How far the new store's id sequence is set ahead of the legacy store's, so that new ids do not collide with old "
-     "ones. With 0, the sequence is not replicated and starts at 1, as with PostgreSQL logical replication"},
+     "Amount added to the legacy system's auto-increment id counter when it is copied to a new service, so that their "
+     "ids do not collide. With 0, the counter is not copied and the new service's ids start at 1"},
     {"backfill.batch", ParameterType::size, "1MiB", "1KiB..1GiB",
-     "Amount of existing legacy data copied in one backfill batch"},
+     "Size of each batch of the backfill, which copies existing legacy data to a new service"},
     {"backfill.pause", ParameterType::duration, "0ns", "0ns..24h",
-     "Pause between backfill batches, which leaves capacity for user requests"},
+     "Pause between batches while existing legacy data is copied to a new service (the backfill). Pausing leaves "
+     "capacity for user requests"},
 };
 const std::vector<Field> ChangeCapture::fields{kChangesOpen, calls::kBreaker, calls::kProbesPermitted,
                                                calls::kProbesDone, calls::kProbesFailed};

@@ -38,12 +38,14 @@ const Parameters Facade::parameters{
     {"overhead", ParameterType::distribution, "200us", "0ns..24h",
      "Processing time that the facade adds to each request before forwarding it"},
     {"users.first", ParameterType::integer, "0", "0..1000000000",
-     "Number of early-access users, such as staff, who are included in every canary step; they have the lowest user "
-     "ids"},
+     "Number of early-access users, such as staff, who are always among the first users routed to a new service. They "
+     "have the lowest user ids"},
     {"users.together", ParameterType::integer, "1", "1..1000000000",
-     "Number of users per cohort, such as a tenant; a canary routes a whole cohort to the same system"},
+     "Number of users in each cohort, such as the employees of one customer. The facade routes a whole cohort to the "
+     "same system, legacy or new"},
     {"translation.time", ParameterType::distribution, "0ns", "0ns..24h",
-     "Time to translate a request into a new service's model (anti-corruption layer)"},
+     "Time that the facade takes to convert a request from the legacy format to a new service's format (an "
+     "anti-corruption layer)"},
     {"translation.wrong", ParameterType::percent, "0%", "",
      "Percentage of entities for which a new service returns incorrect responses. The same entities are affected "
      "throughout the run"},
@@ -51,29 +53,32 @@ const Parameters Facade::parameters{
      "Request size above which a new service returns incorrect responses. If unset, request size causes no incorrect "
      "responses"},
     {"shadow.copies", ParameterType::choice, "beside", "beside|next-waits|in-line",
-     "Whether users wait for shadow (mirrored) requests. beside: no request waits for them (Envoy); next-waits: the "
-     "next request on the connection waits for them (nginx mirror); in-line: the response waits for them (Scientist)"},
+     "Whether users wait for shadow requests, the test copies sent to a new service. beside: nobody waits, as in "
+     "Envoy; next-waits: the next request on the same connection waits, as in nginx; in-line: the original request "
+     "waits, as in GitHub's Scientist library"},
     {"shadow.sample", ParameterType::percent, "100%", "",
-     "Percentage of reads that are mirrored to the new service while a route is in the shadow stage"},
+     "Percentage of reads that the facade copies to a new service during the shadow stage. In this stage, users still "
+     "get the legacy system's responses"},
     {"shadow.control", ParameterType::percent, "100%", "",
-     "Percentage of mirrored reads also sent to the legacy system a second time, to measure how often its own "
-     "responses differ (Diffy)"},
+     "Of the reads copied to a new service for comparison, the percentage that the facade also sends to the legacy "
+     "system twice. This measures how often two legacy responses differ"},
     {"shadow.max_in_flight", ParameterType::integer, "1024", "1..1000000",
-     "Maximum shadow requests in flight; further requests are not mirrored"},
+     "Maximum number of unanswered shadow requests (test copies sent to a new service). At this limit, the facade "
+     "sends no more copies"},
     {"shadow.largest", ParameterType::size, "none", "1B..1GiB",
-     "Largest request that is mirrored, like Envoy's request buffer limit. If unset, there is no limit"},
+     "Size of the largest request that the facade copies to a new service for comparison. If unset, there is no limit"},
     {"dual_writes", ParameterType::choice, "none", "none|waited-for|in-background",
-     "Whether the facade writes to both the legacy and the new system while a route migrates. With none, it writes to "
-     "only one. With waited-for, it responds after both writes. With in-background, it responds after the first. A "
-     "failed second write is not repaired"},
+     "Whether the facade sends each write to both the legacy and the new system during a migration. none: write to "
+     "only one; waited-for: respond after both writes; in-background: respond after the first write. A failed second "
+     "write is not repaired"},
     {"noise", ParameterType::percent, "0%", "",
      "Probability that two correct responses to one request differ, for example in a timestamp"},
     {"captures", ParameterType::group_name, "none", "change-capture",
-     "Change-capture group that keeps the legacy and new data in sync. If unset, a route switches systems without "
-     "waiting for its data to be copied"},
+     "Group of change-capture nodes that copies data between the legacy system and the new services. If unset, users "
+     "switch systems without waiting for their data to be copied"},
     {"fencing", ParameterType::boolean, "true", "",
-     "Attach the route's version number (epoch) to each request as a fencing token, so that stores reject requests "
-     "from a facade with outdated routes. Applies only when `captures` is set"},
+     "Attach the version number of the routing rule to each request (a fencing token), so that stores reject requests "
+     "from a facade with an outdated rule. Applies only when `captures` is set"},
     {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},
 };
 const std::vector<Field> Facade::fields{

@@ -27,55 +27,62 @@ Guards guards_of(const ParameterValues& values) {
 }  // namespace
 
 const Parameters Migration::parameters{
-    {"facades", ParameterType::group_name, "facade", "facade", "Facade group whose routes this controller migrates"},
+    {"facades", ParameterType::group_name, "facade", "facade",
+     "Group of facades (routing proxies) whose traffic this controller moves from the legacy system to new services"},
     {"plan", ParameterType::text, "shadow, 1%, 10%, 50%, primary, retired", "",
-     "Rollout steps for each route, in order. legacy: old system only; shadow: reads are also copied to the new "
-     "service; a percentage: that share of users goes to the new service (canary); primary: all users go to the new "
-     "service, with the legacy system on standby; retired: the legacy system is no longer used"},
+     "Steps by which traffic moves to each new service, in order. legacy: old system only; shadow: reads are also "
+     "copied to the new service; a percentage: that share of users goes to the new service (canary); primary: all "
+     "users go to the new service, with the legacy system on standby; retired: the legacy system is no longer used"},
     {"interval", ParameterType::duration, "1s", "1ms..24h",
-     "Interval at which the controller collects metrics from the facades and checks each route (Flagger: "
-     "analysis.interval)"},
+     "Interval at which the controller collects metrics from the facades and checks how each new service is performing "
+     "(analysis.interval in the Flagger rollout tool)"},
     {"max_concurrent", ParameterType::integer, "1", "1..1000",
-     "Maximum number of routes that the controller migrates at the same time. Routes start in the order in which their "
-     "new services are listed under the facade's `calls`"},
+     "Maximum number of new services that the controller rolls out at the same time. Rollouts start in the order of "
+     "the facade's `calls` list"},
     {"cutover_timeout", ParameterType::duration, "1s", "1ms..24h",
-     "Maximum time that a cutover holds requests while waiting for both systems to be in sync; on timeout the step is "
-     "postponed"},
+     "Maximum time that requests are paused while users switch between the legacy and new systems (a cutover). If the "
+     "two systems' data is not in sync by then, the switch is postponed"},
     {"retry_after", ParameterType::duration, "none", "1ms..8760h",
-     "Delay before a rolled-back route is migrated again. If unset, the controller waits for a release-route admin "
-     "command"},
+     "Time that the controller waits after a rollback before it tries the new service again. If unset, it waits for a "
+     "release-route admin command"},
     {"force_rollback", ParameterType::boolean, "false", "",
-     "Roll back even if the data is not in sync within cutover_timeout; users may then miss their recent writes"},
+     "During a rollback, return users to the legacy system even if its data has not caught up within cutover_timeout. "
+     "Users may then not see their recent writes"},
     {"together", ParameterType::boolean, "false", "",
-     "Roll back all routes when any one route is rolled back by a failed check"},
+     "When one new service fails its checks and is rolled back, move the traffic of all other new services back to the "
+     "legacy system too"},
     {"guards.good", ParameterType::integer, "3", "1..1000000",
-     "Number of passed checks required to advance a route to its next rollout step"},
+     "Number of periodic checks, such as of the error rate, that a new service must pass before its rollout advances "
+     "one step"},
     {"guards.bad", ParameterType::integer, "1", "1..1000000",
-     "Number of failed checks that triggers a rollback of the route (Flagger: analysis.threshold)"},
+     "Number of periodic checks that a new service must fail for its traffic to return to the legacy system "
+     "(analysis.threshold in the Flagger rollout tool)"},
     {"guards.requests", ParameterType::integer, "50", "1..1000000000",
-     "Minimum number of requests to the new service before a canary check can pass or fail"},
+     "Minimum number of user requests to a new service before the controller judges its error rate and latency"},
     {"guards.silence", ParameterType::choice, "undecided", "undecided|bad",
-     "Result of a canary check when the new service had no traffic. undecided: keep waiting; bad: the check fails, as "
-     "in Flagger"},
+     "Result of the controller's periodic check when a new service is open to users but has had no requests. "
+     "undecided: keep waiting; bad: the check fails"},
     {"guards.comparisons", ParameterType::integer, "500", "1..1000000000",
-     "Minimum number of compared responses before a shadow check can pass or fail"},
+     "Minimum number of a new service's responses that must be compared with the legacy system's before the controller "
+     "judges whether the two systems agree"},
     {"guards.coverage", ParameterType::percent, "0%", "",
-     "Minimum percentage of reads in each request-size class that must be compared for a shadow check to pass. With "
-     "0%, there is no minimum"},
+     "Minimum percentage of reads whose legacy and new responses must be compared before the rollout advances. It "
+     "applies separately to each range of request sizes, such as 1 to 2 KiB. With 0%, there is no minimum"},
     {"guards.errors", ParameterType::percent, "1%", "",
-     "Maximum error rate of the new service for a canary check to pass"},
+     "Highest error rate at which a new service that serves users still passes the controller's periodic check"},
     {"guards.latency", ParameterType::duration, "none", "1us..24h",
-     "Maximum p99 latency of the new service for a canary check to pass. If unset, latency is not checked"},
+     "Highest 99th-percentile latency at which a new service that serves users still passes the controller's periodic "
+     "check. If unset, latency is not checked"},
     {"guards.differences.relative", ParameterType::percent, "20%", "",
-     "Relative threshold for failing a shadow check: (mismatch rate - noise rate) / (mismatch rate + noise rate). The "
-     "noise rate is how often two legacy responses differ. The check fails only if the absolute threshold is also "
-     "exceeded (Diffy)"},
+     "Limit on (M - N) / (M + N). M is how often new and legacy responses differ, and N is how often two legacy "
+     "responses differ. A new service fails the comparison only if it exceeds both this limit and "
+     "guards.differences.absolute"},
     {"guards.differences.absolute", ParameterType::percent, "0.03%", "",
-     "Absolute threshold for failing a shadow check: mismatch rate minus noise rate (how often two legacy responses "
-     "differ). The check fails only if the relative threshold is also exceeded (Diffy)"},
+     "Limit on M - N. M is how often new and legacy responses differ, and N is how often two legacy responses differ. "
+     "A new service fails the comparison only if it exceeds both this limit and guards.differences.relative"},
     {"guards.differences.tolerated", ParameterType::percent, "1%", "",
-     "Margin by which the mismatch rate may exceed the noise rate (how often two legacy responses differ). A shadow "
-     "check passes once the excess is below this margin with statistical confidence"},
+     "A new service passes the response comparison once M - N is below this value with statistical confidence. M is "
+     "how often new and legacy responses differ, and N is how often two legacy responses differ"},
 };
 const std::vector<Field> Migration::fields{kProgress};
 const std::vector<DomainEvent> Migration::events{kShadowed,   kSplit,  kSwitched,    kRetired,

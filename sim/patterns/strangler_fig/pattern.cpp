@@ -57,8 +57,8 @@ const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
       {.name = "facade",
        .pattern = "strangler-fig",
-       .help =
-           "Proxy that routes each request to the legacy system or to the new service that replaces that part of it",
+       .help = "Proxy in front of a legacy system and the new services that replace it. It decides which of them "
+               "receives each request",
        .parameters = &Facade::parameters,
        .fields = Facade::fields,
        .events = Facade::events,
@@ -74,8 +74,8 @@ const std::vector<NodeKind>& kinds() {
        .main_settings = {"captures", "dual_writes", "shadow.copies", "shadow.sample", "fencing"}},
       {.name = "migration",
        .pattern = "strangler-fig",
-       .help = "Rollout controller that moves a facade's routes to new services step by step, and rolls back when "
-               "checks fail",
+       .help = "Controller that moves traffic from the legacy system to new services step by step. It moves the "
+               "traffic back if a new service fails its checks",
        .parameters = &Migration::parameters,
        .fields = Migration::fields,
        .events = Migration::events,
@@ -87,7 +87,8 @@ const std::vector<NodeKind>& kinds() {
        .main_settings = {"plan", "interval", "max_concurrent", "guards.requests", "guards.errors", "guards.latency"}},
       {.name = "change-capture",
        .pattern = "strangler-fig",
-       .help = "Keeps legacy and new data in sync: backfills existing data, then replicates changes in both directions",
+       .help = "Keeps the data of the legacy system and the new services in sync. It copies the existing data (a "
+               "backfill), then copies later changes in both directions",
        .parameters = &ChangeCapture::parameters,
        .fields = ChangeCapture::fields,
        .events = ChangeCapture::events,
@@ -115,29 +116,28 @@ const std::vector<NodeKind>& kinds() {
 }
 
 constexpr FaultVerb kOrders[] = {
-    FaultVerb{
-        .name = kSetRoute,
-        .target = FaultTarget::nodes,
-        .lasting = false,
-        .options = &set_route_options,
-        .help =
-            "Admin command: the migration controller moves `route` to `state` and holds it there until release-route",
-        .strike = strike_set_route,
-        .may_draw = runs,
-        .objection = objection_to_route_order,
-        .order = kSetRoute,
-        .example = "migration"},
-    FaultVerb{
-        .name = kReleaseRoute,
-        .target = FaultTarget::nodes,
-        .lasting = false,
-        .options = &release_route_options,
-        .help = "Admin command: the migration controller resumes the rollout plan of `route` from its current step",
-        .strike = strike_release_route,
-        .may_draw = runs,
-        .objection = objection_to_route_order,
-        .order = kReleaseRoute,
-        .example = "migration"}};
+    FaultVerb{.name = kSetRoute,
+              .target = FaultTarget::nodes,
+              .lasting = false,
+              .options = &set_route_options,
+              .help = "Admin command: move the rollout of one new service (`route`) to a given stage (`state`). The "
+                      "rollout stays there until a release-route command",
+              .strike = strike_set_route,
+              .may_draw = runs,
+              .objection = objection_to_route_order,
+              .order = kSetRoute,
+              .example = "migration"},
+    FaultVerb{.name = kReleaseRoute,
+              .target = FaultTarget::nodes,
+              .lasting = false,
+              .options = &release_route_options,
+              .help = "Admin command: resume the automatic rollout of one new service (`route`) from its current step, "
+                      "after a set-route command or a rollback",
+              .strike = strike_release_route,
+              .may_draw = runs,
+              .objection = objection_to_route_order,
+              .order = kReleaseRoute,
+              .example = "migration"}};
 
 }  // namespace
 

@@ -18,14 +18,16 @@ constexpr std::uint64_t kMending = 2;
 
 const Parameters Reconciler::parameters{
     {"entities", ParameterType::integer, "1000", "1..1000000000",
-     "Number of keys that the reconciler scans in a loop, starting at key 0"},
-    {"every", ParameterType::duration, "5ms", "1us..24h", "Interval between the comparison of one key and the next"},
+     "Number of keys that the reconciler compares between the legacy and new stores. It starts at key 0 and starts "
+     "again after the last key"},
+    {"every", ParameterType::duration, "5ms", "1us..24h",
+     "Interval at which the reconciler compares the next key between the legacy and new stores"},
     {"recheck_after", ParameterType::duration, "500ms", "0ns..24h",
-     "Delay before a mismatch is checked again, to rule out a write still in flight. With 0ns, a mismatch is reported "
-     "immediately"},
+     "Time that the reconciler waits before rechecking a key that differs between the legacy and new stores, in case a "
+     "write was still in flight. With 0ns, it reports the difference immediately"},
     {"repair", ParameterType::choice, "newer", "newer|absent|nothing",
-     "How an entity that differs between the systems is repaired. newer: the higher version overwrites the other; "
-     "absent: only insert missing entities; nothing: only count the drift"},
+     "How the reconciler repairs an entity that differs between the legacy and new stores. newer: the higher version "
+     "overwrites the other; absent: only insert missing entities; nothing: only count the differences"},
 };
 const std::vector<Field> Reconciler::fields{kDrifted, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone,
                                             calls::kProbesFailed};

@@ -12,9 +12,9 @@ namespace orrery::strangler {
 
 namespace {
 
-constexpr Parameter kRouteOption{"route", ParameterType::name, "", "",
-                                 "Name of the new service's group. The command applies to the facade's route for the "
-                                 "requests that this service takes over from the legacy system"};
+constexpr Parameter kRouteOption{
+    "route", ParameterType::name, "", "",
+    "Route to change. A route is named after the new service that it leads to, such as cart"};
 
 FaultUndo order_each(FaultEffects& effects, const FaultHit& hit, Name order, std::int64_t value) {
   for (const NodeId node : hit.nodes) effects.world().order(node, {order, hit.peer, value});

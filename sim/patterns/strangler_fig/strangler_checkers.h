@@ -39,7 +39,9 @@ class CopyWithoutEffect final : public Checker {
  public:
   explicit CopyWithoutEffect(std::vector<NodeId> facades);
   std::string name() const override { return "copy-without-effect"; }
-  std::string claim() const override { return "A shadow request has no side effects in either system"; }
+  std::string claim() const override {
+    return "A shadow request (a test copy of a user request) has no side effects in the legacy or the new system";
+  }
   std::string counts() const override { return "every shadow request"; }
   void on_start(const RunInfo& info) override { facades_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
@@ -61,7 +63,7 @@ class CopyDelaysNobody final : public Checker {
   explicit CopyDelaysNobody(std::vector<NodeId> facades);
   std::string name() const override { return "copy-delays-nobody"; }
   std::string claim() const override {
-    return "With asynchronous mirroring (shadow.copies: beside), no user request waits for a shadow request";
+    return "No user request waits for a test copy sent to a new service, if the facade's shadow.copies is beside";
   }
   std::string counts() const override { return "every comparison"; }
   void on_start(const RunInfo& info) override { facades_.on_start(info); }
@@ -101,7 +103,7 @@ class UsersStay final : public Checker {
   UsersStay(std::vector<NodeId> facades, std::size_t routes) : passed_(std::move(facades), routes) {}
   std::string name() const override { return "users-stay"; }
   std::string claim() const override {
-    return "A user routed to the new service stays there unless the canary percentage is reduced";
+    return "A user routed to a new service stays there unless that service's percentage of users is reduced";
   }
   std::string counts() const override { return "every request from a returning user"; }
   void on_start(const RunInfo& info) override { passed_.on_start(info); }
@@ -125,7 +127,7 @@ class SharesHold final : public Checker {
       : passed_(std::move(facades), routes), audience_(audience) {}
   std::string name() const override { return "shares-hold"; }
   std::string claim() const override {
-    return "The fraction of users routed to a canary matches the configured percentage, within sampling error";
+    return "The fraction of users routed to a new service matches the configured percentage, within sampling error";
   }
   std::string counts() const override { return "every canary step with enough users"; }
   void on_start(const RunInfo& info) override { passed_.on_start(info); }
@@ -148,7 +150,7 @@ class RetiredIsSilent final : public Checker {
   RetiredIsSilent(std::vector<NodeId> facades, std::size_t routes) : passed_(std::move(facades), routes) {}
   std::string name() const override { return "retired-is-silent"; }
   std::string claim() const override {
-    return "A facade sends no request to the legacy system once the route is retired";
+    return "Once a part of the legacy system is retired, a facade sends no request to that part";
   }
   std::string counts() const override { return "every request on a retired route"; }
   void on_start(const RunInfo& info) override { passed_.on_start(info); }
@@ -197,8 +199,8 @@ class BothSidesAgree final : public Checker {
   BothSidesAgree(RoutedStores stores, Audience audience) : sides_(std::move(stores)), audience_(audience) {}
   std::string name() const override { return "both-sides-agree"; }
   std::string claim() const override {
-    return "The legacy and new systems hold the same data for a user at cutover, and for all users after a quiet "
-           "period";
+    return "The legacy and new systems hold the same data for a user who switches between them, and for all users once "
+           "writes have stopped for a while";
   }
   std::string counts() const override { return "every entity that is compared"; }
   void on_start(const RunInfo& info) override { sides_.on_start(info.nodes); }

@@ -16,11 +16,12 @@ constexpr Metric kOfFacades[] = {
      .by_phase = "figure"},
     {.name = "copies",
      .unit = MetricUnit::count,
-     .help = "Shadow requests that the facade sent to new services",
+     .help = "Shadow requests: copies of user requests that the facade sent to new services to test them",
      .counts = {kCopied}},
     {.name = "copies_left_out",
      .unit = MetricUnit::count,
-     .help = "Requests not mirrored because they were too large or too many shadow requests were in flight",
+     .help = "Requests that the facade did not copy to a new service for testing, because they were too large or too "
+             "many copies were in flight",
      .counts = {kTooLargeToCopy, kTooManyCopies},
      .summary = "figure"},
     {.name = "answers_differ",
@@ -43,12 +44,14 @@ constexpr Metric kOfFacades[] = {
     {.name = "held_up_by_copies",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "Delay that shadow requests added to user requests; one sample per delayed request",
+     .help = "Time that a user request waited for a shadow request (a test copy sent to a new service). One sample per "
+             "delayed request",
      .samples = {kHeldUp, &Record::b},
      .summary = "p99"},
     {.name = "half_written",
      .unit = MetricUnit::count,
-     .help = "Dual writes that succeeded in the first system but failed or timed out in the second",
+     .help = "Writes sent to both the legacy and the new system that succeeded in one but then failed or timed out in "
+             "the other",
      .counts = {kHalfWritten},
      .summary = "figure"},
 };
@@ -66,7 +69,7 @@ constexpr Metric kOfReconcilers[] = {
 constexpr Metric kOfControllers[] = {
     {.name = "rollbacks",
      .unit = MetricUnit::count,
-     .help = "Times the migration controller rolled a route back to the legacy system",
+     .help = "Times the migration controller moved a new service's traffic back to the legacy system",
      .counts = {kRolledBack},
      .summary = "figure"},
 };
