@@ -3,11 +3,12 @@ title: "Per-try timeout: retries overload backends that are all slow"
 patterns: [ambassador, timeout, retry]
 terms: [per-try timeout]
 story: >
-  A short per-try timeout with retries, as in Envoy, avoids one slow replica but is harmful when every replica is
-  slow. The application (app) calls four backend replicas through a sidecar proxy (ambassador). From 10 s to 20 s all
-  backends are twelve times slower, yet still have enough capacity for the original load. With a 100 ms timeout, each
-  request is sent up to four times. Queues fill, and the backends process attempts that have already timed out.
-  Compare the success rate with that of a single 2 s attempt.
+  A per-try timeout, as in Envoy, limits how long each attempt at a request may take. A short timeout with retries
+  helps when one replica is slow, but does harm when all are. The application (app) calls four backend replicas
+  through a sidecar proxy (ambassador). From 10 s to 20 s all backends are twelve times slower, yet still have enough
+  capacity for the original load. With a 100 ms timeout, each request is sent up to four times. Queues fill, and the
+  backends process attempts that have already timed out. Compare the success rate with the variant that makes one
+  attempt and waits up to 2 s.
 result: >
   During the slowdown, {retries: success_rate of app during all-are-slow} of the requests succeeded with a short
   per-try timeout, and {patient: success_rate of app during all-are-slow} of them with one long attempt.

@@ -5,8 +5,9 @@ terms: [sidecar, single point of failure, blast radius]
 story: >
   A sidecar proxy, such as Envoy in Istio, is a single point of failure for its own application. Each of three
   applications (app) reaches the backend service only through the proxy on its host (ambassador). At 8 s ambassador-2
-  crashes for five seconds, and requests from app-2 fail although every backend is healthy. Compare the other two
-  applications, which are unaffected: one proxy per application limits the blast radius of a crash.
+  crashes for five seconds, and requests from app-2 fail although every backend is healthy. The other two applications
+  are unaffected. Giving each application its own proxy limits the blast radius: how much of the system one crash
+  affects.
 result: >
   While ambassador-2 was down, {success_rate of app-2 during proxy-dies} of the requests from app-2 succeeded,
   compared with {success_rate of app-1 and app-3 during proxy-dies} of those from app-1 and app-3.

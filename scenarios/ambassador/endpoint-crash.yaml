@@ -3,11 +3,11 @@ title: "Health checks: the proxy stops routing to a crashed backend"
 patterns: [ambassador, health-check]
 terms: [health check, endpoint]
 story: >
-  Active health checks, as in Envoy, take a failed endpoint out of the load balancer. Three applications (app) call
-  three backend replicas, each through its own sidecar proxy (ambassador). At 8 s backend-2 crashes for ten seconds.
-  Without health checks, a third of the requests still go to it and fail. With them, each proxy probes every backend
-  about twice a second. Watch the proxies mark backend-2 unhealthy after two failed probes, and healthy again after
-  two successful ones.
+  A health check is a test request that a proxy such as Envoy sends to each endpoint (backend replica) to detect
+  failures. Three applications (app) call three backend replicas. Each application has its own sidecar proxy
+  (ambassador). At 8 s backend-2 crashes for ten seconds. Without health checks, a third of the requests still go to
+  it and fail. With health checks, each proxy tests every backend about twice a second. Watch the proxies stop using
+  backend-2 after two failed checks, and use it again after two successful ones.
 result: >
   While backend-2 was down, {checked: success_rate of app during backend-dies} of the requests succeeded with health
   checks, and {unchecked: success_rate of app during backend-dies} of them without.

@@ -3,10 +3,11 @@ title: "Hedged requests: a backup request cuts tail latency"
 patterns: [ambassador, hedging]
 terms: [hedged request, tail latency, straggler]
 story: >
-  A hedged request, as in gRPC and Envoy, reduces tail latency by sending a duplicate to another replica and using the
-  first response. The application (app) calls ten backend replicas through a sidecar proxy (ambassador). One replica
-  is a straggler, twenty times slower than the rest, and delays one request in ten. In the hedged variant, the proxy
-  sends a duplicate after 40 ms without a response. Watch p99 latency fall at the cost of about 10% more backend
+  A hedged request, as in gRPC and Envoy, is a duplicate of a slow request, sent to another replica. The first
+  response is used. This reduces tail latency, the response time of the slowest requests. The application (app) calls
+  ten backend replicas through a sidecar proxy (ambassador). One replica is a straggler, twenty times slower than the
+  rest. It receives a tenth of the application's requests. In the hedged variant, the proxy sends a duplicate after 40
+  ms without a response. Watch the 99th percentile (p99) of latency fall at the cost of about 10% more backend
   requests (Dean and Barroso, The Tail at Scale, CACM 2013).
 result: >
   The p99 latency was {patient: p99 latency of app} without hedging and {hedged: p99 latency of app} with hedging,

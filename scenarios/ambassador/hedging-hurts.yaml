@@ -3,11 +3,12 @@ title: "Hedged requests: duplicates overload backends that are all slow"
 patterns: [ambassador, hedging, overload]
 terms: [hedged request]
 story: >
-  Hedged requests, as in gRPC and Envoy, help only if the backends have spare capacity. The application (app) calls
-  ten backend replicas through a sidecar proxy (ambassador), which duplicates any request that takes over 40 ms. From
-  10 s to 20 s all backends are four times slower and run at 80% utilization. The duplicates push them beyond
-  capacity, so queues grow, more requests are hedged and many time out. Compare the sparing variant, which limits
-  hedging to 5% of all requests and avoids the overload.
+  A hedged request, as in gRPC and Envoy, is a duplicate of a slow request, sent to another replica. It helps only if
+  the backends have spare capacity. The application (app) calls ten backend replicas through a sidecar proxy
+  (ambassador), which duplicates any request that takes over 40 ms. From 10 s to 20 s all backends are four times
+  slower than usual, so the original requests alone use 80% of their capacity. The duplicates push the backends beyond
+  capacity, so queues grow, more requests are hedged and many time out. In the variant with a hedging budget, the
+  proxy duplicates at most 5% of requests and avoids the overload.
 result: >
   During the slowdown, {patient: success_rate of app during all-are-slow} of the requests succeeded without hedging,
   {hedged: success_rate of app during all-are-slow} of them with unlimited hedging and

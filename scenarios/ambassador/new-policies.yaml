@@ -3,11 +3,12 @@ title: "Dynamic configuration: enabling retries without a restart"
 patterns: [ambassador, configuration]
 terms: [dynamic configuration, service mesh, control plane]
 story: >
-  Dynamic configuration lets the control plane of a service mesh, such as Istio, update running proxies. Two
-  applications (app) call three backend replicas through sidecar proxies (ambassador). The backends fail 20% of
-  requests, and at first the proxies do not retry. At 10 s an admin command allows three attempts. Watch the success
-  rate rise to about 99% while backend load grows by a quarter. At 20 s backend-3 is removed from the load balancers
-  for maintenance, and at 25 s it is added back.
+  Dynamic configuration changes a proxy's settings while it runs. In a service mesh (a network of proxies) such as
+  Istio, the changes come from a central component, the control plane. Two applications (app) call three backend
+  replicas through sidecar proxies (ambassador). The backends fail 20% of requests, and at first the proxies do not
+  retry. At 10 s an admin command lets the proxies try each request up to three times. Watch the success rate rise to
+  about 99% while backend load grows by a quarter. Further commands take backend-3 out of use for maintenance from 20
+  s to 25 s.
 result: >
   Before the configuration update, {success_rate of app during 0s..allow-retries} of the requests succeeded;
   afterwards, {success_rate of app during allow-retries..30s} of them succeeded.

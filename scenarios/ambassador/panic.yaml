@@ -3,11 +3,12 @@ title: "Panic threshold: the proxy ignores health checks when most fail"
 patterns: [ambassador, health-check]
 terms: [panic threshold, health check]
 story: >
-  Envoy's panic threshold protects the last healthy backends from overload: if fewer than half pass their health
-  checks, the proxy uses all backends regardless. The application (app) calls four backend replicas through a sidecar
-  proxy (ambassador). From 10 s to 20 s three replicas fail 90% of requests and probes. Watch the proxy enter panic
-  mode and keep calling all four. This protection has a cost: here the healthy replica has just enough capacity for
-  the whole load, so in most runs more requests succeed with a panic threshold of 0%.
+  Envoy normally avoids backends that fail their health checks. If the share of healthy backends falls below the panic
+  threshold of 50%, it uses all backends, so that the few healthy ones are not overloaded. The application (app) calls
+  four backend replicas through a sidecar proxy (ambassador). From 10 s to 20 s three replicas fail 90% of requests
+  and health checks. Watch the proxy enter panic mode and keep calling all four. This protection has a cost: here the
+  healthy replica has just enough capacity for the whole load. In most runs, more requests succeed if you turn panic
+  mode off by setting the threshold to 0%.
 result: >
   During the outage, {success_rate of app during outage} of the requests succeeded; afterwards,
   {success_rate of app during outage.end..30s} of them succeeded.

@@ -3,11 +3,11 @@ title: "Sidecar overhead: the latency that a proxy adds"
 patterns: [ambassador]
 terms: [sidecar, proxy overhead]
 story: >
-  A sidecar such as Envoy adds proxy overhead to every request: an extra hop within the host, plus processing time.
-  Two applications (app) call a backend service, which takes 2 ms per request, through their own proxies (ambassador).
-  An overhead of 0.1 ms is barely visible, but 2 ms nearly doubles the latency. In the slow-processor variant the
-  proxy needs 1 ms of CPU time per request, so overlapping requests also compete for the processor. Compare the median
-  latencies.
+  A sidecar is a proxy, such as Envoy, that runs on the same host as its application. Proxy overhead is the time that
+  it adds to every request. Two applications (app) call a backend service through their own proxies (ambassador). The
+  backend takes 2 ms per request. An overhead of 0.1 ms is barely visible, but an overhead of 2 ms nearly doubles the
+  latency. In the slow-processor variant the proxy needs 1 ms of CPU time per request, so overlapping requests also
+  compete for the processor. Compare the median latencies.
 result: >
   Median latency was {light: p50 latency of app} in the light variant, {heavy: p50 latency of app} in the heavy
   variant and {slow-processor: p50 latency of app} in the slow-processor variant.

@@ -4,10 +4,10 @@ patterns: [ambassador, retry, overload]
 terms: [retry storm, retry budget]
 story: >
   A retry storm is an overload sustained by retries; Envoy's retry budget prevents it. Five applications (app) send a
-  total of 150 requests/s through sidecar proxies (ambassador) to a backend that can process 250. At 10 s the backend
-  pauses for two seconds. Requests time out and are retried three times, which quadruples the load. The backend then
-  processes only attempts that have already timed out, and never recovers. With a budget that limits retries to 20% of
-  active requests, watch the backend clear its queue.
+  total of 150 requests/s through sidecar proxies (ambassador) to a backend that can process 250 requests/s. At 10 s
+  the backend pauses for two seconds. Requests time out and are retried three times, which quadruples the load. The
+  backend then processes only attempts that have already timed out, and never recovers. With the retry budget, each
+  proxy limits retries to 20% of its requests in progress. Watch the backend clear its queue in that variant.
 result: >
   After the backend resumed, {no-budget: success_rate of app during hiccup.end..60s} of the requests succeeded without
   a retry budget, and {budget: success_rate of app during hiccup.end..60s} of them with one.

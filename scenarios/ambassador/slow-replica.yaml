@@ -5,9 +5,10 @@ terms: [per-try timeout, sidecar, route timeout, grey failure]
 story: >
   A per-try timeout lets a sidecar proxy such as Envoy abandon a slow attempt and retry on another replica. The
   application (app) calls four backend replicas through its proxy (ambassador). From 10 s to 20 s backend-3 is forty
-  times slower but still passes its health checks: a grey failure. With only a route timeout, which covers the whole
-  request, a quarter of the requests wait for the slow replica. With a per-try timeout they lose about 100 ms and then
-  succeed elsewhere. Compare the p99 latencies.
+  times slower but still passes its health checks. A fault that monitoring misses in this way is called a grey
+  failure. A route timeout limits the whole request instead of each attempt. With only that timeout, a quarter of the
+  requests wait for the slow replica. With a per-try timeout the proxy retries those requests on another replica after
+  100 ms. Compare the 99th percentile (p99) of latency.
 result: >
   During the slowdown, p99 latency was {per-try: p99 latency of app during one-is-slow} with a per-try timeout and
   {route-only: p99 latency of app during one-is-slow} with only a route timeout.

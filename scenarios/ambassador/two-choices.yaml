@@ -3,11 +3,12 @@ title: "Power of two choices: load balancing that avoids busy backends"
 patterns: [ambassador, load-balancing]
 terms: [power of two choices, load balancing, round robin, least request]
 story: >
-  The power of two choices is the algorithm behind Envoy's least request load balancing: sample two backends and use
-  the one with fewer requests in flight. The application (app) calls eight backend replicas through a sidecar proxy
-  (ambassador). One request in twenty takes 100 ms; the rest take 2 ms. Round robin ignores load, so short requests
-  often queue behind a long one. Two choices usually avoids the busy backend. Compare the mean latencies
-  (Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, 2001).
+  The power of two choices is the algorithm behind Envoy's least request load balancing: pick two backends at random
+  and use the one with fewer unfinished requests. The application (app) calls eight backend replicas through a sidecar
+  proxy (ambassador). Of the application's requests, 5% take 100 ms to process; the rest take 2 ms. Round robin uses
+  the backends in turn, however busy they are, so short requests often queue behind a long one. Choosing between two
+  backends usually avoids that wait. Compare the mean latencies (Mitzenmacher, The Power of Two Choices in Randomized
+  Load Balancing, 2001).
 result: >
   Mean latency was {round-robin: mean latency of app} with round robin and {two-choices: mean latency of app} with two
   choices.

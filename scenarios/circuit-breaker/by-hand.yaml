@@ -3,11 +3,12 @@ title: "Manual override: forcing a circuit breaker open for maintenance"
 patterns: [circuit-breaker, operation]
 terms: [manual override, circuit breaker, metrics-only]
 story: >
-  A manual override sets a circuit breaker's state by admin command, as resilience4j allows. Clients (shopper) call
-  the payments service, whose breaker protects a database. A migration makes the database five times slower for ten
-  seconds. Left alone, the breaker opens after ten slow calls and then probes the database every two seconds. Forced
-  open in advance, it sends no calls and the payments service uses a fallback. In metrics-only mode it records
-  outcomes but never opens, so every request waits for the slow database.
+  A manual override sets a circuit breaker's state by admin command, as the resilience4j library allows. An open
+  breaker blocks calls. Clients (shopper) call the payments service, whose breaker protects a database. Maintenance
+  work (a data migration) makes the database five times slower for ten seconds. Left alone, the breaker opens after
+  ten slow calls and then sends a few test calls every two seconds. If forced open before the migration, the breaker
+  blocks every call, and the payments service returns a default response. In metrics-only mode the breaker counts slow
+  and failed calls but never opens, so every request waits for the slow database.
 result: >
   During the migration the database received {by-itself: requests of database during migration} requests with the
   automatic breaker, {by-hand: requests of database during migration} with the breaker forced open, and

@@ -3,11 +3,12 @@ title: "Per-endpoint circuit breaker: isolating one failing replica"
 patterns: [circuit-breaker]
 terms: [per-endpoint circuit breaker, failure rate threshold, partial failure]
 story: >
-  A per-endpoint circuit breaker tracks each instance separately, much like Envoy's outlier detection, and so can
-  handle a partial failure. Clients (user) call the front service, which balances calls across four backend instances
-  (replica). For 20 s, replica-2 fails every call. One breaker for the whole group sees 25% failures, below its
-  failure rate threshold of 50%, and stays closed, so every fourth call fails. With a breaker per endpoint, only the
-  breaker for replica-2 opens and traffic moves to the other three.
+  A per-endpoint circuit breaker blocks calls to a single failing instance (endpoint) of a service, much as the Envoy
+  proxy can. It handles a partial failure, in which the other instances still work. Clients (user) call the front
+  service, which balances calls across four backend instances (replica). For 20 s, replica-2 fails every call. One
+  breaker shared by all four instances sees 25% of calls fail. That is below its failure rate threshold of 50%, so it
+  blocks nothing and the failures continue. With a breaker per endpoint, only the breaker for replica-2 opens and
+  traffic moves to the other three.
 result: >
   During the replica's outage, {per-target: success_rate of user during bad-replica} of the requests succeeded with
   one shared breaker and {per-endpoint: success_rate of user during bad-replica} with a breaker per endpoint.

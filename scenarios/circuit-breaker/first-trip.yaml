@@ -3,11 +3,12 @@ title: "Circuit breaker: closed, open, half-open and closed again"
 patterns: [circuit-breaker]
 terms: [circuit breaker, closed, open, half-open, sliding window, probe call, failure rate threshold]
 story: >
-  A circuit breaker, modelled on resilience4j, stops calls to a failing dependency. The client (caller) calls the
-  database service every 100 ms. Its breaker has a sliding window of ten calls and a failure rate threshold of 50%.
-  The database fails from 2 s to 6 s. The fifth failure opens the breaker, which rejects calls for two seconds, then
-  becomes half-open and allows three probe calls. The first probes fail and the breaker reopens. The second set
-  succeeds and the breaker closes.
+  A circuit breaker, modelled on the resilience4j library, stops calls to a failing dependency. The client (caller)
+  calls the database service every 100 ms. Its breaker starts closed, which lets calls through. It tracks the last ten
+  calls (the sliding window) and opens if 50% of them fail (the failure rate threshold). The database fails from 2 s
+  to 6 s. The fifth failure opens the breaker, which rejects calls for two seconds. The breaker then becomes
+  half-open: it allows three probe calls to test the database. They fail, so the breaker reopens. Two seconds later,
+  three new probes succeed and the breaker closes.
 result: >
   The breaker opened {p50 time_to_trip of caller} after the outage began and rejected {shed_by_breaker of caller}
   calls.

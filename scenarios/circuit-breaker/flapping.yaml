@@ -3,11 +3,12 @@ title: "Flapping backend: a circuit breaker reduces availability"
 patterns: [circuit-breaker]
 terms: [flapping, circuit breaker, open duration]
 story: >
-  A flapping dependency alternates between failing and working, and a circuit breaker such as resilience4j's can make
-  this worse. Clients (user) call the front service, whose breaker protects a backend. The backend returns immediate
-  errors for four seconds in every six, so the breaker saves no waiting time. It does, however, stay open after each
-  recovery and reject calls that would succeed. An open duration of 500 ms loses few calls. With 3 s, the probes keep
-  coinciding with outages and almost no request succeeds.
+  A flapping dependency alternates between failing and working. A circuit breaker, as in the resilience4j library, can
+  then cause even more requests to fail. Clients (user) call the front service, whose breaker protects a backend. The
+  backend returns immediate errors for four seconds in every six, so the breaker saves no waiting time. Once open, the
+  breaker rejects calls for a fixed time, the open duration, even if the backend has recovered. It then sends test
+  calls. With an open duration of 500 ms, few calls are rejected needlessly. With 3 s, the test calls keep arriving
+  during outages and almost no request succeeds.
 result: >
   Over the whole run, {no-breaker: success_rate of user} of the requests succeeded without a breaker,
   {short-wait: success_rate of user} with the short open duration, and {long-wait: success_rate of user} with the long

@@ -3,11 +3,12 @@ title: "Half-open timeout: lost probes leave a circuit breaker stuck"
 patterns: [circuit-breaker]
 terms: [half-open timeout, half-open, probe call, circuit breaker]
 story: >
-  A half-open circuit breaker rejects other calls until its probe calls complete, and by default resilience4j waits
-  for them indefinitely. Clients (user) call the front service, whose breaker protects a backend. After an outage the
-  breaker sends ten probes. The backend crashes while processing them and restarts immediately. The request timeout is
-  an hour, so the probes do not complete and the breaker keeps blocking a healthy backend. With a half-open timeout of
-  five seconds, the breaker reopens, sends new probes and closes.
+  A half-open circuit breaker tests a backend with a few probe calls and rejects all other calls. By default, the
+  resilience4j library waits indefinitely for the probes to finish. Clients (user) call the front service, whose
+  breaker protects a backend. After a backend outage the breaker sends ten probes. The backend crashes while
+  processing them and restarts immediately, but never answers them. The request timeout is an hour, so the breaker
+  keeps blocking a healthy backend. With a half-open timeout, the breaker gives up on the probes after five seconds.
+  It later sends new probes, which succeed, and lets all calls through again.
 result: >
   After the crash, {waits-for-ever: success_rate of user during crash.end..60s} of the requests succeeded with the
   breaker stuck half-open and {gives-up: success_rate of user during crash.end..60s} with a half-open timeout.

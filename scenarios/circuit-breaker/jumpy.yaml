@@ -3,11 +3,12 @@ title: "False trips: a small sliding window opens the breaker by chance"
 patterns: [circuit-breaker]
 terms: [false trip, sliding window, error rate]
 story: >
-  A false trip occurs when a circuit breaker opens although its dependency is behaving normally. Clients (user) call
-  the shop service, whose resilience4j-style breaker protects the recommendations service. That service has a steady
-  error rate of 20%, well below the breaker's threshold of 50%. A sliding window of ten calls still often contains
-  five failures by chance, and each trip blocks all calls for five seconds. A window of 100 calls estimates the rate
-  more accurately, and the breaker stays closed.
+  A false trip occurs when a circuit breaker, such as the resilience4j library's, opens (blocks calls) although its
+  dependency is behaving normally. Clients (user) call the shop service, whose breaker protects the recommendations
+  service. That service has a steady error rate of 20%. The breaker opens if 50% of the most recent calls, its sliding
+  window, have failed. A window of ten calls often contains five failures by chance. Each time, the breaker blocks all
+  calls for five seconds. A window of 100 calls estimates the error rate more accurately, and the breaker stays
+  closed.
 result: >
   With a steady error rate, {window-of-ten: success_rate of user} of the requests succeeded with the small window and
   {window-of-hundred: success_rate of user} with the large window.

@@ -3,11 +3,12 @@ title: "Late responses: old calls reopen a half-open circuit breaker"
 patterns: [circuit-breaker]
 terms: [late response, half-open, timeout, circuit breaker]
 story: >
-  A half-open resilience4j circuit breaker counts every call that completes, including late responses to calls sent
-  before it opened. Clients (user) call the front service, whose breaker protects a backend. For one second, new calls
-  take three seconds each; then a short outage opens the breaker. When the breaker becomes half-open two seconds
-  later, the backend is healthy, but the old slow calls complete and reopen the breaker. With a timeout shorter than
-  the open duration, those calls end before probing starts and the breaker closes.
+  After blocking calls for a while, a circuit breaker becomes half-open and sends test calls. The resilience4j library
+  also counts late responses to older calls as test results. Clients (user) call the front service, whose breaker
+  protects a backend. Backend calls that start between 10 s and 11 s take three seconds each. A short backend outage
+  then opens the breaker. When the breaker becomes half-open two seconds later, the backend is healthy. But the old
+  calls now finish, count as too slow and reopen the breaker. With a 1 s timeout, the old calls end before the test
+  starts, so the breaker closes and traffic resumes.
 result: >
   The breaker was open for {listens-on: breaker_open_time of front} with the long timeout and for
   {hangs-up: breaker_open_time of front} with the short timeout.

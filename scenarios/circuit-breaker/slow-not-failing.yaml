@@ -3,11 +3,13 @@ title: "Slow-call rate: a circuit breaker opens on latency, without errors"
 patterns: [circuit-breaker]
 terms: [slow-call rate, fallback, graceful degradation, circuit breaker]
 story: >
-  A resilience4j circuit breaker can open on its slow-call rate as well as its failure rate. Clients (browser) call
-  the shop service, whose breaker protects the search service. For 20 s, the search service is thirty times slower but
-  returns no errors. A breaker that counts only failures stays closed, so all shop workers block and the full queue
-  rejects most requests. A breaker that also counts slow calls opens when half its window is slow. The shop then
-  responds quickly with a fallback, an example of graceful degradation.
+  The slow-call rate is the share of recent calls that exceed a time limit, here 150 ms. A circuit breaker, as in the
+  resilience4j library, can open (block calls) when this rate is high. Clients (browser) call the shop service, whose
+  breaker protects the search service. For 20 s, the search service is thirty times slower but returns no errors. A
+  breaker that counts only failures stays closed. All the shop's threads wait for search, so the shop rejects most
+  requests. A breaker that also counts slow calls opens when half of the recent calls are slow. The shop then responds
+  quickly with a fallback, a default response. Offering reduced service instead of failing is called graceful
+  degradation.
 result: >
   While search was slow, {failures-only: success_rate of browser during slow-index} of the requests succeeded when the
   breaker counted only failures, and {slow-calls-too: success_rate of browser during slow-index} when it also counted

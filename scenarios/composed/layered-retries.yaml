@@ -3,10 +3,11 @@ title: "Retry amplification: three layers turn one request into 64"
 patterns: [retry]
 terms: [retry amplification]
 story: >
-  Retry amplification, described in Google's SRE book, occurs when several layers of a call chain retry independently.
-  One request from the client (user) passes through three services (shop, orders, stock) to a database that fails
-  every request. Each service makes four attempts per request it receives, so the database receives 4 x 4 x 4 = 64
-  requests. Compare the one-layer variant, in which only the service that calls the database retries.
+  Retry amplification, described in Google's Site Reliability Engineering book, occurs when several layers of a call
+  chain retry independently. One request from the client (user) passes through three services (shop, orders, stock) to
+  a database that fails every request. Each service makes four attempts per request it receives, so the database
+  receives 4 x 4 x 4 = 64 requests. Compare the one-layer variant, in which only the service that calls the database
+  retries.
 result: >
   The database received {every-layer: requests of database} requests with retries in every layer, and
   {one-layer: requests of database} with retries in the last layer only.

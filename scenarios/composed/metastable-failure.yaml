@@ -3,12 +3,12 @@ title: "Metastable failure: retries sustain an overload after the outage"
 patterns: [retry, overload]
 terms: [metastable failure, goodput]
 story: >
-  A metastable failure persists after its trigger has ended. A database can process 300 requests/s; its client (user)
-  times out after one second and retries once. At 20 s the database pauses for ten seconds and builds a backlog. Every
-  response now arrives too late, so every request is retried: 280 requests/s become 560, and goodput (the rate of
-  successful requests) stays at zero. At 140 requests/s the doubled load is below capacity, and the backlog slowly
-  drains. The example is from Bronson, Aghayev, Charapko and Zhu, Metastable Failures in Distributed Systems, HotOS
-  2021.
+  A metastable failure is an overload that continues after its original cause has ended. A database can process 300
+  requests/s; its client (user) sends 280 requests/s, times out after one second and retries once. At 20 s the
+  database pauses for ten seconds and builds a backlog. Every response now arrives too late, so every request is
+  retried: 280 requests/s become 560, and goodput (the rate of successful requests) stays at zero. If the client sends
+  only 140 requests/s, the doubled load is below capacity, and the backlog slowly drains. The example is from Bronson,
+  Aghayev, Charapko and Zhu, Metastable Failures in Distributed Systems, HotOS 2021.
 result: >
   After the outage, {stuck: success_rate of user during outage.end..240s} of the requests succeeded at the higher
   load, and {recovers: success_rate of user during outage.end..240s} of them at the lower load.

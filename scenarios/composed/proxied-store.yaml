@@ -3,11 +3,11 @@ title: "Failover behind a proxy: retries hide a leader crash"
 patterns: [ambassador, circuit-breaker, leader-election]
 terms: [failover, client session]
 story: >
-  Retries can hide the failover of a replicated store such as etcd. Clients (browser) call Envoy-style proxies with
-  circuit breakers (ambassador). The proxies call a service (shop), which keeps its data in a five-node Raft cluster
-  (store). At 2 s the store's leader crashes. Watch the service retry until a new leader is elected. Every layer is
-  allowed to retry, so a write can arrive more than once; the store detects duplicates through client sessions and
-  applies each write at most once.
+  In a failover, a replicated store such as etcd replaces its failed leader. Retries can hide this from users. Clients
+  (browser) call proxies (ambassador). The proxies call a service (shop), which keeps its data in a five-node Raft
+  cluster (store). At 2 s the store's leader crashes. Watch the service retry until a new leader is elected. Clients,
+  proxies and the service may all retry, so a write can reach the store more than once. The store keeps a client
+  session, a record of each client's applied writes, and so never applies a write twice.
 result: >
   After the crash the store had no leader for {leaderless_time of store during leader-dies..10s}, and
   {success_rate of browser during leader-dies..10s} of the requests succeeded. No write was applied twice.

@@ -3,10 +3,11 @@ title: "Multi-Raft: a leader crash affects only one shard"
 patterns: [sharding, leader-election]
 terms: [Multi-Raft, blast radius]
 story: >
-  Multi-Raft, as in CockroachDB and TiKV, replicates each shard with its own Raft group. Clients (browser) call a
-  service (shop), which routes each request by key to one of two three-node Raft groups (even, odd). At 2 s the leader
-  for the even keys crashes. Watch requests for even keys wait for an election while the odd group keeps its leader
-  and remains available. Sharding limits the blast radius of the crash to half of the keys.
+  Multi-Raft, as in CockroachDB and TiKV, splits the keys into shards. Each shard is stored by its own Raft group, a
+  set of servers that elect a leader. Clients (browser) call a service (shop), which routes each request by key to one
+  of two three-node Raft groups (even, odd). One holds the even-numbered keys, the other the odd-numbered keys. At 2 s
+  the leader for the even keys crashes. Watch requests for even keys wait for an election while the odd group keeps
+  its leader and remains available. Sharding limits the blast radius (the extent of the damage) to half of the keys.
 result: >
   After the crash, shard even had no leader for {leaderless_time of even during leader-dies..10s} and shard odd for
   {leaderless_time of odd during leader-dies..10s}. Overall, {success_rate of browser} of the requests succeeded, and

@@ -3,11 +3,12 @@ title: "Probabilistically bounded staleness: reads from a partial quorum"
 patterns: [cqrs, sharding]
 terms: [probabilistically bounded staleness, quorum]
 story: >
-  In a Dynamo-style store such as Cassandra, a read can miss a recent write unless the read quorum R and write quorum
-  W overlap. Clients (user) read keys immediately after writing them to three replicas (store). With R = W = 1, the
-  first replica to respond may not have the write yet; fast SSD writes make this much rarer. With R = W = 2, every
-  read sees the write, at higher latency. The delays come from Bailis et al., Probabilistically Bounded Staleness
-  (VLDB 2012).
+  Probabilistically bounded staleness describes how likely a read is to miss a recent write in a store such as
+  Cassandra. A write waits for W replicas (the write quorum), and a read waits for R replicas (the read quorum).
+  Clients (user) read keys immediately after writing them to three replicas (store). With R = W = 1, the first replica
+  to answer a read may not have the write yet; fast SSD writes make this much rarer. With R = W = 2, the two quorums
+  always share a replica, so every read sees the write, but requests take longer. The simulated disk and network
+  delays come from Bailis et al., Probabilistically Bounded Staleness (VLDB 2012).
 result: >
   With R = W = 1, {one: own_writes_missed of user} of the reads after a client's own write were stale, against
   {two: own_writes_missed of user} with R = W = 2. Median latency was {one: p50 latency of user} and

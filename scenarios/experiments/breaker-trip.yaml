@@ -3,10 +3,11 @@ title: "Failure rate threshold: the fiftieth failure opens the breaker"
 patterns: [circuit-breaker]
 terms: [failure rate threshold, sliding window, circuit breaker]
 story: >
-  With resilience4j's defaults, a circuit breaker has a sliding window of 100 calls and a failure rate threshold of
-  50%. A client (caller) sends ten calls per second to a service (backend). After 100 successes, the backend starts to
-  fail every call. The first 49 failures leave the breaker closed, and the fiftieth opens it. The default open
-  duration is 60 s, so the breaker rejects all calls for the rest of the run.
+  By default, a circuit breaker in the resilience4j library tracks the last 100 calls (its sliding window). It opens,
+  blocking further calls, when 50% of them have failed (its failure rate threshold). A client (caller) sends ten calls
+  per second to a service (backend). After 100 successes, the backend starts to fail every call. The first 49 failures
+  leave the breaker closed, and the fiftieth opens it. The breaker stays open for 60 s by default, so it rejects all
+  calls for the rest of the run.
 result: >
   The backend failed {errors of backend} calls, and the breaker rejected {shed_by_breaker of caller} calls.
 run_for: 60s

@@ -3,11 +3,11 @@ title: "Catch-up time: a read model drains its backlog after an outage"
 patterns: [cqrs, queueing]
 terms: [catch-up time, read model]
 story: >
-  The catch-up time of a CQRS read model, like that of a Kafka consumer, depends on its spare capacity. A client
-  (user) writes 80 changes per second to a database (store). The read model (page) can apply 100 per second on
-  average. It crashes for ten seconds, and a backlog of about 800 changes builds up. New changes keep arriving after
-  the restart, so the backlog shrinks by only 20 per second. Catching up takes about 40 s, with wide variation between
-  seeds.
+  A read model is a copy of a database, kept for queries. Like a Kafka consumer, it falls behind while it is down. Its
+  catch-up time is how long it then needs to become up to date. A client (user) writes 80 changes per second to a
+  database (store). The read model (page) can apply 100 per second on average. It crashes for ten seconds, and a
+  backlog of about 800 changes builds up. New changes keep arriving after the restart, so the backlog shrinks by only
+  20 per second. Catching up takes about 40 s, with wide variation between runs with different random seeds.
 result: >
   The read model caught up {mean catch_up_time of page} after its restart.
 run_for: 120s

@@ -3,10 +3,11 @@ title: "Tail latency amplification: fan-out makes rare delays common"
 patterns: [tail-latency]
 terms: [tail latency amplification, tail latency]
 story: >
-  Tail latency amplification affects systems such as Google's web search, where a request waits for many parallel
-  calls. A client (user) calls the root service, which makes 100 parallel calls to the leaf service. Only 1% of leaf
-  calls are slow, but the probability that a request includes at least one is 1 - 0.99^100, or 63% (Dean and Barroso,
-  The Tail at Scale, CACM 2013). A slow call times out here, so the success rate shows how many requests avoided one.
+  A request that waits for many parallel calls (a fan-out), as in Google's web search, is as slow as its slowest call.
+  Rare delays then affect many requests: this is tail latency amplification. A client (user) calls a service (root),
+  which makes 100 parallel calls to a second service (leaf). Only 1% of leaf calls are slow, but the probability that
+  a request includes at least one is 1 - 0.99^100, or 63% (Dean and Barroso, The Tail at Scale, CACM 2013). Here a
+  slow call times out and fails its request, so the success rate is the share of requests with no slow call.
 result: >
   In this run, {success_rate of user} of the requests completed without a slow leaf call.
 run_for: 300s

@@ -3,10 +3,11 @@ title: "Half-open state: how often ten probes reopen a breaker by chance"
 patterns: [circuit-breaker]
 terms: [half-open, probe call, circuit breaker]
 story: >
-  A half-open resilience4j circuit breaker decides from a small sample: it allows ten probe calls and reopens if at
-  least five fail. Each of 200 clients (caller) has its own breaker on one service (backend). An initial outage opens
-  the breakers. Afterwards 30% of calls still fail, which is below the 50% threshold, so every breaker ought to close.
-  The binomial distribution predicts that 15% of the trials reopen the breaker anyway.
+  An open circuit breaker blocks calls to a service. After a wait it becomes half-open and tests the service with ten
+  probe calls, as in the resilience4j library. It reopens if at least 50% of them fail. Each of 200 clients (caller)
+  has its own breaker for calls to the same service (backend). An initial outage opens the breakers. Afterwards 30% of
+  calls still fail, which is below the 50% threshold, so every breaker ought to close. By chance, however, about 15%
+  of the sets of ten probes contain five or more failures and reopen the breaker.
 result: >
   The breakers reopened after {reopening_rate of caller} of their half-open trials.
 run_for: 6s

@@ -3,10 +3,11 @@ title: "Hedged requests: a duplicate after 10 ms cuts tail latency"
 patterns: [hedging, tail-latency]
 terms: [hedged request, tail latency]
 story: >
-  A hedged request, as in gRPC, duplicates a slow call and uses the first response. A client (user) calls the root
-  service, which calls 100 servers (leaf) in parallel and waits for all of them. One leaf call in 500 takes between
-  0.5 s and 2 s, and these calls dominate tail latency. Hedging each call that has no response after 10 ms removes
-  most of that tail for less than 5% extra load (Dean and Barroso, The Tail at Scale, CACM 2013).
+  A hedged request, as in gRPC, duplicates a slow call and uses the first response. A client (user) calls a service
+  (root), which calls 100 servers (leaf) in parallel and waits for all of them. One leaf call in 500 takes between 0.5
+  s and 2 s. These rare calls determine tail latency, the response time of the client's slowest requests. With
+  hedging, root duplicates any call that has no response after 10 ms. Tail latency falls sharply, for less than 5%
+  extra calls (Dean and Barroso, The Tail at Scale, CACM 2013).
 result: >
   The p99 latency was {patient: p99 latency of user} without hedging and {hedged: p99 latency of user} with hedging,
   at {hedged: attempts_per_call of root} requests per call.

@@ -3,10 +3,11 @@ title: "M/M/1 queue: latency rises sharply with utilisation"
 patterns: [queueing]
 terms: [M/M/1 queue, utilisation, Poisson arrivals, service time, queueing theory]
 story: >
-  The M/M/1 queue is the basic model of a single-threaded server: Poisson arrivals, exponential service times and one
-  worker. A client (user) sends 0.9 requests per second to a service (server) that can process one per second, a
-  utilisation of 90%. Queueing theory gives a mean latency of 1 / (service rate - arrival rate): 2 s at 50%
-  utilisation, 5 s at 80% and 10 s at 90%. Watch long queues form although the server is not overloaded.
+  The M/M/1 queue is the basic model of a single-threaded server. Requests arrive independently at random times
+  (Poisson arrivals). The time to process one (the service time) is exponentially distributed. A client (user) sends
+  0.9 requests per second to a service (server) that can process one per second. The server's utilisation, the share
+  of time it is busy, is therefore 90%. Queueing theory gives a mean latency of 1 / (processing rate - arrival rate):
+  2 s at 50% utilisation, 5 s at 80% and 10 s at 90%. Watch long queues form although the server is not overloaded.
 result: >
   Mean latency, including queueing delay, was {mean latency of user}.
 run_for: 20000s

@@ -3,10 +3,11 @@ title: "M/M/c queue: four workers share one queue"
 patterns: [queueing]
 terms: [M/M/c queue, Erlang C, thread pool, queueing delay]
 story: >
-  The M/M/c queue models a thread pool, such as a web server's, in which several workers share one queue. A client
-  (user) sends 3.6 requests per second to a service (server) with four workers and a mean service time of 1 s, a
-  utilisation of 90%. The Erlang C formula predicts that 78.8% of requests wait, and that the mean queueing delay over
-  all requests is 1.97 s. A single worker at the same utilisation has a mean queueing delay of 9 s.
+  The M/M/c queue models a thread pool, such as a web server's, in which c workers share one queue. Arrival times and
+  processing times are random. A client (user) sends 3.6 requests per second to a service (server) with four workers.
+  A request takes 1 s to process on average, so the workers are busy 90% of the time. The Erlang C formula from
+  queueing theory predicts that 78.8% of requests must wait for a worker. The mean queueing delay over all requests is
+  1.97 s. A single worker that is equally busy has a mean queueing delay of 9 s.
 result: >
   Mean latency, including queueing delay, was {mean latency of user}.
 run_for: 10000s

@@ -3,10 +3,11 @@ title: "Projection lag: a read model behaves as an M/M/1 queue"
 patterns: [cqrs, queueing]
 terms: [projection lag, M/M/1 queue, read model]
 story: >
-  Projection lag is the time until a write appears in a CQRS read model, such as a search index fed from a database. A
-  client (user) writes to the database (store) at random times, 80 per second on average. The read model (page)
-  applies one change at a time, at 100 per second on average, so it forms an M/M/1 queue. The predicted mean lag is 1
-  / (100 - 80) seconds, or 50 ms. At 95 writes per second it is 200 ms.
+  A read model is a copy of a database, kept for queries, such as a search index. Projection lag is the time until a
+  database write appears in that copy. A client (user) writes to the database (store) at random times, 80 per second
+  on average. The read model (page) applies one change at a time, at 100 per second on average. It is therefore an
+  M/M/1 queue: one worker, with random arrival and processing times. The predicted mean lag is 1 / (100 - 80) seconds,
+  or 50 ms. At 95 writes per second it is 200 ms.
 result: >
   Mean projection lag was {mean projection_lag of page}.
 run_for: 200s

@@ -3,11 +3,11 @@ title: "Election timeout: the Raft paper's leader crash experiment"
 patterns: [leader-election]
 terms: [election timeout, split vote]
 story: >
-  Raft randomises its election timeout to avoid split votes. This scenario follows the measurement in section 9.3 of
-  the Raft paper, with five Raft nodes (server). The leader sends heartbeats to all followers together and crashes at
-  a random point in the heartbeat interval. Two of the four survivors have logs too short to win, which makes split
-  votes more likely. Disk writes dominate the time for a round of voting. Narrow the timeout range and watch how long
-  the cluster has no leader.
+  A Raft follower starts an election if it hears no heartbeat from the leader within its election timeout. The timeout
+  is random to avoid split votes, in which no candidate wins a majority. This scenario follows the measurement in
+  section 9.3 of the Raft paper, with five Raft nodes (server). The leader sends heartbeats to all followers together
+  and crashes at a random time between two heartbeats. Two of the four survivors are missing log entries, so they
+  cannot be elected. Narrow the range of election timeouts and watch how long the cluster has no leader.
 result: >
   The cluster had no leader for {leaderless_time of server during leader-dies..12s} after the crash.
 run_for: 12s

@@ -3,11 +3,12 @@ title: "Power of two choices: picking the shorter of two queues"
 patterns: [load-balancing, queueing]
 terms: [power of two choices, supermarket model]
 story: >
-  With the power of two choices, a load balancer such as Envoy samples two servers and picks the less loaded one. In
-  this setup, known as the supermarket model, a client (user) keeps 500 servers, each with its own queue, 90% busy.
-  The mean service time is 1 s. Theory predicts a steady-state mean latency of 10 s with random selection and 2.6 s
-  with two choices (Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, 2001). This short run ends
-  before the queues under random selection reach their steady state.
+  With the power of two choices, a load balancer such as Envoy picks two servers at random and uses the less loaded
+  one. In this setup, known as the supermarket model, a client (user) sends requests to 500 servers, each with its own
+  queue. A request takes 1 s to process on average, and the servers are 90% busy. Theory predicts a long-run mean
+  latency of 10 s with one random choice and 2.6 s with two choices (Mitzenmacher, The Power of Two Choices in
+  Randomized Load Balancing, 2001). With one choice, the queues are still growing when this short run ends, so the
+  measured latency is lower than predicted.
 result: >
   From 60 s to 100 s, mean latency was {random: mean latency of user during 60s..100s} with random selection and
   {two-choices: mean latency of user during 60s..100s} with least-request balancing.

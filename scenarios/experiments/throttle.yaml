@@ -3,11 +3,12 @@ title: "Adaptive throttling: a client sheds load before sending it"
 patterns: [overload]
 terms: [adaptive throttling, overload, goodput]
 story: >
-  With adaptive throttling, a client protects a server from overload by rejecting requests locally (Google, Site
-  Reliability Engineering, 2016, chapter 21). The client (user) generates 1000 requests per second for a service
-  (backend) that can process 100. The client counts how many requests were accepted in the last two minutes and sends
-  about twice that number. About 200 requests per second reach the backend, which rejects one request for each it
-  serves instead of nine. Goodput, the rate of successful requests, stays at the backend's capacity.
+  With adaptive throttling, a client protects a server from overload by dropping some of its own requests before
+  sending them (Google, Site Reliability Engineering, 2016, chapter 21). The client (user) generates 1000 requests per
+  second for a service (backend) that can process 100. The client measures the rate at which the backend accepted
+  requests over the last two minutes, and sends at about twice that rate. The backend therefore receives about 200
+  requests per second and rejects 100. Without throttling, it would have to reject 900. Goodput, the rate of
+  successful requests, stays at the backend's capacity.
 result: >
   From 150 s to 240 s, the offered load was {offered_load of user during 150s..240s}, the backend received
   {arrival_rate of backend during 150s..240s}, and goodput was {goodput of user during 150s..240s}.

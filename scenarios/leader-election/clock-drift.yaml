@@ -3,12 +3,13 @@ title: "Leader lease: clock drift causes stale reads"
 patterns: [leader-election]
 terms: [leader lease, clock drift, linearizability]
 story: >
-  A leader lease, as in TiKV, lets a Raft leader serve reads without contacting its followers, provided that clock
-  drift is bounded. Among five Raft servers, the leader's clock runs 10% slow and the followers' clocks 10% fast. At 3
-  s a partition separates the leader from its followers, which elect a new leader. Writing clients (writer) switch to
-  it while reading clients (reader) still use the old one. If the configured bound (clock_drift_bound) covers the
-  drift, the old lease expires in time. Otherwise the old leader returns overwritten values, which violates
-  linearizability.
+  A leader lease, as in TiKV, is a period in which a Raft leader may answer reads without contacting its followers.
+  Clock drift (clocks running at different speeds) can make the lease last too long. Among five Raft servers, the
+  leader's clock runs 10% slow and the followers' clocks 10% fast. At 3 s a partition separates the leader from its
+  followers, which elect a new leader. Writing clients (writer) switch to the new leader; reading clients (reader)
+  still use the old one. If the clock_drift_bound setting allows for this much drift, the lease expires before the
+  election. Otherwise the old leader returns outdated values. That violates linearizability: every read must see the
+  latest completed write.
 result: >
   During the partition, {within-the-bound: success_rate of reader during cut-off} of the reads succeeded with the
   drift within the bound, and none was stale. Beyond the bound,

@@ -3,11 +3,12 @@ title: "Disk failure: a follower restarts with an empty disk"
 patterns: [leader-election]
 terms: [disk failure, durability, snapshot]
 story: >
-  In a Raft cluster such as etcd, replication provides durability despite a disk failure. Clients read and write on a
-  cluster of five Raft servers. At 4 s a follower crashes; it restarts a second later without its term, vote or log.
-  Watch the leader restore it from a snapshot or, with snapshots disabled, from the whole log. This is safe here
-  because the other four servers are intact. In general, a server that loses its disk can vote twice or help elect a
-  leader that lacks committed writes, so production clusters replace it with a new member.
+  In a Raft cluster such as etcd, replication provides durability: committed writes survive a disk failure. Clients
+  read and write on a cluster of five Raft servers. At 4 s a follower crashes; it restarts a second later with no log
+  and no record of how it voted. Watch the leader restore it from a snapshot (a copy of the data) or, with snapshots
+  disabled, from the whole log. This is safe here because the other four servers are intact. In general, a server that
+  loses its disk can vote twice in one election or help elect a leader that lacks committed writes. Production
+  clusters therefore replace such a server with a new member.
 result: >
   After the disk failure, {with-snapshots: success_rate of client during disk-dies..10s} of the requests succeeded
   with recovery from a snapshot, and {whole-log: success_rate of client during disk-dies..10s} of them with recovery

@@ -4,11 +4,12 @@ patterns: [leader-election]
 terms: [pre-vote, disruptive server, term]
 # server-5 also restarts at 1 s, before the disconnections.
 story: >
-  Pre-vote, enabled in etcd, protects a Raft cluster from a disruptive server. Clients read and write on a cluster of
-  five Raft servers. One follower, server-5, loses its connection to the other servers three times, for one second
-  each. While disconnected it starts elections that it cannot win, each with a higher term. When it reconnects, that
-  term forces the healthy leader to step down. With pre-vote, server-5 first checks whether a majority would vote for
-  it, so its term never increases. Compare the number of elections.
+  Pre-vote, enabled in etcd, protects a Raft cluster from a disruptive server, one that causes needless elections.
+  Clients read and write on a cluster of five Raft servers. One follower, server-5, loses its connection to the other
+  servers three times, for one second each. While disconnected it starts elections that it cannot win. Each one
+  increases its term, Raft's election counter. When server-5 reconnects, its higher term forces the healthy leader to
+  step down. With pre-vote, server-5 first checks whether a majority would vote for it. That check fails, so its term
+  never increases. Compare the number of elections.
 result: >
   Elections won after the first disconnection: {without-pre-vote: elections of server during off-1..10s} without
   pre-vote, {with-pre-vote: elections of server during off-1..10s} with pre-vote.

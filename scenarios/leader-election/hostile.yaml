@@ -3,11 +3,12 @@ title: "Chaos testing: Raft stays safe under random faults"
 patterns: [leader-election]
 terms: [chaos testing, nemesis, safety, liveness]
 story: >
-  Chaos testing, as in Jepsen, checks a system's guarantees under random faults. Clients read and write on a cluster
-  of five Raft servers. For 30 s a nemesis (a random fault injector) causes crashes, pauses, partitions, slow disks,
-  clock errors and unreliable links, often targeting the leader. Requests may time out or fail, but safety must hold:
-  no acknowledged write is lost and no read is stale. Once the faults stop, liveness requires the cluster to serve
-  clients again. Each seed produces a different sequence of faults.
+  Chaos testing, as with the Jepsen test tool, checks a system's guarantees under random faults. Clients read and
+  write on a cluster of five Raft servers. For 30 s a nemesis (a random fault injector) causes crashes, pauses,
+  partitions, slow disks, clock errors and unreliable links, often targeting the leader. Requests may time out or
+  fail, but the safety guarantees must hold: no acknowledged write is lost and no read returns outdated data. Once the
+  faults stop, the cluster must serve clients again; this guarantee is called liveness. Each random seed produces a
+  different sequence of faults.
 result: >
   During the random faults, {success_rate of client during nemesis} of the requests succeeded; afterwards,
   {success_rate of client during nemesis.end..45s} of them succeeded.

@@ -3,12 +3,13 @@ title: "Linearizable reads: a paused leader must not serve stale data"
 patterns: [leader-election]
 terms: [linearizable read, process pause, read index, leader lease]
 story: >
-  Linearizable reads, etcd's default, must stay correct across a process pause such as a long garbage collection. The
-  leader of five Raft servers pauses for 3 s, and the clients continue with a new leader. The old leader resumes with
-  queued reads and stale data. Three read modes each prevent a stale response. A leader lease permits local reads for
-  a limited time, and has expired. Read index first asks a majority to confirm the leader, which fails. A read
-  appended to the log cannot commit. Compare their latency: a lease needs no extra messages, read index adds a round
-  trip, and the log also adds a disk write.
+  Linearizable reads, etcd's default, always see the latest completed write, even after a process pause such as a long
+  garbage collection. The leader of five Raft servers pauses for 3 s, and the clients continue with a new leader. The
+  old leader resumes with queued reads and stale data. Each variant stops it from answering in a different way. A
+  leader lease lets it answer alone for a limited time, but that time has passed. With read index, a majority must
+  first confirm that it still leads, and they refuse. In the log variant, it must replicate each read like a write,
+  which also fails. Compare latency: leases need no extra messages, read index adds a round trip, and the log also
+  adds a disk write.
 result: >
   After the pause, median latency was {lease: p50 latency of client during sleeps.end..10s} with lease reads,
   {read-index: p50 latency of client during sleeps.end..10s} with read index and

@@ -3,11 +3,11 @@ title: "Leadership transfer: a planned handover avoids the election timeout"
 patterns: [leader-election]
 terms: [leadership transfer]
 story: >
-  Leadership transfer (etcdctl move-leader) replaces a Raft leader before planned maintenance. Clients read and write
-  on a cluster of five Raft servers. At 4 s an admin command makes the leader stop accepting writes, bring a
+  Leadership transfer (etcd's move-leader command) replaces a Raft leader before planned maintenance. Clients read and
+  write on a cluster of five Raft servers. At 4 s an admin command makes the leader stop accepting writes, bring a
   follower's log up to date and instruct that follower to start an election immediately. The cluster has no leader for
-  only a few milliseconds. In the unplugged variant the leader crashes instead, so the clients must wait until a
-  follower's election timeout expires.
+  only a few milliseconds. In the other variant the leader crashes instead. No election starts until a follower has
+  heard nothing from the leader for a whole election timeout, 150 to 300 ms.
 result: >
   The cluster had no leader for {planned: leaderless_time of server during hand-over..10s} after the leadership
   transfer, and for {unplugged: leaderless_time of server during hand-over..10s} after the crash.

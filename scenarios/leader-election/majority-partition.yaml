@@ -3,11 +3,12 @@ title: "Split brain: two leaders, but only the one with a quorum can commit"
 patterns: [leader-election]
 terms: [split brain, quorum, network partition, log truncation]
 story: >
-  Split brain means that two nodes act as leader at the same time; Raft, as in etcd, makes it harmless by requiring a
-  quorum. At 2 s a network partition leaves the leader of the five-server cluster with one follower. That leader still
-  accepts writes but cannot commit them. The other three servers elect a leader with a higher term, which the clients
-  find by retrying. When the partition heals, watch the old leader step down. Log truncation discards its uncommitted
-  entries, and no acknowledged write is lost.
+  Split brain means that two nodes act as leader at the same time. Raft, as in etcd, makes this harmless: a write is
+  committed only when a quorum (a majority of the servers) has stored it. At 2 s a network partition separates the
+  leader and one follower from the rest of a five-server cluster. That leader still accepts writes but cannot commit
+  them. The other three servers elect a new leader, and the clients find it by retrying. When the partition heals,
+  watch the old leader step down. It deletes the uncommitted writes from its log (log truncation). No acknowledged
+  write is lost.
 result: >
   During the partition, {success_rate of client during split} of the requests succeeded, and p99 latency was
   {p99 latency of client during split}.

@@ -3,11 +3,12 @@ title: "Network partition: a minority cannot elect a leader"
 patterns: [leader-election]
 terms: [network partition, quorum, pre-vote]
 story: >
-  A Raft cluster such as etcd tolerates a network partition as long as a quorum stays connected. At 2 s two followers
-  in a five-server cluster are separated from the rest. The leader still has a majority and continues to serve
-  clients. The two followers start elections but never get the required three votes. Each attempt increases their
-  term, which forces the leader to step down when the partition heals. With pre-vote, they first ask whether a
-  majority would vote for them, so they start no election and the leader is undisturbed.
+  A Raft cluster such as etcd tolerates a network partition as long as a quorum (a majority of its servers) stays
+  connected. At 2 s two followers in a five-server cluster are separated from the rest. The leader still has a
+  majority and continues to serve clients. The two followers start elections but never get the required three votes.
+  Each attempt increases their term, Raft's election counter. When the partition heals, their higher term forces the
+  leader to step down. With pre-vote, the two followers first ask whether a majority would vote for them. They cannot
+  reach a majority, so they start no election and the leader is undisturbed.
 result: >
   Elections started during the partition: {without-pre-vote: campaigns of server during switch-fails} without
   pre-vote, {with-pre-vote: campaigns of server during switch-fails} with pre-vote.

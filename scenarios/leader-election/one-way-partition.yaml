@@ -3,11 +3,11 @@ title: "Asymmetric partition: the leader can send but not receive"
 patterns: [leader-election]
 terms: [asymmetric partition, CheckQuorum]
 story: >
-  An asymmetric partition blocks messages in one direction only; etcd handles it with CheckQuorum. From 2 s to 7 s the
-  leader of the five-node Raft group (server) can send to its followers but receives nothing from them. Its heartbeats
-  prevent an election, yet without acknowledgements it cannot commit, so requests from the clients fail. With
-  CheckQuorum, a leader that has no contact with a majority for one election timeout steps down, and another server
-  takes over. Compare the success rates.
+  An asymmetric partition blocks messages in one direction only; etcd handles it with an option called CheckQuorum.
+  From 2 s to 7 s the leader of the five-node Raft group (server) can send to its followers but receives nothing from
+  them. The followers still receive its heartbeats, so they start no election. But the leader needs their replies to
+  complete client requests, so those requests fail. With CheckQuorum, a leader steps down if it has not recently heard
+  from a majority of the servers, and another server takes over. Compare the success rates.
 result: >
   During the partition, {without-check-quorum: success_rate of client during deaf} of the requests succeeded without
   CheckQuorum, and {with-check-quorum: success_rate of client during deaf} of them with CheckQuorum.

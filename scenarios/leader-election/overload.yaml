@@ -4,9 +4,10 @@ patterns: [leader-election]
 terms: [group commit, fsync]
 story: >
   Group commit, used by etcd and PostgreSQL, makes many writes durable with a single disk flush (fsync). Clients read
-  and write on a cluster of five Raft servers. From 3 s to 8 s they send ten times their usual load. Log entries that
-  arrive during one fsync are flushed together by the next, so the batches grow with the load. Watch throughput rise
-  tenfold while latency barely changes. The followers still receive their heartbeats, so the leader stays in place.
+  and write on a cluster of five Raft servers. From 3 s to 8 s the clients send ten times their usual load. Writes
+  that reach a server during one fsync are flushed together by the next fsync, so the batches grow with the load.
+  Watch throughput rise tenfold while latency barely changes. The followers still receive the leader's heartbeats on
+  time, so they start no election.
 result: >
   The p99 latency was {p99 latency of client during 1s..surge} before the load spike and
   {p99 latency of client during surge} during it.

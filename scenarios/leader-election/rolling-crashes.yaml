@@ -5,8 +5,9 @@ terms: [rolling restart, crash recovery]
 story: >
   A rolling restart upgrades a cluster such as etcd one node at a time. Each of five Raft servers is down for one
   second while clients read and write. Restarting a follower does not interrupt service. Restarting the leader causes
-  an election, which client retries cover. Watch for several elections: the new leader may be a server that has yet to
-  restart. In crash recovery, each server reloads its term, vote and log from disk, then catches up with the leader.
+  an election, and the clients retry until there is a new leader. Watch for several elections: the new leader may be a
+  server that has yet to restart. Each restarted server performs crash recovery: it reloads its log and voting record
+  from disk, then receives the writes that it missed from the leader.
 result: >
   From the first restart onwards, the cluster had no leader for a total of
   {leaderless_time of server during upgrade..16s}, and {success_rate of client during upgrade..16s} of the requests

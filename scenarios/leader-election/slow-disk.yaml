@@ -3,9 +3,10 @@ title: "Quorum commit: a minority of slow disks barely delays writes"
 patterns: [leader-election]
 terms: [quorum, write-ahead log, fsync]
 story: >
-  Raft, as in etcd, commits an entry once a quorum of servers has flushed it to the write-ahead log with fsync.
-  Clients write to a cluster of five servers. From 3 s to 9 s some disks are twenty times slower. Any three disks are
-  enough, and the leader's need not be among them, because the leader replicates an entry while writing it locally.
+  Raft, as in etcd, commits a write once a quorum (a majority of the servers) has stored it. Each server appends the
+  write to a file, its write-ahead log, and flushes that file to disk with fsync. Clients write to a cluster of five
+  servers. From 3 s to 9 s some disks are twenty times slower. Any three disks are enough for a commit. The leader's
+  disk need not be one of them, because the leader sends each write to its followers without waiting for its own disk.
   Compare write latency: one or two slow disks barely matter, but with three, every commit waits for a slow disk.
 result: >
   Median write latency was {leader-slow: p50 latency of client during slow-disks} with a slow disk on the leader,

@@ -3,10 +3,11 @@ title: "Log compaction: a lagging follower catches up from a snapshot"
 patterns: [leader-election]
 terms: [log compaction, snapshot]
 story: >
-  Log compaction bounds the size of a Raft log, as in etcd: every 1,000 entries, a server takes a snapshot of its
-  state and discards the older entries. Four servers are in a data centre, and server-5 is in a branch office. While
-  server-5 is down for ten seconds, clients keep writing, and the entries that it needs are discarded. Watch the
-  leader send it a snapshot of about 500 kB over the 10 Mbit/s link, followed by the newer entries.
+  Log compaction bounds the size of a Raft log, as in etcd: every 1,000 entries, a server saves a snapshot (a copy of
+  its current data) and discards the older entries. Four servers are in a data centre, and server-5 is in a branch
+  office. While server-5 is down for ten seconds, clients keep writing, and the leader discards entries that server-5
+  has not received. After server-5 restarts, watch the leader send it a snapshot of about 500 kB over the office's 10
+  Mbit/s link, followed by the newer entries.
 result: >
   While server-5 was down, {success_rate of client during away} of the requests succeeded; after its restart,
   {success_rate of client during away.end..20s} of them succeeded.

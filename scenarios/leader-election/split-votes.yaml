@@ -4,10 +4,11 @@ patterns: [leader-election]
 terms: [split vote, election timeout]
 story: >
   A split vote is a Raft election in which no candidate gets a majority. The cluster has five servers, and its leader
-  crashes every two seconds. If the election timeouts are nearly equal, the followers become candidates together, each
-  votes for itself, and the election must be repeated. Raft and etcd therefore randomize the timeout over a wide
-  range, so that one candidate usually wins before the next times out. Compare the election times of the two variants;
-  figure 16 of the Raft paper measures the same effect.
+  crashes every two seconds. A follower becomes a candidate when it has not heard from a leader for a set time, its
+  election timeout. If these timeouts are nearly equal, the followers become candidates together, each votes for
+  itself, and the election must be repeated. Raft and etcd therefore randomize the timeout over a wide range, so that
+  one candidate usually wins before the next times out. Compare how long elections take with a narrow and a wide
+  range; figure 16 of the Raft paper measures the same effect.
 result: >
   The median election time was {narrow: p50 election_time of server} in the narrow variant and
   {wide: p50 election_time of server} in the wide variant.

@@ -3,11 +3,12 @@ title: "Geo-replication: a Raft cluster survives the loss of a region"
 patterns: [leader-election]
 terms: [geo-replication, quorum]
 story: >
-  Geo-replication, as in CockroachDB, survives the loss of a region at the cost of latency. The cluster has two Raft
-  servers in Virginia (us-east), two in Oregon (us-west) and one in Ireland (eu-west). No region has a quorum, so
-  every request from the clients waits for a round trip between regions. At 10 s the Virginia servers are partitioned
-  from the other servers; clients can still reach all five. If the leader was in Virginia, the other regions elect a
-  new one. The Virginia servers catch up when the partition heals.
+  Geo-replication, as in CockroachDB, keeps copies of data in several regions. The system survives the loss of one
+  region, but requests take longer. The cluster has two Raft servers in Virginia (us-east), two in Oregon (us-west)
+  and one in Ireland (eu-west). Every client request needs a quorum: three of the five servers. No region has three,
+  so each request waits for a round trip between regions. At 10 s the Virginia servers are partitioned from the other
+  servers; clients can still reach all five. If the leader was in Virginia, the other regions elect a new one. The
+  Virginia servers catch up when the partition heals.
 result: >
   Median latency was {p50 latency of client during 3s..virginia-cut-off} before the partition. During the partition,
   {success_rate of client during virginia-cut-off} of the requests succeeded.
