@@ -29,8 +29,8 @@ constexpr Metric kOfLeaders[] = {
      .summary = "figure"},
     {.name = "split_votes",
      .unit = MetricUnit::count,
-     .help = "Number of terms with two or more candidates and no winner, each counted when an election for a later "
-             "term starts",
+     .help = "Number of Raft terms (election rounds) with two or more candidates and no winner. Such a term is counted "
+             "once a later election starts",
      .summary = "figure"},
     {.name = "election_time",
      .unit = MetricUnit::duration,

@@ -7,11 +7,12 @@ namespace orrery {
 const Parameters& MeasuredRaft::all_parameters() {
   static const Parameters all = [] {
     std::vector<Parameter> list(Raft::parameters.begin(), Raft::parameters.end());
-    list.push_back(
-        {"short_logs", ParameterType::integer, "2", "0..1000000",
-         "Number of servers, counted from the first, whose logs are too short to win the other servers' votes"});
+    list.push_back({"short_logs", ParameterType::integer, "2", "0..1000000",
+                    "Number of servers that lack log entries, so that up-to-date servers refuse to vote for them; 2 "
+                    "means the first two servers"});
     list.push_back({"campaign_sync", ParameterType::distribution, "2ms", "0ms..1min",
-                    "Time a candidate takes to persist its own vote; all other votes take disk.sync"});
+                    "Time a candidate takes to write its vote for itself to disk. The time to write any other vote is "
+                    "set by `disk.sync`"});
     return Parameters(std::move(list));
   }();
   return all;

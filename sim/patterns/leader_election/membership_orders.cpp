@@ -11,8 +11,8 @@
 namespace orrery {
 
 const Parameters transfer_options{{"to", ParameterType::text, "none", "",
-                                   "New leader: an instance, or a selector that picks one, such as `any follower of "
-                                   "server`; `none` lets the current leader choose"}};
+                                   "Server that becomes the new leader. Give its name, or a selector such as `any "
+                                   "follower of server`. `none` lets the current leader choose"}};
 
 namespace {
 

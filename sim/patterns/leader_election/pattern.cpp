@@ -64,8 +64,8 @@ const std::vector<NodeKind>& kinds() {
     NodeKind measured = raft;
     measured.name = "measured-raft";
     measured.help =
-        "A Raft server set up for the election benchmark of the Raft paper (figure 16), in which some servers have "
-        "logs too short to be elected";
+        "A Raft server set up for the election benchmark of the Raft paper (figure 16). Some servers lack log entries "
+        "and therefore cannot become leader";
     measured.parameters = &MeasuredRaft::all_parameters();
     measured.main_settings = {"short_logs", "campaign_sync", "election_timeout", "heartbeat", "disk.sync"};
     measured.make = MeasuredRaft::make;
@@ -75,23 +75,22 @@ const std::vector<NodeKind>& kinds() {
 }
 
 constexpr FaultVerb kOrders[] = {
-    FaultVerb{
-        .name = "transfer",
-        .target = FaultTarget::nodes,
-        .lasting = false,
-        .options = &transfer_options,
-        .help = "Makes the selected Raft leader transfer leadership to the server named by `to` (etcdctl move-leader)",
-        .strike = strike_transfer,
-        .may_draw = runs,
-        .objection = objection_to_transfer,
-        .order = raft::kTransferLeadership,
-        .example = "leader of server"},
+    FaultVerb{.name = "transfer",
+              .target = FaultTarget::nodes,
+              .lasting = false,
+              .options = &transfer_options,
+              .help = "Makes a Raft leader transfer leadership to the server named by `to` (etcdctl move-leader)",
+              .strike = strike_transfer,
+              .may_draw = runs,
+              .objection = objection_to_transfer,
+              .order = raft::kTransferLeadership,
+              .example = "leader of server"},
     FaultVerb{.name = "join",
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &kNoOptions,
-              .help = "Makes the Raft leader add the selected servers to the cluster once their logs have caught up "
-                      "(etcdctl member add)",
+              .help = "Makes the Raft leader add the servers named in this command to the cluster, once they have "
+                      "copied its log (etcdctl member add)",
               .strike = strike_join,
               .may_draw = runs,
               .objection = objection_to_change,
@@ -101,8 +100,8 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &kNoOptions,
-              .help = "Makes the Raft leader remove the selected servers from the cluster; a leader can remove itself "
-                      "(etcdctl member remove)",
+              .help = "Makes the Raft leader remove the servers named in this command from the cluster; a leader can "
+                      "remove itself (etcdctl member remove)",
               .strike = strike_leave,
               .may_draw = is_any,
               .objection = objection_to_change,

@@ -6,8 +6,8 @@ namespace orrery {
 
 const Parameters Raft::parameters{
     {"election_timeout", ParameterType::duration_range, "150ms..300ms", "1ms..1h",
-     "Time a server waits without a message from a leader before starting an election, sampled from this range at "
-     "every reset (etcd: --election-timeout)"},
+     "Time a server waits without a message from a leader before starting an election. Each wait is chosen at random "
+     "from this range (etcd: --election-timeout)"},
     {"heartbeat", ParameterType::duration, "50ms", "100us..1h",
      "Interval between the leader's heartbeats to its followers (etcd: --heartbeat-interval)"},
     {"transport", ParameterType::choice, "stream", "stream|datagram",
@@ -16,38 +16,40 @@ const Parameters Raft::parameters{
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min",
      "Time to flush the write-ahead log to disk (fsync)"},
     {"pre_vote", ParameterType::boolean, "false", "",
-     "Enable PreVote: a server starts an election only after a majority has indicated that it would grant its vote "
-     "(Raft dissertation 9.6; enabled in etcd)"},
+     "Enable PreVote: a server starts an election only after a majority has indicated that it would vote for that "
+     "server. This stops a disconnected server from disrupting the cluster when it returns (Raft dissertation 9.6; "
+     "enabled in etcd)"},
     {"check_quorum", ParameterType::boolean, "false", "",
      "Enable CheckQuorum: a leader that loses contact with a majority steps down, and a server in contact with a "
      "leader refuses to vote (Raft dissertation 6.2 and 4.2.3; enabled in etcd)"},
     {"batch.entries", ParameterType::integer, "1024", "1..1000000",
-     "Maximum number of log entries in one AppendEntries message"},
+     "Maximum number of log entries that the leader sends to a follower in one message (AppendEntries)"},
     {"batch.bytes", ParameterType::size, "1MiB", "1B..1GiB",
-     "Maximum total size of the entries in one AppendEntries message; a larger entry is sent alone (etcd: "
-     "MaxSizePerMsg)"},
+     "Maximum total size of the log entries that the leader sends to a follower in one message; a larger entry is sent "
+     "alone (etcd: MaxSizePerMsg)"},
     {"pipeline", ParameterType::integer, "256", "1..1000000",
-     "Maximum number of unacknowledged batches of entries in flight to each follower; 1 disables pipelining (etcd: "
-     "MaxInflightMsgs)"},
+     "Maximum number of batches of log entries that the leader sends to a follower without waiting for an "
+     "acknowledgement; 1 disables pipelining (etcd: MaxInflightMsgs)"},
     {"snapshot_after", ParameterType::integer, "0", "0..1000000000",
-     "Number of applied entries after which a server takes a snapshot and compacts its log; 0 disables snapshots "
-     "(etcd: --snapshot-count)"},
+     "Number of log entries that a server applies between snapshots. A snapshot saves the server's data, so that older "
+     "entries can be deleted. 0 disables snapshots (etcd: --snapshot-count)"},
     {"snapshot_retry", ParameterType::duration, "10s", "1ms..1h",
      "Time the leader waits for a follower to acknowledge a snapshot before resending it"},
     {"bytes_per_key", ParameterType::size, "128B", "1B..1GiB", "Size of one key and its value in a snapshot"},
     {"reads", ParameterType::choice, "read-index", "log|read-index|lease",
-     "How the leader serves linearizable reads: log replicates each read as a log entry; read-index confirms "
-     "leadership with a round of heartbeats (etcd's default); lease responds locally while the leader's lease is "
-     "valid"},
+     "How the leader avoids stale reads. log: it replicates each read like a write; read-index: it first asks a "
+     "majority to confirm that it is still the leader (etcd's default); lease: it reuses that confirmation for a short "
+     "time, which relies on accurate clocks"},
     {"clock_drift_bound", ParameterType::percent, "1%", "0%..100%",
-     "Largest difference between server clock rates that lease reads tolerate. A lease lasts the minimum election "
-     "timeout divided by (1 + this value)"},
+     "Assumed maximum difference in speed between server clocks; used only with `reads: lease`. A lease is a period in "
+     "which the leader answers reads without contacting its followers. It lasts the minimum election timeout divided "
+     "by (1 + this value)"},
     {"initial_members", ParameterType::integer, "0", "0..1000000",
      "Initial size of the cluster: 3 means that the first three servers are members, and 0 means that all are. The "
      "admin command `join` adds the others"},
     {"catch_up_rounds", ParameterType::integer, "10", "1..1000",
-     "Maximum number of replication rounds for a joining server to catch up before the leader aborts the membership "
-     "change (Raft dissertation 4.2.1)"},
+     "Maximum number of rounds in which the leader sends a joining server its missing log entries. If the server has "
+     "still not caught up, it is not added to the cluster (Raft dissertation 4.2.1)"},
 };
 
 std::string Raft::contradiction(const ParameterValues& values) {

@@ -31,8 +31,8 @@ std::string DeliveryPromise::name() const {
 
 std::string DeliveryPromise::claim() const {
   constexpr std::string_view kClaims[] = {
-      "A consumer group that commits offsets before processing never processes a message twice",
-      "A consumer group that commits offsets after processing never skips an unprocessed message",
+      "A consumer group that saves its position (commits offsets) before processing never processes a message twice",
+      "A consumer group that saves its position (commits offsets) after processing never skips an unprocessed message",
       "A consumer group that commits offsets and results in one transaction produces exactly one committed result per "
       "message"};
   return std::string(kClaims[static_cast<std::size_t>(promise_)]);

@@ -61,8 +61,8 @@ class OneOwner final : public Checker {
   explicit OneOwner(std::vector<NodeId> consumers) : consumers_(std::move(consumers)) {}
   std::string name() const override { return "partition-owner"; }
   std::string claim() const override {
-    return "Between two rebalances of a consumer group (one generation), each partition has one owner. Offset commits "
-           "from any other generation are rejected";
+    return "Each assignment of partitions in a consumer group gives a partition to one consumer. A consumer with an "
+           "outdated assignment cannot save its position (commit an offset)";
   }
   std::string counts() const override { return "partition assignments"; }
   void on_start(const RunInfo& info) override { consumers_.on_start(info); }
@@ -114,8 +114,9 @@ class HandOuts final : public Checker {
   HandOuts(std::vector<NodeId> subscribers, NodeId topic, std::int64_t outstanding_max, bool has_own);
   std::string name() const override { return "hand-outs"; }
   std::string claim() const override {
-    return "A topic never exceeds a subscriber's flow control limit, and never delivers a message that is still "
-           "outstanding or already acknowledged (a seek or a topic crash can undo acknowledgements)";
+    return "A topic respects a subscriber's limit on unacknowledged messages. It does not resend a message while "
+           "waiting for its acknowledgement. It resends an acknowledged message only after a rewind (seek) or a topic "
+           "crash";
   }
   std::string counts() const override { return "deliveries"; }
   void on_start(const RunInfo& info) override { subscribers_.on_start(info); }

@@ -107,8 +107,8 @@ const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
       {.name = "broker",
        .pattern = "publish-subscribe",
-       .help = "Kafka-style broker that stores and replicates partitions and coordinates consumer groups; each broker "
-               "group hosts one topic",
+       .help = "Kafka-style broker. A group of brokers stores one topic as replicated partitions and coordinates the "
+               "topic's consumers",
        .parameters = &Broker::parameters,
        .fields = Broker::fields,
        .events = Broker::events,
@@ -134,8 +134,8 @@ const std::vector<NodeKind>& kinds() {
        .main_settings = {"publishes_to", "arrivals", "keys", "acks", "idempotent"}},
       {.name = "consumer",
        .pattern = "publish-subscribe",
-       .help = "Kafka-style consumer; its instances form a consumer group that divides a topic's partitions and "
-               "commits offsets",
+       .help = "Kafka-style consumer. Its instances form a consumer group: each reads some of a topic's partitions and "
+               "saves its position (offset) in them",
        .parameters = &Consumer::parameters,
        .fields = Consumer::fields,
        .events = Consumer::events,
@@ -176,7 +176,8 @@ const std::vector<NodeKind>& kinds() {
                          "dead_letters_to", "ordering"}},
       {.name = "mqtt-broker",
        .pattern = "publish-subscribe",
-       .help = "MQTT 5 broker with topic filters, sessions, retained messages, last wills and shared subscriptions",
+       .help = "Broker for MQTT 5, a messaging protocol for devices. It forwards messages to subscribed clients and "
+               "can store them for offline clients",
        .parameters = &MqttBroker::parameters,
        .events = MqttBroker::events,
        .messages = message_types<MqttConnack, MqttDisconnect, MqttPublish, MqttAck, MqttPong>(),
@@ -241,7 +242,8 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &add_partitions_options,
-              .help = "Increase the number of partitions of a broker group's topic, which remaps keys to partitions",
+              .help = "Increase the number of partitions of a broker group's topic. Later messages with an existing "
+                      "key may go to a different partition",
               .strike = strike_add_partitions,
               .may_draw = runs,
               .objection = objection_to_partitions,

@@ -34,9 +34,10 @@ const Parameters Publisher::parameters{with_producer({
      "Length of each transaction: all messages published during this time are committed together or not at all. 0ms "
      "disables transactions. Transactions require `publishes_to` to name a broker group"},
     {"transaction_timeout", ParameterType::duration, "60s", "1ms..15min",
-     "Time after which the coordinator aborts a transaction that is still open (Kafka's transaction.timeout.ms: 60s)"},
+     "Time after which the brokers abort a transaction that is still open (Kafka's transaction.timeout.ms: 60s)"},
     {"metadata_age", ParameterType::duration, "5min", "1ms..24h",
-     "Interval between metadata refreshes, which discover new partitions (Kafka's metadata.max.age.ms: 5min)"},
+     "Interval at which this node asks a broker for the topic's list of partitions, to discover new ones (Kafka's "
+     "metadata.max.age.ms: 5min)"},
 })};
 const std::vector<DomainEvent> Publisher::events{client::kRetried, client::kGaveUp, client::kStartedLate};
 

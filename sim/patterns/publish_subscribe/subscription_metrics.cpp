@@ -20,12 +20,13 @@ namespace {
 constexpr Metric kOfSubscriptions[] = {
     {.name = "handled",
      .unit = MetricUnit::count,
-     .help = "Messages processed by the group, including duplicates",
+     .help = "Number of messages that a group of consumers or subscribers processed, including duplicates",
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "handled_again",
      .unit = MetricUnit::count,
-     .help = "Duplicates: times that the group processed a message that it had already processed earlier in the run",
+     .help = "Duplicates: times that a group of consumers or subscribers processed a message that it had already "
+             "processed earlier in the run",
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "out_of_order",
@@ -35,14 +36,15 @@ constexpr Metric kOfSubscriptions[] = {
      .summary = "figure"},
     {.name = "lost_messages",
      .unit = MetricUnit::count,
-     .help = "Successfully published messages that the group will never process because they were skipped, expired or "
-             "lost by the broker; always covers the whole run",
+     .help = "Successfully published messages that a group of consumers or subscribers will never process because they "
+             "were skipped, expired or lost by the broker; always covers the whole run",
      .summary = "figure",
      .is_final = true},
     {.name = "delivery_time",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "End-to-end latency from publishing a message until the group first finishes processing it",
+     .help = "End-to-end latency from publishing a message until a group of consumers or subscribers first finishes "
+             "processing it",
      .summary = "p50 p99",
      .by_phase = "p99"},
     {.name = "lag",
@@ -55,18 +57,20 @@ constexpr Metric kOfSubscriptions[] = {
     {.name = "lag_time",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "Consumer lag as time: how long a message waits in the log before processing starts; includes the oldest "
-             "message still waiting when the run ends",
+     .help = "Consumer lag as time: how long a message waits at the broker before a consumer starts processing it; "
+             "includes the oldest message still waiting when the run ends",
      .summary = "max",
      .by_phase = "max"},
     {.name = "rebalance_time",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "Duration of each consumer group rebalance, measured by the coordinator"},
+     .help = "Time that a consumer group takes to reassign its partitions (one rebalance), measured at the broker that "
+             "coordinates the group"},
     {.name = "abandoned_time",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "Time from a subscriber's crash until the topic requeues a message that the subscriber held",
+     .help = "Time from a subscriber's crash until the topic queues a message for redelivery; covers messages that the "
+             "subscriber had received but not acknowledged",
      .summary = "max"},
     {.name = "unowned_time",
      .unit = MetricUnit::duration,

@@ -23,39 +23,43 @@ constexpr Name kKept{"directory"}, kPauseOver{"pause_between_moves"};
 const Parameters ShardDirectory::parameters{
     {"shards", ParameterType::group_name, "", "shard|replica-shard",
      "Group of shards whose data this directory assigns"},
-    {"placement", ParameterType::form, "ring points=160", "", "Strategy that assigns chunks of the key space to shards",
+    {"placement", ParameterType::form, "ring points=160", "", "Strategy that assigns chunks (groups of keys) to shards",
      &placement_forms},
     {"chunks", ParameterType::integer, "256", "1..16384",
-     "Number of chunks into which the key space is divided; a chunk is the unit of migration (Redis Cluster: 16384 "
-     "hash slots)"},
+     "Number of chunks into which the keys are divided. A chunk is a group of keys that move between shards together "
+     "(Redis Cluster: 16384 hash slots)"},
     {"load_max", ParameterType::number, "none", "1..100",
-     "Maximum chunks per shard as a multiple of the mean: 1.25 allows 25% more than the mean (bounded loads). Applies "
-     "to ring and rendezvous placement. If unset, there is no limit"},
+     "Maximum number of chunks (groups of keys) per shard, as a multiple of the mean: 1.25 allows 25% more than the "
+     "mean (bounded loads). Applies when `placement` is ring or rendezvous. If unset, there is no limit"},
     {"members", ParameterType::integer, "none", "1..1000000",
-     "Number of shards that own data at the start. The others join when an add-shard command names them. If unset, all "
-     "shards start with data"},
+     "Number of shards that own data when the run starts. The others join when an add-shard command names them. If "
+     "unset, all shards start with data"},
     {"items", ParameterType::integer, "10000", "0..1000000000000",
-     "Number of keys that exist at the start, numbered from 1"},
+     "Number of keys that exist when the run starts, numbered from 1"},
     {"span", ParameterType::integer, "none", "1..1000000000000",
-     "With `ranges` placement, the keys up to this number are divided among the initial chunks. Higher keys go to the "
-     "last chunk. If unset, the value of `items` is used"},
+     "Highest key expected by `placement: ranges`. Keys are numbered from 1: with 1000, keys 1 to 1000 are divided "
+     "into equal ranges, and all higher keys go to the last range. If unset, the value of `items` is used"},
     {"value_size", ParameterType::size, "1KiB", "1B..1GiB", "Size of each stored value"},
     {"large.key", ParameterType::integer, "none", "1..1000000000000",
-     "Key whose value has the size large.size instead of value_size. If unset, all values have the same size"},
-    {"large.size", ParameterType::size, "100MiB", "1B..1024GiB", "Size of the value stored under large.key"},
+     "One key, given by its number, that stores an unusually large value; `large.size` sets the size. If unset, all "
+     "values have the same size"},
+    {"large.size", ParameterType::size, "100MiB", "1B..1024GiB",
+     "Size of the one unusually large value, whose key is set by `large.key`"},
     {"keys_per_tag", ParameterType::integer, "1", "1..1000000",
-     "Number of consecutive keys that share a hash tag and are therefore stored on the same shard"},
+     "Number of consecutive keys that are hashed as one, so that they are stored on the same shard (Redis Cluster: "
+     "hash tags)"},
     {"range_max", ParameterType::size, "none", "1B..1GiB",
-     "Size above which a chunk is split. Requires `ranges` placement. The balancer moves chunks when one shard's data "
-     "exceeds another's by at least three times this size. If unset, shards are balanced by their number of chunks "
-     "(MongoDB's chunk size: 128MiB)"},
+     "Size above which a chunk (a range of keys) is split. Requires `placement: ranges`. Chunks are moved when one "
+     "shard's data exceeds another's by at least three times this size. If unset, shards are balanced by their number "
+     "of chunks (MongoDB's chunk size: 128MiB)"},
     {"balancer", ParameterType::choice, "own", "own|others",
-     "Component that plans migrations when range_max is set. own: the directory; others: nodes of kind shard-balancer"},
+     "Component that decides which data to move to even out shard sizes; used only when `range_max` is set. own: the "
+     "directory itself; others: nodes of kind shard-balancer"},
     {"moves.max_concurrent", ParameterType::integer, "none", "1..1000000",
-     "Maximum number of chunks that migrate at the same time. A shard takes part in only one migration at a time. If "
-     "unset, the limit is half the number of shards"},
+     "Maximum number of chunks (groups of keys) that migrate between shards at the same time. A shard takes part in "
+     "only one migration at a time. If unset, the limit is half the number of shards"},
     {"moves.pause", ParameterType::duration, "0ns", "0ns..24h",
-     "Delay after a chunk migration before the next one starts"},
+     "Delay after one chunk (a group of keys) has moved between shards before the next move starts"},
 };
 const std::vector<Field> ShardDirectory::fields{kMapEpoch};
 const std::vector<DomainEvent> ShardDirectory::events{

@@ -32,7 +32,8 @@ const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
       {.name = "shard",
        .pattern = "sharding",
-       .help = "Server that stores part of the key space and migrates chunks to other shards while serving requests",
+       .help = "Server that stores part of the data. It can move chunks (groups of keys) to other shards while serving "
+               "requests",
        .parameters = &Shard::parameters,
        .fields = Shard::fields,
        .events = Shard::events,
@@ -80,8 +81,8 @@ const std::vector<NodeKind>& kinds() {
        .main_settings = {"directory", "refresh"}},
       {.name = "shard-directory",
        .pattern = "sharding",
-       .help = "Directory that stores the shard map and starts migrations when shards are added or removed (MongoDB: "
-               "config server)",
+       .help = "Directory that records which shard owns each key, and starts moving data when shards are added or "
+               "removed (MongoDB: config server)",
        .parameters = &ShardDirectory::parameters,
        .fields = ShardDirectory::fields,
        .events = ShardDirectory::events,
@@ -92,7 +93,8 @@ const std::vector<NodeKind>& kinds() {
        .main_settings = {"shards", "placement", "chunks", "members", "items", "value_size"}},
       {.name = "shard-balancer",
        .pattern = "sharding",
-       .help = "Balancer that periodically requests chunk migrations from the fullest shards to the emptiest",
+       .help =
+           "Balancer that periodically asks the shard directory to move data from the fullest shards to the emptiest",
        .parameters = &ShardBalancer::parameters,
        .messages = message_types<AskBalance, AskMove>(),
        .make = ShardBalancer::make,
@@ -105,7 +107,7 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &kNoOptions,
-              .help = "Add the target shard to the cluster and migrate its portion of the data to it",
+              .help = "Add the shard named in this command to the cluster and migrate its portion of the data to it",
               .strike = strike_add_shard,
               .may_draw = runs,
               .objection = objection_to_shard_order,
@@ -115,7 +117,8 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &kNoOptions,
-              .help = "Drain the target shard by migrating its data to the others, then remove it from the cluster",
+              .help = "Move all data of the shard named in this command to the other shards, then remove that shard "
+                      "from the cluster",
               .strike = strike_remove_shard,
               .may_draw = runs,
               .objection = objection_to_shard_order,
@@ -125,7 +128,7 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &kNoOptions,
-              .help = "Abandon a permanently failed shard: its chunks are reassigned and its data is lost",
+              .help = "Abandon a permanently failed shard: its keys are assigned to other shards and its data is lost",
               .strike = strike_give_up_shard,
               .may_draw = is_any,
               .objection = objection_to_shard_order,
@@ -135,22 +138,23 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &range_options,
-              .help = "Migrate the chunk that contains the given key to the target shard",
+              .help = "Move the chunk (group of keys) that contains the given key to the shard named in this command",
               .strike = strike_move_range,
               .may_draw = runs,
               .objection = objection_to_shard_order,
               .order = kMoveRange,
               .example = "shard-4"},
-    FaultVerb{.name = kSplitRange,
-              .target = FaultTarget::nodes,
-              .lasting = false,
-              .options = &range_options,
-              .help = "Split the chunk that contains the given key, so that a new chunk starts at that key",
-              .strike = strike_split_range,
-              .may_draw = runs,
-              .objection = objection_to_shard_order,
-              .order = kSplitRange,
-              .example = "shard-4"}};
+    FaultVerb{
+        .name = kSplitRange,
+        .target = FaultTarget::nodes,
+        .lasting = false,
+        .options = &range_options,
+        .help = "Split the chunk (range of keys) that contains the given key, so that a new chunk starts at that key",
+        .strike = strike_split_range,
+        .may_draw = runs,
+        .objection = objection_to_shard_order,
+        .order = kSplitRange,
+        .example = "shard-4"}};
 
 }  // namespace
 

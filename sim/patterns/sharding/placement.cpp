@@ -62,7 +62,7 @@ std::vector<std::int32_t> place_evenly(std::int64_t pieces, std::span<const std:
 
 const Forms placement_forms{
     "placement",
-    "Strategy that assigns chunks of the key space to shards",
+    "Strategy that assigns chunks (groups of keys) to shards",
     "ring points=160",
     {
         {"ranges", "Range sharding, as in MongoDB and HBase: adjacent keys are stored together", {}},
@@ -70,19 +70,27 @@ const Forms placement_forms{
          "Hash slots, as in Redis Cluster: keys are hashed to slots, which are divided evenly among the shards",
          {}},
         {"ring",
-         "Consistent hashing, as in Cassandra and ketama: a chunk belongs to the next shard on a hash ring",
+         "Consistent hashing, as in Cassandra and the ketama library: shards and chunks (groups of keys) are hashed "
+         "onto a ring, and each chunk belongs to the next shard on the ring",
          {{"points", ParameterType::integer, "160", "1..100000",
-           "Number of virtual nodes per shard on the hash ring"}}},
+           "Number of positions (virtual nodes) that each shard has on the hash ring; more positions spread the keys "
+           "more evenly"}}},
         {"rendezvous",
-         "Rendezvous hashing: a chunk belongs to the shard with the highest hash of shard name and chunk",
+         "Rendezvous hashing: each chunk (group of keys) is hashed with every shard's name, and belongs to the shard "
+         "with the highest result",
          {}},
-        {"jump", "Jump consistent hash: moves the minimum of chunks, but only the last shard can be removed", {}},
+        {"jump",
+         "Jump consistent hash: adding a shard moves as few keys as possible, but only the last shard can be removed",
+         {}},
         {"maglev",
-         "Maglev hashing: shards take turns to claim the entries of a lookup table",
+         "Maglev hashing: shards take turns to claim the entries of a lookup table, which maps hash values to shards",
          {{"table", ParameterType::integer, "65537", "2..5000011",
-           "Number of entries in the lookup table; must be prime"}},
+           "Number of entries in the Maglev lookup table, which maps hash values to shards; must be prime"}},
          maglev_contradiction},
-        {"modulo", "Modulo hashing: chunk number modulo shard count, so adding a shard moves most chunks", {}},
+        {"modulo",
+         "Modulo hashing: a chunk (group of keys) goes to the shard given by its number modulo the number of shards, "
+         "so adding a shard moves most chunks",
+         {}},
     }};
 
 Placement::Placement(const FormValue& placement, double load_max)

@@ -20,14 +20,16 @@ constexpr Bytes kCommandSize = 128;
 
 const Parameters& ReplicaShard::parameters() {
   static const Parameters all = [] {
-    std::vector<Parameter> list{
-        {"directory", ParameterType::group_name, "", "shard-directory",
-         "Shard directory that stores the map from chunks to shards"},
-        {"replication_factor", ParameterType::integer, "3", "1..100",
-         "Number of nodes per replica set; consecutive nodes of the group form one shard"},
-        {"copy.batch", ParameterType::size, "1MiB", "1B..1GiB",
-         "Size of each batch in which a migrating chunk is sent and written to the Raft log"},
-        {"copy.pause", ParameterType::duration, "0ns", "0ns..24h", "Delay between two batches of a chunk migration"}};
+    std::vector<Parameter> list{{"directory", ParameterType::group_name, "", "shard-directory",
+                                 "Name of the shard-directory group, which records the shard that owns each key"},
+                                {"replication_factor", ParameterType::integer, "3", "1..100",
+                                 "Number of nodes that store each shard (a replica set). With 3, the first three nodes "
+                                 "store the first shard, the next three the second, and so on"},
+                                {"copy.batch", ParameterType::size, "1MiB", "1B..1GiB",
+                                 "Amount of data sent in one batch when keys move to another shard. The receiving "
+                                 "shard writes each batch to its Raft log"},
+                                {"copy.pause", ParameterType::duration, "0ns", "0ns..24h",
+                                 "Delay between two batches of data when keys move to another shard"}};
     list.insert(list.end(), Raft::parameters.begin(), Raft::parameters.end());
     return Parameters(std::move(list));
   }();

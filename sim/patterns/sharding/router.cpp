@@ -28,10 +28,10 @@ bool is_divided(const Operation& operation) {
 
 const Parameters ShardRouter::parameters{
     {"directory", ParameterType::group_name, "", "shard-directory",
-     "Shard directory that stores the map from chunks to shards"},
+     "Name of the shard-directory group, which records the shard that owns each key"},
     {"refresh", ParameterType::duration, "none", "1ms..8760h",
-     "Interval between refreshes of the cached shard map. If unset, the router updates the map only after redirects "
-     "and failed calls"},
+     "Interval at which the router reloads its map of which shard owns each key. If unset, the router updates the map "
+     "only after redirects and failed calls"},
 };
 const std::vector<Field> ShardRouter::fields{kMapEpoch, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone,
                                              calls::kProbesFailed};

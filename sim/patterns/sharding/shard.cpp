@@ -21,10 +21,11 @@ constexpr Bytes kCellSize = 64;
 
 const Parameters Shard::parameters{
     {"directory", ParameterType::group_name, "", "shard-directory",
-     "Shard directory that stores the map from chunks to shards"},
+     "Name of the shard-directory group, which records the shard that owns each key"},
     {"hand_over", ParameterType::choice, "mongodb", "mongodb|redis",
-     "Migration protocol. mongodb: copy a chunk while it is in use, then pause briefly to cut over; redis: move keys "
-     "in blocking steps, and use Redis Cluster's asynchronous replication and failover"},
+     "How keys move between shards. mongodb: keys are copied while in use, then requests pause briefly while the owner "
+     "changes; redis: keys move in steps, each of which blocks the shard. Choosing redis also selects Redis Cluster's "
+     "replication and failover"},
     {"replication_factor", ParameterType::integer, "1", "1..100",
      "Number of nodes per shard. The first is the master and the others are its replicas. Values above 1 require "
      "`hand_over` to be redis"},
@@ -32,29 +33,35 @@ const Parameters Shard::parameters{
      "Time without a response after which a Redis node suspects that another has failed (Redis's cluster-node-timeout: "
      "15s)"},
     {"workers", ParameterType::integer, "1", "1..1000000",
-     "Number of requests and migration batches that a shard processes concurrently"},
+     "Number of worker threads per shard. Each handles one request, or one batch of data moving between shards, at a "
+     "time"},
     {"service_time", ParameterType::distribution, "100us", "0ns..24h", "Time for a worker to process one request"},
     {"queue.limit", ParameterType::integer, "none", "0..1000000",
      "Maximum requests waiting for a worker. Further requests are rejected. If unset, the queue is unbounded"},
     {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},
-    {"copy.batch", ParameterType::size, "1MiB", "1B..1GiB", "Size of each batch in which a migrating chunk is sent"},
-    {"copy.pause", ParameterType::duration, "0ns", "0ns..24h", "Delay between two batches of a chunk migration"},
+    {"copy.batch", ParameterType::size, "1MiB", "1B..1GiB",
+     "Amount of data sent in one batch when keys move to another shard"},
+    {"copy.pause", ParameterType::duration, "0ns", "0ns..24h",
+     "Delay between two batches of data when keys move to another shard"},
     {"copy.speed", ParameterType::bandwidth, "none", "1B/s..",
-     "Rate at which a worker reads or applies a migration batch. The worker serves no requests during that time. If "
-     "unset, this work takes no time"},
+     "Rate at which a shard reads or stores data that is moving between shards. The worker thread that does this "
+     "serves no requests during that time. If unset, this work takes no time"},
     {"delete_after", ParameterType::duration, "15min", "0ns..8760h",
-     "Delay before a shard deletes its orphaned copy of a migrated chunk (MongoDB's orphanCleanupDelaySecs)"},
+     "Delay before a shard deletes its leftover copy of data that has moved to another shard (MongoDB's "
+     "orphanCleanupDelaySecs)"},
     {"counts", ParameterType::choice, "owned", "owned|held",
-     "Records included in a count query. owned: only those that the shard owns; held: all that it stores, including "
-     "copies of chunks that have moved away or are still arriving"},
+     "Which records a shard includes when a client asks for the number of records. owned: only those that the shard "
+     "owns; held: all that it stores, including copies of records that have moved away or are still arriving"},
     {"fetch_time", ParameterType::duration, "1us", "0ns..1s",
-     "Time per record to check ownership during a count query; applies when counts is set to owned"},
+     "Time that a shard takes to check that it owns one record when a client asks for the number of records; used only "
+     "with `counts: owned`"},
     {"memory", ParameterType::size, "none", "1B..",
      "Memory available for a shard's data. Data that does not fit is read from disk. If unset, memory is unlimited"},
     {"disk_time", ParameterType::distribution, "5ms", "0ns..1min",
      "Extra time for a request whose record must be read from disk"},
     {"compacts", ParameterType::boolean, "true", "",
-     "Whether deleting migrated data frees memory. If false, fragmentation keeps the memory in use"},
+     "Whether a shard frees memory when it deletes data that has moved to another shard. If false, fragmentation keeps "
+     "the memory in use"},
 };
 std::unique_ptr<Node> Shard::make(const ParameterValues& values) {
   if (values.word("hand_over") == "redis") return std::make_unique<RedisShard>(values);

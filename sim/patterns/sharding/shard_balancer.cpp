@@ -10,8 +10,9 @@ constexpr Name kRound{"balancer_round"};
 
 const Parameters ShardBalancer::parameters{
     {"directory", ParameterType::group_name, "", "shard-directory",
-     "Shard directory that stores the map from chunks to shards"},
-    {"every", ParameterType::duration, "10s", "1ms..24h", "Interval between balancing rounds"},
+     "Name of the shard-directory group, which records the shard that owns each key"},
+    {"every", ParameterType::duration, "10s", "1ms..24h",
+     "Interval at which the balancer compares shard sizes and requests moves to even them out"},
 };
 
 void ShardBalancer::on_start(Context& ctx) {

@@ -39,7 +39,8 @@ FaultUndo strike_give_up_shard(FaultEffects& effects, const FaultHit& hit, const
 }
 
 const Parameters range_options{{"key", ParameterType::integer, "", "1..1000000000000",
-                                "Key in the chunk to move or split. After a split, the new chunk starts at this key"}};
+                                "Key that identifies the chunk (group of keys) to move or split. After a split, the "
+                                "new chunk starts at this key"}};
 
 FaultUndo strike_move_range(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
   return order_each(effects, hit, sharding::kMoveRange, options.integer("key"));

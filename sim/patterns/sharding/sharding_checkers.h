@@ -30,7 +30,7 @@ class OneOwner final : public Checker {
       : shards_(std::move(shards)), directories_(std::move(directories)), replicas_(replicas) {}
   std::string name() const override { return "one-owner"; }
   std::string claim() const override {
-    return "Only the shard that owns a key in the directory's current shard map writes that key";
+    return "A key is written only by the shard that the shard directory currently lists as its owner";
   }
   std::string counts() const override { return "writes applied by shards"; }
   void on_start(const RunInfo& info) override {
@@ -102,8 +102,8 @@ class BytesReconcile final : public Checker {
   explicit BytesReconcile(std::vector<NodeId> shards) : shards_(std::move(shards)) {}
   std::string name() const override { return "bytes-reconcile"; }
   std::string claim() const override {
-    return "Every migration batch that a shard applies has the size that was sent, and is applied at most once per "
-           "send";
+    return "When data moves between shards, each batch arrives with the size that was sent, and is stored no more "
+           "often than it was sent";
   }
   std::string counts() const override { return "migration batches applied"; }
   void on_start(const RunInfo& info) override { shards_.on_start(info); }
@@ -122,8 +122,8 @@ class NeedlessMoves final : public Checker {
   explicit NeedlessMoves(std::vector<NodeId> directories) : directories_(std::move(directories)) {}
   std::string name() const override { return "no-needless-move"; }
   std::string claim() const override {
-    return "A chunk never migrates to its current owner, and migrates at most once each time a shard is added or "
-           "removed";
+    return "A chunk (group of keys) never migrates to the shard that already owns it, and migrates at most once each "
+           "time a shard is added or removed";
   }
   std::string counts() const override { return "changes of chunk ownership"; }
   void on_start(const RunInfo& info) override { directories_.on_start(info); }
@@ -151,7 +151,10 @@ class LoadBound final : public Checker {
   LoadBound(std::vector<NodeId> directories, double load_max, std::int64_t pieces)
       : directories_(std::move(directories)), load_max_(load_max), pieces_(pieces) {}
   std::string name() const override { return "load-bound"; }
-  std::string claim() const override { return "No shard owns more chunks than load_max times the mean, rounded up"; }
+  std::string claim() const override {
+    return "No shard owns more chunks (groups of keys) than the `load_max` setting times the mean per shard, rounded "
+           "up";
+  }
   std::string counts() const override { return "placements checked before and after resharding"; }
   void on_start(const RunInfo& info) override { directories_.on_start(info); }
   bool reads_traffic() const override { return false; }

@@ -26,18 +26,18 @@ constexpr Metric kOfShards[] = {
     {.name = "range_pause",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "Time for which requests to a chunk are blocked at the end of its migration. The pause ends when the old "
-             "shard learns that the new shard owns the chunk",
+     .help = "Time for which requests to a chunk (a group of keys) are blocked at the end of its move to another "
+             "shard. The pause ends when the old shard learns that the new shard owns the chunk",
      .samples = {kHandedOver, &Record::c},
      .summary = "p50 max"},
     {.name = "copied_bytes",
      .unit = MetricUnit::bytes,
-     .help = "Bytes sent to other shards in chunk migrations, including retransmissions",
+     .help = "Bytes sent to move data between shards, including retransmissions",
      .summary = "figure"},
     {.name = "stall",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
-     .help = "Time for which a Redis node is blocked by one step of a key migration",
+     .help = "Time for which a Redis node serves no requests because it is moving one batch of keys to another node",
      .samples = {kStalled, &Record::a},
      .summary = "max"},
     {.name = "promotions", .unit = MetricUnit::count, .help = "Redis replicas promoted to master", .counts = kPromoted},
@@ -89,7 +89,7 @@ constexpr Metric kOfRouters[] = {
     {.name = "counted",
      .unit = MetricUnit::count,
      .form = MetricForm::histogram,
-     .help = "Total number of records returned by each count query across all shards",
+     .help = "Result of each client query that counts the records on all shards",
      .samples = {kCounted, &Record::b},
      .summary = "max"},
 };
@@ -97,21 +97,22 @@ constexpr Metric kOfRouters[] = {
 constexpr Metric kOfDirectories[] = {
     {.name = "ranges_moved",
      .unit = MetricUnit::count,
-     .help = "Chunk migrations started by the directory",
+     .help = "Number of times the shard directory started moving a chunk (a group of keys) to another shard",
      .counts = kMoveOrdered,
      .summary = "figure"},
     {.name = "moves_refused",
      .unit = MetricUnit::count,
-     .help = "Chunk migrations that a balancer requested and the directory rejected",
+     .help = "Number of times the shard directory rejected a balancer's request to move data between shards",
      .counts = kMoveRefused},
     {.name = "moved_share",
      .unit = MetricUnit::percent,
-     .help = "Percentage of chunks that must migrate when a shard is added or removed, averaged over all such changes",
+     .help = "Percentage of chunks (groups of keys) that must change shard when a shard is added or removed, averaged "
+             "over all such changes",
      .summary = "figure"},
     {.name = "share_spread",
      .unit = MetricUnit::ratio,
-     .help = "Imbalance at the end of the measured period: the largest shard's portion of the key space divided by the "
-             "mean; 1 is perfectly even",
+     .help = "Imbalance at the end of the measured period: the largest shard's share of all keys divided by the mean "
+             "share per shard; 1 is perfectly even",
      .summary = "figure"},
 };
 

@@ -28,7 +28,7 @@ const Parameters HandoutTopic::parameters{
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min",
      "Time to sync a published message to disk before the topic acknowledges it"},
     {"memory", ParameterType::integer, "0", "0..1000000000",
-     "Backlog, in messages, above which the topic raises a memory alarm and blocks publishing connections. With 0, "
+     "Number of waiting messages above which the topic blocks its publishers' connections (a memory alarm). With 0, "
      "there is no limit (RabbitMQ: vm_memory_high_watermark)"},
 };
 const std::vector<Field> HandoutTopic::fields{kBacklog};

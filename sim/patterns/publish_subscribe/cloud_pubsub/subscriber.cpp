@@ -28,8 +28,8 @@ const Parameters Subscriber::parameters{
     {"subscribes_to", ParameterType::group_name, "", "topic",
      "Topic to receive messages from (RabbitMQ: a fanout exchange; AWS: an SNS topic)"},
     {"subscription", ParameterType::choice, "shared", "shared|own",
-     "How instances subscribe. shared: they compete for the messages of one subscription; own: each has its own "
-     "subscription and receives every message"},
+     "How the subscriber's instances divide the messages. shared: each message goes to one instance; own: each has its "
+     "own subscription and receives every message"},
     {"delivery", ParameterType::choice, "pull", "pull|push",
      "Delivery mode. pull: the subscriber limits deliveries with max_outstanding; push: the topic sets the pace, "
      "sending more after successes and fewer after failures"},
@@ -37,20 +37,22 @@ const Parameters Subscriber::parameters{
     {"workers", ParameterType::integer, "1", "1..100000",
      "Number of messages that each instance processes concurrently"},
     {"max_outstanding", ParameterType::integer, "1000", "1..1000000000",
-     "Flow control for pull delivery: maximum unacknowledged messages per instance (Cloud Pub/Sub client libraries: "
-     "1000; RabbitMQ: prefetch count)"},
+     "Maximum number of unacknowledged messages that each subscriber instance holds (flow control); used only with "
+     "`delivery: pull` (Cloud Pub/Sub client libraries: 1000; RabbitMQ: prefetch count)"},
     {"ack_deadline", ParameterType::duration, "10s", "1ms..10min",
      "Time after which the topic redelivers an unacknowledged message (Cloud Pub/Sub: 10s..600s; RabbitMQ: "
      "consumer_timeout, 30min; SQS: visibility timeout, 30s)"},
     {"max_lease", ParameterType::duration, "60min", "0ms..24h",
-     "Total time for which a pull subscriber keeps extending a message's acknowledgement deadline. With 0ms, the "
-     "deadline is never extended (Cloud Pub/Sub client libraries: 60min; SQS: ChangeMessageVisibility)"},
+     "Total time for which a subscriber postpones the redelivery of an unfinished message by extending its "
+     "acknowledgement deadline; used only with `delivery: pull`. With 0ms, the deadline is never extended (Cloud "
+     "Pub/Sub client libraries: 60min; SQS: ChangeMessageVisibility)"},
     {"extension", ParameterType::choice, "deadline", "deadline|learned",
-     "Length of each acknowledgement deadline extension. With deadline, it equals ack_deadline. With learned, it is "
-     "the 99th percentile of the times taken to acknowledge earlier messages, as in the Cloud Pub/Sub client "
-     "libraries"},
+     "Extra time that a subscriber requests whenever it needs longer to acknowledge a message. deadline: the value of "
+     "`ack_deadline`; learned: the 99th percentile of the times taken to acknowledge earlier messages, as in the Cloud "
+     "Pub/Sub client libraries"},
     {"extension_max", ParameterType::duration, "10min", "1ms..1h",
-     "Maximum length of one deadline extension when extension is set to learned"},
+     "Maximum time by which a subscriber extends a message's acknowledgement deadline in one step; used only with "
+     "`extension: learned`"},
     {"exactly_once", ParameterType::boolean, "false", "",
      "Whether the topic persists and confirms each acknowledgement, so that a confirmed message is never redelivered; "
      "requires pull delivery (Cloud Pub/Sub: exactly-once delivery)"},
@@ -58,11 +60,11 @@ const Parameters Subscriber::parameters{
      "Minimum and maximum backoff before a failed message is redelivered. With 0ms..0ms, there is no delay (Cloud "
      "Pub/Sub: immediately, or a retry policy that defaults to 10s..600s)"},
     {"max_attempts", ParameterType::integer, "0", "0..100",
-     "Maximum delivery attempts before a message is dead-lettered. With 0, there is no limit (Cloud Pub/Sub: 5..100; "
-     "RabbitMQ: delivery-limit; SQS: maxReceiveCount)"},
+     "Maximum attempts to deliver a message before the topic gives up and sends it to `dead_letters_to`, if set. With "
+     "0, there is no limit (Cloud Pub/Sub: 5..100; RabbitMQ: delivery-limit; SQS: maxReceiveCount)"},
     {"dead_letters_to", ParameterType::group_name, "none", "topic",
-     "Dead-letter topic for messages that reach max_attempts. If unset, those messages are discarded (RabbitMQ: "
-     "dead-letter exchange; SQS: dead-letter queue)"},
+     "Topic that receives messages whose delivery has failed `max_attempts` times (the dead-letter topic). If unset, "
+     "those messages are discarded (RabbitMQ: dead-letter exchange; SQS: dead-letter queue)"},
     {"retention", ParameterType::duration, "168h", "1ms..744h",
      "Time for which the subscription retains an unacknowledged message (Cloud Pub/Sub: 7 days; RabbitMQ: message TTL; "
      "SQS: MessageRetentionPeriod, 4 days)"},
@@ -70,8 +72,8 @@ const Parameters Subscriber::parameters{
      "Whether messages with the same key are processed one at a time, in publish order (Cloud Pub/Sub: ordering keys; "
      "SQS: MessageGroupId)"},
     {"ack_after", ParameterType::duration, "0ms", "0ms..1h",
-     "Delay between processing a message and acknowledging it, which models batched acknowledgements; a crash loses "
-     "the unsent ones (SQS: DeleteMessageBatch)"},
+     "Delay between processing a message and acknowledging it, which models batched acknowledgements; a subscriber "
+     "that crashes loses its unsent acknowledgements (SQS: DeleteMessageBatch)"},
     {"connection_of", ParameterType::group_name, "none", "publisher",
      "Publisher whose connection this subscriber shares. When the topic runs low on memory and blocks that publisher, "
      "the subscriber's acknowledgements are blocked too. If unset, the subscriber has its own connection (RabbitMQ: "

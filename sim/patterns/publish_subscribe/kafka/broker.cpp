@@ -29,29 +29,31 @@ const Parameters Broker::parameters{
     {"replication_factor", ParameterType::integer, "1", "1..16",
      "Number of replicas of each partition, including the leader (Kafka's default.replication.factor: 1)"},
     {"min_in_sync", ParameterType::integer, "1", "1..16",
-     "Minimum number of in-sync replicas required to commit a message or an offset (Kafka's min.insync.replicas: 1)"},
+     "Minimum number of in-sync (up-to-date) replicas, including the leader, that a partition needs to commit a "
+     "message or a consumer's position (Kafka's min.insync.replicas: 1)"},
     {"unclean_election", ParameterType::boolean, "false", "",
-     "Whether an out-of-sync replica may become leader when no in-sync replica is available, which can lose committed "
-     "messages (Kafka's unclean.leader.election.enable: false)"},
+     "Whether a replica that has fallen behind may become partition leader when no up-to-date replica is available. "
+     "This can lose committed messages (Kafka's unclean.leader.election.enable: false)"},
     {"lag_max", ParameterType::duration, "30s", "1ms..1h",
-     "Time for which a follower may lag before it is removed from the in-sync replicas (Kafka's "
-     "replica.lag.time.max.ms: 30s)"},
+     "Time for which a replica may lag behind its partition leader before it no longer counts as in sync (up to date) "
+     "(Kafka's replica.lag.time.max.ms: 30s)"},
     {"heartbeat", ParameterType::duration, "2s", "1ms..1h",
-     "Interval between a broker's heartbeats to the controller (Kafka's broker.heartbeat.interval.ms: 2s)"},
+     "Interval between a broker's heartbeats to the controller, the node that detects broker failures (Kafka's "
+     "broker.heartbeat.interval.ms: 2s)"},
     {"session", ParameterType::duration, "9s", "1ms..1h",
-     "Time without a heartbeat after which the controller declares a broker failed (Kafka's broker.session.timeout.ms: "
-     "9s)"},
+     "Time without a heartbeat from a broker after which the cluster's controller declares that broker failed (Kafka's "
+     "broker.session.timeout.ms: 9s)"},
     {"fetch_wait", ParameterType::duration, "500ms", "1ms..1h",
      "Maximum time for which a consumer's fetch request waits for new messages (Kafka's fetch.max.wait.ms: 500ms)"},
     {"initial_delay", ParameterType::duration, "3s", "0ms..1h",
-     "Time for which a new consumer group waits for more members before its first rebalance (Kafka's "
-     "group.initial.rebalance.delay.ms: 3s)"},
+     "Time for which a new consumer group waits for more members before partitions are first assigned to its consumers "
+     "(Kafka's group.initial.rebalance.delay.ms: 3s)"},
     {"retention", ParameterType::duration, "none", "1ms..8760h",
      "Age at which messages are deleted, whether consumed or not. If unset, messages are kept forever (Kafka's "
      "retention.ms: 7 days)"},
     {"flush", ParameterType::duration, "1s", "1ms..1h",
-     "Interval between flushes of the log to disk; a crash can lose unflushed writes (Kafka's flush.ms, by default "
-     "left to the operating system)"},
+     "Interval at which a broker flushes its stored messages to disk; a crash can lose unflushed writes (Kafka's "
+     "flush.ms, by default left to the operating system)"},
 };
 const std::vector<Field> Broker::fields{kBrokerRole, kPartitionsLed};
 const std::vector<DomainEvent> Broker::events = calls::events_with(

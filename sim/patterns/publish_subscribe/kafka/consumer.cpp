@@ -36,55 +36,59 @@ bool is_among(std::span<const NodeId> brokers, NodeId node) {
 const Parameters Consumer::parameters{
     {"subscribes_to", ParameterType::group_name, "", "broker", "Broker group that hosts the topic to consume"},
     {"start_from", ParameterType::choice, "latest", "earliest|latest",
-     "Where to start when the group has no valid committed offset. earliest: the oldest retained message; latest: the "
-     "next new message (Kafka's auto.offset.reset: latest)"},
+     "Where a consumer starts reading a partition if its group has no valid saved position (committed offset). "
+     "earliest: the oldest retained message; latest: the next new message (Kafka's auto.offset.reset: latest)"},
     {"service_time", ParameterType::distribution, "1ms", "0ms..24h",
      "Time to process one message, excluding calls to other services"},
     {"commit", ParameterType::choice, "after", "before|after|with-results",
-     "When offsets are committed. before: before processing a batch (at-most-once); after: after processing "
-     "(at-least-once); with-results: in one transaction with the published results (exactly-once)"},
+     "When the consumer saves its position in a partition (commits its offset). before: before processing a batch "
+     "(at-most-once); after: after processing (at-least-once); with-results: in one transaction with the published "
+     "results (exactly-once)"},
     {"commit_every", ParameterType::duration, "0ms", "0ms..1h",
-     "Interval between offset commits when commit is set to after. With 0ms, the consumer commits after every batch "
-     "(Kafka's auto.commit.interval.ms: 5s)"},
+     "Interval at which the consumer saves its position (commits its offset); used only with `commit: after`. With "
+     "0ms, the consumer commits after every batch (Kafka's auto.commit.interval.ms: 5s)"},
     {"publishes_to", ParameterType::group_name, "none", "broker",
      "Broker group to which the consumer publishes one result per processed message. If unset, no results are "
      "published"},
     {"transaction_timeout", ParameterType::duration, "60s", "1ms..15min",
-     "Time after which the coordinator aborts a transaction that is still open (Kafka's transaction.timeout.ms: 60s)"},
+     "Time after which the brokers abort a transaction that is still open (Kafka's transaction.timeout.ms: 60s)"},
     {"poll_max", ParameterType::integer, "500", "1..1000000",
-     "Maximum number of messages in one polled batch (Kafka's max.poll.records: 500)"},
+     "Maximum number of messages that the consumer takes for processing in one batch (Kafka's max.poll.records: 500)"},
     {"max_poll_interval", ParameterType::duration, "5min", "1ms..24h",
-     "Maximum time to process a batch before the consumer leaves its group. A rebalance also waits at most this long "
-     "for a consumer to rejoin (Kafka's max.poll.interval.ms: 5min)"},
+     "Time limit for processing one batch of messages; a slower consumer leaves its group. It also limits how long the "
+     "group waits for a consumer when partitions are reassigned (Kafka's max.poll.interval.ms: 5min)"},
     {"session", ParameterType::duration, "45s", "1ms..1h",
-     "Time without a heartbeat after which the coordinator evicts a consumer from its group (Kafka's "
-     "session.timeout.ms: 45s)"},
+     "Time without a heartbeat after which a consumer is removed from its group and its partitions are reassigned "
+     "(Kafka's session.timeout.ms: 45s)"},
     {"heartbeat", ParameterType::duration, "3s", "1ms..1h",
-     "Interval between a consumer's heartbeats to the group coordinator (Kafka's heartbeat.interval.ms: 3s)"},
+     "Interval between a consumer's heartbeats to the broker that coordinates its group (Kafka's "
+     "heartbeat.interval.ms: 3s)"},
     {"assignor", ParameterType::choice, "range", "range|round-robin|sticky|cooperative-sticky",
-     "How partitions are assigned to consumers. range: in contiguous blocks; round-robin: in turn; sticky: with as few "
-     "moves as possible; cooperative-sticky: like sticky, but only partitions that move are paused (Kafka's "
-     "partition.assignment.strategy)"},
+     "How partitions are assigned to consumers. range: in contiguous blocks; round-robin: in turn; sticky: consumers "
+     "keep their current partitions where possible; cooperative-sticky: like sticky, but reading pauses only on "
+     "partitions that change consumer (Kafka's partition.assignment.strategy)"},
     {"static_members", ParameterType::boolean, "false", "",
-     "Whether a consumer that restarts within its session timeout gets its partitions back without a rebalance "
-     "(Kafka's group.instance.id)"},
+     "Whether a consumer that restarts within the `session` timeout keeps its partitions, so that the group need not "
+     "reassign them (Kafka's group.instance.id)"},
     {"isolation", ParameterType::choice, "read-uncommitted", "read-uncommitted|read-committed",
-     "Visibility of transactional messages. read-uncommitted: all are visible; read-committed: those of open and "
-     "aborted transactions are hidden (Kafka's isolation.level)"},
+     "Whether the consumer sees messages of unfinished or aborted transactions. read-uncommitted: it sees them; "
+     "read-committed: it does not (Kafka's isolation.level)"},
     {"poison_rate", ParameterType::percent, "0%", "",
      "Percentage of keys whose messages always fail processing (poison messages)"},
     {"max_attempts", ParameterType::integer, "0", "0..1000000",
-     "Maximum attempts to process a failing (poison) message before it is dead-lettered. With 0, the consumer retries "
-     "forever, which blocks later messages (Spring Kafka: 10)"},
+     "Maximum attempts to process a failing (poison) message before the consumer skips it and sends it to "
+     "`dead_letters_to`, if set. With 0, the consumer retries forever, which blocks later messages (Spring Kafka: 10)"},
     {"retry_backoff", ParameterType::duration_range, "1s..1s", "1ms..10min",
-     "Minimum and maximum backoff between attempts at a poison message"},
+     "Minimum and maximum delay (backoff) before the consumer retries a poison message, one whose processing always "
+     "fails"},
     {"dead_letters_to", ParameterType::group_name, "none", "broker",
-     "Broker group that hosts the dead-letter topic for messages that reach max_attempts. If unset, those messages are "
-     "discarded"},
+     "Broker group that receives messages whose processing has failed `max_attempts` times (the dead-letter topic). If "
+     "unset, those messages are discarded"},
     {"request_timeout", ParameterType::duration, "30s", "1ms..1h",
      "Time to wait for a broker's response (Kafka's request.timeout.ms: 30s)"},
     {"metadata_age", ParameterType::duration, "5min", "1ms..24h",
-     "Interval between metadata refreshes, which discover new partitions (Kafka's metadata.max.age.ms: 5min)"},
+     "Interval at which this node asks a broker for the topic's list of partitions, to discover new ones (Kafka's "
+     "metadata.max.age.ms: 5min)"},
 };
 const std::vector<Field> Consumer::fields{
     kMembership, kLag, kGeneration, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone, calls::kProbesFailed};

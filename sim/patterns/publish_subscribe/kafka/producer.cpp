@@ -23,18 +23,18 @@ const std::vector<Parameter>& Producer::parameters() {
   static const std::vector<Parameter> all{
       {"acks", ParameterType::choice, "all", "none|leader|all",
        "When the producer treats a message as published. none: as soon as it is sent; leader: when the partition "
-       "leader "
-       "has stored it; all: when every in-sync replica has stored it (Kafka's acks: 0, 1 and all)"},
+       "leader has stored it; all: when every in-sync (up-to-date) replica has stored it (Kafka's acks: 0, 1 and all)"},
       {"idempotent", ParameterType::boolean, "true", "",
-       "Whether batches carry sequence numbers, so that retries cannot duplicate or reorder them. Applies only when "
-       "`acks` is all (Kafka's enable.idempotence: true)"},
+       "Whether the producer numbers its batches of messages, so that retries cannot duplicate or reorder them. "
+       "Applies only when `acks` is all (Kafka's enable.idempotence: true)"},
       {"linger", ParameterType::duration, "5ms", "0ms..1h",
        "Time for which the producer waits for more messages before sending a batch (Kafka's linger.ms: 5ms)"},
       {"batch_size", ParameterType::size, "16KiB", "1B..1GiB",
-       "Size at which a batch is sent without waiting for more messages (Kafka's batch.size: 16KiB)"},
+       "Size at which the producer sends a batch without waiting for more messages (Kafka's batch.size: 16KiB)"},
       {"message_size", ParameterType::size, "128B", "1B..1GiB", "Size of one message, including headers"},
       {"in_flight", ParameterType::integer, "5", "1..1000",
-       "Maximum unacknowledged batches per partition; an idempotent producer uses at most 5 (Kafka's "
+       "Maximum number of message batches that the producer sends to a partition without waiting for an "
+       "acknowledgement. When `idempotent` applies, the limit is at most 5 (Kafka's "
        "max.in.flight.requests.per.connection: 5)"},
       {"request_timeout", ParameterType::duration, "30s", "1ms..1h",
        "Time to wait for a broker's response before retrying (Kafka's request.timeout.ms: 30s)"},

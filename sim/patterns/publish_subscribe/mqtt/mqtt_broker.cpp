@@ -23,8 +23,8 @@ Instant silent_until(Instant heard, Duration keep_alive) {
 
 const Parameters MqttBroker::parameters{
     {"max_queued", ParameterType::integer, "1000", "0..1000000000",
-     "Maximum QoS 1 and 2 messages queued per client, excluding those in flight; further messages are dropped "
-     "(Mosquitto's max_queued_messages: 1000)"},
+     "Maximum number of messages waiting to be sent to one client; further messages are dropped. Counts only messages "
+     "that need an acknowledgement, with `qos` 1 or 2 (Mosquitto's max_queued_messages: 1000)"},
 };
 const std::vector<DomainEvent> MqttBroker::events{kMessageStored,   kQueued,    kNotQueued,     kSentOn,
                                                   kClientConnected, kTakenOver, kConnectionLost};

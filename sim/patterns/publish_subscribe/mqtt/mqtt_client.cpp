@@ -36,17 +36,20 @@ const Parameters MqttClient::parameters{
     {"retain", ParameterType::boolean, "false", "",
      "Whether the broker retains the last message on the client's topic and sends it to each new subscriber"},
     {"filter", ParameterType::text, "none", "",
-     "Topic filter to subscribe to, such as home/+/door, home/# or $share/group/jobs. If unset, the client does not "
+     "Topics to subscribe to. In home/+/door, + matches one level of a topic name; in home/#, # matches all remaining "
+     "levels. Clients that use $share/group/jobs divide the messages of the topic jobs. If unset, the client does not "
      "subscribe"},
     {"qos", ParameterType::integer, "1", "0..2",
      "Quality of service between client and broker. 0: at most once; 1: at least once; 2: exactly once"},
     {"clean_start", ParameterType::boolean, "false", "",
-     "Whether the client discards its previous session each time it connects (MQTT's Clean Start)"},
+     "Whether the client discards its previous session (the subscriptions and messages that the broker stores for it) "
+     "each time it connects (MQTT's Clean Start)"},
     {"session_expiry", ParameterType::duration, "0ms", "0ms..8760h",
      "Time for which the broker stores the client's subscriptions and messages after a disconnect. With 0ms, the "
      "session ends with the connection"},
     {"receive_maximum", ParameterType::integer, "20", "1..65535",
-     "Maximum unacknowledged QoS 1 and 2 messages in flight to the client (Mosquitto's max_inflight_messages: 20)"},
+     "Maximum number of messages that the broker sends to the client without waiting for an acknowledgement; applies "
+     "to `qos` 1 and 2 (Mosquitto's max_inflight_messages: 20)"},
     {"keep_alive", ParameterType::duration, "60s", "1ms..18h",
      "Interval between the client's pings; the broker disconnects a client that is silent for 1.5 intervals"},
     {"reconnect_after", ParameterType::duration, "1s", "1ms..1h",
@@ -55,10 +58,11 @@ const Parameters MqttClient::parameters{
      "MQTT client ID. own: a stable ID per instance; shared: one ID for all instances; new: a fresh ID after each "
      "restart"},
     {"announces", ParameterType::boolean, "false", "",
-     "Whether the client publishes its status instead of regular messages: 'online' on connecting, and 'offline' as "
-     "its last will"},
+     "Whether the client publishes its status instead of regular messages. It publishes 'online' on connecting. If the "
+     "connection is lost, the broker publishes 'offline' for it (MQTT's last will)"},
     {"will_delay", ParameterType::duration, "0ms", "0ms..24h",
-     "Delay between a lost connection and the broker publishing the client's last will (MQTT's Will Delay Interval)"},
+     "Time that the broker waits after losing a client's connection before it publishes the client's last will, a "
+     "message that reports the client offline (MQTT's Will Delay Interval)"},
 };
 const std::vector<Field> MqttClient::fields{kConnection, kAnnounced};
 const std::vector<DomainEvent> MqttClient::events{kMessageBegun, service::kEffectApplied, client::kRetried};

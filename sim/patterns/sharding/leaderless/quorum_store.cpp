@@ -25,25 +25,27 @@ const std::vector<DomainEvent> QuorumStore::events{quorum::kJoins,    quorum::kL
 
 const Parameters QuorumStore::parameters{
     {"replication_factor", ParameterType::integer, "3", "1..1000",
-     "Number of nodes that store each key (N), limited to the number of nodes on the ring"},
+     "Number of nodes that store each key (N), at most the number of nodes in the cluster"},
     {"reads", ParameterType::integer, "2", "1..1000",
      "Read quorum (R): number of replicas that must respond to a read"},
     {"writes", ParameterType::integer, "2", "1..1000",
      "Write quorum (W): number of replicas that must acknowledge a write"},
     {"timeout", ParameterType::duration, "1s", "1us..1h",
-     "Time for which the coordinating node waits for a quorum before the request fails"},
+     "Time for which the node handling a client's request waits for enough replicas (a quorum) to respond before the "
+     "request fails"},
     {"time.write", ParameterType::distribution, "0ms", "0ns..1h",
-     "Extra delay of a write from the coordinator to a replica (W in the probabilistically bounded staleness model)"},
+     "Extra time that a write takes to reach a replica from the node handling the client's request"},
     {"time.written", ParameterType::distribution, "0ms", "0ns..1h",
-     "Extra delay of a write acknowledgement from a replica to the coordinator"},
+     "Extra time that a replica's write acknowledgement takes to reach the node handling the client's request"},
     {"time.read", ParameterType::distribution, "0ms", "0ns..1h",
-     "Extra delay of a read request from the coordinator to a replica"},
+     "Extra time that a read takes to reach a replica from the node handling the client's request"},
     {"time.row", ParameterType::distribution, "0ms", "0ns..1h",
-     "Extra delay of a read response from a replica to the coordinator"},
+     "Extra time that a replica's read response takes to reach the node handling the client's request"},
     {"members", ParameterType::integer, "none", "1..1000000",
-     "Number of nodes on the ring at the start. The others join when an add-shard command names them. If unset, all "
-     "nodes start on the ring"},
-    {"value_size", ParameterType::size, "64B", "1B..1GiB", "Size of one row when rows are streamed between nodes"},
+     "Number of nodes in the cluster when the run starts. The others join when an add-shard command names them. If "
+     "unset, all nodes start in the cluster"},
+    {"value_size", ParameterType::size, "64B", "1B..1GiB",
+     "Size of one row (a key and its value) when nodes copy their data to each other"},
     {"grace", ParameterType::duration, "none", "1ms..8760h",
      "Age at which a tombstone (the record of a delete) is purged. If unset, tombstones are kept forever (Cassandra's "
      "gc_grace_seconds: 10 days)"},
