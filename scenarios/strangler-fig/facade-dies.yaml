@@ -4,10 +4,11 @@ patterns: [strangler-fig]
 terms: [single point of failure, facade]
 story: >
   A strangler fig migration replaces a legacy system gradually. Every request passes through a proxy such as nginx,
-  called the facade. A lone facade is a single point of failure. Here it serves clients (browser). A controller
-  (migration) tells it to send 25% of the users to a new service (new-shop) and the rest to the legacy system (shop).
-  At 10 s one facade crashes for five seconds. With a single facade the site is down, although both systems are
-  healthy. With two, clients retry on the other. The restarted facade restores its routing rules from disk.
+  called the facade. A lone facade is a single point of failure. Clients (browser) connect through one facade or two,
+  depending on the variant. A controller (migration) tells each facade to send 25% of the users to a new service
+  (new-shop) and the rest to the legacy system (shop). At 10 s one facade crashes for five seconds. With a single
+  facade the site is down, although both systems are healthy. With two, clients retry on the other. The restarted
+  facade restores its routing rules from disk.
 result: >
   During the crash, {one: success_rate of browser during dies} of the requests succeeded with a single facade and
   {two: success_rate of browser during dies} with redundant facades.

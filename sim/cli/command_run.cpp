@@ -100,13 +100,21 @@ std::string seeds_text(const RunOptions& options) {
   return options.seeds.empty() ? fmt::format("seed {}", options.seed) : fmt::format("seeds {}", options.seeds);
 }
 
+// The title and the identity of the run, on one line if they fit.
+std::string title_text(const Scenario& scenario, const RunOptions& options, const Paint& paint) {
+  const std::string& title = scenario.title.empty() ? scenario.name : scenario.title;
+  const std::string run = fmt::format("{}, {}{}", scenario.name, seeds_text(options), changes_text(options));
+  const auto [width, is_terminal] = page();
+  if (!is_terminal || title.size() + 2 + run.size() <= width)
+    return fmt::format("{}  {}\n", paint.bold(title), paint.faint(run));
+  return paint.bold(wrapped(title, width, "")) + paint.faint(wrapped(run, width, ""));
+}
+
 std::string heading_text(const Scenario& scenario, bool is_first, const RunOptions& options, const Paint& paint) {
   std::string text;
   if (options.quiet && !options.metrics) return text;
   if (is_first) {
-    text +=
-        fmt::format("{}  {}\n", paint.bold(scenario.title.empty() ? scenario.name : scenario.title),
-                    paint.faint(fmt::format("{}, {}{}", scenario.name, seeds_text(options), changes_text(options))));
+    text += title_text(scenario, options, paint);
     if (!options.quiet) text += wrapped(scenario.story, page().width, "  ");
   }
   if (!scenario.variant.empty()) text += fmt::format("\n{}\n", paint.bold("Variant " + variant_title(scenario)));
@@ -198,9 +206,7 @@ ExitCode report_error(const RunError& error, const RunOptions& options, const Sc
 
 ExitCode run_every_seed(const RunOptions& options, const Plan& plan, const Paint& paint) {
   const Scenario& scenario = plan.scenarios.front();
-  if (!options.json && (!options.quiet || options.metrics))
-    print(fmt::format("{}  {}\n\n", paint.bold(scenario.title.empty() ? scenario.name : scenario.title),
-                      paint.faint(fmt::format("{}, {}{}", scenario.name, seeds_text(options), changes_text(options)))));
+  if (!options.json && (!options.quiet || options.metrics)) print(title_text(scenario, options, paint) + "\n");
   const auto replay = [&options](const Scenario& one, std::uint64_t seed) {
     return replay_command(options, one, seed);
   };

@@ -147,7 +147,7 @@ TEST_CASE("an export that fails leaves nothing behind", "[export]") {
 TEST_CASE("settings without --call are told which calls there are", "[export]") {
   const Outcome scenario = orrery_command({"export", "circuit-breaker/cascade", "--to", "resilience4j"});
   CHECK(scenario.exit_code == 2);
-  CHECK_THAT(scenario.err, Catch::Contains("name it with --call, here browser.shop, shop.payments"));
+  CHECK_THAT(scenario.err, Catch::Contains("name it with --call; the calls are browser.shop, shop.payments"));
   const ShortRun run;
   const Outcome file = orrery_command({"export", run.run, "--to", "envoy"});
   CHECK(file.exit_code == 2);

@@ -128,7 +128,7 @@ TEST_CASE("what is asked wrongly of a run file is answered with what was meant",
   check({"why", "0"}, "the run has events 1 to 52122, not 0");
   check({"why", "became_leader", "--at", "10ms"}, "there is no event 'became_leader' up to 0.010 s");
   check({"state", "server-9"}, "the run has no node 'server-9'");
-  check({"state", "--at", "11s"}, "--at 11s is after the end of the recording ()10.000 s");
+  check({"state", "--at", "11s"}, "--at 11s is after the end of the recording (10.000 s)");
   check({"state", "--at", "soon"}, "--at needs a simulated time such as 2.5s, found 'soon'");
   check({"log", "--kind", "delivred"}, "(did you mean 'delivered'?)");
   check({"log", "--from", "3s", "--to", "2s"}, "--to is before --from");

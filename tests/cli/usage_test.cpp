@@ -45,7 +45,7 @@ TEST_CASE("bad usage names the nearest thing that is known, on standard error al
       {{"run", "leader-election/first-election", "--json", "-v"}, "--json and --verbose contradict each other"},
       {{"run", "leader-election/first-election", "-qv"}, "--quiet and --verbose contradict each other"},
       {{"run", "leader-election/first-election", "--until", "5"}, "orrery run: --until needs a duration such as 150ms"},
-      {{"run", "leader-election/first-election", "--until", "-5s"}, "--until needs a time of the run"},
+      {{"run", "leader-election/first-election", "--until", "-5s"}, "--until needs a simulated time such as 2.5s"},
       {{"run", "leader-election/first-election", "--color", "alwys"},
        "orrery run: --color needs auto, always or never, found 'alwys' (did you mean 'always'?)"},
       {{"run", "leader-election/first-election", "--variant", "x"}, "variant"},

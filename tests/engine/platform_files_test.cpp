@@ -67,7 +67,7 @@ TEST_CASE("a platform file that is no XML, or no platform, is refused with its l
                              "ELF\0\1\2",
                              7)) == "1: Unexpected character `?' in prolog.");
   CHECK(error_in(std::string(kHead) + "<platform version=\"4.1\">\n<zone id=\"z\" rou") ==
-        "4: Bad attribute `rou' in `zone' element start tag; a zone has id and routing");
+        "4: Bad attribute `rou' in `zone' element start tag; a zone has the attributes id and routing");
   CHECK(error_in(platform_text("<zone id=\"z\" routing=\"Full\">")) ==
         "5: Unexpected end-tag `</platform>': `</zone>' expected.");
   CHECK(error_in(std::string(kHead) + "<platform version=\"3\">\n</platform>\n") ==
@@ -152,15 +152,16 @@ TEST_CASE("figures that SimGrid takes in silence though no run can use them are 
 
 TEST_CASE("a latency, bandwidth or speed without unit is refused with its line, whatever SimGrid would make of it") {
   CHECK(error_in(platform_text("\n" + link("bandwidth=\"1MBps\" latency=\"5\""))) ==
-        "5: latency=\"5\" has no unit: write 5ms, say");
+        "5: latency=\"5\" has no unit: write 5ms, for example");
   CHECK(error_in(platform_text(link("bandwidth=\"100\" latency=\"5ms\""))) ==
-        "4: bandwidth=\"100\" has no unit: write 100MBps, say");
+        "4: bandwidth=\"100\" has no unit: write 100MBps, for example");
   CHECK(error_in(platform_text(zone(host("speed=\"1Gf, 1e9\"")))) ==
-        "4: speed=\"1Gf, 1e9\" has no unit: write 1e9Gf, say");
+        "4: speed=\"1Gf, 1e9\" has no unit: write 1e9Gf, for example");
   CHECK(error_in(platform_text(zone("<host id=\"a\" speed='1Gf'><disk id=\"d\" read_bw = '7' write_bw=\"1MBps\"/>"
-                                    "</host>"))) == "4: read_bw=\"7\" has no unit: write 7MBps, say");
+                                    "</host>"))) == "4: read_bw=\"7\" has no unit: write 7MBps, for example");
   CHECK(error_in(platform_text("<cluster id=\"c\" prefix=\"c\" suffix=\"\" radical=\"0-3\" speed=\"1Gf\" "
-                               "bw=\"1MBps\"\nlat=\"0.5\"/>")) == "5: lat=\"0.5\" has no unit: write 0.5ms, say");
+                               "bw=\"1MBps\"\nlat=\"0.5\"/>")) ==
+        "5: lat=\"0.5\" has no unit: write 0.5ms, for example");
 }
 
 TEST_CASE("a figure of 0, a comment and an attribute that is no figure need no unit") {

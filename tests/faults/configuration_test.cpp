@@ -102,5 +102,5 @@ TEST_CASE("to set the breakers of nodes that are all down or paused makes no sen
   world.run();
   CHECK(faulty.errors() ==
         std::vector<std::string>{
-            "the fault 'a' at 2 s: payments-1 is down or paused and cannot receive the admin command"});
+            "the fault 'a' at 2 s: payments-1 is down or paused and cannot receive an admin command"});
 }

@@ -79,7 +79,7 @@ TEST_CASE("a search finds by node, kind, name, story and text, and all condition
   }
   CHECK(search(*session, {.name = name_id("became_leader")}).size() == 2);
   // By a sentence of the story, by a value of a field, and by what a message holds; capitals do not count.
-  CHECK_FALSE(search(*session, {.storyOnly = true, .text = "HEARD NO LEADER"}).empty());
+  CHECK_FALSE(search(*session, {.storyOnly = true, .text = "WITHOUT A HEARTBEAT"}).empty());
   CHECK_FALSE(search(*session, {.kinds = {RecordKind::state}, .text = "candidate"}).empty());
   CHECK_FALSE(search(*session, {.name = name_id("RequestVoteReply"), .text = "granted"}).empty());
   CHECK(search(*session, {.text = "no event holds this"}).empty());

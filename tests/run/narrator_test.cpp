@@ -107,7 +107,7 @@ TEST_CASE("only an operation whose timeout ran out is told to have had no answer
   const std::string account = narrated(run, Weight::detail);
   CHECK(account.find("gives up on operation 7 after 2 attempts; the last had no response within 50 ms\n") !=
         std::string::npos);
-  CHECK(account.find("gives operation 8 up after 1 attempt\n") != std::string::npos);
+  CHECK(account.find("gives up on operation 8 after 1 attempt\n") != std::string::npos);
 }
 
 TEST_CASE("a candidate that hears of a leader of its term, or of a later term, is told to give up") {

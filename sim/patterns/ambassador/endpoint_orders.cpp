@@ -5,9 +5,9 @@ namespace orrery {
 
 namespace {
 
-constexpr Parameter kEndpoint{
-    "endpoint", ParameterType::text, "", "",
-    "Backend instance to change, such as backend-3, or a selector that picks one, such as `any backend`"};
+constexpr Parameter kEndpoint{"endpoint", ParameterType::text, "", "",
+                              "Backend instance that the command applies to, such as backend-3, or a selector that "
+                              "picks one, such as `any backend`"};
 
 }  // namespace
 

@@ -81,8 +81,8 @@ const Parameters Migration::parameters{
      "Limit on M - N. M is how often new and legacy responses differ, and N is how often two legacy responses differ. "
      "A new service fails the comparison only if it exceeds both this limit and guards.differences.relative"},
     {"guards.differences.tolerated", ParameterType::percent, "1%", "",
-     "A new service passes the response comparison once M - N is below this value with statistical confidence. M is "
-     "how often new and legacy responses differ, and N is how often two legacy responses differ"},
+     "A new service passes the response comparison once its mismatch rate, minus noise, is below this value with "
+     "statistical confidence. Noise is how often two legacy responses to the same request differ"},
 };
 const std::vector<Field> Migration::fields{kProgress};
 const std::vector<DomainEvent> Migration::events{kShadowed,   kSplit,  kSwitched,    kRetired,

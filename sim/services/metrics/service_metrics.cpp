@@ -41,7 +41,7 @@ constexpr Metric kOfCalls[] = {
     {.name = "shed_by_breaker",
      .unit = MetricUnit::count,
      .help = "Number of attempts rejected by the caller's circuit breaker. If each called instance has its own "
-             "breaker, an attempt counts only if the breakers of all instances tried rejected it",
+             "breaker, an attempt counts only if it is rejected by every breaker that the caller checks",
      .counts = {kBreakerRefused},
      .summary = "figure",
      .by_phase = "figure",

@@ -1,7 +1,7 @@
 # The call from payments to database in circuit-breaker/cascade.
-# - resilience4j puts retry around breaker, rate limiter, time limiter and bulkhead, in this order
-# - waitDuration is 13 ms where 12.5 ms is meant: resilience4j counts in whole milliseconds
-# - full jitter draws from 0 on: resilience4j's factor stays below 1, and is 0.99
+# - resilience4j nests policies in this order: retry, breaker, rate limiter, time limiter, bulkhead
+# - waitDuration is 13 ms instead of 12.5 ms: resilience4j uses whole milliseconds
+# - full jitter samples from 0, but resilience4j's factor must be below 1, so 0.99 is used
 resilience4j:
   circuitbreaker:
     instances:

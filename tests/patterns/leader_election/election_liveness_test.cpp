@@ -5,6 +5,7 @@
 #include <catch2/catch.hpp>
 
 #include "kit/record_stream.h"
+#include "patterns/registry.h"
 
 namespace orrery::test {
 
@@ -107,7 +108,7 @@ TEST_CASE("a crash ends a pause") {
 TEST_CASE(
     "while a fault may come between the servers nothing is judged, and the bound begins when what it held up is "
     "through") {
-  const Name verb = GENERATE(Name("partition"), Name("loss"), Name("isolate"), Name("a-verb-of-tomorrow"));
+  const Name verb = GENERATE(Name("partition"), Name("loss"), Name("isolate"), Name("delay"));
   ElectingServers group;
   group.stream.at(500_ms).fault(RecordKind::fault_began, "f", verb).at(5_s);
   CHECK(group.checker.violations().empty());
@@ -277,3 +278,10 @@ TEST_CASE("without a bound nothing is judged") {
 }
 
 }  // namespace orrery::test
+
+TEST_CASE("only general faults disturb a group, since the liveness checkers look up no others") {
+  for (const FaultVerb& verb : fault_verbs()) {
+    INFO(verb.name.text());
+    CHECK((!verb.disturbs || find_general_verb(verb.name.id()) != nullptr));
+  }
+}

@@ -26,7 +26,8 @@ constexpr Parameter kBreakerRows[] = {
      "unset, a resilience4j breaker uses a fixed number of recent calls, and a Hystrix breaker uses 10s"},
     {"breaker.min_calls", ParameterType::integer, "none", "1..1000000",
      "Minimum number of calls in the breaker's sliding window of recent calls before the breaker can open. If unset, "
-     "Hystrix uses 20, and resilience4j uses 100 or the window size, whichever is smaller (resilience4j: "
+     "it depends on `breaker.like`: 20 for hystrix; for resilience4j, 100 or the window size, whichever is smaller "
+     "(resilience4j: "
      "minimumNumberOfCalls)"},
     {"breaker.failure_rate", ParameterType::percent, "50%", "0.1%..100%",
      "The breaker opens (starts rejecting calls) when at least this percentage of recent calls failed (resilience4j: "
