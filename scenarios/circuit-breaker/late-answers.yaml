@@ -7,8 +7,8 @@ story: >
   also counts late responses to older calls as test results. Clients (user) call the front service, whose breaker
   protects a backend. Backend calls that start between 10 s and 11 s take three seconds each. A short backend outage
   then opens the breaker. When the breaker becomes half-open two seconds later, the backend is healthy. But the old
-  calls now finish, count as too slow and reopen the breaker. With a 1 s timeout, the old calls end before the test
-  starts, so the breaker closes and traffic resumes.
+  calls now finish, exceed the breaker's 500 ms limit for slow calls and reopen it. With a 1 s timeout, the old calls
+  end before the test starts, so the breaker closes and traffic resumes.
 result: >
   The breaker was open for {listens-on: breaker_open_time of front} with the long timeout and for
   {hangs-up: breaker_open_time of front} with the short timeout.

@@ -5,10 +5,10 @@ terms: [persistent subscription, stream truncation]
 story: >
   In the event store KurrentDB, a persistent subscription shares events among several handlers that work in parallel.
   A client (customer) sends deposits to a service (bank), which records them in an event store (ledger). Event
-  handlers (printer) send a letter per deposit. Processing times vary, so one account's letters can overtake each
-  other. Delivering each account's events one at a time prevents this. The run also shows the risk of stream
-  truncation, the deletion of old events. The event handlers are down from 20 s to 32 s. At 31 s an admin command
-  deletes one account's older events, including some not yet delivered.
+  handlers (printer) send the customer a letter for each deposit. Processing times vary, so one account's letters can
+  be sent out of order. Delivering each account's events one at a time prevents this. The run also shows the risk of
+  stream truncation, the deletion of old events. The event handlers are down from 20 s to 32 s. At 31 s an admin
+  command deletes one account's older events, including some not yet delivered.
 result: >
   Events processed out of order: {any: events_out_of_order of printer} with unordered delivery and
   {in-turn: events_out_of_order of printer} with per-stream ordering. Truncation deleted

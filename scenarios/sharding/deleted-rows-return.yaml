@@ -6,10 +6,10 @@ terms: [tombstone, anti-entropy repair]
 story: >
   Cassandra records a delete with a marker, called a tombstone, which it purges after a grace period. Clients (user)
   read, write and delete rows on three replicas (store). From 3 s to 9 s one replica is down and misses the deletes.
-  With a grace period of two seconds, many tombstones are gone before it returns, so nothing shows that its old rows
-  were deleted. Replicas compare their rows during reads and during a periodic check called anti-entropy repair.
-  Either comparison copies the deleted rows from the recovered replica back to the others. A grace period longer than
-  the outage plus the time between repairs prevents this.
+  With a grace period of two seconds, many tombstones are gone before that replica restarts, so nothing shows that its
+  old rows were deleted. Replicas compare their rows during reads and during a periodic check called anti-entropy
+  repair. Either comparison copies the deleted rows from the recovered replica back to the others. A grace period
+  longer than the outage plus the time between repairs prevents this.
 result: >
   In the short-grace variant {short: stale_reads of user} of the reads were stale; in the long-grace variant
   {long: stale_reads of user} of the reads were.

@@ -6,9 +6,9 @@ story: >
   A chunk migration, as in MongoDB, moves a group of keys (a chunk) to another shard. Ownership changes only after the
   copy is complete, so the migration can survive a crash. Clients (user) send requests through a router to four
   shards. At 2 s the coordinator (directory) starts migrating chunks to a new shard, shard-5, which crashes at 3 s and
-  restarts at 5 s. Chunks that shard-5 already owns are unavailable meanwhile, and the router retries those requests.
-  The chunk being copied is still served by its old owner. After a timeout, the migration resumes, keeping the data
-  that shard-5 had already saved to disk.
+  restarts at 5 s. Chunks that shard-5 already owns are unavailable meanwhile, and the router retries requests for
+  them. The chunk being copied is still served by its old owner. After a timeout, the migration resumes, keeping the
+  data that shard-5 had already saved to disk.
 result: >
   Over the whole run, {success_rate of user} of the requests succeeded. Resharding finished, and no acknowledged write
   was lost.

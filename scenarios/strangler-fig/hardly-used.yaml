@@ -4,11 +4,11 @@ patterns: [strangler-fig]
 terms: [canary analysis, canary]
 story: >
   Canary analysis, as in the Kubernetes tool Flagger, tries a new service on a few users and checks the results before
-  moving more. All users together (auditor) send only about one request every two seconds. A proxy (facade) moves 10%
+  moving more. In total, the users (auditor) send only about one request every two seconds. A proxy (facade) moves 10%
   of the users from the old service (old-reports) to a new one (reports), which fails 10% of its requests. If the
-  controller (migration) judges the new service on a single response, it usually approves it. Waiting for 40 responses
-  takes many minutes, but usually reveals the errors. If the controller treats a period without requests as a failed
-  check, it rolls back even a healthy service.
+  controller (migration) judges the new service on a single response, it usually approves the service. Waiting for 40
+  responses takes many minutes, but usually reveals the errors. If the controller treats a period without requests as
+  a failed check, it rolls back even a healthy service.
 result: >
   The success rate was {patient: success_rate of auditor} with a minimum sample size and
   {hasty: success_rate of auditor} when one response was enough. Rollbacks when no traffic counted as failure:
