@@ -6,9 +6,9 @@ story: >
   Envoy normally avoids backends that fail their health checks. If the share of healthy backends falls below the panic
   threshold of 50%, it uses all backends, so that the few healthy ones are not overloaded. The application (app) calls
   four backend replicas through a sidecar proxy (ambassador). From 10 s to 20 s three replicas fail 90% of requests
-  and health checks. Watch the proxy enter panic mode and keep calling all four. This protection has a cost: here the
-  healthy replica has just enough capacity for the whole load. In most runs, more requests succeed if you turn panic
-  mode off by setting the threshold to 0%.
+  and health checks. Watch the proxy enter panic mode and keep calling all four. Many calls therefore fail, although
+  here the healthy replica has just enough capacity for the whole load. In most runs, more requests succeed if you
+  turn panic mode off by setting the threshold to 0%.
 result: >
   During the outage, {success_rate of app during outage} of the requests succeeded; afterwards,
   {success_rate of app during outage.end..30s} of them succeeded.

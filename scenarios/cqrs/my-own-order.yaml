@@ -5,10 +5,10 @@ terms: [read-your-writes, CQRS, eventual consistency, monotonic reads, session t
 story: >
   Read-your-writes means that a client always sees its own updates. In CQRS, writes go to a write model (orders), and
   queries go to replicas called read models (page). Like PostgreSQL replicas, these catch up after a delay (eventual
-  consistency). Clients (customer) reach both through routers (front). Always reading a key from the same replica
-  gives monotonic reads: data never goes back in time. But clients still miss their own writes. A session token fixes
-  this: each query carries the latest data version that the client has seen. If the replica is behind that version,
-  the query waits, goes to another replica, or goes to the write model. Compare missed writes and latency.
+  consistency). Clients (customer) send writes and queries through routers (front). Always reading a key from the same
+  replica gives monotonic reads: data never goes back in time. But clients still miss their own writes. A session
+  token fixes this: each query carries the latest data version that the client has seen. If the replica is behind that
+  version, the query waits, goes to another replica, or goes to the write model. Compare missed writes and latency.
 result: >
   Reads missed the client's own write in {first-that-comes: own_writes_missed of customer} of the cases with random
   routing and {same-copy: own_writes_missed of customer} with a fixed replica. With session tokens none did; p99

@@ -8,7 +8,7 @@ story: >
   seconds shop-1 pauses for a second, often just before appending an order to the event store (journal). The client
   times out and retries on shop-2, which stores the order. Then shop-1 resumes and appends it too. Unconditional
   appends store the order twice. The store detects the duplicate if both appends carry the same event id and an
-  expected version: the version of the order that the handler read.
+  expected version: the number of events that the handler found for that order before appending.
 result: >
   Unconditional appends stored some orders twice. With versions and stable ids, the store detected
   {version: appends_repeated of journal} duplicate appends and stored no order twice.

@@ -8,8 +8,8 @@ story: >
   deposits through three command handlers (bank), which save a snapshot to the event store (ledger) every 50 events.
   At 30 s an upgrade changes the schema, so each account must be replayed from its first event. A rolling upgrade
   updates one handler at a time. Old and new handlers keep overwriting each other's snapshots, so full replays recur
-  until the last handler is upgraded. In a third variant, the store deletes the events before each snapshot, so no
-  account can be loaded after the upgrade.
+  until the last handler is upgraded. If the store deletes the events that a snapshot covers, no account can be loaded
+  after the upgrade.
 result: >
   One command replayed at most {at-once: max events_loaded of bank during 10s..30s} events before the upgrade and up
   to {at-once: max events_loaded of bank during 30s..60s} after it. With old events deleted,
