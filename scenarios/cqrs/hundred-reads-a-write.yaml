@@ -3,7 +3,7 @@ title: "CQRS: scaling reads independently of writes"
 patterns: [cqrs]
 terms: [CQRS, read scaling, write model, read model]
 story: >
-  CQRS (command query responsibility segregation) sends writes to one store, the write model, and queries to copies
+  CQRS (command query responsibility segregation) sends writes to one store, the write model. Queries go to copies
   called read models. For example, Elasticsearch can serve a catalogue stored in PostgreSQL. Clients (visitor) send
   about a hundred reads per write through routers (front). When the write model (shop) serves everything, its queue
   fills and it rejects requests. When read models (page) serve the queries, the write model handles only writes.

@@ -7,9 +7,10 @@ story: >
   replay can then reconstruct any past state (time travel). Clients (employer, shopper) deposit and withdraw through a
   service (counter) that writes to an event store (ledger). Another client (fees) charges fees through a faulty
   service (fee-program), which does not check for concurrent changes and sometimes overdraws an account. To
-  investigate, run with "--variant careless --trace RUN", where RUN names the recording. Then "orrery replay RUN"
-  marks the overdrawn accounts. At seed 1 these include account 2, and "orrery replay RUN 2" shows its history. Add
-  "--without VERSION" to recompute the balance without the event that has that version number.
+  investigate, run this scenario with "--variant careless --trace RUN", where RUN names the recording. Then
+  "orrery replay RUN" marks the overdrawn accounts. With random seed 1 these include account 2, and
+  "orrery replay RUN 2" shows its history. Add "--without VERSION" to recompute the balance without the event that has
+  that version number.
 result: >
   Without the version check, the log of {careless: events_stored of ledger} events contains an overdraft. With it, the
   store rejected {careful: append_conflicts of ledger} appends and no account was overdrawn.

@@ -7,7 +7,7 @@ story: >
   second while clients read and write. Restarting a follower does not interrupt service. Restarting the leader causes
   an election, and the clients retry until there is a new leader. Watch for several elections: the new leader may be a
   server that has yet to restart. Each restarted server performs crash recovery: it reloads its log and voting record
-  from disk, then receives the writes that it missed from the leader.
+  from disk. The leader then sends it the writes that it missed.
 result: >
   From the first restart onwards, the cluster had no leader for a total of
   {leaderless_time of server during upgrade..16s}, and {success_rate of client during upgrade..16s} of the requests

@@ -3,12 +3,12 @@ title: "Consumer group rebalance: all consumers wait for the slowest"
 patterns: [publish-subscribe]
 terms: [rebalance, static membership]
 story: >
-  Kafka divides a topic's partitions (its parts) among a group of consumers. When a consumer joins, Kafka reassigns
-  them in a rebalance. Kafka first waits, up to a time limit, for every consumer to finish the messages that it has
-  already fetched. A producer (studio) publishes films to a broker, and four consumers (analyst) process them. Most
-  films take 5 ms, but 1.5% take ten seconds. Every nine seconds a random consumer restarts and joins as a new member,
-  so the whole group waits for any consumer that is busy with a long film. With static membership, the restarted
-  consumer keeps its identity and its partitions, and the others continue.
+  Kafka splits a topic into partitions and divides them among a group of consumers. When a consumer joins, Kafka
+  reassigns the partitions in a rebalance. Kafka first waits, up to a time limit, for every consumer to finish the
+  messages that it has already fetched. A producer (studio) publishes films to a broker, and four consumers (analyst)
+  process them. Most films take 5 ms, but 1.5% take ten seconds. Every nine seconds a random consumer restarts and
+  joins as a new member, so the whole group waits for any consumer that is busy with a long film. With static
+  membership, the restarted consumer keeps its identity and its partitions, and the others continue.
 result: >
   With dynamic membership the longest rebalance took {all-wait: max rebalance_time of analyst}, and partitions had no
   consumer for {all-wait: unowned_time of analyst} in total. With static membership that total was

@@ -3,12 +3,13 @@ title: "Traffic mirroring: a slow shadow service throttles users"
 patterns: [strangler-fig]
 terms: [traffic mirroring]
 story: >
-  Traffic mirroring tests a new service by sending it copies of real requests. A client (shopper) calls the legacy
-  system (shop) through a proxy (facade). A controller (migration) tells the proxy to copy requests to a new service
-  (new-shop), which has half the legacy system's capacity. The variants imitate three tools. The Envoy proxy never
-  waits for the new service, so users are unaffected. The nginx proxy responds without waiting, but holds the
-  connection's next request until the new service has responded. GitHub's Scientist library calls both systems in turn
-  before responding. In the last two cases, throughput falls to the capacity of the new service.
+  Traffic mirroring tests a new service, the shadow service, by sending it copies of real requests. A client (shopper)
+  calls the legacy system (shop) through a proxy (facade). A controller (migration) tells the proxy to copy requests
+  to a new service (new-shop), which has half the legacy system's capacity. The variants imitate three tools. The
+  Envoy proxy never waits for the new service, so users are unaffected. The nginx proxy responds without waiting, but
+  holds the next request on the same client connection until the new service has responded. GitHub's Scientist library
+  calls both systems in turn before responding. In the last two cases, throughput falls to the capacity of the new
+  service.
 result: >
   Goodput was {beside: goodput of shopper} with asynchronous mirroring, {next-waits: goodput of shopper} when the next
   request waited, and {in-line: goodput of shopper} when the response waited.

@@ -3,13 +3,13 @@ title: "Online migration: staying consistent under random faults"
 patterns: [strangler-fig]
 terms: [online migration, cutover]
 story: >
-  An online migration moves data to a new system while clients keep using it. This scenario tests one with random
-  faults, like the testing tool Jepsen. Proxies (facade) route requests from clients (browser) to either the legacy
-  system (shop) or five new services (catalogue, search, cart, account, checkout). A controller (migration) runs the
-  rollout, and a replicator (capture) copies the data. From 5 s to 90 s, servers are crashed, paused and disconnected
-  at random. Depending on the random seed, cutovers (switches to a new service) are postponed or undone, and the
-  migration may not finish. Throughout, every read must reflect all writes completed before it began
-  (linearizability).
+  An online migration moves data to a new system while clients keep using it. This scenario tests a migration by
+  injecting random faults, as the testing tool Jepsen does. Proxies (facade) route requests from clients (browser) to
+  either the legacy system (shop) or five new services (catalogue, search, cart, account, checkout). A controller
+  (migration) runs the rollout, and a replicator (capture) copies the data. From 5 s to 90 s, servers are crashed,
+  paused and disconnected at random. Depending on the random seed, cutovers (switches to a new service) are postponed
+  or undone, and the migration may not finish. Throughout, every read must reflect all writes completed before it
+  began (linearizability).
 result: >
   During the faults {success_rate of browser during nemesis} of the requests succeeded, and afterwards
   {success_rate of browser during nemesis.end..120s}. No invariant was violated.
