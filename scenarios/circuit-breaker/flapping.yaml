@@ -5,10 +5,10 @@ terms: [flapping, circuit breaker, open duration]
 story: >
   A flapping dependency alternates between failing and working. A circuit breaker, as in the resilience4j library, can
   then cause even more requests to fail. Clients (user) call the front service, whose breaker protects a backend. The
-  backend returns immediate errors for four seconds in every six, so the breaker saves no waiting time. Once open, the
-  breaker rejects calls for a fixed time, the open duration, even if the backend has recovered. It then sends test
-  calls. With an open duration of 500 ms, few calls are rejected needlessly. With 3 s, the test calls keep arriving
-  during outages and almost no request succeeds.
+  backend returns errors for four seconds in every six. These errors are already fast, so rejecting calls saves
+  clients no time. Once open, the breaker rejects calls for a fixed time, the open duration, even if the backend has
+  recovered. It then sends test calls. With an open duration of 500 ms, few calls are rejected needlessly. With 3 s,
+  the test calls keep arriving during outages and almost no request succeeds.
 result: >
   Over the whole run, {no-breaker: success_rate of user} of the requests succeeded without a breaker,
   {short-wait: success_rate of user} with the short open duration, and {long-wait: success_rate of user} with the long

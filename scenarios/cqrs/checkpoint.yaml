@@ -7,8 +7,8 @@ story: >
   view and a checkpoint, its position in the log. Clients (till) record sales in a database (sales). A read model
   (page) runs the projection. It crashes every second and resumes from its checkpoint. If it saves the checkpoint
   first, a crash between the two writes loses sales. If it saves the view first, a crash makes it count sales twice.
-  Only one transaction for both keeps the totals correct. Watch the view-is-fold invariant, which compares the view
-  with its source.
+  The totals stay correct only if it saves both in one transaction. Watch the view-is-fold invariant, which compares
+  the view with its source.
 result: >
   The read model applied {position-first: changes_shown of page} changes when it saved the checkpoint first,
   {figures-first: changes_shown of page} when it saved the view first, and {together: changes_shown of page} with one

@@ -7,8 +7,8 @@ story: >
   counted only in events fails at low traffic, as reported for the .NET library Eventuous. A client (customer) makes
   about three deposits every two seconds through a service (bank). The event store (ledger) delivers them to a
   subscriber (printer) and saves a checkpoint every 320 events. The store restarts every ten seconds and never reaches
-  that count, so each restart redelivers the entire log. Also saving the checkpoint after two seconds limits
-  redelivery to the latest events.
+  that count, so each restart redelivers the entire log. If the store also saves a checkpoint every two seconds, it
+  redelivers only the latest events.
 result: >
   The handler processed {counts: events_handled of printer} events, duplicates included, with count-based checkpoints,
   and {time: events_handled of printer} with a time limit as well.

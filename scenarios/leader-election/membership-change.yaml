@@ -6,9 +6,9 @@ story: >
   A membership change adds a server to a running Raft cluster, such as etcd, or removes one. Three of five servers
   start as members, and clients read and write throughout. Admin commands add the other two; each copies the leader's
   log before it may vote. Only one server is added or removed at a time. Any majority of the old members then shares a
-  server with any majority of the new members, so they cannot elect separate leaders. A follower is then removed, and
-  finally the leader. Watch the leader commit its own removal and step down, after which the remaining members elect a
-  successor.
+  server with any majority of the new members, so the two groups cannot elect separate leaders. Later, a follower is
+  removed, and finally the leader. Watch the leader commit its own removal and step down, after which the remaining
+  members elect a successor.
 result: >
   From the first membership change onwards, {success_rate of client during fourth..12s} of the requests succeeded, and
   the maximum latency was {max latency of client during fourth..12s}.

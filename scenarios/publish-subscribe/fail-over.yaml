@@ -5,10 +5,11 @@ terms: [producer acks, in-sync replicas, partition leader]
 story: >
   Kafka's producer acks setting determines which replicas must store a message before it is acknowledged. Two
   producers (shop) publish orders to three brokers, and two consumers (mailer) read them. Each partition (part of the
-  topic) is stored on all three brokers. One of them, the partition leader, accepts its writes. From 5 s to 10 s,
-  broker-1 can reach its clients but not the other brokers or the controllers, which choose new leaders. With acks=1,
-  broker-1 keeps acknowledging orders on its own, and discards them when the network heals. With acks=all it must wait
-  for all in-sync replicas (those considered up to date), so the producers time out and retry at the new leaders.
+  topic) is stored on all three brokers. One broker, the partition leader, accepts that partition's writes. From 5 s
+  to 10 s, broker-1, a partition leader, can reach its clients but not the other brokers or the controllers, which
+  choose new leaders. With acks=1, broker-1 keeps acknowledging orders on its own, and discards them when the network
+  heals, because the new leaders lack them. With acks=all it must wait for all in-sync replicas (those considered up
+  to date), so the producers time out and retry at the new leaders.
 result: >
   The mailers lost {leader: lost_messages of mailer} acknowledged orders with acks=1, and {all: lost_messages of mailer}
   with acks=all.

@@ -3,11 +3,11 @@ title: "Strangler fig: migrating a monolith route by route"
 patterns: [strangler-fig]
 terms: [strangler fig, monolith, facade, backfill, shadow traffic, canary, cutover]
 story: >
-  A strangler fig migration replaces one large application, a monolith, gradually, behind a proxy such as nginx or
+  A strangler fig migration gradually replaces one large application, a monolith, behind a proxy such as nginx or
   Envoy. Proxies (facade) route requests from clients (browser) to either the monolith (shop) or five new services
   (catalogue, search, cart, account, checkout). A controller (migration) introduces each service in stages. First, a
   backfill copies the existing data. Shadow traffic then tests the service on copies of requests. A canary stage sends
-  it 5% and then 25% of the users, and the cutover sends it everyone. Finally, the replaced part of the monolith is
+  it 5% and then 25% of the users, and the cutover sends it all users. Finally, the replaced part of the monolith is
   retired. Until then, a replicator (capture) copies writes in both directions, so users find their data in either
   system. Watch traffic move to the new services while requests keep succeeding.
 result: >
