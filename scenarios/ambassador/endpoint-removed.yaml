@@ -4,12 +4,12 @@ patterns: [ambassador, load-balancing]
 terms: [ring hash, Maglev, session affinity]
 story: >
   Envoy's ring hash and Maglev load balancers send requests with the same key to the same server (session affinity).
-  Proxies (ambassador) route requests from applications (app) to ten cache servers. At 15 s cache-4 is removed. Its
-  keys must move to other servers. Moving any other key causes a needless cache miss. Ring hash places servers and
-  keys on a circle; each key goes to the next server. With one position per server, only cache-4's keys move. Envoy
-  gives each server many positions and adds more after the removal, so some other keys move too. Maglev assigns keys
-  through a lookup table, and moves very few other keys unless the table is small. Round robin ignores keys and uses
-  the servers in turn.
+  Proxies (ambassador) route requests from applications (app) to ten cache servers, the endpoints. At 15 s cache-4 is
+  removed. Its keys must move to other servers. Moving any other key causes a needless cache miss. Ring hash places
+  servers and keys on a circle; each key goes to the next server. With one position per server, only cache-4's keys
+  move. Envoy gives each server many positions. After the removal it gives the remaining servers extra positions, so
+  some other keys move too. Maglev assigns keys through a lookup table, and moves very few other keys unless the table
+  is small. Round robin ignores keys and uses the servers in turn.
 result: >
   Keys remapped among the remaining servers: {envoys-ring: moved_keys of ambassador during removed..30s} with Envoy's
   ring, {plain-ring: moved_keys of ambassador during removed..30s} with a plain ring,

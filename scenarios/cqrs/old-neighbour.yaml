@@ -4,11 +4,11 @@ patterns: [cqrs]
 terms: [gap timeout, sequence gap]
 story: >
   If change 8 commits before change 7, a reader sees a missing number: a sequence gap. A gap timeout limits how long
-  it keeps checking for change 7. Clients (clerk) write to a database (stock). Each change is numbered and timestamped
-  when its transaction begins, but commits over a second later. A read model (page) copies the changes, with a
-  one-second gap timeout. Measured from the timestamp of change 8, the timeout has already expired when the gap
-  appears, so change 7 is lost. Measured from when the read model first sees the gap, the timeout is long enough. This
-  bug was reported for the Java framework Axon.
+  the reader keeps checking for change 7. Clients (clerk) write to a database (stock). Each change is numbered and
+  timestamped when its transaction begins, but commits over a second later. A read model (page) copies the changes,
+  with a one-second gap timeout. Measured from the timestamp of change 8, the timeout has already expired when the gap
+  appears, so change 7 is lost, a bug reported for the Java framework Axon. Measured from when the read model first
+  sees the gap, the timeout is long enough.
 result: >
   The read model applied {writer: changes_shown of page} changes when it dated gaps by event timestamps and
   {reader: changes_shown of page} when it used its own clock.

@@ -6,9 +6,9 @@ story: >
   A poison event is one that a subscriber always fails to process. The event store KurrentDB parks it: it moves the
   event to a dead-letter list. A client (customer) sends deposits to a service (bank), which records them in an event
   store (ledger). The store delivers each event to a subscriber (auditor), and redelivers it after one second without
-  a response. On each event of account 7, the subscriber fails after 1.5 s and asks the store to park it. By then the
-  store has redelivered the event, so a second request to park it follows. If the store accepts these late responses,
-  as reported for KurrentDB, it lists the parked event twice. Ignoring late responses prevents this.
+  a response. On each event of account 7, the subscriber fails after 1.5 s and responds with a request to park it. By
+  then the store has redelivered the event, so a second request to park it follows. If the store accepts these late
+  responses, as reported for KurrentDB, it lists the parked event twice. Ignoring late responses prevents this.
 result: >
   The parked list had {obeyed: events_parked of ledger} entries when late responses were accepted, and
   {ignored: events_parked of ledger} when they were ignored.

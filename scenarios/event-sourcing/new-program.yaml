@@ -5,10 +5,10 @@ terms: [upcasting, schema evolution]
 story: >
   Event formats change over time (schema evolution). Upcasting, as in Axon Framework, converts old events to the new
   format when they are read. A client (buyer) places orders through command handlers (shop), which append them to an
-  event store (journal). An event handler (packer) ships the orders. At 15 s, while shipping is paused and orders are
-  waiting, the command handlers are upgraded. The old code stored one event per purchase. The new code uses two: order
-  placed and order paid. Without upcasting, the new code ignores the old events, so the waiting orders are never
-  shipped. With upcasting, it reads each old event as the two new ones.
+  event store (journal). An event handler (packer) ships the orders by calling the command handlers. At 15 s, while
+  shipping is paused and orders are waiting, the command handlers are upgraded. The old code stored one event per
+  purchase. The new code uses two: order placed and order paid. Without upcasting, the new code ignores the old
+  events, so the waiting orders are never shipped. With upcasting, it reads each old event as the two new ones.
 result: >
   Orders paid but not shipped: {passes-over: orders_unshipped of journal} without upcasting and
   {reads-as-new: orders_unshipped of journal} with it.

@@ -5,8 +5,8 @@ terms: [linearizable read, process pause, read index, leader lease]
 story: >
   Linearizable reads, etcd's default, always see the latest completed write, even after a process pause such as a long
   garbage collection. The leader of five Raft servers pauses for 3 s, and the clients continue with a new leader. The
-  old leader resumes with queued reads and stale data. Each variant stops it from answering in a different way. A
-  leader lease lets it answer alone for a limited time, but that time has passed. With read index, a majority must
+  old leader resumes with queued reads and stale data. Each variant uses a different method to stop it from answering.
+  A leader lease lets it answer alone for a limited time, but that time has passed. With read index, a majority must
   first confirm that it still leads, and they refuse. In the log variant, it must replicate each read like a write,
   which also fails. Compare latency: leases need no extra messages, read index adds a round trip, and the log also
   adds a disk write.

@@ -3,13 +3,13 @@ title: "Unclean leader election: availability at the cost of data loss"
 patterns: [publish-subscribe, leader-election]
 terms: [unclean leader election, ISR]
 story: >
-  Kafka replicates each partition (part of a topic), and one replica, the leader, accepts writes. The controllers
-  normally choose the leader from the up-to-date replicas, the in-sync replica set (ISR). Unclean leader election also
-  allows an outdated replica. Two producers (shop) publish to three brokers. From 5 s, broker-3 cannot reach the other
-  two and falls behind on the four partitions that they lead. From 9 s to 15 s those two are cut off from all nodes.
-  If broker-3 becomes the leader, publishing resumes, but the messages that broker-3 missed are lost. A consumer
-  (mailer) that starts at 17 s never sees them. Without unclean election, those partitions are unavailable until an
-  in-sync replica returns.
+  Kafka replicates each partition (part of a topic), and one replica, the leader, accepts writes. Kafka's coordinating
+  nodes (controller) normally choose the leader from the up-to-date replicas, the in-sync replica set (ISR). Unclean
+  leader election also allows an outdated replica to lead. Two producers (shop) publish to three brokers. From 5 s,
+  broker-3 cannot reach the other two and falls behind on the four partitions that they lead. From 9 s to 15 s those
+  two are cut off from all nodes. If broker-3 becomes the leader, publishing resumes, but the messages that broker-3
+  missed are lost. A consumer (mailer) that starts at 17 s never sees them. Without unclean election, those partitions
+  are unavailable until an in-sync replica returns.
 result: >
   The mailer lost {unclean: lost_messages of mailer} acknowledged orders with unclean leader election, and
   {clean: lost_messages of mailer} without it.

@@ -5,11 +5,12 @@ terms: [fencing, stale route, system of record]
 story: >
   During a migration, only one store, the system of record, may accept a user's writes. Fencing enforces this with
   version numbers, like Kafka's leader epochs: each request carries the version of its routing rules. Proxies (facade)
-  route requests from clients (browser) to either the legacy system (shop) or a new service (cart). Each has its own
-  store, and a replicator (capture) copies data between the two. From 5 s to 30 s, one of the two proxies cannot reach
-  the controller (migration), so it keeps using stale routes. With fencing, both stores receive a higher version
-  number before any users move. They reject the outdated proxy's requests, which carry the old number, and clients
-  retry on the other proxy. Without fencing, both stores accept writes for the same user, and their data diverges.
+  route requests from clients (browser) to either the legacy system (shop) or a new service (cart). Each system has
+  its own store, and a replicator (capture) copies data between the two. From 5 s to 30 s, one of the two proxies
+  cannot reach the controller (migration), so it keeps using stale routes. With fencing, both stores receive a higher
+  version number before any users move to the new service. The stores reject the outdated proxy's requests, which
+  carry the old number, and clients retry on the other proxy. Without fencing, both stores accept writes for the same
+  user, and their data diverges.
 result: >
   With fencing, {epochs: success_rate of browser during 8s..30s} of the requests succeeded from 8 s to 30 s and the
   history was linearizable. Without fencing, the two systems diverged and linearizability was violated.
