@@ -8,7 +8,8 @@ story: >
   append events to an event store (journal). Balance queries go to read models (page). Each holds a materialized view:
   balances precomputed from those events. A query just after a payment may return the old balance. With a session
   token, the query carries the latest data version that the client has seen. If a read model is behind that version,
-  the router sends the query elsewhere. Compare how often a returned balance omits the customer's own payment.
+  the router tries the other read models, then a command handler. Compare how often a returned balance omits
+  the customer's own payment.
 result: >
   Reads missed the customer's own payment in {whatever: own_writes_missed of customer} of the cases without session
   tokens and {seen: own_writes_missed of customer} with them.
