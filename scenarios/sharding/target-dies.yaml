@@ -10,8 +10,8 @@ story: >
   them. The chunk being copied is still served by its old owner. After a timeout, the migration resumes, keeping the
   data that shard-5 had already saved to disk.
 result: >
-  Over the whole run, {success_rate of user} of the requests succeeded. Resharding finished, and no acknowledged write
-  was lost.
+  From the crash until 4 s, {success_rate of user during dies..4s} of the completed requests succeeded; over the whole
+  run, {success_rate of user}. Resharding finished, and no acknowledged write was lost.
 run_for: 12s
 network: { preset: lan }
 

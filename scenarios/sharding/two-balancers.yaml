@@ -10,9 +10,8 @@ story: >
   is rejected, so the migration runs only once. A number used like this to reject outdated requests is a fencing
   token.
 result: >
-  With one balancer the directory started {one: ranges_moved of directory} migrations and rejected
-  {one: moves_refused of directory}. With two it started {two: ranges_moved of directory} and rejected
-  {two: moves_refused of directory}.
+  With one balancer the directory rejected {one: moves_refused of directory} migrations and started {one: ranges_moved
+  of directory}. With two it rejected {two: moves_refused of directory} and started {two: ranges_moved of directory}.
 run_for: 20s
 network: { preset: lan }
 

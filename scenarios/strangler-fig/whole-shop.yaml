@@ -11,8 +11,8 @@ story: >
   retired. Until then, a replicator (capture) copies writes in both directions, so users find their data in either
   system. Watch traffic move to the new services while requests keep succeeding.
 result: >
-  From 90 s to 95 s the new services received {new_share of facade during 90s..95s} of the traffic. Over the whole
-  run, {success_rate of browser} of the requests succeeded.
+  Over the whole run, {success_rate of browser} of the requests succeeded. From 90 s to 95 s the new services received
+  {new_share of facade during 90s..95s} of the traffic.
 run_for: 95s
 network: { preset: lan }
 

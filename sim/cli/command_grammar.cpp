@@ -270,7 +270,7 @@ void CommandGrammar::add_batch() {
                   "Seeds at which every level runs (default: the experiment's, or 1..100)")
       ->type_name("A..B");
   several("--measure", asked_.batch.measures,
-          "Metric to record, such as 'p99 latency of client during 3s..10s as delay', where delay is its column name; "
+          "Metric to record, such as 'p99 latency of client during 3s..10s as delay', where delay is its report label; "
           "may be repeated (default: the metrics in the scenario's result)",
           "FIGURE");
   several("--set", asked_.batch.set, "Change a value of the scenario at every level; may be repeated", "PATH=VALUE");
