@@ -277,11 +277,11 @@ TEST_CASE("without a bound nothing is judged") {
   CHECK(checker.exercised() == 0);
 }
 
-}  // namespace orrery::test
-
 TEST_CASE("only general faults disturb a group, since the liveness checkers look up no others") {
   for (const FaultVerb& verb : fault_verbs()) {
     INFO(verb.name.text());
     CHECK((!verb.disturbs || find_general_verb(verb.name.id()) != nullptr));
   }
 }
+
+}  // namespace orrery::test
