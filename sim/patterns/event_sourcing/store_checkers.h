@@ -91,7 +91,7 @@ class SoundEntities final : public LogChecker {
   using LogChecker::LogChecker;
   std::string name() const override { return "sound-entities"; }
   std::string claim() const override {
-    return "No event breaks its aggregate's business rule: an account balance never falls below 0";
+    return "No event breaks the business rule of the entity that it changes: an account balance never falls below 0";
   }
   std::string counts() const override { return "every stored account event"; }
 

@@ -49,7 +49,7 @@ constexpr Parameter kBreakerRows[] = {
      "is no limit"},
     {"breaker.half_open_calls", ParameterType::integer, "none", "1..1000000",
      "Number of probe calls that a half-open breaker allows, to test whether the target has recovered. If unset, 10 "
-     "are allowed. Hystrix always allows 1 (resilience4j: permittedNumberOfCallsInHalfOpenState)"},
+     "are allowed. With `like: hystrix` the number is always 1 (resilience4j: permittedNumberOfCallsInHalfOpenState)"},
     {"breaker.half_open_wait", ParameterType::duration, "none", "1ms..24h",
      "Maximum time that the breaker stays half-open (testing the target with a few calls) before it opens again. If "
      "unset, there is no limit (resilience4j: maxWaitDurationInHalfOpenState)"},
