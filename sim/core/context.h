@@ -87,6 +87,13 @@ class Context {
   // By how much faults raise the load that the node offers; 1 when nothing does.
   virtual double load() const { return 1; }
 
+  // Whether a graceful shutdown is in progress.
+  virtual bool is_stopping() const { return false; }
+  // In Node::on_reset: the peer refused the connection, so none of the lost messages reached it.
+  virtual bool was_refused() const { return false; }
+  // In Node::on_order: the admin command cannot take effect. The story reports the reason: "it is not the leader".
+  virtual void reject_order(std::string_view /*reason*/) {}
+
   // Shows the value of a field; a Record is made when it changed.
   virtual void expose(const Field& field, std::int64_t value) = 0;
   void expose(const Field& field, Name value) { expose(field, intern(value)); }

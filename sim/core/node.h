@@ -28,6 +28,10 @@ class Node {
   // Faults have changed the load that the node is to offer, from `before` to Context::load(). Comes also while the node
   // is paused: its users go on.
   virtual void on_load_changed(Context&, double /*before*/) {}
+  // A graceful shutdown begins: hand over leadership, leave groups. Context::is_stopping() is true from now on.
+  virtual void on_stop(Context&) {}
+  // Asked after each handler while the node stops. The process exits once this is true, or when the grace period ends.
+  virtual bool has_drained() const { return true; }
   // A stream to or from `peer` was given up; messages on the way are lost.
   virtual void on_reset(Context&, NodeId /*peer*/) {}
 };

@@ -89,8 +89,9 @@ tl::expected<ParameterValue, ValueError> read_value(const Parameter& parameter, 
     case ParameterType::size: return read_size(text);
     case ParameterType::bandwidth: return read_bandwidth(text);
     case ParameterType::choice: return read_choice(parameter, text);
-    case ParameterType::name:
-    case ParameterType::group_name: return read_name(text);
+    case ParameterType::name: return read_name(text);
+    // A topic may follow the slash; it stays in the parameter's text.
+    case ParameterType::group_name: return read_name(text.substr(0, text.find('/')));
     case ParameterType::text: return std::string(text);
     case ParameterType::distribution: return read_distribution(text, directory);
     case ParameterType::form:

@@ -124,6 +124,7 @@ tl::expected<void, ValueError> check_range(const Parameter& parameter, const Par
 std::vector<std::string_view> choice_words(const Parameter& parameter);
 
 struct Call;
+class SystemGraph;  // kit/system_graph.h
 
 // The values of all the parameters of one declaration, and the calls of a node to others. Reading one that was not
 // declared, or as another type, is a bug. Copies share one memory until one of them is changed: every node of a group
@@ -168,6 +169,10 @@ class ParameterValues {
   std::span<const Call> calls() const;
   void add_call(Call call);
 
+  // The scenario that the values of a group belong to; nullptr outside one.
+  const SystemGraph* system() const { return content_->system.get(); }
+  void set_system(std::shared_ptr<const SystemGraph> system) { own().system = std::move(system); }
+
   const Parameters& declared() const { return content_->declared; }
 
  private:
@@ -180,6 +185,7 @@ class ParameterValues {
     Parameters declared;
     std::vector<Entry> entries;
     std::vector<Call> calls;
+    std::shared_ptr<const SystemGraph> system = {};
   };
   // The content, to be changed: no other copy sees it.
   Content& own();

@@ -33,6 +33,9 @@ class Checker : public Sink {
   virtual std::string claim() const = 0;
   // What exercised() counts, in a phrase.
   virtual std::string counts() const { return "every event that could have violated the invariant"; }
+  // Nodes whose Records it needs, besides those of its group, the group's callers and the groups it is linked to.
+  virtual std::vector<NodeId> also_observes() const { return {}; }
+
   const std::vector<Violation>& violations() const { return violations_; }
   const std::vector<Doubt>& doubts() const { return doubts_; }
   // How often the run put the invariant to the test; a checker with 0 was never exercised, and the run says so.

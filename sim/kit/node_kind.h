@@ -15,8 +15,25 @@
 #include "core/parameters.h"
 #include "kit/checker.h"
 #include "kit/client_records.h"
+#include "kit/system_graph.h"
 
 namespace orrery {
+
+// services/events/event_reader.h and topic_writer.h
+class EventReader;
+class EventSink;
+class TopicWriter;
+class WriterOwner;
+struct ReaderSettings;
+struct WriterSettings;
+
+// What the nodes of a kind use of their machine, and therefore which faults affect them. A group with `data: none` and
+// no event source uses neither disk nor wall clock.
+struct Uses {
+  bool service_time = false;  // it multiplies its own processing time by Context::service_slowness()
+  bool disk = false;
+  bool wall_clock = false;
+};
 
 // A checker of a kind is made for each group of that kind; `nodes` are the group's, `values` its parameters, `clients`
 // the nodes of the groups that call it, whose operations it serves.
@@ -41,6 +58,7 @@ struct NodeKind {
   std::string_view pattern;  // "leader-election"
   std::string_view help;     // one line
   const Parameters* parameters;
+  Uses uses = {};
   std::vector<Field> fields = {};                 // what it exposes
   std::vector<DomainEvent> events = {};           // that it records
   std::vector<const MessageType*> messages = {};  // that it sends
@@ -50,6 +68,8 @@ struct NodeKind {
   std::function<std::string(const ParameterValues&)> contradiction = nullptr;
   // The same of a group that a parameter of ParameterType::group_name names.
   std::function<std::string(std::string_view parameter, const ParameterValues& named)> tie_contradiction = nullptr;
+  // The same of the group's place in the system (system_of). Asked once all groups are valid by themselves.
+  std::function<std::string(const GroupSpec& group)> misfit = nullptr;
   bool has_operations = false;  // whether its nodes record client operations
   bool serves = false;          // it answers requests, and so can be called
   // Some of its answers come from copies that may be behind: readers are promised less than linearizability.
@@ -64,6 +84,13 @@ struct NodeKind {
   bool chooses = false;
   // The operations that it carries out; empty, or no function: whatever it is asked.
   std::function<std::vector<Name>(const ParameterValues&)> answers = nullptr;
+  // Of a kind that originates requests and records them in the history: their operations, on a call that names none.
+  std::function<std::vector<Name>(const ParameterValues&, const Call&)> sends = nullptr;
+  // Of an event source: the adapter through which any consumer reads it.
+  std::unique_ptr<EventReader> (*make_reader)(const ReaderSettings&, EventSink&) = nullptr;
+  // Of a broker: the adapter through which any producer publishes to it.
+  std::unique_ptr<TopicWriter> (*make_writer)(const WriterSettings&, WriterOwner&) = nullptr;
+  bool is_broker = false;                     // its events are those that other groups publish
   std::vector<std::string_view> orders = {};  // an operator's, that its on_order carries out
   bool is_configurable = false;               // its on_configure changes the policies of its calls
   bool is_single = false;                     // a group has exactly one node

@@ -80,6 +80,7 @@ const std::vector<NodeKind>& kinds() {
        .help = "Generic server with a request queue and a worker pool; can call downstream services and store "
                "key-value data",
        .parameters = &Service::parameters,
+       .uses = {.service_time = true, .disk = true, .wall_clock = true},
        .fields = Service::fields,
        .events = Service::events,
        .messages = message_types<ServiceCall, ServiceAnswer, HealthReport, Fetched, Unsent, CopyBatch, BatchTaken,
@@ -98,6 +99,7 @@ const std::vector<NodeKind>& kinds() {
        .help = "Node of a replicated store without a leader, as in Dynamo and Cassandra. Each read or write waits for "
                "a configurable number of replicas (a quorum)",
        .parameters = &QuorumStore::parameters,
+       .uses = {.disk = true, .wall_clock = true},
        .fields = QuorumStore::fields,
        .events = QuorumStore::events,
        .messages = message_types<QuorumWrite, QuorumWritten, QuorumRead, QuorumRow, RingTold, RingHeard, AskChange,

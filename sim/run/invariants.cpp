@@ -79,6 +79,8 @@ void Invariants::make_bundle(const NodeKind& kind, const CheckedGroup& group) {
   heard.insert(group.origins.begin(), group.origins.end());
   heard.insert(group.called.begin(), group.called.end());
   for (const auto& [parameter, tied] : group.ties) heard.insert(tied.begin(), tied.end());
+  for (const Checker* checker : bundle.checkers)
+    for (const NodeId node : checker->also_observes()) heard.insert(node);
   for (const NodeId node : heard) bundles_of_[index(node)].push_back(position);
 }
 

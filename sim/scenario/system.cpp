@@ -47,6 +47,13 @@ class ParameterReader {
 
  private:
   void read_one(const Parameter& parameter, const YamlNode& node) {
+    // A text of several words may be written as a list: `topics: [orders, mails]`.
+    if (parameter.type == ParameterType::text && node.is_list() && !node.items.empty() &&
+        std::ranges::all_of(node.items, &YamlNode::is_text)) {
+      YamlNode joined = node.items.front();
+      for (std::size_t i = 1; i < node.items.size(); ++i) joined.text += " " + node.items[i].text;
+      return read_one(parameter, joined);
+    }
     const std::optional<ParameterValue> value = read_value(load_, parameter, node);
     if (!value) {
       refused_.emplace_back(parameter.path);
@@ -375,6 +382,20 @@ void check_ties(LoadContext& load, const std::vector<const YamlEntry*>& entries,
   }
 }
 
+void link_groups(LoadContext& load, const std::vector<const YamlEntry*>& entries, std::vector<ReadGroup>& groups) {
+  std::vector<GroupSpec> specs;
+  for (const ReadGroup& read : groups)
+    specs.push_back({read.group.name, read.group.kind, read.group.values, std::vector<NodeId>(read.group.count)});
+  const auto system = std::make_shared<const SystemGraph>(std::move(specs));
+  for (std::size_t i = 0; i < groups.size(); ++i) {
+    groups[i].group.values.set_system(system);
+    const GroupSpec& group = system->groups()[i];
+    if (const std::string misfit = group.kind->misfit ? group.kind->misfit(group) : ""; !misfit.empty())
+      load.reporter.error(culprit_place(entries[i]->value, misfit, groups[i].place),
+                          fmt::format("group '{}': {}", group.name, misfit));
+  }
+}
+
 // What is asked of a store must be what it answers, however many groups lie between.
 void check_operations(LoadContext& load, const std::vector<ReadGroup>& groups) {
   std::vector<const Group*> system;
@@ -427,6 +448,7 @@ std::optional<ReadSystem> read_system(LoadContext& load, const Fields& scenario)
   check_own(load, entries, out.known);
   check_beside(load, out.groups, out.known);
   check_ties(load, entries, out);
+  if (!load.reporter.has_errors()) link_groups(load, entries, out.groups);
   if (!load.reporter.has_errors()) check_operations(load, out.groups);
   if (entries.empty())
     load.reporter.error(scenario.place_of("system"), "system: expected at least one group of nodes, found none");

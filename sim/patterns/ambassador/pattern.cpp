@@ -52,6 +52,7 @@ const std::vector<NodeKind>& kinds() {
        .help = "A sidecar proxy, like Envoy, that forwards an application's requests to a remote service and applies "
                "timeouts, retries, load balancing and health checks",
        .parameters = &Ambassador::parameters,
+       .uses = {.service_time = true},
        .fields = Ambassador::fields,
        .events = Ambassador::events,
        .messages = message_types<ServiceCall, ServiceAnswer, HealthProbe, HealthReport>(),

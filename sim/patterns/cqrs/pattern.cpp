@@ -64,6 +64,7 @@ const std::vector<NodeKind>& kinds() {
        .help = "Answers queries from its own copy of the data, called a view. It updates the view asynchronously with "
                "changes from a store or a topic",
        .parameters = &ReadModel::parameters(),
+       .uses = {.service_time = true, .disk = true, .wall_clock = true},
        .fields = ReadModel::fields(),
        .events = ReadModel::events(),
        .messages =
@@ -84,6 +85,7 @@ const std::vector<NodeKind>& kinds() {
        .help = "Publishes a store's changes to a topic. It either polls a table of unsent messages (transactional "
                "outbox) or reads the store's log (change data capture)",
        .parameters = &Relay::parameters(),
+       .uses = {.service_time = true, .disk = true},
        .events = Relay::events,
        .messages = message_types<TakeUnsent, MarkSent, Fetch, ConfirmRead, pubsub::Produce, pubsub::AskMetadata>(),
        .make = Relay::make,

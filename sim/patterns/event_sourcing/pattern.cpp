@@ -46,6 +46,7 @@ const std::vector<NodeKind>& kinds() {
        .help = "Append-only event database, modelled on KurrentDB. It keeps one stream of events per entity, such as "
                "an account, and delivers new events to subscribers",
        .parameters = &EventStore::parameters,
+       .uses = {.disk = true},
        .fields = EventStore::fields,
        .events = EventStore::events,
        .messages = message_types<event_sourcing::StreamLoaded, event_sourcing::EventsAppended,
@@ -61,6 +62,7 @@ const std::vector<NodeKind>& kinds() {
        .help = "Executes commands. It replays the events of an aggregate (an entity such as an account), checks the "
                "command against the resulting state and appends new events",
        .parameters = &CommandHandler::parameters,
+       .uses = {.service_time = true, .disk = true},
        .events = CommandHandler::events,
        .messages = message_types<event_sourcing::LoadStream, event_sourcing::AppendEvents, event_sourcing::KeepSnapshot,
                                  ServiceAnswer>(),
@@ -79,6 +81,7 @@ const std::vector<NodeKind>& kinds() {
        .help = "Subscribes to an event store and performs a side effect for each event. If `calls` is set, it also "
                "sends the next command of a multi-step transaction (a saga), such as a money transfer",
        .parameters = &EventHandler::parameters,
+       .uses = {.service_time = true},
        .fields = EventHandler::fields,
        .events = EventHandler::events,
        .messages = message_types<event_sourcing::Subscribe, event_sourcing::EventAnswered, ServiceCall>(),

@@ -48,6 +48,7 @@ const std::vector<NodeKind>& kinds() {
         .help =
             "A Raft server, as in etcd: the group elects a leader, which replicates a key-value store through a log",
         .parameters = &Raft::parameters,
+        .uses = {.disk = true},
         .fields = Raft::fields,
         .events = Raft::events,
         .messages = message_types<raft::RequestVote, raft::RequestVoteReply, raft::PreVote, raft::PreVoteReply,

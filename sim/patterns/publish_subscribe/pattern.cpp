@@ -7,14 +7,11 @@
 #include "patterns/leader_election/raft.h"
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/cloud_pubsub/handout_topic.h"
-#include "patterns/publish_subscribe/cloud_pubsub/subscriber.h"
 #include "patterns/publish_subscribe/delivery_checkers.h"
 #include "patterns/publish_subscribe/handout_events.h"
 #include "patterns/publish_subscribe/kafka/broker.h"
 #include "patterns/publish_subscribe/kafka/cluster_machine.h"
-#include "patterns/publish_subscribe/kafka/consumer.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_broker.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_client.h"
+#include "patterns/publish_subscribe/kinds.h"
 #include "patterns/publish_subscribe/publisher.h"
 #include "patterns/publish_subscribe/subscription_metrics.h"
 
@@ -30,51 +27,6 @@ std::vector<std::unique_ptr<Checker>> broker_checkers(const CheckedGroup& group)
   std::vector<std::unique_ptr<Checker>> checkers;
   if (group.values->integer("replication_factor") > 1 && !group.values->boolean("unclean_election"))
     checkers.push_back(std::make_unique<CommittedIsKept>(group.nodes));
-  return checkers;
-}
-
-// The nodes that a group subscribes to; none where a kind is only described.
-std::vector<NodeId> topic_of(const CheckedGroup& group) {
-  const auto found = group.ties.find("subscribes_to");
-  return found == group.ties.end() ? std::vector<NodeId>() : found->second;
-}
-
-std::vector<std::unique_ptr<Checker>> consumer_checkers(const CheckedGroup& group) {
-  using Promise = DeliveryPromise::Promise;
-  const std::string& commit = group.values->word("commit");
-  const Promise promise = commit == "before"  ? Promise::at_most_once
-                          : commit == "after" ? Promise::at_least_once
-                                              : Promise::exactly_once;
-  std::vector<std::unique_ptr<Checker>> checkers;
-  checkers.push_back(std::make_unique<DeliveryPromise>(group.nodes, promise));
-  checkers.push_back(std::make_unique<PartitionOrder>(group.nodes));
-  checkers.push_back(std::make_unique<OneOwner>(group.nodes));
-  if (group.values->word("isolation") == "read-committed")
-    checkers.push_back(std::make_unique<CommittedReads>(group.nodes, topic_of(group)));
-  return checkers;
-}
-
-std::vector<std::unique_ptr<Checker>> subscriber_checkers(const CheckedGroup& group) {
-  std::vector<std::unique_ptr<Checker>> checkers;
-  const bool has_own = group.values->word("subscription") == "own";
-  const bool is_pushed = group.values->word("delivery") == "push";
-  const std::vector<NodeId> nodes = topic_of(group);
-  const NodeId topic = nodes.empty() ? kNoNode : nodes.front();
-  if (group.values->boolean("ordering")) {
-    // A failure calls later messages back, acknowledged ones too: the others count on neither.
-    checkers.push_back(std::make_unique<KeyOrder>(group.nodes, topic, has_own));
-    return checkers;
-  }
-  checkers.push_back(std::make_unique<HandOuts>(group.nodes, topic,
-                                                is_pushed ? 0 : group.values->integer("max_outstanding"), has_own));
-  checkers.push_back(std::make_unique<NoneLeftOut>(group.nodes, topic, has_own));
-  return checkers;
-}
-
-std::vector<std::unique_ptr<Checker>> mqtt_checkers(const CheckedGroup& group) {
-  std::vector<std::unique_ptr<Checker>> checkers;
-  if (group.values->word("filter") != "none" && group.values->integer("qos") > 0)
-    checkers.push_back(std::make_unique<SessionsKept>(group.nodes));
   return checkers;
 }
 
@@ -105,23 +57,27 @@ NodeKind controller_kind() {
 
 const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
-      {.name = "broker",
-       .pattern = "publish-subscribe",
-       .help = "Kafka-style broker. A group of brokers stores one topic as replicated partitions and coordinates the "
+      with_kafka_reader(
+          {.name = "broker",
+           .pattern = "publish-subscribe",
+           .help =
+               "Kafka-style broker. A group of brokers stores one topic as replicated partitions and coordinates the "
                "topic's consumers",
-       .parameters = &Broker::parameters,
-       .fields = Broker::fields,
-       .events = Broker::events,
-       .messages =
-           message_types<AskMetadata, Metadata, Produced, FetchedMessages, CopyLog, CopiedLog, JoinedGroup, GroupAnswer,
-                         CommittedOffsets, TransactionAnswer, WriteMarker, MarkerWritten, ServiceCall>(),
-       .make = Broker::make,
-       .make_checkers = broker_checkers,
-       .contradiction = Broker::contradiction,
-       .calls = true,
-       .orders = Broker::orders,
-       .calls_only = "controller",
-       .main_settings = {"partitions", "replication_factor", "min_in_sync", "unclean_election", "retention"}},
+           .parameters = &Broker::parameters,
+           .uses = {.disk = true},
+           .fields = Broker::fields,
+           .events = Broker::events,
+           .messages = message_types<AskMetadata, Metadata, Produced, FetchedMessages, CopyLog, CopiedLog, JoinedGroup,
+                                     GroupAnswer, CommittedOffsets, TransactionAnswer, WriteMarker, MarkerWritten,
+                                     ServiceCall>(),
+           .make = Broker::make,
+           .make_checkers = broker_checkers,
+           .contradiction = Broker::contradiction,
+           .calls = true,
+           .is_broker = true,
+           .orders = Broker::orders,
+           .calls_only = "controller",
+           .main_settings = {"partitions", "replication_factor", "min_in_sync", "unclean_election", "retention"}}),
       {.name = "publisher",
        .pattern = "publish-subscribe",
        .help = "Producer that publishes keyed messages to a topic, with batching, retries and optional transactions",
@@ -132,70 +88,25 @@ const std::vector<NodeKind>& kinds() {
        .contradiction = Publisher::contradiction,
        .has_operations = true,
        .main_settings = {"publishes_to", "arrivals", "keys", "acks", "idempotent"}},
-      {.name = "consumer",
-       .pattern = "publish-subscribe",
-       .help = "Kafka-style consumer. Its instances form a consumer group: each reads some of a topic's partitions and "
-               "saves its position (offset) in them",
-       .parameters = &Consumer::parameters,
-       .fields = Consumer::fields,
-       .events = Consumer::events,
-       .messages = message_types<AskMetadata, FetchMessages, JoinGroup, LeaveGroup, GroupHeartbeat, CommitOffsets,
-                                 Produce, TransactionRequest, ServiceCall>(),
-       .make = Consumer::make,
-       .make_checkers = consumer_checkers,
-       .contradiction = Consumer::contradiction,
-       .calls = true,
-       .orders = Consumer::orders,
-       .main_settings = {"subscribes_to", "start_from", "service_time", "commit", "assignor", "max_attempts",
-                         "dead_letters_to"}},
+      consumer_kind(),
       controller_kind(),
-      {.name = "topic",
-       .pattern = "publish-subscribe",
-       .help = "Topic that delivers each message to every subscription and redelivers it until acknowledged, like "
-               "Google Cloud Pub/Sub",
-       .parameters = &HandoutTopic::parameters,
-       .fields = HandoutTopic::fields,
-       .events = HandoutTopic::events,
-       .messages = message_types<Metadata, Produced, Deliver, Confirmed, Produce, AskMetadata>(),
-       .make = HandoutTopic::make,
-       .is_single = true,
-       .main_settings = {"memory", "disk.sync"}},
-      {.name = "subscriber",
-       .pattern = "publish-subscribe",
-       .help = "Cloud Pub/Sub-style subscriber that receives messages from a topic, processes them and acknowledges "
-               "each one",
-       .parameters = &Subscriber::parameters,
-       .fields = Subscriber::fields,
-       .events = Subscriber::events,
-       .messages = message_types<Subscribe, Acknowledge, Seek>(),
-       .make = Subscriber::make,
-       .make_checkers = subscriber_checkers,
-       .contradiction = Subscriber::contradiction,
-       .orders = Subscriber::orders,
-       .main_settings = {"subscribes_to", "service_time", "max_outstanding", "ack_deadline", "max_attempts",
-                         "dead_letters_to", "ordering"}},
-      {.name = "mqtt-broker",
-       .pattern = "publish-subscribe",
-       .help = "Broker for MQTT 5, a messaging protocol for devices. It forwards messages to subscribed clients and "
-               "can store them for offline clients",
-       .parameters = &MqttBroker::parameters,
-       .events = MqttBroker::events,
-       .messages = message_types<MqttConnack, MqttDisconnect, MqttPublish, MqttAck, MqttPong>(),
-       .make = MqttBroker::make,
-       .is_single = true,
-       .main_settings = {"max_queued"}},
-      {.name = "mqtt-client",
-       .pattern = "publish-subscribe",
-       .help = "MQTT client, such as a device or a dashboard, that publishes, subscribes or both",
-       .parameters = &MqttClient::parameters,
-       .fields = MqttClient::fields,
-       .events = MqttClient::events,
-       .messages = message_types<MqttConnect, MqttSubscribe, MqttPublish, MqttAck, MqttPing>(),
-       .make = MqttClient::make,
-       .make_checkers = mqtt_checkers,
-       .contradiction = MqttClient::contradiction,
-       .has_operations = true,
-       .main_settings = {"connects_to", "topic", "filter", "qos", "retain", "session_expiry"}}};
+      with_subscription_reader(
+          {.name = "topic",
+           .pattern = "publish-subscribe",
+           .help = "Topic that delivers each message to every subscription and redelivers it until acknowledged, like "
+                   "Google Cloud Pub/Sub",
+           .parameters = &HandoutTopic::parameters,
+           .uses = {.disk = true},
+           .fields = HandoutTopic::fields,
+           .events = HandoutTopic::events,
+           .messages = message_types<Metadata, Produced, Deliver, Confirmed, Produce, AskMetadata>(),
+           .make = HandoutTopic::make,
+           .is_broker = true,
+           .is_single = true,
+           .main_settings = {"memory", "disk.sync"}}),
+      subscriber_kind(),
+      mqtt_broker_kind(),
+      mqtt_client_kind()};
   return kinds;
 }
 

@@ -35,6 +35,7 @@ const std::vector<NodeKind>& kinds() {
        .help = "Server that stores part of the data. It can move chunks (groups of keys) to other shards while serving "
                "requests",
        .parameters = &Shard::parameters,
+       .uses = {.service_time = true, .disk = true},
        .fields = Shard::fields,
        .events = Shard::events,
        .messages =
@@ -52,6 +53,7 @@ const std::vector<NodeKind>& kinds() {
        .pattern = "sharding",
        .help = "Member of a replica set that stores one shard and replicates it with Raft",
        .parameters = &ReplicaShard::parameters(),
+       .uses = {.disk = true},
        .fields = ReplicaShard::fields(),
        .events = ReplicaShard::events(),
        .messages = message_types<raft::RequestVote, raft::RequestVoteReply, raft::PreVote, raft::PreVoteReply,
@@ -84,6 +86,7 @@ const std::vector<NodeKind>& kinds() {
        .help = "Directory that records which shard owns each key, and starts moving data when shards are added or "
                "removed (MongoDB: config server)",
        .parameters = &ShardDirectory::parameters,
+       .uses = {.disk = true},
        .fields = ShardDirectory::fields,
        .events = ShardDirectory::events,
        .messages = message_types<MapTold, RangeTold, BalanceTold, OrdersKept, OrphanedRanges>(),

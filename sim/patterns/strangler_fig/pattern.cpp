@@ -60,6 +60,7 @@ const std::vector<NodeKind>& kinds() {
        .help = "Proxy in front of a legacy system and the new services that replace it. It decides which of them "
                "receives each request",
        .parameters = &Facade::parameters,
+       .uses = {.service_time = true, .disk = true},
        .fields = Facade::fields,
        .events = Facade::events,
        .messages = message_types<ServiceCall, ServiceAnswer, RouteReport>(),
@@ -90,6 +91,7 @@ const std::vector<NodeKind>& kinds() {
        .help = "Keeps the data of the legacy system and the new services in sync. It copies the existing data (a "
                "backfill), then copies later changes in both directions",
        .parameters = &ChangeCapture::parameters,
+       .uses = {.disk = true},
        .fields = ChangeCapture::fields,
        .events = ChangeCapture::events,
        .messages = message_types<ServiceCall, Fetch, CopyKeys, Backfilled, Drained>(),

@@ -1,4 +1,5 @@
 #include "services/calls/call_stack.h"
+#include "kit/system_graph.h"
 
 #include <algorithm>
 
@@ -51,6 +52,9 @@ CallStack::CallStack(const ParameterValues& policies)
       weights(weights_of(policies)),
       panic_threshold(policies.number("panic_threshold")),
       outlier_detection(settings_of<OutlierSettings>(policies, "outlier_detection")) {
+  const Call call{{}, policies};
+  operation = operation_of(call);
+  topic = topic_of(call);
   const CallPolicies common(policies);
   deadline = common.deadline;
   retry = common.retry;

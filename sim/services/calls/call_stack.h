@@ -25,6 +25,8 @@
 namespace orrery {
 
 struct CallStack {
+  // What the call sends; empty: as the owner says. The texts are the scenario's, so messages can outlive the caller.
+  std::string_view operation, topic;
   std::optional<CacheSettings> cache;
   std::optional<FallbackSettings> fallback;
   std::optional<Duration> deadline;  // of all attempts together, pauses included

@@ -7,6 +7,8 @@
 #include "core/check.h"
 #include "kit/client_records.h"
 #include "services/calls/call_events.h"
+#include "services/data/accounts.h"
+#include "services/data/orders.h"
 #include "services/protocol/timer_key.h"
 
 namespace orrery {
@@ -30,8 +32,11 @@ AttemptOutcome outcome_of(AnswerStatus status) {
 }  // namespace
 
 bool is_write(Name operation) {
+  const auto is_in = [&](std::span<const Name> names) { return std::ranges::count(names, operation) > 0; };
+  if (operation == client_history::kGet) return false;
   return operation == client_history::kPut || operation == client_history::kAdd ||
-         operation == client_history::kCreate || operation == store_operations::kDelete;
+         operation == client_history::kCreate || operation == store_operations::kDelete ||
+         operation == store_operations::kPublish || is_in(accounts::kOperations) || is_in(orders::kOperations);
 }
 
 Failure failure_of(AttemptOutcome outcome) {
@@ -63,6 +68,14 @@ void Caller::start(Context& ctx) {
 }
 
 void Caller::call(Context& ctx, const CallRequest& request, std::uint64_t ticket) {
+  if (stack_->operation.empty() && stack_->topic.empty()) return begin_call(ctx, request, ticket);
+  CallRequest changed = request;
+  if (!stack_->operation.empty()) changed.operation.what = Name(stack_->operation);
+  if (!stack_->topic.empty()) changed.operation.topic = Name(stack_->topic).id();
+  begin_call(ctx, changed, ticket);
+}
+
+void Caller::begin_call(Context& ctx, const CallRequest& request, std::uint64_t ticket) {
   if (cache_ && !is_write(request.operation.what) && answer_from_cache(ctx, request, ticket)) return;
   const std::uint32_t slot = open_.acquire();
   slots_ = std::max(slots_, slot + 1);

@@ -71,7 +71,7 @@ enum class AttemptOutcome : std::uint8_t {
   reset,      // the stream was given up
 };
 
-bool is_write(Name operation);  // put, add or create: no cache answers it
+bool is_write(Name operation);  // it changes a store: no cache answers it
 
 Failure failure_of(AttemptOutcome outcome);  // of one that is not ok
 
@@ -235,6 +235,7 @@ class Caller {
   void show_mode(Context& ctx);
 
   // caller.cpp: the life of a call.
+  void begin_call(Context& ctx, const CallRequest& request, std::uint64_t ticket);
   bool answer_from_cache(Context& ctx, const CallRequest& request, std::uint64_t ticket);
   // Sends it, once the proxy's limits let it through.
   void begin_attempt(Context& ctx, std::uint32_t slot);

@@ -28,6 +28,14 @@ namespace {
 constexpr Parameter kTimesRows[] = {
     {"times", ParameterType::integer, "1", "1..1000",
      "Number of times that a service calls the target group while handling one incoming request"},
+    {"operation", ParameterType::text, "none", "",
+     "Operation that the call sends, such as get, put or deposit. If unset, a server forwards the operation that it "
+     "received, and a consumer writes the event's value with put"},
+    {"when", ParameterType::choice, "before-commit", "before-commit|after-commit",
+     "Whether a service with `data` makes the call before or after its own write is durable. Calls after the commit "
+     "are made for writes only"},
+    {"topic", ParameterType::text, "none", "",
+     "Topic that a call to a broker publishes to. If unset, the broker's first topic"},
 };
 constexpr Parameter kDeadlineRows[] = {
     {"deadline", ParameterType::duration, "none", "1us..24h",

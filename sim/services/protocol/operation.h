@@ -22,6 +22,7 @@ struct Operation {
   // A write is carried out only where the entity has this version, a read where it has this or a later one.
   std::int64_t expected = kAnyVersion;
   StoredValue body = {};  // what one number cannot say; `value` is its digest then
+  NameId topic = kNoName;  // of a request to a broker; kNoName: its first topic
 };
 
 // The number of a client's operation in the history of the run (Context::invoke): numbers rise, and none comes twice,
@@ -56,6 +57,8 @@ struct Result {
   std::int64_t value;    // what was read, or what an update left; of a conflict, what is there
   std::int64_t version;  // of the entity then; 0: never written, or of a service without data
   Redirect redirect;     // of what is redirected
+  // An earlier operation with the same idempotency key had the effect; this one had none. See kRedeliverable.
+  bool is_duplicate = false;
 };
 
 }  // namespace orrery

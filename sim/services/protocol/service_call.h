@@ -18,6 +18,10 @@ struct Origin {
   OperationNumber answered_to = 0;
 };
 
+// As Origin::answered_to: the operation results from an event that may be delivered again, to any consumer of the
+// group. A store then recognises it by its idempotency key alone, and does not forget that key.
+inline constexpr OperationNumber kRedeliverable = -1;
+
 // Names what a call is to bring about: the same for every attempt, at any layer, at one call of one operation, and
 // different for any two calls of it.
 using IdempotencyKey = std::int64_t;

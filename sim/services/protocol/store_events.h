@@ -9,6 +9,10 @@ namespace orrery::store {
 // the number of the operation, c: the entity, which has its next version from then on.
 inline constexpr DomainEvent kStored{"event_stored", Tone::plain, Weight::detail,
                                      "stores operation {b} of {peer} as event {a}"};
+// A replicated or sharded store that has consumers has committed a change. Any replica may record it, and more than
+// once. peer: the client, a: the number of its operation, b: the entity, c: the entity's new version.
+inline constexpr DomainEvent kCommitted{"change_committed", Tone::plain, Weight::detail,
+                                        "commits version {c} of entity {b} for operation {a}"};
 // A part of what is copied to another store is there. peer: that store, a: the parts that it has, b: all that there
 // are, c: what is copied, as it was asked for.
 inline constexpr DomainEvent kPartCopied{"part_copied", Tone::plain, Weight::detail,

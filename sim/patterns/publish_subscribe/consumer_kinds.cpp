@@ -1,0 +1,97 @@
+#include "patterns/publish_subscribe/kinds.h"
+
+#include "patterns/publish_subscribe/cloud_pubsub/subscriber.h"
+#include "patterns/publish_subscribe/delivery_checkers.h"
+#include "patterns/publish_subscribe/kafka/consumer.h"
+
+namespace orrery {
+
+using namespace pubsub;
+
+namespace {
+
+// The nodes that a group subscribes to; none where a kind is only described.
+std::vector<NodeId> subscribed_nodes(const CheckedGroup& group) {
+  const auto found = group.ties.find("subscribes_to");
+  return found == group.ties.end() ? std::vector<NodeId>() : found->second;
+}
+
+std::vector<std::unique_ptr<Checker>> consumer_checkers(const CheckedGroup& group) {
+  using Promise = DeliveryPromise::Promise;
+  const std::string& commit = group.values->word("commit");
+  const Promise promise = commit == "before"  ? Promise::at_most_once
+                          : commit == "after" ? Promise::at_least_once
+                                              : Promise::exactly_once;
+  std::vector<std::unique_ptr<Checker>> checkers;
+  checkers.push_back(std::make_unique<DeliveryPromise>(group.nodes, promise));
+  checkers.push_back(std::make_unique<PartitionOrder>(group.nodes));
+  checkers.push_back(std::make_unique<OneOwner>(group.nodes));
+  if (group.values->word("isolation") == "read-committed")
+    checkers.push_back(std::make_unique<CommittedReads>(group.nodes, subscribed_nodes(group)));
+  return checkers;
+}
+
+std::vector<std::unique_ptr<Checker>> subscriber_checkers(const CheckedGroup& group) {
+  std::vector<std::unique_ptr<Checker>> checkers;
+  const bool has_own = group.values->word("subscription") == "own";
+  const bool is_pushed = group.values->word("delivery") == "push";
+  const std::vector<NodeId> nodes = subscribed_nodes(group);
+  const NodeId topic = nodes.empty() ? kNoNode : nodes.front();
+  if (group.values->boolean("ordering")) {
+    // A failure calls later messages back, acknowledged ones too: the others count on neither.
+    checkers.push_back(std::make_unique<KeyOrder>(group.nodes, topic, has_own));
+    return checkers;
+  }
+  checkers.push_back(std::make_unique<HandOuts>(group.nodes, topic,
+                                                is_pushed ? 0 : group.values->integer("max_outstanding"), has_own));
+  checkers.push_back(std::make_unique<NoneLeftOut>(group.nodes, topic, has_own));
+  return checkers;
+}
+
+}  // namespace
+
+NodeKind consumer_kind() {
+  return {.name = "consumer",
+          .pattern = "publish-subscribe",
+          .help =
+              "Kafka-style consumer. Its instances form a consumer group: each reads some of a topic's partitions and "
+              "saves its position (offset) in them",
+          .parameters = &Consumer::parameters,
+          .uses = {.service_time = true},
+          .fields = Consumer::fields,
+          .events = Consumer::events,
+          .messages = message_types<AskMetadata, FetchMessages, JoinGroup, LeaveGroup, GroupHeartbeat, CommitOffsets,
+                                    Produce, TransactionRequest, ServiceCall>(),
+          .make = Consumer::make,
+          .make_checkers = consumer_checkers,
+          .contradiction = Consumer::contradiction,
+          .calls = true,
+          .orders = Consumer::orders,
+          .main_settings = {"subscribes_to", "start_from", "service_time", "commit", "assignor", "max_attempts",
+                            "dead_letters_to"}};
+}
+
+NodeKind subscriber_kind() {
+  return {.name = "subscriber",
+          .pattern = "publish-subscribe",
+          .help =
+              "Cloud Pub/Sub-style subscriber that receives messages from a topic, processes them and acknowledges "
+              "each one",
+          .parameters = &Subscriber::parameters,
+          .uses = {.service_time = true},
+          .fields = Subscriber::fields,
+          .events = Subscriber::events,
+          .messages = message_types<Subscribe, Acknowledge, Seek>(),
+          .make = Subscriber::make,
+          .make_checkers = subscriber_checkers,
+          .contradiction = Subscriber::contradiction,
+          .orders = Subscriber::orders,
+          .main_settings = {"subscribes_to", "service_time", "max_outstanding", "ack_deadline", "max_attempts",
+                            "dead_letters_to", "ordering"}};
+}
+
+NodeKind with_kafka_reader(NodeKind broker) { return broker; }
+
+NodeKind with_subscription_reader(NodeKind topic) { return topic; }
+
+}  // namespace orrery

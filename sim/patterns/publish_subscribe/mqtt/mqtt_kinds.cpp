@@ -1,0 +1,52 @@
+#include "patterns/publish_subscribe/kinds.h"
+
+#include "patterns/publish_subscribe/delivery_checkers.h"
+#include "patterns/publish_subscribe/mqtt/mqtt_broker.h"
+#include "patterns/publish_subscribe/mqtt/mqtt_client.h"
+
+namespace orrery {
+
+using namespace pubsub;
+
+namespace {
+
+std::vector<std::unique_ptr<Checker>> mqtt_checkers(const CheckedGroup& group) {
+  std::vector<std::unique_ptr<Checker>> checkers;
+  if (group.values->word("filter") != "none" && group.values->integer("qos") > 0)
+    checkers.push_back(std::make_unique<SessionsKept>(group.nodes));
+  return checkers;
+}
+
+}  // namespace
+
+NodeKind mqtt_broker_kind() {
+  return {.name = "mqtt-broker",
+          .pattern = "publish-subscribe",
+          .help =
+              "Broker for MQTT 5, a messaging protocol for devices. It forwards messages to subscribed clients and "
+              "can store them for offline clients",
+          .parameters = &MqttBroker::parameters,
+          .events = MqttBroker::events,
+          .messages = message_types<MqttConnack, MqttDisconnect, MqttPublish, MqttAck, MqttPong>(),
+          .make = MqttBroker::make,
+          .is_broker = true,
+          .is_single = true,
+          .main_settings = {"max_queued"}};
+}
+
+NodeKind mqtt_client_kind() {
+  return {.name = "mqtt-client",
+          .pattern = "publish-subscribe",
+          .help = "MQTT client, such as a device or a dashboard, that publishes, subscribes or both",
+          .parameters = &MqttClient::parameters,
+          .fields = MqttClient::fields,
+          .events = MqttClient::events,
+          .messages = message_types<MqttConnect, MqttSubscribe, MqttPublish, MqttAck, MqttPing>(),
+          .make = MqttClient::make,
+          .make_checkers = mqtt_checkers,
+          .contradiction = MqttClient::contradiction,
+          .has_operations = true,
+          .main_settings = {"connects_to", "topic", "filter", "qos", "retain", "session_expiry"}};
+}
+
+}  // namespace orrery

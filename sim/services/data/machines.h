@@ -1,0 +1,27 @@
+// The state machines that a store's `data` setting can name.
+#pragma once
+
+#include <memory>
+#include <string_view>
+#include <vector>
+
+#include "services/data/accounts.h"
+#include "services/data/key_value.h"
+#include "services/data/orders.h"
+
+namespace orrery {
+
+// `data` is key-value, accounts or orders.
+inline std::unique_ptr<StateMachine> make_machine(std::string_view data, Bytes bytes_per_key) {
+  if (data == "accounts") return std::make_unique<Accounts>();
+  if (data == "orders") return std::make_unique<Orders>();
+  return std::make_unique<KeyValueStore>(bytes_per_key);
+}
+
+inline std::vector<Name> machine_operations(std::string_view data) {
+  if (data == "accounts") return {std::begin(accounts::kOperations), std::end(accounts::kOperations)};
+  if (data == "orders") return {std::begin(orders::kOperations), std::end(orders::kOperations)};
+  return KeyValueStore::operations();
+}
+
+}  // namespace orrery

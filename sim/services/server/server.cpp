@@ -1,0 +1,47 @@
+#include "services/server/server.h"
+
+#include "services/protocol/health_probe.h"
+#include "services/protocol/service_events.h"
+
+namespace orrery {
+
+bool Server::on_probe(Context& ctx, const Envelope& envelope) {
+  const auto* probe = envelope.as<HealthProbe>();
+  if (probe == nullptr) return false;
+  const bool fails = ctx.random(service::kHealthDraws).chance(ctx.outage());
+  ctx.send(envelope.from(), HealthReport{probe->number, !fails && !ctx.is_stopping()});
+  return true;
+}
+
+bool Server::admit(Context& ctx, NodeId caller, const ServiceCall& call) {
+  ++open_;
+  // A node's requests to itself, such as log entries that a leader proposes, are not client traffic.
+  if (caller == ctx.self()) return true;
+  if (ctx.is_stopping()) {
+    respond(ctx, caller, {call.from, AnswerStatus::rejected});
+    return false;
+  }
+  if (const double outage = ctx.outage(); outage > 0 && ctx.random(service::kOutageDraws).chance(outage)) {
+    ctx.record(service::kErrorAnswered, caller, call.origin.operation, 1, index(call.origin.client));
+    respond(ctx, caller, {call.from, AnswerStatus::failed});
+    return false;
+  }
+  return true;
+}
+
+void Server::respond(Context& ctx, NodeId caller, ServiceAnswer answer) {
+  --open_;
+  answer.size = answer_size_;
+  ctx.send(caller, answer);
+}
+
+void Server::respond(Context& ctx, NodeId caller, ReturnAddress to, const Operation& operation, const CallEnd& end) {
+  const bool has_result = end.is_ok || end.is_conflict();
+  respond(ctx, caller,
+          {.to = to,
+           .result = has_result ? end.result : AnswerStatus::failed,
+           .is_full = end.is_full || !end.is_ok,
+           .has_effect = end.may_have_effect || (end.is_ok && is_write(operation.what))});
+}
+
+}  // namespace orrery
