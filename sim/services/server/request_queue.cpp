@@ -17,11 +17,13 @@ QueueDiscipline discipline_of(std::string_view word) {
 
 }  // namespace
 
-RequestQueue::RequestQueue(const ParameterValues& values)
-    : discipline_(discipline_of(values.word("queue.discipline"))),
-      target_(values.duration("queue.target")),
-      interval_(values.duration("queue.interval")) {
-  if (values.has("queue.limit")) limit_ = values.integer("queue.limit");
+RequestQueue::RequestQueue(const ParameterValues& values) {
+  if (values.declared().find("queue.limit") != nullptr && values.has("queue.limit"))
+    limit_ = values.integer("queue.limit");
+  if (values.declared().find("queue.discipline") == nullptr) return;
+  discipline_ = discipline_of(values.word("queue.discipline"));
+  target_ = values.duration("queue.target");
+  interval_ = values.duration("queue.interval");
 }
 
 std::optional<RequestQueue::Next> RequestQueue::take(Instant now) {

@@ -24,6 +24,7 @@ class RequestQueue {
   struct Waiting {
     std::uint32_t request = 0;  // the service's slot
     Instant since;
+    Instant deadline = Instant::max();
   };
   struct Next {
     Waiting waiting;
@@ -31,14 +32,27 @@ class RequestQueue {
   };
 
   RequestQueue() = default;
-  // `values` has queue.discipline, queue.limit, queue.target, queue.interval.
+  // Reads queue.limit and queue.discipline (with queue.target and queue.interval) where the kind declares them.
   explicit RequestQueue(const ParameterValues& values);
 
   std::size_t size() const { return waiting_.size(); }
   bool is_full() const { return limit_ && static_cast<std::int64_t>(waiting_.size()) >= *limit_; }
-  void push(std::uint32_t request, Instant now) { waiting_.push_back({request, now}); }
+  void push(std::uint32_t request, Instant now, Instant deadline = Instant::max()) {
+    waiting_.push_back({request, now, deadline});
+  }
   // Takes out the one whose turn it is, or who is to be dropped. Nothing where nobody waits.
   std::optional<Next> take(Instant now);
+  // Removes the oldest request that `is_wanted`, whatever the discipline.
+  template <class Predicate>
+  std::optional<std::uint32_t> take_first(const Predicate& is_wanted) {
+    for (auto next = waiting_.begin(); next != waiting_.end(); ++next) {
+      const std::uint32_t request = next->request;
+      if (!is_wanted(request)) continue;
+      waiting_.erase(next);
+      return request;
+    }
+    return std::nullopt;
+  }
 
  private:
   // RFC 8289, section 5.

@@ -8,8 +8,6 @@
 #include "services/protocol/health_probe.h"
 #include "services/protocol/service_events.h"
 #include "services/protocol/store_events.h"
-#include "services/protocol/stretched.h"
-#include "services/protocol/timer_key.h"
 
 namespace orrery {
 
@@ -101,17 +99,14 @@ std::string Service::contradiction(const ParameterValues& values) {
 
 Service::Service(const ParameterValues& values)
     : values_(values),
-      workers_(values.integer("workers")),
-      service_time_(values.distribution("service_time")),
       error_rate_(values.number("error_rate")),
-      drops_expired_(values.boolean("queue.drop_expired")),
       calls_all_at_once_(values.word("calling") == "fan-out"),
       calls_by_key_(values.word("calling") == "by-key"),
       holds_worker_(values.boolean("hold_worker")),
       has_effects_(values.boolean("effects")),
       is_idempotent_(values.boolean("idempotent")),
       answer_size_(values.size("answer_size")),
-      queue_(values),
+      pool_(values),
       memory_{values.duration("idempotency_ttl"), {}, {}} {
   if (values_.declared().find("data") != nullptr && values_.word("data") != "none")
     store_ = std::make_unique<Store>(std::make_unique<KeyValueStore>(kBytesPerKey),
@@ -153,7 +148,7 @@ void Service::on_message(Context& ctx, const Envelope& envelope) {
 }
 
 void Service::on_timer(Context& ctx, TimerId timer) {
-  if (const auto slot = served_.take(table_key(timer))) {
+  if (const auto slot = pool_.on_timer(timer)) {
     on_served(ctx, *slot);
   } else if (!(store_ && (store_->on_timer(ctx, timer) || copy_->on_timer(ctx, timer)))) {
     for (const auto& caller : callers_)
@@ -179,10 +174,7 @@ void Service::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
     ctx.record(kErrorAnswered, from, call.origin.operation, 1, client);
     return refuse(ctx, from, call, AnswerStatus::failed);
   }
-  if (busy_ >= workers_ && queue_.is_full()) {
-    ctx.record(kQueueFull, from, call.origin.operation, static_cast<std::int64_t>(queue_.size()), client);
-    return refuse(ctx, from, call, AnswerStatus::rejected);
-  }
+  if (pool_.rejects(ctx, from, call)) return refuse(ctx, from, call, AnswerStatus::rejected);
   const std::uint32_t slot = requests_.acquire();
   Request& request = requests_[slot];
   request = Request();
@@ -191,28 +183,17 @@ void Service::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
   request.origin = call.origin;
   request.idempotency_key = call.idempotency_key;
   request.operation = call.operation;
-  if (call.left != Duration::max()) request.deadline = ctx.clock() + call.left;
-  queue_.push(slot, ctx.clock());
+  request.deadline = deadline_of(ctx, call);
+  pool_.push(ctx, slot, request.deadline);
   take_up(ctx);
 }
 
 void Service::take_up(Context& ctx) {
-  while (busy_ < workers_) {
-    const Instant now = ctx.clock();
-    const auto next = queue_.take(now);
-    if (!next) return;
-    const std::uint32_t slot = next->waiting.request;
-    const std::int64_t waited = (now - next->waiting.since).nanoseconds();
-    if (next->is_dropped) {
-      tell(ctx, kCodelDropped, requests_[slot], waited);
-      answer(ctx, slot, AnswerStatus::rejected);
-    } else if (drops_expired_ && now >= requests_[slot].deadline) {
-      tell(ctx, kRequestExpired, requests_[slot], waited);
-      answer(ctx, slot, AnswerStatus::expired);
-    } else {
-      begin(ctx, slot);
-    }
-  }
+  const auto drop = [&](const WorkerPool::Dropped& dropped) {
+    tell(ctx, dropped.event, requests_[dropped.job], dropped.waited.nanoseconds());
+    answer(ctx, dropped.job, dropped.status);
+  };
+  while (const auto slot = pool_.next(ctx, drop)) begin(ctx, *slot);
 }
 
 void Service::begin(Context& ctx, std::uint32_t slot) {
@@ -223,10 +204,8 @@ void Service::begin(Context& ctx, std::uint32_t slot) {
   }
   request.has_worker = true;
   if (store_ && !store_->machine().is_read(request.operation.what)) request.position = store_->begin(ctx);
-  ++busy_;
   ++in_flight_;
-  const Duration time = stretched(service_time_.sample_duration(ctx.random(kServiceTimeDraws)), ctx.service_slowness());
-  served_.set(table_key(ctx.set_timer(kServed, time)), slot);
+  pool_.start(ctx, slot);
 }
 
 void Service::on_served(Context& ctx, std::uint32_t slot) {
@@ -345,7 +324,7 @@ void Service::refuse(Context& ctx, NodeId from, const ServiceCall& call, AnswerS
 
 void Service::free_worker(Request& request) {
   request.has_worker = false;
-  --busy_;
+  pool_.release();
 }
 
 void Service::tell(Context& ctx, Name event, const Request& request, std::int64_t b) {
@@ -355,8 +334,7 @@ void Service::tell(Context& ctx, Name event, const Request& request, std::int64_
 // What changes and changes back within a handler is no change.
 void Service::end_handler(Context& ctx) {
   if (store_) store_->sync(ctx);
-  ctx.expose(kQueueLength, static_cast<std::int64_t>(queue_.size()));
-  ctx.expose(kBusyWorkers, busy_);
+  pool_.expose(ctx);
   if (!holds_worker_) ctx.expose(kInFlight, in_flight_);
 }
 

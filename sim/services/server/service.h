@@ -33,7 +33,7 @@
 #include "core/slab.h"
 #include "services/calls/caller.h"
 #include "services/data/store_copy.h"
-#include "services/server/request_queue.h"
+#include "services/server/worker_pool.h"
 
 namespace orrery {
 
@@ -115,10 +115,7 @@ class Service : public Node, private CallOwner {
   void end_handler(Context& ctx);
 
   const ParameterValues values_;
-  const std::int64_t workers_;
-  const Distribution service_time_;
   const double error_rate_;
-  const bool drops_expired_;
   const bool calls_all_at_once_;
   const bool calls_by_key_;
   const bool holds_worker_;
@@ -126,7 +123,7 @@ class Service : public Node, private CallOwner {
   const bool is_idempotent_;
   const Bytes answer_size_;
 
-  RequestQueue queue_;
+  WorkerPool pool_;
   Memory memory_;
   std::unique_ptr<Store> store_;  // with `data`
   std::unique_ptr<StoreCopy> copy_;
@@ -139,8 +136,6 @@ class Service : public Node, private CallOwner {
   std::vector<std::unique_ptr<Caller>> callers_;
   std::vector<std::size_t> plan_;  // the callers of the calls that each request needs, in order
   Slab<Request> requests_;
-  FlatTable<std::uint32_t> served_;  // by timer: the request whose service time it ends
-  std::int64_t busy_ = 0;
   std::int64_t in_flight_ = 0;
 };
 

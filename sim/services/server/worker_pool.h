@@ -1,0 +1,119 @@
+// A queue in front of a fixed number of workers. A job is a number that the owner chooses, usually a Slab slot.
+//
+//   pool.push(ctx, job);
+//   while (const auto job = pool.next(ctx)) pool.start(ctx, *job);        // after each push() and release()
+//   if (const auto job = pool.on_timer(timer)) { pool.release(); ... }    // the service time is over
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "core/context.h"
+#include "core/distribution.h"
+#include "core/flat_table.h"
+#include "core/parameters.h"
+#include "services/protocol/service_call.h"
+#include "services/protocol/service_events.h"
+#include "services/protocol/stretched.h"
+#include "services/protocol/timer_key.h"
+#include "services/server/request_queue.h"
+
+namespace orrery {
+
+// When the caller stops waiting, by this node's clock.
+inline Instant deadline_of(const Context& ctx, const ServiceCall& call) {
+  return call.left == Duration::max() ? Instant::max() : ctx.clock() + call.left;
+}
+
+class WorkerPool {
+ public:
+  using Job = std::uint32_t;
+  // A job that leaves the queue without being processed.
+  struct Dropped {
+    Job job = 0;
+    Name event;           // service::kCodelDropped or kRequestExpired, for the owner to record
+    AnswerStatus status;  // of the response
+    Duration waited;
+  };
+
+  // Reads `service_time` and, where the kind declares them, `workers` (otherwise 1), `queue.limit`,
+  // `queue.drop_expired` and `queue.discipline` with its target and interval. `timer` names the service-time timers.
+  explicit WorkerPool(const ParameterValues& values, Name timer = service::kServed)
+      : workers_(values.declared().find("workers") != nullptr ? values.integer("workers") : 1),
+        service_time_(values.distribution("service_time")),
+        drops_expired_(values.declared().find("queue.drop_expired") != nullptr && values.boolean("queue.drop_expired")),
+        timer_(timer),
+        queue_(values) {}
+
+  std::int64_t busy() const { return busy_; }
+  std::int64_t waiting() const { return static_cast<std::int64_t>(queue_.size()); }
+  bool is_idle() const { return busy_ == 0 && queue_.size() == 0; }
+
+  // If the queue is full, records service::kQueueFull and returns true. The owner then responds `rejected`.
+  bool rejects(Context& ctx, NodeId caller, const ServiceCall& call) const {
+    if (busy_ < workers_ || !queue_.is_full()) return false;
+    ctx.record(service::kQueueFull, caller, call.origin.operation, waiting(), index(call.origin.client));
+    return true;
+  }
+  void push(const Context& ctx, Job job, Instant deadline = Instant::max()) { queue_.push(job, ctx.clock(), deadline); }
+
+  // Dequeues the next job if a worker is free. Calls `drop(const Dropped&)` for each job that it discards on the way.
+  template <class Drop>
+  std::optional<Job> next(const Context& ctx, const Drop& drop) {
+    while (busy_ < workers_) {
+      const Instant now = ctx.clock();
+      const auto taken = queue_.take(now);
+      if (!taken) break;
+      const auto& [job, since, deadline] = taken->waiting;
+      if (taken->is_dropped)
+        drop(Dropped{job, service::kCodelDropped, AnswerStatus::rejected, now - since});
+      else if (drops_expired_ && now >= deadline)
+        drop(Dropped{job, service::kRequestExpired, AnswerStatus::expired, now - since});
+      else
+        return job;
+    }
+    return std::nullopt;
+  }
+  // For a kind whose queue never discards a job.
+  std::optional<Job> next(const Context& ctx) {
+    return next_if(ctx, [](Job) { return true; });
+  }
+  // The oldest job for which `may_start(job)` is true, for example to keep per-key order.
+  template <class Predicate>
+  std::optional<Job> next_if(const Context&, const Predicate& may_start) {
+    return busy_ < workers_ ? queue_.take_first(may_start) : std::nullopt;
+  }
+
+  // One sample of `service_time`, before `slow` is applied.
+  Duration draw_time(Context& ctx) const {
+    return service_time_.sample_duration(ctx.random(service::kServiceTimeDraws));
+  }
+  // Occupies a worker until release(). on_timer() returns the job after `time`, stretched by the fault `slow`.
+  void start(Context& ctx, Job job, Duration time) {
+    ++busy_;
+    running_.set(table_key(ctx.set_timer(timer_, stretched(time, ctx.service_slowness()))), job);
+  }
+  void start(Context& ctx, Job job) { start(ctx, job, draw_time(ctx)); }
+  // The job whose service time has ended; nothing if the timer is not the pool's. The worker stays occupied.
+  std::optional<Job> on_timer(TimerId timer) { return running_.take(table_key(timer)); }
+
+  // Occupies a worker that is blocked outside a job's service time.
+  void hold() { ++busy_; }
+  void release() { --busy_; }
+
+  void expose(Context& ctx) const {
+    ctx.expose(service::kQueueLength, waiting());
+    ctx.expose(service::kBusyWorkers, busy_);
+  }
+
+ private:
+  std::int64_t workers_;
+  Distribution service_time_;
+  bool drops_expired_;
+  Name timer_;
+  RequestQueue queue_;
+  FlatTable<Job> running_;  // by timer
+  std::int64_t busy_ = 0;
+};
+
+}  // namespace orrery
