@@ -9,6 +9,7 @@ namespace orrery {
 namespace {
 constexpr Name kNoNews{"no-news"};
 constexpr Name kFetchLate{"fetch-late"};
+constexpr Duration kFirstFetchBackoff = Duration::milliseconds(10);
 }  // namespace
 
 void Feed::grow_to(Context& ctx, std::int64_t end, std::int64_t settled) {
@@ -24,13 +25,14 @@ void Feed::grow_to(Context& ctx, std::int64_t end, std::int64_t settled) {
 }
 
 // A reader that asks anew does not wait for its former answer.
-void Feed::on_fetch(Context& ctx, NodeId reader, const Fetch& fetch) {
+void Feed::on_fetch(Context& ctx, NodeId reader, const Fetch& fetch, NodeId leader) {
   std::erase_if(waiting_, [&](const Waiting& waiting) {
     if (waiting.reader != reader || waiting.fetch.reader != fetch.reader) return false;
     ctx.cancel_timer(waiting.timer);
     return true;
   });
-  if (fetch.from < end_for(fetch) || fetch.wait == Duration()) return answer(ctx, reader, fetch);
+  if (fetch.from < end_for(fetch) || fetch.wait == Duration() || leader != kNoNode)
+    return answer(ctx, reader, fetch, leader);
   waiting_.push_back({reader, fetch, ctx.set_timer(kNoNews, fetch.wait)});
 }
 
@@ -44,15 +46,15 @@ bool Feed::on_timer(Context& ctx, TimerId timer) {
   return true;
 }
 
-void Feed::answer(Context& ctx, NodeId reader, const Fetch& fetch) const {
-  const std::int64_t from = std::max(fetch.from, first_);
+void Feed::answer(Context& ctx, NodeId reader, const Fetch& fetch, NodeId leader) const {
+  const std::int64_t from = std::max(fetch.from == kFeedEnd ? end_for(fetch) : fetch.from, first_);
   const std::int64_t count = std::clamp<std::int64_t>(end_for(fetch) - from, 0, fetch.max);
   Page page;
   for (const std::int64_t hole : fetch.holes) read_(ctx, hole, 1, page);
   if (count > 0) read_(ctx, from, count, page);
   ctx.send(reader, Fetched{fetch.from, from + count, end_,
                            std::make_shared<const std::vector<StoredEvent>>(std::move(page.events)), fetch.reader,
-                           std::move(page.places), first_});
+                           std::move(page.places), first_, leader});
 }
 
 void FeedHoles::follow(std::int64_t next, const std::vector<FeedPlace>& places, Instant clock, Instant wall_clock) {
@@ -95,7 +97,13 @@ void FeedReader::ask(Context& ctx) {
 }
 
 Fetched::Events FeedReader::on_fetched(Context& ctx, NodeId from, const Fetched& fetched) {
-  if (from != source_ || fetched.reader != number_ || fetched.from != position_) return nullptr;
+  if (!expects(from, fetched)) return nullptr;
+  backoff_ = {};
+  // A deposed leader that is cut off from its group responds, but never has anything new.
+  if (fetched.leader != kNoNode)
+    source_ = fetched.leader;
+  else if (fetched.next == fetched.from)
+    use_next_replica();
   holes_.follow(position_, fetched.places, ctx.clock(), ctx.wall_clock());
   position_ = fetched.next;
   end_ = std::max(end_, fetched.end);
@@ -105,8 +113,21 @@ Fetched::Events FeedReader::on_fetched(Context& ctx, NodeId from, const Fetched&
 
 bool FeedReader::on_timer(Context& ctx, TimerId timer) {
   if (timer != late_) return false;
+  use_next_replica();
   ask(ctx);
   return true;
+}
+
+void FeedReader::on_reset(Context& ctx, NodeId peer) {
+  if (peer != source_) return;
+  backoff_ = std::min(std::max(backoff_ + backoff_, kFirstFetchBackoff), wait_ + wait_);
+  ctx.reset_timer(late_, kFetchLate, backoff_);
+}
+
+void FeedReader::use_next_replica() {
+  if (replicas_.size() < 2) return;
+  const auto next = static_cast<std::size_t>(std::ranges::find(replicas_, source_) - replicas_.begin()) + 1;
+  source_ = replicas_[next % replicas_.size()];
 }
 
 }  // namespace orrery

@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <span>
 #include <vector>
 
 #include "core/context.h"
@@ -22,6 +23,9 @@ struct FeedPlace {
   std::int64_t position = 0;
   Instant begun;
 };
+
+// As Fetch::from: the end of the feed, wherever that is.
+inline constexpr std::int64_t kFeedEnd = -1;
 
 // Asks for the events from a position on, the first is at 0: at most `max` (> 0), and where there are none yet, for the
 // next to come within `wait`.
@@ -53,6 +57,7 @@ struct Fetched {
   std::int32_t reader = 0;
   std::vector<FeedPlace> places = {};  // of the events
   std::int64_t first = 0;              // the oldest position that is kept
+  NodeId leader = kNoNode;             // from a follower: the replica that learns of new events first
 
   void describe(Description& out) const {
     out.add("from", from);
@@ -83,7 +88,8 @@ class Feed {
   void grow_to(Context& ctx, std::int64_t end) { grow_to(ctx, end, end); }
   // Events before `position` are not told any more.
   void forget_to(std::int64_t position) { first_ = std::max(first_, position); }
-  void on_fetch(Context& ctx, NodeId reader, const Fetch& fetch);
+  // A follower names its `leader`, and responds at once.
+  void on_fetch(Context& ctx, NodeId reader, const Fetch& fetch, NodeId leader = kNoNode);
   // False where the timer is none of its own.
   bool on_timer(Context& ctx, TimerId timer);
 
@@ -94,7 +100,7 @@ class Feed {
     TimerId timer;
   };
   std::int64_t end_for(const Fetch& fetch) const { return fetch.is_settled ? settled_ : end_; }
-  void answer(Context& ctx, NodeId reader, const Fetch& fetch) const;
+  void answer(Context& ctx, NodeId reader, const Fetch& fetch, NodeId leader = kNoNode) const;
 
   Read read_;
   std::int64_t first_ = 0;
@@ -152,19 +158,30 @@ class FeedReader {
   Fetched::Events on_fetched(Context& ctx, NodeId from, const Fetched& fetched);
   // A source that is down gives no answer: the timer asks again.
   bool on_timer(Context& ctx, TimerId timer);
+  // Asks again after a backoff, if `peer` is the source.
+  void on_reset(Context& ctx, NodeId peer);
+  // Call before `start`. The source is one of these, and another is asked if it is silent or has nothing new.
+  void use_replicas(std::span<const NodeId> replicas) { replicas_ = replicas; }
 
+  // Whether this responds to the pending fetch.
+  bool expects(NodeId from, const Fetched& fetched) const {
+    return from == source_ && fetched.reader == number_ && fetched.from == position_;
+  }
   std::int64_t position() const { return position_; }
   std::int64_t end() const { return end_; }  // of the source, as far as it is known
   const FeedHoles& holes() const { return holes_; }
 
  private:
   void ask(Context& ctx);
+  void use_next_replica();
 
   const std::int64_t max_;
   const Duration wait_;
   const std::int32_t number_;
   FeedHoles holes_;
+  std::span<const NodeId> replicas_;
   NodeId source_ = kNoNode;
+  Duration backoff_;  // after the latest reset; zero once the source has responded
   std::int64_t position_ = 0;
   std::int64_t end_ = 0;
   TimerId late_;
