@@ -11,6 +11,7 @@
 #include "patterns/publish_subscribe/handout_events.h"
 #include "patterns/publish_subscribe/kafka/broker.h"
 #include "patterns/publish_subscribe/kafka/cluster_machine.h"
+#include "patterns/publish_subscribe/kafka/producer_writer.h"
 #include "patterns/publish_subscribe/kinds.h"
 #include "patterns/publish_subscribe/publisher.h"
 #include "patterns/publish_subscribe/subscription_metrics.h"
@@ -74,6 +75,7 @@ const std::vector<NodeKind>& kinds() {
            .make_checkers = broker_checkers,
            .contradiction = Broker::contradiction,
            .calls = true,
+           .make_writer = make_producer_writer,
            .is_broker = true,
            .orders = Broker::orders,
            .calls_only = "controller",
@@ -101,6 +103,7 @@ const std::vector<NodeKind>& kinds() {
            .events = HandoutTopic::events,
            .messages = message_types<Metadata, Produced, Deliver, Confirmed, Produce, AskMetadata>(),
            .make = HandoutTopic::make,
+           .make_writer = make_producer_writer,
            .is_broker = true,
            .is_single = true,
            .main_settings = {"memory", "disk.sync"}}),

@@ -89,9 +89,9 @@ void HandoutTopic::on_message(Context& ctx, const Envelope& envelope) {
       [&](const Produce& produce) {
         read(ctx, true, [this, from, produce](Context& now) { on_produce(now, from, produce); });
       },
-      [&](const AskMetadata&) {
+      [&](const AskMetadata& request) {
         const Leadership self{static_cast<BrokerPlace>(ctx.position()), 1, {}};
-        ctx.send(from, Metadata{{{}, self}});  // nobody coordinates transactions
+        ctx.send(from, Metadata{{{}, self}, request.requester});  // nobody coordinates transactions
       },
       [&](const Subscribe& subscribe) { on_subscribe(ctx, from, subscribe); },
       [&](const Acknowledge& acknowledge) {

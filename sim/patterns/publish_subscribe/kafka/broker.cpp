@@ -146,8 +146,8 @@ void Broker::on_message(Context& ctx, const Envelope& envelope) {
       [&](const FetchMessages& fetch) { on_fetch(ctx, from, fetch); },
       [&](const CopyLog& request) { on_copy(ctx, from, request); },
       [&](const CopiedLog& copied) { on_copied(ctx, copied); },
-      [&](const AskMetadata&) {
-        Metadata metadata;
+      [&](const AskMetadata& request) {
+        Metadata metadata{{}, request.requester};
         for (const Partition& one : partitions_) metadata.partitions.push_back(one.replica.leadership());
         ctx.send(from, std::move(metadata));
       },

@@ -43,7 +43,7 @@ Name log_name(std::int32_t partition) {
 
 void Broker::on_produce(Context& ctx, NodeId publisher, const Produce& produce) {
   const auto answer = [&](BrokerStatus status, Offset first = 0) {
-    if (produce.acks != Acks::none) ctx.send(publisher, Produced{produce.number, status, first});
+    if (produce.acks != Acks::none) ctx.send(publisher, Produced{produce.number, status, first, produce.partition});
   };
   if (!leads(produce.partition)) return answer(BrokerStatus::not_leader);
   const Replica& replica = partition(produce.partition).replica;
@@ -53,8 +53,9 @@ void Broker::on_produce(Context& ctx, NodeId publisher, const Produce& produce) 
   const BrokerStatus status = status_of(appended.status);
   if (status != BrokerStatus::ok || produce.acks != Acks::all) return answer(status, appended.first);
   await(ctx, produce.partition, appended.last + 1,
-        [publisher, number = produce.number, first = appended.first](Context& later, bool is_committed) {
-          later.send(publisher, Produced{number, is_committed ? BrokerStatus::ok : BrokerStatus::not_leader, first});
+        [publisher, number = produce.number, first = appended.first, n = produce.partition](Context& later,
+                                                                                            bool is_committed) {
+          later.send(publisher, Produced{number, is_committed ? BrokerStatus::ok : BrokerStatus::not_leader, first, n});
         });
 }
 

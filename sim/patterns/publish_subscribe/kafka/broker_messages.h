@@ -19,12 +19,14 @@ enum class Acks : std::uint8_t { none, leader, all };
 // Which partitions there are, and who leads them.
 struct AskMetadata {
   static constexpr Name name{"AskMetadata"};
+  std::int32_t requester = 0;  // among the clients on one node; the response repeats it
   void describe(Description&) const {}
 };
 struct Metadata {
   static constexpr Name name{"Metadata"};
   static constexpr MessageLook look = MessageLook::reply;
   std::vector<Leadership> partitions;  // the first is the partition of the coordinators
+  std::int32_t requester = 0;
   void describe(Description& out) const { out.add("partitions", static_cast<std::int64_t>(partitions.size()) - 1); }
 };
 
@@ -62,6 +64,7 @@ struct Produced {
   std::int64_t number = 0;
   BrokerStatus status = BrokerStatus::ok;
   Offset first = 0;
+  std::int32_t partition = 0;
   void describe(Description& out) const {
     out.add("status", name_of(status).text());
     if (status == BrokerStatus::ok) out.add("offset", first);

@@ -64,7 +64,7 @@ Producer::Producer(const ParameterValues& values, Duration age_max, ProducerOwne
 void Producer::start(Context& ctx, std::span<const NodeId> brokers, TopicView* coordinators) {
   id_ = producer_id(ctx.self(), transactions_ ? 0 : ctx.clock().nanoseconds() / 1'000'000 + 1);
   last_number_ = ctx.clock().nanoseconds();
-  view_.start(ctx, brokers);
+  view_.start(ctx, brokers, slot_.index);
   if (transactions_) transactions_->start(ctx, coordinators == nullptr ? view_ : *coordinators);
 }
 
@@ -84,18 +84,18 @@ void Producer::abort(Context& ctx, TransactionClient::Outcome outcome) {
   owner_.on_transaction_ended(ctx, outcome);
 }
 
-void Producer::publish(Context& ctx, const StoredEvent& message) {
+void Producer::publish(Context& ctx, const StoredEvent& message, std::int64_t ticket) {
   if (is_closed_)
-    later_.push_back(message);
+    later_.push_back({message, ticket});
   else if (partitions_.empty())
-    waiting_.push_back(message);
+    waiting_.push_back({message, ticket});
   else
-    place(ctx, message);
+    place(ctx, {message, ticket});
   work(ctx);
 }
 
-void Producer::place(Context& ctx, const StoredEvent& message) {
-  const std::int32_t n = partition_of(message.key, view_.partitions());
+void Producer::place(Context& ctx, const Pending& pending) {
+  const std::int32_t n = partition_of(pending.message.key, static_cast<std::int32_t>(partitions_.size()));
   std::deque<Batch>& batches = partitions_[static_cast<std::size_t>(n)].batches;
   const Instant now = ctx.clock();
   const bool is_open = !batches.empty() && batches.back().attempts == 0 && batches.back().ready > now;
@@ -106,31 +106,44 @@ void Producer::place(Context& ctx, const StoredEvent& message) {
     batches.back().expires = now + delivery_timeout_;
   }
   Batch& batch = batches.back();
-  batch.messages.push_back(message);
+  batch.messages.push_back(pending.message);
+  batch.tickets.push_back(pending.ticket);
   if (static_cast<Bytes>(batch.messages.size() + 1) * message_size_ > batch_size_) batch.ready = now;
 }
 
 bool Producer::on_message(Context& ctx, const Envelope& envelope) {
-  return match(
-      envelope, [&](const Produced& produced) { on_produced(ctx, produced); },
-      [&](const Metadata& metadata) {
-        view_.on_metadata(ctx, metadata);
-        partitions_.resize(static_cast<std::size_t>(view_.partitions()));
-        place_waiting(ctx);
-        on_coordinators(ctx);
-        work(ctx);
-      },
-      [&](const TransactionAnswer& answer) {
-        const auto outcome = transactions_->on_answer(ctx, answer);
-        if (outcome == TransactionClient::Outcome::committed) {
-          is_closed_ = is_committing_ = false;
-          owner_.on_transaction_ended(ctx, outcome);
-        } else if (outcome != TransactionClient::Outcome::nothing) {
-          abort(ctx, outcome);
-        }
-        place_waiting(ctx);
-        work(ctx);
-      });
+  if (const auto* produced = envelope.as<Produced>()) {
+    if (!view_.is_of(envelope.from()) || !slot_.has(produced->partition)) return false;
+    on_produced(ctx, *produced);
+  } else if (const auto* metadata = envelope.as<Metadata>()) {
+    if (!view_.has_requested(envelope.from(), *metadata)) return false;
+    on_metadata(ctx, *metadata);
+  } else if (const auto* answer = envelope.as<TransactionAnswer>(); answer != nullptr && transactions_) {
+    on_transaction_answer(ctx, *answer);
+  } else {
+    return false;
+  }
+  return true;
+}
+
+void Producer::on_metadata(Context& ctx, const Metadata& metadata) {
+  view_.on_metadata(ctx, metadata);
+  partitions_.resize(static_cast<std::size_t>(view_.partitions() / slot_.count));
+  place_waiting(ctx);
+  on_coordinators(ctx);
+  work(ctx);
+}
+
+void Producer::on_transaction_answer(Context& ctx, const TransactionAnswer& answer) {
+  const auto outcome = transactions_->on_answer(ctx, answer);
+  if (outcome == TransactionClient::Outcome::committed) {
+    is_closed_ = is_committing_ = false;
+    owner_.on_transaction_ended(ctx, outcome);
+  } else if (outcome != TransactionClient::Outcome::nothing) {
+    abort(ctx, outcome);
+  }
+  place_waiting(ctx);
+  work(ctx);
 }
 
 bool Producer::on_timer(Context& ctx, TimerId timer) {
@@ -142,6 +155,7 @@ bool Producer::on_timer(Context& ctx, TimerId timer) {
 }
 
 void Producer::on_reset(Context& ctx, NodeId peer) {
+  view_.on_reset(ctx, peer);
   for (Partition& one : partitions_)
     for (Batch& batch : one.batches)
       if (batch.number != 0 && batch.asked == peer) fail(ctx, batch);
@@ -184,9 +198,9 @@ void Producer::work_on_transaction(Context& ctx) {
 
 void Producer::place_waiting(Context& ctx) {
   if (partitions_.empty()) return;
-  for (const StoredEvent& message : std::exchange(waiting_, {})) place(ctx, message);
+  for (const Pending& pending : std::exchange(waiting_, {})) place(ctx, pending);
   if (is_closed_) return;
-  for (const StoredEvent& message : std::exchange(later_, {})) place(ctx, message);
+  for (const Pending& pending : std::exchange(later_, {})) place(ctx, pending);
 }
 
 void Producer::begin_epoch(Partition& partition, std::int32_t epoch) {
@@ -213,8 +227,8 @@ void Producer::send_ready(Context& ctx, std::int32_t n) {
       if (is_idempotent_ &&
           std::cmp_greater_equal(batch.ordinal - batches.front().ordinal, ProducerStates::kBatchesKept))
         return;
-      if (view_.leader_of(n) == kNoNode) return view_.refresh(ctx);
-      if (transactions_ && !transactions_->covers(ctx, n)) return;
+      if (view_.leader_of(global(n)) == kNoNode) return view_.refresh(ctx);
+      if (transactions_ && !transactions_->covers(ctx, global(n))) return;
       send(ctx, n, batch);
       if (acks_ == Acks::none) {
         end(ctx, n, at--, Outcome::ok);
@@ -241,12 +255,12 @@ void Producer::send(Context& ctx, std::int32_t n, Batch& batch) {
     partition.next_sequence = last == std::numeric_limits<std::int32_t>::max() ? 0 : last + 1;
   }
   batch.number = ++last_number_;
-  batch.asked = view_.leader_of(n);
+  batch.asked = view_.leader_of(global(n));
   batch.late = ctx.clock() + request_timeout_;
   if (++batch.attempts > 1)
     for (const StoredEvent& message : batch.messages)
       ctx.record(client::kRetried, batch.asked, message.origin.operation, batch.attempts);
-  ctx.send(batch.asked, Produce{batch.number, n, acks_, records, kDefaultWireSize + records.size});
+  ctx.send(batch.asked, Produce{batch.number, global(n), acks_, records, kDefaultWireSize + records.size});
 }
 
 void Producer::on_produced(Context& ctx, const Produced& produced) {
@@ -279,11 +293,11 @@ void Producer::end(Context& ctx, std::int32_t n, std::size_t place, Outcome outc
   const Batch batch = std::move(batches[place]);
   batches.erase(batches.begin() + static_cast<std::ptrdiff_t>(place));
   if (outcome != Outcome::ok && transactions_) partitions_[static_cast<std::size_t>(n)].needs_epoch = true;
-  for (const StoredEvent& message : batch.messages) {
+  for (std::size_t at = 0; at < batch.messages.size(); ++at) {
     if (outcome != Outcome::ok)
-      ctx.record(client::kGaveUp, batch.asked, message.origin.operation, batch.attempts,
+      ctx.record(client::kGaveUp, batch.asked, batch.messages[at].origin.operation, batch.attempts,
                  outcome == Outcome::info ? 1 : 0);
-    if (!transactions_) owner_.on_published(ctx, message.origin.operation, outcome);
+    if (!transactions_) owner_.on_published(ctx, batch.tickets[at], outcome);
   }
 }
 

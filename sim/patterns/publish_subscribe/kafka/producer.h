@@ -21,6 +21,7 @@
 
 #include "core/context.h"
 #include "core/parameters.h"
+#include "kit/system_graph.h"
 #include "patterns/publish_subscribe/kafka/broker_messages.h"
 #include "patterns/publish_subscribe/kafka/topic_view.h"
 #include "patterns/publish_subscribe/kafka/transaction_client.h"
@@ -31,7 +32,7 @@ namespace orrery::pubsub {
 class ProducerOwner {
  public:
   // Once for each message, unless it belongs to a transaction. It publishes nothing before it returns.
-  virtual void on_published(Context& ctx, OperationNumber operation, Outcome outcome) = 0;
+  virtual void on_published(Context& ctx, std::int64_t ticket, Outcome outcome) = 0;
   // What was published up to commit(), or so far, is seen by readers of committed messages, or never will be.
   virtual void on_transaction_ended(Context&, TransactionClient::Outcome) {}
 
@@ -46,6 +47,8 @@ class Producer {
 
   // `values` has them. `age_max`: of what it knows of the topic.
   Producer(const ParameterValues& values, Duration age_max, ProducerOwner& owner);
+  // To be called before start(), for a broker with several topics. A node can have one producer for each topic.
+  void use_topic(TopicSlot slot) { slot_ = slot; }
   // To be called before start(): `topic` is the group of the brokers, `timeout` what a transaction may take.
   void use_transactions(const std::string& topic, Duration timeout) {
     transactions_.emplace(topic, timeout, request_timeout_);
@@ -53,7 +56,9 @@ class Producer {
 
   // `coordinators`: of its transactions, where they are not those of the topic.
   void start(Context& ctx, std::span<const NodeId> brokers, TopicView* coordinators = nullptr);
-  void publish(Context& ctx, const StoredEvent& message);
+  void publish(Context& ctx, const StoredEvent& message, std::int64_t ticket);
+  // The ticket is the number of the message's origin operation.
+  void publish(Context& ctx, const StoredEvent& message) { publish(ctx, message, message.origin.operation); }
   // Ends the transaction as soon as all of it is published; what comes meanwhile belongs to the next.
   void commit(Context& ctx, std::optional<CommitOffsets> positions);
   // Who coordinates has changed.
@@ -61,14 +66,20 @@ class Producer {
     if (transactions_) transactions_->ask_again(ctx, kNoNode);
   }
 
+  // These return false if the message or timer is not this producer's.
   bool on_message(Context& ctx, const Envelope& envelope);
   bool on_timer(Context& ctx, TimerId timer);
   void on_reset(Context& ctx, NodeId peer);
 
  private:
+  struct Pending {
+    StoredEvent message;
+    std::int64_t ticket = 0;
+  };
   struct Batch {
     MessageBatch records;
     std::vector<StoredEvent> messages;
+    std::vector<std::int64_t> tickets;  // one for each message
     std::int64_t number = 0;   // of the attempt that is in flight; 0: none is
     std::int64_t ordinal = 0;  // among all batches of its partition
     std::int32_t attempts = 0;
@@ -85,7 +96,11 @@ class Producer {
     bool needs_epoch = false;  // as soon as nothing is in flight; a transaction is aborted for it
   };
 
-  void place(Context& ctx, const StoredEvent& message);
+  // The brokers' number of the topic's partition `n`.
+  std::int32_t global(std::int32_t n) const { return n * slot_.count + slot_.index; }
+  void on_metadata(Context& ctx, const Metadata& metadata);
+  void on_transaction_answer(Context& ctx, const TransactionAnswer& answer);
+  void place(Context& ctx, const Pending& pending);
   void place_waiting(Context& ctx);
   void send_ready(Context& ctx, std::int32_t n);
   void send(Context& ctx, std::int32_t n, Batch& batch);
@@ -106,10 +121,11 @@ class Producer {
   const RetryPolicy retry_;
   ProducerOwner& owner_;
 
+  TopicSlot slot_;
   TopicView view_;
   std::int64_t id_ = 0;
-  std::deque<StoredEvent> waiting_;  // until the partitions are known
-  std::deque<StoredEvent> later_;    // of the next transaction
+  std::deque<Pending> waiting_;  // until the partitions are known
+  std::deque<Pending> later_;    // of the next transaction
   std::optional<TransactionClient> transactions_;
   bool is_closed_ = false;      // commit() was called
   bool is_committing_ = false;  // and all is published

@@ -17,11 +17,14 @@ class TopicView {
   static constexpr Name kMetadataDue{"metadata-due"};
   // Between two questions (Kafka's retry.backoff.ms).
   static constexpr Duration kPause = Duration::milliseconds(100);
+  static constexpr std::int32_t kReader = -1;
 
   // `age_max`: it asks as often at least, so that it hears of new partitions (Kafka's metadata.max.age.ms).
   explicit TopicView(Duration patience, Duration age_max = Duration::max()) : patience_(patience), age_max_(age_max) {}
 
-  void start(Context& ctx, std::span<const NodeId> brokers) {
+  // `requester` tells apart the views that one node has of the same brokers. Producers use their topic's index.
+  void start(Context& ctx, std::span<const NodeId> brokers, std::int32_t requester = kReader) {
+    requester_ = requester;
     brokers_ = brokers;
     turn_ = ctx.position();
     ask(ctx);
@@ -37,7 +40,17 @@ class TopicView {
     ask(ctx);
     return true;
   }
+  // If the open request is lost, asks the next broker after a pause instead of waiting for the timeout.
+  void on_reset(Context& ctx, NodeId peer) {
+    if (peer != asked_) return;
+    asked_ = kNoNode;
+    ctx.reset_timer(timer_, kMetadataDue, kPause);
+  }
+  bool has_requested(NodeId broker, const Metadata& metadata) const {
+    return metadata.requester == requester_ && is_of(broker);
+  }
   void on_metadata(Context& ctx, const Metadata& metadata) {
+    asked_ = kNoNode;
     ctx.cancel_timer(std::exchange(timer_, {}));
     answered_ = ctx.clock();
     if (age_max_ != Duration::max()) ctx.reset_timer(aged_, kMetadataDue, age_max_);
@@ -61,14 +74,17 @@ class TopicView {
 
  private:
   void ask(Context& ctx) {
-    ctx.send(brokers_[turn_++ % brokers_.size()], AskMetadata{});
+    asked_ = brokers_[turn_++ % brokers_.size()];
+    ctx.send(asked_, AskMetadata{requester_});
     timer_ = ctx.set_timer(kMetadataDue, patience_);
   }
 
   const Duration patience_;  // with a broker that does not answer
   const Duration age_max_;
   std::span<const NodeId> brokers_;
+  std::int32_t requester_ = kReader;
   std::size_t turn_ = 0;
+  NodeId asked_ = kNoNode;  // of the open request
   std::vector<Leadership> partitions_;
   TimerId timer_;  // of the next question
   TimerId aged_;
