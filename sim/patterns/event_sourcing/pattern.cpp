@@ -6,6 +6,7 @@
 #include "patterns/event_sourcing/store_checkers.h"
 #include "patterns/event_sourcing/store_metrics.h"
 #include "patterns/event_sourcing/store_orders.h"
+#include "services/events/feed_source.h"
 
 namespace orrery {
 namespace {
@@ -53,6 +54,7 @@ const std::vector<NodeKind>& kinds() {
                                  event_sourcing::EventHandedOut, Fetched, Unsent>(),
        .make = EventStore::make,
        .make_checkers = checkers_of_store,
+       .make_reader = make_feed_reader,
        .orders = EventStore::orders,
        .is_single = true,
        .has_event_log = true,

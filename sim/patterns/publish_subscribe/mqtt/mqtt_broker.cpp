@@ -3,8 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "kit/client_records.h"
+#include "kit/store_operations.h"
+#include "kit/system_graph.h"
 #include "patterns/publish_subscribe/broker_events.h"
+#include "patterns/publish_subscribe/mqtt/mqtt_adapters.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_events.h"
+#include "services/protocol/service_events.h"
 
 namespace orrery {
 
@@ -13,6 +18,8 @@ using namespace pubsub;
 namespace {
 
 constexpr Name kSessionsDue{"sessions-due"};  // a connection has been silent for too long, or a session or will is due
+
+constexpr ClientId kRequestClient = -1;  // the publisher of what arrives as a request
 
 // Section 3.1.2.10: one and a half times the keep-alive; 0 turns it off.
 Instant silent_until(Instant heard, Duration keep_alive) {
@@ -27,12 +34,20 @@ const Parameters MqttBroker::parameters{
      "that need an acknowledgement, with `qos` 1 or 2 (Mosquitto's max_queued_messages: 1000)"},
 };
 const std::vector<DomainEvent> MqttBroker::events{kMessageStored,   kQueued,    kNotQueued,     kSentOn,
-                                                  kClientConnected, kTakenOver, kConnectionLost};
+                                                  kClientConnected, kTakenOver, kConnectionLost, service::kErrorAnswered};
 
 std::unique_ptr<Node> MqttBroker::make(const ParameterValues& values) { return std::make_unique<MqttBroker>(values); }
 
+MqttBroker::MqttBroker(const ParameterValues& values) : sessions_(values.integer("max_queued")) {
+  request_topics_[kNoName] = kDefaultMqttTopic;
+  for (const GroupSpec& group : system_of(values).groups())
+    for (const Call& call : group.values.calls())
+      if (const std::string_view topic = topic_of(call); !topic.empty()) request_topics_[name_id(topic)] = topic;
+}
+
 void MqttBroker::on_message(Context& ctx, const Envelope& envelope) {
   const NodeId from = envelope.from();
+  if (server_.on_message(ctx, envelope, [&](const ServiceCall& call) { on_request(ctx, from, call); })) return;
   const auto known = [&](const auto& packet, const auto& act) {
     if (const auto client = client_of(ctx, from, packet.connection))
       act(*client);
@@ -52,15 +67,49 @@ void MqttBroker::on_message(Context& ctx, const Envelope& envelope) {
           send(ctx, packets);
         });
       },
+      [&](const MqttDisconnect& disconnect) {
+        if (const auto client = client_of(ctx, from, disconnect.connection)) on_disconnect(ctx, *client);
+      },
       [&](const MqttPing& ping) { known(ping, [&](ClientId) { ctx.send(from, MqttPong{ping.connection}); }); });
   await(ctx);
 }
 
-std::optional<ClientId> MqttBroker::client_of(Context& ctx, NodeId node, std::int64_t connection) {
-  const auto client = clients_.find(node);
+void MqttBroker::on_request(Context& ctx, NodeId caller, const ServiceCall& call) {
+  const Operation& operation = call.operation;
+  if (operation.what == client_history::kGet || operation.what == store_operations::kGetMany ||
+      operation.what == store_operations::kCount) {
+    ctx.record(service::kErrorAnswered, caller, call.origin.operation, 0, index(call.origin.client));
+    return server_.respond(ctx, caller, {call.from, AnswerStatus::failed});
+  }
+  const StoredEvent* event = operation.body.as<StoredEvent>();
+  const Publication publication{
+      .topic = request_topics_.at(operation.topic),
+      .message = event != nullptr ? *event
+                                  : StoredEvent{operation.what, operation.key, 0, operation.value, call.origin,
+                                                call.idempotency_key},
+      .qos = 1};
+  note_stored(ctx, publication.message.origin);
+  MqttPackets packets;
+  sessions_.publish(kRequestClient, 0, publication, packets);
+  server_.respond(ctx, caller, {call.from, AnswerStatus::ok});
+  send(ctx, packets);
+}
+
+void MqttBroker::on_disconnect(Context& ctx, ClientId client) {
+  connections_.erase(client);
+  sessions_.disconnect(client, ctx.clock());
+  watch(ctx, sessions_.next_due());
+}
+
+void MqttBroker::note_stored(Context& ctx, const Origin& origin) {
+  ctx.record(kMessageStored, origin.client, origin.operation, place_of(0, published_++), index(origin.client));
+}
+
+std::optional<ClientId> MqttBroker::client_of(Context& ctx, NodeId node, ConnectionId connection) {
+  const auto client = clients_.find({node, connection.port});
   if (client == clients_.end()) return {};
   const auto found = connections_.find(client->second);
-  if (found == connections_.end() || found->second.node != node || found->second.number != connection) return {};
+  if (found == connections_.end() || found->second.node != node || found->second.id != connection) return {};
   found->second.heard = ctx.clock();
   return client->second;
 }
@@ -72,14 +121,14 @@ void MqttBroker::on_connect(Context& ctx, NodeId node, const MqttConnect& connec
     connections_.erase(former);
     if (ended.node != node) {
       ctx.record(kTakenOver, ended.node, 0, connect.client);
-      ctx.send(ended.node, MqttDisconnect{ended.number, true});
+      ctx.send(ended.node, MqttDisconnect{ended.id, true});
     }
   }
   MqttPackets packets;
   const auto connected = sessions_.connect(connect.client, connect.how, ctx.clock(), packets);
   connections_[connect.client] = {node, connect.connection, connect.keep_alive, ctx.clock()};
   watch(ctx, silent_until(ctx.clock(), connect.keep_alive));
-  clients_[node] = connect.client;
+  clients_[{node, connect.connection.port}] = connect.client;
   nodes_[connect.client] = node;
   ctx.record(kClientConnected, node, connected.session_present ? 1 : 0, connect.client);
   ctx.send(node, MqttConnack{connect.connection, connected.session_present});
@@ -88,8 +137,14 @@ void MqttBroker::on_connect(Context& ctx, NodeId node, const MqttConnect& connec
 
 void MqttBroker::on_publish(Context& ctx, ClientId client, const MqttPublish& publish) {
   const Origin& origin = publish.publication->message.origin;
-  if (!publish.is_duplicate)
-    ctx.record(kMessageStored, origin.client, origin.operation, place_of(0, published_++), index(origin.client));
+  if (const double outage = ctx.outage(); outage > 0 && ctx.random(service::kOutageDraws).chance(outage)) {
+    const NodeId node = connections_.at(client).node;
+    ctx.record(service::kErrorAnswered, node, origin.operation, 1, index(origin.client));
+    ctx.send(node, MqttDisconnect{publish.connection});
+    connections_.erase(client);
+    return end_connection(ctx, client);
+  }
+  if (publish.qos < 2 || !sessions_.awaits_release(client, publish.id)) note_stored(ctx, origin);
   MqttPackets packets;
   sessions_.publish(client, publish.id, *publish.publication, packets);
   if (publish.qos > 0) {
@@ -141,6 +196,10 @@ void MqttBroker::send(Context& ctx, const MqttPackets& packets) {
 void MqttBroker::lose(Context& ctx, ClientId client) {
   const auto connection = connections_.extract(client);
   ctx.record(kConnectionLost, connection.mapped().node);
+  end_connection(ctx, client);
+}
+
+void MqttBroker::end_connection(Context& ctx, ClientId client) {
   MqttPackets packets;
   sessions_.lose(client, ctx.clock(), packets);
   send(ctx, packets);

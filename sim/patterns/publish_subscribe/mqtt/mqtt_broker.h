@@ -1,14 +1,20 @@
 // An MQTT 5 broker: its rules are in mqtt_sessions.h, here are its connections. Sessions and retained messages are in
 // memory and gone after a crash, as Mosquitto's are without persistence.
+//
+// It also serves requests, like the HTTP publish API of EMQX: each write is published at QoS 1. During an outage it
+// closes the connection of a client that publishes, so that the client resends its messages in order.
 #pragma once
 
 #include <map>
 #include <memory>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "core/node.h"
 #include "core/parameters.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_messages.h"
+#include "services/server/server.h"
 
 namespace orrery {
 
@@ -18,7 +24,7 @@ class MqttBroker : public Node {
   static const std::vector<DomainEvent> events;
   static std::unique_ptr<Node> make(const ParameterValues& values);
 
-  explicit MqttBroker(const ParameterValues& values) : sessions_(values.integer("max_queued")) {}
+  explicit MqttBroker(const ParameterValues& values);
 
   void on_start(Context&) override {}
   void on_message(Context& ctx, const Envelope& envelope) override;
@@ -32,26 +38,32 @@ class MqttBroker : public Node {
  private:
   struct Connection {
     NodeId node = kNoNode;
-    std::int64_t number = 0;
+    pubsub::ConnectionId id;
     Duration keep_alive;
     Instant heard;
   };
 
+  void on_request(Context& ctx, NodeId caller, const ServiceCall& call);
+  void on_disconnect(Context& ctx, pubsub::ClientId client);
+  void note_stored(Context& ctx, const Origin& origin);
   void on_connect(Context& ctx, NodeId node, const pubsub::MqttConnect& connect);
   void on_publish(Context& ctx, pubsub::ClientId client, const pubsub::MqttPublish& publish);
   void on_ack(Context& ctx, pubsub::ClientId client, const pubsub::MqttAck& ack);
   // Whose connection it is; nothing where it has ended.
-  std::optional<pubsub::ClientId> client_of(Context& ctx, NodeId node, std::int64_t connection);
+  std::optional<pubsub::ClientId> client_of(Context& ctx, NodeId node, pubsub::ConnectionId connection);
   void note_queued(Context& ctx);
   void lose(Context& ctx, pubsub::ClientId client);
+  void end_connection(Context& ctx, pubsub::ClientId client);
   void send(Context& ctx, const pubsub::MqttPackets& packets);
   void await(Context& ctx);
   void watch(Context& ctx, Instant due);
 
+  Server server_;
+  std::map<NameId, std::string> request_topics_;  // the topics that calls to this broker name
   pubsub::MqttSessions sessions_;
   std::map<pubsub::ClientId, Connection> connections_;
-  std::map<NodeId, pubsub::ClientId> clients_;  // by the node that has connected with that name last
-  std::map<pubsub::ClientId, NodeId> nodes_;    // the other way round
+  std::map<std::pair<NodeId, std::uint32_t>, pubsub::ClientId> clients_;  // the latest at each node and port
+  std::map<pubsub::ClientId, NodeId> nodes_;  // where each client connected last
   std::int64_t published_ = 0;
   TimerId timer_;
   Instant timer_due_;

@@ -18,11 +18,7 @@ using namespace pubsub;
 
 namespace {
 
-constexpr Name kConnectionDue{"connection-due"};  // a ping, or the next attempt to connect
 constexpr std::int64_t kSaysOffline = 0, kSaysOnline = 1;
-constexpr Duration kConnectPatienceMax = Duration::seconds(30);  // Paho's connection timeout
-constexpr PacketId kPacketIdMax = 65535;
-constexpr Name kAnnounce{"announce"};
 
 }  // namespace
 
@@ -49,11 +45,12 @@ const Parameters MqttClient::parameters{
      "session ends with the connection"},
     {"receive_maximum", ParameterType::integer, "20", "1..65535",
      "Maximum number of messages that the broker sends to the client without waiting for an acknowledgement; applies "
-     "to `qos` 1 and 2 (Mosquitto's max_inflight_messages: 20)"},
+     "to `qos` 1 and 2. The broker sends at most 20 in any case (Mosquitto's max_inflight_messages: 20)"},
     {"keep_alive", ParameterType::duration, "60s", "1ms..18h",
      "Interval between the client's pings; the broker disconnects a client that is silent for 1.5 intervals"},
     {"reconnect_after", ParameterType::duration, "1s", "1ms..1h",
-     "Delay before the client reconnects after losing its connection"},
+     "Delay before the client reconnects after losing its connection. A delay below 1s doubles with each failed "
+     "attempt, up to 1s"},
     {"client_id", ParameterType::choice, "own", "own|shared|new",
      "MQTT client ID. own: a stable ID per instance; shared: one ID for all instances; new: a fresh ID after each "
      "restart"},
@@ -84,152 +81,87 @@ std::string MqttClient::contradiction(const ParameterValues& values) {
 
 MqttClient::MqttClient(const ParameterValues& values)
     : values_(values),
-      topic_(values.word("topic")),
-      filter_(values.word("filter")),
       qos_(static_cast<std::int32_t>(values.integer("qos"))),
-      keep_alive_(values.duration("keep_alive")),
-      reconnect_after_(values.duration("reconnect_after")) {
-  const bool publishes = topic_ != "none" && !values.boolean("announces");
-  if (publishes) arrivals_.emplace(values.form("arrivals"));
+      announces_(values.boolean("announces")),
+      topic_(values.word("topic")) {
+  if (topic_ != "none" && !announces_) arrivals_.emplace(values.form("arrivals"));
 }
 
 void MqttClient::on_start(Context& ctx) {
-  broker_ = ctx.group(values_.word("connects_to")).front();
+  if (const std::size_t at = topic_.find("{n}"); at != std::string::npos)
+    topic_.replace(at, 3, std::to_string(ctx.position() + 1));
   const std::string& name = values_.word("client_id");
   client_ = name == "shared" ? index(ctx.peers().front()) : index(ctx.self());
   if (name == "new") client_ += (ctx.clock().nanoseconds() / 1'000'000 + 1) << 32;
-  connection_ = ctx.clock().nanoseconds();
   serial_ = ctx.clock().nanoseconds();
   if (arrivals_) await_arrival(ctx);
-  connect(ctx);
+
+  MqttConnection::Settings settings;
+  settings.broker = ctx.group(values_.word("connects_to")).front();
+  settings.client = client_;
+  settings.keep_alive = values_.duration("keep_alive");
+  settings.reconnect_after = values_.duration("reconnect_after");
+  settings.session = {values_.boolean("clean_start"), values_.duration("session_expiry"),
+                      static_cast<std::int32_t>(values_.integer("receive_maximum"))};
+  if (announces_) settings.session.will = MqttSessions::Will{announcement(false), values_.duration("will_delay")};
+  if (values_.word("filter") != "none") settings.filter = values_.word("filter");
+  settings.filter_qos = qos_;
+  connection_.start(ctx, std::move(settings));
 }
 
-void MqttClient::connect(Context& ctx) {
-  is_connected_ = is_heard_ = false;
-  ctx.expose(kConnection, kConnecting);
-  MqttConnect connect{client_, ++connection_, keep_alive_, {}};
-  connect.how = {values_.boolean("clean_start"),
-                 values_.duration("session_expiry"),
-                 static_cast<std::int32_t>(values_.integer("receive_maximum")),
-                 {}};
-  if (values_.boolean("announces"))
-    connect.how.will = MqttSessions::Will{announcement(ctx, false), values_.duration("will_delay")};
-  ctx.send(broker_, std::move(connect));
-  ctx.reset_timer(connection_timer_, kConnectionDue, std::max(reconnect_after_, Duration::seconds(1)) + patience_);
-}
-
-Publication MqttClient::announcement(Context& ctx, bool is_online) const {
-  Publication said;
-  said.topic = topic_;
-  if (const std::size_t at = said.topic.find("{n}"); at != std::string::npos)
-    said.topic.replace(at, 3, std::to_string(ctx.position() + 1));
-  said.message.what = kAnnounce;
-  said.message.value = is_online ? kSaysOnline : kSaysOffline;
-  said.qos = 1;
-  said.retain = true;
-  return said;
+Publication MqttClient::announcement(bool is_online) const {
+  return {.topic = topic_,
+          .message = {.what = kAnnounce, .value = is_online ? kSaysOnline : kSaysOffline},
+          .qos = 1,
+          .retain = true};
 }
 
 void MqttClient::on_message(Context& ctx, const Envelope& envelope) {
-  match(
-      envelope,  //
-      [&](const MqttConnack& connack) { on_connack(ctx, connack); },
-      [&](const MqttPublish& publish) {
-        if (publish.connection == connection_) on_publish(ctx, publish);
-      },
-      [&](const MqttAck& ack) {
-        if (ack.connection == connection_) on_ack(ctx, ack);
-      },
-      [&](const MqttPong&) { is_heard_ = true; },
-      [&](const MqttDisconnect& disconnect) {
-        if (disconnect.connection == connection_ && is_connected_)
-          retry_later(ctx, disconnect.is_taken_over ? kDisplaced : kConnecting);
-      });
-}
-
-void MqttClient::retry_later(Context& ctx, const Word& why) {
-  is_connected_ = false;
-  ctx.expose(kConnection, why);
-  ctx.reset_timer(connection_timer_, kConnectionDue, reconnect_after_);
-}
-
-// An attempt that was given up may have begun a new session, which the next attempt finds present.
-void MqttClient::on_connack(Context& ctx, const MqttConnack& connack) {
-  if (!connack.session_present) {
-    received_.clear();
-    is_subscribed_ = false;
-  }
-  const bool is_late = connack.connection != connection_;
-  patience_ = is_late ? std::min(patience_ + Duration::seconds(1), kConnectPatienceMax) : Duration();
-  if (is_late) return;
-  is_connected_ = is_heard_ = true;
-  ctx.expose(kConnection, kConnected);
-  ctx.reset_timer(connection_timer_, kConnectionDue, keep_alive_);
-  if (filter_ != "none" && !is_subscribed_) ctx.send(broker_, MqttSubscribe{connection_, filter_, {.qos = qos_}});
-  send_unacknowledged(ctx);
-  if (values_.boolean("announces")) publish(ctx, announcement(ctx, true), 0);
-}
-
-// In the order of publishing (sections 4.4 and 4.6): the ids go round, and the oldest follows the latest.
-void MqttClient::send_unacknowledged(Context& ctx) {
-  auto next = sent_.upper_bound(last_id_);
-  for (std::size_t left = sent_.size(); left > 0; --left) {
-    if (next == sent_.end()) next = sent_.begin();
-    auto& [id, one] = *next++;
-    if (one.is_released) {
-      ctx.send(broker_, MqttAck{connection_, MqttAck::Kind::pubrel, id});
-      continue;
-    }
-    if (++one.attempts > 1 && one.operation != 0) ctx.record(client::kRetried, broker_, one.operation, one.attempts);
-    ctx.send(broker_, MqttPublish{connection_, id, one.publication->qos, one.attempts > 1, false, one.publication});
-  }
+  connection_.on_message(ctx, envelope);
+  if (ctx.is_stopping()) disconnect_if_drained(ctx);
 }
 
 void MqttClient::on_timer(Context& ctx, TimerId timer) {
-  if (timer == arrival_) {
-    await_arrival(ctx);
-    Publication publication;
-    publication.topic = announcement(ctx, true).topic;
-    publication.qos = qos_;
-    publication.retain = values_.boolean("retain");
-    publication.message = {.what = kPublish, .key = static_cast<std::int64_t>(ctx.position()) + 1, .value = ++serial_};
-    const OperationNumber operation = ctx.invoke(kPublish, publication.message.key, serial_);
-    publication.message.origin = {ctx.self(), operation, 0};
-    publication.message.effect = idempotency_key(publication.message.origin);
-    publish(ctx, std::move(publication), operation);
-  } else if (timer == connection_timer_) {
-    // Nothing came since the last ping: the connection is dead.
-    if (!is_connected_ || !std::exchange(is_heard_, false)) return connect(ctx);
-    ctx.send(broker_, MqttPing{connection_});
-    connection_timer_ = ctx.set_timer(kConnectionDue, keep_alive_);
-  }
+  if (timer == arrival_) return publish_next(ctx);
+  connection_.on_timer(ctx, timer);
 }
 
-void MqttClient::on_reset(Context& ctx, NodeId peer) {
-  if (peer == broker_) retry_later(ctx, kConnecting);
+void MqttClient::on_stop(Context& ctx) {
+  ctx.cancel_timer(arrival_);
+  if (announces_) connection_.publish(ctx, announcement(false), 0);
+  disconnect_if_drained(ctx);
+}
+
+void MqttClient::disconnect_if_drained(Context& ctx) {
+  if (connection_.is_idle() && received_.empty()) connection_.close(ctx);
+}
+
+void MqttClient::on_state(Context& ctx, const Word& state) { ctx.expose(kConnection, state); }
+
+void MqttClient::on_connected(Context& ctx) {
+  if (announces_ && !ctx.is_stopping()) connection_.publish(ctx, announcement(true), 0);
 }
 
 void MqttClient::await_arrival(Context& ctx) {
   arrival_ = ctx.set_timer(client::kArrival, arrivals_->next(ctx.random(workload::kArrival), ctx.load()));
 }
 
-void MqttClient::publish(Context& ctx, Publication publication, OperationNumber operation) {
-  const auto shared = std::make_shared<const Publication>(std::move(publication));
-  if (shared->qos == 0) {
-    if (is_connected_) ctx.send(broker_, MqttPublish{connection_, 0, 0, false, false, shared});
-    return ctx.complete(operation, is_connected_ ? Outcome::ok : Outcome::failed);
-  }
-  if (sent_.size() == kPacketIdMax) {
-    if (operation != 0) ctx.complete(operation, Outcome::failed);
-    return;
-  }
-  do last_id_ = last_id_ == kPacketIdMax ? PacketId{1} : static_cast<PacketId>(last_id_ + 1);
-  while (sent_.contains(last_id_));
-  sent_[last_id_] = {.publication = shared, .operation = operation, .attempts = is_connected_ ? 1 : 0};
-  if (is_connected_) ctx.send(broker_, MqttPublish{connection_, last_id_, shared->qos, false, false, shared});
+void MqttClient::publish_next(Context& ctx) {
+  await_arrival(ctx);
+  StoredEvent message{.what = kPublish, .key = static_cast<std::int64_t>(ctx.position()) + 1, .value = ++serial_};
+  const OperationNumber operation = ctx.invoke(kPublish, message.key, serial_);
+  message.origin = {ctx.self(), operation, 0};
+  message.effect = idempotency_key(message.origin);
+  connection_.publish(ctx, {topic_, std::move(message), qos_, values_.boolean("retain")},
+                      static_cast<std::uint64_t>(operation));
 }
 
-void MqttClient::on_publish(Context& ctx, const MqttPublish& publish) {
+// An announcement has ticket 0: it is no operation.
+void MqttClient::on_published(Context& ctx, std::uint64_t ticket, Outcome outcome) {
+  if (ticket != 0) ctx.complete(static_cast<OperationNumber>(ticket), outcome);
+}
+
+void MqttClient::on_delivery(Context& ctx, const MqttPublish& publish) {
   const StoredEvent& message = publish.publication->message;
   const bool is_known = publish.qos == 2 && !is_new(publish.id);
   if (message.what == kAnnounce) {
@@ -239,32 +171,7 @@ void MqttClient::on_publish(Context& ctx, const MqttPublish& publish) {
     ctx.record(service::kEffectApplied, message.origin.client, message.origin.operation,
                idempotency_key(message.effect, client_), index(message.origin.client));
   }
-  if (publish.qos == 1) acknowledge(ctx, MqttAck::Kind::puback, publish.id);
-  if (publish.qos == 2) acknowledge(ctx, MqttAck::Kind::pubrec, publish.id);
-}
-
-void MqttClient::acknowledge(Context& ctx, MqttAck::Kind kind, PacketId id) {
-  ctx.send(broker_, MqttAck{connection_, kind, id});
-}
-
-void MqttClient::on_ack(Context& ctx, const MqttAck& ack) {
-  if (ack.kind == MqttAck::Kind::suback) {
-    is_subscribed_ = true;
-    return;
-  }
-  if (ack.kind == MqttAck::Kind::pubrel) {
-    received_.erase(ack.id);
-    return acknowledge(ctx, MqttAck::Kind::pubcomp, ack.id);
-  }
-  const auto found = sent_.find(ack.id);
-  if (found == sent_.end()) return;
-  if (ack.kind == MqttAck::Kind::pubrec) {
-    found->second.is_released = true;
-    return acknowledge(ctx, MqttAck::Kind::pubrel, ack.id);
-  }
-  const OperationNumber operation = found->second.operation;
-  sent_.erase(found);
-  if (operation != 0) ctx.complete(operation, Outcome::ok);
+  connection_.acknowledge(ctx, publish.qos, publish.id);
 }
 
 }  // namespace orrery

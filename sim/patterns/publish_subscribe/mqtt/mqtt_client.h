@@ -1,14 +1,11 @@
 // A client of an MQTT broker, such as a device or a dashboard: it publishes, subscribes, or both, and connects anew by
 // itself where its connection ends.
 //
-//   connecting --CONNACK--> connected --silence, reset, or its name taken over--> connecting
-//
 // With `announces` it says `online` on its topic when it connects, and leaves a will that says `offline`; both are
-// retained, so that whoever subscribes later knows it too.
+// retained, so that whoever subscribes later knows it too. On a graceful stop it says `offline` itself, waits until the
+// broker has acknowledged all its messages, and disconnects.
 #pragma once
 
-#include <deque>
-#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -17,12 +14,12 @@
 
 #include "core/node.h"
 #include "core/parameters.h"
-#include "patterns/publish_subscribe/mqtt/mqtt_messages.h"
+#include "patterns/publish_subscribe/mqtt/mqtt_connection.h"
 #include "services/clients/arrivals.h"
 
 namespace orrery {
 
-class MqttClient : public Node {
+class MqttClient : public Node, private pubsub::MqttConnection::Owner {
  public:
   static const Parameters parameters;
   static const std::vector<Field> fields;
@@ -36,47 +33,38 @@ class MqttClient : public Node {
   void on_start(Context& ctx) override;
   void on_message(Context& ctx, const Envelope& envelope) override;
   void on_timer(Context& ctx, TimerId timer) override;
-  void on_reset(Context& ctx, NodeId peer) override;
+  void on_reset(Context& ctx, NodeId peer) override { connection_.on_reset(ctx, peer); }
+  void on_stop(Context& ctx) override;
+  bool has_drained() const override { return connection_.is_closed(); }
 
  protected:
   // Of QoS 2 a message counts once for each packet id, until that is released.
   virtual bool is_new(pubsub::PacketId id) { return received_.insert(id).second; }
 
  private:
-  struct Sent {  // of QoS 1 and 2, until the handshake is over
-    std::shared_ptr<const pubsub::Publication> publication;
-    OperationNumber operation = 0;  // 0: an announcement
-    bool is_released = false;
-    std::int64_t attempts = 0;
-  };
+  void on_state(Context& ctx, const Word& state) override;
+  void on_connected(Context& ctx) override;
+  void on_session_lost() override { received_.clear(); }
+  void on_delivery(Context& ctx, const pubsub::MqttPublish& publish) override;
+  void on_released(pubsub::PacketId id) override { received_.erase(id); }
+  void on_published(Context& ctx, std::uint64_t ticket, Outcome outcome) override;
 
-  void connect(Context& ctx);
-  void on_connack(Context& ctx, const pubsub::MqttConnack& connack);
-  void send_unacknowledged(Context& ctx);
   void await_arrival(Context& ctx);
-  void publish(Context& ctx, pubsub::Publication publication, OperationNumber operation);
-  void on_publish(Context& ctx, const pubsub::MqttPublish& publish);
-  void on_ack(Context& ctx, const pubsub::MqttAck& ack);
-  void retry_later(Context& ctx, const Word& why);
-  pubsub::Publication announcement(Context& ctx, bool is_online) const;
-  void acknowledge(Context& ctx, pubsub::MqttAck::Kind kind, pubsub::PacketId id);
+  void publish_next(Context& ctx);
+  void disconnect_if_drained(Context& ctx);
+  pubsub::Publication announcement(bool is_online) const;
 
   const ParameterValues values_;
-  const std::string topic_, filter_;
   const std::int32_t qos_;
-  const Duration keep_alive_, reconnect_after_;
+  const bool announces_;
+  std::string topic_;
   std::optional<OpenLoop> arrivals_;
 
-  NodeId broker_ = kNoNode;
+  pubsub::MqttConnection connection_{*this};
   pubsub::ClientId client_ = 0;
-  std::int64_t connection_ = 0;
-  bool is_connected_ = false, is_heard_ = false, is_subscribed_ = false;
-  Duration patience_;  // with a CONNECT, beyond the usual; it grows while answers come too late
-  pubsub::PacketId last_id_ = 0;
-  std::map<pubsub::PacketId, Sent> sent_;
   std::set<pubsub::PacketId> received_;  // of QoS 2, until they are released
   std::int64_t serial_ = 0;
-  TimerId arrival_, connection_timer_;
+  TimerId arrival_;
 };
 
 }  // namespace orrery

@@ -5,6 +5,9 @@
 
 namespace orrery::pubsub {
 
+// The kind of a message that reports the status of a client.
+inline constexpr Name kAnnounce{"announce"};
+
 inline constexpr Word kConnected{"connected"};
 inline constexpr Word kConnecting{"connecting", Standing::undecided};
 inline constexpr Word kDisplaced{"displaced", Standing::refusing};

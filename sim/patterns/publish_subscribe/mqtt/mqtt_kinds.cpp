@@ -1,8 +1,10 @@
 #include "patterns/publish_subscribe/kinds.h"
 
 #include "patterns/publish_subscribe/delivery_checkers.h"
+#include "patterns/publish_subscribe/mqtt/mqtt_adapters.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_broker.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_client.h"
+#include "services/protocol/health_probe.h"
 
 namespace orrery {
 
@@ -27,8 +29,12 @@ NodeKind mqtt_broker_kind() {
               "can store them for offline clients",
           .parameters = &MqttBroker::parameters,
           .events = MqttBroker::events,
-          .messages = message_types<MqttConnack, MqttDisconnect, MqttPublish, MqttAck, MqttPong>(),
+          .messages = message_types<MqttConnack, MqttDisconnect, MqttPublish, MqttAck, MqttPong, ServiceAnswer, HealthReport>(),
           .make = MqttBroker::make,
+          .misfit = mqtt_link_misfit,
+          .serves = true,
+          .make_reader = make_mqtt_reader,
+          .make_writer = make_mqtt_writer,
           .is_broker = true,
           .is_single = true,
           .main_settings = {"max_queued"}};
@@ -41,7 +47,7 @@ NodeKind mqtt_client_kind() {
           .parameters = &MqttClient::parameters,
           .fields = MqttClient::fields,
           .events = MqttClient::events,
-          .messages = message_types<MqttConnect, MqttSubscribe, MqttPublish, MqttAck, MqttPing>(),
+          .messages = message_types<MqttConnect, MqttSubscribe, MqttPublish, MqttAck, MqttPing, MqttDisconnect>(),
           .make = MqttClient::make,
           .make_checkers = mqtt_checkers,
           .contradiction = MqttClient::contradiction,

@@ -10,10 +10,17 @@
 
 namespace orrery::pubsub {
 
+// A node may have several connections to one broker: each has its own port.
+struct ConnectionId {
+  std::uint32_t port = 0;
+  std::int64_t number = 0;  // rises with each attempt to connect
+  friend constexpr bool operator==(ConnectionId, ConnectionId) = default;
+};
+
 struct MqttConnect {
   static constexpr Name name{"CONNECT"};
   ClientId client = 0;
-  std::int64_t connection = 0;
+  ConnectionId connection;
   Duration keep_alive;  // the broker ends a connection that is silent for one and a half times as long
   MqttSessions::Connect how;
   void describe(Description& out) const {
@@ -25,21 +32,21 @@ struct MqttConnect {
 struct MqttConnack {
   static constexpr Name name{"CONNACK"};
   static constexpr MessageLook look = MessageLook::reply;
-  std::int64_t connection = 0;
+  ConnectionId connection;
   bool session_present = false;
   void describe(Description& out) const { out.add("session_present", session_present); }
 };
-// Of the broker: another connection has taken the client's name over (reason 142). It also stands for TCP's reset of a
-// connection that the broker does not know.
+// From a client: a clean disconnect, which deletes its will. From the broker: another connection has taken over the
+// client ID (reason 142), or the broker is unavailable or does not know the connection.
 struct MqttDisconnect {
   static constexpr Name name{"DISCONNECT"};
-  std::int64_t connection = 0;
+  ConnectionId connection;
   bool is_taken_over = false;
   void describe(Description& out) const { out.add("taken_over", is_taken_over); }
 };
 struct MqttSubscribe {
   static constexpr Name name{"SUBSCRIBE"};
-  std::int64_t connection = 0;
+  ConnectionId connection;
   std::string filter;
   SubscriptionOptions options;
   void describe(Description& out) const {
@@ -50,7 +57,7 @@ struct MqttSubscribe {
 // In both directions.
 struct MqttPublish {
   static constexpr Name name{"PUBLISH"};
-  std::int64_t connection = 0;
+  ConnectionId connection;
   PacketId id = 0;
   std::int32_t qos = 0;
   bool is_duplicate = false, is_retained = false;
@@ -68,7 +75,7 @@ struct MqttAck {
   static constexpr Name name{"ACK"};
   static constexpr MessageLook look = MessageLook::reply;
   enum class Kind : std::uint8_t { puback, pubrec, pubrel, pubcomp, suback };
-  std::int64_t connection = 0;
+  ConnectionId connection;
   Kind kind = Kind::puback;
   PacketId id = 0;
   void describe(Description& out) const {
@@ -80,13 +87,13 @@ struct MqttAck {
 struct MqttPing {
   static constexpr Name name{"PINGREQ"};
   static constexpr MessageLook look = MessageLook::keep_alive;
-  std::int64_t connection = 0;
+  ConnectionId connection;
   void describe(Description&) const {}
 };
 struct MqttPong {
   static constexpr Name name{"PINGRESP"};
   static constexpr MessageLook look = MessageLook::keep_alive;
-  std::int64_t connection = 0;
+  ConnectionId connection;
   void describe(Description&) const {}
 };
 

@@ -27,7 +27,7 @@ MqttSessions::Connected MqttSessions::connect(ClientId client, const Connect& ho
   session.is_connected = true;
   session.expiry = how.session_expiry;
   session.ends = session.will_due = Instant::max();
-  session.receive_maximum = std::min(how.receive_maximum, kInFlightMax);
+  session.receive_maximum = std::min(how.receive_maximum, how.in_flight_max);
   session.will = how.will;
   for (const Outgoing& message : session.in_flight) {
     out.push_back(packet_of(client, message));

@@ -65,6 +65,7 @@ class MqttSessions {
     Duration session_expiry;  // after the connection has ended; 0: with it
     std::int32_t receive_maximum = kInFlightMax;
     std::optional<Will> will = {};
+    std::int32_t in_flight_max = kInFlightMax;  // the broker's own limit for this client
   };
   struct Connected {
     bool session_present = false;
@@ -87,6 +88,7 @@ class MqttSessions {
   // Of QoS 2 it is kept, once for each id, until `release` (PUBREL) hands it on.
   MqttReason publish(ClientId client, PacketId id, const Publication& publication, MqttPackets& out);
   void release(ClientId client, PacketId id, MqttPackets& out);
+  bool awaits_release(ClientId client, PacketId id) const { return sessions_.at(client).received.contains(id); }
 
   enum class Ack : std::uint8_t { puback, pubrec, pubcomp };
   void acknowledge(ClientId client, Ack ack, PacketId id, MqttPackets& out);
