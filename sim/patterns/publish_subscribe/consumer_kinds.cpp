@@ -1,8 +1,10 @@
 #include "patterns/publish_subscribe/kinds.h"
 
 #include "patterns/publish_subscribe/cloud_pubsub/subscriber.h"
+#include "patterns/publish_subscribe/cloud_pubsub/subscription_reader.h"
 #include "patterns/publish_subscribe/delivery_checkers.h"
 #include "patterns/publish_subscribe/kafka/consumer.h"
+#include "patterns/publish_subscribe/kafka/kafka_reader.h"
 
 namespace orrery {
 
@@ -81,17 +83,25 @@ NodeKind subscriber_kind() {
           .uses = {.service_time = true},
           .fields = Subscriber::fields,
           .events = Subscriber::events,
-          .messages = message_types<Subscribe, Acknowledge, Seek>(),
+          .messages = message_types<Subscribe, Acknowledge, Seek, ServiceCall>(),
           .make = Subscriber::make,
           .make_checkers = subscriber_checkers,
           .contradiction = Subscriber::contradiction,
+          .calls = true,
+          .sends = EventCalls::sends,
           .orders = Subscriber::orders,
           .main_settings = {"subscribes_to", "service_time", "max_outstanding", "ack_deadline", "max_attempts",
                             "dead_letters_to", "ordering"}};
 }
 
-NodeKind with_kafka_reader(NodeKind broker) { return broker; }
+NodeKind with_kafka_reader(NodeKind broker) {
+  broker.make_reader = make_kafka_reader;
+  return broker;
+}
 
-NodeKind with_subscription_reader(NodeKind topic) { return topic; }
+NodeKind with_subscription_reader(NodeKind topic) {
+  topic.make_reader = make_subscription_reader;
+  return topic;
+}
 
 }  // namespace orrery

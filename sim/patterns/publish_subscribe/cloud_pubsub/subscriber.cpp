@@ -1,13 +1,11 @@
 #include "patterns/publish_subscribe/cloud_pubsub/subscriber.h"
 
-#include <algorithm>
-#include <limits>
-
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/handout_events.h"
 #include "patterns/publish_subscribe/poison.h"
+#include "services/calls/call_events.h"
+#include "services/calls/policies.h"
 #include "services/protocol/service_events.h"
-#include "services/protocol/stretched.h"
 #include "services/protocol/timer_key.h"
 
 namespace orrery {
@@ -16,11 +14,8 @@ using namespace pubsub;
 
 namespace {
 
-constexpr Name kStreamDue{"stream-due"};          // the stream to the topic is renewed
-constexpr Name kLeasesDue{"leases-due"};          // deadlines are extended
 constexpr Name kMessageWorked{"message-worked"};  // the work on a message is over
 constexpr Name kAcknowledgeDue{"acknowledge-due"};
-constexpr Duration kStreamRenewal = Duration::seconds(5);
 
 }  // namespace
 
@@ -33,7 +28,8 @@ const Parameters Subscriber::parameters{
     {"delivery", ParameterType::choice, "pull", "pull|push",
      "Delivery mode. pull: the subscriber limits deliveries with max_outstanding; push: the topic sets the pace, "
      "sending more after successes and fewer after failures"},
-    {"service_time", ParameterType::distribution, "1ms", "0ms..24h", "Time to process one message"},
+    {"service_time", ParameterType::distribution, "1ms", "0ms..24h",
+     "Time to process one message, excluding calls to other services"},
     {"workers", ParameterType::integer, "1", "1..100000",
      "Number of messages that each instance processes concurrently"},
     {"max_outstanding", ParameterType::integer, "1000", "1..1000000000",
@@ -81,9 +77,11 @@ const Parameters Subscriber::parameters{
     {"poison_rate", ParameterType::percent, "0%", "",
      "Percentage of keys whose messages always fail processing (poison messages)"},
 };
-const std::vector<Field> Subscriber::fields{kHeld};
-const std::vector<DomainEvent> Subscriber::events{kSubscribed, kMessageBegun, kWorkFailed, service::kEffectApplied};
-const std::vector<std::string_view> Subscriber::orders{kSeek.text()};
+const std::vector<Field> Subscriber::fields{kHeld, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone,
+                                            calls::kProbesFailed};
+const std::vector<DomainEvent> Subscriber::events = calls::events_with(
+    {kSubscribed, kMessageBegun, kMessageDone, kWorkFailed, service::kEffectApplied, calls::kPartAnswered});
+const std::vector<std::string_view> Subscriber::orders = calls::orders_with({kSeek});
 
 std::unique_ptr<Node> Subscriber::make(const ParameterValues& values) { return std::make_unique<Subscriber>(values); }
 
@@ -92,147 +90,118 @@ std::string Subscriber::contradiction(const ParameterValues& values) {
     return "workers must not exceed max_outstanding, or some workers are always idle";
   if (values.word("delivery") == "push" && values.boolean("exactly_once"))
     return "exactly_once requires delivery: pull";
-  if (!values.has("dead_letters_to")) return {};
+  if (!values.has("dead_letters_to")) return contradiction_of_calls(values.calls());
   if (values.integer("max_attempts") == 0) return "dead_letters_to requires max_attempts of at least 1";
   if (values.word("dead_letters_to") == values.word("subscribes_to"))
     return "dead_letters_to must name a different topic from subscribes_to";
-  return {};
+  return contradiction_of_calls(values.calls());
 }
 
 Subscriber::Subscriber(const ParameterValues& values)
     : values_(values),
-      service_time_(values.distribution("service_time")),
-      workers_(values.integer("workers")),
-      outstanding_max_(values.integer("max_outstanding")),
-      rules_{values.duration("ack_deadline"), values.duration_range("retry_backoff"), values.integer("max_attempts"),
-             values.boolean("ordering"), values.boolean("exactly_once")},
-      extends_(values.duration("max_lease")),
       acknowledges_after_(values.duration("ack_after")),
       poison_(values.number("poison_rate")),
-      is_pushed_(values.word("delivery") == "push"),
-      learns_(values.word("extension") == "learned") {}
+      keeps_order_(values.boolean("ordering")),
+      workers_(values, kMessageWorked),
+      calls_(values, *this) {}
 
-void Subscriber::on_start(Context& ctx) {
-  topic_ = ctx.group(values_.word("subscribes_to")).front();
-  subscription_ = values_.word("subscription") == "own" ? ctx.self() : ctx.peers().front();
-  ctx.record(kSubscribed, topic_);
-  subscribe(ctx, true);
-  if (extends_ > Duration() && !is_pushed_) lease_timer_ = ctx.set_timer(kLeasesDue, rules_.deadline / 2);
-  show(ctx);
-}
-
-void Subscriber::on_restart(Context& ctx) { on_start(ctx); }
-
-void Subscriber::subscribe(Context& ctx, bool is_new) {
-  const NodeId dead_letters_to =
-      values_.has("dead_letters_to") ? ctx.group(values_.word("dead_letters_to")).front() : kNoNode;
-  ctx.send(topic_, Subscribe{subscription_, rules_, outstanding_max_, values_.duration("retention"), dead_letters_to,
-                             is_pushed_, is_new});
-  for (const auto& [number, acknowledge] : unconfirmed_) ctx.send(topic_, acknowledge);
-  stream_timer_ = ctx.set_timer(kStreamDue, kStreamRenewal);
-}
-
-void Subscriber::on_message(Context& ctx, const Envelope& envelope) {
-  match(
-      envelope,
-      [&](const Deliver& delivered) {
-        const std::uint32_t slot = held_.add(delivered);
-        slots_[slot] = ctx.clock();
-        waiting_.push_back(slot);
-        take_up(ctx);
-      },
-      [&](const Confirmed& confirmed) { unconfirmed_.erase(confirmed.receipt.number); });
-  show(ctx);
-}
-
-void Subscriber::on_order(Context& ctx, const Order& order) {
-  ctx.send(topic_, Seek{subscription_, Duration::nanoseconds(order.value)});
-}
-
-void Subscriber::on_timer(Context& ctx, TimerId timer) {
-  if (timer == stream_timer_) {
-    subscribe(ctx, false);
-  } else if (timer == lease_timer_) {
-    extend(ctx);
-  } else if (const auto slot = working_.take(table_key(timer))) {
-    on_worked(ctx, *slot);
-  } else if (const auto done = answering_.take(table_key(timer))) {
-    answer(ctx, *done, Acknowledge::Verdict::ack);
-  }
-  show(ctx);
-}
-
-void Subscriber::take_up(Context& ctx) {
-  for (auto next = waiting_.begin(); busy_ < workers_ && next != waiting_.end();) {
-    const std::uint32_t slot = *next;
-    if (rules_.keeps_order && !keys_at_work_.insert(held_[slot].event.key).second) {
-      ++next;
-      continue;
-    }
-    next = waiting_.erase(next);
-    ++busy_;
-    const Deliver& delivered = held_[slot];
-    const Origin& origin = delivered.event.origin;
-    ctx.record(kMessageBegun, origin.client, origin.operation, place_of(0, delivered.offset), index(origin.client));
-    const Duration time = service_time_.sample_duration(ctx.random(service::kServiceTimeDraws));
-    working_.set(table_key(ctx.set_timer(kMessageWorked, stretched(time, ctx.service_slowness()))), slot);
-  }
-}
-
-void Subscriber::on_worked(Context& ctx, std::uint32_t slot) {
-  --busy_;
-  const Deliver& delivered = held_[slot];
-  const StoredEvent& event = delivered.event;
-  keys_at_work_.erase(event.key);
-  if (is_poison(event.key, poison_)) {
-    ctx.record(kWorkFailed, event.origin.client, event.origin.operation, delivered.attempt, index(event.origin.client));
-    answer(ctx, slot, Acknowledge::Verdict::nack);
-  } else {
-    ctx.record(service::kEffectApplied, event.origin.client, event.origin.operation,
-               idempotency_key(event.effect, index(subscription_)), index(event.origin.client));
-    if (acknowledges_after_ == Duration())
-      answer(ctx, slot, Acknowledge::Verdict::ack);
-    else
-      answering_.set(table_key(ctx.set_timer(kAcknowledgeDue, acknowledges_after_)), slot);
-  }
-  take_up(ctx);
-}
-
-void Subscriber::answer(Context& ctx, std::uint32_t slot, Acknowledge::Verdict verdict) {
-  const Deliver delivered = held_.take(slot);
-  if (learns_) held_for_.add((ctx.clock() - slots_.at(slot)).nanoseconds());
-  slots_.erase(slot);
-  const Acknowledge acknowledge = answer_to(delivered, verdict);
-  if (rules_.is_exactly_once && verdict == Acknowledge::Verdict::ack)
-    unconfirmed_[delivered.receipt.number] = acknowledge;
-  ctx.send(topic_, acknowledge);
-}
-
-Acknowledge Subscriber::answer_to(const Deliver& delivered, Acknowledge::Verdict verdict) const {
-  return {.group = subscription_,
-          .receipt = delivered.receipt,
-          .offset = delivered.offset,
-          .attempt = delivered.attempt,
-          .verdict = verdict,
+SubscriptionClient::Settings Subscriber::settings(Context& ctx) const {
+  const auto node_of = [&](std::string_view link) {
+    return values_.has(link) ? ctx.group(values_.word(link)).front() : kNoNode;
+  };
+  const DeliveryRules rules{values_.duration("ack_deadline"), values_.duration_range("retry_backoff"),
+                            values_.integer("max_attempts"), keeps_order_, values_.boolean("exactly_once")};
+  const bool learns = values_.word("extension") == "learned";
+  return {.topic = node_of("subscribes_to"),
+          .subscription = {.group = values_.word("subscription") == "own" ? ctx.self() : ctx.peers().front(),
+                           .rules = rules,
+                           .outstanding_max = values_.integer("max_outstanding"),
+                           .retention = values_.duration("retention"),
+                           .dead_letters_to = node_of("dead_letters_to"),
+                           .is_pushed = values_.word("delivery") == "push"},
+          .lease_max = values_.duration("max_lease"),
+          .learned_extension_max = learns ? std::optional(values_.duration("extension_max")) : std::nullopt,
           .shares_connection = values_.has("connection_of")};
 }
 
-Duration Subscriber::extension() const {
-  if (!learns_) return rules_.deadline;
-  return std::clamp(Duration::nanoseconds(held_for_.quantile(Quantile{99, 100})), rules_.deadline,
-                    std::max(rules_.deadline, values_.duration("extension_max")));
+void Subscriber::on_start(Context& ctx) {
+  calls_.callers().start(ctx);
+  const SubscriptionClient::Settings subscription = settings(ctx);
+  ctx.record(kSubscribed, subscription.topic);
+  client_.start(ctx, subscription);
+  settle(ctx);
 }
 
-void Subscriber::extend(Context& ctx) {
-  lease_timer_ = ctx.set_timer(kLeasesDue, rules_.deadline / 2);
-  for (const auto& [slot, since] : slots_) {
-    if (ctx.clock() - since >= extends_) continue;
-    Acknowledge more_time = answer_to(held_[slot], Acknowledge::Verdict::extend);
-    more_time.deadline = extension();
-    ctx.send(topic_, more_time);
+void Subscriber::on_message(Context& ctx, const Envelope& envelope) {
+  if (!calls_.callers().on_message(ctx, envelope))
+    match(
+        envelope,  //
+        [&](const Deliver& delivered) { workers_.push(ctx, client_.hold(ctx, delivered)); },
+        [&](const Confirmed& confirmed) { client_.on_confirmed(confirmed); });
+  settle(ctx);
+}
+
+void Subscriber::on_timer(Context& ctx, TimerId timer) {
+  if (const auto slot = workers_.on_timer(timer)) {
+    on_worked(ctx, *slot);
+  } else if (const auto done = acknowledging_.take(table_key(timer))) {
+    client_.release(ctx, *done, Acknowledge::Verdict::ack);
+  } else if (!client_.on_timer(ctx, timer)) {
+    calls_.callers().on_timer(ctx, timer);
   }
+  settle(ctx);
 }
 
-void Subscriber::show(Context& ctx) { ctx.expose(kHeld, static_cast<std::int64_t>(slots_.size())); }
+void Subscriber::on_reset(Context& ctx, NodeId peer) {
+  client_.on_reset(ctx, peer);
+  calls_.callers().on_reset(ctx, peer);
+  settle(ctx);
+}
+
+void Subscriber::on_order(Context& ctx, const Order& order) {
+  if (order.what == kSeek)
+    return ctx.send(client_.topic(), Seek{client_.subscription(), Duration::nanoseconds(order.value)});
+  calls_.callers().on_order(ctx, order);
+}
+
+void Subscriber::settle(Context& ctx) {
+  const auto may_start = [&](Slot slot) { return !keeps_order_ || !keys_at_work_.contains(client_[slot].event.key); };
+  while (const auto slot = workers_.next_if(ctx, may_start)) {
+    if (keeps_order_) keys_at_work_.insert(client_[*slot].event.key);
+    note(ctx, kMessageBegun, *slot, place_of(0, client_[*slot].offset));
+    workers_.start(ctx, *slot);
+  }
+  ctx.expose(kHeld, client_.held());
+}
+
+void Subscriber::on_worked(Context& ctx, Slot slot) {
+  const StoredEvent& event = client_[slot].event;
+  if (is_poison(event.key, poison_)) return on_calls_end(ctx, slot, CallsOutcome::failed);
+  calls_.call(ctx, client_.subscription(), event, slot);
+}
+
+void Subscriber::on_calls_end(Context& ctx, std::uint64_t ticket, CallsOutcome outcome) {
+  const auto slot = static_cast<Slot>(ticket);
+  const Deliver& delivered = client_[slot];
+  workers_.release();
+  keys_at_work_.erase(delivered.event.key);
+  if (outcome == CallsOutcome::failed) {
+    note(ctx, kWorkFailed, slot, delivered.attempt);
+    return client_.release(ctx, slot, Acknowledge::Verdict::nack);
+  }
+  if (calls_.empty())
+    note(ctx, service::kEffectApplied, slot, idempotency_key(delivered.event.effect, index(client_.subscription())));
+  else
+    note(ctx, kMessageDone, slot, place_of(0, delivered.offset));
+  if (acknowledges_after_ == Duration())
+    client_.release(ctx, slot, Acknowledge::Verdict::ack);
+  else
+    acknowledging_.set(table_key(ctx.set_timer(kAcknowledgeDue, acknowledges_after_)), slot);
+}
+
+void Subscriber::note(Context& ctx, Name event, Slot slot, std::int64_t b) const {
+  const Origin& origin = client_[slot].event.origin;
+  ctx.record(event, origin.client, origin.operation, b, index(origin.client));
+}
 
 }  // namespace orrery

@@ -9,8 +9,6 @@
 // own.
 #pragma once
 
-#include <deque>
-#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -19,13 +17,13 @@
 #include "core/flat_table.h"
 #include "core/node.h"
 #include "core/parameters.h"
-#include "core/slab.h"
-#include "kit/histogram.h"
-#include "patterns/publish_subscribe/cloud_pubsub/handout_messages.h"
+#include "patterns/publish_subscribe/cloud_pubsub/subscription_client.h"
+#include "services/events/event_calls.h"
+#include "services/server/worker_pool.h"
 
 namespace orrery {
 
-class Subscriber final : public Node {
+class Subscriber final : public Node, private EventCallsOwner {
  public:
   static const Parameters parameters;
   static const std::vector<Field> fields;
@@ -38,42 +36,31 @@ class Subscriber final : public Node {
   explicit Subscriber(const ParameterValues& values);
 
   void on_start(Context& ctx) override;
-  void on_restart(Context& ctx) override;
   void on_message(Context& ctx, const Envelope& envelope) override;
   void on_timer(Context& ctx, TimerId timer) override;
+  void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
 
  private:
-  void subscribe(Context& ctx, bool is_new);
-  void take_up(Context& ctx);
-  void on_worked(Context& ctx, std::uint32_t slot);
-  void answer(Context& ctx, std::uint32_t slot, pubsub::Acknowledge::Verdict verdict);
-  pubsub::Acknowledge answer_to(const pubsub::Deliver& delivered, pubsub::Acknowledge::Verdict verdict) const;
-  void extend(Context& ctx);
-  Duration extension() const;
-  void show(Context& ctx);
+  using Slot = pubsub::SubscriptionClient::Slot;
+
+  pubsub::SubscriptionClient::Settings settings(Context& ctx) const;
+  // At the end of each handler: gives waiting messages to free workers.
+  void settle(Context& ctx);
+  void on_worked(Context& ctx, Slot slot);
+  void on_calls_end(Context& ctx, std::uint64_t ticket, CallsOutcome outcome) override;
+  void note(Context& ctx, Name event, Slot slot, std::int64_t b) const;
 
   const ParameterValues values_;
-  const Distribution service_time_;
-  const std::int64_t workers_, outstanding_max_;
-  const DeliveryRules rules_;
-  const Duration extends_, acknowledges_after_;
+  const Duration acknowledges_after_;
   const double poison_;
+  const bool keeps_order_;
 
-  const bool is_pushed_, learns_;
-
-  NodeId topic_ = kNoNode;
-  NodeId subscription_ = kNoNode;  // the first node of those that share it
-  Slab<pubsub::Deliver> held_;
-  std::map<std::uint32_t, Instant> slots_;  // in use, with when each message came
-  std::deque<std::uint32_t> waiting_;
-  FlatTable<std::uint32_t> working_;                         // by timer
-  FlatTable<std::uint32_t> answering_;                       // by timer
-  std::map<std::int64_t, pubsub::Acknowledge> unconfirmed_;  // of exactly-once delivery, by the number of the receipt
-  Histogram held_for_;                                       // in nanoseconds, of what it has done
-  std::int64_t busy_ = 0;
-  std::set<std::int64_t> keys_at_work_;  // where the order is kept: one worker for a key
-  TimerId stream_timer_, lease_timer_;
+  pubsub::SubscriptionClient client_;
+  WorkerPool workers_;  // a worker stays busy during the calls for its message
+  EventCalls calls_;
+  FlatTable<Slot> acknowledging_;        // by timer
+  std::set<std::int64_t> keys_at_work_;  // with ordering: one worker for a key
 };
 
 }  // namespace orrery

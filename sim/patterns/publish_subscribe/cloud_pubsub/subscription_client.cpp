@@ -1,0 +1,103 @@
+#include "patterns/publish_subscribe/cloud_pubsub/subscription_client.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace orrery::pubsub {
+
+namespace {
+
+constexpr Name kStreamDue{"stream-due"};  // the stream to the topic is renewed
+constexpr Name kLeasesDue{"leases-due"};  // deadlines are extended
+constexpr Name kReconnectDraws{"reconnect"};
+constexpr Duration kStreamRenewal = Duration::seconds(5);
+constexpr RetryPolicy kReconnect{0, {Duration::milliseconds(50), Duration::seconds(1)}, Jitter::none};
+
+}  // namespace
+
+void SubscriptionClient::start(Context& ctx, const Settings& settings) {
+  settings_ = settings;
+  subscribe(ctx, true);
+  if (settings_.lease_max > Duration() && !settings_.subscription.is_pushed)
+    lease_timer_ = ctx.set_timer(kLeasesDue, settings_.subscription.rules.deadline / 2);
+}
+
+void SubscriptionClient::close(Context& ctx) {
+  settings_.subscription.outstanding_max = 0;
+  if (is_reconnecting_) return;
+  ctx.cancel_timer(stream_timer_);
+  subscribe(ctx, false);
+}
+
+void SubscriptionClient::subscribe(Context& ctx, bool is_new) {
+  settings_.subscription.is_new = is_new;
+  ctx.send(topic(), settings_.subscription);
+  for (const auto& [number, acknowledge] : unconfirmed_) ctx.send(topic(), acknowledge);
+  stream_timer_ = ctx.set_timer(kStreamDue, kStreamRenewal);
+}
+
+SubscriptionClient::Slot SubscriptionClient::hold(Context& ctx, const Deliver& delivered) {
+  reconnect_backoff_ = {};
+  const Slot slot = held_.add(delivered);
+  received_[slot] = ctx.clock();
+  return slot;
+}
+
+void SubscriptionClient::release(Context& ctx, Slot slot, Acknowledge::Verdict verdict) {
+  const Deliver delivered = held_.take(slot);
+  const Instant received = received_.extract(slot).mapped();
+  if (settings_.learned_extension_max) processing_times_.add((ctx.clock() - received).nanoseconds());
+  const Acknowledge acknowledge = response_to(delivered, verdict);
+  if (settings_.subscription.rules.is_exactly_once && verdict == Acknowledge::Verdict::ack)
+    unconfirmed_[delivered.receipt.number] = acknowledge;
+  ctx.send(topic(), acknowledge);
+}
+
+bool SubscriptionClient::on_timer(Context& ctx, TimerId timer) {
+  if (timer == lease_timer_) {
+    extend_leases(ctx);
+  } else if (timer != stream_timer_) {
+    return false;
+  } else if (std::exchange(is_reconnecting_, false)) {
+    // Deliveries may have been lost with the connection. A new stream makes the topic redeliver all that is
+    // outstanding: necessary to keep the order, and harmless if the client holds nothing.
+    subscribe(ctx, settings_.subscription.rules.keeps_order || is_idle());
+  } else {
+    reconnect_backoff_ = {};
+    subscribe(ctx, false);
+  }
+  return true;
+}
+
+void SubscriptionClient::on_reset(Context& ctx, NodeId peer) {
+  if (peer != topic() || std::exchange(is_reconnecting_, true)) return;
+  ctx.reset_timer(stream_timer_, kStreamDue, reconnect_backoff_.next(kReconnect, ctx.random(kReconnectDraws)));
+}
+
+void SubscriptionClient::extend_leases(Context& ctx) {
+  lease_timer_ = ctx.set_timer(kLeasesDue, settings_.subscription.rules.deadline / 2);
+  for (const auto& [slot, received] : received_) {
+    if (ctx.clock() - received >= settings_.lease_max) continue;
+    Acknowledge more_time = response_to(held_[slot], Acknowledge::Verdict::extend);
+    more_time.deadline = extension();
+    ctx.send(topic(), more_time);
+  }
+}
+
+Duration SubscriptionClient::extension() const {
+  const Duration deadline = settings_.subscription.rules.deadline;
+  if (!settings_.learned_extension_max) return deadline;
+  return std::clamp(Duration::nanoseconds(processing_times_.quantile(Quantile{99, 100})), deadline,
+                    std::max(deadline, *settings_.learned_extension_max));
+}
+
+Acknowledge SubscriptionClient::response_to(const Deliver& delivered, Acknowledge::Verdict verdict) const {
+  return {.group = subscription(),
+          .receipt = delivered.receipt,
+          .offset = delivered.offset,
+          .attempt = delivered.attempt,
+          .verdict = verdict,
+          .shares_connection = settings_.shares_connection};
+}
+
+}  // namespace orrery::pubsub

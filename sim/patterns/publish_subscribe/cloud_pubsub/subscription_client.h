@@ -1,0 +1,65 @@
+// The client side of a subscription, after the client libraries of Google Cloud Pub/Sub. It keeps the stream open,
+// holds delivered messages, extends their leases and sends their acknowledgements.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+
+#include "core/context.h"
+#include "core/slab.h"
+#include "kit/histogram.h"
+#include "patterns/publish_subscribe/cloud_pubsub/handout_messages.h"
+#include "services/calls/retry.h"
+
+namespace orrery::pubsub {
+
+class SubscriptionClient {
+ public:
+  using Slot = std::uint32_t;  // of a message that the client holds
+  struct Settings {
+    NodeId topic = kNoNode;
+    Subscribe subscription = {};
+    Duration lease_max = Duration::seconds(3600);  // total time for which a lease is extended
+    // If set, a lease is extended by the 99th percentile of the processing times, up to this limit.
+    std::optional<Duration> learned_extension_max = {};
+    bool shares_connection = false;  // with a publisher
+  };
+
+  void start(Context& ctx, const Settings& settings);
+  // Asks the topic to deliver nothing more to this node.
+  void close(Context& ctx);
+
+  Slot hold(Context& ctx, const Deliver& delivered);
+  const Deliver& operator[](Slot slot) const { return held_[slot]; }
+  // `verdict` is ack or nack. The slot is free afterwards.
+  void release(Context& ctx, Slot slot, Acknowledge::Verdict verdict);
+
+  void on_confirmed(const Confirmed& confirmed) { unconfirmed_.erase(confirmed.receipt.number); }
+  // False if the timer is not this client's.
+  bool on_timer(Context& ctx, TimerId timer);
+  void on_reset(Context& ctx, NodeId peer);
+
+  NodeId topic() const { return settings_.topic; }
+  NodeId subscription() const { return settings_.subscription.group; }
+  std::int64_t held() const { return static_cast<std::int64_t>(received_.size()); }
+  // It holds no message, and waits for no confirmation.
+  bool is_idle() const { return received_.empty() && unconfirmed_.empty(); }
+
+ private:
+  void subscribe(Context& ctx, bool is_new);
+  void extend_leases(Context& ctx);
+  Duration extension() const;
+  Acknowledge response_to(const Deliver& delivered, Acknowledge::Verdict verdict) const;
+
+  Settings settings_;
+  Slab<Deliver> held_;
+  std::map<Slot, Instant> received_;                 // when each held message arrived
+  std::map<std::int64_t, Acknowledge> unconfirmed_;  // of exactly-once delivery, by receipt number
+  Histogram processing_times_;                       // in nanoseconds
+  Backoff reconnect_backoff_;
+  bool is_reconnecting_ = false;
+  TimerId stream_timer_, lease_timer_;
+};
+
+}  // namespace orrery::pubsub
