@@ -43,9 +43,17 @@ class WorldControl {
   // The value of an exposed field; nothing where the node has not exposed it since it last started.
   virtual std::optional<std::int64_t> field(NodeId node, NameId field) const = 0;
 
-  virtual void crash(NodeId node) = 0;                    // nothing if it is down
-  virtual void restart(NodeId node, bool keep_disk) = 0;  // nothing if it is up
-  virtual void pause(NodeId node) = 0;                    // pauses nest
+  // Before the run: the node refuses connections and does not start until restart() is called.
+  virtual void hold_back(NodeId node) = 0;
+  // The machine fails: peers hear nothing until the restart, and unsynced writes can be lost.
+  virtual void crash(NodeId node) = 0;
+  // The process dies: its connections are reset and new ones refused. Nothing if it is down.
+  virtual void kill(NodeId node) = 0;
+  // The process exits once it has drained, and is killed after `grace`. It is up until then. Nothing if it is down.
+  virtual void shut_down(NodeId node, Duration grace) = 0;
+  // Nothing if it is up, unless it is shutting down: then it is killed first.
+  virtual void restart(NodeId node, bool keep_disk) = 0;
+  virtual void pause(NodeId node) = 0;  // pauses nest
   virtual void resume(NodeId node) = 0;
   // Sets by how much (> 0) the resource is slower than it should be; 1 is its own speed.
   virtual void set_slowness(NodeId node, Resource resource, double factor) = 0;
@@ -58,9 +66,11 @@ class WorldControl {
   virtual void set_load(NodeId node, double factor) = 0;
   // Sets the share (0 to 1) of requests that the node answers with an error, where it is a service.
   virtual void set_outage(NodeId node, double share) = 0;
-  // Gives the node an operator's order at once. Nobody hears it where the node is down or paused: then false.
+  // Gives the node an admin command. False if the node is down or paused: it gets the command when it runs again.
   virtual bool order(NodeId node, const Order& order) = 0;
-  // Changes the node's configuration at once; as with an order, nobody hears it where the node is down or paused.
+  // The same, but after false it is the caller who gives the command again.
+  virtual bool offer(NodeId node, const Order& order) = 0;
+  // Changes the node's configuration, on the terms of offer().
   virtual bool configure(NodeId node, std::span<const ConfigurationChange> changes) = 0;
 
   // Holds for messages from any of `from` to any of `to`, but for a node's own to itself, until it is removed. `owner`
@@ -71,7 +81,8 @@ class WorldControl {
 
   // Emits fault_began or fault_ended; what the world does until the action ends has it as its cause. `whom` is told to
   // every sink as the Record's description: of faults on nodes one item "hit" a node; of faults on a link the items
-  // "from" and "to", each a node or, where all of it is meant, a group, and "way": "->" or "<->".
+  // "from" and "to", each a node or, where all of it is meant, a group, and "way": "->" or "<->". A fault
+  // that cannot strike hits nobody, and has the item "reason".
   virtual void record_fault(RecordKind kind, Name fault, Name verb, std::span<const NodeId> hit, Description whom) = 0;
 };
 

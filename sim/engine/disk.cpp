@@ -148,8 +148,9 @@ void Disk::stall(bool stalled) {
   fabric_.schedule(fabric_.now(), EventType::disk, index(node_), epoch_);
 }
 
-Disk::CrashLoss Disk::crash() {
-  const std::uint64_t kept = unsynced_.empty() ? 0 : crash_random_.below(unsynced_.size() + 1);
+Disk::CrashLoss Disk::crash() { return keep(unsynced_.empty() ? 0 : crash_random_.below(unsynced_.size() + 1)); }
+
+Disk::CrashLoss Disk::keep(std::uint64_t kept) {
   const std::uint64_t lost = unsynced_.size() - kept;
   while (unsynced_.size() > kept) {
     take_back(unsynced_.back());

@@ -46,6 +46,8 @@ class Disk final : public Storage {
   std::optional<Sync> on_event(const Event& event);
   // Keeps a drawn prefix of what was not synced; drops the syncs that wait.
   CrashLoss crash();
+  // Keeps every write; drops the syncs that wait.
+  CrashLoss flush() { return keep(unsynced_.size()); }
   // Loses everything.
   void wipe();
 
@@ -81,6 +83,7 @@ class Disk final : public Storage {
   void wrote(Undo undo, Bytes size);
   void take_back(Undo& undo);
   void begin_next();
+  CrashLoss keep(std::uint64_t kept);
 
   Fabric& fabric_;
   const NodeId node_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "core/check.h"
 #include "core/hash.h"
@@ -21,7 +22,8 @@ Network::Network(NetworkClient& client, Platform& platform, Fabric& fabric, cons
       seed_(seed),
       conditions_(node_count),
       senders_(node_count),
-      crashes_(node_count) {
+      crashes_(node_count),
+      presence_(node_count) {
   for (std::uint32_t node = 0; node < node_count; ++node) {
     senders_[node].name_hash = hash64(client.name_of(NodeId{node}));
     senders_[node].host = client.host_of(NodeId{node});
@@ -42,9 +44,11 @@ void Network::send(NodeId from, NodeId to, Payload payload, Bytes size, Transpor
   letter.addressee_epoch = crashes_[index(to)];
   letter.transport = transport;
   letter.in_bulk = flow_messages_ || size > kBulkThreshold;
+  letter.kind = Letter::Kind::message;
   letter.doom = nullptr;
   if (transport == Transport::datagram) return send_datagram(slot);
   letter.connection = connection_between(from, to);
+  if (connections_[letter.connection].state == State::closed) open(letter.connection);
   Connection& connection = connections_[letter.connection];
   letter.generation = connection.generation;
   append_open(connection, slot);
@@ -206,6 +210,7 @@ std::uint32_t Network::take_first_open(Connection& connection) {
 }
 
 void Network::drop(std::uint32_t slot, Name reason) {
+  if (letters_[slot].kind != Letter::Kind::message) subject_of(letters_[slot]).is_notified = false;
   client_.drop(letters_[slot], reason);
   release(slot);
 }
@@ -217,6 +222,7 @@ std::uint32_t Network::connection_between(NodeId from, NodeId to) {
   connections_.emplace_back();
   connections_.back().from = from;
   connections_.back().to = to;
+  connections_.back().next_inbound = std::exchange(senders_[index(to)].first_inbound, opened);
   known.insert(to, opened);
   return opened;
 }
@@ -225,7 +231,8 @@ std::uint32_t Network::connection_between(NodeId from, NodeId to) {
 void Network::transmit(std::uint32_t slot) {
   Letter& letter = letters_[slot];
   letter.stage = Letter::Stage::under_way;
-  if (is_quiet() && !letter.in_bulk) return arrive_at(slot, fabric_.now() + quiet_travel_time(letter));
+  const Duration least = letter.kind == Letter::Kind::refusal ? kLeastRefusalTime : Duration();
+  if (is_quiet() && !letter.in_bulk) return arrive_at(slot, fabric_.now() + std::max(least, quiet_travel_time(letter)));
   Treatment treatment = treat(letter, 0);
   if (treatment.cut) {
     letter.stage = Letter::Stage::held;
@@ -244,7 +251,8 @@ void Network::transmit(std::uint32_t slot) {
   }
   letter.extra = treatment.extra;
   if (letter.in_bulk) return begin_bulk(slot);
-  arrive_at(slot, fabric_.now() + lost_time + travel_time(letter, treatment.bandwidth) + treatment.extra);
+  arrive_at(slot,
+            fabric_.now() + lost_time + std::max(least, travel_time(letter, treatment.bandwidth)) + treatment.extra);
 }
 
 bool Network::on_activity_done(ActivityId activity, bool done) {
@@ -313,36 +321,20 @@ void Network::send_held(std::uint32_t connection) {
 void Network::reset_connection(std::uint32_t connection) {
   const Connection& stream = connections_[connection];
   const RecordId cause = stream.first_open == Letter::kNone ? kNoCause : letters_[stream.first_open].cause;
+  const bool was_in_use = stream.state != State::closed;  // otherwise it carried only a notice
   break_off(connection, drop_reason::reset);
-  client_.reset(connections_[connection].from, connections_[connection].to, cause);
+  if (was_in_use) client_.reset(stream.from, stream.to, cause);
 }
 
 // What is still under way is dropped when it arrives: it belongs to a generation that is over.
 void Network::break_off(std::uint32_t connection, Name reason) {
   Connection& stream = connections_[connection];
   ++stream.generation;
-  stream.stalled = false;
+  stream.stalled = stream.is_notified = false;
+  stream.state = State::closed;
   while (stream.first_open != Letter::kNone) {
     const std::uint32_t slot = take_first_open(stream);
     if (letters_[slot].stage != Letter::Stage::under_way) drop(slot, reason);
-  }
-}
-
-// What a process had sent is still on its way when it dies, unless something before it is not: then the addressee would
-// wait for ever.
-void Network::on_crash(NodeId node) {
-  ++crashes_[index(node)];
-  for (const std::uint32_t connection : senders_[index(node)].connections.connections()) {
-    std::uint32_t slot = connections_[connection].first_open;
-    while (slot != Letter::kNone && letters_[slot].stage == Letter::Stage::under_way) slot = letters_[slot].next;
-    if (slot != Letter::kNone) break_off(connection, drop_reason::sender_down);
-  }
-  for (const auto& [activity, slot] : bulk_) {
-    Letter& letter = letters_[slot];
-    if (letter.from != node && letter.to != node) continue;
-    letter.doom = letter.from == node ? &drop_reason::sender_down : &drop_reason::node_down;
-    platform_.cancel(activity);
-    fabric_.interrupt();
   }
 }
 

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/context.h"
+#include "core/life_cycle.h"
 #include "core/message.h"
 #include "core/network_spec.h"
 #include "core/random.h"
@@ -40,6 +41,8 @@ struct Letter {
   std::uint32_t next = kNone;         // the open letter that was sent over that connection after this one
   Transport transport = Transport::stream;
   bool in_bulk = false;
+  // The others are notices without payload: the addressee's connection to the sender is broken (network_resets.cpp).
+  enum class Kind : std::uint8_t { message, reset, refusal } kind = Kind::message;
   // Of a stream: held back by its sender, under way, or arrived and waiting for what was sent before it.
   enum class Stage : std::uint8_t { held, under_way, arrived } stage = Stage::under_way;
   const Name* doom = nullptr;  // why it will not arrive (drop_reason); null: it will
@@ -53,12 +56,18 @@ class NetworkClient {
   virtual void drop(const Letter& letter, Name reason) = 0;
   // The stream from `node` to `peer` was given up; `cause` is that of the first message it could not deliver.
   virtual void reset(NodeId node, NodeId peer, RecordId cause) = 0;
+  virtual RecordId cause() const = 0;  // of what happens now
   virtual HostIndex host_of(NodeId node) const = 0;
   virtual const std::string& name_of(NodeId node) const = 0;
 };
 
 class Network {
  public:
+  // Of a connection. The last two are broken: the addressee has given it up, and the sender does not know yet.
+  enum class State : std::uint8_t { closed, open, reset, refused };
+  // However near the peer is, so that a node that reconnects at once cannot stop the clock.
+  static constexpr Duration kLeastRefusalTime = Duration::milliseconds(1);
+
   Network(NetworkClient& client, Platform& platform, Fabric& fabric, const StreamSpec& stream, bool flow_messages,
           std::uint64_t seed, std::size_t node_count);
 
@@ -81,8 +90,21 @@ class Network {
   void on_stream_event(const Event& event);
   // True where the activity was a message of ours.
   bool on_activity_done(ActivityId activity, bool done);
-  // The node is gone: what it was still trying to send is dropped, bulk transfers to and from it are cut off.
-  void on_crash(NodeId node);
+
+  // The process is gone. Bulk transfers to it are cut off, and so is what it was still trying to send unless it
+  // drained.
+  void on_end(NodeId node, life_cycle::End end);
+  // The machine of a node that is down fails too, and refuses no more connections.
+  void silence(NodeId node) { presence_[index(node)] = Presence::silent; }
+  void hold_back(NodeId node) { presence_[index(node)] = Presence::refusing; }
+  // Before a process that was down or held back sends anything.
+  void on_start(NodeId node);
+  // Of a stream: it arrived on a connection that its addressee does not have.
+  bool is_stale(const Letter& letter) const { return connections_[letter.connection].state >= State::reset; }
+  // The arrival finds no process, or is stale: the sender is told, if there is a machine to tell it.
+  void bounce(const Letter& letter);
+  // Closes the connection that a notice is about, if it is still broken. Returns the state that it had.
+  State accept_notice(const Letter& notice);
 
   Conditions& conditions() { return conditions_; }
   // Multiplies the delay of every message to and from the node.
@@ -96,6 +118,9 @@ class Network {
     std::uint32_t generation = 0;  // a reset starts the next one
     std::uint32_t retry_version = 0;
     bool stalled = false;
+    State state = State::closed;
+    bool is_notified = false;                    // it is broken, and the notice is on its way
+    std::uint32_t next_inbound = Letter::kNone;  // another connection with the same addressee
     Instant stalled_since;
     Duration backoff;
     // Letters that are not yet delivered, in the order of sending: each names the next.
@@ -110,6 +135,7 @@ class Network {
     std::uint64_t name_hash = 0;
     std::uint64_t sent = 0;
     HostIndex host{};
+    std::uint32_t first_inbound = Letter::kNone;
     double slowness = 1;
     PeerTable connections;
   };
@@ -120,6 +146,7 @@ class Network {
     double bandwidth = 0;  // 0: no limit
   };
   enum class Lane : std::uint32_t;
+  enum class Presence : std::uint8_t { running, silent, refusing };
 
   RandomStream draws(const Letter& letter, std::uint64_t condition, Lane lane, std::uint32_t attempt) const;
   Treatment treat(const Letter& letter, std::uint32_t attempt) const;
@@ -148,6 +175,12 @@ class Network {
   void reset_connection(std::uint32_t connection);
   void break_off(std::uint32_t connection, Name reason);
   void drop(std::uint32_t slot, Name reason);
+  void open(std::uint32_t connection);
+  void close_outbound(std::uint32_t connection, bool keeps_sending);
+  void break_inbound(NodeId node);
+  // Sends the notice about a connection, if it is broken and none is on its way.
+  void notify(std::uint32_t connection);
+  Connection& subject_of(const Letter& notice);
   void release(std::uint32_t slot) {
     letters_[slot].payload.reset();
     letters_.release(slot);
@@ -162,6 +195,7 @@ class Network {
   Conditions conditions_;
   std::vector<Sender> senders_;
   std::vector<std::uint32_t> crashes_;  // of each node: apart, for every message asks it of its addressee
+  std::vector<Presence> presence_;
   std::vector<Connection> connections_;
   Slab<Letter> letters_;
   std::map<ActivityId, std::uint32_t> bulk_;  // letters under way as SimGrid Comms

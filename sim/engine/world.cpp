@@ -102,10 +102,12 @@ RunEnd WorldImpl::run() {
   if (std::string error = check_routes(); !error.empty()) return {now(), std::move(error), kNoNode};
   log_.start(info_);
   for (std::uint32_t i = 0; i < nodes_.size(); ++i) {
-    if (platform_->is_on(nodes_[i].host))
+    if (!platform_->is_on(nodes_[i].host)) {
+      nodes_[i].down_with_host = !nodes_[i].starts_late;
+      network_.silence(NodeId{i});
+    } else if (!nodes_[i].starts_late) {
       start_node(NodeId{i}, false);
-    else
-      nodes_[i].down_with_host = true;
+    }
   }
   platform_->run(fabric_, *this, info_.end);
   log_.finish(now());
@@ -158,6 +160,7 @@ void WorldImpl::on_event(const Event& event) {
       break;
     }
   }
+  if (stopping_count_ > 0) exit_if_drained(context_->self());
   cause_ = kNoCause;
 }
 
@@ -183,14 +186,31 @@ void WorldImpl::start_node(NodeId node, bool again) {
 
 void WorldImpl::deliver(Letter& letter) {
   const NodeSlot& slot = nodes_[index(letter.to)];
-  if (!slot.up) return drop(letter, drop_reason::node_down);
-  if (letter.transport == Transport::stream && letter.addressee_epoch != slot.epoch)
-    return drop(letter, drop_reason::reset);
-  if (slot.paused > 0) return defer(letter.to, {EventType::message, std::move(letter)});
+  const bool is_stream = letter.transport == Transport::stream;
+  if (!slot.up || (is_stream && (letter.addressee_epoch != slot.epoch || network_.is_stale(letter)))) {
+    drop(letter, slot.up ? drop_reason::reset : drop_reason::node_down);
+    cause_ = letter.cause;
+    return network_.bounce(letter);
+  }
+  if (!slot.lags) return hand_over(letter);
+  const NodeId node = letter.to;
+  slot.extras->lagging.emplace_back(now(), std::move(letter));
+  release_lagging(node);
+}
+
+void WorldImpl::hand_over(Letter& letter) {
+  if (nodes_[index(letter.to)].paused > 0) return defer(letter.to, {EventType::message, std::move(letter)});
   handle_letter(letter);
 }
 
 void WorldImpl::handle_letter(const Letter& letter) {
+  if (letter.kind != Letter::Kind::message) {
+    // Only now: what a paused node sends before it comes to the notice is lost with the connection.
+    const Network::State state = network_.accept_notice(letter);
+    if (state >= Network::State::reset)
+      handle_reset(letter.to, letter.from, letter.cause, state == Network::State::refused);
+    return;
+  }
   const MessageType& type = letter.payload.type();
   if (log_.is_describing()) log_.describe_next(description_of(letter.payload));
   cause_ = emit_caused(letter.cause, RecordKind::delivered, letter.to, names_.intern(type.name), letter.from,
@@ -200,6 +220,7 @@ void WorldImpl::handle_letter(const Letter& letter) {
 }
 
 void WorldImpl::drop(const Letter& letter, Name reason) {
+  if (letter.kind != Letter::Kind::message) return;
   const MessageType& type = letter.payload.type();
   if (log_.is_describing()) log_.describe_next(description_of(letter.payload));
   emit_caused(letter.cause, RecordKind::dropped, letter.to, names_.intern(type.name), letter.from,
@@ -208,8 +229,15 @@ void WorldImpl::drop(const Letter& letter, Name reason) {
 
 void WorldImpl::reset(NodeId node, NodeId peer, RecordId cause) {
   if (!nodes_[index(node)].up) return;
-  cause_ = emit_caused(cause, RecordKind::reset, node, kNoName, peer, 0, 0, 0);
+  if (nodes_[index(node)].paused > 0) return defer(node, {EventType::stream, std::nullopt, {}, {}, peer, cause});
+  handle_reset(node, peer, cause, false);
+}
+
+void WorldImpl::handle_reset(NodeId node, NodeId peer, RecordId cause, bool is_refusal) {
+  cause_ = emit_caused(cause, RecordKind::reset, node, kNoName, peer, is_refusal ? 1 : 0, 0, 0);
+  is_refusal_ = is_refusal;
   nodes_[index(node)].node->on_reset(context_->lend_to(node), peer);
+  is_refusal_ = false;
 }
 
 void WorldImpl::handle_timer(const Timers::Due& due) {
@@ -244,8 +272,8 @@ void WorldImpl::replay(NodeId node, Deferred deferred) {
         handle_timer(timers_.take(deferred.timer.id.slot, nodes_[index(node)].timers));
       break;
     case EventType::disk: handle_sync(node, deferred.sync); break;
-    case EventType::control:
-    case EventType::stream: ORRERY_CHECK(false, "only a node's own events to be deferred");
+    case EventType::control: begin_stop(node); break;
+    case EventType::stream: handle_reset(node, deferred.peer, deferred.cause, false); break;
   }
 }
 
@@ -262,6 +290,7 @@ void WorldImpl::on_activity_done(ActivityId activity, bool done) {
   cause_ = emit_caused(work.cause, RecordKind::worked, work.node, names_.intern(names[static_cast<int>(work.work)]),
                        kNoNode, work.asked.nanoseconds(), done ? 1 : 0, 0);
   slot.node->on_work_done(context_->lend_to(work.node), work.id, done);
+  exit_if_drained(work.node);
   cause_ = kNoCause;
 }
 

@@ -20,11 +20,16 @@ namespace orrery {
 // What a node's disk takes in when its kind does not say: a SATA solid-state disk.
 inline constexpr double kDefaultDiskBandwidth = 500e6;
 
+// What a message is taken to cost a node without a service time. Slowed by a factor, the node handles each message
+// (factor - 1) times this much later.
+inline constexpr Duration kNominalProcessingTime = Duration::milliseconds(1);
+
 struct NodeConfig {
   std::string name, group, kind, host;               // as RunInfo::NodeInfo
   std::function<std::unique_ptr<Node>()> make = {};  // called at the start and at every restart
   Distribution disk_sync = {};                    // how long a sync takes, in seconds, beside the bytes that it writes
   double disk_bandwidth = kDefaultDiskBandwidth;  // of small writes, bytes per second
+  bool has_service_time = true;  // it applies Context::service_slowness(); otherwise the engine delays its messages
 };
 
 struct WorldConfig {

@@ -30,6 +30,11 @@ class WorldContext final : public Context {
   double service_slowness() const override;
   double outage() const override;
   double load() const override { return slot().extras == nullptr ? 1 : slot().extras->load; }
+  bool is_stopping() const override { return slot().extras != nullptr && slot().extras->is_stopping; }
+  bool was_refused() const override { return world_.is_refusal_; }
+  void reject_order(std::string_view reason) override {
+    world_.report_command(self_, life_cycle::kCommandRejected, world_.extras(self_).command, reason);
+  }
   using Context::expose;
   void expose(const Field& field, std::int64_t value) override;
   void record(Name event, NodeId peer, std::int64_t a, std::int64_t b, std::int64_t c) override;

@@ -1,4 +1,4 @@
-// What faults and the platform's own profiles do to the World.
+// What faults do to a World, apart from ending and starting processes.
 #include <algorithm>
 #include <utility>
 
@@ -38,82 +38,33 @@ std::optional<std::int64_t> WorldImpl::field(NodeId node, NameId field) const {
   return std::nullopt;
 }
 
-void WorldImpl::crash(NodeId node) {
-  NodeSlot& slot = nodes_[index(node)];
-  if (!slot.up) return;
-  take_down(node);
-  if (!slot.alone_on_host) return;
-  slot.host_turned_off = true;
-  platform_->turn_off(slot.host);
-  fabric_.interrupt();
-}
-
-// Everything that the process held in memory is gone; what it had sent is still on its way.
-void WorldImpl::take_down(NodeId node) {
-  NodeSlot& slot = nodes_[index(node)];
-  slot.up = false;
-  ++slot.epoch;
-  slot.paused = 0;
-  timers_.cancel_all(slot.timers);
-  Disk::CrashLoss loss{};
-  std::vector<Deferred> deferred;
-  if (slot.extras != nullptr) {
-    slot.extras->exposed.clear();
-    deferred.swap(slot.extras->deferred);
-    if (slot.extras->disk != nullptr) loss = slot.extras->disk->crash();
+void WorldImpl::release_lagging(NodeId node) {
+  Extras& state = extras(node);
+  const Duration lag =
+      Duration::from_seconds(kNominalProcessingTime.seconds() * std::max(0.0, state.service_slowness - 1));
+  const RecordId before = cause_;
+  while (!state.lagging.empty() && now() - state.lagging.front().first >= lag) {
+    hand_over(state.lagging.front().second);
+    state.lagging.pop_front();
   }
-  emit(RecordKind::crashed, node, Name(), kNoNode, static_cast<std::int64_t>(loss.kept),
-       static_cast<std::int64_t>(loss.lost));
-  for (const Deferred& event : deferred)
-    if (event.letter) drop(*event.letter, drop_reason::node_down);
-  network_.on_crash(node);
-  for (const HeavyWork& work : work_) {
-    if (work.node != node) continue;
-    platform_->cancel(work.activity);
-    fabric_.interrupt();
-  }
-  slot.node.reset();
-}
-
-void WorldImpl::restart(NodeId node, bool keep_disk) {
-  NodeSlot& slot = nodes_[index(node)];
-  if (slot.up) return;
-  if (slot.host_turned_off || !platform_->is_on(slot.host)) {
-    platform_->turn_on(slot.host);
-    fabric_.interrupt();
-  }
-  slot.host_turned_off = slot.down_with_host = false;
-  if (!keep_disk && slot.extras != nullptr && slot.extras->disk != nullptr) slot.extras->disk->wipe();
-  if (!slot.started) return start_node(node, false);
-  const RecordId fault = cause_;
-  cause_ = emit(RecordKind::restarted, node, Name(), kNoNode, keep_disk ? 1 : 0);
-  start_node(node, true);
-  cause_ = fault;
-}
-
-void WorldImpl::pause(NodeId node) {
-  NodeSlot& slot = nodes_[index(node)];
-  if (!slot.up) return;
-  if (slot.paused++ == 0) emit(RecordKind::paused, node);
-}
-
-void WorldImpl::resume(NodeId node) {
-  NodeSlot& slot = nodes_[index(node)];
-  if (slot.paused == 0 || --slot.paused > 0) return;
-  std::vector<Deferred> deferred;
-  if (slot.extras != nullptr) deferred.swap(slot.extras->deferred);
-  emit(RecordKind::resumed, node, Name(), kNoNode, static_cast<std::int64_t>(deferred.size()));
-  const RecordId fault = cause_;
-  const std::uint32_t epoch = slot.epoch;
-  for (Deferred& event : deferred)
-    if (slot.up && slot.epoch == epoch) replay(node, std::move(event));
-  cause_ = fault;
+  cause_ = before;
+  if (state.lagging.empty()) return exit_if_drained(node);
+  const Instant due = state.lagging.front().first + lag;
+  if (std::exchange(state.lag_wake, due) == due) return;
+  schedule(due, [this, node] {
+    if (extras(node).lag_wake == now()) release_lagging(node);
+  });
 }
 
 void WorldImpl::set_slowness(NodeId node, Resource resource, double factor) {
   ORRERY_CHECK(factor >= 0, "a non-negative slowdown factor");
   switch (resource) {
-    case Resource::service: extras(node).service_slowness = factor; break;
+    case Resource::service:
+      extras(node).service_slowness = factor;
+      if (config_.nodes[index(node)].has_service_time) break;
+      nodes_[index(node)].lags = factor > 1;
+      release_lagging(node);
+      break;
     case Resource::cpu: extras(node).compute_slowness = factor; break;
     case Resource::disk:
       extras(node).disk_slowness = factor;
@@ -142,26 +93,6 @@ void WorldImpl::set_skew(NodeId node, Duration skew) { extras(node).clock.set_sk
 Duration WorldImpl::skew(NodeId node) const { return clock(node).skew(); }
 void WorldImpl::stall_disk(NodeId node, bool stalled) { disk(node).stall(stalled); }
 
-bool WorldImpl::order(NodeId node, const Order& order) {
-  NodeSlot& slot = nodes_[index(node)];
-  if (!slot.up || slot.paused > 0) return false;
-  const RecordId fault = cause_;
-  cause_ = emit(RecordKind::ordered, node, order.what, order.peer, order.value);
-  slot.node->on_order(context_->lend_to(node), order);
-  cause_ = fault;
-  return true;
-}
-
-bool WorldImpl::configure(NodeId node, std::span<const ConfigurationChange> changes) {
-  NodeSlot& slot = nodes_[index(node)];
-  if (!slot.up || slot.paused > 0) return false;
-  const RecordId fault = cause_;
-  cause_ = emit(RecordKind::ordered, node, "configure");
-  slot.node->on_configure(context_->lend_to(node), changes);
-  cause_ = fault;
-  return true;
-}
-
 ConditionId WorldImpl::add_condition(std::string_view owner, std::vector<NodeId> from, std::vector<NodeId> to,
                                      LinkCondition condition) {
   return network_.conditions().add(owner, from, to, std::move(condition));
@@ -175,19 +106,6 @@ void WorldImpl::record_fault(RecordKind kind, Name fault, Name verb, std::span<c
   log_.describe_next(std::move(whom));
   cause_ =
       emit(kind, kNoNode, fault, hit.empty() ? kNoNode : hit.front(), verb_id, static_cast<std::int64_t>(hit.size()));
-}
-
-void WorldImpl::on_host_state(HostIndex host, bool on) {
-  for (std::uint32_t i = 0; i < nodes_.size(); ++i) {
-    NodeSlot& slot = nodes_[i];
-    if (slot.host != host) continue;
-    if (!on && slot.up) {
-      take_down(NodeId{i});
-      slot.down_with_host = true;
-    } else if (on && slot.down_with_host) {
-      restart(NodeId{i}, true);
-    }
-  }
 }
 
 }  // namespace orrery

@@ -1,8 +1,9 @@
 // The World's insides. world.cpp: creation, the run, what happens to a node; world_context.cpp: what a node asks for;
-// world_faults.cpp: what faults and platform profiles do.
+// world_life_cycle.cpp: how processes end and start, and admin commands; world_faults.cpp: what other faults do.
 #pragma once
 
 #include <functional>
+#include <list>
 #include <map>
 #include <memory>
 #include <optional>
@@ -46,7 +47,10 @@ class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformList
   std::span<const NodeId> group(std::string_view name) const override;
   bool is_up(NodeId node) const override { return nodes_[index(node)].up; }
   std::optional<std::int64_t> field(NodeId node, NameId field) const override;
+  void hold_back(NodeId node) override;
   void crash(NodeId node) override;
+  void kill(NodeId node) override;
+  void shut_down(NodeId node, Duration grace) override;
   void restart(NodeId node, bool keep_disk) override;
   void pause(NodeId node) override;
   void resume(NodeId node) override;
@@ -59,6 +63,7 @@ class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformList
   void set_load(NodeId node, double factor) override;
   void set_outage(NodeId node, double share) override { extras(node).outage = share; }
   bool order(NodeId node, const Order& order) override;
+  bool offer(NodeId node, const Order& order) override;
   bool configure(NodeId node, std::span<const ConfigurationChange> changes) override;
   ConditionId add_condition(std::string_view owner, std::vector<NodeId> from, std::vector<NodeId> to,
                             LinkCondition condition) override;
@@ -68,12 +73,14 @@ class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformList
  private:
   friend class WorldContext;
 
-  // An event that met its node paused.
+  // An event that met its node paused. EventType::control is the signal to stop, EventType::stream a reset.
   struct Deferred {
     EventType type;
     std::optional<Letter> letter;
     Timers::Due timer{};
     Disk::Sync sync{};
+    NodeId peer = kNoNode;
+    RecordId cause = kNoCause;
   };
   // What most nodes never need.
   struct Extras {
@@ -91,6 +98,12 @@ class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformList
     double compute_slowness = 1;
     double disk_slowness = 1;
     double load = 1;
+    std::list<std::pair<Instant, Letter>> lagging;      // messages that a slowdown holds back, and when each arrived
+    Instant lag_wake = Instant::max();                  // when the first of them is due
+    std::vector<std::pair<Order, RecordId>> postponed;  // admin commands that wait for the node, and their causes
+    Name command;                                       // the latest admin command that it received
+    bool is_signalled = false;                          // to stop; a paused process has not noticed yet
+    bool is_stopping = false;
   };
   struct alignas(64) NodeSlot {
     std::unique_ptr<Node> node;  // none while it is down
@@ -105,6 +118,8 @@ class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformList
     bool host_turned_off = false;  // by such a crash
     bool down_with_host = false;   // a profile of the platform turned the host off
     bool started = false;
+    bool starts_late = false;
+    bool lags = false;  // the engine applies a slowdown of its service
   };
   // Heavy work under way as a SimGrid activity.
   struct HeavyWork {
@@ -124,6 +139,7 @@ class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformList
   void on_endless_instant() override { platform_->stop(); }
   void drop(const Letter& letter, Name reason) override;
   void reset(NodeId node, NodeId peer, RecordId cause) override;
+  RecordId cause() const override { return cause_; }
   HostIndex host_of(NodeId node) const override { return nodes_[index(node)].host; }
   const std::string& name_of(NodeId node) const override { return node_name(node); }
   void on_activity_done(ActivityId activity, bool done) override;
@@ -136,8 +152,18 @@ class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformList
     return log_.add(now(), cause, kind, node, name, peer, a, b, c);
   }
   void start_node(NodeId node, bool again);
-  void take_down(NodeId node);
+  void take_down(NodeId node, life_cycle::End end);
+  void begin_stop(NodeId node);
+  void exit_if_drained(NodeId node);
+  // Whether the node can receive an admin command now. Records it if not.
+  bool hears(NodeId node, Name command);
+  void report_command(NodeId node, Name event, Name command, std::string_view reason);
+  void give_postponed(NodeId node);
   void deliver(Letter& letter);
+  // Hands over the lagging messages that are due, and waits for the next.
+  void release_lagging(NodeId node);
+  void hand_over(Letter& letter);
+  void handle_reset(NodeId node, NodeId peer, RecordId cause, bool is_refusal);
   void handle_letter(const Letter& letter);
   void handle_timer(const Timers::Due& due);
   void handle_sync(NodeId node, const Disk::Sync& sync);
@@ -167,6 +193,8 @@ class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformList
   std::uint64_t work_count_ = 0;
   std::int64_t operation_count_ = 0;
   RecordId cause_ = kNoCause;
+  std::uint32_t stopping_count_ = 0;
+  bool is_refusal_ = false;  // of the reset that a node is handling
 };
 
 }  // namespace orrery

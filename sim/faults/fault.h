@@ -67,7 +67,9 @@ bool is_any(const FaultEffects& effects, NodeId node);
 // Those that every node can be hit by. The orders of patterns stand with them: kit/pattern.h has all.
 std::span<const FaultVerb> general_verbs();
 const FaultVerb* find_general_verb(NameId name);  // nullptr where there is none
-inline constexpr Name kDriftVerb{"drift"}, kIsolateVerb{"isolate"};
+inline constexpr Name kDriftVerb{"drift"}, kIsolateVerb{"isolate"}, kStartVerb{"start"};
+
+inline bool is_admin_command(const FaultVerb& verb) { return verb.order != Name() || verb.needs_configuration; }
 
 struct Fault {
   std::string id;  // given, or "fault-1", "fault-2" ... in the order of the file

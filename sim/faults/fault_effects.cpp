@@ -12,25 +12,40 @@ double within_reason(double factor) { return std::clamp(factor, 1e-9, 1e9); }
 
 }  // namespace
 
-void FaultEffects::crash(StrikeId strike, NodeId node, bool keep_disk) {
-  if (!world_.is_up(node) && !crashed_.contains(node)) return;
+void FaultEffects::take_down(StrikeId strike, NodeId node, const Takedown& takedown) {
+  if (!world_.is_up(node) && !crashed_.contains(node) && !unstarted_.contains(node)) return;
   Crashed& crashed = crashed_[node];
   crashed.strikes.push_back(strike);
-  crashed.keep_disk = crashed.keep_disk && keep_disk;
-  paused_.erase(node);
-  world_.crash(node);
+  crashed.keep_disk = crashed.keep_disk && takedown.keep_disk;
+  switch (takedown.how) {
+    case Takedown::How::crash: world_.crash(node); break;
+    case Takedown::How::kill: world_.kill(node); break;
+    case Takedown::How::stop: world_.shut_down(node, takedown.grace); break;
+  }
+  if (!world_.is_up(node)) paused_.erase(node);
 }
 
-void FaultEffects::end_crash(StrikeId strike, NodeId node) {
+void FaultEffects::hold_back(NodeId node) {
+  unstarted_.insert(node);
+  world_.hold_back(node);
+}
+
+void FaultEffects::start(NodeId node) {
+  if (unstarted_.erase(node) > 0 && !is_held_down(node)) start_again(node, true);
+}
+
+void FaultEffects::bring_back(StrikeId strike, NodeId node) {
   const auto crashed = crashed_.find(node);
   if (crashed == crashed_.end() || std::erase(crashed->second.strikes, strike) == 0) return;
   if (!crashed->second.strikes.empty()) return;
   const bool keep_disk = crashed->second.keep_disk;
   crashed_.erase(crashed);
-  start_again(node, keep_disk);
+  if (!unstarted_.contains(node)) start_again(node, keep_disk);
 }
 
 void FaultEffects::restart(NodeId node, bool keep_disk) {
+  if (world_.is_up(node) && !is_held_down(node)) return;
+  unstarted_.erase(node);
   if (const auto crashed = crashed_.find(node); crashed != crashed_.end()) {
     keep_disk = keep_disk && crashed->second.keep_disk;
     crashed_.erase(crashed);
@@ -49,13 +64,13 @@ void FaultEffects::end_pause(StrikeId strike, NodeId node) {
   if (paused == paused_.end() || std::erase(paused->second, strike) == 0) return;
   if (paused->second.empty()) paused_.erase(paused);
   world_.resume(node);
-  if (!is_paused(node)) catch_up(node);
+  if (runs(*this, node)) catch_up(node);
 }
 
 void FaultEffects::start_again(NodeId node, bool keep_disk) {
-  const bool was_down = !world_.is_up(node);
+  paused_.erase(node);
   world_.restart(node, keep_disk);
-  if (was_down) tell_all(node);
+  tell_all(node);
 }
 
 void FaultEffects::tell_all(NodeId node) {
@@ -73,7 +88,7 @@ void FaultEffects::catch_up(NodeId node) {
   for (const Changes& changes : std::exchange(configured.unheard, {}))
     if (!tell(node, configured, changes)) configured.unheard.push_back(changes);
   if (!std::exchange(configured.is_behind, false)) return;
-  for (const Order& order : configured.orders) configured.is_behind |= !world_.order(node, order);
+  for (const Order& order : configured.orders) configured.is_behind |= !world_.offer(node, order);
 }
 
 bool FaultEffects::tell(NodeId node, Configured& configured, const Changes& changes) {
@@ -100,7 +115,7 @@ void FaultEffects::tell_lastingly(NodeId node, const Order& order) {
     return known.peer == order.peer && (known.value == 0) == (order.value == 0);
   });
   configured.orders.push_back(order);
-  configured.is_behind |= !world_.order(node, order);
+  configured.is_behind |= !world_.offer(node, order);
 }
 
 void FaultEffects::stall(NodeId node) {

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <span>
 #include <string>
 #include <utility>
@@ -32,6 +33,14 @@ struct FaultHit {
   std::span<const ConfigurationChange> set = {};  // of Fault::set
 };
 
+// How a fault ends a process.
+struct Takedown {
+  enum class How : std::uint8_t { crash, kill, stop };
+  How how = How::crash;
+  bool keep_disk = true;
+  Duration grace = {};  // of a stop
+};
+
 class FaultEffects {
  public:
   explicit FaultEffects(WorldControl& world) : world_(world) {}
@@ -41,10 +50,14 @@ class FaultEffects {
   WorldControl& world() { return world_; }
   const WorldControl& world() const { return world_; }
 
-  // A node that is down already, and not by a fault, is not held. A crash ends every pause of the node.
-  void crash(StrikeId strike, NodeId node, bool keep_disk);
-  // Restarts the node when no other crash holds it; its disk is lost if any of the crashes that held it took the disk.
-  void end_crash(StrikeId strike, NodeId node);
+  // Holds the node down. One that is down already, and not by a fault, is not held. Its pauses end with its process.
+  void take_down(StrikeId strike, NodeId node, const Takedown& takedown);
+  // Restarts the node when no other strike holds it; its disk is lost if any of those that held it took the disk.
+  void bring_back(StrikeId strike, NodeId node);
+  bool is_held_down(NodeId node) const { return crashed_.contains(node); }
+  // Before the run: the node does not run until start().
+  void hold_back(NodeId node);
+  void start(NodeId node);
   // Starts the node whatever holds it down; those crashes no longer have anything to undo.
   void restart(NodeId node, bool keep_disk);
 
@@ -104,6 +117,7 @@ class FaultEffects {
 
   WorldControl& world_;
   std::map<NodeId, Crashed> crashed_;
+  std::set<NodeId> unstarted_;
   std::map<NodeId, std::vector<StrikeId>> paused_;
   std::map<NodeId, Configured> configured_;
   std::map<NodeId, int> stalls_;  // 1 or more

@@ -64,6 +64,10 @@ FaultInjector::FaultInjector(WorldControl& world, std::span<const Fault> faults,
   for (std::size_t i = 0; i < faults.size(); ++i) {
     faults_.push_back({&faults[i], times.of(i).end, RandomStream(world.seed(), faults[i].id, "target")});
     at({times.of(i).strike, Phase::strike, i}, [this, i] { strike(i); });
+    if (faults[i].verb->name != kStartVerb) continue;
+    // Validation allows only selectors that mean the same nodes now and when the fault strikes.
+    for (const NodeId node : resolve(std::get<Selector>(faults[i].target), world, faults_.back().target))
+      effects_.hold_back(node);
   }
 }
 

@@ -84,10 +84,27 @@ FaultUndo on_each(const FaultHit& hit, Act act, Revert revert) {
 
 bool keeps_disk(const ParameterValues& options) { return options.word("disk") == "keep"; }
 
-FaultUndo strike_crash(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
+FaultUndo take_each_down(FaultEffects& effects, const FaultHit& hit, const Takedown& takedown) {
   return on_each(
-      hit, [&](NodeId node) { effects.crash(hit.strike, node, keeps_disk(options)); },
-      [&effects, strike = hit.strike](NodeId node) { effects.end_crash(strike, node); });
+      hit, [&](NodeId node) { effects.take_down(hit.strike, node, takedown); },
+      [&effects, strike = hit.strike](NodeId node) { effects.bring_back(strike, node); });
+}
+
+FaultUndo strike_crash(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
+  return take_each_down(effects, hit, {Takedown::How::crash, keeps_disk(options)});
+}
+
+FaultUndo strike_kill(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
+  return take_each_down(effects, hit, {Takedown::How::kill, keeps_disk(options)});
+}
+
+FaultUndo strike_stop(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
+  return take_each_down(effects, hit, {Takedown::How::stop, keeps_disk(options), options.duration("grace")});
+}
+
+FaultUndo strike_start(FaultEffects& effects, const FaultHit& hit, const ParameterValues&) {
+  for (const NodeId node : hit.nodes) effects.start(node);
+  return {};
 }
 
 FaultUndo strike_restart(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
@@ -217,6 +234,7 @@ bool is_up(const FaultEffects& effects, NodeId node) { return effects.world().is
 bool has_live_disk(const FaultEffects& effects, NodeId node) {
   return is_up(effects, node) && !effects.is_stalled(node);
 }
+bool stays_up(const FaultEffects& effects, NodeId node) { return is_up(effects, node) && !effects.is_held_down(node); }
 bool is_down(const FaultEffects& effects, NodeId node) { return !is_up(effects, node); }
 
 std::string objection_to_bridge(const FaultEffects& effects, const FaultHit& hit) {
@@ -232,9 +250,11 @@ std::string objection_to_partition(const FaultEffects&, const FaultHit& hit) {
   return hit.from == hit.to ? "both sides are the same nodes" : "";
 }
 
-const Parameters kDisk{
-    {"disk", ParameterType::choice, "keep", "keep|lose",
-     "Disk contents after the restart. keep: data that was flushed to disk (fsync) survives; lose: the disk is empty"}};
+constexpr Parameter kDiskOption{
+    "disk", ParameterType::choice, "keep", "keep|lose",
+    "Disk contents after the restart. keep: data that was flushed to disk (fsync) survives; lose: the disk is empty"};
+const Parameters kDisk{kDiskOption};
+const Parameters kStop{kGraceOption, kDiskOption};
 const Parameters kSlow{{"what", ParameterType::choice, "service", "service|cpu|disk|network",
                         "Resource to slow down: service (request processing time), cpu, disk or network"},
                        {"factor", ParameterType::number, "", "0.001..1000000",
@@ -270,9 +290,39 @@ constexpr std::array kVerbs = {
               .target = FaultTarget::nodes,
               .lasting = true,
               .options = &kDisk,
-              .help = "Crashes the selected nodes, which lose their in-memory state and restart when the fault ends",
+              .help =
+                  "Crashes the machines of the selected nodes, which lose their in-memory state and restart when the "
+                  "fault ends. Peers get no response until then, when their connections are reset",
               .strike = strike_crash,
-              .may_draw = is_up},
+              .may_draw = stays_up},
+    FaultVerb{.name = "kill",
+              .told = "kill of",
+              .target = FaultTarget::nodes,
+              .lasting = true,
+              .options = &kDisk,
+              .help = "Kills the processes of the selected nodes, like SIGKILL. Their connections are reset, and new "
+                      "ones are refused until the nodes restart when the fault ends. Unsynced disk writes survive",
+              .strike = strike_kill,
+              .may_draw = stays_up},
+    FaultVerb{.name = "stop",
+              .told = "graceful shutdown of",
+              .target = FaultTarget::nodes,
+              .lasting = true,
+              .options = &kStop,
+              .help =
+                  "Shuts the selected nodes down gracefully, like SIGTERM. They finish their requests, hand over "
+                  "leadership and leave their groups, then refuse connections until they restart when the fault ends",
+              .strike = strike_stop,
+              .may_draw = stays_up},
+    FaultVerb{.name = kStartVerb,
+              .told = "late start of",
+              .target = FaultTarget::nodes,
+              .lasting = false,
+              .options = &kNoOptions,
+              .help = "Starts the selected nodes late. They do not run before this time, and refuse connections",
+              .strike = strike_start,
+              .may_draw = is_any,
+              .example = "server-3"},
     FaultVerb{.name = "restart",
               .told = "restart of",
               .target = FaultTarget::nodes,
@@ -291,7 +341,7 @@ constexpr std::array kVerbs = {
         .help =
             "Restarts the selected nodes one at a time, in order. The fault ends when the last node is running again",
         .strike = strike_rolling_restart,
-        .may_draw = is_up,
+        .may_draw = stays_up,
         .takes = rolling_restart_takes},
     FaultVerb{.name = "pause",
               .told = "pause of",

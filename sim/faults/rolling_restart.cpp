@@ -6,30 +6,45 @@ namespace orrery {
 
 // With these ranges even 100,000 nodes take less than the longest Duration.
 const Parameters rolling_restart_options{
-    {"down", ParameterType::duration, "1s", "1ns..1h", "Downtime of each node during the rolling restart"},
-    {"gap", ParameterType::duration, "1s", "0ns..1h", "Time between restarting one node and stopping the next"}};
+    {"down", ParameterType::duration, "1s", "1ns..1h",
+     "Time from taking a node down to restarting it, including a graceful shutdown"},
+    {"gap", ParameterType::duration, "1s", "0ns..1h", "Time between restarting one node and stopping the next"},
+    {"how", ParameterType::choice, "crash", "crash|kill|stop",
+     "How each node goes down. crash: the machine fails silently; kill: the process dies; stop: graceful shutdown"},
+    kGraceOption};
 
 namespace {
+
+Takedown takedown_of(const ParameterValues& options) {
+  const std::string& how = options.word("how");
+  if (how == "stop") return {Takedown::How::stop, true, options.duration("grace")};
+  return {how == "kill" ? Takedown::How::kill : Takedown::How::crash};
+}
 
 // One strike under way. What it schedules keeps it alive.
 class Rolling : public std::enable_shared_from_this<Rolling> {
  public:
-  Rolling(FaultEffects& effects, const FaultHit& hit, Duration down, Duration gap)
-      : effects_(effects), strike_(hit.strike), nodes_(hit.nodes), down_(down), gap_(gap) {}
+  Rolling(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options)
+      : effects_(effects),
+        strike_(hit.strike),
+        nodes_(hit.nodes),
+        down_(options.duration("down")),
+        gap_(options.duration("gap")),
+        takedown_(takedown_of(options)) {}
 
   // The last node is brought back by stop().
   void take_down_next() {
-    effects_.crash(strike_, nodes_[next_], true);
+    effects_.take_down(strike_, nodes_[next_], takedown_);
     if (++next_ < nodes_.size()) after(down_, &Rolling::bring_back);
   }
   void stop() {
     stopped_ = true;
-    effects_.end_crash(strike_, nodes_[next_ - 1]);
+    effects_.bring_back(strike_, nodes_[next_ - 1]);
   }
 
  private:
   void bring_back() {
-    effects_.end_crash(strike_, nodes_[next_ - 1]);
+    effects_.bring_back(strike_, nodes_[next_ - 1]);
     gap_ > Duration() ? after(gap_, &Rolling::take_down_next) : take_down_next();
   }
   void after(Duration time, void (Rolling::*step)()) {
@@ -44,6 +59,7 @@ class Rolling : public std::enable_shared_from_this<Rolling> {
   const StrikeId strike_;
   const std::vector<NodeId> nodes_;
   const Duration down_, gap_;
+  const Takedown takedown_;
   std::size_t next_ = 0;  // the one before is down, or back already
   bool stopped_ = false;
 };
@@ -51,7 +67,7 @@ class Rolling : public std::enable_shared_from_this<Rolling> {
 }  // namespace
 
 FaultUndo strike_rolling_restart(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
-  const auto rolling = std::make_shared<Rolling>(effects, hit, options.duration("down"), options.duration("gap"));
+  const auto rolling = std::make_shared<Rolling>(effects, hit, options);
   rolling->take_down_next();
   return [rolling] { rolling->stop(); };
 }

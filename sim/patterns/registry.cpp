@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/check.h"
+#include "core/life_cycle.h"
 #include "kit/measure_traffic.h"
 #include "patterns/aliases.h"
 
@@ -71,6 +72,7 @@ const FaultVerb* find_fault_verb(std::string_view name) {
 const DomainEvent* find_event(NameId event) {
   static const std::map<NameId, const DomainEvent*> events = [] {
     std::map<NameId, const DomainEvent*> all;
+    for (const DomainEvent& one : life_cycle::kEvents) all.emplace(one.id(), &one);
     for (const NodeKind& kind : node_kinds())
       for (const DomainEvent& one : kind.events) all.emplace(one.id(), &one);
     return all;

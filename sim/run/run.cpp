@@ -85,6 +85,7 @@ WorldConfig world_config(const Scenario& scenario, const RunRequest& request, st
     node.group = placement.group;
     node.kind = group.kind->name;
     node.host = hosts[config.nodes.size() - 1];
+    node.has_service_time = group.kind->uses.service_time;
     node.make = [&group] { return group.kind->make(group.values); };
     if (group.kind->parameters->find("disk.sync") != nullptr) node.disk_sync = group.values.distribution("disk.sync");
   }

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/life_cycle.h"
 #include "faults/selector.h"
 #include "patterns/registry.h"
 #include "run/phrase_text.h"
@@ -114,9 +115,10 @@ void Story::tell(const Record& record, const Description* description) {
     case RecordKind::event: return tell_event(record);
     case RecordKind::crashed:
       return say(record, Tone::down, Weight::story,
-                 fmt::format("crashes{}", record.b == 0   ? ""
-                                          : record.b == 1 ? " with 1 unsynced write"
-                                                          : fmt::format(" with {} unsynced writes", record.b)));
+                 fmt::format("{}{}", life_cycle::end_text(record.c),
+                             record.b == 0   ? ""
+                             : record.b == 1 ? " with 1 unsynced write"
+                                             : fmt::format(" with {} unsynced writes", record.b)));
     case RecordKind::restarted:
       return say(record, Tone::serving, Weight::story,
                  record.a == 1 ? "restarts from its disk" : "restarts with an empty disk");
@@ -246,7 +248,8 @@ void Story::tell_detail(const Record& record, const Description* description) {
     case RecordKind::dropped:
       return detail(fmt::format("x- {}  {}{}  lost: {}", node_name(record.peer), name(record.name), content,
                                 name(as_name(record.c))));
-    case RecordKind::reset: return detail(fmt::format("resets its connection to {}", node_name(record.peer)));
+    case RecordKind::reset:
+      return detail(fmt::format("connection to {} {}", node_name(record.peer), record.a == 1 ? "refused" : "reset"));
     case RecordKind::timer_fired: return detail(fmt::format("timer {} fires after {}", name(record.name), ago(record)));
     case RecordKind::state: {
       const auto type = ValueType{record.c};

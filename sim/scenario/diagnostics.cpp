@@ -97,8 +97,6 @@ constexpr std::pair<std::string_view, std::string_view> kOtherNames[] = {
     {"duration", "run_for"},
     {"services", "system"},
     {"latency", "delay"},
-    {"kill", "crash"},
-    {"stop", "crash"},
     {"min", "at_least"},
     {"minimum", "at_least"},
     {"max", "at_most"},

@@ -123,14 +123,10 @@ class FakeWorld final : public WorldControl {
     return found == fields.end() ? std::nullopt : std::optional(found->second);
   }
 
-  void crash(NodeId node) override {
-    Node& crashed = nodes_[index(node)];
-    if (!crashed.up) return;
-    crashed.up = false;
-    crashed.pauses = 0;
-    crashed.fields.clear();
-    note("crash", node);
-  }
+  void hold_back(NodeId node) override { nodes_[index(node)].up = false; }
+  void crash(NodeId node) override { take_down("crash", node); }
+  void kill(NodeId node) override { take_down("kill", node); }
+  void shut_down(NodeId node, Duration grace) override { take_down("stop within " + duration_text(grace), node); }
   void restart(NodeId node, bool keep_disk) override {
     if (std::exchange(nodes_[index(node)].up, true)) return;
     note(keep_disk ? "restart" : "restart without disk", node);
@@ -152,7 +148,8 @@ class FakeWorld final : public WorldControl {
   Duration skew(NodeId node) const override { return nodes_[index(node)].skew; }
   void set_load(NodeId node, double factor) override { nodes_[index(node)].load = factor; }
   void set_outage(NodeId node, double share) override { nodes_[index(node)].outage = share; }
-  bool order(NodeId node, const Order& order) override {
+  bool order(NodeId node, const Order& order) override { return offer(node, order); }
+  bool offer(NodeId node, const Order& order) override {
     if (!hears(node)) return false;
     log_.push_back("order " + std::string(order.what.text()) + " " + node_name(node) +
                    (order.peer == kNoNode ? "" : " " + node_name(order.peer)) +
@@ -208,6 +205,14 @@ class FakeWorld final : public WorldControl {
     return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
   }
   bool hears(NodeId node) const { return nodes_[index(node)].up && nodes_[index(node)].pauses == 0; }
+  void take_down(std::string_view how, NodeId node) {
+    Node& ended = nodes_[index(node)];
+    if (!ended.up) return;
+    ended.up = false;
+    ended.pauses = 0;
+    ended.fields.clear();
+    note(how, node);
+  }
   void note(std::string_view what, NodeId node) {
     log_.push_back(fmt::format("{} {} {}", duration_text(now_.since_start()), what, node_name(node)));
   }

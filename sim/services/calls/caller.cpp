@@ -191,12 +191,14 @@ void Caller::on_answer(Context& ctx, const ServiceAnswer& answer) {
   } else {
     balancer_->learn(call.tries[n].host, true);
     drop_try(ctx, call, n, AttemptOutcome::ok);
+    const bool had_other_tries = !call.tries.empty();
     end_attempt(ctx, slot, AttemptOutcome::ok);
     const auto key = static_cast<std::uint64_t>(call.request.operation.key);
     const bool is_ok = result.status == AnswerStatus::ok;
     if (cache_ && is_ok && answer.is_full) cache_->put(key, result, ctx.clock());
     if (fallback_ && is_ok && answer.is_full) fallback_->put(key, result, ctx.clock());
-    end(ctx, slot, {is_ok, answer.is_full, false, call.attempt, {}, call.answered_by, result});
+    const bool may_have_effect = !is_ok && (answer.has_effect || call.may_have_effect || had_other_tries);
+    end(ctx, slot, {is_ok, answer.is_full, may_have_effect, call.attempt, {}, call.answered_by, result});
   }
   let_ready_go_on(ctx);
 }
@@ -245,15 +247,20 @@ void Caller::on_pause_over(Context& ctx, std::uint32_t slot) {
   pass_gates(ctx, slot);
 }
 
-// What was on its way when the stream broke may have arrived. What is tried again meanwhile goes over a new stream.
+// What was on its way when the stream broke may have arrived, unless the connection was refused. What is tried again
+// meanwhile goes over a new stream.
 void Caller::on_reset(Context& ctx, NodeId peer) {
   const std::int64_t sent_before = last_number_;
+  const bool is_refused = ctx.was_refused();
   for (std::uint32_t slot = 0; slot < slots_; ++slot)
     for (std::size_t n = open_[slot].tries.size(); n-- > 0;) {
       const Try sent = open_[slot].tries[n];
       if (sent.number > sent_before || node_of(sent.host) != peer) continue;
       open_[slot].answered_by = kNoNode;
-      fail_try(ctx, slot, n, AttemptOutcome::reset, Failure::reset, true);
+      // An earlier try of a hedged attempt may have arrived elsewhere.
+      const bool never_left = is_refused && !open_[slot].may_have_effect;
+      fail_try(ctx, slot, n, AttemptOutcome::reset, never_left ? Failure::connect_failure : Failure::reset,
+               !is_refused);
       n = std::min(n, open_[slot].tries.size());
     }
   let_ready_go_on(ctx);

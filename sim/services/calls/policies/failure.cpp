@@ -18,11 +18,13 @@ constexpr Parameter kRetryClassRows[] = {
     {"retry.on", ParameterType::text, "5xx", "",
      "Types of failure to retry, separated by spaces. `5xx` retries error responses, timeouts, rejections by the "
      "target and broken connections. `reset` and `gateway-error` retry all of these except error responses. `timeout` "
-     "retries only timeouts, and `refused` only rejections. `connect-failure` and `retriable-4xx` are valid, but match "
+     "retries only timeouts, `refused` only rejections, and `connect-failure` only refused connections. "
+     "`retriable-4xx` is valid, but matches "
      "no simulated failure (Envoy: retry_on)"},
     {"retry.non_idempotent", ParameterType::choice, "never", "never|unstarted|always",
-     "Whether to retry a call that is unsafe to repeat (its `idempotent` setting is false). With never, it is not "
-     "retried. With unstarted, it is retried only if the target never started processing it. With always, it is "
+     "Whether to retry a call that is unsafe to repeat (its `idempotent` setting is false). With never, it is "
+     "retried only if the connection was refused. With unstarted, it is also retried if the target never started "
+     "processing it. With always, it is "
      "retried like any other call"},
 };
 
@@ -104,8 +106,7 @@ bool RetryClasses::covers(Failure failure, bool is_idempotent) const {
   constexpr FailureSet kNever{Failure::deadline, Failure::overflow, Failure::overloaded, Failure::no_host};
   if (kNever.has(failure) || !on.has(failure)) return false;
   if (is_idempotent || unsafe == RetryUnsafe::always) return true;
-  const bool is_unstarted = failure == Failure::connect_failure || failure == Failure::refused;
-  return unsafe == RetryUnsafe::unstarted && is_unstarted;
+  return failure == Failure::connect_failure || (unsafe == RetryUnsafe::unstarted && failure == Failure::refused);
 }
 
 }  // namespace orrery

@@ -1,0 +1,38 @@
+// What the engine records about the end of a process, and about admin commands that do not take effect at once.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+#include "core/observed.h"
+
+namespace orrery::life_cycle {
+
+// Record::c of RecordKind::crashed.
+enum class End : std::uint8_t {
+  crash,   // the machine failed
+  kill,    // the process died
+  stop,    // it drained and exited
+  forced,  // it was still draining when its time ran out
+};
+
+// Follows the name of the node.
+constexpr std::string_view end_text(std::int64_t end) {
+  switch (static_cast<End>(end)) {
+    case End::kill: return "is killed";
+    case End::stop: return "has drained and exits";
+    case End::forced: return "is killed before it has drained";
+    case End::crash: break;
+  }
+  return "crashes";
+}
+
+inline constexpr DomainEvent kStopping{"stopping", Tone::undecided, Weight::story, "begins a graceful shutdown"};
+// The description of these two holds the items "command" and "reason".
+inline constexpr DomainEvent kCommandPostponed{"command_postponed", Tone::undecided, Weight::story,
+                                               "cannot receive an admin command until it runs again"};
+inline constexpr DomainEvent kCommandRejected{"command_rejected", Tone::failing, Weight::story,
+                                              "rejects an admin command"};
+inline constexpr DomainEvent kEvents[] = {kStopping, kCommandPostponed, kCommandRejected};
+
+}  // namespace orrery::life_cycle

@@ -1,0 +1,109 @@
+// What becomes of a node's connections when its process ends or starts again.
+//
+// A peer learns that its connection is gone from a notice, like a TCP segment with RST. The notice travels in the
+// stream from the node to the peer: behind all that the old process sent, and ahead of all that the new one sends.
+// Until the peer has handled the notice its connection is broken, and nothing that it sends on it is delivered.
+#include <utility>
+
+#include "engine/network.h"
+
+namespace orrery {
+
+void Network::on_end(NodeId node, life_cycle::End end) {
+  ++crashes_[index(node)];
+  presence_[index(node)] = end == life_cycle::End::crash ? Presence::silent : Presence::refusing;
+  const bool keeps_sending = end == life_cycle::End::stop;
+  for (const std::uint32_t connection : senders_[index(node)].connections.connections())
+    close_outbound(connection, keeps_sending);
+  for (const auto& [activity, slot] : bulk_) {
+    Letter& letter = letters_[slot];
+    if (letter.to != node && (letter.from != node || keeps_sending)) continue;
+    letter.doom = letter.from == node ? &drop_reason::sender_down : &drop_reason::node_down;
+    platform_.cancel(activity);
+    fabric_.interrupt();
+  }
+  if (end != life_cycle::End::crash) break_inbound(node);
+}
+
+// What a process had sent is still on its way when it dies, unless something before it is not: then the addressee would
+// wait for ever.
+void Network::close_outbound(std::uint32_t connection, bool keeps_sending) {
+  const NodeId node = connections_[connection].from;
+  const NodeId peer = connections_[connection].to;
+  const State state = connections_[connection].state;
+  // A peer that has only received so far has a connection to lose, too.
+  if (state == State::open && presence_[index(peer)] == Presence::running) {
+    Connection& back = connections_[connection_between(peer, node)];
+    if (back.state == State::closed) back.state = State::open;
+  }
+  std::uint32_t slot = connections_[connection].first_open;
+  while (slot != Letter::kNone && letters_[slot].stage == Letter::Stage::under_way) slot = letters_[slot].next;
+  if (state >= State::reset || (slot != Letter::kNone && !keeps_sending))
+    break_off(connection, drop_reason::sender_down);
+  connections_[connection].state = State::closed;
+}
+
+void Network::on_start(NodeId node) {
+  // A machine that stayed up has reset the old connections already.
+  if (std::exchange(presence_[index(node)], Presence::running) == Presence::silent) break_inbound(node);
+}
+
+void Network::break_inbound(NodeId node) {
+  for (std::uint32_t connection = senders_[index(node)].first_inbound; connection != Letter::kNone;
+       connection = connections_[connection].next_inbound) {
+    if (connections_[connection].state == State::open) connections_[connection].state = State::reset;
+    notify(connection);
+  }
+}
+
+void Network::bounce(const Letter& letter) {
+  const Presence presence = presence_[index(letter.to)];
+  if (letter.transport != Transport::stream || letter.kind != Letter::Kind::message || presence == Presence::silent)
+    return;
+  // The end of the process broke every connection that was open then. So this one is newer, and has delivered nothing.
+  Connection& stream = connections_[letter.connection];
+  if (presence == Presence::refusing && stream.state == State::open) stream.state = State::refused;
+  notify(letter.connection);
+}
+
+void Network::notify(std::uint32_t connection) {
+  Connection& broken = connections_[connection];
+  if (broken.state < State::reset || broken.is_notified) return;
+  broken.is_notified = true;
+  Letter notice;
+  notice.kind = broken.state == State::refused ? Letter::Kind::refusal : Letter::Kind::reset;
+  notice.from = broken.to;
+  notice.to = broken.from;
+  notice.sent = fabric_.now();
+  notice.cause = client_.cause();
+  notice.draw = senders_[index(notice.from)].sent;
+  notice.addressee_epoch = crashes_[index(notice.to)];
+  notice.connection = connection_between(notice.from, notice.to);
+  notice.stage = Letter::Stage::held;
+  Connection& back = connections_[notice.connection];
+  notice.generation = back.generation;
+  const std::uint32_t slot = letters_.add(std::move(notice));
+  append_open(back, slot);
+  if (!back.stalled) transmit(slot);
+}
+
+// A notice that was lost is sent again ahead of the first message, or the response to that message would be lost too.
+void Network::open(std::uint32_t connection) {
+  Connection& stream = connections_[connection];
+  stream.state = State::open;
+  if (crashes_[index(stream.from)] == 0) return;
+  const std::uint32_t back = senders_[index(stream.to)].connections.find(stream.from);
+  if (back != PeerTable::kNone) notify(back);
+}
+
+Network::Connection& Network::subject_of(const Letter& notice) {
+  return connections_[senders_[index(notice.to)].connections.find(notice.from)];
+}
+
+Network::State Network::accept_notice(const Letter& notice) {
+  const State state = subject_of(notice).state;
+  if (state >= State::reset) break_off(connection_between(notice.to, notice.from), drop_reason::reset);
+  return state;
+}
+
+}  // namespace orrery

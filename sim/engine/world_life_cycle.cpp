@@ -1,0 +1,202 @@
+// The life cycle of a node's process, and the admin commands that reach it.
+//
+//   not started --> running --shut_down--> stopping --drained, or out of time--> down --restart--> running
+//                      +-------------------crash, kill----------------------------^
+#include <utility>
+
+#include "engine/world_context.h"
+#include "engine/world_impl.h"
+
+namespace orrery {
+
+using life_cycle::End;
+
+void WorldImpl::hold_back(NodeId node) {
+  nodes_[index(node)].starts_late = true;
+  network_.hold_back(node);
+}
+
+void WorldImpl::crash(NodeId node) {
+  NodeSlot& slot = nodes_[index(node)];
+  if (!slot.up) return network_.silence(node);
+  take_down(node, End::crash);
+  if (!slot.alone_on_host) return;
+  slot.host_turned_off = true;
+  platform_->turn_off(slot.host);
+  fabric_.interrupt();
+}
+
+void WorldImpl::kill(NodeId node) {
+  if (is_up(node)) take_down(node, End::kill);
+}
+
+void WorldImpl::shut_down(NodeId node, Duration grace) {
+  NodeSlot& slot = nodes_[index(node)];
+  if (!slot.up) return;
+  if (grace <= end() - now())
+    schedule(now() + grace, [this, node, epoch = slot.epoch] {
+      if (nodes_[index(node)].epoch == epoch) take_down(node, End::forced);
+    });
+  if (std::exchange(extras(node).is_signalled, true)) return;
+  if (slot.paused > 0) return defer(node, {EventType::control, std::nullopt});
+  begin_stop(node);
+  exit_if_drained(node);
+}
+
+void WorldImpl::begin_stop(NodeId node) {
+  extras(node).is_stopping = true;
+  ++stopping_count_;
+  const RecordId fault = std::exchange(cause_, emit(RecordKind::event, node, life_cycle::kStopping));
+  nodes_[index(node)].node->on_stop(context_->lend_to(node));
+  cause_ = fault;
+}
+
+void WorldImpl::exit_if_drained(NodeId node) {
+  const NodeSlot& slot = nodes_[index(node)];
+  if (slot.extras == nullptr || !slot.extras->is_stopping || slot.paused > 0) return;
+  if (slot.extras->lagging.empty() && slot.node->has_drained()) take_down(node, End::stop);
+}
+
+// Everything that the process held in memory is gone; what it had sent is still on its way. Only a crash loses the
+// writes that are in the page cache.
+void WorldImpl::take_down(NodeId node, End end) {
+  NodeSlot& slot = nodes_[index(node)];
+  slot.up = false;
+  ++slot.epoch;
+  slot.paused = 0;
+  timers_.cancel_all(slot.timers);
+  Disk::CrashLoss loss{};
+  std::vector<Deferred> deferred;
+  if (Extras* const extras = slot.extras.get(); extras != nullptr) {
+    extras->exposed.clear();
+    extras->is_signalled = false;
+    if (std::exchange(extras->is_stopping, false)) --stopping_count_;
+    deferred.swap(extras->deferred);
+    for (auto& [arrived, letter] : std::exchange(extras->lagging, {}))
+      deferred.push_back({EventType::message, std::move(letter)});
+    if (extras->disk != nullptr) loss = end == End::crash ? extras->disk->crash() : extras->disk->flush();
+  }
+  const RecordId ended = emit(RecordKind::crashed, node, Name(), kNoNode, static_cast<std::int64_t>(loss.kept),
+                              static_cast<std::int64_t>(loss.lost), static_cast<std::int64_t>(end));
+  for (const Deferred& event : deferred)
+    if (event.letter) drop(*event.letter, drop_reason::node_down);
+  const RecordId before = std::exchange(cause_, ended);
+  network_.on_end(node, end);
+  cause_ = before;
+  for (const HeavyWork& work : work_) {
+    if (work.node != node) continue;
+    platform_->cancel(work.activity);
+    fabric_.interrupt();
+  }
+  slot.node.reset();
+}
+
+void WorldImpl::restart(NodeId node, bool keep_disk) {
+  NodeSlot& slot = nodes_[index(node)];
+  if (slot.extras != nullptr && slot.extras->is_signalled) take_down(node, End::forced);
+  if (slot.up) return;
+  if (slot.host_turned_off || !platform_->is_on(slot.host)) {
+    platform_->turn_on(slot.host);
+    fabric_.interrupt();
+  }
+  slot.host_turned_off = slot.down_with_host = false;
+  if (!keep_disk && slot.extras != nullptr && slot.extras->disk != nullptr) slot.extras->disk->wipe();
+  const RecordId fault = cause_;
+  if (slot.started) cause_ = emit(RecordKind::restarted, node, Name(), kNoNode, keep_disk ? 1 : 0);
+  network_.on_start(node);
+  start_node(node, slot.started);
+  cause_ = fault;
+  give_postponed(node);
+}
+
+void WorldImpl::pause(NodeId node) {
+  NodeSlot& slot = nodes_[index(node)];
+  if (!slot.up) return;
+  if (slot.paused++ == 0) emit(RecordKind::paused, node);
+}
+
+void WorldImpl::resume(NodeId node) {
+  NodeSlot& slot = nodes_[index(node)];
+  if (slot.paused == 0 || --slot.paused > 0) return;
+  std::vector<Deferred> deferred;
+  if (slot.extras != nullptr) deferred.swap(slot.extras->deferred);
+  emit(RecordKind::resumed, node, Name(), kNoNode, static_cast<std::int64_t>(deferred.size()));
+  const RecordId fault = cause_;
+  for (Deferred& event : deferred) {
+    cause_ = fault;
+    replay(node, std::move(event));
+  }
+  cause_ = fault;
+  give_postponed(node);
+  exit_if_drained(node);
+}
+
+void WorldImpl::on_host_state(HostIndex host, bool on) {
+  for (std::uint32_t i = 0; i < nodes_.size(); ++i) {
+    NodeSlot& slot = nodes_[i];
+    if (slot.host != host) continue;
+    if (!on && slot.up) {
+      take_down(NodeId{i}, End::crash);
+      slot.down_with_host = true;
+    } else if (!on) {
+      network_.silence(NodeId{i});
+    } else if (slot.down_with_host) {
+      restart(NodeId{i}, true);
+    }
+  }
+}
+
+bool WorldImpl::hears(NodeId node, Name command) {
+  const NodeSlot& slot = nodes_[index(node)];
+  if (slot.up && slot.paused == 0) return true;
+  report_command(node, life_cycle::kCommandPostponed, command,
+                 slot.up        ? "it is paused"
+                 : slot.started ? "it is down"
+                                : "it has not started");
+  return false;
+}
+
+void WorldImpl::report_command(NodeId node, Name event, Name command, std::string_view reason) {
+  Description description;
+  description.add("command", command.text());
+  description.add("reason", reason);
+  log_.describe_next(std::move(description));
+  emit(RecordKind::event, node, event);
+}
+
+bool WorldImpl::order(NodeId node, const Order& order) {
+  if (offer(node, order)) return true;
+  extras(node).postponed.emplace_back(order, cause_);
+  return false;
+}
+
+bool WorldImpl::offer(NodeId node, const Order& order) {
+  if (!hears(node, order.what)) return false;
+  const RecordId fault = std::exchange(cause_, emit(RecordKind::ordered, node, order.what, order.peer, order.value));
+  extras(node).command = order.what;
+  nodes_[index(node)].node->on_order(context_->lend_to(node), order);
+  cause_ = fault;
+  return true;
+}
+
+void WorldImpl::give_postponed(NodeId node) {
+  if (nodes_[index(node)].extras == nullptr) return;
+  const RecordId before = cause_;
+  for (const auto& [order, fault] : std::exchange(extras(node).postponed, {})) {
+    cause_ = fault;
+    offer(node, order);
+  }
+  cause_ = before;
+}
+
+bool WorldImpl::configure(NodeId node, std::span<const ConfigurationChange> changes) {
+  constexpr Name kConfigure{"configure"};
+  if (!hears(node, kConfigure)) return false;
+  const RecordId fault = std::exchange(cause_, emit(RecordKind::ordered, node, kConfigure));
+  extras(node).command = kConfigure;
+  nodes_[index(node)].node->on_configure(context_->lend_to(node), changes);
+  cause_ = fault;
+  return true;
+}
+
+}  // namespace orrery
