@@ -1,4 +1,6 @@
 // Clients and services: what all patterns stand on.
+#include <algorithm>
+
 #include "kit/linearizability.h"
 #include "kit/pattern.h"
 #include "kit/store_operations.h"
@@ -8,6 +10,7 @@
 #include "services/clients/request_client.h"
 #include "services/data/key_value.h"
 #include "services/data/shard_map.h"
+#include "services/events/feed_source.h"
 #include "services/metrics/operation_metrics.h"
 #include "services/metrics/recovery_metric.h"
 #include "services/metrics/service_metrics.h"
@@ -29,7 +32,7 @@ std::vector<std::unique_ptr<Checker>> client_checkers(const CheckedGroup& group)
 
 std::vector<std::unique_ptr<Checker>> service_checkers(const CheckedGroup& group) {
   std::vector<std::unique_ptr<Checker>> checkers;
-  if (group.values->word("data") == "none") return checkers;
+  if (group.values->word("data") != "key-value") return checkers;
   if (group.has_plain_ways && !group.origins.empty())
     checkers.push_back(std::make_unique<Linearizability>(group.origins, Linearizability::kLimit, group.keys));
   return checkers;
@@ -41,6 +44,12 @@ std::vector<std::unique_ptr<Checker>> quorum_checkers(const CheckedGroup& group)
   if (group.has_plain_ways && values.integer("reads") + values.integer("writes") > values.integer("replication_factor"))
     checkers.push_back(std::make_unique<QuorumReads>(group.origins));
   return checkers;
+}
+
+std::vector<DomainEvent> with_error_event(std::vector<DomainEvent> events) {
+  if (std::ranges::none_of(events, [](const DomainEvent& event) { return event.id() == service::kErrorAnswered.id(); }))
+    events.push_back(service::kErrorAnswered);
+  return events;
 }
 
 const std::vector<NodeKind>& kinds() {
@@ -58,6 +67,8 @@ const std::vector<NodeKind>& kinds() {
        .has_operations = true,
        .calls = true,
        .calls_by_own_rules = true,
+       .sends = [](const ParameterValues& values,
+                   const Call&) { return workload::operations_in(values.shares("mix")); },
        .main_settings = {"arrivals", "keys", "mix"}},
       {.name = "client",
        .pattern = "services",
@@ -73,12 +84,13 @@ const std::vector<NodeKind>& kinds() {
        .has_operations = true,
        .calls = true,
        .divides_keys = [](const ParameterValues&) { return true; },
+       .sends = RequestClient::sends,
        .orders = RequestClient::orders,
        .main_settings = {"arrivals", "keys", "mix", "session"}},
       {.name = "service",
        .pattern = "services",
-       .help = "Generic server with a request queue and a worker pool; can call downstream services and store "
-               "key-value data",
+       .help = "Generic server with a request queue and a worker pool; can call downstream services, store "
+               "data and publish to a broker",
        .parameters = &Service::parameters,
        .uses = {.service_time = true, .disk = true, .wall_clock = true},
        .fields = Service::fields,
@@ -92,6 +104,7 @@ const std::vector<NodeKind>& kinds() {
        .calls = true,
        .divides_keys = [](const ParameterValues& values) { return values.word("calling") == "by-key"; },
        .answers = Service::answers,
+       .make_reader = make_feed_reader,
        .orders = Service::orders,
        .main_settings = {"workers", "service_time", "queue.limit", "error_rate", "calling", "data"}},
       {.name = "quorum-store",
@@ -101,9 +114,9 @@ const std::vector<NodeKind>& kinds() {
        .parameters = &QuorumStore::parameters,
        .uses = {.disk = true, .wall_clock = true},
        .fields = QuorumStore::fields,
-       .events = QuorumStore::events,
+       .events = with_error_event(QuorumStore::events),
        .messages = message_types<QuorumWrite, QuorumWritten, QuorumRead, QuorumRow, RingTold, RingHeard, AskChange,
-                                 ChangeTaken, AskRows, QuorumRows, RowsTaken, ServiceAnswer>(),
+                                 ChangeTaken, AskRows, QuorumRows, RowsTaken, ServiceAnswer, HealthReport>(),
        .make = QuorumStore::make,
        .make_checkers = quorum_checkers,
        .contradiction = QuorumStore::contradiction,

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "core/check.h"
 #include "core/value_text.h"
 #include "patterns/registry.h"
 #include "scenario/system.h"
@@ -16,6 +17,39 @@ namespace {
 const NodeKind* kind_of(const YamlEntry& group) {
   const YamlEntry* kind = group.value.find("kind");
   return kind != nullptr ? find_node_kind(kind->value.text) : nullptr;
+}
+
+const NodeKind* kind_named(const std::vector<const YamlEntry*>& groups, std::string_view name) {
+  const auto group = std::ranges::find(groups, name, &YamlEntry::key);
+  return group != groups.end() && (*group)->value.is_map() ? kind_of(**group) : nullptr;
+}
+
+// The default for a store that calls a broker: only a committed write has a version to publish.
+void publish_after_commit(const NodeKind* target, const Group& caller, Call& call) {
+  const ParameterValues& values = caller.values;
+  const bool is_store = values.has("data") && values.word("data") != "none";
+  if (target != nullptr && target->is_broker && is_store && values.has("calling") && values.word("calling") != "by-key")
+    ORRERY_CHECK(call.policies.set("when", "after-commit").has_value(), "a valid setting");
+}
+
+// On a service, `publishes_to` is short for a call to the broker. A name that is no broker's is reported with the other
+// links between groups.
+void add_publishing_call(LoadContext& load, const Fields& fields, const std::vector<const YamlEntry*>& groups,
+                         Group& group) {
+  if (!group.values.has("publishes_to") || !group.values.has("calling")) return;
+  const std::string target = group.values.word("publishes_to");
+  const NodeKind* broker = kind_named(groups, target);
+  if (broker == nullptr || !broker->is_broker) return;
+  if (std::ranges::count(group.values.calls(), target, &Call::target) > 0) {
+    load.reporter.error(fields.place_of("publishes_to"),
+                        fmt::format("publishes_to: '{}' is also under 'calls': remove one of the two", target));
+    return;
+  }
+  Call call{target, ParameterValues(call_policies, {{"timeout", "1s"}, {"retry.max_attempts", "5"}})};
+  if (const std::string_view topic = topic_of(group.values, "publishes_to"); !topic.empty())
+    ORRERY_CHECK(call.policies.set("topic", topic).has_value(), "any text to be a valid setting");
+  publish_after_commit(broker, group, call);
+  group.values.add_call(std::move(call));
 }
 
 class CallReader {
@@ -41,6 +75,7 @@ class CallReader {
     Call call{entry_.key, ParameterValues(call_policies)};
     read_parameters(load_, entry_.value, what_, entry_.key_place, call.policies);
     if (load_.reporter.error_count() != errors_before) return;
+    if (entry_.value.find("when") == nullptr) publish_after_commit(kind_named(groups_, entry_.key), group_, call);
     if (const std::string contradiction = contradiction_of_policies(call.policies); !contradiction.empty())
       load_.reporter.error(culprit_place(entry_.value, contradiction, entry_.key_place),
                            fmt::format("{}: {}", what_, contradiction));
@@ -135,13 +170,14 @@ void check_circles(LoadContext& load, const std::vector<const YamlEntry*>& group
 }
 
 void read_calls(LoadContext& load, const Fields& fields, const std::vector<const YamlEntry*>& groups, Group& group) {
-  if (!fields.has("calls")) return;
-  if (group.kind != nullptr && !group.kind->calls) {
+  if (fields.has("calls") && group.kind != nullptr && !group.kind->calls) {
     load.reporter.error(fields.place_of("calls"),
                         fmt::format("nodes of kind '{}' make no calls: remove 'calls'", group.kind->name));
     return;
   }
-  for (const YamlEntry* entry : fields.entries("calls")) CallReader(load, groups, *entry, group).read();
+  if (fields.has("calls"))
+    for (const YamlEntry* entry : fields.entries("calls")) CallReader(load, groups, *entry, group).read();
+  add_publishing_call(load, fields, groups, group);
 }
 
 void check_own(LoadContext& load, const std::vector<const YamlEntry*>& groups, const std::vector<KnownGroup>& known) {

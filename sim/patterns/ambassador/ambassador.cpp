@@ -7,6 +7,7 @@
 
 #include "patterns/ambassador/ambassador_events.h"
 #include "services/calls/call_events.h"
+#include "services/protocol/service_events.h"
 #include "services/protocol/stretched.h"
 #include "services/protocol/timer_key.h"
 
@@ -49,11 +50,6 @@ RequestEnd end_of(const CallEnd& call) {
   }
 }
 
-AnswerStatus status_of(RequestEnd end) {
-  if (end == RequestEnd::answered) return AnswerStatus::ok;
-  return end == RequestEnd::overflowed ? AnswerStatus::rejected : AnswerStatus::failed;
-}
-
 }  // namespace
 
 const Parameters Ambassador::parameters = joined({kRows, health_check_rows});
@@ -70,7 +66,7 @@ const std::vector<Field> Ambassador::fields{kActive,
                                             calls::kProbesFailed};
 const std::vector<DomainEvent> Ambassador::events = calls::events_with(
     {kAccepted, kForwarded, kAnswered, kProxyFailed, kProxyTimedOut, kProxyOverflowed, kPoliciesSet, kPoliciesRefused,
-     kCheckFailed, kCheckPassed, kEndpointAdded, kEndpointRemoved, kEndpointWeighed});
+     kCheckFailed, kCheckPassed, kEndpointAdded, kEndpointRemoved, kEndpointWeighed, service::kErrorAnswered});
 const std::vector<std::string_view> Ambassador::orders =
     calls::orders_with({kAddEndpoint, kRemoveEndpoint, kWeighEndpoint});
 
@@ -94,7 +90,7 @@ Ambassador::Ambassador(const ParameterValues& values)
     : values_(values),
       overhead_(values.distribution("overhead")),
       work_(values.number("work") * kFlopInMflop),
-      answer_size_(values.size("answer_size")),
+      server_(values.size("answer_size")),
       endpoints_([this](Context& ctx, const Endpoint& changed) { route_.on_change(ctx, changed); }),
       checker_(values),
       route_(
@@ -110,13 +106,15 @@ void Ambassador::on_start(Context& ctx) {
 }
 
 void Ambassador::on_message(Context& ctx, const Envelope& envelope) {
-  match(
-      envelope, [&](const ServiceCall& call) { on_call(ctx, envelope.from(), call); },
-      [&](const ServiceAnswer& answer) { route_.on_answer(ctx, answer); },
-      [&](const HealthReport& report) { checker_.on_report(ctx, envelope.from(), report, endpoints_); },
-      [&](const HealthProbe& probe) {
-        ctx.send(envelope.from(), HealthReport{probe.number, true});
-      });
+  const auto log_refusal = [&](const ServiceCall& call) {
+    log_arrival(ctx, envelope.from(), call);
+    log(ctx, {RequestEnd::failed, call.origin, kNoNode, 0, Duration()});
+  };
+  if (!server_.on_message(
+          ctx, envelope, [&](const ServiceCall& call) { on_call(ctx, envelope.from(), call); }, log_refusal))
+    match(
+        envelope, [&](const ServiceAnswer& answer) { route_.on_answer(ctx, answer); },
+        [&](const HealthReport& report) { checker_.on_report(ctx, envelope.from(), report, endpoints_); });
   log_.show(ctx);
 }
 
@@ -130,15 +128,20 @@ void Ambassador::on_timer(Context& ctx, TimerId timer) {
 }
 
 void Ambassador::on_reset(Context& ctx, NodeId peer) {
+  checker_.on_reset(ctx, peer, endpoints_);
   route_.on_reset(ctx, peer);
   log_.show(ctx);
 }
 
 void Ambassador::on_order(Context& ctx, const Order& order) {
+  const bool names_endpoint =
+      order.what == kAddEndpoint || order.what == kRemoveEndpoint || order.what == kWeighEndpoint;
+  if (!names_endpoint) return route_.on_order(ctx, order);
+  if (std::ranges::count(ctx.group(route_.target()), order.peer) == 0)
+    return ctx.reject_order("the endpoint is not in the group that it calls");
   if (order.what == kAddEndpoint) endpoints_.set_member(ctx, order.peer, true);
   if (order.what == kRemoveEndpoint) endpoints_.set_member(ctx, order.peer, false);
   if (order.what == kWeighEndpoint) endpoints_.set_weight(ctx, order.peer, order.value);
-  route_.on_order(ctx, order);
 }
 
 void Ambassador::on_configure(Context& ctx, std::span<const ConfigurationChange> changes) {
@@ -162,11 +165,13 @@ void Ambassador::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
   request.size = call.size;
   request.arrived = ctx.clock();
   request.deadline = deadline_of(ctx, call);
+  log_arrival(ctx, from, call);
+  spend_overhead(ctx, slot);
+}
+
+void Ambassador::log_arrival(Context& ctx, NodeId from, const ServiceCall& call) {
   log_.on_begin();
   ctx.record(kAccepted, from, call.origin.operation, 0, index(call.origin.client));
-  if (const double outage = ctx.outage(); outage > 0 && ctx.random(kOutageDraws).chance(outage))
-    return end(ctx, slot, RequestEnd::failed, {});
-  spend_overhead(ctx, slot);
 }
 
 void Ambassador::spend_overhead(Context& ctx, std::uint32_t slot) {
@@ -222,18 +227,18 @@ void Ambassador::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& 
 void Ambassador::end(Context& ctx, std::uint32_t slot, RequestEnd how, const CallEnd& call) {
   const Request& request = requests_[slot];
   log(ctx, {how, request.origin, call.answered_by, call.attempts, ctx.clock() - request.arrived});
+  const bool is_overloaded = how == RequestEnd::overflowed;
   answer(ctx, request,
-         {request.to,
-          {call.is_conflict() ? AnswerStatus::conflict : status_of(how), call.result.value, call.result.version},
-          call.is_full || !call.is_ok,
-          call.may_have_effect,
-          answer_size_,
-          how == RequestEnd::overflowed});
+         {.to = request.to,
+          .result = is_overloaded ? AnswerStatus::rejected : forwarded_result(call),
+          .is_full = call.is_full || !call.is_ok,
+          .has_effect = call.may_have_effect,
+          .is_overloaded = is_overloaded});
   requests_.release(slot);
 }
 
 void Ambassador::answer(Context& ctx, const Request& request, const ServiceAnswer& answer) {
-  ctx.send(request.from, answer);
+  server_.respond(ctx, request.from, answer);
 }
 
 void Ambassador::set_timer(Context& ctx, std::uint32_t slot, Name what, Instant when) {

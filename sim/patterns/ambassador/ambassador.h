@@ -25,7 +25,7 @@
 #include "patterns/ambassador/endpoints.h"
 #include "patterns/ambassador/health_checker.h"
 #include "patterns/ambassador/route.h"
-#include "services/calls/caller.h"
+#include "services/server/server.h"
 
 namespace orrery {
 
@@ -49,6 +49,7 @@ class Ambassador : public Node, private CallOwner {
   void on_order(Context& ctx, const Order& order) override;
   void on_configure(Context& ctx, std::span<const ConfigurationChange> changes) override;
   void on_reset(Context& ctx, NodeId peer) override;
+  bool has_drained() const override { return server_.is_idle(); }
 
  protected:
   struct Request {
@@ -71,6 +72,7 @@ class Ambassador : public Node, private CallOwner {
 
  private:
   void on_call(Context& ctx, NodeId from, const ServiceCall& call);
+  void log_arrival(Context& ctx, NodeId from, const ServiceCall& call);
   void on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) override;
 
   void spend_overhead(Context& ctx, std::uint32_t slot);
@@ -85,8 +87,8 @@ class Ambassador : public Node, private CallOwner {
   const ParameterValues values_;
   const Distribution overhead_;
   const double work_;  // flop
-  const Bytes answer_size_;
 
+  Server server_;
   ambassador::Endpoints endpoints_;
   ambassador::HealthChecker checker_;
   ambassador::Route route_;

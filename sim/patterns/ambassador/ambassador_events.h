@@ -90,6 +90,5 @@ inline constexpr Name kCheckDue{"health-check"};
 inline constexpr Name kCheckTimeout{"health-check-timeout"};
 
 inline constexpr Name kOverheadDraws{"overhead"};
-using service::kOutageDraws;
 
 }  // namespace orrery::ambassador

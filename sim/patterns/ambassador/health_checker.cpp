@@ -1,5 +1,7 @@
 #include "patterns/ambassador/health_checker.h"
 
+#include <algorithm>
+
 #include "patterns/ambassador/ambassador_events.h"
 #include "services/protocol/timer_key.h"
 
@@ -36,6 +38,12 @@ void HealthChecker::on_report(Context& ctx, NodeId from, const HealthReport& rep
     ctx.cancel_timer(checked_[position].timer);
     return on_result(ctx, position, report.is_well, endpoints);
   }
+}
+
+// A probe whose connection is reset or refused fails at once, as in Envoy.
+void HealthChecker::on_reset(Context& ctx, NodeId peer, Endpoints& endpoints) {
+  const auto checked = std::ranges::find(checked_, peer, &Checked::node);
+  if (checked != checked_.end() && checked->asked != 0) on_report(ctx, peer, {checked->asked, false}, endpoints);
 }
 
 bool HealthChecker::on_timer(Context& ctx, TimerId timer, Endpoints& endpoints) {

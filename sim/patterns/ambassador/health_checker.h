@@ -24,6 +24,7 @@ class HealthChecker {
   // The endpoints are told apart by their positions. The first checks are made at once.
   void start(Context& ctx, const Endpoints& endpoints);
   void on_report(Context& ctx, NodeId from, const HealthReport& report, Endpoints& endpoints);
+  void on_reset(Context& ctx, NodeId peer, Endpoints& endpoints);
   // False where the timer is none of its own.
   bool on_timer(Context& ctx, TimerId timer, Endpoints& endpoints);
 

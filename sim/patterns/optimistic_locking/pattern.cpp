@@ -4,6 +4,7 @@
 #include "patterns/optimistic_locking/versioned_row.h"
 #include "services/data/key_value.h"
 #include "services/protocol/health_probe.h"
+#include "services/protocol/service_events.h"
 
 namespace orrery {
 namespace {
@@ -17,7 +18,7 @@ const std::vector<NodeKind>& kinds() {
                "writer read it",
        .parameters = &no_parameters,
        .fields = {VersionedRow::kVersion},
-       .events = {VersionedRow::kWriteConflicted},
+       .events = {VersionedRow::kWriteConflicted, service::kErrorAnswered},
        .messages = message_types<ServiceAnswer, HealthReport>(),
        .make = [](const ParameterValues&) { return std::make_unique<VersionedRow>(); },
        .serves = true,
@@ -34,7 +35,10 @@ const std::vector<NodeKind>& kinds() {
        .has_operations = true,
        .calls = true,
        .calls_by_own_rules = true,
-       .chooses = true}};
+       .chooses = true,
+       .sends = [](const ParameterValues&, const Call&) {
+         return std::vector<Name>{KeyValueStore::kGet, KeyValueStore::kPut};
+       }}};
   return kinds;
 }
 

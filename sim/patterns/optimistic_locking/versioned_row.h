@@ -6,7 +6,7 @@
 
 #include "core/node.h"
 #include "core/observed.h"
-#include "services/protocol/service_call.h"
+#include "services/server/server.h"
 
 namespace orrery {
 
@@ -23,6 +23,7 @@ class VersionedRow final : public Node {
  private:
   Result execute(Context& ctx, NodeId caller, const Operation& operation);
 
+  Server server_;
   std::int64_t value_ = 0;
   std::int64_t version_ = 0;
 };

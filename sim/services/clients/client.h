@@ -52,6 +52,7 @@ class KvClient final : public Node {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_reset(Context& ctx, NodeId peer) override;
   void on_load_changed(Context& ctx, double before) override { pacer_.on_load_changed(ctx, before); }
+  bool has_drained() const override { return open_.size() == 0; }
 
  private:
   // What a timer of this client stands for.

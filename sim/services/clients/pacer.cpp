@@ -41,6 +41,7 @@ void Pacer::think(Context& ctx, Duration for_long) {
 }
 
 std::optional<Pacer::Beginning> Pacer::on_timer(Context& ctx, TimerId timer) {
+  if (ctx.is_stopping()) return std::nullopt;
   if (timer == arrival_) {
     const Beginning arrived{next_arrival_, open_loop()->recorded()};
     await_arrival(ctx);

@@ -26,7 +26,7 @@ class Pacer {
     Instant intended;
     const Trace::Arrival* recorded = nullptr;  // what a trace says of it
   };
-  // Nothing where the timer is none of its own.
+  // Nothing where the timer is none of its own, or while the client shuts down.
   std::optional<Beginning> on_timer(Context& ctx, TimerId timer);
   // The operation that was to begin has got this number; later ones get higher ones.
   void on_begun(Context& ctx, std::int64_t operation);

@@ -10,8 +10,18 @@
 #include "services/clients/client_events.h"
 #include "services/clients/workload.h"
 #include "services/data/accounts.h"
+#include "services/data/orders.h"
 
 namespace orrery {
+
+namespace {
+
+// The operations of a mix that send the setting `value`.
+constexpr Name kWithAmount[] = {
+    accounts::kDeposit, accounts::kWithdraw,       orders::kPlace, orders::kPay, orders::kShip,
+    orders::kCancel,    store_operations::kPublish};
+
+}  // namespace
 
 const Parameters RequestClient::parameters{
     {"arrivals", ParameterType::form, "poisson rate=100/s", "",
@@ -22,8 +32,9 @@ const Parameters RequestClient::parameters{
      "recorded requests take precedence"},
     {"value", ParameterType::integer, "0", "0..1000000000",
      "Number that the client sends with each operation, such as the amount of a deposit. If the `mix` setting chooses "
-     "the operation types, only deposit and withdraw use this number"},
-    {"mix", ParameterType::shares, "none", "get|put|add|create|delete|get-many|count|deposit|withdraw",
+     "the operation types, only deposit, withdraw, place, pay, ship, cancel and publish use this number"},
+    {"mix", ParameterType::shares, "none",
+     "get|put|add|create|delete|get-many|count|deposit|withdraw|place|pay|ship|cancel|publish",
      "Percentage of each operation type that the client sends. `add` increments a value by 1, `get-many` reads several "
      "keys, and `count` counts all keys. If unset, the client always sends the type given by its `operation` setting"},
     {"many", ParameterType::integer, "10", "1..10000", "Number of consecutive keys read by one get-many operation"},
@@ -54,43 +65,50 @@ std::string RequestClient::contradiction(const ParameterValues& values) {
   return {};
 }
 
+std::vector<Name> RequestClient::sends(const ParameterValues& values, const Call&) {
+  std::vector<Name> sent;
+  const auto add = [&](Name operation) {
+    if (std::ranges::count(sent, operation) == 0) sent.push_back(operation);
+  };
+  const FormValue& arrivals = values.form("arrivals");
+  bool uses_settings = arrivals.name != "trace";
+  if (!uses_settings)
+    for (const Trace::Arrival& arrival : arrivals.arguments->trace("file")->arrivals) {
+      uses_settings = uses_settings || arrival.operation.empty();
+      if (!arrival.operation.empty()) add(Name(arrival.operation));
+    }
+  if (uses_settings && !values.has("mix")) add(Name(values.word("operation")));
+  if (uses_settings && values.has("mix")) std::ranges::for_each(workload::operations_in(values.shares("mix")), add);
+  return sent;
+}
+
 RequestClient::RequestClient(const ParameterValues& values)
     : values_(values),
       operation_(values_.word("operation")),
       mix_(values_.has("mix") ? std::optional(values_.shares("mix")) : std::nullopt),
       has_session_(values.boolean("session")),
       request_size_(values.size("request_size")),
-      pacer_(values.form("arrivals")) {
-  for (const Call& call : values.calls())
-    callers_.push_back(
-        std::make_unique<Caller>(static_cast<std::uint32_t>(callers_.size()), call, static_cast<CallOwner&>(*this)));
-}
+      pacer_(values.form("arrivals")),
+      callers_(values_.calls(), *this) {}
 
 void RequestClient::on_start(Context& ctx) {
   keys_.emplace(values_.form("keys"), static_cast<std::int64_t>(ctx.position()),
                 static_cast<std::int64_t>(ctx.peers().size()));
-  for (const auto& caller : callers_) caller->start(ctx);
+  callers_.start(ctx);
   serial_ = ctx.clock().nanoseconds();
   pacer_.start(ctx);
 }
 
-void RequestClient::on_message(Context& ctx, const Envelope& envelope) {
-  match(envelope, [&](const ServiceAnswer& answer) { callers_.at(answer.to.caller)->on_answer(ctx, answer); });
-}
+void RequestClient::on_message(Context& ctx, const Envelope& envelope) { callers_.on_message(ctx, envelope); }
 
 void RequestClient::on_timer(Context& ctx, TimerId timer) {
   if (const auto beginning = pacer_.on_timer(ctx, timer)) return invoke(ctx, *beginning);
-  for (const auto& caller : callers_)
-    if (caller->on_timer(ctx, timer)) return;
+  callers_.on_timer(ctx, timer);
 }
 
-void RequestClient::on_order(Context& ctx, const Order& order) {
-  for (const auto& caller : callers_) caller->on_order(ctx, order);
-}
+void RequestClient::on_order(Context& ctx, const Order& order) { callers_.on_order(ctx, order); }
 
-void RequestClient::on_reset(Context& ctx, NodeId peer) {
-  for (const auto& caller : callers_) caller->on_reset(ctx, peer);
-}
+void RequestClient::on_reset(Context& ctx, NodeId peer) { callers_.on_reset(ctx, peer); }
 
 void RequestClient::invoke(Context& ctx, const Pacer::Beginning& beginning) {
   Operation operation;
@@ -99,8 +117,7 @@ void RequestClient::invoke(Context& ctx, const Pacer::Beginning& beginning) {
     if (operation.what == store_operations::kGetMany) operation.value = values_.integer("many");
     const std::int64_t* seen = seen_.find(static_cast<std::uint64_t>(operation.key));
     if (has_session_ && seen != nullptr && operation.what == workload::kGet) operation.expected = *seen;
-    if (operation.what == accounts::kDeposit || operation.what == accounts::kWithdraw)
-      operation.value = values_.integer("value");
+    if (std::ranges::count(kWithAmount, operation.what) > 0) operation.value = values_.integer("value");
   } else {
     operation.what = operation_;
     operation.key = keys_->next(ctx.random(workload::kKeys), ++serial_);
@@ -109,6 +126,7 @@ void RequestClient::invoke(Context& ctx, const Pacer::Beginning& beginning) {
   const Trace::Arrival* const recorded = beginning.recorded;
   if (recorded != nullptr && !recorded->operation.empty()) operation.what = Name(recorded->operation);
   const OperationNumber number = ctx.invoke(operation.what, operation.key, operation.value);
+  ++in_flight_;
   pacer_.on_begun(ctx, number);
   if (const Duration late = ctx.clock() - beginning.intended; late > client::kLateness)
     ctx.record(client::kStartedLate, kNoNode, number, late.nanoseconds());
@@ -116,13 +134,14 @@ void RequestClient::invoke(Context& ctx, const Pacer::Beginning& beginning) {
   const Origin origin{ctx.self(), number, mix_ ? *open_.begin() - 1 : 0};
   const Bytes size = recorded != nullptr && recorded->size != 0 ? recorded->size : request_size_;
   const auto groups = static_cast<std::int64_t>(callers_.size());
-  callers_[static_cast<std::size_t>(KeyShare::group_of(operation.key, groups))]->call(
+  callers_[static_cast<std::size_t>(KeyShare::group_of(operation.key, groups))].call(
       ctx, {origin, idempotency_key(origin), operation, size, Duration::max()}, static_cast<std::uint64_t>(number));
 }
 
 void RequestClient::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) {
   const auto number = static_cast<std::int64_t>(ticket);
   if (end.is_ok && !end.is_full) ctx.record(calls::kPartAnswered, kNoNode, number, end.attempts, index(ctx.self()));
+  --in_flight_;
   open_.erase(number);
   if (has_session_ && end.is_ok) {
     const auto key = static_cast<std::uint64_t>(end.key);

@@ -20,7 +20,7 @@
 #include "core/flat_table.h"
 #include "core/node.h"
 #include "core/parameters.h"
-#include "services/calls/caller.h"
+#include "services/calls/caller_set.h"
 #include "services/clients/keys.h"
 #include "services/clients/pacer.h"
 
@@ -35,6 +35,7 @@ class RequestClient final : public Node, private CallOwner {
   static std::unique_ptr<Node> make(const ParameterValues& values);
   // Empty where the values agree; otherwise what must hold between which.
   static std::string contradiction(const ParameterValues& values);
+  static std::vector<Name> sends(const ParameterValues& values, const Call& call);  // as of NodeKind
 
   // `values` has a call at least.
   explicit RequestClient(const ParameterValues& values);
@@ -45,6 +46,7 @@ class RequestClient final : public Node, private CallOwner {
   void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
   void on_load_changed(Context& ctx, double before) override { pacer_.on_load_changed(ctx, before); }
+  bool has_drained() const override { return in_flight_ == 0; }
 
  private:
   void invoke(Context& ctx, const Pacer::Beginning& beginning);
@@ -57,9 +59,10 @@ class RequestClient final : public Node, private CallOwner {
   const Bytes request_size_;
   Pacer pacer_;
   std::optional<Keys> keys_;
-  std::vector<std::unique_ptr<Caller>> callers_;
+  CallerSet callers_;
   std::set<OperationNumber> open_;  // operations that have no end yet, where a store is to forget the others
   FlatTable<std::int64_t> seen_;    // of a session: by key the highest version that it read or wrote
+  std::int64_t in_flight_ = 0;
   std::int64_t serial_ = 0;         // of the operation begun last
 };
 

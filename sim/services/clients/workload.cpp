@@ -52,6 +52,13 @@ Operation workload::next_operation(Context& ctx, const Shares& mix, const Keys& 
   return operation;
 }
 
+std::vector<Name> workload::operations_in(const Shares& mix) {
+  std::vector<Name> operations;
+  for (const auto& [word, share] : mix)
+    if (share > 0) operations.emplace_back(word);
+  return operations;
+}
+
 Operation Workload::next(Context& ctx, std::int64_t serial) const {
   return workload::next_operation(ctx, mix_, keys_, serial);
 }

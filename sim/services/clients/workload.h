@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <vector>
 
 #include "core/context.h"
 #include "core/parameters.h"
@@ -31,6 +32,9 @@ extern const Parameters parameters;
 // `serial` numbers the client's operations, each once. What a put writes no other put of the run writes, so that a read
 // tells which put it saw.
 Operation next_operation(Context& ctx, const Shares& mix, const Keys& keys, std::int64_t serial);
+
+// The operations with a share in the mix.
+std::vector<Name> operations_in(const Shares& mix);
 
 }  // namespace workload
 

@@ -13,20 +13,15 @@ bool Server::on_probe(Context& ctx, const Envelope& envelope) {
   return true;
 }
 
-bool Server::admit(Context& ctx, NodeId caller, const ServiceCall& call) {
-  ++open_;
+AnswerStatus Server::admission(Context& ctx, NodeId caller, const ServiceCall& call) {
   // A node's requests to itself, such as log entries that a leader proposes, are not client traffic.
-  if (caller == ctx.self()) return true;
-  if (ctx.is_stopping()) {
-    respond(ctx, caller, {call.from, AnswerStatus::rejected});
-    return false;
-  }
+  if (caller == ctx.self()) return AnswerStatus::ok;
+  if (ctx.is_stopping()) return AnswerStatus::rejected;
   if (const double outage = ctx.outage(); outage > 0 && ctx.random(service::kOutageDraws).chance(outage)) {
     ctx.record(service::kErrorAnswered, caller, call.origin.operation, 1, index(call.origin.client));
-    respond(ctx, caller, {call.from, AnswerStatus::failed});
-    return false;
+    return AnswerStatus::failed;
   }
-  return true;
+  return AnswerStatus::ok;
 }
 
 void Server::respond(Context& ctx, NodeId caller, ServiceAnswer answer) {
@@ -36,10 +31,9 @@ void Server::respond(Context& ctx, NodeId caller, ServiceAnswer answer) {
 }
 
 void Server::respond(Context& ctx, NodeId caller, ReturnAddress to, const Operation& operation, const CallEnd& end) {
-  const bool has_result = end.is_ok || end.is_conflict();
   respond(ctx, caller,
           {.to = to,
-           .result = has_result ? end.result : AnswerStatus::failed,
+           .result = forwarded_result(end),
            .is_full = end.is_full || !end.is_ok,
            .has_effect = end.may_have_effect || (end.is_ok && is_write(operation.what))});
 }

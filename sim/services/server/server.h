@@ -8,6 +8,18 @@
 
 namespace orrery {
 
+// The target answered `expired` while the caller was still waiting. A store does so for an operation whose client has
+// already moved on, and whose result it no longer keeps.
+inline bool was_answered_expired(const CallEnd& end) {
+  return !end.is_ok && !end.is_conflict() && end.failure == Failure::timeout && end.answered_by != kNoNode;
+}
+
+// The result that a proxy reports for a call that it forwarded.
+inline Result forwarded_result(const CallEnd& end) {
+  if (end.is_ok || end.is_conflict()) return end.result;
+  return was_answered_expired(end) ? AnswerStatus::expired : AnswerStatus::failed;
+}
+
 class Server {
  public:
   explicit Server(Bytes answer_size = kDefaultWireSize) : answer_size_(answer_size) {}
@@ -15,9 +27,20 @@ class Server {
   // Calls `handle(const ServiceCall&)` for an admitted request. False if the message is neither request nor probe.
   template <class Handler>
   bool on_message(Context& ctx, const Envelope& envelope, const Handler& handle) {
+    return on_message(ctx, envelope, handle, [](const ServiceCall&) {});
+  }
+  // Also calls `refused(const ServiceCall&)` for a request that is not admitted, just before the server responds to it.
+  template <class Handler, class Refused>
+  bool on_message(Context& ctx, const Envelope& envelope, const Handler& handle, const Refused& refused) {
     const auto* call = envelope.as<ServiceCall>();
     if (call == nullptr) return on_probe(ctx, envelope);
-    if (admit(ctx, envelope.from(), *call)) handle(*call);
+    ++open_;
+    if (const AnswerStatus status = admission(ctx, envelope.from(), *call); status == AnswerStatus::ok) {
+      handle(*call);
+    } else {
+      refused(*call);
+      respond(ctx, envelope.from(), {call->from, status});
+    }
     return true;
   }
 
@@ -33,7 +56,7 @@ class Server {
 
  private:
   static bool on_probe(Context& ctx, const Envelope& envelope);
-  bool admit(Context& ctx, NodeId caller, const ServiceCall& call);
+  static AnswerStatus admission(Context& ctx, NodeId caller, const ServiceCall& call);
 
   Bytes answer_size_;
   std::int64_t open_ = 0;

@@ -1,13 +1,16 @@
 #include "services/server/service.h"
 
+#include <algorithm>
+
 #include "core/check.h"
 #include "kit/client_records.h"
 #include "services/calls/call_events.h"
 #include "services/calls/policies.h"
-#include "services/data/key_value.h"
-#include "services/protocol/health_probe.h"
+#include "services/data/machines.h"
+#include "services/protocol/fence.h"
 #include "services/protocol/service_events.h"
 #include "services/protocol/store_events.h"
+#include "services/server/write_events.h"
 
 namespace orrery {
 
@@ -49,12 +52,15 @@ const Parameters Service::parameters{
      "How long the service remembers a request's id (idempotency key) to recognise repeats. Applies only if "
      "`idempotent` is true"},
     {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},
-    {"data", ParameterType::choice, "none", "none|key-value",
-     "Storage model: none is stateless; key-value gives each instance its own store on disk and responds only once "
-     "writes are durable"},
+    {"publishes_to", ParameterType::group_name, "none", "",
+     "Broker, written GROUP or GROUP/TOPIC, to which the service publishes each successful write before it responds. "
+     "Short for an entry under `calls` with a 1s timeout and 5 attempts"},
+    {"data", ParameterType::choice, "none", "none|key-value|accounts|orders",
+     "Storage model: none is stateless; key-value, accounts and orders give each instance its own store of that type "
+     "on disk, and it responds only once writes are durable"},
     {"data_size", ParameterType::size, "none", "1B..1GiB",
      "Amount of data that the service holds when the run starts. More data takes longer to copy to another service in "
-     "a migration. Applies only when `data` is key-value. If unset, the store starts empty"},
+     "a migration. Applies only when `data` is set. If unset, the store starts empty"},
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min",
      "Time to flush writes to disk (fsync) on a node that stores data"},
     {"feed.numbers", ParameterType::choice, "at-commit", "at-commit|at-begin",
@@ -85,15 +91,22 @@ const std::vector<std::string_view> Service::orders = calls::orders_with({});
 
 std::vector<Name> Service::answers(const ParameterValues& values) {
   if (values.word("data") == "none") return {};
-  return KeyValueStore::operations();
+  return machine_operations(values.word("data"));
 }
 
 std::unique_ptr<Node> Service::make(const ParameterValues& values) { return std::make_unique<Service>(values); }
 
 std::string Service::contradiction(const ParameterValues& values) {
-  if (values.word("calling") == "by-key")
-    for (const Call& call : values.calls())
+  if (values.has("publishes_to") && values.declared().find("data") == nullptr)
+    return "this kind serves only queries, which are never published: remove 'publishes_to'";
+  if (values.word("calling") == "by-key") {
+    if (values.has("publishes_to")) return "calling: by-key makes one call per request: remove 'publishes_to'";
+    for (const Call& call : values.calls()) {
       if (call.policies.integer("times") != 1) return "calling: by-key makes one call per request: remove 'times'";
+      if (call.policies.word("when") == "after-commit")
+        return "calling: by-key makes its one call before the commit: remove 'when'";
+    }
+  }
   return contradiction_of_calls(values.calls());
 }
 
@@ -105,45 +118,35 @@ Service::Service(const ParameterValues& values)
       holds_worker_(values.boolean("hold_worker")),
       has_effects_(values.boolean("effects")),
       is_idempotent_(values.boolean("idempotent")),
-      answer_size_(values.size("answer_size")),
+      plan_(values),
+      server_(values.size("answer_size")),
       pool_(values),
-      memory_{values.duration("idempotency_ttl"), {}, {}} {
-  if (values_.declared().find("data") != nullptr && values_.word("data") != "none")
-    store_ = std::make_unique<Store>(std::make_unique<KeyValueStore>(kBytesPerKey),
-                                     Store::FeedRules{values_.word("feed.numbers") == "at-begin",
-                                                      values_.boolean("feed.outbox"), values_.duration("feed.delay")});
-  if (store_) copy_ = std::make_unique<StoreCopy>(*store_, values_.has("data_size") ? values_.size("data_size") : 0);
-  for (const orrery::Call& call : values_.calls()) {
-    const std::size_t position = callers_.size();
-    callers_.push_back(
-        std::make_unique<Caller>(static_cast<std::uint32_t>(position), call, static_cast<CallOwner&>(*this)));
-    plan_.insert(plan_.end(), static_cast<std::size_t>(call.policies.integer("times")), position);
-  }
+      memory_{values.duration("idempotency_ttl"), {}, {}},
+      callers_(values_.calls(), *this) {
+  if (!values_.has("data") || values_.word("data") == "none") return;
+  store_ = std::make_unique<Store>(make_machine(values_.word("data"), kBytesPerKey),
+                                   Store::FeedRules{values_.word("feed.numbers") == "at-begin",
+                                                    values_.boolean("feed.outbox"), values_.duration("feed.delay")});
+  copy_ = std::make_unique<StoreCopy>(*store_, values_.has("data_size") ? values_.size("data_size") : 0);
+  operations_ = answers(values_);
+  if (values_.word("data") == "key-value") operations_.push_back(kRaise);
 }
 
 void Service::on_start(Context& ctx) {
-  for (const auto& caller : callers_) caller->start(ctx);
+  callers_.start(ctx);
   if (store_) store_->recall(ctx);
   end_handler(ctx);
 }
 
 void Service::on_message(Context& ctx, const Envelope& envelope) {
-  const bool is_mine = match(
-      envelope, [&](const ServiceCall& call) { on_call(ctx, envelope.from(), call); },
-      [&](const ServiceAnswer& answer) { callers_.at(answer.to.caller)->on_answer(ctx, answer); },
-      [&](const HealthProbe& probe) {
-        ctx.send(envelope.from(), HealthReport{probe.number, !ctx.random(kHealthDraws).chance(ctx.outage())});
-      },
-      [&](const CopyKeys& asked) {
-        if (copy_) copy_->on_asked(ctx, envelope.from(), asked);
-      },
-      [&](const CopyBatch& batch) {
-        if (copy_) copy_->on_batch(ctx, envelope.from(), batch);
-      },
-      [&](const BatchTaken& taken) {
-        if (copy_) copy_->on_taken(ctx, envelope.from(), taken);
-      });
-  if (!is_mine && store_) store_->on_message(ctx, envelope);
+  const bool is_handled =
+      server_.on_message(ctx, envelope, [&](const ServiceCall& call) { on_call(ctx, envelope.from(), call); }) ||
+      callers_.on_message(ctx, envelope);
+  if (!is_handled && store_ && !store_->on_message(ctx, envelope))
+    match(
+        envelope, [&](const CopyKeys& asked) { copy_->on_asked(ctx, envelope.from(), asked); },
+        [&](const CopyBatch& batch) { copy_->on_batch(ctx, envelope.from(), batch); },
+        [&](const BatchTaken& taken) { copy_->on_taken(ctx, envelope.from(), taken); });
   end_handler(ctx);
 }
 
@@ -151,30 +154,21 @@ void Service::on_timer(Context& ctx, TimerId timer) {
   if (const auto slot = pool_.on_timer(timer)) {
     on_served(ctx, *slot);
   } else if (!(store_ && (store_->on_timer(ctx, timer) || copy_->on_timer(ctx, timer)))) {
-    for (const auto& caller : callers_)
-      if (caller->on_timer(ctx, timer)) break;
+    callers_.on_timer(ctx, timer);
   }
   end_handler(ctx);
 }
 
-void Service::on_order(Context& ctx, const Order& order) {
-  for (const auto& caller : callers_) caller->on_order(ctx, order);
-}
+void Service::on_order(Context& ctx, const Order& order) { callers_.on_order(ctx, order); }
 
 void Service::on_reset(Context& ctx, NodeId peer) {
   if (store_) store_->on_reset(peer);
-  for (const auto& caller : callers_) caller->on_reset(ctx, peer);
+  callers_.on_reset(ctx, peer);
   end_handler(ctx);
 }
 
-// An outage answers before anything is queued: the process is there, and what it stands on is not.
 void Service::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
-  const auto client = static_cast<std::int64_t>(index(call.origin.client));
-  if (const double outage = ctx.outage(); outage > 0 && ctx.random(kOutageDraws).chance(outage)) {
-    ctx.record(kErrorAnswered, from, call.origin.operation, 1, client);
-    return refuse(ctx, from, call, AnswerStatus::failed);
-  }
-  if (pool_.rejects(ctx, from, call)) return refuse(ctx, from, call, AnswerStatus::rejected);
+  if (pool_.rejects(ctx, from, call)) return server_.respond(ctx, from, {call.from, AnswerStatus::rejected});
   const std::uint32_t slot = requests_.acquire();
   Request& request = requests_[slot];
   request = Request();
@@ -198,7 +192,8 @@ void Service::take_up(Context& ctx) {
 
 void Service::begin(Context& ctx, std::uint32_t slot) {
   Request& request = requests_[slot];
-  if (is_idempotent_ && memory_.knows(request.idempotency_key, ctx.clock())) {
+  // Where there is data, only the store knows the result of a repeated request.
+  if (is_idempotent_ && !store_ && !plan_.has_data_call && memory_.knows(request.idempotency_key, ctx.clock())) {
     tell(ctx, kEffectKnown, request, request.idempotency_key);
     return answer(ctx, slot, AnswerStatus::ok);
   }
@@ -215,7 +210,13 @@ void Service::on_served(Context& ctx, std::uint32_t slot) {
     request.has_failed = true;
     return finish(ctx, slot);
   }
-  if (plan_.empty()) return finish(ctx, slot);
+  if (plan_.steps.empty()) return finish(ctx, slot);
+  request.end_step = plan_.before_commit;
+  if (calls_by_key_) {
+    const auto groups = static_cast<std::int64_t>(plan_.steps.size());
+    request.next_step = static_cast<std::size_t>(KeyShare::group_of(request.operation.key, groups));
+    request.end_step = request.next_step + 1;
+  }
   if (!holds_worker_) free_worker(request);
   call_next(ctx, slot);
   if (!holds_worker_) take_up(ctx);
@@ -226,36 +227,74 @@ void Service::on_served(Context& ctx, std::uint32_t slot) {
 // those that waited for the same caller, and these requests go on within it.
 void Service::call_next(Context& ctx, std::uint32_t slot) {
   Request& request = requests_[slot];
-  while (request.begun < calls_needed() && !(request.has_failed && !calls_all_at_once_)) {
-    const std::size_t n = request.begun++;
-    ++request.pending;
-    CallRequest call;
-    call.origin = request.origin;
-    call.idempotency_key = idempotency_key(request.idempotency_key, static_cast<std::int64_t>(n));
-    call.operation = request.operation;
-    if (request.deadline != Instant::max()) call.left = request.deadline - ctx.clock();
-    request.is_calling = true;
-    const auto groups = static_cast<std::int64_t>(callers_.size());
-    const std::size_t caller =
-        calls_by_key_ ? static_cast<std::size_t>(KeyShare::group_of(request.operation.key, groups)) : plan_[n];
-    callers_[caller]->call(ctx, call, slot);
-    request.is_calling = false;
+  while (request.next_step < request.end_step && !(request.has_failed && !calls_all_at_once_)) {
+    call(ctx, slot, request.next_step++);
     if (request.pending > 0 && !calls_all_at_once_) return;
   }
-  if (request.pending == 0) finish(ctx, slot);
+  if (request.pending == 0) on_calls_ended(ctx, slot);
+}
+
+// The ticket holds the step in its upper half and the request's slot in its lower half.
+void Service::call(Context& ctx, std::uint32_t slot, std::size_t step) {
+  Request& request = requests_[slot];
+  const CallPlan::Step& planned = plan_.steps[step];
+  if (planned.publishes && is_query(request.operation.what)) return;
+  CallRequest made{request.origin, idempotency_key(request.idempotency_key, planned.number), request.operation};
+  // A body that came with the request, such as a fencing token, is meant for the store.
+  if (planned.publishes || store_) made.operation.body = planned.publishes ? request.event : StoredValue();
+  // A version condition refers to the data, and no longer holds after the commit.
+  if (request.is_committed) made.operation.expected = kAnyVersion;
+  if (request.deadline != Instant::max()) made.left = request.deadline - ctx.clock();
+  ++request.pending;
+  request.is_calling = true;
+  callers_[planned.caller].call(ctx, made, std::uint64_t{step} << 32 | slot);
+  request.is_calling = false;
 }
 
 void Service::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) {
   const auto slot = static_cast<std::uint32_t>(ticket);
+  const CallPlan::Step& step = plan_.steps[ticket >> 32];
   Request& request = requests_[slot];
   --request.pending;
-  if (end.is_ok || end.is_conflict()) request.result = end.result;
+  if (step.holds_data) {
+    request.result = forwarded_result(end);
+  } else if ((calls_by_key_ || !plan_.has_data_call) && !request.is_committed && !step.publishes) {
+    if (end.is_ok || end.is_conflict()) request.result = end.result;
+  }
   request.is_full = request.is_full && end.is_full;
   if (!end.is_ok) request.has_failed = true;
   request.has_effect = request.has_effect || end.is_ok || end.may_have_effect;
-  if (request.is_calling) return;
-  if (request.begun == calls_needed() && request.pending > 0) return;
+  if (!request.is_calling && request.pending == 0) call_next(ctx, slot);
+}
+
+// A write without a version did not reach the data: a fallback answered, or it is a late duplicate.
+bool Service::call_after_commit(Context& ctx, std::uint32_t slot) {
+  Request& request = requests_[slot];
+  if (plan_.before_commit == plan_.steps.size() || request.is_committed || request.has_failed) return false;
+  const bool has_data = store_ || plan_.has_data_call;
+  const Name what = request.operation.what;
+  if (is_query(what) || what == kRaise || (has_data && request.result.version == 0)) return false;
+  if (has_data) {
+    const auto* stored = request.event.as<StoredEvent>();
+    StoredEvent event = stored != nullptr ? *stored : event_of_write(request.operation, request.result);
+    event.origin = request.origin;
+    event.effect = store_ ? request.idempotency_key : idempotency_key(request.idempotency_key, 0);
+    request.event = StoredValue::of(std::move(event));
+    request.has_effect = true;
+  }
+  request.is_committed = true;
+  request.next_step = plan_.before_commit;
+  request.end_step = plan_.steps.size();
   call_next(ctx, slot);
+  return true;
+}
+
+// A store has released its worker before the commit.
+void Service::on_calls_ended(Context& ctx, std::uint32_t slot) {
+  const Request& request = requests_[slot];
+  if (store_ && request.is_committed)
+    return answer(ctx, slot, request.has_failed ? AnswerStatus::failed : AnswerStatus::ok);
+  if (store_ || !call_after_commit(ctx, slot)) finish(ctx, slot);
 }
 
 void Service::finish(Context& ctx, std::uint32_t slot) {
@@ -268,15 +307,22 @@ void Service::finish(Context& ctx, std::uint32_t slot) {
     return take_up(ctx);
   }
   if (store_) store_->give_up(request.position);
-  answer(ctx, slot, request.result.status == AnswerStatus::conflict ? AnswerStatus::conflict : AnswerStatus::failed);
+  answer(ctx, slot, request.result.status == AnswerStatus::ok ? AnswerStatus::failed : request.result.status);
   take_up(ctx);
 }
 
 void Service::serve(Context& ctx, std::uint32_t slot) {
   if (!store_) return answer(ctx, slot, AnswerStatus::ok);
   Request& request = requests_[slot];
+  if (std::ranges::find(operations_, request.operation.what) == operations_.end()) {
+    store_->give_up(request.position);
+    tell(ctx, kErrorAnswered, request);
+    return answer(ctx, slot, AnswerStatus::failed);
+  }
   request.result = store_->carry_out(ctx, request.origin, request.idempotency_key, request.operation, request.position);
   copy_->on_written(store_->written());
+  if (plan_.before_commit < plan_.steps.size() && !store_->written().empty())
+    request.event = StoredValue::of(store_->written().back());
   const bool is_write = !store_->machine().is_read(request.operation.what);
   request.has_effect = is_write && request.result.status == AnswerStatus::ok;
   unanswered_.push_back({store_->latest(), slot, request.result.status});
@@ -288,7 +334,7 @@ void Service::answer_what_is_durable(Context& ctx) {
   while (!unanswered_.empty() && may_be_told(unanswered_.front().write)) {
     const Unanswered next = unanswered_.front();
     unanswered_.pop_front();
-    answer(ctx, next.slot, next.status);
+    if (next.status != AnswerStatus::ok || !call_after_commit(ctx, next.slot)) answer(ctx, next.slot, next.status);
   }
 }
 
@@ -309,17 +355,10 @@ void Service::apply_effect(Context& ctx, const Request& request) {
 }
 
 void Service::answer(Context& ctx, std::uint32_t slot, AnswerStatus status) {
-  const Request& request = requests_[slot];
-  ctx.send(request.from, ServiceAnswer{request.to,
-                                       {status, request.result.value, request.result.version, request.result.redirect},
-                                       request.is_full,
-                                       request.has_effect,
-                                       answer_size_});
+  Request& request = requests_[slot];
+  request.result.status = status;
+  server_.respond(ctx, request.from, {request.to, request.result, request.is_full, request.has_effect});
   requests_.release(slot);
-}
-
-void Service::refuse(Context& ctx, NodeId from, const ServiceCall& call, AnswerStatus status) {
-  ctx.send(from, ServiceAnswer{call.from, status, true, false, answer_size_});
 }
 
 void Service::free_worker(Request& request) {

@@ -15,7 +15,10 @@
 // A caller that hangs up is not noticed: what has been begun is carried out.
 //
 // With `data` it is a store: what a request asks for is done to the data, which are on its disk before it answers, and
-// others can follow its changes.
+// others can follow its changes. Without `data`, the response carries the result of the call that holds the data.
+//
+// Calls after the commit, such as publishing (call_plan.h), follow a successful write and precede the response. If one
+// fails, the response is an error although the write stands; a retry of the request then repeats only those calls.
 #pragma once
 
 #include <deque>
@@ -31,8 +34,10 @@
 #include "core/parameters.h"
 #include "core/ring.h"
 #include "core/slab.h"
-#include "services/calls/caller.h"
+#include "services/calls/caller_set.h"
 #include "services/data/store_copy.h"
+#include "services/server/call_plan.h"
+#include "services/server/server.h"
 #include "services/server/worker_pool.h"
 
 namespace orrery {
@@ -56,6 +61,7 @@ class Service : public Node, private CallOwner {
   void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
   void on_synced(Context& ctx, SyncId sync) override;
+  bool has_drained() const override { return server_.is_idle(); }
 
  protected:
   // A request that is not answered yet.
@@ -65,16 +71,19 @@ class Service : public Node, private CallOwner {
     Origin origin;
     IdempotencyKey idempotency_key = 0;
     Operation operation;
-    Result result;                      // of its latest call, or of the data
+    Result result;                      // of the data; where no call holds data, of the latest call
     Instant deadline = Instant::max();  // its caller waits no longer
-    std::size_t begun = 0;              // calls that have been begun
-    std::size_t pending = 0;            // and not ended
+    std::size_t next_step = 0;          // of the plan
+    std::size_t end_step = 0;           // of the calls before the commit, later of all calls
+    std::size_t pending = 0;            // calls that have begun and not ended
     bool is_calling = false;            // one is being begun
     bool has_failed = false;
+    bool is_committed = false;  // it makes the calls after the commit
     bool is_full = true;
     bool has_effect = false;  // something that it needed was done, or may have been
     bool has_worker = false;
     std::optional<std::int64_t> position;  // of the change that it begins (Store::begin)
+    StoredValue event;                     // the StoredEvent of its write, if that is to be published
   };
 
   const ParameterValues& values() const { return values_; }
@@ -105,12 +114,14 @@ class Service : public Node, private CallOwner {
   void begin(Context& ctx, std::uint32_t slot);
   void on_served(Context& ctx, std::uint32_t slot);
   void call_next(Context& ctx, std::uint32_t slot);
+  void call(Context& ctx, std::uint32_t slot, std::size_t step);
+  // False if the request has no calls to make after its commit.
+  bool call_after_commit(Context& ctx, std::uint32_t slot);
+  void on_calls_ended(Context& ctx, std::uint32_t slot);
   void finish(Context& ctx, std::uint32_t slot);
   void apply_effect(Context& ctx, const Request& request);
   void answer_what_is_durable(Context& ctx);
-  void refuse(Context& ctx, NodeId from, const ServiceCall& call, AnswerStatus status);
   void free_worker(Request& request);
-  std::size_t calls_needed() const { return calls_by_key_ ? 1 : plan_.size(); }  // of each request
   void tell(Context& ctx, Name event, const Request& request, std::int64_t b = 0);
   void end_handler(Context& ctx);
 
@@ -121,11 +132,13 @@ class Service : public Node, private CallOwner {
   const bool holds_worker_;
   const bool has_effects_;
   const bool is_idempotent_;
-  const Bytes answer_size_;
+  const CallPlan plan_;
 
+  Server server_;
   WorkerPool pool_;
   Memory memory_;
   std::unique_ptr<Store> store_;  // with `data`
+  std::vector<Name> operations_;  // that the store supports
   std::unique_ptr<StoreCopy> copy_;
   struct Unanswered {
     SyncedDisk::Write write;  // that it waits for
@@ -133,8 +146,7 @@ class Service : public Node, private CallOwner {
     AnswerStatus status;
   };
   Ring<Unanswered> unanswered_;
-  std::vector<std::unique_ptr<Caller>> callers_;
-  std::vector<std::size_t> plan_;  // the callers of the calls that each request needs, in order
+  CallerSet callers_;
   Slab<Request> requests_;
   std::int64_t in_flight_ = 0;
 };

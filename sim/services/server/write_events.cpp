@@ -1,0 +1,43 @@
+#include "services/server/write_events.h"
+
+#include <algorithm>
+
+#include "kit/store_operations.h"
+#include "services/data/machines.h"
+
+namespace orrery {
+
+namespace {
+
+struct WriteEvent {
+  Name write, event;
+  std::int64_t scale;  // the event's value for each unit of the write's value
+};
+constexpr WriteEvent kWriteEvents[] = {
+    {accounts::kDeposit, accounts::kDeposited, 1}, {accounts::kWithdraw, accounts::kWithdrawn, 1},
+    {accounts::kSend, accounts::kSent, 1},         {accounts::kReceive, accounts::kReceived, 1},
+    {accounts::kTakeBack, accounts::kReturned, 1}, {accounts::kClose, accounts::kClosed, 1},
+    {orders::kPlace, orders::kPlaced, 100},        {orders::kPay, orders::kPaid, 100},
+    {orders::kShip, orders::kShipped, 0},          {orders::kCancel, orders::kCancelled, 0}};
+
+}  // namespace
+
+bool is_query(Name operation) {
+  return operation == client_history::kGet || operation == store_operations::kGetMany ||
+         operation == store_operations::kCount;
+}
+
+StoredEvent event_of_write(const Operation& write, const Result& result) {
+  if (write.what == client_history::kCreate) return {write.what, result.value, result.version, write.value};
+  const auto* known = std::ranges::find(kWriteEvents, write.what, &WriteEvent::write);
+  if (known == std::end(kWriteEvents)) return {write.what, write.key, result.version, result.value};
+  return {known->event, write.key, result.version, write.value * known->scale};
+}
+
+Operation write_of_event(const StoredEvent& event) {
+  const auto* known = std::ranges::find(kWriteEvents, event.what, &WriteEvent::event);
+  if (known == std::end(kWriteEvents)) return {client_history::kPut, event.key, event.value};
+  return {known->write, event.key, known->scale == 0 ? 0 : event.value / known->scale};
+}
+
+}  // namespace orrery

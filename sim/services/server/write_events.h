@@ -1,0 +1,18 @@
+// Converts between a write and the event that a store records for it.
+#pragma once
+
+#include "services/data/state_machine.h"
+
+namespace orrery {
+
+// True for operations that only read: get, get-many and count.
+bool is_query(Name operation);
+
+// The event of a successful write, without origin and idempotency key. A response does not carry the amount of a
+// payment, so the event of `pay` takes it from the request.
+StoredEvent event_of_write(const Operation& write, const Result& result);
+
+// The write that repeats the event in another store with the same kind of data.
+Operation write_of_event(const StoredEvent& event);
+
+}  // namespace orrery
