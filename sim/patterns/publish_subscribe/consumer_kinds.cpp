@@ -5,6 +5,7 @@
 #include "patterns/publish_subscribe/delivery_checkers.h"
 #include "patterns/publish_subscribe/kafka/consumer.h"
 #include "patterns/publish_subscribe/kafka/kafka_reader.h"
+#include "services/events/topic_links.h"
 
 namespace orrery {
 
@@ -67,7 +68,9 @@ NodeKind consumer_kind() {
           .make = Consumer::make,
           .make_checkers = consumer_checkers,
           .contradiction = Consumer::contradiction,
+          .misfit = Consumer::misfit,
           .calls = true,
+          .sends = EventCalls::sends,
           .orders = Consumer::orders,
           .main_settings = {"subscribes_to", "start_from", "service_time", "commit", "assignor", "max_attempts",
                             "dead_letters_to"}};
@@ -87,6 +90,7 @@ NodeKind subscriber_kind() {
           .make = Subscriber::make,
           .make_checkers = subscriber_checkers,
           .contradiction = Subscriber::contradiction,
+          .misfit = topic_clash,
           .calls = true,
           .sends = EventCalls::sends,
           .orders = Subscriber::orders,

@@ -22,6 +22,8 @@ struct FailurePolicy {
     block,        // stop consuming until the node restarts
   };
 
+  static constexpr Duration kBackoffMin = Duration::milliseconds(1);  // so that simulated time advances
+
   // Rows for a kind's parameters. A kind with other names for these settings fills the members itself.
   static constexpr Parameter kMaxAttempts{
       "max_attempts", ParameterType::integer, "0", "0..1000000",
@@ -60,14 +62,14 @@ class FailedAttempts {
  public:
   struct Decision {
     FailurePolicy::Action action = FailurePolicy::Action::retry;
-    Duration backoff = {};  // of `retry`; never zero, so that simulated time advances
+    Duration backoff = {};  // of `retry`; at least FailurePolicy::kBackoffMin
   };
 
   Decision add(Context& ctx, const FailurePolicy& policy) {
     ++count_;
     if (policy.attempts_max != 0 && count_ >= policy.attempts_max) return {policy.exhausted};
     const Duration backoff = backoff_.next({policy.attempts_max, policy.backoff, Jitter::none}, ctx.random(kDraws));
-    return {FailurePolicy::Action::retry, std::max(backoff, Duration::milliseconds(1))};
+    return {FailurePolicy::Action::retry, std::max(backoff, FailurePolicy::kBackoffMin)};
   }
   std::int64_t count() const { return count_; }
 

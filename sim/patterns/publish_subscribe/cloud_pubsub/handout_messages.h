@@ -40,7 +40,7 @@ struct Deliver {
 struct Acknowledge {
   static constexpr Name name{"Acknowledge"};
   static constexpr MessageLook look = MessageLook::reply;
-  enum class Verdict : std::uint8_t { ack, nack, extend };
+  enum class Verdict : std::uint8_t { ack, nack, extend, reject };  // reject: dead-letter it at once
   NodeId group = kNoNode;
   Delivery::Receipt receipt;
   Offset offset = 0;  // of the message, and which attempt it was
@@ -49,7 +49,7 @@ struct Acknowledge {
   Duration deadline = {};          // of extend: from now on
   bool shares_connection = false;  // with what its sender publishes
   void describe(Description& out) const {
-    constexpr std::string_view kVerdicts[] = {"ack", "nack", "extend"};
+    constexpr std::string_view kVerdicts[] = {"ack", "nack", "extend", "reject"};
     out.add("verdict", kVerdicts[static_cast<std::size_t>(verdict)]);
   }
 };

@@ -228,9 +228,12 @@ void HandoutTopic::on_acknowledge(Context& ctx, NodeId subscriber, const Acknowl
     delivery.extend(acknowledge.receipt, acknowledge.deadline, ctx.clock());
     return;
   }
-  const Delivery::Fate fate = acknowledge.verdict == Verdict::ack
-                                  ? delivery.acknowledge(acknowledge.receipt)
-                                  : delivery.refuse(acknowledge.receipt, Delivery::Refusal::retry, ctx.clock());
+  const Delivery::Fate fate =
+      acknowledge.verdict == Verdict::ack
+          ? delivery.acknowledge(acknowledge.receipt)
+          : delivery.refuse(acknowledge.receipt,
+                            acknowledge.verdict == Verdict::reject ? Delivery::Refusal::park : Delivery::Refusal::retry,
+                            ctx.clock());
   settle(ctx, subscription, {acknowledge.receipt, index(subscriber), acknowledge.offset, 0, acknowledge.attempt}, fate,
          false);
   if (!subscription.settings.rules.is_exactly_once || acknowledge.verdict != Verdict::ack) return;

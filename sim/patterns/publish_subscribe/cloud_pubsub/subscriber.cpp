@@ -1,5 +1,7 @@
 #include "patterns/publish_subscribe/cloud_pubsub/subscriber.h"
 
+#include <utility>
+
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/handout_events.h"
 #include "patterns/publish_subscribe/poison.h"
@@ -16,6 +18,7 @@ namespace {
 
 constexpr Name kMessageWorked{"message-worked"};  // the work on a message is over
 constexpr Name kAcknowledgeDue{"acknowledge-due"};
+constexpr Name kCallsDue{"calls-due"};  // failed calls are retried
 
 }  // namespace
 
@@ -90,10 +93,8 @@ std::string Subscriber::contradiction(const ParameterValues& values) {
     return "workers must not exceed max_outstanding, or some workers are always idle";
   if (values.word("delivery") == "push" && values.boolean("exactly_once"))
     return "exactly_once requires delivery: pull";
-  if (!values.has("dead_letters_to")) return contradiction_of_calls(values.calls());
-  if (values.integer("max_attempts") == 0) return "dead_letters_to requires max_attempts of at least 1";
-  if (values.word("dead_letters_to") == values.word("subscribes_to"))
-    return "dead_letters_to must name a different topic from subscribes_to";
+  if (values.has("dead_letters_to") && values.integer("max_attempts") == 0)
+    return "dead_letters_to requires max_attempts of at least 1";
   return contradiction_of_calls(values.calls());
 }
 
@@ -102,6 +103,7 @@ Subscriber::Subscriber(const ParameterValues& values)
       acknowledges_after_(values.duration("ack_after")),
       poison_(values.number("poison_rate")),
       keeps_order_(values.boolean("ordering")),
+      failure_policy_{values.integer("max_attempts"), values.duration_range("retry_backoff")},
       workers_(values, kMessageWorked),
       calls_(values, *this) {}
 
@@ -109,8 +111,8 @@ SubscriptionClient::Settings Subscriber::settings(Context& ctx) const {
   const auto node_of = [&](std::string_view link) {
     return values_.has(link) ? ctx.group(values_.word(link)).front() : kNoNode;
   };
-  const DeliveryRules rules{values_.duration("ack_deadline"), values_.duration_range("retry_backoff"),
-                            values_.integer("max_attempts"), keeps_order_, values_.boolean("exactly_once")};
+  const DeliveryRules rules{values_.duration("ack_deadline"), failure_policy_.backoff, failure_policy_.attempts_max,
+                            keeps_order_, values_.boolean("exactly_once")};
   const bool learns = values_.word("extension") == "learned";
   return {.topic = node_of("subscribes_to"),
           .subscription = {.group = values_.word("subscription") == "own" ? ctx.self() : ctx.peers().front(),
@@ -144,8 +146,12 @@ void Subscriber::on_message(Context& ctx, const Envelope& envelope) {
 void Subscriber::on_timer(Context& ctx, TimerId timer) {
   if (const auto slot = workers_.on_timer(timer)) {
     on_worked(ctx, *slot);
-  } else if (const auto done = acknowledging_.take(table_key(timer))) {
-    client_.release(ctx, *done, Acknowledge::Verdict::ack);
+  } else if (const auto due = pending_.extract(table_key(timer)); !due.empty()) {
+    const Pending& pending = due.mapped();
+    if (pending.verdict)
+      client_.release(ctx, pending.slot, *pending.verdict);
+    else
+      calls_.call(ctx, client_.subscription(), client_[pending.slot].event, pending.slot);
   } else if (!client_.on_timer(ctx, timer)) {
     calls_.callers().on_timer(ctx, timer);
   }
@@ -159,44 +165,98 @@ void Subscriber::on_reset(Context& ctx, NodeId peer) {
 }
 
 void Subscriber::on_order(Context& ctx, const Order& order) {
-  if (order.what == kSeek)
-    return ctx.send(client_.topic(), Seek{client_.subscription(), Duration::nanoseconds(order.value)});
-  calls_.callers().on_order(ctx, order);
+  if (order.what != kSeek) return calls_.callers().on_order(ctx, order);
+  if (client_.is_reconnecting()) return ctx.reject_order("it has no connection to the topic");
+  ctx.send(client_.topic(), Seek{client_.subscription(), Duration::nanoseconds(order.value)});
+}
+
+void Subscriber::on_stop(Context& ctx) {
+  client_.pause(ctx);
+  settle(ctx);
 }
 
 void Subscriber::settle(Context& ctx) {
+  if (ctx.is_stopping())
+    drain(ctx);
+  else
+    begin_waiting(ctx);
+  ctx.expose(kHeld, client_.held());
+}
+
+void Subscriber::begin_waiting(Context& ctx) {
   const auto may_start = [&](Slot slot) { return !keeps_order_ || !keys_at_work_.contains(client_[slot].event.key); };
   while (const auto slot = workers_.next_if(ctx, may_start)) {
     if (keeps_order_) keys_at_work_.insert(client_[*slot].event.key);
     note(ctx, kMessageBegun, *slot, place_of(0, client_[*slot].offset));
     workers_.start(ctx, *slot);
   }
-  ctx.expose(kHeld, client_.held());
+}
+
+// Messages in progress are finished and acknowledged. Closing the stream returns all others to the topic.
+void Subscriber::drain(Context& ctx) {
+  for (const auto& [key, pending] : std::exchange(pending_, {})) {
+    ctx.cancel_timer(pending.timer);
+    if (pending.verdict)
+      client_.release(ctx, pending.slot, *pending.verdict);
+    else
+      free_worker(pending.slot);
+  }
+  if (workers_.busy() == 0 && !client_.awaits_confirmation() && !std::exchange(is_closed_, true)) client_.close(ctx);
 }
 
 void Subscriber::on_worked(Context& ctx, Slot slot) {
   const StoredEvent& event = client_[slot].event;
-  if (is_poison(event.key, poison_)) return on_calls_end(ctx, slot, CallsOutcome::failed);
-  calls_.call(ctx, client_.subscription(), event, slot);
+  if (!is_poison(event.key, poison_)) return calls_.call(ctx, client_.subscription(), event, slot);
+  note(ctx, kWorkFailed, slot, client_[slot].attempt);
+  send_back(ctx, slot);
 }
 
 void Subscriber::on_calls_end(Context& ctx, std::uint64_t ticket, CallsOutcome outcome) {
   const auto slot = static_cast<Slot>(ticket);
   const Deliver& delivered = client_[slot];
-  workers_.release();
-  keys_at_work_.erase(delivered.event.key);
   if (outcome == CallsOutcome::failed) {
     note(ctx, kWorkFailed, slot, delivered.attempt);
-    return client_.release(ctx, slot, Acknowledge::Verdict::nack);
+    return keeps_order_ ? retry_in_order(ctx, slot) : send_back(ctx, slot);
   }
+  free_worker(slot);
   if (calls_.empty())
     note(ctx, service::kEffectApplied, slot, idempotency_key(delivered.event.effect, index(client_.subscription())));
   else
     note(ctx, kMessageDone, slot, place_of(0, delivered.offset));
   if (acknowledges_after_ == Duration())
-    client_.release(ctx, slot, Acknowledge::Verdict::ack);
+    client_.release(ctx, slot, Verdict::ack);
   else
-    acknowledging_.set(table_key(ctx.set_timer(kAcknowledgeDue, acknowledges_after_)), slot);
+    postpone(ctx, acknowledges_after_, slot, Verdict::ack);
+}
+
+void Subscriber::send_back(Context& ctx, Slot slot) {
+  free_worker(slot);
+  // Without processing time, backoff and network latency, redeliveries would never let time advance.
+  if (client_.received(slot) == ctx.clock() && failure_policy_.backoff.low == Duration())
+    postpone(ctx, FailurePolicy::kBackoffMin, slot, Verdict::nack);
+  else
+    client_.release(ctx, slot, Verdict::nack);
+}
+
+void Subscriber::retry_in_order(Context& ctx, Slot slot) {
+  const auto [action, backoff] = retried_[slot].add(ctx, failure_policy_);
+  if (action == FailurePolicy::Action::retry) {
+    client_.count_attempt(slot);
+    return postpone(ctx, backoff, slot, std::nullopt);
+  }
+  free_worker(slot);
+  client_.release(ctx, slot, Verdict::reject);
+}
+
+void Subscriber::free_worker(Slot slot) {
+  workers_.release();
+  keys_at_work_.erase(client_[slot].event.key);
+  retried_.erase(slot);
+}
+
+void Subscriber::postpone(Context& ctx, Duration delay, Slot slot, std::optional<Verdict> verdict) {
+  const TimerId timer = ctx.set_timer(verdict ? kAcknowledgeDue : kCallsDue, delay);
+  pending_[table_key(timer)] = {timer, slot, verdict};
 }
 
 void Subscriber::note(Context& ctx, Name event, Slot slot, std::int64_t b) const {

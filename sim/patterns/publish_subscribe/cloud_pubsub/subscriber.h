@@ -7,18 +7,23 @@
 // again although it was done is done again: unless the work is idempotent its effect is had twice. Where messages are
 // pushed to it, its answer to each request is the acknowledgement: there is no more time, and no flow control of its
 // own.
+//
+// The topic applies the failure policy to a message that is sent back. With ordering, the subscriber itself retries a
+// failed call: it may already hold later messages of the key, whose writes would overtake a redelivery.
 #pragma once
 
+#include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
-#include "core/flat_table.h"
 #include "core/node.h"
 #include "core/parameters.h"
 #include "patterns/publish_subscribe/cloud_pubsub/subscription_client.h"
 #include "services/events/event_calls.h"
+#include "services/events/failure_policy.h"
 #include "services/server/worker_pool.h"
 
 namespace orrery {
@@ -40,27 +45,44 @@ class Subscriber final : public Node, private EventCallsOwner {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
+  void on_stop(Context& ctx) override;
+  bool has_drained() const override { return is_closed_; }
 
  private:
   using Slot = pubsub::SubscriptionClient::Slot;
+  using Verdict = pubsub::Acknowledge::Verdict;
+  // What is done with a message when a timer fires.
+  struct Pending {
+    TimerId timer;
+    Slot slot = 0;
+    std::optional<Verdict> verdict;  // nothing: its calls are retried
+  };
 
   pubsub::SubscriptionClient::Settings settings(Context& ctx) const;
-  // At the end of each handler: gives waiting messages to free workers.
-  void settle(Context& ctx);
+  void settle(Context& ctx);  // at the end of each handler
+  void begin_waiting(Context& ctx);
+  void drain(Context& ctx);
   void on_worked(Context& ctx, Slot slot);
   void on_calls_end(Context& ctx, std::uint64_t ticket, CallsOutcome outcome) override;
+  void send_back(Context& ctx, Slot slot);
+  void retry_in_order(Context& ctx, Slot slot);
+  void free_worker(Slot slot);
+  void postpone(Context& ctx, Duration delay, Slot slot, std::optional<Verdict> verdict);
   void note(Context& ctx, Name event, Slot slot, std::int64_t b) const;
 
   const ParameterValues values_;
   const Duration acknowledges_after_;
   const double poison_;
   const bool keeps_order_;
+  const FailurePolicy failure_policy_;
 
   pubsub::SubscriptionClient client_;
   WorkerPool workers_;  // a worker stays busy during the calls for its message
   EventCalls calls_;
-  FlatTable<Slot> acknowledging_;        // by timer
+  std::map<std::uint64_t, Pending> pending_;  // by timer
+  std::map<Slot, FailedAttempts> retried_;
   std::set<std::int64_t> keys_at_work_;  // with ordering: one worker for a key
+  bool is_closed_ = false;
 };
 
 }  // namespace orrery

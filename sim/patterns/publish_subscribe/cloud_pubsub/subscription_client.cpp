@@ -22,18 +22,20 @@ void SubscriptionClient::start(Context& ctx, const Settings& settings) {
     lease_timer_ = ctx.set_timer(kLeasesDue, settings_.subscription.rules.deadline / 2);
 }
 
-void SubscriptionClient::close(Context& ctx) {
+// A pull stream without capacity, because the topic chooses the capacity of a push endpoint.
+void SubscriptionClient::pause(Context& ctx) {
+  settings_.subscription.is_pushed = false;
   settings_.subscription.outstanding_max = 0;
-  if (is_reconnecting_) return;
-  ctx.cancel_timer(stream_timer_);
-  subscribe(ctx, false);
+  if (!is_reconnecting_) subscribe(ctx, false);
 }
+
+void SubscriptionClient::close(Context& ctx) { subscribe(ctx, true); }
 
 void SubscriptionClient::subscribe(Context& ctx, bool is_new) {
   settings_.subscription.is_new = is_new;
   ctx.send(topic(), settings_.subscription);
   for (const auto& [number, acknowledge] : unconfirmed_) ctx.send(topic(), acknowledge);
-  stream_timer_ = ctx.set_timer(kStreamDue, kStreamRenewal);
+  ctx.reset_timer(stream_timer_, kStreamDue, kStreamRenewal);
 }
 
 SubscriptionClient::Slot SubscriptionClient::hold(Context& ctx, const Deliver& delivered) {
@@ -61,7 +63,7 @@ bool SubscriptionClient::on_timer(Context& ctx, TimerId timer) {
   } else if (std::exchange(is_reconnecting_, false)) {
     // Deliveries may have been lost with the connection. A new stream makes the topic redeliver all that is
     // outstanding: necessary to keep the order, and harmless if the client holds nothing.
-    subscribe(ctx, settings_.subscription.rules.keeps_order || is_idle());
+    subscribe(ctx, settings_.subscription.rules.keeps_order || (held() == 0 && !awaits_confirmation()));
   } else {
     reconnect_backoff_ = {};
     subscribe(ctx, false);

@@ -28,11 +28,16 @@ class SubscriptionClient {
 
   void start(Context& ctx, const Settings& settings);
   // Asks the topic to deliver nothing more to this node.
+  void pause(Context& ctx);
+  // Ends the stream after pause(). The topic takes back every message that this node has not acknowledged.
   void close(Context& ctx);
 
   Slot hold(Context& ctx, const Deliver& delivered);
   const Deliver& operator[](Slot slot) const { return held_[slot]; }
-  // `verdict` is ack or nack. The slot is free afterwards.
+  Instant received(Slot slot) const { return received_.at(slot); }
+  // Counts an attempt that the subscriber repeats by itself.
+  void count_attempt(Slot slot) { ++held_[slot].attempt; }
+  // `verdict` is not `extend`. The slot is free afterwards.
   void release(Context& ctx, Slot slot, Acknowledge::Verdict verdict);
 
   void on_confirmed(const Confirmed& confirmed) { unconfirmed_.erase(confirmed.receipt.number); }
@@ -43,8 +48,8 @@ class SubscriptionClient {
   NodeId topic() const { return settings_.topic; }
   NodeId subscription() const { return settings_.subscription.group; }
   std::int64_t held() const { return static_cast<std::int64_t>(received_.size()); }
-  // It holds no message, and waits for no confirmation.
-  bool is_idle() const { return received_.empty() && unconfirmed_.empty(); }
+  bool awaits_confirmation() const { return !unconfirmed_.empty(); }
+  bool is_reconnecting() const { return is_reconnecting_; }
 
  private:
   void subscribe(Context& ctx, bool is_new);

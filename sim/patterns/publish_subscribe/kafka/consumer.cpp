@@ -4,14 +4,14 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/handout_events.h"
 #include "patterns/publish_subscribe/kafka/consumer_names.h"
 #include "patterns/publish_subscribe/poison.h"
 #include "services/calls/call_events.h"
+#include "services/calls/policies.h"
 #include "services/clients/client_events.h"
+#include "services/events/topic_links.h"
 #include "services/protocol/service_events.h"
 #include "services/protocol/stretched.h"
 
@@ -27,14 +27,11 @@ Assignor assignor_of(const std::string& word) {
   return word == "sticky" ? Assignor::sticky : Assignor::cooperative_sticky;
 }
 
-bool is_among(std::span<const NodeId> brokers, NodeId node) {
-  return std::find(brokers.begin(), brokers.end(), node) != brokers.end();
-}
-
 }  // namespace
 
 const Parameters Consumer::parameters{
-    {"subscribes_to", ParameterType::group_name, "", "broker", "Broker group that hosts the topic to consume"},
+    {"subscribes_to", ParameterType::group_name, "", "broker",
+     "Broker group that hosts the topic to consume, or GROUP/TOPIC if the brokers have several topics"},
     {"start_from", ParameterType::choice, "latest", "earliest|latest",
      "Where a consumer starts reading a partition if its group has no valid saved position (committed offset). "
      "earliest: the oldest retained message; latest: the next new message (Kafka's auto.offset.reset: latest)"},
@@ -47,9 +44,9 @@ const Parameters Consumer::parameters{
     {"commit_every", ParameterType::duration, "0ms", "0ms..1h",
      "Interval at which the consumer saves its position (commits its offset); used only with `commit: after`. With "
      "0ms, the consumer commits after every batch (Kafka's auto.commit.interval.ms: 5s)"},
-    {"publishes_to", ParameterType::group_name, "none", "broker",
-     "Broker group to which the consumer publishes one result per processed message. If unset, no results are "
-     "published"},
+    {"publishes_to", ParameterType::group_name, "none", "",
+     "Broker group, or GROUP/TOPIC, to which the consumer publishes one result per processed message. If unset, no "
+     "results are published"},
     {"transaction_timeout", ParameterType::duration, "60s", "1ms..15min",
      "Time after which the brokers abort a transaction that is still open (Kafka's transaction.timeout.ms: 60s)"},
     {"poll_max", ParameterType::integer, "500", "1..1000000",
@@ -75,15 +72,12 @@ const Parameters Consumer::parameters{
      "read-committed: it does not (Kafka's isolation.level)"},
     {"poison_rate", ParameterType::percent, "0%", "",
      "Percentage of keys whose messages always fail processing (poison messages)"},
-    {"max_attempts", ParameterType::integer, "0", "0..1000000",
-     "Maximum attempts to process a failing (poison) message before the consumer skips it and sends it to "
-     "`dead_letters_to`, if set. With 0, the consumer retries forever, which blocks later messages (Spring Kafka: 10)"},
-    {"retry_backoff", ParameterType::duration_range, "1s..1s", "1ms..10min",
-     "Minimum and maximum delay (backoff) before the consumer retries a poison message, one whose processing always "
-     "fails"},
-    {"dead_letters_to", ParameterType::group_name, "none", "broker",
-     "Broker group that receives messages whose processing has failed `max_attempts` times (the dead-letter topic). If "
-     "unset, those messages are discarded"},
+    FailurePolicy::kMaxAttempts,
+    FailurePolicy::kRetryBackoff,
+    FailurePolicy::kOnFailure,
+    {"dead_letters_to", ParameterType::group_name, "none", "",
+     "Broker group, or GROUP/TOPIC, that receives messages whose processing has failed `max_attempts` times (the "
+     "dead-letter topic). If unset, those messages are discarded"},
     {"request_timeout", ParameterType::duration, "30s", "1ms..1h",
      "Time to wait for a broker's response (Kafka's request.timeout.ms: 30s)"},
     {"metadata_age", ParameterType::duration, "5min", "1ms..24h",
@@ -92,9 +86,10 @@ const Parameters Consumer::parameters{
 };
 const std::vector<Field> Consumer::fields{
     kMembership, kLag, kGeneration, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone, calls::kProbesFailed};
-const std::vector<DomainEvent> Consumer::events = calls::events_with(
-    {kPartitionTaken, kPartitionGivenUp, kMessageBegun, kMessageDone, kResultPublished, kStayedTooLong,
-     kPositionDeleted, kWorkFailed, kDeadLettered, service::kEffectApplied, client::kRetried, client::kGaveUp});
+const std::vector<DomainEvent> Consumer::events =
+    calls::events_with({kPartitionTaken, kPartitionGivenUp, kMessageBegun, kMessageDone, kResultPublished,
+                        kStayedTooLong, kPositionDeleted, kWorkFailed, kDeadLettered, kConsumerBlocked,
+                        service::kEffectApplied, calls::kPartAnswered, client::kRetried, client::kGaveUp});
 const std::vector<std::string_view> Consumer::orders = calls::orders_with({});
 
 std::unique_ptr<Node> Consumer::make(const ParameterValues& values) { return std::make_unique<Consumer>(values); }
@@ -106,14 +101,22 @@ std::string Consumer::contradiction(const ParameterValues& values) {
     return "commit_every requires commit: after";
   if (values.word("commit") == "with-results" && !values.has("publishes_to"))
     return "commit: with-results requires publishes_to, the topic that receives the results";
-  if (values.has("publishes_to") && values.word("publishes_to") == values.word("subscribes_to"))
-    return "publishes_to must differ from subscribes_to, or the consumer processes its own results forever";
-  if (!values.has("dead_letters_to")) return {};
-  if (values.integer("max_attempts") == 0) return "dead_letters_to requires max_attempts of at least 1";
-  for (const std::string_view other : {"subscribes_to", "publishes_to"})
-    if (values.has(other) && values.word("dead_letters_to") == values.word(other))
-      return fmt::format("dead_letters_to must name a different topic from {}", other);
-  return {};
+  if (values.has("dead_letters_to") && values.integer("max_attempts") == 0)
+    return "dead_letters_to requires max_attempts of at least 1";
+  if (values.has("dead_letters_to") && FailurePolicy::of(values).exhausted != FailurePolicy::Action::dead_letter)
+    return "dead_letters_to requires on_failure: dead-letter";
+  if (std::string text = FailurePolicy::contradiction(values); !text.empty()) return text;
+  return contradiction_of_calls(values.calls());
+}
+
+std::string Consumer::misfit(const GroupSpec& group) {
+  const ParameterValues& values = group.values;
+  const SystemGraph& system = system_of(values);
+  if (values.word("commit") == "with-results" &&
+      system.linked(values, "publishes_to")->kind != system.source_of(values)->kind)
+    return "publishes_to must name a group of kind broker, because commit: with-results needs Kafka's transactions; "
+           "use commit: after for other kinds";
+  return topic_clash(group);
 }
 
 Consumer::Consumer(const ParameterValues& values)
@@ -132,93 +135,81 @@ Consumer::Consumer(const ParameterValues& values)
       isolation_(values.word("isolation") == "read-committed" ? Isolation::read_committed
                                                               : Isolation::read_uncommitted),
       poison_(values.number("poison_rate")),
-      retry_{values.integer("max_attempts"), values.duration_range("retry_backoff"), Jitter::none},
+      failure_policy_(FailurePolicy::of(values)),
+      calls_(values, *this),
       view_(request_timeout_, values.duration("metadata_age")) {
-  for (const Call& call : values_.calls())
-    callers_.push_back(
-        std::make_unique<Caller>(static_cast<std::uint32_t>(callers_.size()), call, static_cast<CallOwner&>(*this)));
-  ParameterValues own{Parameters(Producer::parameters())};
-  own.set("request_timeout", values.text("request_timeout"));
-  const auto publish_with = [&](std::optional<Producer>& producer) {
-    producer.emplace(own, values.duration("metadata_age"), static_cast<ProducerOwner&>(*this));
-  };
-  if (values.has("publishes_to")) publish_with(producer_);
-  if (values.has("dead_letters_to")) publish_with(dead_letters_);
+  if (const GroupSpec* brokers = system_of(values).source_of(values))
+    topic_ = slot_of(*brokers, topic_of(values, "subscribes_to"));
 }
 
 void Consumer::on_start(Context& ctx) {
-  for (const auto& caller : callers_) caller->start(ctx);
+  calls_.callers().start(ctx);
   group_ = ctx.peers().front();
   member_ = std::int64_t{index(ctx.self())} << 40 | ctx.clock().nanoseconds() / 1'000'000;
   last_number_ = ctx.clock().nanoseconds();
   group_timer_ = ctx.set_timer(kGroupHeartbeat, heartbeat_);
   view_.start(ctx, ctx.group(values_.word("subscribes_to")));
-  if (producer_) {
-    const std::string& topic = values_.word("publishes_to");
-    if (commits_with_results()) producer_->use_transactions(topic, values_.duration("transaction_timeout"));
-    producer_->start(ctx, ctx.group(topic), &view_);
-  }
-  if (dead_letters_) dead_letters_->start(ctx, ctx.group(values_.word("dead_letters_to")));
+  start_writers(ctx);
   show(ctx);
 }
 
 void Consumer::on_message(Context& ctx, const Envelope& envelope) {
-  if (dead_letters_ && is_among(ctx.group(values_.word("dead_letters_to")), envelope.from())) {
-    dead_letters_->on_message(ctx, envelope);
-    return show(ctx);
-  }
-  match(
-      envelope,  //
-      [&](const FetchedMessages& fetched) { on_fetched(ctx, fetched); },
-      [&](const GroupAnswer& answer) { on_group_answer(ctx, answer); },
-      [&](const JoinedGroup& joined) { on_joined(ctx, envelope.from(), joined); },
-      [&](const CommittedOffsets& committed) { on_committed(ctx, committed); },
-      [&](const Produced&) { producer_->on_message(ctx, envelope); },
-      [&](const TransactionAnswer&) { producer_->on_message(ctx, envelope); },
-      [&](const Metadata& metadata) {
-        if (!view_.is_of(envelope.from())) {
-          producer_->on_message(ctx, envelope);
-          return;
-        }
-        view_.on_metadata(ctx, metadata);
-        // New partitions are shared out when a member knows of them.
-        if (std::exchange(partitions_known_, view_.partitions()) < view_.partitions()) must_join_ = true;
-        if (producer_) producer_->on_coordinators(ctx);
-        if (membership_ == Membership::joining) join(ctx);
-        if (committing_) commit(ctx);
-        fetch_all(ctx);
-        poll(ctx);
-      },
-      [&](const ServiceAnswer& answer) { callers_.at(answer.to.caller)->on_answer(ctx, answer); });
+  const auto is_taken_by = [&](auto& writer) { return writer && writer->on_message(ctx, envelope); };
+  if (!calls_.callers().on_message(ctx, envelope) && !is_taken_by(results_) && !is_taken_by(transactional_) &&
+      !is_taken_by(dead_letters_))
+    match(
+        envelope,  //
+        [&](const FetchedMessages& fetched) { on_fetched(ctx, fetched); },
+        [&](const GroupAnswer& answer) { on_group_answer(ctx, answer); },
+        [&](const JoinedGroup& joined) { on_joined(ctx, envelope.from(), joined); },
+        [&](const CommittedOffsets& committed) { on_committed(ctx, committed); },
+        [&](const Metadata& metadata) { on_metadata(ctx, metadata); });
   show(ctx);
 }
 
 void Consumer::on_timer(Context& ctx, TimerId timer) {
+  const auto is_taken_by = [&](auto& writer) { return writer && writer->on_timer(ctx, timer); };
   if (timer == group_timer_) {
     on_group_timer(ctx);
   } else if (timer == work_timer_) {
     work_timer_ = {};
     on_worked(ctx);
-  } else if (!view_.on_timer(ctx, timer) && !(producer_ && producer_->on_timer(ctx, timer)) &&
-             !(dead_letters_ && dead_letters_->on_timer(ctx, timer))) {
-    for (const auto& caller : callers_)
-      if (caller->on_timer(ctx, timer)) break;
+  } else if (!view_.on_timer(ctx, timer) && !is_taken_by(results_) && !is_taken_by(transactional_) &&
+             !is_taken_by(dead_letters_)) {
+    calls_.callers().on_timer(ctx, timer);
   }
   show(ctx);
 }
 
+// New metadata repeats the join, commit and fetches that were lost. The view limits the rate of its requests.
 void Consumer::on_reset(Context& ctx, NodeId peer) {
-  for (const auto& caller : callers_) caller->on_reset(ctx, peer);
-  if (producer_) producer_->on_reset(ctx, peer);
+  calls_.callers().on_reset(ctx, peer);
+  if (results_) results_->on_reset(ctx, peer);
+  if (transactional_) transactional_->on_reset(ctx, peer);
   if (dead_letters_) dead_letters_->on_reset(ctx, peer);
-  for (auto& [partition, owned] : owned_)
-    if (owned.question != 0 && view_.leader_of(partition) == peer) owned.question = 0;
-  view_.refresh(ctx);
+  if (view_.is_of(peer)) {
+    for (auto& [partition, owned] : owned_)
+      if (owned.leader == peer) owned.question = 0;
+    if (peer == view_.coordinator()) has_lost_coordinator_ = true;
+    view_.on_reset(ctx, peer);
+    view_.refresh(ctx);
+  }
   show(ctx);
 }
 
-void Consumer::on_order(Context& ctx, const Order& order) {
-  for (const auto& caller : callers_) caller->on_order(ctx, order);
+void Consumer::on_order(Context& ctx, const Order& order) { calls_.callers().on_order(ctx, order); }
+
+void Consumer::on_stop(Context& ctx) {
+  shutdown_ = Shutdown::finishing;
+  if (activity_ == Activity::blocked || (activity_ == Activity::backing_off && !commits_first())) {
+    ctx.cancel_timer(std::exchange(work_timer_, {}));
+    activity_ = Activity::idle;
+    return_batch();
+    begin_next(ctx);
+  } else {
+    poll(ctx);
+  }
+  show(ctx);
 }
 
 void Consumer::fetch_all(Context& ctx) {
@@ -233,6 +224,7 @@ void Consumer::fetch(Context& ctx, std::int32_t partition) {
   if (leader == kNoNode) return view_.refresh(ctx);
   owned.question = ++last_number_;
   owned.asked = ctx.clock();
+  owned.leader = leader;
   ctx.send(leader, FetchMessages{owned.question, partition, owned.fetched, poll_max_, isolation_});
 }
 
@@ -259,7 +251,8 @@ void Consumer::on_fetched(Context& ctx, const FetchedMessages& fetched) {
 
 // Takes what the partitions have, one after the other, when the last batch is done and its position committed.
 void Consumer::poll(Context& ctx) {
-  if (is_working_ || committing_ || !batch_.empty() || (!published_.empty() && !commits_first())) return;
+  if (is_busy() || committing_ || !batch_.empty() || (!published_.empty() && !commits_first())) return;
+  if (shutdown_ != Shutdown::none) return shut_down(ctx);
   const bool may_wait = commit_every_ > Duration() && !to_commit_.empty();
   if (may_wait && (must_join_ || ctx.clock() - committed_ >= commit_every_)) return commit(ctx);
   if (must_join_ && membership_ != Membership::joining) return join(ctx);
@@ -279,8 +272,12 @@ void Consumer::poll(Context& ctx) {
 }
 
 void Consumer::begin_next(Context& ctx) {
+  if (is_busy()) return;
+  if (has_failed_) return begin_batch_anew(ctx);
+  // A batch whose offsets are already committed would be lost, so it is finished even during a shutdown.
+  if (shutdown_ != Shutdown::none && !commits_first()) return_batch();
   if (batch_.empty()) return commits_first() || commit_every_ > Duration() ? poll(ctx) : commit(ctx);
-  is_working_ = true;
+  activity_ = Activity::working;
   const std::size_t next = next_in_batch(batch_.size());
   if (next != 0) std::swap(batch_[0], batch_[next]);
   note(ctx, kMessageBegun, batch_.front());
@@ -289,51 +286,54 @@ void Consumer::begin_next(Context& ctx) {
 }
 
 void Consumer::on_worked(Context& ctx) {
-  if (std::exchange(is_pausing_, false)) return begin_next(ctx);
-  if (is_poison(batch_.front().message.event.key, poison_)) return fail(ctx);
-  calls_begun_ = 0;
-  call_next(ctx);
-}
-
-// A message that it cannot do holds up those behind it, until it was tried often enough.
-void Consumer::fail(Context& ctx) {
-  const StoredEvent& event = batch_.front().message.event;
-  ctx.record(kWorkFailed, event.origin.client, event.origin.operation, ++attempts_, index(event.origin.client));
-  if (retry_.attempts_max == 0 || attempts_ < retry_.attempts_max) {
-    is_pausing_ = true;
-    work_timer_ = ctx.set_timer(kWorked, backoff_.next(retry_, ctx.random(kRetryDraws)));
-  } else if (dead_letters_) {
-    dead_letters_->publish(ctx, event);
-  } else {
-    put_aside(ctx);
+  if (activity_ == Activity::backing_off) {
+    activity_ = Activity::idle;
+    return begin_next(ctx);
   }
+  const StoredEvent& event = batch_.front().message.event;
+  if (is_poison(event.key, poison_)) return fail(ctx);
+  calls_.call(ctx, group_, event, 0);
 }
 
-void Consumer::put_aside(Context& ctx) {
-  const Origin origin = batch_.front().message.event.origin;
-  ctx.record(kDeadLettered, origin.client, origin.operation, std::exchange(attempts_, 0),
-             batch_.front().message.offset);
-  backoff_ = {};
+void Consumer::on_calls_end(Context& ctx, std::uint64_t, CallsOutcome outcome) {
+  if (outcome == CallsOutcome::failed) return fail(ctx);
+  Work work = std::move(batch_.front());
   batch_.pop_front();
-  is_working_ = false;
+  activity_ = Activity::idle;
+  attempts_ = {};
+  if (results_ || transactional_)
+    publish_result(ctx, std::move(work));
+  else
+    note(ctx, calls_.empty() ? service::kEffectApplied : kMessageDone, work);
   begin_next(ctx);
 }
 
-// One call after the other; a message whose call fails is worked on again, and holds up those behind it.
-void Consumer::call_next(Context& ctx) {
-  if (calls_begun_ == callers_.size()) return finish(ctx);
+// The message blocks those behind it until the policy gives it up.
+void Consumer::fail(Context& ctx) {
+  using Action = FailurePolicy::Action;
   const StoredEvent& event = batch_.front().message.event;
-  const std::size_t n = calls_begun_++;
-  callers_[n]->call(ctx,
-                    {.origin = event.origin,
-                     .idempotency_key = idempotency_key(effect_of(event), static_cast<std::int64_t>(n)),
-                     .operation = {.what = event.what, .key = event.key, .value = event.value}},
-                    static_cast<std::uint64_t>(n));
+  const auto [action, backoff] = attempts_.add(ctx, failure_policy_);
+  ctx.record(kWorkFailed, event.origin.client, event.origin.operation, attempts_.count(), index(event.origin.client));
+  if (action == Action::retry) return back_off(ctx, backoff);
+  if (action != Action::block)
+    return dead_letters_ ? dead_letters_->publish(ctx, event, kDeadLetterTicket) : discard(ctx);
+  ctx.record(kConsumerBlocked, event.origin.client, event.origin.operation, attempts_.count());
+  activity_ = Activity::blocked;
+  if (shutdown_ != Shutdown::none) on_stop(ctx);
 }
 
-void Consumer::on_call_end(Context& ctx, std::uint64_t, const CallEnd& end) {
-  if (end.is_ok) return call_next(ctx);
-  is_working_ = false;
+void Consumer::back_off(Context& ctx, Duration backoff) {
+  activity_ = Activity::backing_off;
+  work_timer_ = ctx.set_timer(kWorked, backoff);
+  if (shutdown_ != Shutdown::none) on_stop(ctx);
+}
+
+void Consumer::discard(Context& ctx) {
+  const Origin origin = batch_.front().message.event.origin;
+  ctx.record(kDeadLettered, origin.client, origin.operation, attempts_.count(), batch_.front().message.offset);
+  attempts_ = {};
+  batch_.pop_front();
+  activity_ = Activity::idle;
   begin_next(ctx);
 }
 
@@ -348,17 +348,6 @@ void Consumer::note(Context& ctx, Name event, const Work& work) {
   ctx.record(event, origin.client, origin.operation,
              is_effect ? effect_of(work.message.event) : place_of(work.partition, work.message.offset),
              index(origin.client));
-}
-
-void Consumer::finish(Context& ctx) {
-  const Work work = std::move(batch_.front());
-  batch_.pop_front();
-  is_working_ = false;
-  if (producer_)
-    publish_result(ctx, work);
-  else
-    note(ctx, callers_.empty() ? service::kEffectApplied : kMessageDone, work);
-  if (!is_working_) begin_next(ctx);
 }
 
 void Consumer::show(Context& ctx) {

@@ -6,7 +6,8 @@
 //      |                 +--- the group shares out anew: after its batch --+
 //      +--- its batch takes longer than max_poll_interval: it leaves, and comes back when it is done
 //
-// A message that it can never do it tries again and again, or puts aside after so many attempts.
+// A poison message or a failed call goes through the FailurePolicy. On a graceful shutdown the consumer finishes the
+// current message, commits its offsets and leaves the group.
 //
 //   commit: before   the position is committed, then the work is done: a crash in between loses messages
 //   commit: after    the other way round: a crash in between repeats them
@@ -28,11 +29,13 @@
 #include "patterns/publish_subscribe/kafka/broker_messages.h"
 #include "patterns/publish_subscribe/kafka/producer.h"
 #include "patterns/publish_subscribe/kafka/topic_view.h"
-#include "services/calls/caller.h"
+#include "services/events/event_calls.h"
+#include "services/events/failure_policy.h"
+#include "services/events/topic_writer.h"
 
 namespace orrery {
 
-class Consumer : public Node, private CallOwner, private pubsub::ProducerOwner {
+class Consumer : public Node, private EventCallsOwner, private WriterOwner, private pubsub::ProducerOwner {
  public:
   static const Parameters parameters;
   static const std::vector<Field> fields;
@@ -41,6 +44,7 @@ class Consumer : public Node, private CallOwner, private pubsub::ProducerOwner {
   static std::unique_ptr<Node> make(const ParameterValues& values);
   // Empty where the values agree; otherwise what must hold between which.
   static std::string contradiction(const ParameterValues& values);
+  static std::string misfit(const GroupSpec& group);
 
   explicit Consumer(const ParameterValues& values);
 
@@ -49,6 +53,8 @@ class Consumer : public Node, private CallOwner, private pubsub::ProducerOwner {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
+  void on_stop(Context& ctx) override;
+  bool has_drained() const override { return shutdown_ == Shutdown::left && published_.empty(); }
 
  protected:
   using Offset = pubsub::Offset;
@@ -65,21 +71,33 @@ class Consumer : public Node, private CallOwner, private pubsub::ProducerOwner {
     std::deque<pubsub::FetchedMessages::Message> messages;  // fetched, and not in a batch
     std::int64_t question = 0;                              // of the fetch that is under way; 0: none
     Instant asked;
+    NodeId leader = kNoNode;  // to which that fetch went
   };
   struct Work {
     std::int32_t partition = 0;
     pubsub::FetchedMessages::Message message;
+    std::uint64_t ticket = 0;  // of its result
   };
+  // Of the first message of the batch.
+  enum class Activity : std::uint8_t { idle, working, backing_off, blocked };
+  enum class Shutdown : std::uint8_t { none, finishing, committing, left };
+  static constexpr std::uint64_t kDeadLetterTicket = 0;
+
+  bool is_busy() const { return activity_ != Activity::idle; }
 
   // The group: consumer_group.cpp.
   void join(Context& ctx);
   void on_group_timer(Context& ctx);
+  void send_heartbeat(Context& ctx);
+  void on_metadata(Context& ctx, const pubsub::Metadata& metadata);
   void on_group_answer(Context& ctx, const pubsub::GroupAnswer& answer);
   void on_joined(Context& ctx, NodeId coordinator, const pubsub::JoinedGroup& joined);
   void give_up_partitions(Context& ctx);
   void lose_membership(Context& ctx);
   void commit(Context& ctx);
   void on_committed(Context& ctx, const pubsub::CommittedOffsets& committed);
+  void return_batch();
+  void shut_down(Context& ctx);
 
   // Messages: consumer.cpp.
   void fetch(Context& ctx, std::int32_t partition);
@@ -89,18 +107,19 @@ class Consumer : public Node, private CallOwner, private pubsub::ProducerOwner {
   void begin_next(Context& ctx);
   void on_worked(Context& ctx);
   void fail(Context& ctx);
-  void put_aside(Context& ctx);
-  void call_next(Context& ctx);
+  void back_off(Context& ctx, Duration backoff);
+  void discard(Context& ctx);
+  void on_calls_end(Context& ctx, std::uint64_t ticket, CallsOutcome outcome) override;
   IdempotencyKey effect_of(const StoredEvent& event) const;
-  void finish(Context& ctx);
   void note(Context& ctx, Name event, const Work& work);
 
   // Results: consumer_results.cpp.
-  void publish_result(Context& ctx, const Work& work);
-  void on_published(Context& ctx, OperationNumber operation, Outcome outcome) override;
+  void start_writers(Context& ctx);
+  void publish_result(Context& ctx, Work work);
+  void on_written(Context& ctx, std::uint64_t ticket, Outcome outcome) override;
+  void on_published(Context&, std::int64_t, Outcome) override {}  // a transaction ends as a whole
   void on_transaction_ended(Context& ctx, pubsub::TransactionClient::Outcome outcome) override;
   void begin_batch_anew(Context& ctx);
-  void on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) override;
   void show(Context& ctx);
 
   const ParameterValues values_;
@@ -112,11 +131,13 @@ class Consumer : public Node, private CallOwner, private pubsub::ProducerOwner {
   const std::int64_t poll_max_;
   const pubsub::Isolation isolation_;
   const double poison_;
-  const RetryPolicy retry_;  // of what it cannot do
-  std::vector<std::unique_ptr<Caller>> callers_;
-  std::optional<pubsub::Producer> producer_;  // of results
-  std::optional<pubsub::Producer> dead_letters_;
+  const FailurePolicy failure_policy_;
+  EventCalls calls_;
+  // Results go through at most one of the first two.
+  std::optional<pubsub::Producer> transactional_;
+  std::unique_ptr<TopicWriter> results_, dead_letters_;
 
+  TopicSlot topic_;
   pubsub::TopicView view_;
   std::int32_t partitions_known_ = 0;
   NodeId group_ = kNoNode;  // its first node, by which brokers know it
@@ -125,16 +146,16 @@ class Consumer : public Node, private CallOwner, private pubsub::ProducerOwner {
   enum class Membership : std::uint8_t { outside, joining, member } membership_ = Membership::outside;
   bool must_join_ = true;      // as soon as the batch at hand is done
   bool was_answered_ = false;  // by the coordinator, since the last heartbeat
+  bool has_lost_coordinator_ = false;  // the connection to it was reset: it may have forgotten the group
+  Shutdown shutdown_ = Shutdown::none;
   std::map<std::int32_t, Owned> owned_;
 
   std::deque<Work> batch_;      // what was polled and is not done
-  bool is_working_ = false;     // on the first of it
+  Activity activity_ = Activity::idle;
   std::deque<Work> published_;  // whose results are published and do not count yet
   bool has_failed_ = false;     // their transaction: they are to be worked on anew
-  std::size_t calls_begun_ = 0;
-  std::int64_t attempts_ = 0;  // at the first of the batch, that failed
-  Backoff backoff_;            // between them
-  bool is_pausing_ = false;
+  FailedAttempts attempts_;     // at the first of the batch
+  std::uint64_t last_ticket_ = kDeadLetterTicket;
   Instant polled_;
   std::optional<std::int64_t> committing_;  // the number of the commit that is under way
   std::map<std::int32_t, Offset> to_commit_;

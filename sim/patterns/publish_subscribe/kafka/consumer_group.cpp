@@ -10,12 +10,6 @@ namespace orrery {
 
 using namespace pubsub;
 
-namespace {
-
-constexpr TopicId kOnlyTopic = 0;  // a broker has one topic
-
-}  // namespace
-
 // Only between two batches. An eager member gives all its partitions up before it asks for new ones; a cooperative one
 // goes on with them meanwhile.
 void Consumer::join(Context& ctx) {
@@ -23,9 +17,9 @@ void Consumer::join(Context& ctx) {
   // A repeated request may come too late for this generation: a new reason to join waits for the next.
   if (std::exchange(membership_, Membership::joining) != Membership::joining) must_join_ = false;
   if (!is_cooperative_) give_up_partitions(ctx);
-  GroupMember subscription{.topics = {kOnlyTopic}, .instance = {}, .generation = generation_};
+  GroupMember subscription{.topics = {topic_.index}, .instance = {}, .generation = generation_};
   if (values_.boolean("static_members")) subscription.instance = static_cast<std::int64_t>(ctx.position());
-  for (const auto& [partition, owned] : owned_) subscription.owned.insert({kOnlyTopic, partition});
+  for (const auto& [partition, owned] : owned_) subscription.owned.insert({topic_.index, partition});
   was_answered_ = false;
   ctx.send(view_.coordinator(),
            JoinGroup{group_, member_, std::move(subscription), group_settings_, view_.partitions()});
@@ -55,14 +49,31 @@ void Consumer::on_group_timer(Context& ctx) {
   if (!was_answered_ || (committing_ && membership_ == Membership::outside)) view_.refresh(ctx);
   if (membership_ == Membership::outside) return poll(ctx);
   if (commit_every_ > Duration()) poll(ctx);
-  if (membership_ == Membership::member && is_working_ && polled_ + poll_interval_max_ <= now) {
+  if (membership_ == Membership::member && is_busy() && polled_ + poll_interval_max_ <= now) {
     ctx.record(kStayedTooLong, kNoNode, static_cast<std::int64_t>(batch_.size()));
     if (view_.coordinator() != kNoNode) ctx.send(view_.coordinator(), LeaveGroup{group_, member_});
     return lose_membership(ctx);
   }
   was_answered_ = false;
+  send_heartbeat(ctx);
+}
+
+void Consumer::send_heartbeat(Context& ctx) {
   if (membership_ == Membership::member && view_.coordinator() != kNoNode)
     ctx.send(view_.coordinator(), GroupHeartbeat{group_, member_, generation_});
+}
+
+void Consumer::on_metadata(Context& ctx, const Metadata& metadata) {
+  view_.on_metadata(ctx, metadata);
+  // New partitions are assigned once a member knows of them.
+  if (std::exchange(partitions_known_, view_.partitions()) < view_.partitions()) must_join_ = true;
+  if (transactional_) transactional_->on_coordinators(ctx);
+  if (has_lost_coordinator_ && view_.coordinator() == kNoNode) view_.refresh(ctx);
+  if (view_.coordinator() != kNoNode && std::exchange(has_lost_coordinator_, false)) send_heartbeat(ctx);
+  if (membership_ == Membership::joining) join(ctx);
+  if (committing_) commit(ctx);
+  fetch_all(ctx);
+  poll(ctx);
 }
 
 void Consumer::on_group_answer(Context& ctx, const GroupAnswer& answer) {
@@ -112,7 +123,7 @@ void Consumer::commit(Context& ctx) {
   committing_ = ++last_number_;
   CommitOffsets commit{group_, member_, generation_, *committing_, {}};
   for (const auto& [partition, next] : to_commit_) commit.positions.push_back({partition, next});
-  if (commits_with_results()) return producer_->commit(ctx, std::move(commit));
+  if (commits_with_results()) return transactional_->commit(ctx, std::move(commit));
   if (view_.coordinator() == kNoNode) return view_.refresh(ctx);
   ctx.send(view_.coordinator(), std::move(commit));
 }
@@ -125,12 +136,37 @@ void Consumer::on_committed(Context& ctx, const CommittedOffsets& committed) {
   committed_ = ctx.clock();
   if (committed.status != GroupStatus::ok) {
     // Others have its partitions by now: what it has not begun is theirs.
-    batch_.clear();
+    batch_.resize(is_busy() ? 1 : 0);
     if (membership_ == Membership::member) lose_membership(ctx);
     return poll(ctx);
   }
   if (commits_first()) return begin_next(ctx);
   poll(ctx);
+}
+
+// The messages of the batch stay uncommitted, for the next owner of their partition.
+void Consumer::return_batch() {
+  for (const Work& work : std::exchange(batch_, {})) {
+    const Offset offset = work.message.offset;
+    if (const auto next = to_commit_.find(work.partition); next != to_commit_.end())
+      next->second = std::min(next->second, offset);
+    if (const auto owned = owned_.find(work.partition); owned != owned_.end() && !commits_first())
+      owned->second.position = std::min(owned->second.position, offset);
+  }
+}
+
+// Like KafkaConsumer.close(). The last commit includes partitions without any message so far, so that their next owner
+// does not skip to the end. A static member does not leave: it expects to return within its session (KIP-345).
+void Consumer::shut_down(Context& ctx) {
+  if (shutdown_ == Shutdown::left) return;
+  if (std::exchange(shutdown_, Shutdown::committing) == Shutdown::finishing)
+    for (const auto& [partition, owned] : owned_)
+      if (owned.position != FetchMessages::kLatest) to_commit_[partition] = owned.position;
+  if (!to_commit_.empty()) return commit(ctx);
+  if (membership_ != Membership::outside && view_.coordinator() != kNoNode && !values_.boolean("static_members"))
+    ctx.send(view_.coordinator(), LeaveGroup{group_, member_});
+  lose_membership(ctx);
+  shutdown_ = Shutdown::left;
 }
 
 }  // namespace orrery

@@ -1,12 +1,15 @@
-// Timers and draws of consumers.
+// Timers and events that only Kafka consumers have.
 #pragma once
 
-#include "core/name.h"
+#include "core/observed.h"
 
 namespace orrery::pubsub {
 
 inline constexpr Name kGroupHeartbeat{"group-heartbeat"};
 inline constexpr Name kWorked{"worked-on"};  // the work on a message is over, but for its calls; or a pause is over
-inline constexpr Name kRetryDraws{"poison-pause"};
+
+// `on_failure: block`. peer: the client, a: its operation, b: attempts.
+inline constexpr DomainEvent kConsumerBlocked{"consumer_blocked", Tone::failing, Weight::story,
+                                              "stops consuming at message {a} after {b} failed attempt{s}"};
 
 }  // namespace orrery::pubsub
