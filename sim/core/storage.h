@@ -40,6 +40,10 @@ class StoredValue {
     return as<T>() == nullptr ? nullptr : std::static_pointer_cast<const T>(data_);
   }
   template <class T>
+  bool holds() const {
+    return type_ == &type_tag<T>;
+  }
+  template <class T>
   const T* as() const {
     ORRERY_CHECK(type_ == nullptr || type_ == &type_tag<T>, "a stored value to be read as the type it was written as");
     return static_cast<const T*>(data_.get());

@@ -115,8 +115,9 @@ const std::vector<NodeKind>& kinds() {
        .uses = {.disk = true, .wall_clock = true},
        .fields = QuorumStore::fields,
        .events = with_error_event(QuorumStore::events),
-       .messages = message_types<QuorumWrite, QuorumWritten, QuorumRead, QuorumRow, RingTold, RingHeard, AskChange,
-                                 ChangeTaken, AskRows, QuorumRows, RowsTaken, ServiceAnswer, HealthReport>(),
+       .messages =
+           message_types<QuorumWrite, QuorumWritten, QuorumRead, QuorumRow, RingTold, RingHeard, AskChange, ChangeTaken,
+                         AskRows, QuorumRows, RowsTaken, HealthReport, ServiceAnswer, HealthReport>(),
        .make = QuorumStore::make,
        .make_checkers = quorum_checkers,
        .contradiction = QuorumStore::contradiction,

@@ -1,5 +1,7 @@
 #include "patterns/leader_election/exactly_once.h"
 
+#include <utility>
+
 #include "kit/client_records.h"
 #include "patterns/leader_election/log_events.h"
 
@@ -43,40 +45,37 @@ void ExactlyOnce::on_finish(Instant) { judge(); }
 void ExactlyOnce::take_server(const Record& record) {
   if (record.name == replicated_log::kEntryApplied.id()) {
     judge();
-    if (record.peer != kNoNode) apply(record);
+    if (record.peer != kNoNode) pending_ = Pending{record, {record.peer, record.b}};
   } else if (record.name == replicated_log::kDuplicateSkipped.id()) {
-    skip(record);
+    if (pending_ && pending_->applied.a != record.a) judge();
+    if (!pending_) pending_ = Pending{record, {record.peer, record.b}};
+    pending_->applied = record;
+    pending_->is_skipped = true;
+  } else if (pending_ && record.name == replicated_log::kEntryKeyed.id()) {
+    pending_->request = {kNoNode, record.b};
+  } else if (pending_ && record.name == replicated_log::kEntryRefused.id()) {
+    pending_->is_refused = true;
   }
-}
-
-void ExactlyOnce::apply(const Record& record) {
-  exercise();
-  const Request request{record.peer, record.b};
-  const bool is_first = effects_.try_emplace(request, record.a).second;
-  pending_ = Pending{record, request, is_first};
-}
-
-void ExactlyOnce::skip(const Record& record) {
-  const Request request{record.peer, record.b};
-  const bool is_pending = pending_ && pending_->request == request && pending_->applied.a == record.a;
-  const bool is_first = is_pending && pending_->is_first;
-  if (is_pending) pending_.reset();
-  const auto effect = effects_.find(request);
-  if (effect != effects_.end() && effect->second < record.a) return;
-  violate(record, servers_.name(record.node) + " skips " + text(request) + " at entry " + std::to_string(record.a) +
-                      " as a duplicate, although no earlier entry executed it");
-  if (is_first) effects_.erase(request);
 }
 
 void ExactlyOnce::judge() {
   if (!pending_) return;
-  const Pending pending = *pending_;
-  pending_.reset();
-  const std::int64_t effect = effects_.at(pending.request);
-  if (effect == pending.applied.a) return;
-  violate(pending.applied, servers_.name(pending.applied.node) + " executes " + text(pending.request) + " at entry " +
-                               std::to_string(pending.applied.a) + ", although entry " + std::to_string(effect) +
-                               " already executed it");
+  const auto [applied, request, is_skipped, is_refused] = *std::exchange(pending_, std::nullopt);
+  exercise();
+  if (is_refused) return;
+  const Request operation{applied.peer, applied.b};
+  if (is_skipped) {
+    const auto effect = effects_.find(request);
+    if (effect != effects_.end() && effect->second < applied.a) return;
+    return violate(applied, servers_.name(applied.node) + " skips " + text(operation) + " at entry " +
+                                std::to_string(applied.a) + " as a duplicate, although no earlier entry executed it");
+  }
+  const std::int64_t effect = effects_.try_emplace(request, applied.a).first->second;
+  if (request != operation) effects_.try_emplace(operation, applied.a);
+  if (effect == applied.a) return;
+  violate(applied, servers_.name(applied.node) + " executes " + text(operation) + " at entry " +
+                       std::to_string(applied.a) + ", although entry " + std::to_string(effect) +
+                       " already executed it");
 }
 
 void ExactlyOnce::take_client(const Record& record, std::size_t client) {
@@ -91,6 +90,7 @@ void ExactlyOnce::take_client(const Record& record, std::size_t client) {
   }
   const auto ended = open.extract(record.a);
   if (record.kind != RecordKind::ok || ended.empty() || !ended.mapped()) return;
+  judge();
   exercise();
   const Request request{record.node, record.a};
   if (effects_.contains(request)) return;

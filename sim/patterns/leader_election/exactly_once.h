@@ -13,7 +13,7 @@
 
 namespace orrery {
 
-// Reads entry_applied and duplicate_skipped of the servers, and the operations of the clients (client_records.h says
+// Reads entry_applied and the events that qualify it, and the operations of the clients (client_records.h says
 // how the two belong together). A request takes effect at one index only; an entry that holds it again is skipped; what
 // is skipped has taken effect before. An update that is acknowledged to a client has taken effect: nothing acknowledged
 // is lost, as far as state-machine-safety holds. Put to the test by every request that is applied and every update that
@@ -44,16 +44,15 @@ class ExactlyOnce final : public Checker {
       return (static_cast<std::size_t>(request.number) << 20 ^ index(request.client)) * 0x9e3779b97f4a7c15u;
     }
   };
-  // An entry that a server has applied, until it is clear that it is no duplicate.
+  // An entry that a server has applied, until all events about it are read.
   struct Pending {
     Record applied;
-    Request request;
-    bool is_first;  // no entry with this request was applied before
+    Request request;  // {kNoNode, idempotency key} after entry_keyed
+    bool is_skipped = false;
+    bool is_refused = false;
   };
   void take_server(const Record& record);
   void take_client(const Record& record, std::size_t client);
-  void apply(const Record& record);
-  void skip(const Record& record);
   void judge();
   std::string text(const Request& request) const;
 

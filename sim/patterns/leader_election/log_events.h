@@ -31,6 +31,13 @@ inline constexpr DomainEvent kEntryApplied{"entry_applied", Tone::plain, Weight:
 // It is recorded after the entry's entry_applied. peer: the client, b: the request's number.
 inline constexpr DomainEvent kDuplicateSkipped{"duplicate_skipped", Tone::plain, Weight::detail,
                                                "skips entry {a}: request {b} from {peer} is a duplicate"};
+// After entry_applied, if the entry's idempotency key is not the default one of its request: a service made the call,
+// or a consumer may deliver it again. The key (b) then identifies the effect.
+inline constexpr DomainEvent kEntryKeyed{"entry_keyed", Tone::plain, Weight::detail,
+                                         "identifies entry {a} by its idempotency key"};
+// After entry_applied: the state machine did not execute the request, so a later entry still may.
+inline constexpr DomainEvent kEntryRefused{"entry_refused", Tone::plain, Weight::detail,
+                                           "does not execute entry {a}: fenced or unsupported request"};
 // The state up to index a is on the disk and the log before it is discarded. b: the term of entry a, c: its digest.
 inline constexpr DomainEvent kSnapshotTaken{"snapshot_taken", Tone::plain, Weight::detail,
                                             "takes a snapshot up to entry {a} and compacts its log"};

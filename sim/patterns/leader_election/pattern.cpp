@@ -1,14 +1,14 @@
 // Leader election: servers of Raft, which elect a leader and replicate a log by it.
-#include "kit/linearizability.h"
 #include "kit/pattern.h"
+#include "kit/linearizability.h"
 #include "patterns/leader_election/commit_liveness.h"
 #include "patterns/leader_election/election_liveness.h"
 #include "patterns/leader_election/election_safety.h"
 #include "patterns/leader_election/exactly_once.h"
 #include "patterns/leader_election/leader_completeness.h"
 #include "patterns/leader_election/leadership_metrics.h"
-#include "patterns/leader_election/lost_candidacy.h"
 #include "patterns/leader_election/log_matching.h"
+#include "patterns/leader_election/lost_candidacy.h"
 #include "patterns/leader_election/measured_raft.h"
 #include "patterns/leader_election/membership_orders.h"
 #include "patterns/leader_election/one_vote_per_term.h"
@@ -16,7 +16,9 @@
 #include "patterns/leader_election/raft_checkers.h"
 #include "patterns/leader_election/raft_events.h"
 #include "patterns/leader_election/state_machine_safety.h"
-#include "services/data/key_value.h"
+#include "services/data/machines.h"
+#include "services/events/feed_source.h"
+#include "services/protocol/health_probe.h"
 
 namespace orrery {
 
@@ -29,7 +31,7 @@ std::vector<std::unique_ptr<Checker>> raft_checkers(const CheckedGroup& group) {
   checkers.push_back(std::make_unique<StateMachineSafety>(group.nodes));
   checkers.push_back(std::make_unique<ExactlyOnce>(
       group.nodes, group.has_plain_ways ? group.origins : std::vector<NodeId>(), group.keys));
-  if (group.has_plain_ways)
+  if (group.has_plain_ways && data_of(*group.values) == "key-value")
     checkers.push_back(std::make_unique<Linearizability>(group.origins, Linearizability::kLimit, group.keys));
   checkers.push_back(std::make_unique<ElectionLiveness>(
       group.nodes, election_liveness_bound(group.values->duration_range("election_timeout"))));
@@ -40,6 +42,10 @@ std::vector<std::unique_ptr<Checker>> raft_checkers(const CheckedGroup& group) {
 
 namespace {
 
+std::unique_ptr<EventReader> make_raft_reader(const ReaderSettings& settings, EventSink& sink) {
+  return make_replicated_feed_reader(settings, sink, settings.source->nodes.size());
+}
+
 const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds = [] {
     const NodeKind raft{
@@ -47,18 +53,19 @@ const std::vector<NodeKind>& kinds() {
         .pattern = "leader-election",
         .help =
             "A Raft server, as in etcd: the group elects a leader, which replicates a key-value store through a log",
-        .parameters = &Raft::parameters,
+        .parameters = &Raft::store_parameters(),
         .uses = {.disk = true},
         .fields = Raft::fields,
         .events = Raft::events,
         .messages = message_types<raft::RequestVote, raft::RequestVoteReply, raft::PreVote, raft::PreVoteReply,
                                   raft::AppendEntries, raft::AppendEntriesReply, raft::InstallSnapshot,
-                                  raft::InstallSnapshotReply, raft::TimeoutNow, ServiceAnswer>(),
+                                  raft::InstallSnapshotReply, raft::TimeoutNow, ServiceAnswer, HealthReport, Fetched>(),
         .make = Raft::make,
         .make_checkers = raft_checkers,
         .contradiction = Raft::contradiction,
         .serves = true,
-        .answers = [](const ParameterValues&) { return KeyValueStore::operations(); },
+        .answers = [](const ParameterValues& values) { return machine_operations(data_of(values)); },
+        .make_reader = make_raft_reader,
         .orders = Raft::orders,
         .main_settings = {"election_timeout", "heartbeat", "pre_vote", "check_quorum", "reads", "disk.sync",
                           "snapshot_after"}};

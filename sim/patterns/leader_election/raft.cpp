@@ -5,7 +5,9 @@
 
 #include "core/check.h"
 #include "patterns/leader_election/raft_events.h"
-#include "services/data/key_value.h"
+#include "services/data/machines.h"
+#include "services/protocol/service_events.h"
+#include "services/protocol/store_events.h"
 
 namespace orrery {
 
@@ -13,23 +15,29 @@ using namespace raft;
 
 const std::vector<Field> Raft::fields{kRole, kTerm, kVotedFor};
 const std::vector<DomainEvent> Raft::events{
-    kPreVoteStarted, kCampaignStarted,  kCampaignTimedOut, kVoteGranted,       kBecameLeader,
-    kSteppedDown,    kQuorumLost,       kLeftCluster,      kTransferStarted,   kTransferAborted,
-    kCaughtUp,       kChangeAborted,    kChangeCommitted,  kOrderRefused,      kSnapshotSent,
-    kEntryAppended,  kLogTruncated,     kLogRecalled,      kEntryRecalled,     kEntriesCommitted,
-    kEntryApplied,   kDuplicateSkipped, kSnapshotTaken,    kSnapshotInstalled, kConfigurationAdopted};
+    kPreVoteStarted, kCampaignStarted,  kCampaignTimedOut, kVoteGranted,           kBecameLeader,
+    kSteppedDown,    kQuorumLost,       kLeftCluster,      kTransferStarted,       kTransferAborted,
+    kCaughtUp,       kChangeAborted,    kChangeCommitted,  kOrderRefused,          kSnapshotSent,
+    kEntryAppended,  kLogTruncated,     kLogRecalled,      kEntryRecalled,         kEntriesCommitted,
+    kEntryApplied,   kDuplicateSkipped, kSnapshotTaken,    kSnapshotInstalled,     kConfigurationAdopted,
+    kEntryKeyed,     kEntryRefused,     store::kCommitted, service::kErrorAnswered};
 const std::vector<std::string_view> Raft::orders{kTransferLeadership.text(), kAddServer.text(), kRemoveServer.text()};
 
 std::unique_ptr<Node> Raft::make(const ParameterValues& values) { return std::make_unique<Raft>(values); }
 
-Raft::Raft(const ParameterValues& values)
-    : Raft(values, std::make_unique<KeyValueStore>(values.size("bytes_per_key"))) {}
+Raft::Raft(const ParameterValues& values) : Raft(values, make_machine(data_of(values), values.size("bytes_per_key"))) {
+  records_keys_ = true;
+}
 
 Raft::Raft(const ParameterValues& values, std::unique_ptr<StateMachine> machine)
-    : settings_(values), data_(std::move(machine)) {}
+    : settings_(values),
+      system_(system_of(values)),
+      server_(kDefaultWireSize, settings_.transport),
+      data_(std::move(machine)) {}
 
 void Raft::on_start(Context& ctx) {
   group_ = servers(ctx);
+  if (is_followed(system_, system_.group_of(ctx.self()))) changes_ = std::make_unique<ChangeFeed>();
   const std::size_t members = settings_.initial_members == 0 ? group_.size() : settings_.initial_members;
   configurations_.reset(0, Configuration(group_.first(std::min(members, group_.size()))));
   show(ctx);
@@ -48,7 +56,7 @@ void Raft::on_restart(Context& ctx) {
 
 void Raft::on_message(Context& ctx, const Envelope& envelope) {
   const NodeId from = envelope.from();
-  match(
+  const bool is_handled = match(
       envelope,  //
       [&](const AppendEntries& request) {
         adopt_later_term(ctx, from, request.term);
@@ -58,7 +66,7 @@ void Raft::on_message(Context& ctx, const Envelope& envelope) {
         adopt_later_term(ctx, from, reply.term);
         on_append_entries_reply(ctx, from, reply);
       },
-      [&](const ServiceCall& call) { on_call(ctx, from, call); },
+      [&](const Fetch& fetch) { on_fetch(ctx, from, fetch); },
       [&](const RequestVote& request) {
         // Section 4.2.3: whoever hears a leader neither votes nor enters a later term for being asked.
         if (settings_.check_quorum && !request.is_transfer && hears_a_leader(ctx)) return;
@@ -87,6 +95,7 @@ void Raft::on_message(Context& ctx, const Envelope& envelope) {
         adopt_later_term(ctx, from, request.term);
         on_timeout_now(ctx, request);
       });
+  if (!is_handled) server_.on_message(ctx, envelope, [&](const ServiceCall& call) { on_call(ctx, from, call); });
   sync(ctx);
 }
 
@@ -95,6 +104,7 @@ void Raft::on_timer(Context& ctx, TimerId timer) {
   if (timer == heartbeat_timer_) on_heartbeat_timer(ctx);
   if (timer == quorum_timer_) on_quorum_timer(ctx);
   if (timer == transfer_timer_) on_transfer_timeout(ctx);
+  if (changes_) changes_->feed().on_timer(ctx, timer);
   sync(ctx);
 }
 
@@ -109,6 +119,14 @@ void Raft::on_reset(Context&, NodeId peer) {
   if (role_ == Role::leader && std::find(group_.begin(), group_.end(), peer) != group_.end())
     progress_of(peer).on_reset();
 }
+
+void Raft::on_stop(Context& ctx) {
+  transfer_before_stop(ctx);
+  sync(ctx);
+}
+
+// The successor may need this server's vote, which waits for the disk.
+bool Raft::has_drained() const { return !transfer_ && waiting_.empty() && server_.is_idle(); }
 
 // Figure 2, rules for all servers: a later term in any request or reply is adopted, and makes a follower of everyone.
 void Raft::adopt_later_term(Context& ctx, NodeId from, Term term) {
@@ -181,6 +199,7 @@ void Raft::leave_leadership(Context& ctx) {
   ctx.cancel_timer(std::exchange(transfer_timer_, TimerId{}));
   if (leader_ == ctx.self()) leader_ = kNoNode;
   progress_.clear();
+  for (std::size_t unanswered = pending_.size() + reads_.size(); unanswered > 0; --unanswered) server_.abandon();
   pending_.clear();
   transfer_.reset();
   if (change_ && change_->index == 0) abort_change(ctx);

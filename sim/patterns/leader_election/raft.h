@@ -44,7 +44,9 @@
 #include "patterns/leader_election/raft_settings.h"
 #include "patterns/leader_election/raft_state.h"
 #include "patterns/leader_election/raft_tally.h"
+#include "services/data/change_log.h"
 #include "services/data/synced_disk.h"
+#include "services/server/server.h"
 
 namespace orrery {
 
@@ -52,7 +54,8 @@ class Raft : public Node {
  public:
   enum class Role : std::uint8_t { follower, pre_candidate, candidate, leader };
 
-  static const Parameters parameters;
+  static const Parameters parameters;                 // of the protocol
+  static const Parameters& store_parameters();        // with `data`
   static const std::vector<Field> fields;             // role, term, voted_for
   static const std::vector<DomainEvent> events;       // raft_events.h says what each holds
   static const std::vector<std::string_view> orders;  // what on_order carries out
@@ -60,7 +63,7 @@ class Raft : public Node {
   // Empty where the values agree; otherwise what must hold between which.
   static std::string contradiction(const ParameterValues& values);
 
-  // Replicates a key-value store.
+  // Replicates the state machine that `data` names.
   explicit Raft(const ParameterValues& values);
   Raft(const ParameterValues& values, std::unique_ptr<StateMachine> machine);
 
@@ -72,6 +75,8 @@ class Raft : public Node {
   void on_work_done(Context& ctx, WorkId work, bool done) override;
   void on_order(Context& ctx, const Order& order) override;
   void on_reset(Context& ctx, NodeId peer) override;
+  void on_stop(Context& ctx) override;
+  bool has_drained() const override;
 
  protected:
   // A request of a client's, as far as its answer needs it.
@@ -79,6 +84,7 @@ class Raft : public Node {
     NodeId node;       // a client, or who asks for one
     ReturnAddress to;  // where it finds what the answer is about
     std::int32_t attempt;
+    Origin origin;
   };
 
   raft::Term term() const { return state_.term(); }
@@ -88,10 +94,14 @@ class Raft : public Node {
   raft::LogIndex commit_index() const { return commit_; }
   const StateMachine& machine() const { return data_.machine(); }
   const Data& data() const { return data_; }
+  Data& data() { return data_; }
+  ChangeFeed* changes() const { return changes_.get(); }  // nullptr if nobody follows the store
   NodeId leader() const { return leader_; }  // of this term, as far as it is known
 
   // All that are or may become members: of its group those that replicate one log.
   virtual std::span<const NodeId> servers(Context& ctx) const { return ctx.peers(); }
+  // Executes a committed command that is no duplicate. Adds the events that belong in the change feed.
+  virtual Result execute(const raft::Entry& entry, std::vector<StoredEvent>& published);
 
   // The rules that safety and liveness rest on, one function each, so that a broken one can be put in its place and the
   // checkers be held against it.
@@ -113,7 +123,7 @@ class Raft : public Node {
   void restart_election_timer(Context& ctx);
   // Does and says what waited for writes that are durable now.
   void keep_promises(Context& ctx);
-  void answer(Context& ctx, const Asker& asker, const Result& result) const;
+  void answer(Context& ctx, const Asker& asker, const Result& result);
   void truncate(Context& ctx, raft::LogIndex last);
 
  private:
@@ -201,7 +211,9 @@ class Raft : public Node {
   // Clients (section 8; dissertation, section 6.3).
   void on_call(Context& ctx, NodeId from, const ServiceCall& call);
   void on_command(Context& ctx, const Asker& asker, const ServiceCall& call);
-  void decline(Context& ctx, const Asker& asker, AnswerStatus status, NodeId instead) const;
+  void decline(Context& ctx, const Asker& asker, AnswerStatus status, NodeId instead);
+
+  void on_fetch(Context& ctx, NodeId reader, const Fetch& fetch);
 
   // Reads without the log (dissertation, section 6.4).
   void on_read(Context& ctx, const Asker& asker, const Operation& operation);
@@ -219,7 +231,7 @@ class Raft : public Node {
   void retry_snapshots(Context& ctx);
   void on_install_snapshot(Context& ctx, NodeId leader, const raft::InstallSnapshot& request);
   void on_install_snapshot_reply(Context& ctx, NodeId follower, const raft::InstallSnapshotReply& reply);
-  void adopt_snapshot(const raft::Snapshot& snapshot);
+  void adopt_snapshot(Context& ctx, const raft::Snapshot& snapshot);
   void adopt_configurations_of_log();
 
   // Membership (dissertation, chapter 4).
@@ -227,6 +239,7 @@ class Raft : public Node {
   bool is_member(NodeId node) const { return configuration().contains(node); }
   void show_configuration(Context& ctx) const;
   void change_membership(Context& ctx, Name order, NodeId peer);
+  void refuse_order(Context& ctx, NodeId peer, std::string_view reason) const;
   void continue_change(Context& ctx);
   void continue_catching_up(Context& ctx);
   void abort_change(Context& ctx);
@@ -234,6 +247,8 @@ class Raft : public Node {
 
   // Leadership transfer (dissertation, section 3.10).
   void transfer_leadership(Context& ctx, NodeId target);
+  void begin_transfer(Context& ctx, NodeId target);
+  void transfer_before_stop(Context& ctx);
   void continue_transfer(Context& ctx);
   void on_transfer_timeout(Context& ctx);
   void on_timeout_now(Context& ctx, const raft::TimeoutNow& request);
@@ -277,6 +292,9 @@ class Raft : public Node {
   void wait_for(SyncedDisk::Write write, Promise promise);
 
   const raft::Settings settings_;
+  const SystemGraph& system_;
+  Server server_;
+  bool records_keys_ = false;      // for the exactly-once checker, which applies to a plain store
   std::span<const NodeId> group_;  // all that are or may become members
 
   // Of all servers: what the disk keeps, and what follows from it.
@@ -294,6 +312,7 @@ class Raft : public Node {
   raft::LogIndex commit_ = 0;            // the last entry known to be committed
   raft::LogIndex applied_ = 0;           // the last entry that has reached the state machine
   Data data_;
+  std::unique_ptr<ChangeFeed> changes_;
   std::vector<StoredEvent> events_;  // of the entry that is being applied
 
   struct HeavyWrite {
@@ -325,6 +344,7 @@ class Raft : public Node {
     bool is_asked;  // to begin its election
   };
   std::optional<Transfer> transfer_;
+  std::size_t stop_transfers_ = 0;       // attempted during a graceful stop
   bool has_asked_for_election_ = false;  // in this term: then a vote may be given whoever was heard
   struct Change {
     Name order;

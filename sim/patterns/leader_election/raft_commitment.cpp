@@ -45,28 +45,43 @@ void Raft::apply_committed(Context& ctx) {
     ++applied_;
     apply(ctx, applied_, *log_.entry(applied_));
   }
+  // A leader applies each entry before any follower does.
+  if (changes_ && role_ == Role::leader) changes_->commit_to(ctx, changes_->log().size());
+  if (changes_) changes_->feed().grow_to(ctx, changes_->log().size());
   begin_snapshot(ctx);
 }
 
 // Dissertation, section 6.3: a request takes effect once, wherever in the log it stands again.
 void Raft::apply(Context& ctx, LogIndex index, const Entry& entry) {
   if (entry.kind != Entry::Kind::command) {
-    ctx.record(kEntryApplied, kNoNode, index, 0, machine().digest());
+    ctx.record(kEntryApplied, kNoNode, index, 0, machine().running_digest());
     return;
   }
   const bool is_duplicate = has_taken_effect(entry.origin, entry.effect);
   events_.clear();
   const std::optional<Result> result =
-      is_duplicate ? data_.effects().answer(entry.origin, entry.effect)
-                   : std::optional(data_.carry_out(entry.origin, entry.effect, entry.operation, events_));
+      is_duplicate ? data_.effects().answer(entry.origin, entry.effect) : std::optional(execute(entry, events_));
+  if (changes_)
+    for (const StoredEvent& event : events_) changes_->log().append(event);
   data_.forget(entry.origin);
-  ctx.record(kEntryApplied, entry.origin.client, index, entry.origin.operation, machine().digest());
+  ctx.record(kEntryApplied, entry.origin.client, index, entry.origin.operation, machine().running_digest());
+  const bool is_refused = result && result->status != AnswerStatus::ok && result->status != AnswerStatus::conflict;
+  const bool is_redeliverable = entry.origin.answered_to == kRedeliverable;
+  if (records_keys_ && (is_redeliverable || entry.effect != idempotency_key(entry.origin)))
+    ctx.record(kEntryKeyed, kNoNode, index, entry.effect);
+  if (records_keys_ && is_refused) ctx.record(kEntryRefused, kNoNode, index);
   if (is_duplicate) ctx.record(kDuplicateSkipped, entry.origin.client, index, entry.origin.operation);
 
-  const auto asked = pending_.find(entry.effect);
-  if (asked == pending_.end()) return;
-  if (result) answer(ctx, asked->second, *result);
-  pending_.erase(asked);
+  const auto asked = pending_.extract(entry.effect);
+  if (asked.empty()) return;
+  if (!result) return server_.abandon();
+  // A redelivery may have replaced the request that the entry was made for.
+  const Asker& asker = asked.mapped();
+  answer(ctx, asker, is_redeliverable ? data_.effects().answer(asker.origin, entry.effect).value_or(*result) : *result);
+}
+
+Result Raft::execute(const Entry& entry, std::vector<StoredEvent>& published) {
+  return data_.carry_out(entry.origin, entry.effect, entry.operation, published);
 }
 
 bool Raft::has_taken_effect(const Origin& origin, IdempotencyKey effect) const {

@@ -29,7 +29,7 @@ void Raft::on_election_timeout(Context& ctx) {
 // Whoever is no member has no election to win; but one that was removed may be needed until that is committed, for its
 // log may be the only one that is good enough (dissertation, section 4.2.2).
 bool Raft::may_campaign(Context& ctx) const {
-  return is_member(ctx.self()) || configurations_.latest_index() > commit_;
+  return !ctx.is_stopping() && (is_member(ctx.self()) || configurations_.latest_index() > commit_);
 }
 
 // The candidate's own vote is durable: now it counts, and now the others may learn of the term.

@@ -44,7 +44,7 @@ inline constexpr DomainEvent kChangeCommitted{"change_committed", Tone::plain, W
                                               "commits the membership change for {peer}"};
 // An order that this server cannot carry out: it does not lead, another is under way, or it would change nothing.
 // peer: whom the order is about.
-inline constexpr DomainEvent kOrderRefused{"order_refused", Tone::plain, Weight::story, "rejects the admin command"};
+inline constexpr DomainEvent kOrderRefused{"order_refused", Tone::plain, Weight::detail, "rejects the admin command"};
 
 // A follower lacks what is discarded and is sent a snapshot. peer: which, b: the last index that it covers, c: bytes.
 inline constexpr DomainEvent kSnapshotSent{"snapshot_sent", Tone::plain, Weight::story,

@@ -16,14 +16,21 @@ void Raft::show_configuration(Context& ctx) const {
   ctx.record(kConfigurationAdopted, kNoNode, configurations_.latest_index(), 0, configuration().positions_in(group_));
 }
 
+void Raft::refuse_order(Context& ctx, NodeId peer, std::string_view reason) const {
+  ctx.record(kOrderRefused, peer, term());
+  ctx.reject_order(reason);
+}
+
 void Raft::change_membership(Context& ctx, Name order, NodeId peer) {
   const bool is_known = std::find(group_.begin(), group_.end(), peer) != group_.end();
   const bool changes = is_known && is_member(peer) == (order == kRemoveServer);
   const bool leaves_someone = order == kAddServer || configuration().size() > 1;
-  if (role_ != Role::leader || change_ || transfer_ || !changes || !leaves_someone) {
-    ctx.record(kOrderRefused, peer, term());
-    return;
-  }
+  if (role_ != Role::leader) return refuse_order(ctx, peer, "it is not the leader");
+  if (change_) return refuse_order(ctx, peer, "another membership change is in progress");
+  if (transfer_) return refuse_order(ctx, peer, "a leadership transfer is in progress");
+  if (!changes)
+    return refuse_order(ctx, peer, is_member(peer) ? "the server is already a member" : "the server is not a member");
+  if (!leaves_someone) return refuse_order(ctx, peer, "the last member cannot be removed");
   change_ = Change{order, peer};
   continue_change(ctx);
 }

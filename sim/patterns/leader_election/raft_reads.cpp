@@ -9,7 +9,7 @@ namespace orrery {
 using namespace raft;
 
 void Raft::on_read(Context& ctx, const Asker& asker, const Operation& operation) {
-  if (may_read_at_once(ctx)) return answer(ctx, asker, machine().read(operation));
+  if (may_read_at_once(ctx)) return answer(ctx, asker, data_.read(operation));
   reads_.push_back({asker, operation});
   begin_read_round(ctx);
 }
@@ -39,7 +39,7 @@ void Raft::confirm_rounds(Context& ctx) {
       [&](NodeId member) { return member == ctx.self() ? rounds_.latest() : progress_of(member).acknowledged; }));
   if (reads_in_round_ == 0 || rounds_.confirmed() < read_round_) return;
   for (; reads_in_round_ > 0; --reads_in_round_) {
-    answer(ctx, reads_.front().asker, machine().read(reads_.front().operation));
+    answer(ctx, reads_.front().asker, data_.read(reads_.front().operation));
     reads_.pop_front();
   }
   begin_read_round(ctx);

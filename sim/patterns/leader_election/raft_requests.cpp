@@ -7,7 +7,7 @@ using namespace raft;
 
 // Section 8: only a leader serves; whoever else is asked names the leader that it knows.
 void Raft::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
-  const Asker asker{from, call.from, call.attempt};
+  const Asker asker{from, call.from, call.attempt, call.origin};
   if (role_ != Role::leader) return decline(ctx, asker, AnswerStatus::redirected, leader_);
   if (settings_.reads != Reads::log && machine().is_read(call.operation.what))
     return on_read(ctx, asker, call.operation);
@@ -20,13 +20,16 @@ void Raft::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
 void Raft::on_command(Context& ctx, const Asker& asker, const ServiceCall& call) {
   if (has_taken_effect(call.origin, call.idempotency_key)) {
     // Where the answer is forgotten the client has it: this is a late copy, and nobody waits for it.
-    if (const auto result = data_.effects().answer(call.origin, call.idempotency_key)) answer(ctx, asker, *result);
-    return;
+    const auto result = data_.effects().answer(call.origin, call.idempotency_key);
+    return result ? answer(ctx, asker, *result) : server_.abandon();
   }
   if (const auto known = pending_.find(call.idempotency_key); known != pending_.end()) {
     // The latest attempt is answered; of one node's an earlier one may have been overtaken.
-    if (known->second.node != asker.node || known->second.attempt <= asker.attempt) known->second = asker;
-    return;
+    Asker& earlier = known->second;
+    if (earlier.node != asker.node || earlier.attempt <= asker.attempt ||
+        earlier.origin.operation < asker.origin.operation)
+      earlier = asker;
+    return server_.abandon();
   }
   if (transfer_) {
     // Section 3.10: nothing new until the other one leads. A first attempt is nowhere in any log, so that it is safe
@@ -43,12 +46,24 @@ void Raft::on_command(Context& ctx, const Asker& asker, const ServiceCall& call)
 // The client hears nothing before the entry is committed and applied.
 void Raft::on_command_appended(Context&, const Asker&, const Operation&) {}
 
-void Raft::answer(Context& ctx, const Asker& asker, const Result& result) const {
-  send(ctx, asker.node, ServiceAnswer{.to = asker.to, .result = result});
+void Raft::answer(Context& ctx, const Asker& asker, const Result& result) {
+  server_.respond(ctx, asker.node, {.to = asker.to, .result = result});
 }
 
-void Raft::decline(Context& ctx, const Asker& asker, AnswerStatus status, NodeId instead) const {
-  send(ctx, asker.node, ServiceAnswer{.to = asker.to, .result = {status, 0, 0, {instead, term()}}});
+void Raft::decline(Context& ctx, const Asker& asker, AnswerStatus status, NodeId instead) {
+  answer(ctx, asker, {status, 0, 0, {instead, term()}});
+}
+
+// Any server can respond, because the feed holds only applied entries. A leader that has lost contact with a majority
+// does not name itself, so that the reader tries another server.
+void Raft::on_fetch(Context& ctx, NodeId reader, const Fetch& fetch) {
+  if (!changes_) return;
+  const auto heard = [&](NodeId member) {
+    return (member == ctx.self() ? ctx.clock() : progress_of(member).heard).nanoseconds();
+  };
+  const bool is_cut_off = role_ == Role::leader && configuration().reached_by_majority(heard) <
+                                                       (ctx.clock() - settings_.election_timeout.high).nanoseconds();
+  changes_->feed().on_fetch(ctx, reader, fetch, is_cut_off ? kNoNode : leader_);
 }
 
 }  // namespace orrery

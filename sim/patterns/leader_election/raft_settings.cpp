@@ -1,6 +1,7 @@
 #include "patterns/leader_election/raft_settings.h"
 
 #include "patterns/leader_election/raft.h"
+#include "services/data/machines.h"
 
 namespace orrery {
 
@@ -51,6 +52,15 @@ const Parameters Raft::parameters{
      "Maximum number of rounds in which the leader sends a joining server its missing log entries. If the server has "
      "still not caught up, it is not added to the cluster (Raft dissertation 4.2.1)"},
 };
+
+const Parameters& Raft::store_parameters() {
+  static const Parameters all = [] {
+    std::vector<Parameter> list(parameters.begin(), parameters.end());
+    list.push_back(kDataParameter);
+    return Parameters(std::move(list));
+  }();
+  return all;
+}
 
 std::string Raft::contradiction(const ParameterValues& values) {
   if (values.duration("heartbeat") >= values.duration_range("election_timeout").low)

@@ -24,12 +24,12 @@ void Raft::recall(Context& ctx) {
   if (const SnapshotPtr* kept = ctx.storage().read<SnapshotPtr>(kLatestSnapshot)) {
     snapshot_ = *kept;
     saved_snapshot_ = snapshot_->last.index;
-    adopt_snapshot(*snapshot_);
+    adopt_snapshot(ctx, *snapshot_);
   }
   const LogPosition base = snapshot_ == nullptr ? LogPosition() : snapshot_->last;
   if (log_.recall(ctx.storage(), base)) disk_.wrote();
   const LogPosition last = log_.last();
-  ctx.record(kLogRecalled, kNoNode, last.index, base.index, machine().digest());
+  ctx.record(kLogRecalled, kNoNode, last.index, base.index, machine().running_digest());
   if (last.index > base.index)
     ctx.record(kEntryRecalled, kNoNode, last.index, last.term, log_.entry(last.index)->digest);
   adopt_configurations_of_log();
@@ -57,8 +57,9 @@ void Raft::begin_snapshot(Context& ctx) {
   snapshot->configuration = configurations_.at(applied_);
   StateMachine::Part data = data_.part();
   snapshot->data = std::move(data.state);
-  snapshot->digest = machine().digest();
-  snapshot->size = data.size;
+  snapshot->digest = machine().running_digest();
+  if (changes_) snapshot->changes = changes_->log();
+  snapshot->size = data.size + kStoredEventSize * static_cast<Bytes>(snapshot->changes.size());
   const WorkId work = ctx.start(Work::disk_write, static_cast<double>(snapshot->size));
   taking_ = HeavyWrite{work, std::move(snapshot)};
 }
@@ -137,7 +138,7 @@ void Raft::fulfil(Context& ctx, const FinishInstallation& promise) {
     snapshot_ = promise.snapshot;
     log_.compact(ctx.storage(), snapshot.last);
     disk_.wrote();
-    adopt_snapshot(snapshot);
+    adopt_snapshot(ctx, snapshot);
     adopt_configurations_of_log();
     ctx.record(kSnapshotInstalled, kNoNode, snapshot.last.index, snapshot.last.term, snapshot.digest);
     show_configuration(ctx);
@@ -146,11 +147,14 @@ void Raft::fulfil(Context& ctx, const FinishInstallation& promise) {
     send(ctx, promise.leader, InstallSnapshotReply{term(), std::min(snapshot.last.index, durable_index())});
 }
 
-void Raft::adopt_snapshot(const Snapshot& snapshot) {
+void Raft::adopt_snapshot(Context& ctx, const Snapshot& snapshot) {
   data_.drop();
   data_.join(snapshot.data);
   configurations_.reset(snapshot.last.index, snapshot.configuration);
   commit_ = applied_ = snapshot.last.index;
+  if (!changes_) return;
+  changes_->log() = snapshot.changes;
+  changes_->feed().grow_to(ctx, snapshot.changes.size());
 }
 
 void Raft::adopt_configurations_of_log() {

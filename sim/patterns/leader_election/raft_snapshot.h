@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "patterns/leader_election/raft_entry.h"
+#include "services/data/change_log.h"
 #include "services/data/data.h"
 
 namespace orrery::raft {
@@ -13,6 +14,7 @@ struct Snapshot {
   LogPosition last;             // the last entry that it covers
   Configuration configuration;  // as of that entry
   StoredValue data;             // all of it
+  ChangeLog changes;            // empty if nobody follows the store
   std::int64_t digest = 0;      // of the state machine's state
   Bytes size = 0;               // of all of it
 };

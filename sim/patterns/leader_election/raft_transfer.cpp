@@ -14,10 +14,26 @@ void Raft::transfer_leadership(Context& ctx, NodeId target) {
       if (member != ctx.self() && (target == kNoNode || progress_of(member).match() > progress_of(target).match()))
         target = member;
   }
-  if (role_ != Role::leader || transfer_ || target == ctx.self() || !is_member(target)) {
-    ctx.record(kOrderRefused, target, term());
-    return;
+  if (role_ != Role::leader) return refuse_order(ctx, target, "it is not the leader");
+  if (transfer_) return refuse_order(ctx, target, "a leadership transfer is already in progress");
+  if (target == ctx.self()) return refuse_order(ctx, target, "it is already the leader");
+  if (!is_member(target))
+    return refuse_order(ctx, target, target == kNoNode ? "it is the only member" : "the target is not a member");
+  begin_transfer(ctx, target);
+}
+
+// A stopping leader chooses among the followers that it has heard from recently, and tries once for each member.
+void Raft::transfer_before_stop(Context& ctx) {
+  if (role_ != Role::leader || transfer_ || ++stop_transfers_ >= configuration().size()) return;
+  NodeId target = kNoNode;
+  for (const NodeId member : configuration().members()) {
+    if (member == ctx.self() || ctx.clock() - progress_of(member).heard >= settings_.election_timeout.low) continue;
+    if (target == kNoNode || progress_of(member).match() > progress_of(target).match()) target = member;
   }
+  if (target != kNoNode) begin_transfer(ctx, target);
+}
+
+void Raft::begin_transfer(Context& ctx, NodeId target) {
   transfer_ = Transfer{target, false};
   ctx.record(kTransferStarted, target, term());
   ctx.reset_timer(transfer_timer_, kTransferTimeout, settings_.election_timeout.low);
@@ -39,12 +55,14 @@ void Raft::on_transfer_timeout(Context& ctx) {
   if (!transfer_) return;
   ctx.record(kTransferAborted, transfer_->target, term());
   transfer_.reset();
+  if (ctx.is_stopping()) transfer_before_stop(ctx);
   continue_change(ctx);
 }
 
 // The target neither waits for its timeout nor asks first whether it could win.
 void Raft::on_timeout_now(Context& ctx, const TimeoutNow& request) {
-  if (request.term == term() && role_ == Role::follower && is_member(ctx.self())) become_candidate(ctx, true);
+  if (request.term == term() && role_ == Role::follower && is_member(ctx.self()) && !ctx.is_stopping())
+    become_candidate(ctx, true);
 }
 
 }  // namespace orrery

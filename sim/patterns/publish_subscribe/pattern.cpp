@@ -36,6 +36,8 @@ NodeKind controller_kind() {
   const NodeKind& raft = leader_election_pattern().kinds.front();
   NodeKind kind = raft;
   kind.name = "controller";
+  kind.parameters = &Raft::parameters;
+  kind.make_reader = nullptr;
   kind.pattern = "publish-subscribe";
   kind.help =
       "Member of a Raft group that monitors brokers and elects partition leaders, like a Kafka KRaft controller";

@@ -9,6 +9,7 @@
 #include "core/check.h"
 #include "patterns/sharding/balance_policy.h"
 #include "patterns/sharding/sharding_events.h"
+#include "services/data/change_log.h"
 
 namespace orrery {
 
@@ -21,8 +22,9 @@ constexpr Name kKept{"directory"}, kPauseOver{"pause_between_moves"};
 }  // namespace
 
 const Parameters ShardDirectory::parameters{
-    {"shards", ParameterType::group_name, "", "shard|replica-shard",
-     "Group of shards whose data this directory assigns"},
+    {"shards", ParameterType::group_name, "", "",
+     "Group whose instances own the keys: shards (kind shard or replica-shard), or a stateless group that serves "
+     "requests, such as command handlers"},
     {"placement", ParameterType::form, "ring points=160", "", "Strategy that assigns chunks (groups of keys) to shards",
      &placement_forms},
     {"chunks", ParameterType::integer, "256", "1..16384",
@@ -81,6 +83,8 @@ std::string ShardDirectory::contradiction(const ParameterValues& values) {
 
 ShardDirectory::ShardDirectory(const ParameterValues& values)
     : group_(values.word("shards")),
+      is_stateless_(system_of(values).find(group_) != nullptr && !stores_shards(system_of(values).find(group_))),
+      is_followed_(is_followed(system_of(values), system_of(values).find(group_))),
       placement_(values.form("placement"), values.has("load_max") ? values.number("load_max") : 0),
       initial_members_(values.has("members") ? values.integer("members") : 0),
       moves_max_(values.has("moves.max_concurrent") ? values.integer("moves.max_concurrent") : 0),
@@ -97,7 +101,9 @@ ShardDirectory::ShardDirectory(const ParameterValues& values)
                 .range_max = values.has("range_max") ? values.size("range_max") : 0} {}
 
 // The first shard that asks says how many nodes make up one.
-void ShardDirectory::on_start(Context&) {}
+void ShardDirectory::on_start(Context& ctx) {
+  if (is_stateless_) place_first(ctx, {.replicas = 1});
+}
 
 void ShardDirectory::place_first(Context& ctx, const AskMap& asked) {
   kept_.replicas = asked.replicas;
@@ -121,7 +127,9 @@ void ShardDirectory::place_first(Context& ctx, const AskMap& asked) {
 
 void ShardDirectory::on_restart(Context& ctx) {
   const Kept* kept = ctx.storage().read<Kept>(kKept);
-  if (kept == nullptr) return;
+  if (kept == nullptr) return on_start(ctx);
+  if (const auto* abandoned = ctx.storage().read<std::vector<StoredEvent>>(kAbandonedCell)) abandoned_ = *abandoned;
+  feed_.grow_to(ctx, std::ssize(abandoned_));
   kept_ = *kept;
   for (const Entry& entry : kept_.map.entries()) {
     if (entry.epoch > 1) changed_[entry.epoch] = entry.range.from;
@@ -155,21 +163,20 @@ void ShardDirectory::on_message(Context& ctx, const Envelope& envelope) {
       envelope, [&](const AskMap& asked) { on_asked(ctx, from, asked); },
       [&](const SizesTold& told) { on_sizes(ctx, told); }, [&](const CommitMove& move) { on_commit(ctx, from, move); },
       [&](const AskSplit& asked) { on_split(ctx, asked); },
-      [&](const AskBalance&) {
-        ctx.send(from, BalanceTold{keyspace_.range_max, moves_at_once(), weigh()});
-      },
+      [&](const AskBalance&) { ctx.send(from, BalanceTold{keyspace_.range_max, moves_at_once(), weigh()}); },
       [&](const AskMove& asked) { on_move_asked(ctx, from, asked); },
       [&](const OrphanedRanges& asked) {
         OrphanedRanges valid = asked;
         std::erase_if(valid.entries, [&](const Entry& entry) { return kept_.map.at(entry.range.from) != entry; });
         ctx.send(from, std::move(valid));
       },
+      [&](const Fetch& fetch) { feed_.on_fetch(ctx, from, fetch); },
       [&](const ShardOrder& order) { on_passed_on(ctx, from, order); });
   end_handler(ctx);
 }
 
 void ShardDirectory::on_timer(Context& ctx, TimerId timer) {
-  if (timer != pause_timer_) return;
+  if (feed_.on_timer(ctx, timer) || timer != pause_timer_) return;
   pause_timer_ = {};
   plan(ctx);
   end_handler(ctx);
@@ -177,6 +184,7 @@ void ShardDirectory::on_timer(Context& ctx, TimerId timer) {
 
 void ShardDirectory::on_synced(Context& ctx, SyncId sync) {
   if (!disk_.on_synced(sync)) return;
+  if (disk_.is_durable(disk_.latest())) feed_.grow_to(ctx, std::ssize(abandoned_));
   for (; !telling_.empty() && disk_.is_durable(telling_.front().write); telling_.pop_front()) {
     const auto& [write, entry, formerly] = telling_.front();
     tell_range(ctx, entry, entry.owner);

@@ -21,12 +21,19 @@
 #include <vector>
 
 #include "core/node.h"
+#include "kit/system_graph.h"
 #include "patterns/sharding/placement.h"
 #include "patterns/sharding/sharding_events.h"
 #include "patterns/sharding/sharding_messages.h"
+#include "services/data/feed.h"
 #include "services/data/synced_disk.h"
 
 namespace orrery {
+
+// Whether the group is of kind shard or replica-shard. On any other group a directory only places keys.
+bool stores_shards(const GroupSpec* group);
+// For a group that stores shards: the reason why it does not fit its directory or its consumers, or an empty text.
+std::string misfit_of_shards(const GroupSpec& group);
 
 class ShardDirectory final : public Node {
  public:
@@ -35,6 +42,7 @@ class ShardDirectory final : public Node {
   static const std::vector<DomainEvent> events;
   static std::unique_ptr<Node> make(const ParameterValues& values);
   static std::string contradiction(const ParameterValues& values);
+  static std::string misfit(const GroupSpec& group);
 
   explicit ShardDirectory(const ParameterValues& values);
 
@@ -88,6 +96,7 @@ class ShardDirectory final : public Node {
   void tell_map(Context& ctx);
   void tell_range(Context& ctx, const Entry& entry, NodeId shard) const;
   void give_up(Context& ctx, NodeId shard);
+  void set_abandoned(Context& ctx, std::int32_t shard, bool is_abandoned);
   void cancel_needless(Context& ctx);
   void tell_what_moves(Context& ctx);
   void let_go(Context& ctx);
@@ -108,6 +117,8 @@ class ShardDirectory final : public Node {
   }
 
   const std::string group_;
+  const bool is_stateless_;  // the group has no data to move
+  const bool is_followed_;   // consumers read the group's change feed
   const sharding::Placement placement_;
   const std::int64_t initial_members_;  // 0: all
   const std::int64_t moves_max_;        // 0: half of the shards
@@ -133,6 +144,13 @@ class ShardDirectory final : public Node {
   std::map<NodeId, std::int64_t> asking_;         // for what is newer than this, once all of it is on the disk
   std::map<NodeId, SyncedDisk::Write> ordering_;  // nodes that are told when their orders are on the disk
   TimerId pause_timer_;
+
+  // Tells the readers of the shards' change feed which shards were abandoned (services/events/feed_source.h).
+  static constexpr Name kAbandonedCell{"abandoned-shards"};
+  std::vector<StoredEvent> abandoned_;
+  Feed feed_{[this](Context&, std::int64_t from, std::int64_t count, Feed::Page& page) {
+    page.events.assign(abandoned_.begin() + from, abandoned_.begin() + from + count);
+  }};
 };
 
 }  // namespace orrery

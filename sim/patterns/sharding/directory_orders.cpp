@@ -32,7 +32,10 @@ void ShardDirectory::on_shard_order(Context& ctx, const ShardOrder& order) {
     kept_.members.insert(place_of, shard);
     std::erase(kept_.leaving, shard);
     ctx.record(kShardAdded, node_of(shard));
-  } else if (order.what == kGiveUpShard && std::erase(kept_.leaving, shard) > 0) {
+    set_abandoned(ctx, shard, false);
+  } else if (order.what == kGiveUpShard &&
+             (std::erase(kept_.leaving, shard) > 0 || (is_followed_ && !is_member(shard)))) {
+    // A removed shard still holds its partition of the change feed.
     give_up(ctx, node_of(shard));
   } else {
     if (!is_member(shard)) return refuse(ctx, order, Refused::has_none);
@@ -87,6 +90,13 @@ void ShardDirectory::give_up(Context& ctx, NodeId shard) {
     ++lost;
   }
   ctx.record(kShardGivenUp, shard, lost, 0, kept_.map.epoch());
+  set_abandoned(ctx, shard_of(shard), true);
+}
+
+void ShardDirectory::set_abandoned(Context& ctx, std::int32_t shard, bool is_abandoned) {
+  if (!is_followed_) return;
+  abandoned_.push_back({.what = is_abandoned ? kGiveUpShard : kAddShard, .key = shard, .value = is_abandoned ? 1 : 0});
+  ctx.storage().write(kAbandonedCell, abandoned_);
 }
 
 void ShardDirectory::on_split_order(Context& ctx, const ShardOrder& order) {

@@ -2,7 +2,12 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
+#include <utility>
 
+#include "patterns/sharding/keyspace.h"
+#include "services/data/change_log.h"
+#include "services/data/data.h"
 #include "services/data/migrator.h"
 #include "services/data/shard_map.h"
 
@@ -18,6 +23,27 @@ enum class BatchTiming : std::uint8_t { early, due, late };
 inline BatchTiming timing_of(const CopyBatch& batch, const ShardMap& map) {
   const std::int64_t ordered = batch.copy / kCopiesAnEpoch, known = map.is_empty() ? 0 : map.at(batch.range.from).epoch;
   return ordered > known ? BatchTiming::early : ordered == known ? BatchTiming::due : BatchTiming::late;
+}
+
+// For the last batch from shard number `partition`. `changes` is nullptr if nobody follows the shards.
+inline std::shared_ptr<const Handover> handover_of(const Data& data, ChangeFeed* changes, std::size_t partition) {
+  Handover handover{data.fences()};
+  if (changes != nullptr) {
+    handover.barrier.resize(partition + 1);
+    handover.barrier.back() = changes->log().size();
+  }
+  return std::make_shared<const Handover>(std::move(handover));
+}
+
+// What the target applies for a batch. The first batch of a copy replaces what an earlier copy left.
+inline Data::Change change_of(const CopyBatch& batch, bool is_first, const Keyspace& keyspace) {
+  Data::Change change{.handover = batch.handover};
+  if (is_first) change.gone = keyspace.keys_in(batch.range);
+  if (batch.changes == nullptr)
+    change.part = batch.part;
+  else
+    change.events = *batch.changes;
+  return change;
 }
 
 struct EarlyBatch {

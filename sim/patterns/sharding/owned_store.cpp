@@ -7,7 +7,7 @@
 namespace orrery::sharding {
 
 bool OwnedStore::is_read(Name operation) const {
-  return store_.is_read(operation) || operation == store_operations::kGetMany || operation == store_operations::kCount;
+  return store_->is_read(operation) || operation == store_operations::kGetMany || operation == store_operations::kCount;
 }
 
 std::optional<Result> OwnedStore::refusal(const Operation& operation) const {
@@ -21,9 +21,9 @@ std::optional<Result> OwnedStore::refusal(const Operation& operation) const {
 Result OwnedStore::read(const Operation& operation) const {
   if (operation.what == store_operations::kCount) {
     std::int64_t records = 0;
-    const auto* asked = operation.body.as<std::vector<ShardMap::Range>>();
-    if (asked == nullptr || map_.is_empty()) return AnswerStatus::conflict;
-    for (const ShardMap::Range range : *asked) {
+    using Asked = std::vector<ShardMap::Range>;
+    if (!operation.body.holds<Asked>() || map_.is_empty()) return AnswerStatus::conflict;
+    for (const ShardMap::Range range : *operation.body.as<Asked>()) {
       for (std::int64_t at = range.from; at < range.to; at = map_.at(at).range.to)
         if (map_.owner(at) != shard_) return AnswerStatus::conflict;
       records += records_in(range);
@@ -32,26 +32,35 @@ Result OwnedStore::read(const Operation& operation) const {
   }
   if (const std::optional<Result> instead = refusal(operation)) return *instead;
   if (operation.what == store_operations::kGetMany) return {AnswerStatus::ok, operation.value};
-  return store_.read(operation);
+  return store_->read(operation);
 }
 
 std::int64_t OwnedStore::records_in(ShardMap::Range range) const {
   std::int64_t added = 0;
   const auto is_in = keyspace_.keys_in(range);
-  store_.part([&](std::int64_t key) {
+  store_->part([&](std::int64_t key) {
     if (key > keyspace_.items && is_in(key)) ++added;
     return false;
   });
   return keyspace_.size_of(range) / std::max<Bytes>(1, keyspace_.value_size) + added;
 }
 
+bool OwnedStore::accepts_writes(const std::vector<ShardMap::Range>& ranges) const {
+  if (map_.is_empty()) return false;
+  for (const ShardMap::Range range : ranges)
+    for (std::int64_t at = range.from; at < range.to; at = map_.at(at).range.to)
+      if (map_.owner(at) != shard_ || is_paused(map_.at(at))) return false;
+  return true;
+}
+
 Result OwnedStore::decide(const Operation& operation, std::vector<StoredEvent>& events) const {
+  if (is_read(operation.what)) return read(operation);
   if (operation.what == kLearnRanges || operation.what == kPauseRange) {
     events.push_back({.what = operation.what, .body = operation.body});
     return {};
   }
   if (const std::optional<Result> instead = refusal(operation)) return *instead;
-  return store_.decide(operation, events);
+  return store_->decide(operation, events);
 }
 
 void OwnedStore::evolve(const StoredEvent& event) {
@@ -64,22 +73,22 @@ void OwnedStore::evolve(const StoredEvent& event) {
     for (const ShardMap::Entry& entry : news.changes) map_.learn(entry);
     if (paused_ && map_.at(paused_->range.from) != *paused_) paused_.reset();
   } else {
-    store_.evolve(event);
+    store_->evolve(event);
     recent_.push_back(event);
   }
 }
 
-std::int64_t OwnedStore::digest() const { return Digest().add(store_.digest()).add(map_.epoch()).value(); }
+std::int64_t OwnedStore::digest() const { return Digest().add(store_->running_digest()).add(map_.epoch()).value(); }
 
 StateMachine::Part OwnedStore::part(const KeyTest& is_wanted) const {
-  Part rows = store_.part(is_wanted);
+  Part rows = store_->part(is_wanted);
   if (is_wanted) return {StoredValue::of(Snapshot{std::move(rows.state)}), rows.size};
   return {StoredValue::of(Snapshot{std::move(rows.state), keyspace_, map_, paused_}), rows.size};
 }
 
 void OwnedStore::join(const StoredValue& part) {
   const Snapshot& whole = *part.as<Snapshot>();
-  store_.join(whole.rows);
+  store_->join(whole.rows);
   if (whole.map.is_empty()) return;
   keyspace_ = whole.keyspace;
   map_ = whole.map;
@@ -87,7 +96,7 @@ void OwnedStore::join(const StoredValue& part) {
 }
 
 void OwnedStore::drop(const KeyTest& is_gone) {
-  store_.drop(is_gone);
+  store_->drop(is_gone);
   if (is_gone) return;
   map_ = {};
   paused_.reset();

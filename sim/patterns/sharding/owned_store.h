@@ -1,4 +1,4 @@
-// The machine of a shard that several nodes keep by one log: a key-value store, and which ranges of it are the shard's.
+// The machine of a shard that several nodes keep by one log: the data, and which ranges of it are the shard's.
 // Each step of a move is a command in the log, so that all copies agree on it, and a new leader goes on where the old
 // one was. What is not the shard's is answered with a redirect, and a write for a range that is paused is refused.
 #pragma once
@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "patterns/sharding/keyspace.h"
-#include "services/data/key_value.h"
 
 namespace orrery::sharding {
 
@@ -23,8 +22,8 @@ class OwnedStore final : public StateMachine {
     std::vector<ShardMap::Entry> changes = {};
   };
 
+  explicit OwnedStore(std::unique_ptr<StateMachine> store) : store_(std::move(store)) {}
   // `shard`: the first node of its own.
-  explicit OwnedStore(Bytes bytes_per_key) : store_(bytes_per_key) {}
   void be(NodeId shard) { shard_ = shard; }
 
   const ShardMap& map() const { return map_; }
@@ -33,11 +32,14 @@ class OwnedStore final : public StateMachine {
   // What has happened since it was asked last, for whoever copies a range.
   std::vector<StoredEvent> take_recent() { return std::exchange(recent_, {}); }
   std::int64_t records_in(ShardMap::Range range) const;
+  // Whether the shard owns all of the ranges and has paused none of them.
+  bool accepts_writes(const std::vector<ShardMap::Range>& ranges) const;
 
   bool is_read(Name operation) const override;
   Result read(const Operation& operation) const override;
   Result decide(const Operation& operation, std::vector<StoredEvent>& events) const override;
   void evolve(const StoredEvent& event) override;
+  Result result_of(const StoredEvent& event) const override { return store_->result_of(event); }
   std::int64_t digest() const override;
   Part part(const KeyTest& is_wanted = nullptr) const override;
   void join(const StoredValue& part) override;
@@ -54,7 +56,7 @@ class OwnedStore final : public StateMachine {
   std::optional<Result> refusal(const Operation& operation) const;
 
   NodeId shard_ = kNoNode;
-  KeyValueStore store_;
+  std::unique_ptr<StateMachine> store_;
   Keyspace keyspace_;
   ShardMap map_;
   std::optional<ShardMap::Entry> paused_;

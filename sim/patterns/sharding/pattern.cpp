@@ -13,7 +13,9 @@
 #include "patterns/sharding/sharding_checkers.h"
 #include "patterns/sharding/sharding_events.h"
 #include "patterns/sharding/sharding_metrics.h"
-#include "services/data/key_value.h"
+#include "services/data/machines.h"
+#include "services/events/feed_source.h"
+#include "services/protocol/health_probe.h"
 
 namespace orrery {
 namespace {
@@ -21,11 +23,17 @@ namespace {
 using namespace sharding;
 
 // Numbers that a store hands out in turn would begin anew on each shard.
-std::vector<Name> answers_of_shards(const ParameterValues&) {
-  std::vector<Name> names = KeyValueStore::operations();
+std::vector<Name> answers_of_shards(const ParameterValues& values) {
+  std::vector<Name> names = machine_operations(data_of(values));
   std::erase(names, KeyValueStore::kCreate);
   names.insert(names.end(), {store_operations::kGetMany, store_operations::kCount});
   return names;
+}
+
+std::unique_ptr<EventReader> make_shards_reader(const ReaderSettings& settings, EventSink& sink) {
+  const ParameterValues& values = settings.source->values;
+  return make_replicated_feed_reader(settings, sink, static_cast<std::size_t>(values.integer("replication_factor")),
+                                     system_of(values).linked(values, "directory")->nodes.front());
 }
 
 const std::vector<NodeKind>& kinds() {
@@ -38,15 +46,17 @@ const std::vector<NodeKind>& kinds() {
        .uses = {.service_time = true, .disk = true},
        .fields = Shard::fields,
        .events = Shard::events,
-       .messages =
-           message_types<CopyBatch, BatchTaken, AskMap, CommitMove, SizesTold, AskSplit, ShardOrder, ServiceAnswer,
-                         ClusterBeat, ClusterFail, AskPromotion, PromotionVote, SetSlot, SlotWasSet, MigrateKeys,
-                         KeysMigrated, ReplicaStream, AskSync, FullSync, ClusterUpdate, OrphanedRanges>(),
+       .messages = message_types<CopyBatch, BatchTaken, AskMap, CommitMove, SizesTold, AskSplit, ShardOrder,
+                                 ServiceAnswer, ClusterBeat, ClusterFail, AskPromotion, PromotionVote, SetSlot,
+                                 SlotWasSet, MigrateKeys, KeysMigrated, ReplicaStream, AskSync, FullSync, ClusterUpdate,
+                                 OrphanedRanges, HealthReport, Fetched>(),
        .make = Shard::make,
        .make_checkers = shard_checkers,
        .contradiction = Shard::contradiction,
+       .misfit = misfit_of_shards,
        .serves = true,
        .answers = answers_of_shards,
+       .make_reader = make_shards_reader,
        .orders = Shard::orders,
        .main_settings = {"directory", "service_time", "hand_over", "replication_factor", "copy.batch", "copy.speed"}},
       {.name = "replica-shard",
@@ -59,12 +69,14 @@ const std::vector<NodeKind>& kinds() {
        .messages = message_types<raft::RequestVote, raft::RequestVoteReply, raft::PreVote, raft::PreVoteReply,
                                  raft::AppendEntries, raft::AppendEntriesReply, raft::InstallSnapshot,
                                  raft::InstallSnapshotReply, raft::TimeoutNow, ServiceAnswer, ServiceCall, CopyBatch,
-                                 BatchTaken, ShardLeader, AskMap, CommitMove, ShardOrder>(),
+                                 BatchTaken, ShardLeader, AskMap, CommitMove, ShardOrder, HealthReport, Fetched>(),
        .make = ReplicaShard::make,
        .make_checkers = replica_shard_checkers,
        .contradiction = Raft::contradiction,
+       .misfit = misfit_of_shards,
        .serves = true,
        .answers = answers_of_shards,
+       .make_reader = make_shards_reader,
        .orders = ReplicaShard::orders(),
        .main_settings = {"directory", "replication_factor", "copy.batch"}},
       {.name = "shard-router",
@@ -74,9 +86,10 @@ const std::vector<NodeKind>& kinds() {
        .parameters = &ShardRouter::parameters,
        .fields = ShardRouter::fields,
        .events = ShardRouter::events,
-       .messages = message_types<ServiceCall, ServiceAnswer, AskMap>(),
+       .messages = message_types<ServiceCall, ServiceAnswer, AskMap, HealthReport>(),
        .make = ShardRouter::make,
        .contradiction = ShardRouter::contradiction,
+       .misfit = ShardRouter::misfit,
        .serves = true,
        .calls = true,
        .orders = ShardRouter::orders,
@@ -89,10 +102,11 @@ const std::vector<NodeKind>& kinds() {
        .uses = {.disk = true},
        .fields = ShardDirectory::fields,
        .events = ShardDirectory::events,
-       .messages = message_types<MapTold, RangeTold, BalanceTold, OrdersKept, OrphanedRanges>(),
+       .messages = message_types<MapTold, RangeTold, BalanceTold, OrdersKept, OrphanedRanges, Fetched>(),
        .make = ShardDirectory::make,
        .make_checkers = directory_checkers,
        .contradiction = ShardDirectory::contradiction,
+       .misfit = ShardDirectory::misfit,
        .main_settings = {"shards", "placement", "chunks", "members", "items", "value_size"}},
       {.name = "shard-balancer",
        .pattern = "sharding",

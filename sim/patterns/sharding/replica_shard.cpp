@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "patterns/leader_election/raft_events.h"
+#include "patterns/sharding/shard_fence.h"
 #include "patterns/sharding/sharding_events.h"
+#include "services/data/machines.h"
 
 namespace orrery {
 
@@ -30,7 +32,7 @@ const Parameters& ReplicaShard::parameters() {
                                  "shard writes each batch to its Raft log"},
                                 {"copy.pause", ParameterType::duration, "0ns", "0ns..24h",
                                  "Delay between two batches of data when keys move to another shard"}};
-    list.insert(list.end(), Raft::parameters.begin(), Raft::parameters.end());
+    list.insert(list.end(), Raft::store_parameters().begin(), Raft::store_parameters().end());
     return Parameters(std::move(list));
   }();
   return all;
@@ -67,6 +69,9 @@ const std::vector<std::string_view>& ReplicaShard::orders() {
 std::unique_ptr<Node> ReplicaShard::make(const ParameterValues& values) {
   return std::make_unique<ReplicaShard>(values);
 }
+
+ReplicaShard::ReplicaShard(const ParameterValues& values)
+    : ReplicaShard(values, new OwnedStore(make_machine(data_of(values), values.size("bytes_per_key")))) {}
 
 ReplicaShard::ReplicaShard(const ParameterValues& values, OwnedStore* machine)
     : Raft(values, std::unique_ptr<StateMachine>(machine)),
@@ -143,6 +148,36 @@ void ReplicaShard::on_synced(Context& ctx, SyncId sync) {
 void ReplicaShard::on_order(Context& ctx, const Order& order) {
   if (order.what == raft::kTransferLeadership) return Raft::on_order(ctx, order);
   pending_orders_.pass_on(ctx, order);
+}
+
+void ReplicaShard::on_reset(Context& ctx, NodeId peer) {
+  Raft::on_reset(ctx, peer);
+  if (role() != Role::leader) return;
+  if (peer == directory_) ctx.reset_timer(ask_timer_, kAskMapAgain, kAskOften);
+  if (const auto target = giving_ ? leaders_.find(giving_->next) : leaders_.end();
+      target != leaders_.end() && target->second == peer)
+    migrator_.on_reset(ctx);
+}
+
+Result ReplicaShard::execute(const raft::Entry& entry, std::vector<StoredEvent>& published) {
+  const Operation& operation = entry.operation;
+  if (operation.body.holds<ShardFence>()) {
+    const ShardFence& fence = *operation.body.as<ShardFence>();
+    if (!store_.accepts_writes(fence.ranges)) return AnswerStatus::conflict;
+    data().take_in(fence.change());
+    return {AnswerStatus::ok, changes() != nullptr ? changes()->log().size() : 0};
+  }
+  const Result result = Raft::execute(entry, published);
+  if (changes() == nullptr) return result;
+  if (operation.what == OwnedStore::kLearnRanges || operation.what == OwnedStore::kPauseRange) {
+    published.clear();
+  } else if (operation.body.holds<Barrier>() && operation.what == kRaise) {
+    changes()->log().append_barrier(*operation.body.as<Barrier>());
+  } else if (operation.body.holds<Data::Change>()) {
+    if (const auto& handover = operation.body.as<Data::Change>()->handover)
+      changes()->log().append_barrier(handover->barrier);
+  }
+  return result;
 }
 
 // At the end of every handler: whoever leads looks what has happened to the machine.
@@ -290,12 +325,7 @@ void ReplicaShard::take_batch(Context& ctx, NodeId source, const CopyBatch& batc
   const auto verdict = taken_.judge(source, batch);
   if (verdict != CopiesTaken::Verdict::first && verdict != CopiesTaken::Verdict::next)
     return ctx.send(source, taken_.answer(source, batch));
-  Data::Change change;
-  if (verdict == CopiesTaken::Verdict::first) change.gone = store_.keyspace().keys_in(batch.range);
-  if (batch.changes == nullptr)
-    change.part = batch.part;
-  else
-    change.events = *batch.changes;
+  Data::Change change = change_of(batch, verdict == CopiesTaken::Verdict::first, store_.keyspace());
   propose(ctx, {Step::take_batch, source, batch},
           {Data::kTakeIn, 0, batch.number, kAnyVersion, StoredValue::of(std::move(change))}, batch.size);
 }
@@ -312,6 +342,8 @@ void ReplicaShard::send_batch(Context& ctx, NodeId target, CopyBatch batch) {
   if (sent_.copy == batch.copy && sent_.number == batch.number)
     leader = NodeId{index(target) + (index(leader) - index(target) + 1) % static_cast<std::uint32_t>(replicas_)};
   ctx.record(kBatchSent, leader, batch.size, batch.copy, batch.number);
+  if (batch.is_last)
+    batch.handover = handover_of(data(), changes(), ctx.position() / static_cast<std::size_t>(replicas_));
   sent_ = std::move(batch);
   ctx.send(leader, sent_);
 }

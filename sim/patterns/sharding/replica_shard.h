@@ -33,14 +33,14 @@ class ReplicaShard : public Raft, private CopyOwner {
   static const std::vector<std::string_view>& orders();
   static std::unique_ptr<Node> make(const ParameterValues& values);
 
-  explicit ReplicaShard(const ParameterValues& values)
-      : ReplicaShard(values, new sharding::OwnedStore(values.size("bytes_per_key"))) {}
+  explicit ReplicaShard(const ParameterValues& values);
 
   void on_start(Context& ctx) override;
   void on_message(Context& ctx, const Envelope& envelope) override;
   void on_timer(Context& ctx, TimerId timer) override;
   void on_synced(Context& ctx, SyncId sync) override;
   void on_order(Context& ctx, const Order& order) override;
+  void on_reset(Context& ctx, NodeId peer) override;
 
  private:
   // A command of its own in the log, and what follows once it is there.
@@ -54,6 +54,7 @@ class ReplicaShard : public Raft, private CopyOwner {
   ReplicaShard(const ParameterValues& values, sharding::OwnedStore* machine);  // takes it over
 
   std::span<const NodeId> servers(Context& ctx) const override;
+  Result execute(const raft::Entry& entry, std::vector<StoredEvent>& published) override;
   void act(Context& ctx);
   void follow(Context& ctx);
   void on_map(Context& ctx, const sharding::MapTold& told);

@@ -7,8 +7,11 @@
 
 #include "kit/client_records.h"
 #include "kit/store_operations.h"
+#include "patterns/sharding/directory.h"
+#include "patterns/sharding/shard_fence.h"
 #include "patterns/sharding/sharding_events.h"
 #include "services/calls/call_events.h"
+#include "services/server/worker_pool.h"
 
 namespace orrery {
 
@@ -19,10 +22,6 @@ namespace {
 constexpr Name kRefresh{"refresh_map"}, kAnew{"count_anew"};
 constexpr Duration kAskFirst = Duration::milliseconds(50), kAnewAfter = Duration::milliseconds(2);
 constexpr Duration kAskOnFailure = Duration::seconds(1);  // so often at most
-
-bool is_divided(const Operation& operation) {
-  return operation.what == store_operations::kGetMany || operation.what == store_operations::kCount;
-}
 
 }  // namespace
 
@@ -35,7 +34,7 @@ const Parameters ShardRouter::parameters{
 };
 const std::vector<Field> ShardRouter::fields{kMapEpoch, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone,
                                              calls::kProbesFailed};
-const std::vector<DomainEvent> ShardRouter::events = calls::events_with({kCounted});
+const std::vector<DomainEvent> ShardRouter::events = calls::events_with({kCounted, service::kErrorAnswered});
 const std::vector<std::string_view> ShardRouter::orders = calls::orders_with({});
 
 std::unique_ptr<Node> ShardRouter::make(const ParameterValues& values) { return std::make_unique<ShardRouter>(values); }
@@ -50,32 +49,40 @@ std::string ShardRouter::contradiction(const ParameterValues& values) {
   return {};
 }
 
+std::string ShardRouter::misfit(const GroupSpec& group) {
+  const GroupSpec& directory = *system_of(group.values).linked(group.values, "directory");
+  const std::string& shards = directory.values.word("shards");
+  if (group.values.calls().front().target == shards) return {};
+  return fmt::format("calls: '{}' places keys on '{}', not on '{}': call that group, or name another directory",
+                     directory.name, shards, group.values.calls().front().target);
+}
+
 ShardRouter::ShardRouter(const ParameterValues& values)
     : values_(values),
       directory_name_(values_.word("directory")),
       refresh_(values_.has("refresh") ? values_.duration("refresh") : Duration()),
-      caller_(0, values_.calls().front(), *this) {}
+      fences_shards_(stores_shards(system_of(values).find(values.calls().front().target))),
+      callers_(values_.calls(), *this) {}
 
 void ShardRouter::on_start(Context& ctx) {
   directory_ = ctx.group(directory_name_).front();
   first_shard_ = ctx.group(values_.calls().front().target).front();
-  caller_.start(ctx);
+  callers_.start(ctx);
   ask_for_map(ctx);
 }
 
 void ShardRouter::on_message(Context& ctx, const Envelope& envelope) {
-  match(
-      envelope, [&](const ServiceCall& call) { on_call(ctx, envelope.from(), call); },
-      [&](const ServiceAnswer& answer) { caller_.on_answer(ctx, answer); },
-      [&](const MapTold& told) {
-        if (!told.is_of_use_after(heard_to_)) return;
-        keyspace_ = told.keyspace;
-        heard_to_ = std::max(heard_to_, told.epoch);
-        if (map_.is_empty() || (told.is_whole() && std::exchange(has_believed_, false))) map_ = *told.map;
-        told.for_each([&](const ShardMap::Entry& entry) { map_.learn(entry); });
-        if (!has_believed_ && map_.epoch() == told.epoch) map_ = *told.map;
-        ctx.expose(kMapEpoch, map_.epoch());
-      });
+  if (server_.on_message(ctx, envelope, [&](const ServiceCall& call) { on_call(ctx, envelope.from(), call); })) return;
+  if (callers_.on_message(ctx, envelope)) return;
+  match(envelope, [&](const MapTold& told) {
+    if (!told.is_of_use_after(heard_to_)) return;
+    keyspace_ = told.keyspace;
+    heard_to_ = std::max(heard_to_, told.epoch);
+    if (map_.is_empty() || (told.is_whole() && std::exchange(has_believed_, false))) map_ = *told.map;
+    told.for_each([&](const ShardMap::Entry& entry) { map_.learn(entry); });
+    if (!has_believed_ && map_.epoch() == told.epoch) map_ = *told.map;
+    ctx.expose(kMapEpoch, map_.epoch());
+  });
 }
 
 void ShardRouter::on_timer(Context& ctx, TimerId timer) {
@@ -84,7 +91,7 @@ void ShardRouter::on_timer(Context& ctx, TimerId timer) {
     for (const std::uint32_t slot : std::exchange(outdated_, {})) ask(ctx, slot);
     return;
   }
-  caller_.on_timer(ctx, timer);
+  callers_.on_timer(ctx, timer);
 }
 
 void ShardRouter::ask_for_map(Context& ctx) {
@@ -97,23 +104,32 @@ void ShardRouter::ask_for_map(Context& ctx) {
 }
 
 void ShardRouter::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
-  const Instant until = call.left == Duration::max() ? Instant::max() : ctx.clock() + call.left;
-  ask(ctx, waiting_.add({.from = from, .call = call, .until = until}));
+  ask(ctx, waiting_.add({.from = from, .call = call, .until = deadline_of(ctx, call)}));
+}
+
+bool ShardRouter::is_divided(const Waiting& waiting) const {
+  const Name what = waiting.call.operation.what;
+  return what == store_operations::kGetMany || what == store_operations::kCount ||
+         (what == kRaise && fences_shards_ && !waiting.is_fenced);
 }
 
 void ShardRouter::ask(Context& ctx, std::uint32_t slot) {
   Waiting& waiting = waiting_[slot];
   const ServiceCall call = waiting.call;
-  if (is_divided(call.operation) && map_.is_empty()) return begin_anew(ctx, slot);
   const Duration left = waiting.until == Instant::max() ? Duration::max() : waiting.until - ctx.clock();
+  if (!is_divided(waiting))
+    return callers_[0].call(ctx, {call.origin, call.idempotency_key, call.operation, call.size, left}, slot);
+  if (map_.is_empty()) return begin_anew(ctx, slot);
   const std::vector<Operation> parts = parts_of(call.operation);
+  if (parts.empty()) return server_.respond(ctx, waiting_.take(slot).from, {call.from});
   waiting.calls = static_cast<std::int64_t>(parts.size());
   waiting.sum = 0;
   waiting.is_outdated = false;
   for (std::size_t i = 0; i < parts.size(); ++i) {
+    const bool is_whole = parts.size() == 1 && call.operation.what != kRaise;
     const IdempotencyKey key =
-        parts.size() == 1 ? call.idempotency_key : idempotency_key(call.idempotency_key, static_cast<std::int64_t>(i));
-    caller_.call(ctx, {call.origin, key, parts[i], call.size, left}, slot);
+        is_whole ? call.idempotency_key : idempotency_key(call.idempotency_key, static_cast<std::int64_t>(i));
+    callers_[0].call(ctx, {call.origin, key, parts[i], call.size, left}, slot);
   }
 }
 
@@ -128,37 +144,58 @@ std::vector<Operation> ShardRouter::parts_of(const Operation& operation) const {
       part.body = StoredValue::of(std::move(together));
       parts.push_back(std::move(part));
     }
-  } else if (operation.what == store_operations::kCount) {
+  } else {
     std::map<NodeId, std::vector<ShardMap::Range>> ranges;
     for (const ShardMap::Entry& entry : map_.entries()) ranges[entry.owner].push_back(entry.range);
     for (auto& [shard, owned] : ranges) {
       Operation part{operation.what, operation.key, static_cast<std::int64_t>(index(shard))};
-      part.body = StoredValue::of(std::move(owned));
+      if (operation.what == kRaise) {
+        part.what = kFenceShard;
+        part.body = StoredValue::of(ShardFence{{operation.key, operation.value}, std::move(owned)});
+      } else {
+        part.body = StoredValue::of(std::move(owned));
+      }
       parts.push_back(std::move(part));
     }
-  } else {
-    parts.push_back(operation);
   }
   return parts;
 }
 
 void ShardRouter::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) {
   const auto slot = static_cast<std::uint32_t>(ticket);
+  if (is_divided(waiting_[slot])) return on_part_end(ctx, slot, end);
+  const Waiting over = waiting_.take(slot);
+  server_.respond(ctx, over.from, over.call.from, over.call.operation, end);
+}
+
+void ShardRouter::on_part_end(Context& ctx, std::uint32_t slot, const CallEnd& end) {
   Waiting& waiting = waiting_[slot];
-  const bool has_parts = is_divided(waiting.call.operation);
-  waiting.is_ok = waiting.is_ok && end.is_ok;
-  waiting.is_outdated = waiting.is_outdated || (has_parts && end.is_conflict());
+  const bool is_fence = waiting.call.operation.what == kRaise;
+  // A fallback is no proof that a shard has the fence.
+  waiting.is_ok = waiting.is_ok && end.is_ok && (end.is_full || !is_fence);
+  waiting.is_outdated = waiting.is_outdated || end.is_conflict();
   waiting.sum += end.result.value;
+  if (is_fence && waiting.is_ok && end.answered_by != kNoNode) {
+    const std::size_t shard =
+        (index(end.answered_by) - index(first_shard_)) / static_cast<std::size_t>(keyspace_.replicas);
+    waiting.feed_ends.resize(std::max(waiting.feed_ends.size(), shard + 1));
+    waiting.feed_ends[shard] = end.result.value;
+  }
   if (--waiting.calls > 0) return;
   if (waiting.is_outdated && ctx.clock() < waiting.until) {
     waiting.is_ok = true;
     return begin_anew(ctx, slot);
   }
+  if (is_fence && waiting.is_ok) {
+    waiting.is_fenced = true;
+    waiting.call.operation.body = StoredValue::of(std::move(waiting.feed_ends));
+    return ask(ctx, slot);
+  }
   const Waiting over = waiting_.take(slot);
   if (over.call.operation.what == store_operations::kCount && over.is_ok)
     ctx.record(kCounted, over.from, over.call.origin.operation, over.sum);
-  const Result result = has_parts ? Result(over.is_ok ? AnswerStatus::ok : AnswerStatus::failed, over.sum) : end.result;
-  ctx.send(over.from, ServiceAnswer{over.call.from, result, end.is_full || !end.is_ok, end.may_have_effect});
+  const Result result(over.is_ok ? AnswerStatus::ok : AnswerStatus::failed, over.sum);
+  server_.respond(ctx, over.from, {over.call.from, result, end.is_full || !end.is_ok, end.may_have_effect || is_fence});
 }
 
 // By a newer map, if there is one by then.
@@ -172,8 +209,9 @@ void ShardRouter::begin_anew(Context& ctx, std::uint32_t slot) {
 NodeId ShardRouter::route(const CallRequest& request) {
   if (map_.is_empty()) return kNoNode;
   const Operation& operation = request.operation;
-  const NodeId shard = operation.what == store_operations::kCount ? NodeId{static_cast<std::uint32_t>(operation.value)}
-                                                                  : map_.owner(keyspace_.position(operation.key));
+  const bool names_shard = operation.what == store_operations::kCount || operation.what == kFenceShard;
+  const NodeId shard =
+      names_shard ? NodeId{static_cast<std::uint32_t>(operation.value)} : map_.owner(keyspace_.position(operation.key));
   const auto leader = leaders_.find(shard);
   return leader == leaders_.end() ? shard : leader->second;
 }

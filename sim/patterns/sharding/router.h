@@ -17,8 +17,10 @@
 
 #include "core/node.h"
 #include "core/slab.h"
+#include "kit/system_graph.h"
 #include "patterns/sharding/sharding_messages.h"
-#include "services/calls/caller.h"
+#include "services/calls/caller_set.h"
+#include "services/server/server.h"
 
 namespace orrery {
 
@@ -30,6 +32,7 @@ class ShardRouter final : public Node, private CallOwner {
   static const std::vector<std::string_view> orders;
   static std::unique_ptr<Node> make(const ParameterValues& values);
   static std::string contradiction(const ParameterValues& values);
+  static std::string misfit(const GroupSpec& group);
 
   // `values` has one call.
   explicit ShardRouter(const ParameterValues& values);
@@ -37,8 +40,9 @@ class ShardRouter final : public Node, private CallOwner {
   void on_start(Context& ctx) override;
   void on_message(Context& ctx, const Envelope& envelope) override;
   void on_timer(Context& ctx, TimerId timer) override;
-  void on_reset(Context& ctx, NodeId peer) override { caller_.on_reset(ctx, peer); }
-  void on_order(Context& ctx, const Order& order) override { caller_.on_order(ctx, order); }
+  void on_reset(Context& ctx, NodeId peer) override { callers_.on_reset(ctx, peer); }
+  void on_order(Context& ctx, const Order& order) override { callers_.on_order(ctx, order); }
+  bool has_drained() const override { return server_.is_idle(); }
 
  private:
   struct Waiting {
@@ -49,11 +53,15 @@ class ShardRouter final : public Node, private CallOwner {
     std::int64_t sum = 0;    // of what they answered
     bool is_ok = true;
     bool is_outdated = false;  // the map that it went by
+    std::vector<std::int64_t> feed_ends = {};  // of a fence, by shard (shard_fence.h)
+    bool is_fenced = false;                    // on all shards
   };
   void ask_for_map(Context& ctx);
   void on_call(Context& ctx, NodeId from, const ServiceCall& call);
   void ask(Context& ctx, std::uint32_t slot);
   void begin_anew(Context& ctx, std::uint32_t slot);
+  bool is_divided(const Waiting& waiting) const;
+  void on_part_end(Context& ctx, std::uint32_t slot, const CallEnd& end);
   std::vector<Operation> parts_of(const Operation& operation) const;
   void on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) override;
   NodeId route(const CallRequest& request) override;
@@ -63,7 +71,9 @@ class ShardRouter final : public Node, private CallOwner {
   const ParameterValues values_;
   const std::string directory_name_;
   const Duration refresh_;  // 0: never
-  Caller caller_;
+  const bool fences_shards_;  // it calls shards that store data
+  Server server_;
+  CallerSet callers_;
   Slab<Waiting> waiting_;
   std::vector<std::uint32_t> outdated_;  // that begin anew
   TimerId anew_timer_;

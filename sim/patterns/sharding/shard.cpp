@@ -5,7 +5,9 @@
 
 #include "patterns/sharding/redis/redis_shard.h"
 #include "patterns/sharding/sharding_events.h"
+#include "services/data/machines.h"
 #include "services/protocol/service_events.h"
+#include "services/protocol/store_events.h"
 
 namespace orrery {
 
@@ -62,6 +64,7 @@ const Parameters Shard::parameters{
     {"compacts", ParameterType::boolean, "true", "",
      "Whether a shard frees memory when it deletes data that has moved to another shard. If false, fragmentation keeps "
      "the memory in use"},
+    kDataParameter,
 };
 std::unique_ptr<Node> Shard::make(const ParameterValues& values) {
   if (values.word("hand_over") == "redis") return std::make_unique<RedisShard>(values);
@@ -100,7 +103,9 @@ const std::vector<DomainEvent> Shard::events{kTookOver,
                                              kClusterUp,
                                              service::kQueueFull,
                                              service::kEffectApplied,
-                                             service::kEffectKnown};
+                                             service::kEffectKnown,
+                                             service::kErrorAnswered,
+                                             store::kCommitted};
 const std::vector<std::string_view> Shard::orders{kAddShard.text(), kRemoveShard.text(), kGiveUpShard.text(),
                                                   kMoveRange.text(), kSplitRange.text()};
 
@@ -147,6 +152,16 @@ void Shard::on_timer(Context& ctx, TimerId timer) {
   show(ctx);
 }
 
+void Shard::on_reset(Context& ctx, NodeId peer) {
+  ShardServer::on_reset(ctx, peer);
+  if (peer == migrator_.target()) migrator_.on_reset(ctx);
+}
+
+void Shard::on_durable(Context& ctx) {
+  acknowledge_durable(ctx);
+  if (disk_.is_durable(paused_after_)) migrator_.on_paused(ctx);
+}
+
 void Shard::on_range(Context& ctx, const ShardMap::Entry& before, const ShardMap::Entry& entry) {
   if (taking_ && map_.at(taking_->from).next != self_) {
     taking_.reset();
@@ -181,7 +196,7 @@ void Shard::follow(Context& ctx, const ShardMap::Entry& entry) {
 }
 
 bool Shard::is_held(std::int64_t position) const {
-  const bool is_paused = giving_ && migrator_.state() >= Migrator::State::paused && giving_->range.contains(position);
+  const bool is_paused = giving_ && migrator_.state() >= Migrator::State::pausing && giving_->range.contains(position);
   return is_paused || (ready_ && ready_->contains(position) && !owns(position));
 }
 
@@ -208,16 +223,20 @@ StateMachine::Part Shard::part_to_copy(const StateMachine::KeyTest& is_wanted) {
 }
 
 void Shard::send_batch(Context& ctx, NodeId target, CopyBatch batch) {
+  if (batch.is_last) batch.handover = paused_handover_;
   work_on(ctx, batch.size, [target, batch = std::move(batch)](Context& now) {
     now.record(kBatchSent, target, batch.size, batch.copy, batch.number);
     now.send(target, batch);
   });
 }
 
+// A write that the target takes over must not be missing from this shard's feed after a crash.
 bool Shard::on_pause(Context& ctx) {
   paused_since_ = ctx.clock();
   ctx.record(kPaused, giving_->next, giving_->range.from, giving_->range.to);
-  return true;
+  paused_after_ = disk_.latest();
+  paused_handover_ = handover_of(data_, changes_.get(), ctx.position());
+  return !changes_ || disk_.is_durable(paused_after_);
 }
 
 // Until the directory has said whose the range is.
@@ -233,12 +252,7 @@ void Shard::take_batch(Context& ctx, NodeId source, const CopyBatch& batch) {
   const auto verdict = taken_.judge(source, batch);
   if (verdict == CopiesTaken::Verdict::first || verdict == CopiesTaken::Verdict::next) {
     const bool is_first = verdict == CopiesTaken::Verdict::first;
-    Written written;
-    if (is_first) written.gone = keyspace_.keys_in(batch.range);
-    if (batch.changes == nullptr)
-      written.part = batch.part;
-    else
-      written.events = *batch.changes;
+    const Written written = change_of(batch, is_first, keyspace_);
     data_.take_in(written);
     taken_.take(source, batch);
     ctx.record(kBatchReceived, source, batch.size, batch.copy, batch.number);

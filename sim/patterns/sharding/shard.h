@@ -37,6 +37,7 @@ class Shard : public ShardServer, private CopyOwner {
   void on_restart(Context& ctx) override;
   void on_message(Context& ctx, const Envelope& envelope) override;
   void on_timer(Context& ctx, TimerId timer) override;
+  void on_reset(Context& ctx, NodeId peer) override;
 
  protected:
   // Whether calls for the position have to wait: it is about to be another's, or about to be its own.
@@ -58,7 +59,7 @@ class Shard : public ShardServer, private CopyOwner {
   void on_range(Context& ctx, const ShardMap::Entry& before, const ShardMap::Entry& entry) override;
   void follow(Context& ctx, const ShardMap::Entry& entry);
   void on_event(const StoredEvent& event) override { migrator_.on_event(event); }
-  void on_durable(Context& ctx) override { acknowledge_durable(ctx); }
+  void on_durable(Context& ctx) override;
   bool is_in_a_hurry() const override { return ready_ || ShardServer::is_in_a_hurry(); }
   Name hand_over() const override;
   std::int64_t others_items() const override;
@@ -81,6 +82,8 @@ class Shard : public ShardServer, private CopyOwner {
   Migrator migrator_;
   std::optional<ShardMap::Entry> giving_;
   Instant paused_since_;
+  SyncedDisk::Write paused_after_ = 0;  // the last write before the pause
+  std::shared_ptr<const Handover> paused_handover_;
   Bytes values_in_batch_ = 0;
   TimerId commit_timer_;
   CopiesTaken taken_;

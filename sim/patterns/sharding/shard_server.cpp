@@ -6,9 +6,8 @@
 
 #include "kit/store_operations.h"
 #include "patterns/sharding/sharding_events.h"
-#include "services/data/key_value.h"
+#include "services/data/machines.h"
 #include "services/protocol/service_events.h"
-#include "services/protocol/timer_key.h"
 
 namespace orrery {
 
@@ -26,21 +25,25 @@ constexpr std::size_t kLogMax = 4096;  // entries; then the log is folded into a
 }  // namespace
 
 ShardServer::ShardServer(const ParameterValues& values)
-    : data_(std::make_unique<KeyValueStore>(kRowSize)),
+    : data_(make_machine(data_of(values), kRowSize)),
       directory_name_(values.word("directory")),
       replicas_(values.integer("replication_factor")),
-      workers_(values.integer("workers")),
-      service_time_(values.distribution("service_time")),
-      queue_max_(values.has("queue.limit") ? values.integer("queue.limit") : -1),
-      answer_size_(values.size("answer_size")),
+      system_(system_of(values)),
       copy_speed_(values.has("copy.speed") ? values.number("copy.speed") : 0),
       counts_owned_(values.word("counts") == "owned"),
       fetch_time_(values.duration("fetch_time")),
       memory_(values.has("memory") ? values.size("memory") : 0),
       disk_time_(values.distribution("disk_time")),
-      compacts_(values.boolean("compacts")) {}
+      compacts_(values.boolean("compacts")),
+      server_(values.size("answer_size")),
+      pool_(values) {}
+
+void ShardServer::open_feed(const Context& ctx) {
+  if (!changes_ && is_followed(system_, system_.group_of(ctx.self()))) changes_ = std::make_unique<ChangeFeed>();
+}
 
 void ShardServer::on_start(Context& ctx) {
+  open_feed(ctx);
   self_ = ctx.self();
   directory_ = ctx.group(directory_name_).front();
   pending_orders_.start(ctx, directory_);
@@ -49,23 +52,37 @@ void ShardServer::on_start(Context& ctx) {
 }
 
 void ShardServer::on_restart(Context& ctx) {
+  open_feed(ctx);
   Storage& storage = ctx.storage();
   std::size_t from = storage.first(kLog);
   if (const Kept* kept = storage.read<Kept>(kSnapshot)) {
     data_.join(kept->data.state);
     from = std::max(from, kept->log_length);
+    if (changes_) {
+      changes_->log() = kept->changes;
+      changes_->feed().grow_to(ctx, kept->committed);
+    }
   }
-  for (; from < storage.length(kLog); ++from) data_.take_in(storage.entry<Written>(kLog, from));
+  for (; from < storage.length(kLog); ++from) {
+    const Written& written = storage.entry<Written>(kLog, from);
+    data_.take_in(written);
+    if (changes_) add_to_feed(written);
+  }
+  // The disk may have kept writes whose sync had not completed.
+  if (changes_) changes_->commit_to(ctx, changes_->log().size());
   on_start(ctx);
 }
 
 void ShardServer::on_message(Context& ctx, const Envelope& envelope) {
   const NodeId from = envelope.from();
-  const bool is_call = match(envelope, [&](const ServiceCall& call) { on_call(ctx, from, call); });
+  const bool is_call = server_.on_message(ctx, envelope, [&](const ServiceCall& call) { on_call(ctx, from, call); });
   if (!is_call) {
     match(
         envelope, [&](const MapTold& told) { on_map(ctx, told); },
         [&](const OrdersKept& kept) { pending_orders_.on_kept(kept); },
+        [&](const Fetch& fetch) {
+          if (changes_) changes_->feed().on_fetch(ctx, from, fetch);
+        },
         [&](const RangeTold& told) {
           if (!map_.is_empty()) learn(ctx, told.entry);
         });
@@ -75,17 +92,22 @@ void ShardServer::on_message(Context& ctx, const Envelope& envelope) {
 }
 
 void ShardServer::on_timer(Context& ctx, TimerId timer) {
-  if (const auto slot = working_.take(table_key(timer))) {
+  if (const auto slot = pool_.on_timer(timer)) {
     on_served(ctx, *slot);
   } else if (timer == ask_timer_) {
     ask_for_map(ctx);
-  } else {
-    pending_orders_.on_timer(ctx, timer);
+  } else if (!pending_orders_.on_timer(ctx, timer) && changes_) {
+    changes_->feed().on_timer(ctx, timer);
   }
   show(ctx);
 }
 
 void ShardServer::on_order(Context& ctx, const Order& order) { pending_orders_.pass_on(ctx, order); }
+
+// News from the directory may have been lost.
+void ShardServer::on_reset(Context& ctx, NodeId peer) {
+  if (peer == directory_) ask_soon(ctx);
+}
 
 void ShardServer::ask_for_map(Context& ctx) {
   ctx.send(directory_, AskMap{heard_to_, is_new_life_, replicas_, splits()});
@@ -160,15 +182,8 @@ void ShardServer::learn(Context& ctx, const ShardMap::Entry& entry) {
 }
 
 void ShardServer::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
-  if (const double outage = ctx.outage(); outage > 0 && ctx.random(service::kOutageDraws).chance(outage))
-    return refuse(ctx, from, call, AnswerStatus::failed);
-  if (queue_max_ >= 0 && busy_ >= workers_ && static_cast<std::int64_t>(queue_.size()) >= queue_max_) {
-    ctx.record(service::kQueueFull, from, call.origin.operation, static_cast<std::int64_t>(queue_.size()),
-               index(call.origin.client));
-    return refuse(ctx, from, call, AnswerStatus::rejected);
-  }
-  const Instant deadline = call.left == Duration::max() ? Instant::max() : ctx.clock() + call.left;
-  enqueue(ctx, {.from = from, .call = call, .deadline = deadline});
+  if (pool_.rejects(ctx, from, call)) return server_.respond(ctx, from, {call.from, AnswerStatus::rejected});
+  enqueue(ctx, {.from = from, .call = call, .deadline = deadline_of(ctx, call)});
 }
 
 void ShardServer::work_on(Context& ctx, Bytes copied, Chore chore) {
@@ -176,22 +191,17 @@ void ShardServer::work_on(Context& ctx, Bytes copied, Chore chore) {
 }
 
 void ShardServer::free_worker(Context& ctx) {
-  --busy_;
+  pool_.release();
   take_up(ctx);
 }
 
 void ShardServer::enqueue(Context& ctx, Request request) {
-  queue_.push_back(requests_.add(std::move(request)));
+  pool_.push(ctx, requests_.add(std::move(request)));
   take_up(ctx);
 }
 
 void ShardServer::take_up(Context& ctx) {
-  while (busy_ < workers_ && !queue_.empty()) {
-    const std::uint32_t slot = queue_.front();
-    queue_.pop_front();
-    ++busy_;
-    working_.set(table_key(ctx.set_timer(service::kServed, time_for(ctx, requests_[slot]))), slot);
-  }
+  while (const auto slot = pool_.next(ctx)) pool_.start(ctx, *slot, time_for(ctx, requests_[*slot]));
 }
 
 Duration ShardServer::time_for(Context& ctx, const Request& request) {
@@ -200,7 +210,7 @@ Duration ShardServer::time_for(Context& ctx, const Request& request) {
     if (copy_speed_ > 0)
       time = Duration::nanoseconds(std::llround(static_cast<double>(request.copied) / copy_speed_ * 1e9));
   } else {
-    time = service_time_.sample_duration(ctx.random(service::kServiceTimeDraws));
+    time = pool_.draw_time(ctx);
     // What does not fit into memory is read from the disk.
     if (memory_ > 0 && in_files_ > memory_ &&
         ctx.random(kMissDraws).chance(1 - static_cast<double>(memory_) / static_cast<double>(in_files_)))
@@ -208,13 +218,11 @@ Duration ShardServer::time_for(Context& ctx, const Request& request) {
     if (request.call.operation.what == store_operations::kCount && counts_owned_)
       time += fetch_time_ * (size_ / std::max<Bytes>(1, keyspace_.value_size));
   }
-  if (const double slowness = ctx.service_slowness(); slowness != 1)
-    time = Duration::nanoseconds(std::llround(static_cast<double>(time.nanoseconds()) * slowness));
   return time;
 }
 
 void ShardServer::on_served(Context& ctx, std::uint32_t slot) {
-  --busy_;
+  pool_.release();
   if (requests_[slot].chore) {
     const Chore chore = requests_.take(slot).chore;
     chore(ctx);
@@ -229,6 +237,11 @@ void ShardServer::carry_out(Context& ctx, std::uint32_t slot) {
   const ServiceCall& call = request.call;
   if (map_.is_empty()) return answer(ctx, slot, AnswerStatus::redirected);
   if (call.operation.what == store_operations::kCount) return answer(ctx, slot, count(call.operation));
+  if (call.operation.body.holds<ShardFence>()) {
+    const Result result = raise(ctx, *call.operation.body.as<ShardFence>());
+    replies_.push_back({awaited(), slot, result});
+    return answer_durable(ctx);
+  }
   const std::int64_t position = keyspace_.position(call.operation.key);
   if (is_held(position)) return held_.push_back(slot);
   if (const std::optional<Result> instead = refusal(call, position)) {
@@ -255,14 +268,14 @@ void ShardServer::carry_out(Context& ctx, std::uint32_t slot) {
 // Of several keys their number is answered.
 Result ShardServer::read(const Operation& operation) const {
   if (operation.what == store_operations::kGetMany) return {AnswerStatus::ok, operation.value};
-  return data_.machine().read(operation);
+  return data_.read(operation);
 }
 
 // Who asks says by which map, and what this shard has by it. Where that is another the whole question is asked anew.
 Result ShardServer::count(const Operation& operation) const {
   std::int64_t records = counts_owned_ ? 0 : others_items();
-  if (const auto* asked = operation.body.as<std::vector<Range>>(); counts_owned_ && asked != nullptr) {
-    for (const Range range : *asked) {
+  if (counts_owned_ && operation.body.holds<std::vector<Range>>()) {
+    for (const Range range : *operation.body.as<std::vector<Range>>()) {
       for (std::int64_t at = range.from; at < range.to; at = map_.at(at).range.to)
         if (!owns(at)) return AnswerStatus::conflict;
       records += records_in(range);
@@ -296,7 +309,9 @@ Result ShardServer::write(Context& ctx, const Request& request) {
     ctx.record(service::kEffectKnown, request.from, call.origin.operation, call.idempotency_key, client);
     return data_.effects().answer(call.origin, call.idempotency_key).value_or(Result());
   }
-  Written written;
+  Written written{.is_local = true};
+  if (call.operation.what == kRaise && call.operation.body.holds<Barrier>())
+    written.handover = std::make_shared<const Handover>(Handover{.barrier = *call.operation.body.as<Barrier>()});
   const Result result = data_.carry_out(call.origin, call.idempotency_key, call.operation, written.events);
   for (const StoredEvent& event : written.events) {
     on_event(event);
@@ -310,6 +325,22 @@ Result ShardServer::write(Context& ctx, const Request& request) {
   return result;
 }
 
+Result ShardServer::raise(Context& ctx, const ShardFence& fence) {
+  for (const Range range : fence.ranges)
+    for (std::int64_t at = range.from; at < range.to; at = map_.at(at).range.to)
+      if (!owns(at) || is_held(at)) return AnswerStatus::conflict;
+  const Written written = fence.change();
+  data_.take_in(written);
+  keep(ctx, written, kRowSize);
+  return {AnswerStatus::ok, changes_ ? changes_->log().size() : 0};
+}
+
+void ShardServer::add_to_feed(const Written& written) {
+  if (written.handover) changes_->log().append_barrier(written.handover->barrier);
+  if (written.is_local)
+    for (const StoredEvent& event : written.events) changes_->log().append(event);
+}
+
 void ShardServer::answer_durable(Context& ctx) {
   for (; !replies_.empty() && disk_.is_durable(replies_.front().write); replies_.pop_front())
     answer(ctx, replies_.front().slot, replies_.front().result);
@@ -317,11 +348,7 @@ void ShardServer::answer_durable(Context& ctx) {
 
 void ShardServer::answer(Context& ctx, std::uint32_t slot, const Result& result) {
   const Request request = requests_.take(slot);
-  ctx.send(request.from, ServiceAnswer{request.call.from, result, true, false, answer_size_});
-}
-
-void ShardServer::refuse(Context& ctx, NodeId from, const ServiceCall& call, AnswerStatus status) {
-  ctx.send(from, ServiceAnswer{call.from, status, true, false, answer_size_});
+  server_.respond(ctx, request.from, {request.call.from, result});
 }
 
 void ShardServer::let_held_go_on(Context& ctx) {
@@ -339,11 +366,18 @@ void ShardServer::keep(Context& ctx, const Written& written, Bytes size) {
   Storage& storage = ctx.storage();
   storage.append(kLog, written, size);
   on_kept(ctx, written, size);
+  if (changes_) add_to_feed(written);
   if (const std::size_t length = storage.length(kLog); length - storage.first(kLog) > kLogMax) {
-    storage.write(kSnapshot, Kept{data_.part(), length}, kRowSize);
+    Kept snapshot{data_.part(), length};
+    if (changes_) {
+      snapshot.changes = changes_->log();
+      snapshot.committed = changes_->feed().end();
+    }
+    storage.write(kSnapshot, std::move(snapshot), kRowSize);
     storage.discard(kLog, length);
   }
   disk_.wrote();
+  if (changes_) feed_ends_.emplace_back(disk_.latest(), changes_->log().size());
   begin_sync(ctx);
 }
 
@@ -361,6 +395,10 @@ std::int64_t ShardServer::writes_among_last(Context& ctx, std::int64_t entries) 
 
 void ShardServer::on_synced(Context& ctx, SyncId sync) {
   if (!disk_.on_synced(sync)) return;
+  std::optional<std::int64_t> feed_end;
+  for (; !feed_ends_.empty() && disk_.is_durable(feed_ends_.front().first); feed_ends_.pop_front())
+    feed_end = feed_ends_.front().second;
+  if (feed_end) changes_->commit_to(ctx, *feed_end);
   answer_durable(ctx);
   on_durable(ctx);
   begin_sync(ctx);
@@ -386,7 +424,7 @@ void ShardServer::show(Context& ctx) {
     ctx.expose(kShare, share_);
   }
   ctx.expose(kMoving, hand_over());
-  ctx.expose(kWaiting, static_cast<std::int64_t>(queue_.size() + held_.size()));
+  ctx.expose(kWaiting, pool_.waiting() + std::ssize(held_));
 }
 
 }  // namespace orrery

@@ -1,4 +1,4 @@
-// What every shard is, however its data changes hands: workers behind a queue, a key-value store with the effects that
+// What every shard is, however its data changes hands: workers behind a queue, a state machine with the effects that
 // it knows of, and a log of both on the disk. How ranges move is for those who are made of it: shard.h, redis_shard.h.
 #pragma once
 
@@ -8,17 +8,21 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/distribution.h"
-#include "core/flat_table.h"
 #include "core/node.h"
 #include "core/slab.h"
 #include "patterns/sharding/hot_key.h"
 #include "patterns/sharding/pending_orders.h"
+#include "patterns/sharding/shard_fence.h"
 #include "patterns/sharding/sharding_messages.h"
+#include "services/data/change_log.h"
 #include "services/data/data.h"
 #include "services/data/synced_disk.h"
+#include "services/server/server.h"
+#include "services/server/worker_pool.h"
 
 namespace orrery {
 
@@ -32,6 +36,9 @@ class ShardServer : public Node {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_synced(Context& ctx, SyncId sync) override;
   void on_order(Context& ctx, const Order& order) override;
+  void on_reset(Context& ctx, NodeId peer) override;
+  void on_stop(Context& ctx) override { disk_.begin_sync(ctx); }
+  bool has_drained() const override { return server_.is_idle() && disk_.is_durable(disk_.latest()); }
 
  protected:
   using Range = ShardMap::Range;
@@ -69,7 +76,7 @@ class ShardServer : public Node {
   // A worker reads or takes in so much of a copy, and then does the chore.
   void work_on(Context& ctx, Bytes copied, Chore chore);
   // The worker whose chore is being done waits, or does so no more.
-  void hold_worker() { ++busy_; }
+  void hold_worker() { pool_.hold(); }
   void free_worker(Context& ctx);
   void let_held_go_on(Context& ctx);
   void keep(Context& ctx, const Written& written, Bytes size);
@@ -86,6 +93,7 @@ class ShardServer : public Node {
   ShardMap map_;  // as far as it knows
   Data data_;
   SyncedDisk disk_;
+  std::unique_ptr<ChangeFeed> changes_;  // null if nobody follows the shards
 
  private:
   // What waits for a worker, has one, or waits for its range or the disk: a call, or a chore.
@@ -99,6 +107,8 @@ class ShardServer : public Node {
   struct Kept {
     StateMachine::Part data;
     std::size_t log_length = 0;  // the entries that it holds
+    ChangeLog changes = {};
+    std::int64_t committed = 0;  // of `changes`: recorded as store::kCommitted
   };
   struct Reply {
     SyncedDisk::Write write;
@@ -106,6 +116,8 @@ class ShardServer : public Node {
     Result result;
   };
 
+  void open_feed(const Context& ctx);
+  void add_to_feed(const Written& written);
   void ask_for_map(Context& ctx);
   void tell_sizes(Context& ctx);
   std::int64_t middle_of(Range range) const;
@@ -121,18 +133,15 @@ class ShardServer : public Node {
   Result count(const Operation& operation) const;
   std::int64_t records_in(Range range) const;
   Result write(Context& ctx, const Request& request);
+  Result raise(Context& ctx, const sharding::ShardFence& fence);
   void answer_durable(Context& ctx);
   void answer(Context& ctx, std::uint32_t slot, const Result& result);
-  void refuse(Context& ctx, NodeId from, const ServiceCall& call, AnswerStatus status);
   void count_new(const StoredEvent& event);
   void weigh();
 
   const std::string directory_name_;
   const std::int64_t replicas_;
-  const std::int64_t workers_;
-  const Distribution service_time_;
-  const std::int64_t queue_max_;  // -1: no limit
-  const Bytes answer_size_;
+  const SystemGraph& system_;
   const double copy_speed_;  // bytes per second; 0: copying costs no work
   const bool counts_owned_;  // or all that it holds
   const Duration fetch_time_;
@@ -145,12 +154,12 @@ class ShardServer : public Node {
   TimerId ask_timer_;
   sharding::PendingOrders pending_orders_;
 
+  Server server_;
+  WorkerPool pool_;
   Slab<Request> requests_;
-  std::deque<std::uint32_t> queue_;
   std::vector<std::uint32_t> held_;
-  std::int64_t busy_ = 0;
-  FlatTable<std::uint32_t> working_;  // by timer
   std::deque<Reply> replies_;
+  std::deque<std::pair<SyncedDisk::Write, std::int64_t>> feed_ends_;  // that hold once the write is durable
 
   std::map<std::int64_t, Bytes> grown_;  // by position: values of new keys that the directory has not heard of
   sharding::HotKey hot_key_;

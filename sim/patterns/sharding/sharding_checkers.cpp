@@ -11,6 +11,7 @@
 #include "patterns/leader_election/raft_checkers.h"
 #include "patterns/sharding/sharding_events.h"
 #include "services/calls/call_events.h"
+#include "services/data/machines.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery::sharding {
@@ -23,11 +24,21 @@ std::vector<NodeId> directories_of(const CheckedGroup& group) {
   return named == group.ties.end() ? std::vector<NodeId>() : named->second;
 }
 
+// The writes that give their key its next version.
+bool is_versioned_write(NameId operation) {
+  const auto is_among = [&](std::span<const Name> names) {
+    return std::ranges::count(names, operation, &Name::id) > 0;
+  };
+  return operation == client_history::kPut.id() || operation == client_history::kAdd.id() ||
+         is_among(accounts::kOperations) || is_among(orders::kOperations);
+}
+
 // Whatever keeps the data: what callers see of it.
 void add_client_checkers(const CheckedGroup& group, std::vector<std::unique_ptr<Checker>>& checkers) {
   if (!group.has_plain_ways) return;
   checkers.push_back(std::make_unique<NothingLost>(group.origins, group.keys));
-  checkers.push_back(std::make_unique<Linearizability>(group.origins, Linearizability::kLimit, group.keys));
+  if (data_of(*group.values) == "key-value")
+    checkers.push_back(std::make_unique<Linearizability>(group.origins, Linearizability::kLimit, group.keys));
 }
 
 }  // namespace
@@ -107,9 +118,7 @@ void NothingLost::on_batch(const RecordBatch& batch) {
     auto& open = open_[*client];
     if (record.kind == RecordKind::invoked) {
       const bool is_read = record.name == client_history::kGet.id();
-      if (!keys_.has(record.b) ||
-          !(is_read || record.name == client_history::kPut.id() || record.name == client_history::kAdd.id()))
-        continue;
+      if (!keys_.has(record.b) || !(is_read || is_versioned_write(record.name))) continue;
       const std::int64_t* version = acknowledged_.find(static_cast<std::uint64_t>(record.b));
       open[record.a] = {record.b, version == nullptr ? 0 : *version, is_read};
     } else if (record.kind == RecordKind::failed || record.kind == RecordKind::info) {

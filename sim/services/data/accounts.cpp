@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "core/check.h"
-
 namespace orrery {
 
 namespace {
@@ -34,7 +32,7 @@ Result Accounts::decide(const Operation& operation, std::vector<StoredEvent>& ev
   if (is_read(operation.what)) return result;
   const Rule* rule = std::find_if(std::begin(kRules), std::end(kRules),
                                   [&](const Rule& known) { return known.operation == operation.what; });
-  ORRERY_CHECK(rule != std::end(kRules), "an operation that accounts know");
+  if (rule == std::end(kRules)) return AnswerStatus::failed;
   const std::int64_t balance = result.value + rule->sign * operation.value;
   const bool is_expected = operation.expected == kAnyVersion || operation.expected == result.version;
   const bool is_overdrawn = rule->sign < 0 && balance < 0;

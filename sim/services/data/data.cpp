@@ -1,14 +1,36 @@
 #include "services/data/data.h"
 
+#include <algorithm>
+
+#include "services/protocol/fence.h"
+
 namespace orrery {
+
+std::optional<Result> Data::fence_refusal(const Operation& operation) const {
+  if (fences_.empty() || !operation.body.holds<Fence>()) return std::nullopt;
+  const Fence& fence = *operation.body.as<Fence>();
+  const auto raised = fences_.find(fence.entity);
+  if (raised == fences_.end() || raised->second <= fence.epoch) return std::nullopt;
+  return Result{AnswerStatus::redirected, 0, 0, {kNoNode, raised->second}};
+}
+
+void Data::raise_fences(const std::map<std::int64_t, std::int64_t>& fences) {
+  for (const auto& [entity, epoch] : fences) fences_[entity] = std::max(fences_[entity], epoch);
+}
+
+Result Data::read(const Operation& operation) const {
+  if (const auto refusal = fence_refusal(operation)) return *refusal;
+  return machine_->read(operation);
+}
 
 Result Data::carry_out(const Origin& origin, IdempotencyKey effect, const Operation& operation,
                        std::vector<StoredEvent>& events) {
-  if (operation.what == kTakeIn) {
+  if (operation.what == kTakeIn && operation.body.holds<Change>()) {
     take_in(*operation.body.as<Change>());
     effects_.remember(origin, effect, operation.key, {});
     return {};
   }
+  if (const auto refusal = fence_refusal(operation)) return *refusal;
   const std::size_t first = events.size();
   const Result result = machine_->decide(operation, events);
   // What was not begun may yet be, here or elsewhere.
@@ -18,13 +40,13 @@ Result Data::carry_out(const Origin& origin, IdempotencyKey effect, const Operat
     events[i].effect = effect;
     machine_->evolve(events[i]);
   }
-  if (result.status != AnswerStatus::redirected) effects_.remember(origin, effect, operation.key, result);
+  effects_.remember(origin, effect, operation.key, result);
   return result;
 }
 
 void Data::evolve(const StoredEvent& event) {
   machine_->evolve(event);
-  effects_.remember(event.origin, event.effect, event.key, {AnswerStatus::ok, event.value, event.version});
+  effects_.remember(event.origin, event.effect, event.key, machine_->result_of(event));
   effects_.forget(event.origin);
 }
 
@@ -32,19 +54,23 @@ void Data::take_in(const Change& change) {
   if (change.gone) drop(change.gone);
   if (change.part) join(*change.part);
   for (const StoredEvent& event : change.events) evolve(event);
+  if (change.handover) raise_fences(change.handover->fences);
 }
 
 StateMachine::Part Data::part(const StateMachine::KeyTest& is_wanted) const {
   StateMachine::Part machine = machine_->part(is_wanted);
   Effects effects = is_wanted ? effects_.part(is_wanted) : effects_;
   const Bytes size = machine.size + effects.size();
-  return {StoredValue::of(Part{std::move(machine.state), std::move(effects)}), size};
+  return {
+      StoredValue::of(Part{std::move(machine.state), std::move(effects), is_wanted ? decltype(fences_)() : fences_}),
+      size};
 }
 
 void Data::join(const StoredValue& part) {
   const Part& joined = *part.as<Part>();
   machine_->join(joined.machine);
   effects_.join(joined.effects);
+  raise_fences(joined.fences);
 }
 
 void Data::drop(const StateMachine::KeyTest& is_gone) {
@@ -53,6 +79,7 @@ void Data::drop(const StateMachine::KeyTest& is_gone) {
     effects_.drop(is_gone);
   } else {
     effects_ = {};
+    fences_.clear();
   }
 }
 

@@ -30,12 +30,20 @@ const Effects::Effect* Effects::find(const Client& client, OperationNumber opera
 }
 
 bool Effects::has(const Origin& origin, IdempotencyKey key) const {
+  if (origin.answered_to == kRedeliverable) return redeliverable_.contains(key);
   const auto client = clients_.find(origin.client);
   if (client == clients_.end()) return false;
   return origin.operation <= client->second.forgotten_to || find(client->second, origin.operation, key) != nullptr;
 }
 
 std::optional<Result> Effects::answer(const Origin& origin, IdempotencyKey key) const {
+  if (origin.answered_to == kRedeliverable) {
+    const auto first = redeliverable_.find(key);
+    if (first == redeliverable_.end()) return std::nullopt;
+    Result result = first->second.answer;
+    result.is_duplicate = result.status == AnswerStatus::ok && first->second.operation != origin.operation;
+    return result;
+  }
   const auto client = clients_.find(origin.client);
   if (client == clients_.end()) return std::nullopt;
   const Effect* known = find(client->second, origin.operation, key);
@@ -43,7 +51,11 @@ std::optional<Result> Effects::answer(const Origin& origin, IdempotencyKey key) 
 }
 
 void Effects::remember(const Origin& origin, IdempotencyKey key, std::int64_t entity, const Result& answer) {
-  add(clients_[origin.client], {origin.operation, key, entity, answer});
+  const Effect effect{origin.operation, key, entity, answer};
+  if (origin.answered_to == kRedeliverable)
+    redeliverable_[key] = effect;
+  else
+    add(clients_[origin.client], effect);
 }
 
 void Effects::add(Client& client, const Effect& effect) {
@@ -60,7 +72,7 @@ void Effects::add(Client& client, const Effect& effect) {
 }
 
 void Effects::forget(const Origin& origin) {
-  if (origin.answered_to == 0) return;
+  if (origin.answered_to <= 0) return;
   Client& client = clients_[origin.client];
   client.forgotten_to = std::max(client.forgotten_to, origin.answered_to);
   while (!client.effects.empty() && client.effects.front().operation <= client.forgotten_to) client.effects.pop_front();
@@ -74,6 +86,8 @@ Effects Effects::part(const StateMachine::KeyTest& is_wanted) const {
     for (std::size_t i = 0; i < client.effects.size(); ++i)
       if (is_wanted(client.effects[i].entity)) its.effects.push_back(client.effects[i]);
   }
+  for (const auto& [key, effect] : redeliverable_)
+    if (is_wanted(effect.entity)) part.redeliverable_.emplace_hint(part.redeliverable_.end(), key, effect);
   return part;
 }
 
@@ -83,6 +97,7 @@ void Effects::join(const Effects& part) {
     for (std::size_t i = 0; i < theirs.effects.size(); ++i) add(client, theirs.effects[i]);
     forget({node, 0, theirs.forgotten_to});
   }
+  for (const auto& [key, effect] : part.redeliverable_) redeliverable_[key] = effect;
 }
 
 void Effects::drop(const StateMachine::KeyTest& is_gone) {
@@ -90,7 +105,7 @@ void Effects::drop(const StateMachine::KeyTest& is_gone) {
 }
 
 Bytes Effects::size() const {
-  Bytes size = 0;
+  Bytes size = kEffectSize * static_cast<Bytes>(redeliverable_.size());
   for (const auto& [node, client] : clients_)
     size += kClientSize + kEffectSize * static_cast<Bytes>(client.effects.size());
   return size;

@@ -14,12 +14,12 @@ namespace orrery {
 
 // Part of the state that it guards: of a replicated store it changes by what the log holds and by nothing else. A
 // value, to be copied into snapshots. A call is known by its IdempotencyKey; `origin` says until when it is to be
-// remembered.
+// remembered. The key of a kRedeliverable call is never forgotten, and is recognised under any origin.
 class Effects {
  public:
   // True also where the answer is forgotten: who has its answer asks no more, so that this is a late copy.
   bool has(const Origin& origin, IdempotencyKey key) const;
-  // Nothing where the call was not decided or its answer is forgotten.
+  // Nothing where the call was not decided or its answer is forgotten. Sets Result::is_duplicate.
   std::optional<Result> answer(const Origin& origin, IdempotencyKey key) const;
   // The call about `entity` was decided: it took effect, or met a conflict. The latest answer is kept.
   void remember(const Origin& origin, IdempotencyKey key, std::int64_t entity, const Result& answer);
@@ -51,6 +51,7 @@ class Effects {
   static const Effect* find(const Client& client, OperationNumber operation, IdempotencyKey key);
 
   std::map<NodeId, Client> clients_;
+  std::map<IdempotencyKey, Effect> redeliverable_;
 };
 
 }  // namespace orrery

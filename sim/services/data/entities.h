@@ -18,9 +18,13 @@ class Entities : public StateMachine {
  public:
   void evolve(const StoredEvent& event) final {
     Entity& entity = entities_[event.key];
+    sum_ -= digest_of(event.key, entity);
     entity.version = event.version;
     apply(entity.state, event);
+    sum_ += digest_of(event.key, entity);
   }
+  // An event holds an amount, whereas the response reports the entity's state.
+  Result result_of(const StoredEvent& event) const final { return read({{}, event.key}); }
   Part part(const KeyTest& is_wanted = nullptr) const final {
     std::map<std::int64_t, Entity> wanted;
     for (const auto& [key, entity] : entities_)
@@ -29,11 +33,17 @@ class Entities : public StateMachine {
     return {StoredValue::of(std::move(wanted)), size};
   }
   void join(const StoredValue& part) final {
-    for (const auto& [key, entity] : *part.as<std::map<std::int64_t, Entity>>()) entities_[key] = entity;
+    for (const auto& [key, entity] : *part.as<std::map<std::int64_t, Entity>>())
+      sum_ += digest_of(key, entity) - digest_of(key, std::exchange(entities_[key], entity));
   }
   void drop(const KeyTest& is_gone = nullptr) final {
-    std::erase_if(entities_, [&](const auto& entity) { return !is_gone || is_gone(entity.first); });
+    std::erase_if(entities_, [&](const auto& entity) {
+      if (is_gone && !is_gone(entity.first)) return false;
+      sum_ -= digest_of(entity.first, entity.second);
+      return true;
+    });
   }
+  std::int64_t running_digest() const final { return static_cast<std::int64_t>(sum_); }
   std::int64_t digest() const final {
     Digest digest;
     for (const auto& [key, entity] : entities_) digest.add(key).add(entity.version).add(entity.state.digest());
@@ -55,7 +65,13 @@ class Entities : public StateMachine {
   }
 
  private:
+  static std::uint64_t digest_of(std::int64_t key, const Entity& entity) {
+    if (entity.version == 0) return 0;
+    return static_cast<std::uint64_t>(Digest().add(key).add(entity.version).add(entity.state.digest()).value());
+  }
+
   std::map<std::int64_t, Entity> entities_;
+  std::uint64_t sum_ = 0;  // of the digests of all entities
 };
 
 }  // namespace orrery

@@ -19,7 +19,7 @@ void Feed::grow_to(Context& ctx, std::int64_t end, std::int64_t settled) {
   std::erase_if(waiting_, [&](const Waiting& waiting) {
     if (waiting.fetch.from >= end_for(waiting.fetch)) return false;
     ctx.cancel_timer(waiting.timer);
-    answer(ctx, waiting.reader, waiting.fetch);
+    answer(ctx, waiting.reader, waiting.fetch, waiting.leader);
     return true;
   });
 }
@@ -31,9 +31,9 @@ void Feed::on_fetch(Context& ctx, NodeId reader, const Fetch& fetch, NodeId lead
     ctx.cancel_timer(waiting.timer);
     return true;
   });
-  if (fetch.from < end_for(fetch) || fetch.wait == Duration() || leader != kNoNode)
+  if (fetch.from < end_for(fetch) || fetch.wait == Duration() || (leader != kNoNode && leader != ctx.self()))
     return answer(ctx, reader, fetch, leader);
-  waiting_.push_back({reader, fetch, ctx.set_timer(kNoNews, fetch.wait)});
+  waiting_.push_back({reader, fetch, ctx.set_timer(kNoNews, fetch.wait), leader});
 }
 
 bool Feed::on_timer(Context& ctx, TimerId timer) {
@@ -42,7 +42,7 @@ bool Feed::on_timer(Context& ctx, TimerId timer) {
   if (found == waiting_.end()) return false;
   const Waiting waiting = *found;
   waiting_.erase(found);
-  answer(ctx, waiting.reader, waiting.fetch);
+  answer(ctx, waiting.reader, waiting.fetch, waiting.leader);
   return true;
 }
 
@@ -99,10 +99,11 @@ void FeedReader::ask(Context& ctx) {
 Fetched::Events FeedReader::on_fetched(Context& ctx, NodeId from, const Fetched& fetched) {
   if (!expects(from, fetched)) return nullptr;
   backoff_ = {};
+  is_stalled_ = fetched.next == fetched.from;
   // A deposed leader that is cut off from its group responds, but never has anything new.
   if (fetched.leader != kNoNode)
     source_ = fetched.leader;
-  else if (fetched.next == fetched.from)
+  else if (is_stalled_)
     use_next_replica();
   holes_.follow(position_, fetched.places, ctx.clock(), ctx.wall_clock());
   position_ = fetched.next;
@@ -113,6 +114,7 @@ Fetched::Events FeedReader::on_fetched(Context& ctx, NodeId from, const Fetched&
 
 bool FeedReader::on_timer(Context& ctx, TimerId timer) {
   if (timer != late_) return false;
+  is_stalled_ = true;
   use_next_replica();
   ask(ctx);
   return true;

@@ -57,7 +57,7 @@ struct Fetched {
   std::int32_t reader = 0;
   std::vector<FeedPlace> places = {};  // of the events
   std::int64_t first = 0;              // the oldest position that is kept
-  NodeId leader = kNoNode;             // from a follower: the replica that learns of new events first
+  NodeId leader = kNoNode;             // of a replicated store: the replica that learns of new events first
 
   void describe(Description& out) const {
     out.add("from", from);
@@ -88,7 +88,7 @@ class Feed {
   void grow_to(Context& ctx, std::int64_t end) { grow_to(ctx, end, end); }
   // Events before `position` are not told any more.
   void forget_to(std::int64_t position) { first_ = std::max(first_, position); }
-  // A follower names its `leader`, and responds at once.
+  // A replica names its `leader`, which may be itself. A follower that knows one responds at once.
   void on_fetch(Context& ctx, NodeId reader, const Fetch& fetch, NodeId leader = kNoNode);
   // False where the timer is none of its own.
   bool on_timer(Context& ctx, TimerId timer);
@@ -98,6 +98,7 @@ class Feed {
     NodeId reader = kNoNode;
     Fetch fetch;
     TimerId timer;
+    NodeId leader = kNoNode;
   };
   std::int64_t end_for(const Fetch& fetch) const { return fetch.is_settled ? settled_ : end_; }
   void answer(Context& ctx, NodeId reader, const Fetch& fetch, NodeId leader = kNoNode) const;
@@ -167,6 +168,8 @@ class FeedReader {
   bool expects(NodeId from, const Fetched& fetched) const {
     return from == source_ && fetched.reader == number_ && fetched.from == position_;
   }
+  // Whether the latest fetch timed out or brought nothing new.
+  bool is_stalled() const { return is_stalled_; }
   std::int64_t position() const { return position_; }
   std::int64_t end() const { return end_; }  // of the source, as far as it is known
   const FeedHoles& holes() const { return holes_; }
@@ -185,6 +188,7 @@ class FeedReader {
   std::int64_t position_ = 0;
   std::int64_t end_ = 0;
   TimerId late_;
+  bool is_stalled_ = false;
 };
 
 }  // namespace orrery

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <optional>
 
-#include "core/check.h"
 #include "services/protocol/digest.h"
 #include "services/protocol/fence.h"
 
@@ -14,8 +13,8 @@ namespace {
 // What bears an older epoch than the store was told of.
 template <class ValueOf>
 std::optional<Result> refusal(const StoredValue& body, const ValueOf& value_of) {
+  if (!body.holds<Fence>()) return std::nullopt;
   const Fence* fence = body.as<Fence>();
-  if (fence == nullptr) return std::nullopt;
   const std::int64_t latest = value_of(fence->entity);
   if (latest <= fence->epoch) return std::nullopt;
   return Result{AnswerStatus::redirected, 0, 0, {kNoNode, latest}};
@@ -36,10 +35,9 @@ Result KeyValueStore::decide(const Operation& operation, std::vector<StoredEvent
   if (operation.what == kCreate) return create(operation, events);
   const Row row = row_of(operation.key);
   if (operation.what == kGet) return {AnswerStatus::ok, row.value, row.version};
+  if (operation.what != kPut && operation.what != kAdd && operation.what != kRaise) return AnswerStatus::failed;
   if (operation.expected != kAnyVersion && operation.expected != row.version)
     return {AnswerStatus::conflict, row.value, row.version};
-  ORRERY_CHECK(operation.what == kPut || operation.what == kAdd || operation.what == kRaise,
-               "an operation that a key-value store knows");
   const auto before = static_cast<std::uint64_t>(operation.what == kAdd ? row.value : 0);
   auto value = static_cast<std::int64_t>(before + static_cast<std::uint64_t>(operation.value));
   if (operation.what == kRaise) value = std::max(value, row.value);

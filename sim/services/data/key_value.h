@@ -12,8 +12,8 @@ namespace orrery {
 
 // The operations: `get`; `put`, which answers the value that it wrote; `add`, which answers the value that it left.
 // `create` writes under the next free key, which the store counts itself, and answers the key; where that key is taken
-// there is a conflict, and the count goes on (as PostgreSQL's sequences, which no transaction takes back). Any other is
-// a bug. Numbers wrap around at 64 bits. The events are called as the operation that brought them about.
+// there is a conflict, and the count goes on (as PostgreSQL's sequences, which no transaction takes back). Any other
+// fails. Numbers wrap around at 64 bits. The events are called as the operation that brought them about.
 class KeyValueStore : public StateMachine {
  public:
   static constexpr Name kGet = client_history::kGet, kPut = client_history::kPut, kAdd = client_history::kAdd;
@@ -30,6 +30,9 @@ class KeyValueStore : public StateMachine {
   Result read(const Operation& operation) const override;
   Result decide(const Operation& operation, std::vector<StoredEvent>& events) const override;
   void evolve(const StoredEvent& event) override { write({event.key, event.value, event.version}); }
+  Result result_of(const StoredEvent& event) const override {
+    return {AnswerStatus::ok, event.what == kCreate ? event.key : event.value, event.version};
+  }
   std::int64_t digest() const override { return static_cast<std::int64_t>(digest_); }
   Part part(const KeyTest& is_wanted = nullptr) const override;
   void join(const StoredValue& part) override;

@@ -5,11 +5,22 @@
 #include <string_view>
 #include <vector>
 
+#include "core/parameters.h"
 #include "services/data/accounts.h"
 #include "services/data/key_value.h"
 #include "services/data/orders.h"
 
 namespace orrery {
+
+inline constexpr Parameter kDataParameter{
+    "data", ParameterType::choice, "key-value", "key-value|accounts|orders",
+    "State machine of the store. key-value: integers by key (get, put, add); accounts: bank accounts (deposit, "
+    "withdraw, ...); orders: shop orders (place, pay, ship, cancel)"};
+
+// The `data` setting; key-value for a kind that has none.
+inline std::string_view data_of(const ParameterValues& values) {
+  return values.declared().find("data") == nullptr ? "key-value" : std::string_view(values.word("data"));
+}
 
 // `data` is key-value, accounts or orders.
 inline std::unique_ptr<StateMachine> make_machine(std::string_view data, Bytes bytes_per_key) {

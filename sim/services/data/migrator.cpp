@@ -9,6 +9,7 @@ namespace {
 
 constexpr Name kPauseOver{"copy_pause"}, kUnanswered{"batch_timeout"};
 constexpr Bytes kChangeSize = 64;
+constexpr Duration kFirstBatchBackoff = Duration::milliseconds(20);
 
 }  // namespace
 
@@ -37,6 +38,7 @@ void Migrator::on_taken(Context& ctx, NodeId from, const BatchTaken& taken) {
   if (taken.next < sent_.number) return begin(ctx, copy_ + 1, range_, target_, is_wanted_, batches_ * rules_.batch);
   ctx.cancel_timer(timer_);
   is_waiting_ = false;
+  backoff_ = {};
   if (sent_.is_last) {
     state_ = State::copied;
     return owner_.on_copied(ctx);
@@ -56,6 +58,12 @@ bool Migrator::on_timer(Context& ctx, TimerId timer) {
   else
     send_next(ctx);
   return true;
+}
+
+void Migrator::on_reset(Context& ctx) {
+  if (!is_waiting_) return;
+  backoff_ = std::min(std::max(backoff_ + backoff_, kFirstBatchBackoff), rules_.patience);
+  ctx.reset_timer(timer_, kUnanswered, backoff_);
 }
 
 void Migrator::stop(Context& ctx) {

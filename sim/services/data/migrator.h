@@ -22,6 +22,8 @@
 
 namespace orrery {
 
+struct Handover;
+
 struct CopyBatch {
   static constexpr Name name{"CopyBatch"};
   static constexpr MessageLook look = MessageLook::bulk;
@@ -32,6 +34,7 @@ struct CopyBatch {
   std::shared_ptr<const std::vector<StoredEvent>> changes = {};
   bool is_last = false;
   Bytes size = kDefaultWireSize;
+  std::shared_ptr<const Handover> handover = {};  // with the last batch of a chunk
 
   void describe(Description& out) const {
     out.add("copy", copy);
@@ -90,6 +93,8 @@ class Migrator {
   void on_taken(Context& ctx, NodeId from, const BatchTaken& taken);
   void on_paused(Context& ctx);
   bool on_timer(Context& ctx, TimerId timer);  // false where it is none of its own
+  // The connection to the target was reset: sends the pending batch again after a backoff.
+  void on_reset(Context& ctx);
   // Gives the copy up, or is done with it: it is idle again.
   void stop(Context& ctx);
 
@@ -116,6 +121,7 @@ class Migrator {
   CopyBatch sent_;                    // and not yet taken
   std::vector<StoredEvent> changes_;  // since their keys' batches
   TimerId timer_;                     // the end of a pause, or of the patience
+  Duration backoff_;                  // after the latest reset; zero once the target has responded
   bool is_waiting_ = false;           // for the answer to `sent_`
 };
 

@@ -1,7 +1,5 @@
 #include "services/data/orders.h"
 
-#include "core/check.h"
-
 namespace orrery {
 
 namespace {
@@ -53,7 +51,7 @@ Result Orders::decide(const Operation& operation, std::vector<StoredEvent>& even
   if (operation.what == orders::kShip) {
     return stage == orders::Stage::paid ? leads_to(orders::Stage::shipped, orders::kShipped, 0) : refused();
   }
-  ORRERY_CHECK(operation.what == orders::kCancel, "an operation that orders know");
+  if (operation.what != orders::kCancel) return AnswerStatus::failed;
   return stage != orders::Stage::placed ? refused() : leads_to(orders::Stage::cancelled, orders::kCancelled, 0);
 }
 

@@ -35,14 +35,18 @@ class StateMachine {
   // True for an operation that changes nothing: it need not go through a log.
   virtual bool is_read(Name operation) const = 0;
   virtual Result read(const Operation& operation) const = 0;
-  // What becomes of a write, `ok` or `conflict`, and the events that it brings about, which are added to `events`
-  // without origin and effect. It changes nothing.
+  // What becomes of a write (`ok`, `conflict`, or `failed` for an unknown operation), and the events that it brings
+  // about, which are added to `events` without origin and effect. It changes nothing.
   virtual Result decide(const Operation& operation, std::vector<StoredEvent>& events) const = 0;
   // The only way in which the state changes.
   virtual void evolve(const StoredEvent& event) = 0;
+  // Directly after evolve(): the response to the write that caused the event.
+  virtual Result result_of(const StoredEvent& event) const { return {AnswerStatus::ok, event.value, event.version}; }
 
   // Equal for machines that have evolved by the same events in the same order; for others almost surely not.
   virtual std::int64_t digest() const = 0;
+  // A digest that takes constant time, for use after every event.
+  virtual std::int64_t running_digest() const { return digest(); }
 
   // The state of the wanted keys; of all without a test, which is a snapshot.
   virtual Part part(const KeyTest& is_wanted = nullptr) const = 0;

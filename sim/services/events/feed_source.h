@@ -2,8 +2,6 @@
 #pragma once
 
 #include <memory>
-#include <span>
-#include <vector>
 
 #include "services/events/event_reader.h"
 
@@ -12,8 +10,12 @@ namespace orrery {
 // One partition for each instance of the source group.
 std::unique_ptr<EventReader> make_feed_reader(const ReaderSettings& settings, EventSink& sink);
 
-// One partition for each set of replicas. The spans outlive the reader.
-std::unique_ptr<EventReader> make_partitioned_feed_reader(const ReaderSettings& settings, EventSink& sink,
-                                                          const std::vector<std::span<const NodeId>>& partitions);
+// One partition for each set of `replicas` consecutive instances. Events are held back until the barriers before them
+// are satisfied (services/data/change_log.h).
+//
+// `directory` is kNoNode, or has a feed of its own: an event's key is a partition, and its value is 1 if that shard was
+// abandoned, 0 if it was added again. No barrier waits for an abandoned shard that has stopped delivering.
+std::unique_ptr<EventReader> make_replicated_feed_reader(const ReaderSettings& settings, EventSink& sink,
+                                                         std::size_t replicas, NodeId directory = kNoNode);
 
 }  // namespace orrery

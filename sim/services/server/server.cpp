@@ -27,7 +27,7 @@ AnswerStatus Server::admission(Context& ctx, NodeId caller, const ServiceCall& c
 void Server::respond(Context& ctx, NodeId caller, ServiceAnswer answer) {
   --open_;
   answer.size = answer_size_;
-  ctx.send(caller, answer);
+  ctx.send(caller, answer, transport_);
 }
 
 void Server::respond(Context& ctx, NodeId caller, ReturnAddress to, const Operation& operation, const CallEnd& end) {

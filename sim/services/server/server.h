@@ -22,7 +22,8 @@ inline Result forwarded_result(const CallEnd& end) {
 
 class Server {
  public:
-  explicit Server(Bytes answer_size = kDefaultWireSize) : answer_size_(answer_size) {}
+  explicit Server(Bytes answer_size = kDefaultWireSize, Transport transport = Transport::stream)
+      : answer_size_(answer_size), transport_(transport) {}
 
   // Calls `handle(const ServiceCall&)` for an admitted request. False if the message is neither request nor probe.
   template <class Handler>
@@ -59,6 +60,7 @@ class Server {
   static AnswerStatus admission(Context& ctx, NodeId caller, const ServiceCall& call);
 
   Bytes answer_size_;
+  Transport transport_;  // of responses
   std::int64_t open_ = 0;
 };
 

@@ -7,6 +7,8 @@
 #include "kit/client_records.h"
 #include "kit/store_operations.h"
 #include "services/calls/policies/balancer.h"
+#include "services/protocol/fence.h"
+#include "services/protocol/service_events.h"
 #include "services/protocol/timer_key.h"
 
 namespace orrery {
@@ -20,8 +22,9 @@ constexpr Bytes kRowSize = 64;
 }  // namespace
 
 const std::vector<Field> QuorumStore::fields{quorum::kRingShare};
-const std::vector<DomainEvent> QuorumStore::events{quorum::kJoins,    quorum::kLeaves,   quorum::kChanged,
-                                                   quorum::kReturned, sharding::kPlaced, sharding::kMoveOrdered};
+const std::vector<DomainEvent> QuorumStore::events{quorum::kJoins,         quorum::kLeaves,   quorum::kChanged,
+                                                   quorum::kReturned,      sharding::kPlaced, sharding::kMoveOrdered,
+                                                   service::kErrorAnswered};
 
 const Parameters QuorumStore::parameters{
     {"replication_factor", ParameterType::integer, "3", "1..1000",
@@ -100,8 +103,9 @@ void QuorumStore::recall(Context& ctx) {
 
 void QuorumStore::on_message(Context& ctx, const Envelope& envelope) {
   const NodeId from = envelope.from();
+  if (server_.on_message(ctx, envelope, [&](const ServiceCall& call) { on_call(ctx, from, call); })) return;
   match(
-      envelope, [&](const ServiceCall& call) { on_call(ctx, from, call); },
+      envelope,
       [&](const QuorumWrite& write) {
         keep(ctx, write);
         say_when_durable(ctx, {from, QuorumWritten{write.slot, write.number}});
@@ -113,9 +117,7 @@ void QuorumStore::on_message(Context& ctx, const Envelope& envelope) {
         send_after(ctx, from, row_time_, QuorumRow{read.slot, read.number, known.value, known.version});
       },
       [&](const QuorumWritten& written) { on_answer(ctx, from, written.slot, written.number, {}); },
-      [&](const QuorumRow& row) {
-        on_answer(ctx, from, row.slot, row.number, {row.value, row.version});
-      },
+      [&](const QuorumRow& row) { on_answer(ctx, from, row.slot, row.number, {row.value, row.version}); },
       [&](const RingTold& told) { on_told(ctx, from, told.ring); },
       [&](const RingHeard& heard) { on_heard(ctx, from, heard); },
       [&](const AskRows& asked) { copy_rows(ctx, from, asked.epoch); },
@@ -168,8 +170,10 @@ bool QuorumStore::take(const QuorumWrite& write) {
 void QuorumStore::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
   const Name what = call.operation.what;
   const bool is_write = what != client_history::kGet;
-  if (is_write && what != client_history::kPut && what != store_operations::kDelete)
-    return ctx.send(from, ServiceAnswer{.to = call.from, .result = AnswerStatus::failed});
+  // Last-write-wins replicas cannot evaluate a condition.
+  const bool is_conditional = call.operation.expected != kAnyVersion || call.operation.body.holds<Fence>();
+  if (is_write && (is_conditional || (what != client_history::kPut && what != store_operations::kDelete)))
+    return server_.respond(ctx, from, {.to = call.from, .result = AnswerStatus::failed});
   const std::uint32_t slot = requests_.acquire();
   Request& request = requests_[slot];
   request = Request();
@@ -218,7 +222,7 @@ void QuorumStore::end(Context& ctx, std::uint32_t slot, const Result& result) {
   Request& request = requests_[slot];
   const bool is_write = request.operation.what != client_history::kGet;
   if (timeouts_.take(table_key(request.timer))) ctx.cancel_timer(request.timer);
-  ctx.send(request.from, ServiceAnswer{.to = request.to, .result = result, .has_effect = is_write});
+  server_.respond(ctx, request.from, {.to = request.to, .result = result, .has_effect = is_write});
   --open_;
   if (std::exchange(request.number, 0) <= last_older_ && --older_open_ == 0) say_heard(ctx);
   requests_.release(slot);

@@ -35,7 +35,7 @@
 #include "core/slab.h"
 #include "patterns/sharding/leaderless/token_ring.h"
 #include "services/data/synced_disk.h"
-#include "services/protocol/service_call.h"
+#include "services/server/server.h"
 
 namespace orrery {
 
@@ -165,6 +165,7 @@ class QuorumStore : public Node {
   void on_synced(Context& ctx, SyncId sync) override;
   void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
+  bool has_drained() const override { return server_.is_idle() && unsaid_.empty(); }
 
  protected:
   // How many answers a request waits for: a rule of its own, so that a broken one can be put in its place.
@@ -242,6 +243,7 @@ class QuorumStore : public Node {
   const Bytes value_size_;
   const Duration grace_, repair_every_;  // 0: never
 
+  Server server_;
   QuorumRing ring_;
   TokenRing now_, next_;
   std::optional<bool> wants_;               // to join (true) or to leave, until that is done

@@ -216,6 +216,11 @@ void RedisShard::ask_for_sync(Context& ctx) {
   ctx.send(node_of(master_), AskSync{});
 }
 
+// A full resynchronisation was interrupted: the next tick requests it again.
+void RedisShard::retry_sync(Context& ctx) {
+  if (syncing_since_) syncing_since_ = ctx.clock() - kSyncTimeout;
+}
+
 void RedisShard::on_full_sync(Context& ctx, const FullSync& sync) {
   if (is_master()) return;
   Written written{.gone = [](std::int64_t) { return true; }, .part = sync.part};

@@ -108,8 +108,15 @@ void RedisShard::on_timer(Context& ctx, TimerId timer) {
   show(ctx);
 }
 
-// appendfsync everysec.
+void RedisShard::on_reset(Context& ctx, NodeId peer) {
+  ShardServer::on_reset(ctx, peer);
+  if (is_migrating_ && peer == node_of(moving_->to)) ctx.reset_timer(step_timer_, kStep, kStepAgain);
+  if (slots_ && !is_master() && peer == node_of(master_)) retry_sync(ctx);
+}
+
+// appendfsync everysec, and at once during a shutdown.
 void RedisShard::begin_sync(Context& ctx) {
+  if (ctx.is_stopping()) disk_.begin_sync(ctx);
   if (sync_timer_ == TimerId{} && disk_.latest() != disk_.durable())
     sync_timer_ = ctx.set_timer(kFsync, Duration::seconds(1));
 }
@@ -122,8 +129,8 @@ std::optional<Result> RedisShard::refusal(const ServiceCall& call, std::int64_t)
     const std::int64_t slot = slot_at(keyspace_.position(key));
     keys.push_back({slot, is_here(key, slot), false});
   };
-  if (const auto* several = operation.body.as<std::vector<std::int64_t>>()) {
-    std::for_each(several->begin(), several->end(), add);
+  if (operation.body.holds<std::vector<std::int64_t>>()) {
+    std::ranges::for_each(*operation.body.as<std::vector<std::int64_t>>(), add);
   } else {
     const std::int64_t count = operation.what == store_operations::kGetMany ? operation.value : 1;
     for (std::int64_t key = operation.key; key < operation.key + count; ++key) add(key);

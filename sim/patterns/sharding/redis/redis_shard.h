@@ -36,6 +36,7 @@ class RedisShard final : public ShardServer {
   void on_restart(Context& ctx) override;
   void on_message(Context& ctx, const Envelope& envelope) override;
   void on_timer(Context& ctx, TimerId timer) override;
+  void on_reset(Context& ctx, NodeId peer) override;
 
  private:
   using Entry = ShardMap::Entry;
@@ -105,6 +106,7 @@ class RedisShard final : public ShardServer {
   void become_replica(Context& ctx, std::int32_t master, std::int64_t its_offset);
   void on_stream(Context& ctx, const sharding::ReplicaStream& stream);
   void ask_for_sync(Context& ctx);
+  void retry_sync(Context& ctx);
   void on_full_sync(Context& ctx, const sharding::FullSync& sync);
   std::vector<std::int32_t> masters() const;  // that have slots
   bool owns_any(std::int32_t node) const;

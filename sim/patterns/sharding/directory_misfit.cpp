@@ -1,0 +1,65 @@
+// Which groups a shard directory can place keys on.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "kit/node_kind.h"
+#include "patterns/sharding/directory.h"
+#include "services/data/change_log.h"
+
+namespace orrery {
+
+namespace {
+
+bool holds_data(const GroupSpec& group) {
+  const NodeKind& kind = *group.kind;
+  const bool is_store = kind.make_reader != nullptr && kind.answers && !kind.answers(group.values).empty();
+  return is_store || kind.is_broker || can_lead(kind) ||
+         std::ranges::count(kind.orders, sharding::kAddShard.text()) > 0;
+}
+
+}  // namespace
+
+bool stores_shards(const GroupSpec* group) {
+  return group != nullptr && (group->kind->name == "shard" || group->kind->name == "replica-shard");
+}
+
+std::string misfit_of_shards(const GroupSpec& group) {
+  const SystemGraph& system = system_of(group.values);
+  const GroupSpec& directory = *system.linked(group.values, "directory");
+  if (directory.values.word("shards") != group.name)
+    return fmt::format("directory: '{}' places keys on '{}': each group of shards needs a directory of its own",
+                       directory.name, directory.values.word("shards"));
+  if (group.kind->name == "shard" && group.values.word("hand_over") == "redis" && is_followed(system, &group))
+    return "hand_over: redis has no change feed for a consumer or change capture to read, because it can lose "
+           "acknowledged writes: use hand_over: mongodb or kind replica-shard";
+  return {};
+}
+
+std::string ShardDirectory::misfit(const GroupSpec& group) {
+  const SystemGraph& system = system_of(group.values);
+  const GroupSpec& shards = *system.linked(group.values, "shards");
+  if (stores_shards(&shards)) {
+    if (shards.values.word("directory") == group.name) return {};
+    return fmt::format("shards: '{}' uses the directory '{}': a group of shards has only one", shards.name,
+                       shards.values.word("directory"));
+  }
+  if (!shards.kind->serves || holds_data(shards))
+    return fmt::format(
+        "shards: '{}' (kind {}) {}: name a group of kind shard or replica-shard, or a stateless group that serves "
+        "requests",
+        shards.name, shards.kind->name,
+        shards.kind->serves ? "holds data that a directory cannot move" : "does not serve requests");
+  const auto moves_nothing = [&](std::string_view remedy) {
+    return fmt::format("'{}' is stateless, so its keys never move: remove {}", shards.name, remedy);
+  };
+  for (const std::string_view key : {"members", "range_max", "moves.max_concurrent", "large.key"})
+    if (group.values.has(key)) return moves_nothing(fmt::format("'{}'", key));
+  if (group.values.duration("moves.pause") > Duration()) return moves_nothing("'moves.pause'");
+  for (const GroupSpec& other : system.groups())
+    if (other.kind->name == "shard-balancer" && other.values.word("directory") == group.name)
+      return moves_nothing(fmt::format("the shard-balancer '{}'", other.name));
+  return {};
+}
+
+}  // namespace orrery

@@ -1,0 +1,58 @@
+#include "services/data/change_log.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "kit/node_kind.h"
+#include "services/protocol/store_events.h"
+
+namespace orrery {
+
+bool is_followed(const SystemGraph& system, const GroupSpec* store) {
+  if (store == nullptr) return false;
+  const auto captures = [&](const GroupSpec& group) {
+    return group.kind->chooses && !group.kind->serves &&
+           std::ranges::count(system.stores_behind(group.name), store) > 0;
+  };
+  return !system.consumers_of(*store).empty() || std::ranges::any_of(system.groups(), captures);
+}
+
+const StoredEvent& ChangeLog::at(std::int64_t position) const {
+  const auto place = static_cast<std::size_t>(position);
+  return (place / kSegmentSize < full_.size() ? *full_[place / kSegmentSize] : tail_)[place % kSegmentSize];
+}
+
+void ChangeLog::append(const StoredEvent& event) {
+  tail_.push_back(event);
+  if (tail_.size() == kSegmentSize)
+    full_.push_back(std::make_shared<const std::vector<StoredEvent>>(std::exchange(tail_, {})));
+}
+
+void ChangeLog::append_barrier(Barrier barrier) {
+  if (barrier.empty()) return;
+  if (!barriers_.empty()) {
+    const Barrier& previous = *at(barriers_.back()).body.as<Barrier>();
+    barrier.resize(std::max(barrier.size(), previous.size()));
+    for (std::size_t i = 0; i < previous.size(); ++i) barrier[i] = std::max(barrier[i], previous[i]);
+  }
+  barriers_.push_back(size());
+  append({.what = kFeedBarrier, .body = StoredValue::of(std::move(barrier))});
+}
+
+void ChangeLog::read(std::int64_t from, std::int64_t count, Feed::Page& page) const {
+  const auto add = [&](std::int64_t position) {
+    page.events.push_back(at(position));
+    page.places.push_back({position, {}});
+  };
+  if (const auto later = std::ranges::lower_bound(barriers_, from); later != barriers_.begin()) add(*(later - 1));
+  for (std::int64_t position = from; position < std::min(from + count, size()); ++position) add(position);
+}
+
+void ChangeFeed::commit_to(Context& ctx, std::int64_t end) {
+  for (std::int64_t position = feed_.end(); position < end; ++position)
+    if (const StoredEvent& event = log_.at(position); event.what != kFeedBarrier)
+      ctx.record(store::kCommitted, event.origin.client, event.origin.operation, event.key, event.version);
+  feed_.grow_to(ctx, end);
+}
+
+}  // namespace orrery
