@@ -11,16 +11,27 @@ inline constexpr Field kBehind{"behind", ValueType::integer, {}, Shown::as_load,
 inline constexpr Field kHoles{"holes"};
 
 // A change is in the view. peer: its source, a: how many changes of the entity the view has taken in, b: the entity, c:
-// its version at the source.
+// its version at the source. A message without a version has c = 0, and a is how often that message was applied.
 inline constexpr DomainEvent kProjected{"projected", Tone::plain, Weight::detail,
                                         "applies version {c} of entity {b} from {peer}"};
 // The same of a view that is built anew and not served yet.
 inline constexpr DomainEvent kProjectedAnew{"projected_anew", Tone::plain, Weight::detail,
                                             "applies version {c} of entity {b} to the view being rebuilt"};
+// After a restart: a change of the last batch is on the disk. The crash may have preceded its `projected`. As
+// projected.
+inline constexpr DomainEvent kRecovered{"change_recovered", Tone::plain, Weight::detail,
+                                        "finds version {c} of entity {b} in its recovered view"};
+// A view has applied a message of a topic that has publishers, or a relay has published it. peer: the client, a: the
+// number of its operation, b: the key.
+inline constexpr DomainEvent kMessageCarried{"message_carried", Tone::plain, Weight::detail,
+                                             "completes {peer}'s message {a} with key {b}"};
+// A read model or relay that reads a topic starts. peer: the first node of a store whose changes reach that topic, or,
+// with a = 1, of a broker that has publishers.
+inline constexpr DomainEvent kFedBy{"fed_by", Tone::plain, Weight::detail, "expects changes that originate at {peer}"};
 // It cannot show a change: it tries again, or goes on without it. peer: the source, a: the entity, b: the version.
 inline constexpr DomainEvent kNotShown{"change_failed", Tone::failing, Weight::detail,
                                        "fails to apply version {b} of entity {a} from {peer}"};
-// After a crash the view goes on where its checkpoint says. a: the position.
+// After a crash the view goes on where its checkpoint says. a: the position, summed over the partitions.
 inline constexpr DomainEvent kResumed{"projection_resumed", Tone::plain, Weight::story,
                                       "resumes from its checkpoint at position {a}"};
 // A reader asked for a version that the view does not have yet. peer: who asks, a: the number of the operation, b: the

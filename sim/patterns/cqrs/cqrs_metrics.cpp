@@ -5,6 +5,7 @@
 #include "core/check.h"
 #include "kit/node_kind.h"
 #include "patterns/cqrs/cqrs_events.h"
+#include "patterns/publish_subscribe/broker_events.h"
 
 namespace orrery {
 
@@ -62,6 +63,10 @@ constexpr Metric kOfBacklogs[] = {
      .by_phase = "figure"},
 };
 
+std::int64_t rank_of(const CommitLog::Change& change) {
+  return change.position == CommitLog::kNoPosition ? change.time.nanoseconds() : change.position;
+}
+
 bool is_relay(const NodeKind& kind) { return kind.name == "relay"; }
 
 bool is_read_model(const NodeKind& kind) {
@@ -77,28 +82,88 @@ constinit const MetricFamily view_metrics{"read models", is_read_model, kOfViews
 constinit const MetricFamily relay_metrics{"changes to relay", is_relay, kOfRelays};
 constinit const MetricFamily backlog_metrics{"changes to relay", is_relay, kOfBacklogs, make_measure<BacklogMeasure>};
 
+void CommitsByGroup::on_start(const RunInfo& info) {
+  first_of_group_ = first_nodes_of_groups(info);
+  logs_.resize(info.nodes.size());
+  origins_.resize(info.nodes.size());
+  for (std::uint32_t node = 0; node < info.nodes.size(); ++node)
+    if (first_of_group_[node] == NodeId{node}) logs_[node].on_start(info);
+}
+
+const CommitLog::Change* CommitsByGroup::follow(const Record& record) {
+  if (record.kind != RecordKind::event && record.kind != RecordKind::restarted) return nullptr;
+  if (index(record.node) >= logs_.size()) return nullptr;
+  if (record.name == cqrs::kFedBy.id() && record.a == 0) origins_[index(record.node)].insert(record.peer);
+  CommitLog& log = logs_[index(first_of_group(record.node))];
+  return log.follow(record) ? &log.changes().back() : nullptr;
+}
+
+// Behind a topic, the same version from several stores is taken for the latest of them.
+const CommitLog::Change* CommitsByGroup::find(const Record& arrival) const {
+  const CommitLog::Change* latest = nullptr;
+  const auto search = [&](const CommitLog& log) {
+    for (std::size_t at = log.find(arrival.b, arrival.c, arrival.peer); at != CommitLog::kNone;) {
+      const CommitLog::Change& change = log.changes()[at];
+      if (!change.is_void && (latest == nullptr || change.time > latest->time)) latest = &change;
+      at = change.store == arrival.peer ? CommitLog::kNone : change.twin;
+    }
+  };
+  search(log_of(arrival.peer));
+  for (const NodeId origin : origins_of(arrival.node)) search(log_of(origin));
+  return latest;
+}
+
 void ProjectionMeasure::on_record(const Record& record) {
   if (record.kind == RecordKind::restarted && nodes().contains(record.node)) back_[record.node] = {record.time, false};
   if (record.kind == RecordKind::state && record.name == cqrs::kBehind.name.id()) follow_behind(record);
   if (record.kind == RecordKind::state && record.name == cqrs::kHoles.name.id() && counts(record))
     holes_ = std::max(holes_, record.a);
+  commits_.follow(record);
   if (record.kind != RecordKind::event) return;
-  topics_.follow(record);
-  stores_[record.node].follow(record);
-  if (record.name != cqrs::kProjected.id() || !nodes().contains(record.node)) return;
-  const NodeId store = topics_.store_behind(record.peer);
-  const StoredLog::Change* change = stores_[store].find(record.b, record.c);
+  if (has_publishers_) follow_messages(record);
+  if (!nodes().contains(record.node)) return;
+  if (record.name == cqrs::kFedBy.id() && record.a == 1) has_publishers_ = true;
+  if (record.name == cqrs::kProjectedAnew.id() || record.name == cqrs::kRecovered.id() ||
+      record.name == cqrs::kRelayed.id())
+    is_sampled_ = true;
+  if (record.name != cqrs::kProjected.id()) return;
+  const CommitLog::Change* change = commits_.find(record);
+  is_sampled_ = change != nullptr;
   if (change == nullptr) return;
-  Shown& shown = shown_[record.node];
-  shown = {store, std::max(shown.position, change->position)};
+  std::int64_t& latest = shown_[record.node][change->store];
+  latest = std::max(latest, rank_of(*change));
   if (counts(record)) lag_.add((record.time - change->time).nanoseconds());
+}
+
+// `message_carried` directly follows the `projected` of the same message.
+void ProjectionMeasure::follow_messages(const Record& record) {
+  const auto operation = static_cast<std::uint64_t>(record.a);
+  if (record.name == pubsub::kMessageStored.id() && !published_.contains(operation))
+    published_.set(operation, record.time);
+  if (record.name != cqrs::kMessageCarried.id() || is_sampled_ || !counts(record)) return;
+  if (const Instant* published = published_.find(operation)) lag_.add((record.time - *published).nanoseconds());
+}
+
+std::optional<Instant> ProjectionMeasure::oldest_unapplied(NodeId view, const Shown& shown) const {
+  std::set<NodeId> groups = commits_.origins_of(view);
+  const bool reads_all_stores = !groups.empty();
+  for (const auto& [node, rank] : shown) groups.insert(commits_.first_of_group(node));
+  std::optional<Instant> oldest;
+  for (const NodeId group : groups) {
+    const auto changes = commits_.log_of(group).changes();
+    const auto next = std::ranges::find_if(changes, [&](const CommitLog::Change& change) {
+      const auto latest = shown.find(change.store);
+      return !change.is_void && (latest == shown.end() ? reads_all_stores : rank_of(change) > latest->second);
+    });
+    if (next != changes.end()) oldest = std::min(oldest.value_or(next->time), next->time);
+  }
+  return oldest;
 }
 
 void ProjectionMeasure::on_finish(Instant end) {
   if (!window().contains(end)) return;
   for (const auto& [view, shown] : shown_)
-    if (const StoredLog::Change* change = stores_[shown.store].behind(shown.position))
-      lag_.add((end - change->time).nanoseconds());
+    if (const auto oldest = oldest_unapplied(view, shown)) lag_.add((end - *oldest).nanoseconds());
 }
 
 void ProjectionMeasure::follow_behind(const Record& record) {
@@ -120,15 +185,21 @@ std::optional<double> ProjectionMeasure::figure(std::string_view metric, std::st
 }
 
 void BacklogMeasure::on_record(const Record& record) {
+  const auto key_of = [](const CommitLog::Change& change) {
+    return CommitLog::key_of(change.store, change.entity, change.version);
+  };
+  const CommitLog::Change* committed = commits_.follow(record);
   if (record.kind != RecordKind::event) return;
-  if (record.name == cqrs::kRelayBegan.id() && nodes().contains(record.node)) waiting_[record.peer];
-  if (record.name == cqrs::kRelayed.id()) waiting_[record.peer].erase({record.b, record.c});
-  StoredLog& store = stores_[record.node];
-  if (store.follow(record))
-    if (const auto waiting = waiting_.find(record.node); waiting != waiting_.end())
-      waiting->second.insert({store.latest().entity, store.version_of(store.latest().entity)});
-  if (!window().contains(record.time)) return;
-  for (const auto& [node, changes] : waiting_) longest_ = std::max(longest_, changes.size());
+  if (record.name == cqrs::kRelayBegan.id() && nodes().contains(record.node))
+    backlogs_[commits_.first_of_group(record.node)].stores.insert(record.peer);
+  for (auto& [relays, backlog] : backlogs_) {
+    if (committed != nullptr && (backlog.stores.contains(committed->store) ||
+                                 commits_.origins_of(relays).contains(commits_.first_of_group(committed->store))))
+      backlog.changes.set(key_of(*committed), true);
+    if (record.name == cqrs::kRelayed.id() && commits_.first_of_group(record.node) == relays)
+      if (const CommitLog::Change* relayed = commits_.find(record)) backlog.changes.take(key_of(*relayed));
+    if (window().contains(record.time)) longest_ = std::max(longest_, backlog.changes.size());
+  }
 }
 
 std::optional<double> BacklogMeasure::figure(std::string_view, std::string_view) const {

@@ -3,12 +3,31 @@
 
 #include <map>
 #include <set>
-#include <utility>
+#include <vector>
 
 #include "kit/measure.h"
-#include "patterns/cqrs/stored_log.h"
+#include "patterns/cqrs/commit_log.h"
 
 namespace orrery {
+
+// The commit log of every group, and the groups whose changes reach each reader of a topic.
+class CommitsByGroup {
+ public:
+  void on_start(const RunInfo& info);
+  // The change that the Record adds, or nullptr. Valid until the next call.
+  const CommitLog::Change* follow(const Record& record);
+  // The change that a `projected` or `relayed` Record tells of, or nullptr.
+  const CommitLog::Change* find(const Record& arrival) const;
+
+  NodeId first_of_group(NodeId node) const { return first_of_group_[index(node)]; }
+  const CommitLog& log_of(NodeId node) const { return logs_[index(first_of_group(node))]; }
+  const std::set<NodeId>& origins_of(NodeId reader) const { return origins_[index(reader)]; }
+
+ private:
+  std::vector<NodeId> first_of_group_;     // by node
+  std::vector<CommitLog> logs_;            // by the first node of a group
+  std::vector<std::set<NodeId>> origins_;  // by node
+};
 
 class ProjectionMeasure final : public Measure {
  public:
@@ -21,6 +40,7 @@ class ProjectionMeasure final : public Measure {
   void on_records(std::span<const Record> records) override {
     for (const Record& record : records) on_record(record);
   }
+  void on_start(const RunInfo& info) override { commits_.on_start(info); }
   void on_finish(Instant end) override;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
 
@@ -29,16 +49,17 @@ class ProjectionMeasure final : public Measure {
     Instant since;
     bool is_behind = false;
   };
-  // What a view shows: up to which position of which store.
-  struct Shown {
-    NodeId store = kNoNode;
-    std::int64_t position = -1;
-  };
+  // By store: the latest change that a view shows, by position or, if the store has no single log, by time.
+  using Shown = std::map<NodeId, std::int64_t>;
   void follow_behind(const Record& record);
+  void follow_messages(const Record& record);
+  std::optional<Instant> oldest_unapplied(NodeId view, const Shown& shown) const;
 
-  std::map<NodeId, StoredLog> stores_;
+  CommitsByGroup commits_;
   std::map<NodeId, Shown> shown_;  // by view
-  TopicSources topics_;
+  bool has_publishers_ = false;
+  FlatTable<Instant> published_;  // by operation: when a broker first stored its message
+  bool is_sampled_ = false;       // the latest `projected` was of a known change
   std::int64_t holes_ = 0;       // at most
   std::map<NodeId, Back> back_;  // views after a crash, until they have caught up
   Histogram lag_, catch_up_;
@@ -55,12 +76,16 @@ class BacklogMeasure final : public Measure {
   void on_records(std::span<const Record> records) override {
     for (const Record& record : records) on_record(record);
   }
+  void on_start(const RunInfo& info) override { commits_.on_start(info); }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
 
  private:
-  using Change = std::pair<std::int64_t, std::int64_t>;  // entity and version
-  std::map<NodeId, StoredLog> stores_;
-  std::map<NodeId, std::set<Change>> waiting_;  // of the stores that the relays follow
+  struct Backlog {
+    std::set<NodeId> stores;
+    FlatTable<bool> changes;  // by store, entity and version
+  };
+  CommitsByGroup commits_;
+  std::map<NodeId, Backlog> backlogs_;  // by the first node of a group of relays
   std::size_t longest_ = 0;
 };
 

@@ -1,7 +1,8 @@
 // CQRS: one side takes commands and decides, the other answers queries from views of what was decided.
+#include "kit/pattern.h"
 #include "faults/fault_effects.h"
 #include "faults/selector.h"
-#include "kit/pattern.h"
+#include "patterns/cqrs/changes_arrive.h"
 #include "patterns/cqrs/cqrs_events.h"
 #include "patterns/cqrs/cqrs_metrics.h"
 #include "patterns/cqrs/query_router.h"
@@ -9,52 +10,38 @@
 #include "patterns/cqrs/relay.h"
 #include "patterns/cqrs/view_checkers.h"
 #include "patterns/cqrs/view_is_fold.h"
+#include "patterns/publish_subscribe/cloud_pubsub/handout_messages.h"
+#include "patterns/publish_subscribe/kafka/broker_messages.h"
+#include "patterns/publish_subscribe/mqtt/mqtt_messages.h"
 #include "services/protocol/health_probe.h"
 
 namespace orrery {
 namespace {
 
-// The stores that a group follows; none where it subscribes to a topic, or where somebody only asks which checkers
-// there are.
-std::vector<NodeId> followed(const CheckedGroup& group) {
-  const auto stores = group.ties.find("follows");
-  return stores == group.ties.end() ? std::vector<NodeId>() : stores->second;
-}
-
 std::vector<std::unique_ptr<Checker>> view_checkers(const CheckedGroup& group) {
   std::vector<std::unique_ptr<Checker>> checkers;
-  checkers.push_back(std::make_unique<ViewIsFold>(group.nodes, followed(group)));
-  checkers.push_back(std::make_unique<EntityOrder>(group.nodes));
+  checkers.push_back(std::make_unique<ViewIsFold>(group));
+  checkers.push_back(std::make_unique<EntityOrder>(group));
   checkers.push_back(std::make_unique<RebuiltIsLive>(group.nodes));
-  if (group.values->has("subscribes_to")) return checkers;
-  checkers.push_back(std::make_unique<QueriesChangeNothing>(followed(group)));
-  checkers.push_back(std::make_unique<ChangesArrive>(cqrs::kProjected, group.nodes, followed(group),
-                                                     group.values->boolean("partitioned")));
+  checkers.push_back(
+      std::make_unique<QueriesChangeNothing>(EventPath(*group.values, group.nodes.size()).store_nodes()));
+  checkers.push_back(std::make_unique<ChangesArrive>(group));
   return checkers;
 }
 
 std::vector<std::unique_ptr<Checker>> relay_checkers(const CheckedGroup& group) {
   std::vector<std::unique_ptr<Checker>> checkers;
-  checkers.push_back(std::make_unique<ChangesArrive>(cqrs::kRelayed, group.nodes, followed(group), true));
+  checkers.push_back(std::make_unique<ChangesArrive>(group));
   if (group.values->has("confirm_every")) checkers.push_back(std::make_unique<ConfirmedIsKept>(group.nodes));
   return checkers;
 }
 
-std::string contradiction_of_source(std::string_view parameter, const ParameterValues& named) {
-  const bool is_service = named.declared().find("data") != nullptr;
-  if (parameter == "follows" && is_service && named.word("data") == "none")
-    return "follows: the source group stores no data; set its `data`";
-  if (parameter == "subscribes_to" && named.integer("partitions") > 1)
-    return "subscribes_to: a read-model can only read a topic with one partition";
-  return {};
-}
-
-// A relay needs changes that are still there when it looks.
-std::string contradiction_of_relay(std::string_view parameter, const ParameterValues& named) {
-  const bool is_service = parameter == "follows" && named.declared().find("feed.outbox") != nullptr;
-  if (is_service && !named.boolean("feed.outbox"))
-    return "follows: the source group has no outbox to relay; set its `feed.outbox` to true";
-  return contradiction_of_source(parameter, named);
+// What the adapters of the event sources and brokers send, and the kind's own messages.
+template <Message... Own>
+std::vector<const MessageType*> with_adapter_messages() {
+  using namespace pubsub;
+  return message_types<Own..., Fetch, AskMetadata, FetchMessages, Subscribe, Acknowledge, MqttConnect, MqttSubscribe,
+                       MqttPublish, MqttAck, MqttPing, MqttDisconnect>();
 }
 
 const std::vector<NodeKind>& kinds() {
@@ -67,12 +54,11 @@ const std::vector<NodeKind>& kinds() {
        .uses = {.service_time = true, .disk = true, .wall_clock = true},
        .fields = ReadModel::fields(),
        .events = ReadModel::events(),
-       .messages =
-           message_types<ServiceCall, ServiceAnswer, HealthReport, Fetch, pubsub::AskMetadata, pubsub::FetchMessages>(),
+       .messages = with_adapter_messages<ServiceCall, ServiceAnswer, HealthReport>(),
        .make = ReadModel::make,
        .make_checkers = view_checkers,
        .contradiction = ReadModel::contradiction,
-       .tie_contradiction = contradiction_of_source,
+       .misfit = ReadModel::misfit,
        .serves = true,
        .weakens_reads = true,
        .calls = true,
@@ -87,11 +73,11 @@ const std::vector<NodeKind>& kinds() {
        .parameters = &Relay::parameters(),
        .uses = {.service_time = true, .disk = true},
        .events = Relay::events,
-       .messages = message_types<TakeUnsent, MarkSent, Fetch, ConfirmRead, pubsub::Produce, pubsub::AskMetadata>(),
+       .messages = with_adapter_messages<TakeUnsent, MarkSent, ConfirmRead, pubsub::Produce>(),
        .make = Relay::make,
        .make_checkers = relay_checkers,
        .contradiction = Relay::contradiction,
-       .tie_contradiction = contradiction_of_relay,
+       .misfit = Relay::misfit,
        .main_settings = {"follows", "publishes_to", "reads", "shares", "poll", "save_every"}},
       {.name = "query-router",
        .pattern = "cqrs",

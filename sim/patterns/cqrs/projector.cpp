@@ -1,7 +1,10 @@
 #include "patterns/cqrs/projector.h"
 
 #include <algorithm>
+#include <numeric>
+#include <utility>
 
+#include "kit/node_kind.h"
 #include "patterns/cqrs/cqrs_events.h"
 #include "services/protocol/stretched.h"
 
@@ -15,23 +18,33 @@ constexpr Name kProjectionDraws{"projection-time"};
 constexpr Name kLogs[] = {Name("view-a"), Name("view-b")};
 constexpr Name kCells[] = {Name("position-a"), Name("position-b")};
 constexpr Duration kNewsWait = Duration::milliseconds(100);
-constexpr Duration kBetweenAttempts = Duration::seconds(1);  // at a batch that it cannot take in
+
+std::int64_t& position_in(Positions& positions, std::int32_t partition) {
+  const auto at = static_cast<std::size_t>(partition);
+  if (at >= positions.size()) positions.resize(at + 1);
+  return positions[at];
+}
+
+Bytes size_of(const Positions& positions) { return static_cast<Bytes>(positions.size() * sizeof(std::int64_t)); }
 }  // namespace
 
 const View::Row& View::evolve(const StoredEvent& event) {
   const auto key = static_cast<std::uint64_t>(event.key);
   if (!rows_.contains(key)) rows_.set(key, {});
   Row& row = *rows_.find(key);
-  row = {value_after(event), event.version, row.changes + 1};
+  row.value = value_after(event);
+  if (event.version != 0) row = {row.value, event.version, row.changes + 1};
   return row;
 }
 
 std::int64_t View::value_after(const StoredEvent& event) {
   const EventDomain* domain = find_event_domain(event.what.id());
   if (domain == nullptr) return event.value;
-  if (!entities_) entities_.emplace(*domain, domain->schemas);
-  entities_->evolve(event);
-  return entities_->read(event.key).value;
+  auto known = std::ranges::find_if(domains_, [&](const auto& one) { return one.first == domain; });
+  if (known == domains_.end())
+    known = domains_.emplace(known, domain, std::make_unique<Aggregate>(*domain, domain->schemas));
+  known->second->evolve(event);
+  return known->second->read(event.key).value;
 }
 
 View::Row View::row(std::int64_t key) const {
@@ -39,146 +52,172 @@ View::Row View::row(std::int64_t key) const {
   return row == nullptr ? Row() : *row;
 }
 
-Projector::Projector(Rules rules, std::int32_t number)
-    : rules_(rules),
-      number_(number),
+Projector::Projector(Rules rules, std::int32_t number, const GroupSpec& source, std::string topic)
+    : rules_(std::move(rules)),
       log_(kLogs[number % 2]),
       cell_(kCells[number % 2]),
-      reader_(rules.batch, kNewsWait, number),
-      topic_reader_(rules.batch, number) {}
+      source_(source.nodes.front()),
+      reader_(source.kind->make_reader({.source = &source,
+                                        .topic = std::move(topic),
+                                        .batch = rules_.batch,
+                                        .wait = kNewsWait,
+                                        .number = number,
+                                        .holes = rules_.holes},
+                                       *this)) {}
 
-void Projector::start(Context& ctx, const Source& source) {
-  source_ = source;
-  FeedHoles holes(rules_.holes);
-  const Storage& storage = ctx.storage();
-  std::int64_t holes_from = 0;
-  for (std::size_t entry = storage.first(log_); entry < storage.length(log_); ++entry) {
-    const Batch& kept = storage.entry<Batch>(log_, entry);
-    for (const StoredEvent& event : *kept.events) evolve(event);
-    holes.follow(holes_from, kept.places, kept.clock, kept.wall_clock);
-    holes_from = kept.next;
-    if (rules_.checkpoint == Checkpoint::with_view) position_ = kept.next;
-  }
-  const auto* position = storage.read<std::int64_t>(cell_);
-  if (rules_.checkpoint != Checkpoint::with_view && position != nullptr) position_ = *position;
-  if (position_ > 0) ctx.record(kResumed, source.node(), position_);
-  if (source.topic.empty())
-    reader_.start(ctx, source.store, position_, std::move(holes));
-  else
-    topic_reader_.start(ctx, source.topic, position_);
+void Projector::start(Context& ctx) {
+  const FeedHoles holes = recover(ctx);
+  if (position() > 0) ctx.record(kResumed, source_, position());
+  reader_->start(ctx, positions_, holes);
 }
 
-void Projector::on_message(Context& ctx, const Envelope& envelope) {
-  std::optional<Fetched> fetched;
-  if (!source_.topic.empty())
-    fetched = topic_reader_.on_message(ctx, envelope);
-  else if (const auto* answer = envelope.as<Fetched>(); answer && reader_.on_fetched(ctx, envelope.from(), *answer))
-    fetched = *answer;
-  if (!fetched) return;
-  const bool is_empty = fetched->events->empty() && fetched->next == fetched->from;
-  if (!is_empty) waiting_.push_back({fetched->events, fetched->next, std::move(fetched->places)});
+FeedHoles Projector::recover(Context& ctx) {
+  FeedHoles holes(rules_.holes);
+  const Storage& storage = ctx.storage();
+  const std::size_t length = storage.length(log_);
+  for (std::size_t at = storage.first(log_); at < length; ++at) {
+    const Batch& kept = storage.entry<Batch>(log_, at);
+    for (const Entry& entry : kept.entries)
+      if (const std::int64_t count = evolve(entry.event); count > 0 && at + 1 == length)
+        record(ctx, is_served_ ? kRecovered : kProjectedAnew, entry, count);
+    holes.follow(position_in(positions_, 0), kept.places, kept.clock, kept.wall_clock);
+    positions_ = kept.next;
+  }
+  if (rules_.checkpoint != Checkpoint::with_view) {
+    const auto* saved = storage.read<Positions>(cell_);
+    positions_ = saved != nullptr ? *saved : Positions();
+  }
+  return holes;
+}
+
+void Projector::on_events(Context& ctx, const EventBatch& batch) {
+  position_in(ends_, batch.partition) = batch.end;
+  if (!batch.events->empty() || batch.next != batch.from) waiting_.push_back(batch);
   take_next(ctx);
 }
 
-// What came in small pieces meanwhile is written together.
+// Batches are applied in the order in which the reader gave them, which keeps the order of a key across partitions.
 void Projector::take_next(Context& ctx) {
-  if (step_ != Step::idle || waiting_.empty()) return;
-  std::vector<StoredEvent> events;
-  batch_ = {nullptr, 0, {}, ctx.clock(), ctx.wall_clock()};
-  while (!waiting_.empty()) {
-    const Batch& next = waiting_.front();
-    if (!events.empty() && events.size() + next.events->size() > static_cast<std::size_t>(rules_.batch)) break;
-    std::copy_if(next.events->begin(), next.events->end(), std::back_inserter(events),
-                 [&](const StoredEvent& event) { return rules_.keys.has(event.key); });
-    if (rules_.holes.at == FeedHoles::Rule::At::remember)
+  if (step_ != Step::idle || waiting_.empty() || ctx.is_stopping()) return;
+  batch_ = {.next = positions_, .clock = ctx.clock(), .wall_clock = ctx.wall_clock()};
+  std::vector<Entry>& entries = batch_.entries;
+  for (; !waiting_.empty(); waiting_.pop_front()) {
+    const EventBatch& next = waiting_.front();
+    if (!entries.empty() && std::ssize(entries) + std::ssize(*next.events) > rules_.batch) break;
+    for (const StoredEvent& event : *next.events)
+      if (rules_.keys.has(event.key)) entries.push_back({event, next.source});
+    if (rules_.holes.at == FeedHoles::Rule::At::remember && next.partition == 0)
       batch_.places.insert(batch_.places.end(), next.places.begin(), next.places.end());
-    batch_.next = next.next;
-    waiting_.pop_front();
+    position_in(batch_.next, next.partition) = next.next;
   }
-  batch_.events = std::make_shared<const std::vector<StoredEvent>>(std::move(events));
   Duration time;
-  for (std::size_t i = 0; i < batch_.events->size(); ++i)
-    time += rules_.time.sample_duration(ctx.random(kProjectionDraws));
+  for (std::size_t i = 0; i < entries.size(); ++i) time += rules_.time.sample_duration(ctx.random(kProjectionDraws));
   step_ = Step::working;
   timer_ = ctx.set_timer(kProjecting, stretched(time, ctx.service_slowness()));
 }
 
 bool Projector::on_timer(Context& ctx, TimerId timer) {
-  if (reader_.on_timer(ctx, timer) || topic_reader_.on_timer(ctx, timer)) return true;
-  if (timer != timer_) return false;
-  if (fails(ctx)) {
-    timer_ = ctx.set_timer(kProjecting, kBetweenAttempts);
-    return true;
-  }
+  if (timer != timer_) return reader_->on_timer(ctx, timer);
+  if (!survives_poison(ctx)) return true;
   step_ = Step::writing_first;
   if (rules_.checkpoint == Checkpoint::before_view) {
     write_position(ctx);
   } else {
     write_view(ctx);
   }
-  sync(ctx);
+  sync_ = ctx.storage().sync();
   return true;
 }
 
-bool Projector::fails(Context& ctx) {
-  if (!rules_.poison) return false;
-  std::vector<StoredEvent> well;
-  for (const StoredEvent& event : *batch_.events)
-    if (event.key == rules_.poison)
-      ctx.record(kNotShown, source_.node(), event.key, event.version);
-    else
-      well.push_back(event);
-  if (well.size() == batch_.events->size()) return false;
-  if (rules_.skips_poison) batch_.events = std::make_shared<const std::vector<StoredEvent>>(std::move(well));
-  return !rules_.skips_poison;
+bool Projector::survives_poison(Context& ctx) {
+  const auto is_poison = [&](const Entry& entry) { return entry.event.key == rules_.poison; };
+  if (!rules_.poison || std::ranges::none_of(batch_.entries, is_poison)) return true;
+  for (const Entry& entry : batch_.entries)
+    if (is_poison(entry)) ctx.record(kNotShown, entry.source, entry.event.key, entry.event.version);
+  const auto [action, backoff] = attempts_.add(ctx, rules_.failure);
+  if (action == FailurePolicy::Action::retry) timer_ = ctx.set_timer(kProjecting, backoff);
+  if (action == FailurePolicy::Action::block) step_ = Step::blocked;
+  if (action != FailurePolicy::Action::skip) return false;
+  attempts_ = {};
+  std::erase_if(batch_.entries, is_poison);
+  return true;
 }
 
 void Projector::write_view(Context& ctx) {
-  const auto count = static_cast<Bytes>(batch_.events->size());
-  const auto holes = static_cast<Bytes>(reader_.holes().size() * sizeof(std::int64_t));
+  const auto count = static_cast<Bytes>(batch_.entries.size());
+  const auto holes = static_cast<Bytes>(hole_count() * sizeof(std::int64_t));
   ctx.storage().append(log_, batch_, kStoredEventSize * (count + 1) + holes);
 }
 
-void Projector::write_position(Context& ctx) { ctx.storage().write(cell_, batch_.next); }
+void Projector::write_position(Context& ctx) { ctx.storage().write(cell_, batch_.next, size_of(batch_.next)); }
 
-void Projector::sync(Context& ctx) { sync_ = ctx.storage().sync(); }
+void Projector::acknowledge(Context& ctx) {
+  for (std::size_t partition = 0; partition < batch_.next.size(); ++partition)
+    reader_->acknowledge(ctx, static_cast<std::int32_t>(partition), batch_.next[partition]);
+}
 
-// What a crash could take is shown to nobody.
+// Readers see only what is durable.
 void Projector::on_synced(Context& ctx, SyncId sync) {
   if (sync_ != sync) return;
   sync_.reset();
   const bool is_first = step_ == Step::writing_first;
-  if (is_first && rules_.checkpoint == Checkpoint::before_view) {
-    write_view(ctx);
-  } else if (is_first && rules_.checkpoint == Checkpoint::after_view) {
-    show_batch(ctx);
-    write_position(ctx);
-  } else {
-    if (rules_.checkpoint != Checkpoint::after_view) show_batch(ctx);
+  const bool has_view = is_first != (rules_.checkpoint == Checkpoint::before_view);
+  const bool has_position = is_first != (rules_.checkpoint == Checkpoint::after_view);
+  if (has_view) show_batch(ctx);
+  if (has_position) acknowledge(ctx);
+  if (!is_first || rules_.checkpoint == Checkpoint::with_view) {
     step_ = Step::idle;
     return take_next(ctx);
   }
+  if (has_view) {
+    write_position(ctx);
+  } else {
+    write_view(ctx);
+  }
   step_ = Step::writing_second;
-  this->sync(ctx);
+  sync_ = ctx.storage().sync();
 }
 
 void Projector::show_batch(Context& ctx) {
-  for (const StoredEvent& event : *batch_.events) {
-    if (const View::Row* row = evolve(event))
-      ctx.record(is_served_ ? kProjected : kProjectedAnew, source_.node(), row->changes, event.key, event.version);
-  }
-  position_ = batch_.next;
+  for (const Entry& entry : batch_.entries)
+    if (const std::int64_t count = evolve(entry.event); count > 0)
+      record(ctx, is_served_ ? kProjected : kProjectedAnew, entry, count);
+  positions_ = batch_.next;
 }
 
-const View::Row* Projector::evolve(const StoredEvent& event) {
-  if (rules_.ignores_repeated && event.version <= view_.row(event.key).version) return nullptr;
-  return &view_.evolve(event);
+void Projector::record(Context& ctx, Name event, const Entry& entry, std::int64_t count) const {
+  const StoredEvent& change = entry.event;
+  ctx.record(event, entry.source, count, change.key, change.version);
+  if (rules_.records_messages) ctx.record(kMessageCarried, change.origin.client, change.origin.operation, change.key);
+}
+
+// One operation can cause several changes, so an id includes the key and the version.
+std::int64_t Projector::evolve(const StoredEvent& event) {
+  if (event.version != 0 && !(rules_.ignores_repeated && rules_.merges_histories)) {
+    if (rules_.ignores_repeated && event.version <= view_.row(event.key).version) return 0;
+    return view_.evolve(event).changes;
+  }
+  const auto id = static_cast<std::uint64_t>(Digest().add(event.effect).add(event.key).add(event.version).value());
+  const std::int64_t times = applied_.contains(id) ? *applied_.find(id) + 1 : 1;
+  if (rules_.ignores_repeated && times > 1) return 0;
+  applied_.set(id, times);
+  const View::Row& row = view_.evolve(event);
+  return event.version == 0 ? times : row.changes;
+}
+
+std::int64_t Projector::position() const { return std::reduce(positions_.begin(), positions_.end()); }
+
+std::int64_t Projector::behind() const {
+  std::int64_t behind = 0;
+  for (std::size_t partition = 0; partition < ends_.size(); ++partition)
+    behind += std::max<std::int64_t>(0, ends_[partition] - (partition < positions_.size() ? positions_[partition] : 0));
+  return behind;
 }
 
 void Projector::stop(Context& ctx) {
   ctx.cancel_timer(timer_);
   ctx.storage().discard(log_, ctx.storage().length(log_));
-  ctx.storage().write(cell_, std::int64_t{0});
+  ctx.storage().write(cell_, Positions(), sizeof(std::int64_t));
 }
 
 }  // namespace orrery

@@ -1,10 +1,10 @@
-// A projector: it takes the changes of a store in, one batch after the other, and keeps a view of them and how far it
-// has come, on its disk. They come from the store itself or from a topic.
+// A projector applies the events of a source in batches. It keeps the view, and a position for each partition, on disk.
 //
 // The view and the position are two things to write, and a crash may come between them:
 //   with-view     both in one write: each change is in the view once
 //   after-view    the view first: changes may be taken in twice
 //   before-view   the position first: changes may be lost
+// A broker that tracks acknowledgements gets them when the position is saved. They cannot be atomic with the view.
 #pragma once
 
 #include <cstdint>
@@ -16,10 +16,9 @@
 #include "core/distribution.h"
 #include "core/flat_table.h"
 #include "kit/client_records.h"
-#include "patterns/cqrs/topic_reader.h"
 #include "patterns/event_sourcing/aggregate.h"
-#include "services/data/feed.h"
-#include "services/data/synced_disk.h"
+#include "services/events/event_reader.h"
+#include "services/events/failure_policy.h"
 
 namespace orrery {
 
@@ -30,16 +29,17 @@ class View {
   struct Row {
     std::int64_t value = 0, version = 0, changes = 0;
   };
+  // A message without a version leaves the row's version and count as they are.
   const Row& evolve(const StoredEvent& event);
   Row row(std::int64_t key) const;
 
  private:
   std::int64_t value_after(const StoredEvent& event);
   FlatTable<Row> rows_;
-  std::optional<Aggregate> entities_;  // all of them; of an event store
+  std::vector<std::pair<const EventDomain*, std::unique_ptr<Aggregate>>> domains_;  // each with all its entities
 };
 
-class Projector {
+class Projector final : private EventSink {
  public:
   enum class Checkpoint : std::uint8_t { with_view, after_view, before_view };
   struct Rules {
@@ -48,66 +48,76 @@ class Projector {
     Distribution time;         // in seconds, that each takes
     FeedHoles::Rule holes = {};
     KeyShare keys = {};                       // of the entities that it shows
-    bool ignores_repeated = false;            // changes whose version it has, or a later one
+    bool ignores_repeated = false;            // changes that it has already applied
+    bool merges_histories = false;            // versions then do not identify changes
+    bool records_messages = false;            // as message_carried
     std::optional<std::int64_t> poison = {};  // the entity whose changes it can never show
-    bool skips_poison = false;                // goes on without them; otherwise it tries again and again
-  };
-  struct Source {
-    NodeId store = kNoNode;
-    std::span<const NodeId> topic = {};  // its brokers, in place of a store
-    NodeId node() const { return topic.empty() ? store : topic.front(); }
+    FailurePolicy failure = {};
   };
 
-  // `number` tells the projectors of one node apart, also on its disk.
-  Projector(Rules rules, std::int32_t number);
+  // `number` tells the projectors of one node apart, also on its disk. The source outlives the projector.
+  Projector(Rules rules, std::int32_t number, const GroupSpec& source, std::string topic);
 
-  // At the node's start and restart: takes in what the disk has kept, and goes on from there.
-  void start(Context& ctx, const Source& source);
-  void on_message(Context& ctx, const Envelope& envelope);
+  // At the node's start and restart: recovers the view from disk and resumes reading.
+  void start(Context& ctx);
+  // These return false if the message or timer is not this projector's.
+  bool on_message(Context& ctx, const Envelope& envelope) { return reader_->on_message(ctx, envelope); }
   bool on_timer(Context& ctx, TimerId timer);
   void on_synced(Context& ctx, SyncId sync);
+  void on_reset(Context& ctx, NodeId peer) { reader_->on_reset(ctx, peer); }
   // Its view is what readers get from now on.
   void serve() { is_served_ = true; }
-  // Its disk is free for another, and nothing of it is under way.
+  // Frees its disk for another projector.
   void stop(Context& ctx);
 
   const View& view() const { return view_; }
-  std::int64_t position() const { return position_; }  // up to which the view shows everything
-  std::int64_t behind() const { return std::max(reader_.end(), topic_reader_.end()) - position_; }
-  const FeedHoles& holes() const { return reader_.holes(); }
+  // The view shows everything before these.
+  const Positions& positions() const { return positions_; }
+  std::int64_t position() const;  // their sum
+  std::int64_t behind() const;
+  std::size_t hole_count() const { return reader_->hole_count(); }
+  bool can_replay() const { return reader_->can_replay(); }
+  bool is_writing() const { return step_ == Step::writing_first || step_ == Step::writing_second; }
 
  private:
-  using Events = Fetched::Events;
+  struct Entry {
+    StoredEvent event;
+    NodeId source = kNoNode;
+  };
   struct Batch {
-    Events events;
-    std::int64_t next = 0;  // the position behind it
+    std::vector<Entry> entries = {};
+    Positions next = {};  // after it
     // Of a reader that remembers holes: where the events stand, and when it had them, by both its clocks.
     std::vector<FeedPlace> places = {};
     Instant clock = {}, wall_clock = {};
   };
-  enum class Step : std::uint8_t { idle, working, writing_first, writing_second };
+  enum class Step : std::uint8_t { idle, working, writing_first, writing_second, blocked };
 
+  void on_events(Context& ctx, const EventBatch& batch) override;
+  FeedHoles recover(Context& ctx);
   void take_next(Context& ctx);
+  // False if the batch must wait or can never be applied. Removes the events that are skipped.
+  bool survives_poison(Context& ctx);
   void write_view(Context& ctx);
   void write_position(Context& ctx);
+  void acknowledge(Context& ctx);
   void show_batch(Context& ctx);
-  // What the view has afterwards; nullptr where the change is ignored.
-  const View::Row* evolve(const StoredEvent& event);
-  // Whether it cannot take in the batch at hand as it is.
-  bool fails(Context& ctx);
-  void sync(Context& ctx);
+  // The count for `projected`; 0 if the event is ignored.
+  std::int64_t evolve(const StoredEvent& event);
+  void record(Context& ctx, Name event, const Entry& entry, std::int64_t count) const;
 
   const Rules rules_;
-  const std::int32_t number_;
   const Name log_, cell_;
-  FeedReader reader_;  // of a store
-  TopicReader topic_reader_;
-  Source source_;
+  const NodeId source_;
+  const std::unique_ptr<EventReader> reader_;
   bool is_served_ = false;
   View view_;
-  std::int64_t position_ = 0;
-  std::deque<Batch> waiting_;
-  Batch batch_;  // at hand
+  FlatTable<std::int64_t> applied_;  // by id: how often, of the events that no version identifies
+  Positions positions_;
+  Positions ends_;  // of the partitions, as far as they are known
+  std::deque<EventBatch> waiting_;
+  Batch batch_;  // in progress
+  FailedAttempts attempts_;
   Step step_ = Step::idle;
   TimerId timer_;
   std::optional<SyncId> sync_;

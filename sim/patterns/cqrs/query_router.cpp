@@ -5,7 +5,7 @@
 #include "patterns/cqrs/cqrs_events.h"
 #include "services/calls/call_events.h"
 #include "services/calls/policies.h"
-#include "services/protocol/health_probe.h"
+#include "services/protocol/service_events.h"
 
 namespace orrery {
 
@@ -29,7 +29,7 @@ const Parameters QueryRouter::parameters{
      "Maximum time that a query waits for a read model to catch up. Applies only when `on_stale` is wait"},
     {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},
 };
-const std::vector<DomainEvent> QueryRouter::events = calls::events_with({kAskedElsewhere});
+const std::vector<DomainEvent> QueryRouter::events = calls::events_with({kAskedElsewhere, service::kErrorAnswered});
 const std::vector<Field> QueryRouter::fields{calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone,
                                              calls::kProbesFailed};
 const std::vector<std::string_view> QueryRouter::orders = calls::orders_with({});
@@ -55,39 +55,23 @@ QueryRouter::QueryRouter(const ParameterValues& values)
       }()),
       asks_primary_(values.word("reads") == "primary"),
       patience_(values.duration("max_wait")),
-      answer_size_(values.size("answer_size")) {
-  for (const Call& call : values_.calls()) {
-    (call.target == values_.word("primary") ? primary_ : copies_) = callers_.size();
-    callers_.push_back(
-        std::make_unique<Caller>(static_cast<std::uint32_t>(callers_.size()), call, static_cast<CallOwner&>(*this)));
-  }
-}
+      server_(values.size("answer_size")),
+      callers_(values_.calls(), *this),
+      primary_(values.calls()[0].target == values.word("primary") ? 0 : 1),
+      copies_(1 - primary_) {}
 
-void QueryRouter::on_start(Context& ctx) {
-  for (const auto& caller : callers_) caller->start(ctx);
-}
+void QueryRouter::on_start(Context& ctx) { callers_.start(ctx); }
 
 void QueryRouter::on_message(Context& ctx, const Envelope& envelope) {
-  match(
-      envelope, [&](const ServiceCall& call) { on_call(ctx, envelope.from(), call); },
-      [&](const ServiceAnswer& answer) { callers_.at(answer.to.caller)->on_answer(ctx, answer); },
-      [&](const HealthProbe& probe) {
-        ctx.send(envelope.from(), HealthReport{probe.number, true});
-      });
+  if (callers_.on_message(ctx, envelope)) return;
+  server_.on_message(ctx, envelope, [&](const ServiceCall& call) { on_call(ctx, envelope.from(), call); });
 }
 
-void QueryRouter::on_timer(Context& ctx, TimerId timer) {
-  for (const auto& caller : callers_)
-    if (caller->on_timer(ctx, timer)) return;
-}
+void QueryRouter::on_timer(Context& ctx, TimerId timer) { callers_.on_timer(ctx, timer); }
 
-void QueryRouter::on_reset(Context& ctx, NodeId peer) {
-  for (const auto& caller : callers_) caller->on_reset(ctx, peer);
-}
+void QueryRouter::on_reset(Context& ctx, NodeId peer) { callers_.on_reset(ctx, peer); }
 
-void QueryRouter::on_order(Context& ctx, const Order& order) {
-  for (const auto& caller : callers_) caller->on_order(ctx, order);
-}
+void QueryRouter::on_order(Context& ctx, const Order& order) { callers_.on_order(ctx, order); }
 
 void QueryRouter::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
   const std::uint32_t slot = requests_.acquire();
@@ -105,7 +89,7 @@ void QueryRouter::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
 void QueryRouter::ask(Context& ctx, std::uint32_t slot, std::size_t caller) {
   CallRequest call = requests_[slot].call;
   if (requests_[slot].deadline != Instant::max()) call.left = requests_[slot].deadline - ctx.clock();
-  callers_[caller]->call(ctx, call, std::uint64_t{slot} << 1 | (caller == copies_ ? 1 : 0));
+  callers_[caller].call(ctx, call, std::uint64_t{slot} << 1 | (caller == copies_ ? 1 : 0));
 }
 
 void QueryRouter::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) {
@@ -119,12 +103,7 @@ void QueryRouter::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd&
     --request.copies_left;
     return ask(ctx, slot, copies_);
   }
-  const AnswerStatus status = end.is_ok || end.is_conflict() ? end.result.status : AnswerStatus::failed;
-  ctx.send(request.from, ServiceAnswer{request.to,
-                                       {status, end.result.value, end.result.version},
-                                       end.is_full || !end.is_ok,
-                                       end.may_have_effect || (end.is_ok && is_command(request.call.operation)),
-                                       answer_size_});
+  server_.respond(ctx, request.from, request.to, request.call.operation, end);
   requests_.release(slot);
 }
 

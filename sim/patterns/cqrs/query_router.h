@@ -13,7 +13,8 @@
 #include "core/node.h"
 #include "core/parameters.h"
 #include "core/slab.h"
-#include "services/calls/caller.h"
+#include "services/calls/caller_set.h"
+#include "services/server/server.h"
 
 namespace orrery {
 
@@ -33,6 +34,7 @@ class QueryRouter final : public Node, private CallOwner {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
+  bool has_drained() const override { return server_.is_idle(); }
 
  private:
   enum class WhenOld : std::uint8_t { any, wait, another, primary };
@@ -51,9 +53,9 @@ class QueryRouter final : public Node, private CallOwner {
   const WhenOld when_old_;
   const bool asks_primary_;  // for everything
   const Duration patience_;
-  const Bytes answer_size_;
-  std::vector<std::unique_ptr<Caller>> callers_;
-  std::size_t primary_ = 0, copies_ = 0;  // of the callers
+  Server server_;
+  CallerSet callers_;
+  const std::size_t primary_, copies_;  // of the callers
   Slab<Request> requests_;
 };
 

@@ -2,7 +2,11 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
+#include "kit/node_kind.h"
 #include "patterns/cqrs/cqrs_events.h"
+#include "patterns/cqrs/event_path.h"
 #include "services/calls/caller.h"
 
 namespace orrery {
@@ -14,11 +18,13 @@ constexpr Name kTooLate{"version-too-late"};
 constexpr Name kWhich{"which-view"};
 
 constexpr Parameter kRows[] = {
-    {"follows", ParameterType::group_name, "none", "service|event-store",
-     "Group whose changes the read model applies: an event store, or a service that stores data (its `data` setting). "
-     "Set either this or `subscribes_to`"},
-    {"subscribes_to", ParameterType::group_name, "none", "broker",
-     "Broker group whose topic delivers data changes to the read model. Set either this or `follows`"},
+    {"follows", ParameterType::group_name, "none", "",
+     "Group whose changes the read model applies: a service that stores data (its `data` setting), an event store, a "
+     "Raft group or shards. Set either this or `subscribes_to`"},
+    {"subscribes_to", ParameterType::group_name, "none", "",
+     "Broker whose topic delivers changes to the read model. GROUP/TOPIC selects one of several topics. Set either "
+     "this "
+     "or `follows`"},
     {"projection.time", ParameterType::distribution, "100us", "0ns..1h",
      "Time that the read model takes to apply one change to its copy of the data"},
     {"projection.batch", ParameterType::integer, "100", "1..100000",
@@ -38,12 +44,17 @@ constexpr Parameter kRows[] = {
      "notices the gap; writer: when the transaction of the first event after the gap began"},
     {"projection.repeated", ParameterType::choice, "taken", "taken|ignored",
      "Handling of a change that is delivered twice. taken: apply it again; ignored: detect the duplicate by its "
-     "version and drop it"},
+     "version, or by its id if it has none, and drop it"},
     {"projection.poison_key", ParameterType::integer, "none", "0..",
      "Key of an entity whose changes always fail to apply (poison events). If unset, no change fails"},
     {"projection.on_poison", ParameterType::choice, "stop", "stop|skip",
      "What the read model does when it fails to apply a change. stop: retry forever, blocking all later changes; skip: "
      "drop the change and continue"},
+    {"projection.max_attempts", ParameterType::integer, "none", "1..1000000",
+     "Attempts to apply a failing change before the read model gives up and stops or skips (projection.on_poison). If "
+     "unset, stop retries forever and skip makes one attempt"},
+    {"projection.retry_backoff", ParameterType::duration_range, "1s..1s", "1ms..10min",
+     "Minimum and maximum delay (backoff) before the read model retries a change that failed"},
     {"partitioned", ParameterType::boolean, "false", "",
      "Divide the keys among the read model's instances. An instance that does not hold a queried key redirects the "
      "query to the instance that does"},
@@ -72,7 +83,8 @@ const std::vector<Field>& ReadModel::fields() {
 const std::vector<DomainEvent>& ReadModel::events() {
   static const std::vector<DomainEvent> events = [] {
     std::vector<DomainEvent> all = Service::events;
-    all.insert(all.end(), {kProjected, kProjectedAnew, kNotShown, kResumed, kTooOld, kRebuildBegan, kRebuildEnded});
+    all.insert(all.end(), {kProjected, kProjectedAnew, kRecovered, kMessageCarried, kFedBy, kNotShown, kResumed,
+                           kTooOld, kRebuildBegan, kRebuildEnded});
     return all;
   }();
   return events;
@@ -90,7 +102,25 @@ const std::vector<std::string_view>& ReadModel::orders() {
 std::string ReadModel::contradiction(const ParameterValues& values) {
   if (values.has("follows") == values.has("subscribes_to"))
     return "a read-model needs one source: set exactly one of 'follows' and 'subscribes_to'";
+  const bool sets_backoff = values.duration_range("projection.retry_backoff") != FailurePolicy().backoff;
+  if (!values.has("projection.poison_key") && (values.has("projection.max_attempts") || sets_backoff))
+    return "projection.max_attempts and projection.retry_backoff require projection.poison_key: no other change fails";
   return Service::contradiction(values);
+}
+
+// Released scenarios may set projection.gaps for a Kafka topic, where it has no effect.
+std::string ReadModel::misfit(const GroupSpec& group) {
+  const ParameterValues& values = group.values;
+  const GroupSpec& source = *system_of(values).source_of(values);
+  const bool may_have_gaps = has_outbox_table(source) || (source.kind->is_broker && can_replay(source));
+  for (const std::string_view path : {"projection.gaps", "projection.gap_timeout", "projection.gap_clock"})
+    if (!may_have_gaps && values.has(path) && values.text(path) != values.declared().find(path)->default_text)
+      return fmt::format("{}: the changes of '{}' have no gaps; remove the setting", path, source.name);
+  if (values.word("projection.gaps") == "remember" && has_independent_instances(source) &&
+      !is_paired(values, group.nodes.size()))
+    return fmt::format("projection.gaps: remember tracks one log, but '{}' has one per instance; use wait",
+                       source.name);
+  return {};
 }
 
 Projector::Rules ReadModel::rules(Context& ctx) const {
@@ -104,7 +134,10 @@ Projector::Rules ReadModel::rules(Context& ctx) const {
   rules.time = values().distribution("projection.time");
   rules.ignores_repeated = values().word("projection.repeated") == "ignored";
   if (values().has("projection.poison_key")) rules.poison = values().integer("projection.poison_key");
-  rules.skips_poison = values().word("projection.on_poison") == "skip";
+  const bool skips = values().word("projection.on_poison") == "skip";
+  rules.failure = {skips ? 1 : 0, values().duration_range("projection.retry_backoff"),
+                   skips ? FailurePolicy::Action::skip : FailurePolicy::Action::block};
+  if (values().has("projection.max_attempts")) rules.failure.attempts_max = values().integer("projection.max_attempts");
   using At = FeedHoles::Rule::At;
   const std::string& holes = values().word("projection.gaps");
   rules.holes.at = holes == "wait" ? At::wait : holes == "skip" ? At::skip : At::remember;
@@ -115,33 +148,32 @@ Projector::Rules ReadModel::rules(Context& ctx) const {
   return rules;
 }
 
-std::unique_ptr<Projector> ReadModel::make_projector(Context& ctx, std::int32_t number) const {
-  return std::make_unique<Projector>(rules(ctx), number);
-}
-
-Projector::Source ReadModel::source(Context& ctx) const {
-  if (values().has("subscribes_to")) return {kNoNode, ctx.group(values().word("subscribes_to"))};
-  const auto sources = ctx.group(values().word("follows"));
-  return {sources[ctx.position() % sources.size()]};
+std::unique_ptr<Projector> ReadModel::make_projector(std::int32_t number) const {
+  return std::make_unique<Projector>(rules_, number, *source_, source_topic(values()));
 }
 
 void ReadModel::on_start(Context& ctx) {
+  source_ = source_of_instance(values(), ctx.peers().size(), ctx.position());
+  const EventPath path(values(), ctx.peers().size());
+  path.record_origins(ctx);
+  rules_ = rules(ctx);
+  rules_.merges_histories = path.merges_histories;
+  rules_.records_messages = path.has_publishers;
   if (const Which* which = ctx.storage().read<Which>(kWhich)) which_ = *which;
-  served_ = make_projector(ctx, which_.served);
+  served_ = make_projector(which_.served);
   served_->serve();
-  served_->start(ctx, source(ctx));
+  served_->start(ctx);
   if (which_.is_rebuilding) {
-    rebuilt_ = make_projector(ctx, which_.served + 1);
-    rebuilt_->start(ctx, source(ctx));
+    rebuilt_ = make_projector(which_.served + 1);
+    rebuilt_->start(ctx);
   }
   Service::on_start(ctx);
   settle(ctx);
 }
 
 void ReadModel::on_message(Context& ctx, const Envelope& envelope) {
-  served_->on_message(ctx, envelope);
-  if (rebuilt_) rebuilt_->on_message(ctx, envelope);
-  Service::on_message(ctx, envelope);
+  if (!served_->on_message(ctx, envelope) && !(rebuilt_ && rebuilt_->on_message(ctx, envelope)))
+    Service::on_message(ctx, envelope);
   settle(ctx);
 }
 
@@ -164,15 +196,30 @@ void ReadModel::on_synced(Context& ctx, SyncId sync) {
   settle(ctx);
 }
 
+void ReadModel::on_reset(Context& ctx, NodeId peer) {
+  served_->on_reset(ctx, peer);
+  if (rebuilt_) rebuilt_->on_reset(ctx, peer);
+  Service::on_reset(ctx, peer);
+}
+
+// A batch that is half written is finished, so that no checkpoint order loses or repeats it.
+bool ReadModel::has_drained() const {
+  return Service::has_drained() && !served_->is_writing() && !(rebuilt_ && rebuilt_->is_writing());
+}
+
 void ReadModel::on_order(Context& ctx, const Order& order) {
-  if (order.what == kRebuild && !rebuilt_) {
-    which_.is_rebuilding = true;
-    ctx.storage().write(kWhich, which_);
-    rebuilt_ = make_projector(ctx, which_.served + 1);
-    rebuilt_->start(ctx, source(ctx));
-    ctx.record(kRebuildBegan, kNoNode);
-  }
-  Service::on_order(ctx, order);
+  if (order.what != kRebuild) return Service::on_order(ctx, order);
+  if (rebuilt_) return ctx.reject_order("it is already rebuilding its view");
+  if (!served_->can_replay()) return ctx.reject_order("its source cannot replay acknowledged messages");
+  begin_rebuild(ctx);
+}
+
+void ReadModel::begin_rebuild(Context& ctx) {
+  which_.is_rebuilding = true;
+  ctx.storage().write(kWhich, which_);
+  rebuilt_ = make_projector(which_.served + 1);
+  rebuilt_->start(ctx);
+  ctx.record(kRebuildBegan, kNoNode);
 }
 
 void ReadModel::settle(Context& ctx) {
@@ -192,13 +239,13 @@ void ReadModel::settle(Context& ctx) {
     return true;
   });
   ctx.expose(kBehind, served_->behind());
-  ctx.expose(kHoles, static_cast<std::int64_t>(served_->holes().size()));
+  ctx.expose(kHoles, static_cast<std::int64_t>(served_->hole_count()));
 }
 
 void ReadModel::serve(Context& ctx, std::uint32_t slot) {
   Request& asked = request(slot);
   if (asked.operation.what != client_history::kGet) return answer(ctx, slot, AnswerStatus::rejected);
-  if (const KeyShare keys = rules(ctx).keys; !keys.has(asked.operation.key)) {
+  if (const KeyShare keys = rules_.keys; !keys.has(asked.operation.key)) {
     const auto owner = static_cast<std::size_t>(KeyShare::group_of(asked.operation.key, keys.groups));
     asked.result.redirect.node = ctx.peers()[owner];
     return answer(ctx, slot, AnswerStatus::redirected);
@@ -223,7 +270,11 @@ bool ReadModel::is_recent_enough(const View::Row& row, const Operation& query) c
 }
 
 bool ReadModel::has_caught_up(const Projector& rebuilt, const Projector& served) const {
-  return rebuilt.position() > 0 && rebuilt.position() >= served.position();
+  const Positions& reached = rebuilt.positions();
+  const Positions& needed = served.positions();
+  for (std::size_t partition = 0; partition < needed.size(); ++partition)
+    if (needed[partition] > (partition < reached.size() ? reached[partition] : 0)) return false;
+  return rebuilt.position() > 0;
 }
 
 void ReadModel::answer_too_old(Context& ctx, std::uint32_t slot) {

@@ -23,6 +23,7 @@ class ReadModel : public Service {
   static std::unique_ptr<Node> make(const ParameterValues& values) { return std::make_unique<ReadModel>(values); }
   // Empty where the values agree; otherwise what must hold between which.
   static std::string contradiction(const ParameterValues& values);
+  static std::string misfit(const GroupSpec& group);
 
   explicit ReadModel(const ParameterValues& values) : Service(values) {}
 
@@ -31,6 +32,8 @@ class ReadModel : public Service {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_synced(Context& ctx, SyncId sync) override;
   void on_order(Context& ctx, const Order& order) override;
+  void on_reset(Context& ctx, NodeId peer) override;
+  bool has_drained() const override;
 
  protected:
   void serve(Context& ctx, std::uint32_t slot) override;
@@ -52,13 +55,15 @@ class ReadModel : public Service {
     bool is_rebuilding = false;
   };
 
-  std::unique_ptr<Projector> make_projector(Context& ctx, std::int32_t number) const;
-  Projector::Source source(Context& ctx) const;
+  std::unique_ptr<Projector> make_projector(std::int32_t number) const;
+  void begin_rebuild(Context& ctx);
   // The view has moved on: whoever waited for that is answered, and a view that was built anew may take over.
   void settle(Context& ctx);
   bool try_serve(Context& ctx, std::uint32_t slot);
   void answer_too_old(Context& ctx, std::uint32_t slot);
 
+  std::shared_ptr<const GroupSpec> source_;
+  Projector::Rules rules_;
   Which which_;
   std::unique_ptr<Projector> served_;
   std::unique_ptr<Projector> rebuilt_;  // while one is

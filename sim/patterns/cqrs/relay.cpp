@@ -1,8 +1,15 @@
 #include "patterns/cqrs/relay.h"
 
+#include <algorithm>
+#include <set>
 #include <utility>
 
+#include <fmt/format.h>
+
+#include "kit/node_kind.h"
 #include "patterns/cqrs/cqrs_events.h"
+#include "patterns/cqrs/event_path.h"
+#include "patterns/publish_subscribe/kafka/producer.h"
 #include "services/clients/client_events.h"
 #include "services/protocol/stretched.h"
 
@@ -12,19 +19,22 @@ using namespace cqrs;
 
 namespace {
 
-constexpr Name kRelaying{"relaying"}, kPollDue{"outbox-due"}, kSaveDue{"position-due"}, kConfirmDue{"confirm-due"};
+constexpr Name kRelaying{"relaying"}, kSaveDue{"position-due"}, kConfirmDue{"confirm-due"};
 constexpr Name kRelayDraws{"relay-time"};
 constexpr Name kPositionCell{"relay-position"};
-constexpr Duration kFeedWait = Duration::milliseconds(500), kPatience = Duration::seconds(2);
+constexpr Duration kFeedWait = Duration::milliseconds(500);
 
 constexpr Parameter kRelayRows[] = {
-    {"follows", ParameterType::group_name, "", "service|event-store",
-     "Group whose changes the relay publishes: an event store, or a service that stores data (its `data` setting)"},
-    {"publishes_to", ParameterType::group_name, "", "broker|topic",
-     "Broker or topic group that the relay publishes to"},
-    {"reads", ParameterType::choice, "outbox", "outbox|capture",
+    {"follows", ParameterType::group_name, "", "",
+     "Group whose changes the relay publishes: a service that stores data (its `data` setting), an event store, a Raft "
+     "group, shards or a broker. The relay reads all instances and partitions"},
+    {"publishes_to", ParameterType::group_name, "", "",
+     "Broker that the relay publishes to. GROUP/TOPIC selects one of several topics"},
+    {"reads", ParameterType::choice, "auto", "auto|outbox|capture",
      "How the relay finds changes to publish. outbox: poll the store's table of unsent messages; capture: read the "
-     "store's log as it grows (change data capture)"},
+     "store's log as it grows (change data capture); auto: outbox if the source has such a table, as services and "
+     "event "
+     "stores do, otherwise capture"},
     {"shares", ParameterType::choice, "entities", "entities|messages|nothing",
      "How several relays divide the work. entities: each owns a subset of the keys; messages: each locks the next "
      "unsent batch; nothing: every relay publishes every change"},
@@ -49,6 +59,10 @@ constexpr Parameter kRelayRows[] = {
      "only when `reads` is capture"},
 };
 
+bool polls_outbox(const ParameterValues& values, const GroupSpec& source) {
+  return values.word("reads") != "capture" && has_outbox_table(source);
+}
+
 }  // namespace
 
 const Parameters& Relay::parameters() {
@@ -60,8 +74,8 @@ const Parameters& Relay::parameters() {
   return parameters;
 }
 
-const std::vector<DomainEvent> Relay::events{kRelayBegan,   kRelayed,         kReadConfirmed,
-                                             kPositionGone, client::kRetried, client::kGaveUp};
+const std::vector<DomainEvent> Relay::events{kRelayBegan,     kRelayed, kReadConfirmed,   kPositionGone,
+                                             kMessageCarried, kFedBy,   client::kRetried, client::kGaveUp};
 
 std::string Relay::contradiction(const ParameterValues& values) {
   if (values.word("reads") == "capture" && values.word("shares") == "messages")
@@ -69,133 +83,211 @@ std::string Relay::contradiction(const ParameterValues& values) {
   return {};
 }
 
-Relay::Relay(const ParameterValues& values)
-    : values_(values),
-      captures_(values.word("reads") == "capture"),
-      confirms_what_is_saved_(values.word("confirms") == "saved"),
-      producer_(values, Duration::max(), *this),
-      reader_(values.integer("batch"), kFeedWait) {}
+std::string Relay::misfit(const GroupSpec& group) {
+  const ParameterValues& values = group.values;
+  const GroupSpec& source = *system_of(values).source_of(values);
+  const auto is_set = [&](std::string_view path) {
+    return values.has(path) && values.text(path) != values.declared().find(path)->default_text;
+  };
+  if (source.values.has("feed.outbox") && !source.values.boolean("feed.outbox"))
+    return "follows: the source group has no outbox to relay; set its `feed.outbox` to true";
+  if (std::ranges::count(EventPath(values, group.nodes.size()).carriers, &group) > 0)
+    return "publishes_to: the relay would read its own messages again; publish to another topic";
+  if (has_outbox_table(source)) return {};
+  if (values.word("reads") == "outbox") return fmt::format("reads: '{}' has no outbox table; use capture", source.name);
+  if (values.word("shares") == "messages")
+    return fmt::format("shares: '{}' has no outbox rows to lock; use entities or nothing", source.name);
+  for (const std::string_view path : {"poll", "lock"})
+    if (is_set(path)) return fmt::format("{}: '{}' has no outbox table to poll; remove the setting", path, source.name);
+  for (const std::string_view path : {"confirm_every", "confirms"})
+    if (is_set(path))
+      return fmt::format("{}: '{}' does not delete its log at a relay's request; remove the setting", path,
+                         source.name);
+  if (is_set("save_every") && !can_replay(source))
+    return fmt::format("save_every: '{}' tracks acknowledgements itself; remove the setting", source.name);
+  return {};
+}
+
+Relay::Relay(const ParameterValues& values) : values_(values), time_(values.distribution("time")) {}
 
 void Relay::on_start(Context& ctx) {
-  const auto stores = ctx.group(values_.word("follows"));
-  const auto topic = ctx.group(values_.word("publishes_to"));
-  store_ = stores[ctx.position() % stores.size()];
+  const std::size_t instances = ctx.peers().size();
+  source_ = source_of_instance(values_, instances, ctx.position());
   if (values_.word("shares") == "entities")
-    keys_ = {static_cast<std::int64_t>(ctx.peers().size()), static_cast<std::int64_t>(ctx.position())};
-  ctx.record(kRelayBegan, store_, index(topic.front()));
-  producer_.start(ctx, topic);
-  if (!captures_) return ask_for_unsent(ctx);
-  if (const auto* position = ctx.storage().read<std::int64_t>(kPositionCell)) saved_ = *position;
-  reader_.start(ctx, store_, saved_);
-  save_due_ = ctx.set_timer(kSaveDue, values_.duration("save_every"));
+    keys_ = {static_cast<std::int64_t>(instances), static_cast<std::int64_t>(ctx.position())};
+  const std::size_t logs = has_independent_instances(*source_) ? source_->nodes.size() : 1;
+  for (const NodeId node : std::span(source_->nodes).first(logs))
+    ctx.record(kRelayBegan, node, index(ctx.group(values_.word("publishes_to")).front()));
+  const EventPath path(values_, instances);
+  path.record_origins(ctx);
+  carries_messages_ = path.has_publishers;
+  start_writer(ctx);
+  if (polls_outbox(values_, *source_)) return outbox_.emplace(values_, source_->nodes, keys_).poll(ctx);
+
+  if (const auto* positions = ctx.storage().read<Positions>(kPositionCell)) relayed_ = saved_ = *positions;
+  reader_ = source_->kind->make_reader({.source = source_.get(),
+                                        .topic = source_topic(values_),
+                                        .batch = values_.integer("batch"),
+                                        .wait = kFeedWait,
+                                        .stops_at_deleted = !source_->kind->is_broker},
+                                       *this);
+  reader_->start(ctx, saved_, FeedHoles({}));
+  if (reader_->can_replay()) save_due_ = ctx.set_timer(kSaveDue, values_.duration("save_every"));
   if (values_.has("confirm_every")) confirm_due_ = ctx.set_timer(kConfirmDue, values_.duration("confirm_every"));
 }
 
+void Relay::start_writer(Context& ctx) {
+  const GroupSpec* broker = system_of(values_).linked(values_, "publishes_to");
+  writer_ = broker->kind->make_writer({broker, std::string(topic_of(values_, "publishes_to")), values_}, *this);
+  writer_->start(ctx);
+}
+
 void Relay::on_message(Context& ctx, const Envelope& envelope) {
-  if (producer_.on_message(ctx, envelope)) return;
-  match(
-      envelope, [&](const Unsent& unsent) { on_unsent(ctx, unsent); },
-      [&](const Fetched& fetched) { on_fetched(ctx, envelope.from(), fetched); });
+  if (const auto* unsent = envelope.as<Unsent>())
+    on_unsent(ctx, envelope.from(), *unsent);
+  else if (!reader_ || !reader_->on_message(ctx, envelope))
+    writer_->on_message(ctx, envelope);
+  end_handler(ctx);
 }
 
 void Relay::on_timer(Context& ctx, TimerId timer) {
   if (timer == working_) {
-    working_ = {};
-    const Change change = std::move(waiting_.front());
-    waiting_.pop_front();
-    being_published_[change.event.origin.operation].push_back(change.position);
-    producer_.publish(ctx, change.event);
-    take_up(ctx);
-  } else if (timer == polling_) {
-    ask_for_unsent(ctx);
+    publish_next(ctx);
   } else if (timer == save_due_) {
-    save_position(ctx);
+    save_due_ = ctx.set_timer(kSaveDue, values_.duration("save_every"));
+    save_positions(ctx);
   } else if (timer == confirm_due_) {
     confirm(ctx);
-  } else if (!producer_.on_timer(ctx, timer)) {
-    reader_.on_timer(ctx, timer);
+  } else if (!writer_->on_timer(ctx, timer)) {
+    if (outbox_) outbox_->on_timer(ctx, timer);
+    if (reader_) reader_->on_timer(ctx, timer);
   }
+  end_handler(ctx);
 }
 
-void Relay::on_reset(Context& ctx, NodeId peer) { producer_.on_reset(ctx, peer); }
-
-// A store that is down gives no answer, and is asked again.
-void Relay::ask_for_unsent(Context& ctx) {
-  polling_ = ctx.set_timer(kPollDue, values_.duration("poll"));
-  if (!batch_.empty() || (is_asking_ && ctx.clock() - asked_ < kPatience)) return;
-  is_asking_ = true;
-  asked_ = ctx.clock();
-  const bool locks = values_.word("shares") == "messages";
-  ctx.send(store_, TakeUnsent{asked_.nanoseconds(), values_.integer("batch"), keys_,
-                              locks ? values_.duration("lock") : Duration()});
+void Relay::on_reset(Context& ctx, NodeId peer) {
+  writer_->on_reset(ctx, peer);
+  if (outbox_) outbox_->on_reset(peer);
+  if (reader_) reader_->on_reset(ctx, peer);
+  end_handler(ctx);
 }
 
-void Relay::on_unsent(Context& ctx, const Unsent& unsent) {
-  if (!is_asking_ || unsent.number != asked_.nanoseconds()) return;
-  is_asking_ = false;
-  batch_ = unsent.positions;
-  for (std::size_t i = 0; i < unsent.events.size(); ++i) take(ctx, unsent.positions[i], unsent.events[i]);
+// An outbox batch is finished. Of a log, whatever is not published yet is read again after the restart.
+void Relay::on_stop(Context& ctx) {
+  if (reader_) {
+    open_.resize(published_);
+    ctx.cancel_timer(std::exchange(working_, {}));
+    save_positions(ctx);
+  }
+  end_handler(ctx);
 }
 
-// Where the store has deleted what it needs it asks again, and again in vain.
-void Relay::on_fetched(Context& ctx, NodeId from, const Fetched& fetched) {
-  if (fetched.from != reader_.position()) return;
-  if (fetched.first > fetched.from) return ctx.record(kPositionGone, store_, fetched.from, fetched.first);
-  if (!reader_.on_fetched(ctx, from, fetched)) return;
-  for (std::size_t i = 0; i < fetched.events->size(); ++i)
-    if (keys_.has((*fetched.events)[i].key)) take(ctx, fetched.places[i].position, (*fetched.events)[i]);
+void Relay::on_unsent(Context& ctx, NodeId from, const Unsent& unsent) {
+  const std::optional<std::size_t> table = outbox_->accept(from, unsent);
+  if (!table || unsent.events.empty() || ctx.is_stopping()) return;
+  for (std::size_t i = 0; i < unsent.events.size(); ++i)
+    take(ctx, {*table, from, unsent.positions[i], unsent.events[i]});
+  end_batch(*table, unsent.positions.back() + 1);
 }
 
-void Relay::take(Context& ctx, std::int64_t position, const StoredEvent& event) {
-  open_[position] = event;
-  waiting_.push_back({position, event});
-  if (waiting_.size() == 1) take_up(ctx);
+void Relay::on_events(Context& ctx, const EventBatch& batch) {
+  if (batch.first > batch.from && batch.next == batch.from)
+    return ctx.record(kPositionGone, batch.source, batch.from, batch.first);
+  if (ctx.is_stopping() || (batch.events->empty() && batch.next == batch.from)) return;
+  const auto partition = static_cast<std::size_t>(batch.partition);
+  for (std::size_t i = 0; i < batch.events->size(); ++i) {
+    const StoredEvent& event = (*batch.events)[i];
+    const std::int64_t position = batch.places[i].position;
+    if (keys_.has(event.key)) take(ctx, {partition, batch.source, position, event, false, position + 1});
+  }
+  end_batch(partition, batch.next);
 }
 
-void Relay::take_up(Context& ctx) {
-  if (waiting_.empty() || working_ != TimerId{}) return;
-  const Duration time = values_.distribution("time").sample_duration(ctx.random(kRelayDraws));
-  working_ = ctx.set_timer(kRelaying, stretched(time, ctx.service_slowness()));
+void Relay::take(Context& ctx, const Change& change) {
+  open_.insert(open_.end(), static_cast<std::size_t>(copies_of(ctx, change.event)), change);
 }
 
-void Relay::on_published(Context& ctx, OperationNumber operation, Outcome outcome) {
-  const auto positions = being_published_.find(operation);
-  const std::int64_t position = positions->second.front();
-  positions->second.pop_front();
-  if (positions->second.empty()) being_published_.erase(positions);
-  const auto change = open_.find(position);
-  if (outcome != Outcome::ok) return take(ctx, position, StoredEvent(change->second));
-  ctx.record(kRelayed, store_, position, change->second.key, change->second.version);
-  open_.erase(change);
-  if (open_.empty() && !batch_.empty()) end_batch(ctx);
+void Relay::end_batch(std::size_t partition, std::int64_t next) {
+  if (open_.empty() || open_.back().partition != partition)
+    open_.push_back({.partition = partition, .is_written = true});
+  open_.back().next = next;
 }
 
-void Relay::end_batch(Context& ctx) {
-  const bool is_full = static_cast<std::int64_t>(batch_.size()) == values_.integer("batch");
-  ctx.send(store_, MarkSent{std::exchange(batch_, {})});
-  if (!is_full) return;
-  ctx.cancel_timer(polling_);
-  ask_for_unsent(ctx);
+void Relay::publish_next(Context& ctx) {
+  working_ = {};
+  const std::size_t at = published_++;
+  writer_->publish(ctx, open_[at].event, first_ticket_ + at);
 }
 
-void Relay::save_position(Context& ctx) {
-  save_due_ = ctx.set_timer(kSaveDue, values_.duration("save_every"));
-  const std::int64_t position = relayed_to();
-  if (position == (saving_.empty() ? saved_ : saving_.back().position)) return;
-  ctx.storage().write(kPositionCell, position);
-  saving_.push_back({ctx.storage().sync(), position});
+void Relay::on_written(Context& ctx, std::uint64_t ticket, Outcome outcome) {
+  if (outcome != Outcome::ok) {
+    has_write_failed_ = true;
+    return;
+  }
+  Change& change = open_[ticket - first_ticket_];
+  change.is_written = true;
+  const StoredEvent& event = change.event;
+  ctx.record(kRelayed, change.source, change.position, event.key, event.version);
+  if (carries_messages_) ctx.record(kMessageCarried, event.origin.client, event.origin.operation, event.key);
+}
+
+// The old writer may still hold later changes of a failed change's key, so it is replaced. A later change that was
+// written meanwhile is published again, so that the topic ends with the latest version.
+void Relay::republish(Context& ctx) {
+  has_write_failed_ = false;
+  std::set<std::int64_t> unwritten;
+  for (Change& change : open_) {
+    if (!change.is_written) unwritten.insert(change.event.key);
+    if (change.source != kNoNode && unwritten.contains(change.event.key)) change.is_written = false;
+  }
+  published_ = 0;
+  start_writer(ctx);
+}
+
+// Positions advance in reading order across all partitions, so a saved state never splits the order of a key.
+void Relay::end_handler(Context& ctx) {
+  if (has_write_failed_) republish(ctx);
+  while (published_ < open_.size() && open_[published_].is_written) ++published_;
+  for (; !open_.empty() && open_.front().is_written; open_.pop_front(), ++first_ticket_, --published_) {
+    const Change& change = open_.front();
+    if (!change.next) continue;
+    if (outbox_) {
+      outbox_->mark_sent(ctx, change.partition);
+      continue;
+    }
+    relayed_.resize(std::max(relayed_.size(), change.partition + 1));
+    relayed_[change.partition] = *change.next;
+    reader_->acknowledge(ctx, static_cast<std::int32_t>(change.partition), *change.next);
+  }
+  if (published_ == open_.size()) {
+    ctx.cancel_timer(std::exchange(working_, {}));
+  } else if (working_ == TimerId{}) {
+    const Duration time = time_.sample_duration(ctx.random(kRelayDraws));
+    working_ = ctx.set_timer(kRelaying, stretched(time, ctx.service_slowness()));
+  }
+  if (open_.empty() && reader_ && ctx.is_stopping()) save_positions(ctx);
+}
+
+void Relay::save_positions(Context& ctx) {
+  if (!reader_->can_replay() || relayed_ == (saving_.empty() ? saved_ : saving_.back().positions)) return;
+  ctx.storage().write(kPositionCell, relayed_, static_cast<Bytes>(relayed_.size() * sizeof(std::int64_t)));
+  saving_.push_back({ctx.storage().sync(), relayed_});
 }
 
 void Relay::on_synced(Context&, SyncId) {
-  saved_ = saving_.front().position;
+  saved_ = std::move(saving_.front().positions);
   saving_.pop_front();
 }
 
+// Only stores whose instances are their partitions accept this.
 void Relay::confirm(Context& ctx) {
   confirm_due_ = ctx.set_timer(kConfirmDue, values_.duration("confirm_every"));
-  const std::int64_t position = confirms_what_is_saved_ ? saved_ : relayed_to();
-  ctx.send(store_, ConfirmRead{position});
-  ctx.record(kReadConfirmed, store_, position, saved_);
+  const Positions& confirmed = values_.word("confirms") == "saved" ? saved_ : relayed_;
+  for (std::size_t partition = 0; partition < source_->nodes.size(); ++partition) {
+    const auto position = [&](const Positions& all) { return partition < all.size() ? all[partition] : 0; };
+    ctx.send(source_->nodes[partition], ConfirmRead{position(confirmed)});
+    ctx.record(kReadConfirmed, source_->nodes[partition], position(confirmed), position(saved_));
+  }
 }
 
 }  // namespace orrery

@@ -1,37 +1,36 @@
-// A relay: it passes the changes of a store on to a topic, so that the store knows nobody who reads them.
+// A relay publishes the changes of a source to a topic, so that the source need not know its consumers.
 //
-//   reads: outbox    takes what the store has marked as unsent, publishes it, marks it as sent
-//   reads: capture   follows the store's log, as Debezium does: the position is on the relay's own disk, and what it
-//                    needs no more the store may delete
+//   reads: outbox    polls the stores for unsent rows, publishes them and marks them as sent
+//   reads: capture   follows the source's log, as Debezium does, and saves its position on its own disk
 //
-//   taken --its time--> published --the topic has it--> relayed
+//   read --processing time--> published --acknowledged--> relayed
 //
-// A change may be published twice, after a crash in between, and is never left out. Where several relays share the
-// work by message and not by entity, a later change may overtake an earlier one.
+// Delivery is at least once: a crash causes duplicates, never a loss. Changes of one key stay in order, unless several
+// relays share the work by message.
 #pragma once
 
 #include <cstdint>
 #include <deque>
-#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
 
 #include "core/node.h"
 #include "core/parameters.h"
-#include "patterns/publish_subscribe/kafka/producer.h"
-#include "services/data/feed.h"
-#include "services/data/outbox.h"
+#include "patterns/cqrs/outbox_poller.h"
+#include "services/events/event_reader.h"
+#include "services/events/topic_writer.h"
 
 namespace orrery {
 
-class Relay final : public Node, private pubsub::ProducerOwner {
+class Relay : public Node, private EventSink, private WriterOwner {
  public:
   static const Parameters& parameters();
   static const std::vector<DomainEvent> events;
   static std::unique_ptr<Node> make(const ParameterValues& values) { return std::make_unique<Relay>(values); }
   // Empty where the values agree; otherwise what must hold between which.
   static std::string contradiction(const ParameterValues& values);
+  static std::string misfit(const GroupSpec& group);
 
   explicit Relay(const ParameterValues& values);
 
@@ -40,45 +39,60 @@ class Relay final : public Node, private pubsub::ProducerOwner {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_synced(Context& ctx, SyncId sync) override;
   void on_reset(Context& ctx, NodeId peer) override;
+  void on_stop(Context& ctx) override;
+  bool has_drained() const override { return open_.empty() && saving_.empty(); }
+
+ protected:
+  // How often a change is published. Tests override it to drop (0) or duplicate (2) changes.
+  virtual int copies_of(Context&, const StoredEvent&) { return 1; }
 
  private:
   struct Change {
+    std::size_t partition = 0;
+    NodeId source = kNoNode;
     std::int64_t position = 0;
-    StoredEvent event;
+    StoredEvent event = {};
+    bool is_written = false;
+    // Where reading resumes once this and all earlier entries are written. An outbox sets it only at a batch's end.
+    std::optional<std::int64_t> next = {};
   };
-
-  void on_unsent(Context& ctx, const Unsent& unsent);
-  void on_fetched(Context& ctx, NodeId from, const Fetched& fetched);
-  void take(Context& ctx, std::int64_t position, const StoredEvent& event);
-  void take_up(Context& ctx);
-  void on_published(Context& ctx, OperationNumber operation, Outcome outcome) override;
-  void ask_for_unsent(Context& ctx);
-  void end_batch(Context& ctx);
-  void save_position(Context& ctx);
-  void confirm(Context& ctx);
-  // Everything before it is in the topic.
-  std::int64_t relayed_to() const { return open_.empty() ? reader_.position() : open_.begin()->first; }
-
-  const ParameterValues values_;
-  const bool captures_, confirms_what_is_saved_;
-  KeyShare keys_;  // whose changes it passes on
-  NodeId store_ = kNoNode;
-  pubsub::Producer producer_;
-  FeedReader reader_;  // of a capture
-
-  std::deque<Change> waiting_;
-  std::map<std::int64_t, StoredEvent> open_;                             // by position: taken, and not in the topic
-  std::map<OperationNumber, std::deque<std::int64_t>> being_published_;  // positions
-  std::vector<std::int64_t> batch_;                                      // taken from an outbox, and not marked yet
-  bool is_asking_ = false;                                               // for the next
-  Instant asked_;
-  std::int64_t saved_ = 0;
   struct Saving {
     SyncId sync;
-    std::int64_t position;
+    Positions positions;
   };
+
+  void on_events(Context& ctx, const EventBatch& batch) override;
+  void on_written(Context& ctx, std::uint64_t ticket, Outcome outcome) override;
+  void on_unsent(Context& ctx, NodeId from, const Unsent& unsent);
+
+  void take(Context& ctx, const Change& change);
+  void end_batch(std::size_t partition, std::int64_t next);
+  void publish_next(Context& ctx);
+  void start_writer(Context& ctx);
+  void republish(Context& ctx);
+  void end_handler(Context& ctx);
+  void save_positions(Context& ctx);
+  void confirm(Context& ctx);
+
+  const ParameterValues values_;
+  const Distribution time_;
+  std::shared_ptr<const GroupSpec> source_;
+  KeyShare keys_;
+  bool carries_messages_ = false;        // from publishers, which only their operation identifies
+  std::unique_ptr<EventReader> reader_;  // either this
+  std::optional<OutboxPoller> outbox_;   // or this
+  std::unique_ptr<TopicWriter> writer_;
+  bool has_write_failed_ = false;
+
+  std::deque<Change> open_;         // in reading order, from the oldest that is not written
+  std::uint64_t first_ticket_ = 0;  // of the front of open_; the others follow
+  std::size_t published_ = 0;       // entries of open_ that the writer has been given
+  Positions relayed_;               // everything before these is in the topic
+  Positions saved_;
   std::deque<Saving> saving_;
-  TimerId working_, polling_, save_due_, confirm_due_;
+  TimerId working_;
+  TimerId save_due_;
+  TimerId confirm_due_;
 };
 
 }  // namespace orrery

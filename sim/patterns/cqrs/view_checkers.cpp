@@ -1,31 +1,48 @@
 #include "patterns/cqrs/view_checkers.h"
 
-#include <algorithm>
-
 #include <fmt/format.h>
 
-#include "faults/fault.h"
 #include "kit/client_records.h"
 #include "patterns/cqrs/cqrs_events.h"
 #include "services/protocol/service_events.h"
+#include "services/protocol/store_events.h"
 
 namespace orrery {
 
 using namespace cqrs;
 
+namespace {
+std::vector<NodeId> merged_stores(const EventPath& path) {
+  return path.merges_histories ? path.store_nodes() : std::vector<NodeId>();
+}
+}  // namespace
+
+EntityOrder::EntityOrder(const CheckedGroup& group)
+    : views_(group.nodes),
+      merged_(merged_stores(EventPath(*group.values, group.nodes.size()))),
+      stores_(merged_),
+      versions_(views_.size()) {}
+
+void EntityOrder::on_start(const RunInfo& info) {
+  views_.on_start(info);
+  commits_.on_start(info);
+}
+
 void EntityOrder::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
+    if (stores_.position(record.node)) commits_.follow(record);
     const auto view = views_.position(record.node);
     if (!view) continue;
-    if (record.kind == RecordKind::restarted) versions_[*view].clear();
+    if (record.kind == RecordKind::restarted) versions_[*view] = {};
     if (record.kind != RecordKind::event || record.name != kProjected.id()) continue;
-    exercise();
     const std::int64_t entity = record.b, version = record.c;
-    std::int64_t& latest = versions_[*view][entity];
-    if (version < latest)
+    if (version == 0 || commits_.is_merged(entity)) continue;
+    exercise();
+    const std::int64_t* latest = versions_[*view].find(static_cast<std::uint64_t>(entity));
+    if (latest != nullptr && version < *latest)
       violate(record, fmt::format("{} applies version {} of entity {} after version {}", views_.name(*view), version,
-                                  entity, latest));
-    latest = version;
+                                  entity, *latest));
+    versions_[*view].set(static_cast<std::uint64_t>(entity), version);
   }
 }
 
@@ -43,81 +60,20 @@ void RebuiltIsLive::on_batch(const RecordBatch& batch) {
 void QueriesChangeNothing::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind == RecordKind::invoked && record.name == client_history::kGet.id())
-      queries_.insert({record.node, record.a});
-    if (record.kind == RecordKind::ok && queries_.contains({record.node, record.a})) exercise();
+      queries_.set(CommitLog::key_of(record.node, record.a), true);
+    if (record.kind == RecordKind::ok && queries_.contains(CommitLog::key_of(record.node, record.a))) exercise();
     if (record.kind != RecordKind::event || !stores_.position(record.node)) continue;
-    Operation cause;
+    NodeId client = record.peer;
+    std::int64_t operation = record.a;
     if (record.name == store::kStored.id())
-      cause = {record.peer, record.b};
+      operation = record.b;
     else if (record.name == service::kEffectApplied.id())
-      cause = {NodeId{static_cast<std::uint32_t>(record.c)}, record.a};
-    else
+      client = NodeId{static_cast<std::uint32_t>(record.c)};
+    else if (record.name != store::kCommitted.id())
       continue;
-    if (queries_.contains(cause))
+    if (queries_.contains(CommitLog::key_of(client, operation)))
       violate(record, fmt::format("{} stores a change for operation {}, which is a query", stores_.name(record.node),
-                                  cause.second));
-  }
-}
-
-ChangesArrive::ChangesArrive(Name arrival, std::vector<NodeId> carriers, std::vector<NodeId> stores, bool share)
-    : arrival_(arrival),
-      is_of_relays_(arrival == kRelayed),
-      share_(share),
-      carriers_(std::move(carriers)),
-      stores_(std::move(stores)),
-      logs_(stores_.size()),
-      arrived_(carriers_.size()),
-      has_to_(carriers_.size()),
-      latest_(carriers_.size()) {}
-
-void ChangesArrive::on_batch(const RecordBatch& batch) {
-  for (const Record& record : batch.records) {
-    if (record.kind == RecordKind::fault_began || record.kind == RecordKind::fault_ended) follow_fault(record);
-    const auto carrier = carriers_.position(record.node);
-    if (carrier) latest_[*carrier] = record;
-    if (record.kind != RecordKind::event) continue;
-    if (const auto store = stores_.position(record.node)) logs_[*store].follow(record);
-    if (carrier && record.name == arrival_.id()) arrive(*carrier, record);
-    if (carrier && (record.name == kResumed.id() || record.name == kRebuildEnded.id()))
-      has_to_[*carrier] = std::max(has_to_[*carrier], record.a);
-  }
-}
-
-// An operator's order strikes and is over.
-void ChangesArrive::follow_fault(const Record& record) {
-  quiet_since_ = record.time;
-  const FaultVerb* verb = find_general_verb(NameId{static_cast<std::uint32_t>(record.a)});
-  if (verb != nullptr && verb->lasting) faults_ += record.kind == RecordKind::fault_began ? 1 : -1;
-}
-
-void ChangesArrive::arrive(std::size_t carrier, const Record& record) {
-  const auto store = stores_.position(record.peer);
-  if (!store) return;
-  arrived_[share_ ? 0 : carrier].insert({*store, record.b, record.c});
-  if (const StoredLog::Change* change = logs_[*store].find(record.b, record.c))
-    longest_ = std::max(longest_, record.time - change->time);
-}
-
-void ChangesArrive::on_finish(Instant end) {
-  const Duration patience = Duration::seconds(1) + longest_ + longest_;
-  if (faults_ > 0 || end - quiet_since_ < patience) return;
-  std::set<std::pair<std::size_t, std::size_t>> looked_at;  // who and which store
-  for (std::size_t carrier = 0; carrier < carriers_.size() && !logs_.empty(); ++carrier) {
-    const std::size_t store = carrier % logs_.size(), whose = share_ ? 0 : carrier;
-    if (!looked_at.insert({whose, store}).second) continue;
-    const std::int64_t has_to = share_ ? *std::max_element(has_to_.begin(), has_to_.end()) : has_to_[carrier];
-    std::int64_t missing = 0;
-    for (const auto& [entity, changes] : logs_[store].entities())
-      for (std::size_t i = 0; i < changes.size(); ++i) {
-        if (end - changes[i].time < patience) break;
-        exercise();
-        const bool has_arrived =
-            changes[i].position < has_to || arrived_[whose].contains({store, entity, static_cast<std::int64_t>(i) + 1});
-        if (!has_arrived) ++missing;
-      }
-    if (missing > 0)
-      violate(latest_[carrier], fmt::format("{} change{} of {} never reached {}", missing, missing == 1 ? "" : "s",
-                                            stores_.name(store), carriers_.name(carrier)));
+                                  operation));
   }
 }
 

@@ -8,66 +8,83 @@
 
 namespace orrery {
 
-ViewIsFold::ViewIsFold(std::vector<NodeId> views, std::vector<NodeId> sources)
-    : views_(std::move(views)), sources_(std::move(sources)), stored_(sources_.size()), shown_(views_.size()) {}
+ViewIsFold::ViewIsFold(const CheckedGroup& group)
+    : path_(*group.values, group.nodes.size()),
+      views_(group.nodes),
+      stores_(path_.store_nodes()),
+      shown_(views_.size()) {}
 
 std::string ViewIsFold::claim() const {
   return "A read model has applied each change exactly once, up to the point that it has reached in the change log";
 }
 
+void ViewIsFold::on_start(const RunInfo& info) {
+  views_.on_start(info);
+  commits_.on_start(info);
+}
+
 void ViewIsFold::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
+    if (stores_.position(record.node)) commits_.follow(record);
+    const auto view = views_.position(record.node);
+    if (!view) continue;
+    if (record.kind == RecordKind::restarted && record.a == 0) shown_[*view] = {};
     if (record.kind != RecordKind::event) continue;
-    if (const auto source = sources_.position(record.node)) {
-      stored_[*source].follow(record);
-    } else if (const auto view = views_.position(record.node)) {
-      if (record.name == cqrs::kProjected.id()) project(*view, record);
-      if (record.name == cqrs::kProjectedAnew.id()) check_count(*view, record);
-      if (record.name == cqrs::kResumed.id() || record.name == cqrs::kRebuildEnded.id()) shown_[*view].kept = record.a;
-    }
+    if (record.name == cqrs::kProjected.id() || record.name == cqrs::kProjectedAnew.id() ||
+        record.name == cqrs::kRecovered.id())
+      apply(*view, record);
   }
 }
 
-void ViewIsFold::project(std::size_t number, const Record& record) {
-  check_count(number, record);
-  const auto source = sources_.position(record.peer);
-  if (!source) return;  // a topic
+void ViewIsFold::apply(std::size_t number, const Record& record) {
+  const std::size_t found = commits_.find(record.b, record.c, record.peer);
+  const CommitLog::Change* change = found == CommitLog::kNone ? nullptr : &commits_.changes()[found];
+  check_count(number, record, change);
+  if (change == nullptr || change->store != record.peer || change->position == CommitLog::kNoPosition) return;
   View& view = shown_[number];
-  view.source = *source;
   view.latest = record;
-  const std::int64_t entity = record.b, version = record.c;
-  view.versions[entity] = std::max(view.versions[entity], version);
-  if (const StoredLog::Change* change = stored_[*source].find(entity, version))
-    view.passed = std::max(view.passed, change->position);
+  const std::uint64_t lane = CommitLog::key_of(change->store, change->entity);
+  if (const std::int64_t* version = view.versions.find(lane); version == nullptr || *version < change->version)
+    view.versions.set(lane, change->version);
+  view.passed[change->store] = std::max(view.passed[change->store], change->position);
 }
 
-void ViewIsFold::check_count(std::size_t number, const Record& record) {
+void ViewIsFold::check_count(std::size_t number, const Record& record, const CommitLog::Change* change) {
+  const std::int64_t changes = record.a;
+  const std::int64_t entity = record.b;
+  const std::int64_t version = record.c;
+  if (version == 0) {
+    exercise();
+    if (changes > 1 && is_first_report(number, entity))
+      violate(record, fmt::format("{} has applied a message with key {} twice", views_.name(number), entity));
+    return;
+  }
+  // A topic such as a dead-letter topic has only some of an entity's changes.
+  if (change == nullptr && path_.has_publishers) return;
   exercise();
-  const std::int64_t changes = record.a, entity = record.b, version = record.c;
-  if (changes == version || !told_of_.insert({number, entity}).second) return;
-  violate(record, fmt::format("{} has applied {} change{} to entity {} at version {}: a change was {}",
-                              views_.name(number), changes, changes == 1 ? "" : "s", entity, version,
-                              changes > version ? "applied twice" : "missed"));
+  // A store that took over an entity commits its first change at a later version.
+  const std::int64_t least = change == nullptr ? version : std::min(version, change->ordinal);
+  const bool is_merged = path_.merges_histories && commits_.is_merged(entity);
+  const std::int64_t most = is_merged ? std::max(version, commits_.count(entity)) : version;
+  const bool is_right = is_merged ? least <= changes && changes <= most : changes == least || changes == most;
+  if (is_right || !is_first_report(number, entity)) return;
+  violate(record,
+          fmt::format("{} has applied {} change{} to entity {} at version {}: a change was {}", views_.name(number),
+                      changes, changes == 1 ? "" : "s", entity, version, changes > least ? "applied twice" : "missed"));
 }
 
-// What was written last may come yet.
+// The latest changes may still fill a gap. An entity that the view does not show may belong to another instance.
 void ViewIsFold::on_finish(Instant end) {
+  commits_.finish();
   for (std::size_t number = 0; number < shown_.size(); ++number) {
-    View& view = shown_[number];
-    if (view.passed < 0) continue;
-    for (const auto& [entity, changes] : stored_[view.source].entities()) {
-      const auto passed = std::count_if(changes.begin(), changes.end(), [&](const StoredLog::Change& change) {
-        return change.position <= view.passed && end - change.time > Duration::seconds(1);
-      });
-      const auto kept = std::count_if(changes.begin(), changes.end(),
-                                      [&](const StoredLog::Change& change) { return change.position < view.kept; });
-      const auto shown = view.versions.find(entity);
-      // Of a view that shows a part of the entities nothing is known of the others.
-      if (shown == view.versions.end() || std::max(shown->second, std::int64_t{kept}) >= passed ||
-          !told_of_.insert({number, entity}).second)
-        continue;
-      violate(view.latest, fmt::format("{} ends with version {} of entity {}, although it has read past version {}",
-                                       views_.name(number), shown->second, entity, passed));
+    const View& view = shown_[number];
+    for (const CommitLog::Change& change : commits_.changes()) {
+      const std::int64_t* shown = view.versions.find(CommitLog::key_of(change.store, change.entity));
+      if (change.is_void || shown == nullptr || *shown >= change.version) continue;
+      if (change.position > view.passed.at(change.store) || end - change.time <= Duration::seconds(1)) continue;
+      if (is_first_report(number, change.entity))
+        violate(view.latest, fmt::format("{} ends with version {} of entity {}, although it has read past version {}",
+                                         views_.name(number), *shown, change.entity, change.version));
     }
   }
 }

@@ -1,0 +1,92 @@
+// The invariants all-shown and all-relayed: every committed change reaches the read model, or the relay's topic.
+//
+// A change that has not arrived when the run ends is
+//   lost       if a later change overtook it on an ordered route, if the consumer is stuck for good, or if nothing as
+//              old as it has moved for longer than a healthy path explains
+//   in doubt   if it has not moved since the faults ended, but a timeout may still release it
+//   in flight  otherwise
+// A message from a publisher counts as committed once a broker has stored it and its operation has succeeded.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "kit/checked_nodes.h"
+#include "kit/checker.h"
+#include "kit/node_kind.h"
+#include "patterns/cqrs/commit_log.h"
+#include "patterns/cqrs/path_health.h"
+
+namespace orrery {
+
+class ChangesArrive final : public Checker {
+ public:
+  // The group is of read models or relays.
+  explicit ChangesArrive(const CheckedGroup& group);
+
+  std::string name() const override { return is_of_relays_ ? "all-relayed" : "all-shown"; }
+  std::string claim() const override {
+    return is_of_relays_ ? "Every committed change is eventually published to the topic"
+                         : "Every committed change is eventually applied to the read model";
+  }
+  std::string counts() const override { return "every committed change that has arrived or is lost"; }
+  std::vector<NodeId> also_observes() const override;
+  bool reads_traffic() const override { return false; }
+  void on_start(const RunInfo& info) override;
+  void on_batch(const RecordBatch& batch) override;
+  void on_finish(Instant end) override;
+
+ private:
+  // What has reached one instance, or the whole group if its instances share the work.
+  struct Destination {
+    std::vector<std::optional<Instant>> arrived = {};  // by index in the commit log
+    FlatTable<Instant> messages = {};                  // by operation
+    std::optional<std::int64_t> poison = {};           // the entity whose changes fail
+    bool is_stuck = false;                             // for good
+  };
+  struct Instance {
+    Record latest = {};
+    std::vector<Record> rebuilt = {};  // arrivals in a view that is not served yet
+    std::optional<Instant> behind_since = {};
+  };
+  struct Message {
+    std::int64_t operation = 0;
+    Instant stored;
+  };
+  struct Tally {
+    std::int64_t lost = 0;
+    std::int64_t stalled = 0;
+  };
+
+  void follow_instance(std::size_t instance, const Record& record);
+  void follow_path(const Record& record);
+  bool is_on_path(const Record& stored) const;
+  void arrive(Destination& destination, const Record& record);
+  std::optional<Instant> arrival(const Destination& destination, std::size_t change) const;
+  std::vector<bool> find_overtaken(const Destination& destination, Instant end) const;
+  void tally_changes(std::size_t number, Instant end, Tally& tally);
+  void tally_messages(const Destination& destination, Instant end, Tally& tally);
+  bool is_catching_up(std::size_t number, Instant end) const;
+  void judge(std::size_t number, Instant end);
+
+  const EventPath path_;
+  const bool is_of_relays_;
+  const bool shares_work_;
+  const bool keeps_key_order_;
+  // The settings give up delivery across crashes. view-is-fold reports that loss while the faults go on.
+  const bool loses_at_crashes_;
+  CheckedNodes instances_;
+  CheckedNodes stores_;
+  PathHealth health_;
+  CommitLog commits_;
+  std::vector<Instant> relayed_;   // by index in the commit log: when a relay on the path last published it
+  bool is_relay_stuck_ = false;    // one on the path; all-relayed reports that
+  std::vector<Message> messages_;  // in the order in which brokers stored them
+  FlatTable<bool> stored_;         // by operation
+  FlatTable<bool> succeeded_;      // by operation
+  std::vector<Destination> destinations_;
+  std::vector<Instance> states_;
+};
+
+}  // namespace orrery

@@ -1,0 +1,54 @@
+// The route by which changes reach a read model or relay: stores, brokers and the consumers between them.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "core/context.h"
+#include "kit/system_graph.h"
+
+namespace orrery {
+
+// Each instance of the group has data and entity versions of its own.
+bool has_independent_instances(const GroupSpec& source);
+bool has_outbox_table(const GroupSpec& source);
+// False for a broker that deletes what a consumer has acknowledged.
+bool can_replay(const GroupSpec& source);
+
+// Instance n of the consumer reads only instance n of its source, modulo the source's size. This applies where the
+// instances of the source are independent, and the consumer has enough instances that do not share their work.
+bool is_paired(const ParameterValues& consumer, std::size_t instances);
+// What one instance of the consumer reads: the source group, reduced to one node if they are paired.
+std::shared_ptr<const GroupSpec> source_of_instance(const ParameterValues& consumer, std::size_t instances,
+                                                    std::size_t position);
+// The topic that `follows` or `subscribes_to` names.
+std::string source_topic(const ParameterValues& consumer);
+
+// Empty for values made outside a scenario.
+struct EventPath {
+  struct Topic {
+    const GroupSpec* broker = nullptr;
+    std::string name;
+  };
+
+  EventPath(const ParameterValues& consumer, std::size_t instances);
+
+  // The nodes of `stores`.
+  std::vector<NodeId> store_nodes() const;
+  // Tells the metrics, which see only Records, where the changes of a topic come from.
+  void record_origins(Context& ctx) const;
+
+  const SystemGraph* system;
+  SystemGraph::Groups stores;    // whose committed changes take this path
+  std::vector<Topic> topics;     // the nearest first; empty if the consumer follows a store
+  SystemGraph::Groups carriers;  // the relays and consumers that publish what they read
+  bool is_paired = false;
+  bool has_publishers = false;    // some messages are not the changes of `stores`
+  bool merges_histories = false;  // the same version of an entity can come from several stores
+
+ private:
+  void add_source(const ParameterValues& consumer);
+};
+
+}  // namespace orrery

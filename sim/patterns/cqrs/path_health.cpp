@@ -1,0 +1,125 @@
+#include "patterns/cqrs/path_health.h"
+
+#include <algorithm>
+
+#include "faults/fault.h"
+#include "kit/node_kind.h"
+
+namespace orrery {
+
+namespace {
+
+constexpr Duration kFailover = Duration::seconds(5);
+constexpr Duration kAdapterTimeout = Duration::seconds(30);  // the longest that a broker's client uses by default
+
+// The upper end of a duration, range or distribution's mean; zero for another type and for what is unset.
+Duration length_of(const ParameterValues& values, std::string_view path) {
+  if (!values.has(path)) return {};
+  switch (values.declared().find(path)->type) {
+    case ParameterType::duration: return values.duration(path);
+    case ParameterType::duration_range: return values.duration_range(path).high;
+    case ParameterType::distribution: return Duration::from_seconds(values.distribution(path).mean());
+    default: return {};
+  }
+}
+
+}  // namespace
+
+PathHealth::PathHealth(const EventPath& path, const ParameterValues& consumer, const std::vector<NodeId>& nodes)
+    : nodes_(nodes.begin(), nodes.end()) {
+  SystemGraph::Groups groups = path.stores;
+  groups.insert(groups.end(), path.carriers.begin(), path.carriers.end());
+  for (const EventPath::Topic& topic : path.topics) groups.push_back(topic.broker);
+  add_delays(consumer);
+  add_timeouts(consumer);
+  for (const GroupSpec* group : groups) add_delays(group->values);
+
+  const auto add = [&](const GroupSpec* group) {
+    if (group != nullptr && std::ranges::count(groups, group) == 0) groups.push_back(group);
+  };
+  for (std::size_t next = 0; next < groups.size();) {
+    const GroupSpec& group = *groups[next++];
+    nodes_.insert(group.nodes.begin(), group.nodes.end());
+    add_timeouts(group.values);
+    if (group.kind->is_broker || !has_outbox_table(group)) failover_ = kFailover;
+    for (const Call& call : group.values.calls()) add(path.system->find(call.target));
+    for (const Parameter& link : group.values.declared())
+      if (link.type == ParameterType::group_name) add(path.system->linked(group.values, link.path));
+  }
+  if (!path.topics.empty() || consumer.has("publishes_to")) {
+    failover_ = kFailover;
+    timeout_ = std::max(timeout_, kAdapterTimeout);
+  }
+  // The broker at the end of a relay's path, and its controller.
+  if (const GroupSpec* broker = path.system->linked(consumer, "publishes_to")) {
+    nodes_.insert(broker->nodes.begin(), broker->nodes.end());
+    for (const Call& call : broker->values.calls())
+      for (const NodeId node : path.system->find(call.target)->nodes) nodes_.insert(node);
+  }
+}
+
+void PathHealth::add_delays(const ParameterValues& values) {
+  for (const std::string_view path : {"poll", "linger", "time", "feed.delay", "initial_delay", "service_time",
+                                      "disk.sync", "election_timeout", "projection.time"})
+    delay_ += length_of(values, path);
+}
+
+void PathHealth::add_timeouts(const ParameterValues& values) {
+  for (const Parameter& parameter : values.declared()) {
+    const std::string_view path = parameter.path;
+    if (path.ends_with("timeout") || path.ends_with("deadline") || path == "session" || path == "lock")
+      timeout_ = std::max(timeout_, length_of(values, path));
+  }
+}
+
+void PathHealth::follow(const Record& record) {
+  switch (record.kind) {
+    case RecordKind::fault_began:
+    case RecordKind::fault_ended: return follow_fault(record);
+    case RecordKind::crashed:
+    case RecordKind::paused:
+      if (nodes_.contains(record.node)) down_.insert(record.node);
+      return;
+    case RecordKind::restarted:
+    case RecordKind::resumed:
+      if (down_.erase(record.node) > 0) disturb_until(record.time);
+      return;
+    default: return;
+  }
+}
+
+void PathHealth::follow_fault(const Record& record) {
+  const FaultVerb* verb = find_general_verb(NameId{static_cast<std::uint32_t>(record.a)});
+  const bool is_lasting = verb != nullptr && verb->lasting;
+  const bool hits_one_node = record.b == 1 && verb != nullptr && verb->target == FaultTarget::nodes && !verb->disturbs;
+  if (verb != nullptr && verb->needs_load) return;
+  if (hits_one_node && !nodes_.contains(record.peer)) return;
+  disturb_until(record.time);
+  if (record.kind == RecordKind::fault_began) {
+    if (is_lasting) faults_.emplace(record.name, record.time);
+  } else if (const auto fault = faults_.lower_bound(record.name);
+             fault != faults_.end() && fault->first == record.name) {
+    // Retransmission backs off, so a connection can stay silent for as long again as the fault lasted.
+    if (verb != nullptr && verb->disturbs) disturb_until(record.time + (record.time - fault->second));
+    faults_.erase(fault);
+  }
+}
+
+void PathHealth::disturb_until(Instant time) {
+  was_disturbed_ = true;
+  calm_since_ = std::max(calm_since_, time);
+}
+
+void PathHealth::on_arrival(Instant committed, Instant now) {
+  if (committed >= calm_since_ && down_.empty() && faults_.empty()) longest_ = std::max(longest_, now - committed);
+}
+
+PathHealth::State PathHealth::state(Instant now) const {
+  if (!down_.empty() || !faults_.empty()) return State::disturbed;
+  if (!was_disturbed_) return State::healthy;
+  const Duration calm = now - calm_since_;
+  if (calm < patience() + failover_) return State::disturbed;
+  return calm < patience() + failover_ + timeout_ ? State::recovering : State::healthy;
+}
+
+}  // namespace orrery

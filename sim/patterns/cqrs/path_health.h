@@ -1,0 +1,52 @@
+// Whether faults or configured delays explain why a change has stopped moving along an event path.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <vector>
+
+#include "core/record.h"
+#include "patterns/cqrs/event_path.h"
+
+namespace orrery {
+
+class PathHealth {
+ public:
+  enum class State : std::uint8_t {
+    disturbed,   // a fault is in force, or has only just ended
+    recovering,  // the faults are over, but a timeout that they caused may still be running
+    healthy,
+  };
+
+  // `consumer` and `nodes` are those of the group at the end of the path.
+  PathHealth(const EventPath& path, const ParameterValues& consumer, const std::vector<NodeId>& nodes);
+
+  // The groups on the path, and those that they depend on, such as controllers and directories.
+  std::vector<NodeId> nodes() const { return {nodes_.begin(), nodes_.end()}; }
+  void follow(const Record& record);
+  // A change that was committed at `committed` has arrived.
+  void on_arrival(Instant committed, Instant now);
+
+  // The longest that a change rests on a healthy path.
+  Duration patience() const { return delay_ + longest_ + longest_; }
+  State state(Instant now) const;
+
+ private:
+  void add_delays(const ParameterValues& values);
+  void add_timeouts(const ParameterValues& values);
+  void follow_fault(const Record& record);
+  void disturb_until(Instant time);
+
+  std::set<NodeId> nodes_;
+  Duration delay_ = Duration::seconds(1);  // plus the configured intervals and delays
+  Duration failover_;                      // allowed for elections and reconnects after a fault
+  Duration timeout_;                       // the longest that is configured
+  Duration longest_;                       // latency of a change that met no fault
+  std::multimap<NameId, Instant> faults_;  // in force, with their start
+  std::set<NodeId> down_;
+  bool was_disturbed_ = false;
+  Instant calm_since_;
+};
+
+}  // namespace orrery
