@@ -19,13 +19,13 @@ constexpr int kSlowFactor = 10;
 
 std::string joined(const std::vector<std::string>& names) { return fmt::format("{}", fmt::join(names, " and ")); }
 
-bool answersCalls(const NodeKind* kind) { return kind != nullptr && kind->serves && !can_lead(*kind); }
+bool answersCalls(const NodeKind* kind) { return kind != nullptr && kind->serves; }
 
 bool hasDisk(const NodeKind* kind) { return kind != nullptr && kind->parameters->find("disk.sync") != nullptr; }
 
 // What of a node of this kind slows it down.
 std::string_view slowed(const NodeKind* kind) {
-  return answersCalls(kind) ? "service" : hasDisk(kind) ? "disk" : "network";
+  return answersCalls(kind) && !can_lead(*kind) ? "service" : hasDisk(kind) ? "disk" : "network";
 }
 
 // Both of the same thing: for a while, and to the end of the run.
@@ -67,6 +67,8 @@ std::vector<Break> breaksOf(const run_file::RunFile& file, const run_file::Frame
     return all;
   }
   addBoth(all, QObject::tr("&Crash"), QObject::tr("crash %1").arg(name), "crash: " + info.name, lasts);
+  addBoth(all, QObject::tr("&Kill"), QObject::tr("kill %1").arg(name), "kill: " + info.name, lasts);
+  addBoth(all, QObject::tr("Stop &gracefully"), QObject::tr("stop %1").arg(name), "stop: " + info.name, lasts);
   addBoth(all, QObject::tr("&Pause"), QObject::tr("pause %1").arg(name), "pause: " + info.name, lasts);
   addBoth(all,
           QObject::tr("&Slow its %1 by a factor of %2")

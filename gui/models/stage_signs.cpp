@@ -20,7 +20,7 @@ constexpr StageSignText kAlphabet[] = {
     {StageSign::inCharge, "Double orange ring", "the leader"},
     {StageSign::undecided, "Dashed yellow ring", "in transition: a candidate or a half-open breaker"},
     {StageSign::refusing, "Red ring with a gap", "rejecting requests, such as an open breaker"},
-    {StageSign::down, "Grey, crossed", "down: crashed and not yet restarted"},
+    {StageSign::down, "Grey, crossed", "down: crashed, killed or stopped"},
     {StageSign::notStarted, "Grey dots", "not started yet"},
     {StageSign::paused, "Hatched", "paused: the node handles no messages or timers"},
     {StageSign::slow, "Wavy purple ring", "slowed by a fault"},
@@ -135,7 +135,7 @@ bool has(StageSign sign, const run_file::RunFile& file) {
     case StageSign::inCharge: return known.anyStands(Standing::in_charge);
     case StageSign::undecided: return known.anyStands(Standing::undecided);
     case StageSign::refusing: return known.anyStands(Standing::refusing);
-    case StageSign::down: return known.any({"crash", "restart", "rolling-restart"});
+    case StageSign::down: return known.any({"crash", "kill", "stop", "start", "restart", "rolling-restart"});
     case StageSign::paused: return known.any({"pause"});
     case StageSign::slow: return known.any({"slow"});
     case StageSign::load: return known.anyField([](const Field& field) { return field.shown == Shown::as_load; });

@@ -116,7 +116,7 @@ StateSection diskOf(const Moment& moment, NodeId node) {
   }
   for (const Event& crash : moment.file.latest_of(RecordKind::crashed, kNoName, node, moment.frame.event, 1))
     section.rows.push_back(
-        {StateModel::tr("last crash"),
+        {crash.record.c == 0 ? StateModel::tr("last crash") : StateModel::tr("last exit"),
          StateModel::tr("unsynced writes: %1 survived, %2 lost").arg(crash.record.a).arg(crash.record.b),
          sinceText(crash.record.time), crash.record.id, crash.record.time == moment.frame.time});
   return section;

@@ -212,7 +212,7 @@ class WayTracer {
     down_.insert(record.node);
     for (Attempt& one : attempts_[record.node])
       if (one.stage != Attempt::Stage::over || one.isAwaited)
-        finish(one, record, Standing::refusing, "the node crashed");
+        finish(one, record, Standing::refusing, record.c == 0 ? "the node crashed" : "the process ended");
   }
 
   // Of Kafka: what happens to the partition around the message.

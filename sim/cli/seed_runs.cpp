@@ -46,6 +46,8 @@ class Tally {
     if (verdict != Verdict::held && !is_explained)
       add(result.expectations.size(), "every invariant", seed, verdict, "");
     if (verdict != Verdict::held) looked_at_.push_back(seed);
+    if (std::any_of(result.story.begin(), result.story.end(), [](const StoryLine& line) { return line.is_warning; }))
+      warned_.push_back(seed);
     code_ = worse(code_, exit_code(verdict));
   }
   // What holds between the variants, at one seed.
@@ -112,6 +114,7 @@ class Tally {
   std::vector<Row> rows_;
   std::vector<std::uint64_t> looked_at_;  // seeds that did not hold
   std::string fingerprints_;
+  std::vector<std::uint64_t> warned_;
   std::uint64_t runs_ = 0;
   ExitCode code_ = ExitCode::held;
 };
@@ -136,6 +139,10 @@ std::vector<Tally::RowText> Tally::row_texts(const Paint& paint, const std::stri
     list("undecided", row.undecided);
     texts.push_back({verdict == Verdict::held, std::move(text)});
   }
+  if (!warned_.empty())
+    texts.push_back({false, wrapped(fmt::format("warning: an admin command was postponed or had no effect{}: {}",
+                                                variant.empty() ? "" : ", " + variant, seeds_text(warned_)),
+                                    page().width, "  ")});
   return texts;
 }
 

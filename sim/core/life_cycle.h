@@ -27,12 +27,14 @@ constexpr std::string_view end_text(std::int64_t end) {
   return "crashes";
 }
 
+// At the start of the run, before any node starts.
+inline constexpr DomainEvent kStartDelayed{"start_delayed", Tone::plain, Weight::detail, "does not start yet"};
 inline constexpr DomainEvent kStopping{"stopping", Tone::undecided, Weight::story, "begins a graceful shutdown"};
 // The description of these two holds the items "command" and "reason".
 inline constexpr DomainEvent kCommandPostponed{"command_postponed", Tone::undecided, Weight::story,
                                                "cannot receive an admin command until it runs again"};
 inline constexpr DomainEvent kCommandRejected{"command_rejected", Tone::failing, Weight::story,
                                               "rejects an admin command"};
-inline constexpr DomainEvent kEvents[] = {kStopping, kCommandPostponed, kCommandRejected};
+inline constexpr DomainEvent kEvents[] = {kStartDelayed, kStopping, kCommandPostponed, kCommandRejected};
 
 }  // namespace orrery::life_cycle

@@ -101,6 +101,8 @@ WorldImpl::~WorldImpl() = default;
 RunEnd WorldImpl::run() {
   if (std::string error = check_routes(); !error.empty()) return {now(), std::move(error), kNoNode};
   log_.start(info_);
+  for (std::uint32_t i = 0; i < nodes_.size(); ++i)
+    if (nodes_[i].starts_late) emit(RecordKind::event, NodeId{i}, life_cycle::kStartDelayed);
   for (std::uint32_t i = 0; i < nodes_.size(); ++i) {
     if (!platform_->is_on(nodes_[i].host)) {
       nodes_[i].down_with_host = !nodes_[i].starts_late;

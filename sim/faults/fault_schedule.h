@@ -31,8 +31,12 @@ class FaultInjector {
 
   // One sentence for each strike that could not be: the fault, the instant, and the selector or the reason.
   const std::vector<std::string>& errors() const { return errors_; }
-  // The fault of each of the errors, in the same order.
-  const std::vector<const Fault*>& missed() const { return missed_; }
+  struct Miss {
+    const Fault* fault;
+    std::string reason;
+  };
+  // The same strikes, in the same order.
+  const std::vector<Miss>& missed() const { return missed_; }
 
  private:
   enum class Phase : std::uint8_t { end, strike };
@@ -67,7 +71,7 @@ class FaultInjector {
   std::map<Turn, std::function<void()>> agenda_;
   std::uint64_t strikes_ = 0;
   std::vector<std::string> errors_;
-  std::vector<const Fault*> missed_;
+  std::vector<Miss> missed_;
 };
 
 }  // namespace orrery

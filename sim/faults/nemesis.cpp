@@ -24,8 +24,10 @@ enum class Burden : std::uint8_t {
   quota,  // all that may be down
 };
 
+bool ends_process(std::string_view kind) { return kind == "crash" || kind == "kill" || kind == "stop"; }
+
 Burden burden_of(std::string_view kind) {
-  if (kind == "crash" || kind == "pause" || kind == "stall" || kind == "isolate") return Burden::node;
+  if (ends_process(kind) || kind == "pause" || kind == "stall" || kind == "isolate") return Burden::node;
   if (kind == "partition") return Burden::side;
   return kind == "bridge" ? Burden::quota : Burden::nothing;
 }
@@ -255,7 +257,7 @@ class NemesisDraw {
       const std::int64_t most = std::llround(values.number(figure) * kHundredths);
       return percent(std::max<std::int64_t>(most * quarters() / 4, std::min<std::int64_t>(most, 1)));
     };
-    if (kind == "crash") set(fault, "disk", values.word("disk"));
+    if (ends_process(kind)) set(fault, "disk", values.word("disk"));
     if (kind == "slow") {
       constexpr std::string_view kWhat[] = {"service", "cpu", "disk", "network"};
       set(fault, "what", std::string(kWhat[random_->below(std::size(kWhat))]));

@@ -82,7 +82,12 @@ const NemesisProfile* find_nemesis_profile(std::string_view name) {
   return nullptr;
 }
 
-std::vector<std::string_view> nemesis_kinds() { return find_nemesis_profile("hostile")->kinds; }
+std::vector<std::string_view> nemesis_kinds() {
+  // No profile has these two, so that a released scenario draws the same faults at each seed.
+  std::vector<std::string_view> kinds = find_nemesis_profile("hostile")->kinds;
+  kinds.insert(kinds.end(), {"kill", "stop"});
+  return kinds;
+}
 
 bool is_nemesis_id(std::string_view id) {
   if (!id.starts_with(kNemesisId)) return false;

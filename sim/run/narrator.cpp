@@ -48,8 +48,10 @@ std::string Narrator::time_text(Instant instant) const {
 }
 
 void Narrator::write_line(const StoryLine& line) {
-  ++lines_;
-  if (line_limit_ != 0 && lines_ > line_limit_) return;
+  // A warning is written even past the limit, and so is not one of the lines that are left out.
+  const bool is_past_limit = line_limit_ != 0 && lines_ >= line_limit_;
+  if (!is_past_limit || !line.is_warning) ++lines_;
+  if (is_past_limit && !line.is_warning) return;
   const std::string who = padded(line.who, who_width_);
   const bool is_detail = line.weight == Weight::detail;
   const std::string time = time_text(line.time);

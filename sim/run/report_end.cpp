@@ -123,6 +123,23 @@ std::string judged_text(const std::vector<Judged>& rows, std::size_t variant_cou
   return text;
 }
 
+// For those who do not see the story.
+std::string warnings_text(std::span<const RunResult> results, const Paint& paint, const Page& page) {
+  constexpr std::size_t kShown = 5;
+  std::string text;
+  std::size_t count = 0;
+  for (const RunResult& result : results)
+    for (const StoryLine& line : result.story) {
+      if (!line.is_warning || ++count > kShown) continue;
+      const std::string what =
+          fmt::format("at {}{}: {}{}", kTurnClock.text(line.time), results.size() > 1 ? ", " + result.variant : "",
+                      line.who == "fault" ? "" : line.who + " ", line.text);
+      text += fmt::format("  {} {}\n", paint.verdict(Verdict::undecided, padded("warning", 10)),
+                          hanging(what, kJudgedColumn, page));
+    }
+  return count > kShown ? text + fmt::format("  {} more warnings; the story lists them\n", count - kShown) : text;
+}
+
 std::string verdict_line(const std::vector<Judged>& rows, std::span<const RunResult> results, const Paint& paint) {
   const bool has_invariants =
       std::any_of(results.begin(), results.end(), [](const RunResult& result) { return !result.invariants.empty(); });
@@ -200,7 +217,7 @@ std::string end_text(const Outline& outline, std::span<const RunResult> results,
 
 std::string short_end_text(std::span<const RunResult> results, std::span<const ExpectationFinding> comparisons,
                            const Paint& paint, const Page& page) {
-  std::string text;
+  std::string text = warnings_text(results, paint, page);
   const std::vector<Judged> rows = judged(results, comparisons);
   for (const Judged& row : rows)
     if (row.verdict != Verdict::held) text += judged_line(row, results.size(), paint, page);

@@ -139,14 +139,22 @@ InvariantFinding invariant_from(const Json& json) {
 }
 
 Json line_json(const StoryLine& line) {
-  return Json{
+  Json json{
       {"time_ns", line.time.nanoseconds()}, {"who", line.who}, {"text", line.text}, {"tone", tone_text(line.tone)}};
+  if (line.is_warning) json["warning"] = true;
+  return json;
 }
 
 StoryLine line_from(const Json& json) {
   const auto tone = tone_from(json.at("tone").get<std::string>());
   if (!tone) throw std::invalid_argument("unknown tone");
-  return {Instant::nanoseconds(json.at("time_ns")), json.at("who"), *tone, Weight::story, json.at("text")};
+  return {Instant::nanoseconds(json.at("time_ns")),
+          json.at("who"),
+          *tone,
+          Weight::story,
+          json.at("text"),
+          {},
+          json.value("warning", false)};
 }
 
 }  // namespace

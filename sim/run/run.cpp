@@ -125,7 +125,8 @@ Place place_of(const Scenario& scenario, NodeId node) {
 std::string errors_of(const FaultInjector& injector, const Scenario& scenario) {
   std::string errors;
   for (std::size_t i = 0; i < injector.errors().size(); ++i) {
-    const Fault& fault = *injector.missed()[i];
+    const Fault& fault = *injector.missed()[i].fault;
+    if (is_admin_command(*fault.verb)) continue;
     errors += error_in(scenario, injector.errors()[i], "with 'optional: true' a fault is allowed to match no node",
                        {0, fault.line, fault.column});
   }
@@ -153,7 +154,7 @@ class Judgement {
         outline_(scenario, outline, times),
         metrics_(scenario.placements.size(), all_queries()),
         story_(Weight::story, [this](const StoryLine& line) {
-          if (lines_.size() < kStoryLimit) lines_.push_back(line);
+          if (lines_.size() < (line.is_warning ? 2 * kStoryLimit : kStoryLimit)) lines_.push_back(line);
         }) {}
 
   void attach(World& world) {
@@ -241,15 +242,18 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
   for (Sink* sink : request.sinks) world.add_sink(*sink);
 
   add_standing_conditions(scenario, world);
-  // What hit nothing is told at its place in the story, and the run is over.
+  // What hit nothing is told at its place in the story. A run without one of its faults would prove too much, so it
+  // ends; a rejected admin command is part of what happened.
   FaultInjector injector(world, plan->faults, plan->times, [&] {
-    const Fault& fault = *injector.missed().back();
-    world.record_fault(RecordKind::fault_began, Name(fault.id), fault.verb->name, {}, {});
-    world.stop();
+    const auto& [fault, reason] = injector.missed().back();
+    Description why;
+    if (is_admin_command(*fault->verb)) why.add("reason", reason);
+    world.record_fault(RecordKind::fault_began, Name(fault->id), fault->verb->name, {}, std::move(why));
+    if (!is_admin_command(*fault->verb)) world.stop();
   });
   const RunEnd end = world.run();
   if (!end.error.empty()) return tl::unexpected(error_in(scenario, end.error, {}, place_of(scenario, end.node)));
-  if (!injector.errors().empty()) return tl::unexpected(errors_of(injector, scenario));
+  if (std::string errors = errors_of(injector, scenario); !errors.empty()) return tl::unexpected(std::move(errors));
 
   RunResult result;
   result.scenario = scenario.name;

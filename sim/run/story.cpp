@@ -37,6 +37,13 @@ std::optional<std::uint64_t> number_at(std::string_view text, std::size_t begin,
   return number;
 }
 
+// Empty where there is no such item.
+std::string_view item_of(const Description& description, std::string_view key) {
+  for (const auto& [name, value] : description.items())
+    if (name == key) return value;
+  return {};
+}
+
 // In the words of the fault that gives the order: its number may hold several.
 std::string order_text(const Record& order, const RunInfo& info) {
   const std::string_view what = info.names->text(order.name);
@@ -59,6 +66,7 @@ void Story::on_start(const RunInfo& info) {
   for (const Pattern* pattern : patterns())
     if (pattern->make_narrator != nullptr) narrators_.push_back(pattern->make_narrator(info));
   leads_.assign(info.nodes.size(), false);
+  starts_late_.assign(info.nodes.size(), false);
   std::map<std::string_view, std::uint32_t> known;
   for (const RunInfo::NodeInfo& node : info.nodes) {
     const auto [group, is_new] = known.emplace(node.group, static_cast<std::uint32_t>(leadership_.size()));
@@ -112,7 +120,7 @@ void Story::tell(const Record& record, const Description* description) {
     case RecordKind::started: return tell_start(record);
     case RecordKind::fault_began:
     case RecordKind::fault_ended: return tell_fault(record, description);
-    case RecordKind::event: return tell_event(record);
+    case RecordKind::event: return description != nullptr ? tell_command(record, *description) : tell_event(record);
     case RecordKind::crashed:
       return say(record, Tone::down, Weight::story,
                  fmt::format("{}{}", life_cycle::end_text(record.c),
@@ -135,12 +143,18 @@ void Story::tell(const Record& record, const Description* description) {
 void Story::tell_start(const Record& record) {
   const Leadership& group = leadership_[group_of_[index(record.node)]];
   const RunInfo::NodeInfo& node = info_->nodes[index(record.node)];
-  // A group starts as one: its first node speaks for all.
-  if (index(record.node) > 0 && group_of_[index(record.node) - 1] == group_of_[index(record.node)]) return;
-  const std::string& last = info_->nodes[index(record.node) + group.size - 1].name;
-  const std::string text = group.size == 1 ? fmt::format("starts ({})", node.kind)
-                                           : fmt::format("starts: {} to {} ({})", node.name, last, node.kind);
-  hand_on({record.time, group.size == 1 ? node.name : group.group, Tone::plain, Weight::story, text});
+  const auto starts_with_run = [&](std::size_t other) {
+    return other < group_of_.size() && group_of_[other] == group_of_[index(record.node)] && !starts_late_[other];
+  };
+  // Neighbours that start with the run start as one: the first speaks for all.
+  std::size_t last = index(record.node);
+  if (record.time == Instant::start() && !starts_late_[last]) {
+    if (last > 0 && starts_with_run(last - 1)) return;
+    while (starts_with_run(last + 1)) ++last;
+  }
+  if (last == index(record.node)) return say(record, Tone::plain, Weight::story, fmt::format("starts ({})", node.kind));
+  hand_on({record.time, group.group, Tone::plain, Weight::story,
+           fmt::format("starts: {} to {} ({})", node.name, info_->nodes[last].name, node.kind)});
 }
 
 void Story::tell_fault(const Record& record, const Description* whom) {
@@ -156,7 +170,10 @@ void Story::tell_fault(const Record& record, const Description* whom) {
   const std::string what = declared == nullptr || declared->told.empty() ? fmt::format("admin command {} for", verb)
                                                                          : std::string(declared->told);
   std::string text = record.kind == RecordKind::fault_ended ? "end of the " : "";
-  if (record.kind == RecordKind::fault_began && record.b == 0)
+  const std::string_view reason = whom == nullptr ? "" : item_of(*whom, "reason");
+  if (!reason.empty())
+    text = fmt::format("admin command {} has no effect: {}", verb, reason);
+  else if (record.kind == RecordKind::fault_began && record.b == 0)
     text = fmt::format("{} has no effect: nothing matches {}", verb, fault.link.empty() ? fault.target : fault.link);
   else
     text += fmt::format("{} {}", what, whom != nullptr ? whom_text(*whom) : first_hit_text(record));
@@ -164,7 +181,22 @@ void Story::tell_fault(const Record& record, const Description* whom) {
   if (record.kind == RecordKind::fault_began && !fault.options.empty()) asides.push_back(fault.options);
   if (is_named) asides.push_back(fmt::format("\"{}\"", id));
   if (!asides.empty()) text += fmt::format(" ({})", fmt::join(asides, "; "));
-  hand_on({record.time, "fault", Tone::fault, Weight::story, text});
+  hand_on({record.time, "fault", Tone::fault, Weight::story, text, {}, !reason.empty()});
+}
+
+void Story::tell_command(const Record& record, const Description& description) {
+  const std::string_view command = item_of(description, "command");
+  const std::string_view reason = item_of(description, "reason");
+  if (command.empty()) return tell_event(record);
+  const bool is_rejected = record.name == life_cycle::kCommandRejected.id();
+  hand_on({record.time,
+           node_name(record.node),
+           is_rejected ? Tone::failing : Tone::undecided,
+           Weight::story,
+           is_rejected ? fmt::format("rejects admin command {}: {}", command, reason)
+                       : fmt::format("cannot receive admin command {} until it runs: {}", command, reason),
+           {},
+           true});
 }
 
 std::string Story::first_hit_text(const Record& record) const {
@@ -195,9 +227,7 @@ std::string Story::side_text(const Description& whom, std::string_view side) con
 }
 
 std::string Story::whom_text(const Description& whom) const {
-  std::string_view way;
-  for (const auto& [key, value] : whom.items())
-    if (key == "way") way = value;
+  const std::string_view way = item_of(whom, "way");
   if (!way.empty()) return fmt::format("{} {} {}", side_text(whom, "from"), way, side_text(whom, "to"));
   if (whom.items().size() != 1) return side_text(whom, "hit");
   const std::string& node = whom.items().front().second;
@@ -206,6 +236,7 @@ std::string Story::whom_text(const Description& whom) const {
 
 void Story::tell_event(const Record& record) {
   reached_rates_.follow(record);
+  if (record.name == life_cycle::kStartDelayed.id()) starts_late_[index(record.node)] = true;
   const DomainEvent* event = find_event(record.name);
   if (event == nullptr) {
     std::string text = as_words(name(record.name));

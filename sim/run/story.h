@@ -26,6 +26,7 @@ struct StoryLine {
   Weight weight = Weight::story;
   std::string text;    // goes on after `who`: "crashes"
   RecordId told_at{};  // the latest Record when it was told: the one it is about, where it is about one
+  bool is_warning = false;  // an admin command did not take effect when it was given: shown even without the story
 };
 
 class Story final : public Sink {
@@ -70,6 +71,7 @@ class Story final : public Sink {
   std::string side_text(const Description& whom, std::string_view side) const;
   bool leads(std::string_view node) const;
   void tell_event(const Record& record);
+  void tell_command(const Record& record, const Description& description);
   void tell_detail(const Record& record, const Description* description);
   void follow_leadership(const Record& record);
   void tell_leadership(Instant when);
@@ -103,6 +105,7 @@ class Story final : public Sink {
   std::vector<std::uint32_t> group_of_;  // by node: position in leadership_
   std::vector<Leadership> leadership_;
   std::vector<bool> leads_;  // by node
+  std::vector<bool> starts_late_;  // by node
   std::vector<std::unique_ptr<PatternNarrator>> narrators_;
   std::optional<Outages> outages_;
   ReachedRates reached_rates_;

@@ -25,9 +25,7 @@ void replay(const RunFile& file, std::span<Sink* const> sinks, const Progress& p
     for (const Event& event : events) {
       recent.place(event.record.id) = event.record;
       if (!is_traffic(event.record.kind)) apart.push_back(event.record);
-      const bool is_fault =
-          event.record.kind == RecordKind::fault_began || event.record.kind == RecordKind::fault_ended;
-      if (!event.details.empty() && (describes || is_fault))
+      if (!event.details.empty() && (describes || !is_traffic(event.record.kind)))
         described.push_back({event.record.id, event.description()});
     }
     const RecordId next{static_cast<std::uint64_t>(events.back().record.id) + 1};

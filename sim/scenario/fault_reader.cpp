@@ -7,6 +7,7 @@
 
 #include "core/value_text.h"
 #include "patterns/registry.h"
+#include "scenario/fault_reach.h"
 #include "scenario/read_configuration.h"
 
 namespace orrery {
@@ -35,7 +36,7 @@ std::vector<const YamlEntry*> verbs_of(const YamlNode& item) {
 bool can_be_hit(const NodeKind& kind, const FaultVerb& verb) {
   if (verb.needs_load) return kind.has_operations;
   if (verb.needs_configuration) return kind.is_configurable;
-  if (verb.needs_calls) return kind.serves && !can_lead(kind);
+  if (verb.needs_calls) return kind.serves;
   return verb.order == Name() ||
          std::find(kind.orders.begin(), kind.orders.end(), verb.order.text()) != kind.orders.end();
 }
@@ -85,9 +86,11 @@ std::optional<Fault> FaultReader::read() {
     read_call();
     read_route();
     read_set();
+    check_life_cycle();
   }
   fault_.optional = fields_->value<bool>("optional").value_or(false);
   if (has_unknown_keys_ || load_.reporter.error_count() != errors_before) return std::nullopt;
+  warn_if_unaffected();
   return std::move(fault_);
 }
 
@@ -270,6 +273,39 @@ void FaultReader::read_set() {
   if (const auto* target = std::get_if<Selector>(&fault_.target))
     for (const ReadGroup* group : groups_hit(*target))
       if (group->group.kind->is_configurable) fault_.set = read_configuration(load_, *set, group->group);
+}
+
+void FaultReader::check_life_cycle() {
+  const YamlEntry* grace = item_.find("grace");
+  if (grace != nullptr && fault_.options.declared().find("how") != nullptr && fault_.options.word("how") != "stop")
+    load_.reporter.warning(grace->key_place, "'grace' has no effect without 'how: stop'");
+  if (fault_.verb->name != kStartVerb) return;
+  if (fields_->has("every"))
+    load_.reporter.error(fields_->place_of("every"), "a node starts only once: write 'at' instead of 'every'");
+  const auto* target = std::get_if<Selector>(&fault_.target);
+  if (target != nullptr && !groups_hit(*target).empty() && !references_.certain_instances(*target))
+    load_.reporter.error(
+        verbs_.front()->value.place,
+        fmt::format("start: the nodes must be known before the run: name a group or instances, found {}",
+                    in_quotes(target->text())));
+}
+
+// Released files contain such faults and must keep running, so this is no error.
+void FaultReader::warn_if_unaffected() {
+  std::vector<const ReadGroup*> groups;
+  if (const auto* link = std::get_if<LinkSelector>(&fault_.target)) {
+    groups = groups_hit(link->from);
+    if (link->both_ways)
+      for (const ReadGroup* group : groups_hit(link->to)) groups.push_back(group);
+  } else {
+    groups = groups_hit(std::get<Selector>(fault_.target));
+  }
+  const auto is_affected = [&](const ReadGroup* group) { return why_unaffected(fault_, group->group).empty(); };
+  if (groups.empty() || std::any_of(groups.begin(), groups.end(), is_affected)) return;
+  const Group& group = groups.front()->group;
+  load_.reporter.warning(verbs_.front()->value.place,
+                         fmt::format("'{}' has no effect: '{}' ({}) {}", fault_.verb->name.text(), group.name,
+                                     group.kind->name, why_unaffected(fault_, group)));
 }
 
 void FaultReader::check_link(const LinkSelector& link, Place place) {

@@ -43,6 +43,8 @@ class FaultReader {
   // Those whose kind is known.
   std::vector<const ReadGroup*> groups_hit(const Selector& selector) const;
   void read_set();
+  void check_life_cycle();
+  void warn_if_unaffected();
   // What can be told before the run of FaultVerb::objection.
   void check_link(const LinkSelector& link, Place place);
   void check_bridge(const Selector& selector, Place place);

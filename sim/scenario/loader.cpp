@@ -144,14 +144,19 @@ class Loader {
       if (wants_all ? variant != nullptr : id == options_.variant) wanted.push_back(std::move(scenario));
       return found;
     };
+    // Overrides are meant for what runs: they need not suit the other variants.
+    const auto is_chosen = [&](const ReadVariant& variant) { return variant.variant.id == options_.variant; };
+    const bool is_chosen_alone = !overrides_.empty() && std::any_of(variants.begin(), variants.end(), is_chosen);
     const Reporter base = validate(nullptr);
-    for (const Reporter::Found& found : base.found()) reporter_.add(found);
+    if (!is_chosen_alone)
+      for (const Reporter::Found& found : base.found()) reporter_.add(found);
     for (const ReadVariant& variant : variants) {
+      if (is_chosen_alone && !is_chosen(variant)) continue;
       const Reporter with_variant = validate(&variant);
       for (Reporter::Found found : with_variant.found()) {
-        if (std::find(base.found().begin(), base.found().end(), found) != base.found().end()) continue;
-        found.text += fmt::format(" (in variant '{}')", variant.variant.id);
-        reporter_.add(std::move(found));
+        const bool is_of_base = std::find(base.found().begin(), base.found().end(), found) != base.found().end();
+        if (!is_of_base) found.text += fmt::format(" (in variant '{}')", variant.variant.id);
+        if (!is_of_base || is_chosen_alone) reporter_.add(std::move(found));
       }
     }
     return wanted;

@@ -36,8 +36,8 @@ tl::expected<ScenarioText, Diagnostics> read_scenario_text(std::string_view path
 // file to be. Relative names in the text start where that file is.
 ScenarioText scenario_text_as(std::string text, std::string_view path_or_name);
 
-// `path_or_name` is a file, or a `pattern/name` of the library. Every variant is validated, also those not chosen; all
-// mistakes are reported at once. Throws nothing and writes nothing.
+// `path_or_name` is a file, or a `pattern/name` of the library. Every variant is validated, also those not chosen,
+// unless one is chosen and has overrides. All mistakes are reported at once. Throws nothing and writes nothing.
 tl::expected<Scenario, Diagnostics> load_scenario(std::string_view path_or_name, const LoadOptions& options = {});
 tl::expected<Scenario, Diagnostics> load_scenario_text(const ScenarioText& text, const LoadOptions& options = {});
 

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "core/life_cycle.h"
 #include "core/value_text.h"
 #include "faults/fault_times.h"
 #include "kit/metric.h"
@@ -168,6 +169,8 @@ class ExpectationReader {
     std::vector<std::string_view> known;
     for (const NodeKind* kind : kinds_meant())
       for (const DomainEvent& event : kind->events) known.push_back(event.text());
+    for (const DomainEvent& event : life_cycle::kEvents)
+      if (event.text() == out_.subject) return;  // any node records these
     check_subject("event", known);
   }
 

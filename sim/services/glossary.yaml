@@ -506,3 +506,21 @@
     but there is no supervision or actor placement.
   synonyms: [actor model]
   see: [node]
+- term: graceful shutdown
+  definition: >-
+    Ending a process after it has finished its requests and handed over its duties. A process that exceeds its grace
+    period is killed.
+  synonyms: [graceful stop, SIGTERM, grace period]
+  see: [stop, composed/rolling-restarts]
+- term: connection reset
+  definition: >-
+    The abrupt end of a connection, for example because the peer's process died. Requests in flight may or may not have
+    been executed.
+  synonyms: [ECONNRESET, TCP RST, connection reset by peer]
+  see: [kill, composed/rolling-restarts]
+- term: connection refused
+  definition: >-
+    The immediate failure to connect to a machine on which no process is listening. The request was not executed, so a
+    retry is safe.
+  synonyms: [ECONNREFUSED, connect failure]
+  see: [kill, call.retry.on]

@@ -226,3 +226,31 @@ TEST_CASE("what is set while a node is down it hears in its order, and keeps wha
   CHECK(told == std::vector<std::string>{"deadline 3s", "deadline 3s", "timeout 500ms", "timeout 200ms", "deadline 3s",
                                          "timeout 200ms"});
 }
+
+TEST_CASE("kill and stop hold a node down as a crash does") {
+  FakeWorld world({{"server", 2}});
+  const FaultyWorld faulty(
+      world, {fault("a", "at 1s for 2s", "kill", "server-1"), fault("b", "at 2s for 2s", "crash", "server-1"),
+              fault("c", "at 5s for 1s", "stop", "server-2", {{"grace", "3s"}, {"disk", "lose"}})});
+  world.run();
+  CHECK(deeds(world) == std::vector<std::string>{"1s kill server-1", "4s restart server-1",
+                                                 "5s stop within 3s server-2", "6s restart without disk server-2"});
+}
+
+TEST_CASE("a rolling restart ends each process in the way that it is told") {
+  FakeWorld world({{"server", 2}});
+  const FaultyWorld faulty(world, {fault("a", "at 1s", "rolling-restart", "server", {{"how", "stop"}})});
+  world.run();
+  CHECK(deeds(world) == std::vector<std::string>{"1s stop within 30s server-1", "2s restart server-1",
+                                                 "3s stop within 30s server-2", "4s restart server-2"});
+}
+
+TEST_CASE("a node that starts late runs once its time has come and no fault holds it down") {
+  FakeWorld world({{"server", 2}});
+  const FaultyWorld faulty(world,
+                           {fault("a", "at 5s", "start", "server"), fault("b", "at 1s for 1s", "crash", "server-1"),
+                            fault("c", "at 4s for 3s", "kill", "server-2")});
+  CHECK_FALSE(world.is_up("server-1"));
+  world.run();
+  CHECK(deeds(world) == std::vector<std::string>{"5s restart server-1", "7s restart server-2"});
+}

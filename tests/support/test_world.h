@@ -40,6 +40,8 @@ struct Handlers {
   std::function<void(Context&, NodeId)> reset = [](Context&, NodeId) {};
   std::function<void(Context&, const Order&)> ordered = [](Context&, const Order&) {};
   std::function<void(Context&, double)> load_changed = [](Context&, double) {};
+  std::function<void(Context&)> stopping = [](Context&) {};
+  std::function<bool()> has_drained = [] { return true; };
 };
 
 class ScriptedNode final : public Node {
@@ -56,6 +58,8 @@ class ScriptedNode final : public Node {
   void on_reset(Context& ctx, NodeId peer) override { handlers_.reset(ctx, peer); }
   void on_order(Context& ctx, const Order& order) override { handlers_.ordered(ctx, order); }
   void on_load_changed(Context& ctx, double before) override { handlers_.load_changed(ctx, before); }
+  void on_stop(Context& ctx) override { handlers_.stopping(ctx); }
+  bool has_drained() const override { return handlers_.has_drained(); }
 
  private:
   const Handlers& handlers_;
@@ -83,6 +87,8 @@ struct TestWorldOptions {
   std::optional<PlatformSpec> platform;  // SimGrid's, otherwise a fake one
   std::vector<std::string> host_names;   // where each node lives on that platform
   std::vector<std::string> node_names;   // otherwise node-1, node-2 ...
+  std::vector<NodeId> late;              // held back until a restart
+  bool has_service_time = true;
 };
 
 class TestWorld {
@@ -110,7 +116,7 @@ class TestWorld {
           options_.node_names.empty() ? "node-" + std::to_string(i + 1) : options_.node_names.at(i);
       config.nodes.push_back({name, "node", "scripted", host,
                               [&handlers] { return std::make_unique<ScriptedNode>(handlers); },
-                              Distribution::constant(1e-3)});
+                              Distribution::constant(1e-3), kDefaultDiskBandwidth, options_.has_service_time});
     }
     if (options_.platform) {
       config.platform = *options_.platform;
@@ -122,6 +128,7 @@ class TestWorld {
           std::make_unique<WorldImpl>(std::move(config), std::make_unique<FakePlatform>(hosts), std::move(host_of));
     }
     world_->add_sink(keeper);
+    for (const NodeId node : options_.late) world_->hold_back(node);
     for (auto& [when, action] : actions_) world_->schedule(Instant::at(when), [this, &action] { action(*world_); });
     return world_->run();
   }

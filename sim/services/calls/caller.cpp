@@ -258,7 +258,7 @@ void Caller::on_reset(Context& ctx, NodeId peer) {
       if (sent.number > sent_before || node_of(sent.host) != peer) continue;
       open_[slot].answered_by = kNoNode;
       // An earlier try of a hedged attempt may have arrived elsewhere.
-      const bool never_left = is_refused && !open_[slot].may_have_effect;
+      const bool never_left = is_refused && (open_[slot].tries_made == 1 || !open_[slot].may_have_effect);
       fail_try(ctx, slot, n, AttemptOutcome::reset, never_left ? Failure::connect_failure : Failure::reset,
                !is_refused);
       n = std::min(n, open_[slot].tries.size());

@@ -23,7 +23,7 @@ constexpr Parameter kRetryClassRows[] = {
      "no simulated failure (Envoy: retry_on)"},
     {"retry.non_idempotent", ParameterType::choice, "never", "never|unstarted|always",
      "Whether to retry a call that is unsafe to repeat (its `idempotent` setting is false). With never, it is "
-     "retried only if the connection was refused. With unstarted, it is also retried if the target never started "
+     "not retried. With unstarted, it is retried only if the target never started "
      "processing it. With always, it is "
      "retried like any other call"},
 };
@@ -106,7 +106,8 @@ bool RetryClasses::covers(Failure failure, bool is_idempotent) const {
   constexpr FailureSet kNever{Failure::deadline, Failure::overflow, Failure::overloaded, Failure::no_host};
   if (kNever.has(failure) || !on.has(failure)) return false;
   if (is_idempotent || unsafe == RetryUnsafe::always) return true;
-  return failure == Failure::connect_failure || (unsafe == RetryUnsafe::unstarted && failure == Failure::refused);
+  const bool is_unstarted = failure == Failure::connect_failure || failure == Failure::refused;
+  return unsafe == RetryUnsafe::unstarted && is_unstarted;
 }
 
 }  // namespace orrery

@@ -54,7 +54,7 @@ std::string contradiction_of_retry_classes(const ParameterValues& policies);
 // Which work may be done twice.
 enum class RetryUnsafe : std::uint8_t {
   never,      // work that is not idempotent is tried once
-  unstarted,  // again only where the failure says that it was not begun: refused. All three retry a connect_failure
+  unstarted,  // again only where the failure says that it was not begun: connect_failure, refused
   always,
 };
 
