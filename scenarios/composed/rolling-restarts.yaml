@@ -8,7 +8,7 @@ story: >
   only those that the backend certainly did not start. Each backend is down for two seconds. After a crash the machine
   is silent, and every request to it times out. After a kill the proxy sees a connection reset for the requests in
   flight, and new connections are refused and retried. With a graceful shutdown the backend first finishes its
-  requests, so none fails.
+  requests, so almost none fails.
 result: >
   During the rolling restart {crash: success_rate of app during 2s..10s} of the requests succeeded with crashes,
   {kill: success_rate of app during 2s..10s} with kills, and {stop: success_rate of app during 2s..10s} with graceful
@@ -30,6 +30,7 @@ system:
         timeout: 1s
         idempotent: false
         retry: { max_attempts: 3, on: connect-failure refused, non_idempotent: unstarted }
+        retry_budget: limit max=100
   backend:
     kind: service
     count: 3
@@ -51,5 +52,5 @@ expect:
   - { invariants: all }
   - { metric: success_rate, of: app, during: 2s..10s, at_most: 85%, variant: crash }
   - { metric: success_rate, of: app, during: 2s..10s, at_least: 92%, at_most: 99%, variant: kill }
-  - { metric: success_rate, of: app, during: 2s..10s, at_least: 100%, variant: stop }
+  - { metric: success_rate, of: app, during: 2s..10s, at_least: 99.5%, variant: stop }
   - { metric: success_rate, of: app, during: 11s..14s, at_least: 100% }

@@ -305,7 +305,7 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
           request.seed = runs.seeds.first + number / variants;
           request.outline = &runs.outline;
           auto result = run_scenario(runs.scenarios[number % variants], request);
-          if (result) result->story.clear();
+          if (result) std::erase_if(result->story, [](const StoryLine& line) { return !line.is_warning; });
           return result;
         };
       },

@@ -1,7 +1,9 @@
 #include "run/phases.h"
 
 #include <algorithm>
+#include <optional>
 #include <set>
+#include <string_view>
 
 #include "patterns/registry.h"
 #include "run/summary_queries.h"
@@ -17,6 +19,19 @@ struct InForce {
   Instant begin, end;  // the same where it strikes and is over
 };
 
+// Of a fault that ends by itself, if the nodes that it hits are known before the run.
+std::optional<Duration> time_taken(const Scenario& scenario, const Fault& fault) {
+  if (fault.verb->takes == nullptr) return std::nullopt;
+  std::set<std::string_view> nodes;
+  for (const Selector* term : std::get<Selector>(fault.target).terms()) {
+    const bool is_all = term->pick == Selector::Pick::all || term->pick == Selector::Pick::each;
+    if (term->instance.empty() && (!is_all || !term->role.empty())) return std::nullopt;
+    for (const Scenario::Placement& placement : scenario.placements)
+      if (term->can_mean(placement.node, placement.group)) nodes.insert(placement.node);
+  }
+  return fault.verb->takes(nodes.size(), fault.options);
+}
+
 std::vector<InForce> stretches_of(const Scenario& scenario, const FaultTimes& times, bool only_lasting) {
   std::vector<InForce> stretches;
   const Instant run_end = Instant::at(scenario.run_for);
@@ -25,7 +40,8 @@ std::vector<InForce> stretches_of(const Scenario& scenario, const FaultTimes& ti
     if (fault.schedule.kind == FaultSchedule::Kind::every || (only_lasting && !fault.verb->lasting)) continue;
     const Instant begin = times.of(i).strike;
     if (begin >= run_end) continue;
-    const Instant end = fault.verb->lasting ? times.of(i).end.value_or(run_end) : begin;
+    Instant end = fault.verb->lasting ? times.of(i).end.value_or(run_end) : begin;
+    if (const auto takes = time_taken(scenario, fault); takes && *takes < end - begin) end = begin + *takes;
     stretches.push_back({&fault, begin, std::min(end, run_end)});
   }
   return stretches;

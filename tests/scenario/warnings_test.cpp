@@ -121,6 +121,48 @@ TEST_CASE("strikes that pile up have a warning") {
         std::vector<std::string>{"fault 'fault-1' repeats every 5s, but each occurrence takes 9s: they overlap"});
 }
 
+TEST_CASE("a fault that can affect none of its targets has a warning with the reason") {
+  const auto warnings = [](const std::string& fault) {
+    return texts_of(load(kHead + kServers + "  shop: { kind: service }\n  store: { kind: service, data: key-value }\n" +
+                         "faults: [{ at: 1s, " + fault + " }]\n")
+                        .warnings);
+  };
+  CHECK(warnings("stall: shop") ==
+        Texts{"'stall' has no effect: 'shop' (service) has no data, and so does not use its disk"});
+  for (const char* fault : {"skew: server, by: 1s", "slow: shop, what: cpu, factor: 2", "slow: server, factor: 0.5",
+                            "duplicate: shop -> store, probability: 5%", "rolling-restart: server, grace: 1s"}) {
+    INFO(fault);
+    CHECK(warnings(fault).size() == 1);
+  }
+  for (const char* fault :
+       {"stall: store", "stall: shop and store", "skew: store, by: 1s", "slow: server, factor: 2", "outage: server"}) {
+    INFO(fault);
+    CHECK(warnings(fault).empty());
+  }
+}
+
+TEST_CASE("a late start needs one time, and nodes that are known before the run") {
+  const auto is_valid = [](const std::string& fault) {
+    return try_load(kHead + kServers + "faults: [{ " + fault + " }]\n").has_value();
+  };
+  CHECK(is_valid("at: 1s..2s, start: server-1 and server-2"));
+  CHECK_FALSE(is_valid("at: 1s, start: any server"));
+  CHECK_FALSE(is_valid("at: 1s, start: leader of server"));
+  CHECK_FALSE(is_valid("every: 1s, start: server-1"));
+}
+
+TEST_CASE("an override needs to suit only the variant that is chosen") {
+  const std::string text = kHead + kServers +
+                           "variants:\n  - { id: five, title: Five, set: {} }\n"
+                           "  - { id: seven, title: Seven, set: { system.server.count: 7 } }\n";
+  const auto is_valid = [&](const char* variant) {
+    return try_load(text, {variant, {{"faults.more", "{ at: 1s, crash: server-7 }"}}}).has_value();
+  };
+  CHECK(is_valid("seven"));
+  CHECK_FALSE(is_valid("five"));
+  CHECK_FALSE(is_valid(""));
+}
+
 TEST_CASE("a knob that offers what contradicts another setting is found, with the reason") {
   ScenarioText text;
   text.shown_name = "test.yaml";

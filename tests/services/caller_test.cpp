@@ -196,3 +196,27 @@ TEST_CASE("a stream that is given up fails the attempts that went over it, and n
   REQUIRE(caller.ended.size() == 1);
   CHECK(caller.ended[0].ticket == 2);
 }
+
+TEST_CASE("a refused connection has no effect and is a connect failure, but a reset is neither") {
+  const bool is_refusal = GENERATE(true, false);
+  CallerFixture caller({{"timeout", "100ms"}, {"retry.max_attempts", "2"}, {"retry.on", "connect-failure"}});
+  caller.node.ctx.is_refusal = is_refusal;
+  caller.call();
+  caller.node.reset(caller.sent().first);
+  if (is_refusal) {
+    caller.node.fire(kPause);
+    caller.node.reset(caller.sent().first);
+  }
+  REQUIRE(caller.ended.size() == 1);
+  CHECK(caller.ended[0].end.attempts == (is_refusal ? 2 : 1));
+  CHECK(caller.ended[0].end.may_have_effect == !is_refusal);
+}
+
+TEST_CASE("a call that ends in a conflict may have had an effect if the response says so") {
+  const bool has_effect = GENERATE(true, false);
+  CallerFixture caller(kThreeAttempts);
+  caller.call();
+  caller.answer(caller.sent(), AnswerStatus::conflict, has_effect);
+  REQUIRE(caller.ended.size() == 1);
+  CHECK(caller.ended[0].end.may_have_effect == has_effect);
+}

@@ -143,6 +143,7 @@ class FakeContext final : public Context {
   }
   double load() const override { return load_factor; }
   double outage() const override { return outage_share; }
+  bool was_refused() const override { return is_refusal; }
 
   using Context::expose;
   void expose(const Field& field, std::int64_t value) override {
@@ -191,6 +192,7 @@ class FakeContext final : public Context {
   std::map<std::string, std::vector<NodeId>, std::less<>> groups;
   double load_factor = 1;
   double outage_share = 0;
+  bool is_refusal = false;  // of the resets from now on
   std::map<NameId, std::int64_t> fields;
   std::vector<PendingTimer> timers;
   std::deque<Instant> syncs_asked;                     // of each pending sync
