@@ -120,7 +120,7 @@ TEST_CASE("what is wrong with a nemesis is told") {
   CHECK(errors_in(with("profile: hostil")).at(0).find("profile: expected one of calm, rough, hostile") == 0);
   CHECK(errors_in(with("kinds: [crash, restart, crash]")) ==
         Texts{"a nemesis cannot inject 'restart'; expected crash, pause, slow, stall, skew, drift, isolate, bridge, "
-              "partition, loss, delay, duplicate, reorder or bandwidth",
+              "partition, loss, delay, duplicate, reorder, bandwidth, kill or stop",
               "the kind 'crash' is listed twice"});
   CHECK(errors_in(with("kinds: []")) == Texts{"kinds: expected at least one, such as [crash, partition]"});
   CHECK(errors_in(with("down: 6")) == Texts{"down: group 'server' has only 5 target nodes, found 6"});
