@@ -2,12 +2,12 @@
 
 namespace orrery {
 
-void Aggregate::Effects::remember(IdempotencyKey effect, std::int64_t answer) {
-  const auto key = static_cast<std::uint64_t>(effect);
-  if (!answers_.contains(key)) latest_.push_back(effect);
-  answers_.set(key, answer);
+void Aggregate::Effects::remember(const StoredEvent& event, std::int64_t answer) {
+  const auto key = static_cast<std::uint64_t>(event.effect);
+  if (!known_.contains(key) && event.origin.answered_to != kRedeliverable) latest_.push_back(event.effect);
+  known_.set(key, {answer, event.origin.operation});
   if (latest_.size() <= kKept) return;
-  answers_.take(static_cast<std::uint64_t>(latest_.front()));
+  known_.take(static_cast<std::uint64_t>(latest_.front()));
   latest_.pop_front();
 }
 
@@ -29,7 +29,7 @@ void Aggregate::evolve(const StoredEvent& event) {
   else
     machine_->evolve(event);
   version_ = event.version;
-  effects_.remember(event.effect, read(event.key).value);
+  effects_.remember(event, read(event.key).value);
 }
 
 Result Aggregate::read(std::int64_t key) const {
@@ -45,10 +45,11 @@ Aggregate::Decision Aggregate::decide(const Operation& operation, const Origin& 
     decision.result = machine_->read(operation);
     return decision;
   }
-  if (const std::int64_t* answer = effects_.answer(effect)) {
+  if (const Effects::Known* known = effects_.find(effect)) {
     decision.is_known = true;
     decision.result = read(operation.key);
-    decision.result.value = *answer;
+    decision.result.value = known->answer;
+    decision.result.is_duplicate = known->operation != origin.operation;
     return decision;
   }
   decision.result = machine_->decide(operation, decision.events);

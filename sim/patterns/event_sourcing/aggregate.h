@@ -13,20 +13,22 @@ namespace orrery {
 
 class Aggregate {
  public:
-  // What the latest events have brought about, and the answers to it. A command that comes again after so many others
-  // on its entity is taken for a new one.
+  // The commands that the latest events resulted from. A command that is repeated after kKept others on its entity is
+  // taken for a new one. The commands of consumers (kRedeliverable) are never forgotten.
   class Effects {
    public:
     static constexpr std::size_t kKept = 1000;
-    void remember(IdempotencyKey effect, std::int64_t answer);
-    const std::int64_t* answer(IdempotencyKey effect) const {
-      return answers_.find(static_cast<std::uint64_t>(effect));
-    }
-    Bytes size() const { return static_cast<Bytes>(latest_.size() * 2 * sizeof(std::int64_t)); }
+    struct Known {
+      std::int64_t answer = 0;
+      OperationNumber operation = 0;  // that had the effect
+    };
+    void remember(const StoredEvent& event, std::int64_t answer);
+    const Known* find(IdempotencyKey effect) const { return known_.find(static_cast<std::uint64_t>(effect)); }
+    Bytes size() const { return static_cast<Bytes>(known_.size() * 2 * sizeof(std::int64_t)); }
 
    private:
-    FlatTable<std::int64_t> answers_;
-    Ring<IdempotencyKey> latest_;
+    FlatTable<Known> known_;
+    Ring<IdempotencyKey> latest_;  // of those that can be forgotten
   };
   struct Snapshot {
     std::int64_t version = 0;  // of the last event in it

@@ -1,14 +1,26 @@
 #include "patterns/event_sourcing/command_handler.h"
 
 #include <algorithm>
+#include <utility>
 
+#include "kit/client_records.h"
 #include "patterns/event_sourcing/event_sourcing_events.h"
 #include "services/calls/call_events.h"
+#include "services/protocol/service_events.h"
+#include "services/protocol/stretched.h"
 #include "services/protocol/timer_key.h"
 
 namespace orrery {
 
 using namespace event_sourcing;
+
+namespace {
+
+constexpr Name kSchemaCell{"schema"};
+constexpr Duration kResetBackoff = Duration::milliseconds(100);  // doubles with each attempt, up to `timeout`
+constexpr std::int64_t kResetDoublingsMax = 20;
+
+}  // namespace
 
 const Parameters CommandHandler::parameters{
     {"store", ParameterType::group_name, "", "event-store", "Event store group that holds the event streams"},
@@ -42,8 +54,9 @@ const Parameters CommandHandler::parameters{
      "Convert events of an older schema to the current one when loading (upcasting). If false, the handler skips "
      "events of unknown types"},
 };
-const std::vector<DomainEvent> CommandHandler::events{kAggregateLoaded, kDecidedAgain, kCommandRecognised,
-                                                      kRebuildFailed};
+const std::vector<DomainEvent> CommandHandler::events{kAggregateLoaded,       kDecidedAgain,        kCommandRecognised,
+                                                      kRebuildFailed,         kCommandAcknowledged, kEventIdsGenerated,
+                                                      service::kErrorAnswered};
 const std::vector<std::string_view> CommandHandler::orders{"upgrade"};
 
 std::unique_ptr<Node> CommandHandler::make(const ParameterValues& values) {
@@ -64,23 +77,46 @@ CommandHandler::CommandHandler(const ParameterValues& values)
 void CommandHandler::on_start(Context& ctx) {
   store_ = ctx.group(values_.word("store")).front();
   last_ = ctx.clock().nanoseconds();
+  if (const auto* upgraded = ctx.storage().read<std::int64_t>(kSchemaCell)) schema_ = *upgraded;
 }
 
 void CommandHandler::on_message(Context& ctx, const Envelope& envelope) {
+  if (server_.on_message(ctx, envelope, [&](const ServiceCall& call) { on_call(ctx, envelope.from(), call); })) return;
   match(
-      envelope, [&](const ServiceCall& call) { on_call(ctx, envelope.from(), call); },
-      [&](const StreamLoaded& loaded) { on_loaded(ctx, loaded); },
+      envelope, [&](const StreamLoaded& loaded) { on_loaded(ctx, loaded); },
       [&](const EventsAppended& appended) { on_appended(ctx, appended); });
 }
 
-// The new version of the program is there from now on.
-void CommandHandler::on_order(Context&, const Order&) { schema_ = domain_.schemas; }
+// An upgrade installs the new version of the program on the disk.
+void CommandHandler::on_order(Context& ctx, const Order&) {
+  if (schema_ == domain_.schemas) return ctx.reject_order("it already uses the latest schema");
+  schema_ = domain_.schemas;
+  ctx.storage().write(kSchemaCell, schema_);
+  ctx.storage().sync();
+}
+
+// The requests in flight are lost. A store that is down refuses at once, hence the backoff.
+void CommandHandler::on_reset(Context& ctx, NodeId peer) {
+  if (peer != store_) return;
+  for (auto& [number, command] : commands_) {
+    if (command.stage == Stage::deciding || std::exchange(command.is_backing_off, true)) continue;
+    const std::int64_t factor = std::int64_t{1} << std::min(command.attempts - 1, kResetDoublingsMax);
+    set_timer(ctx, number, calls::kTimeout, std::min(timeout_, kResetBackoff * factor));
+  }
+}
 
 void CommandHandler::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
+  if (std::ranges::count(domain_.operations, call.operation.what) == 0) {
+    ctx.record(service::kErrorAnswered, from, call.origin.operation, 0, index(call.origin.client));
+    return server_.respond(ctx, from, {call.from, AnswerStatus::failed});
+  }
   Command& command = commands_[++last_];
   command.from = from;
   command.call = call;
-  if (!names_effects_) command.call.idempotency_key = idempotency_key(call.idempotency_key, last_);
+  if (!names_effects_) {
+    command.call.idempotency_key = idempotency_key(call.idempotency_key, last_);
+    ctx.record(kEventIdsGenerated, from, call.origin.operation, command.call.idempotency_key, call.idempotency_key);
+  }
   load(ctx, last_);
 }
 
@@ -98,6 +134,7 @@ void CommandHandler::ask(Context& ctx, std::int64_t number) {
   const Operation& operation = command.call.operation;
   const Ticket ticket{number, command.step};
   ++command.attempts;
+  command.is_backing_off = false;
   if (command.stage == Stage::reading)
     ctx.send(store_, LoadStream{ticket, operation.key, schema_});
   else
@@ -122,8 +159,8 @@ void CommandHandler::on_loaded(Context& ctx, const StreamLoaded& loaded) {
   command->snapshot_version = command->entity->version();
   for (const StoredEvent& event : loaded.events) command->entity->evolve(event);
   command->stage = Stage::deciding;
-  set_timer(ctx, loaded.ticket.command, kDecided,
-            values_.distribution("decide_time").sample_duration(ctx.random(kDecideDraws)));
+  const Duration time = values_.distribution("decide_time").sample_duration(ctx.random(kDecideDraws));
+  set_timer(ctx, loaded.ticket.command, kDecided, stretched(time, ctx.service_slowness()));
 }
 
 void CommandHandler::on_decided(Context& ctx, std::int64_t number) {
@@ -146,7 +183,8 @@ void CommandHandler::on_appended(Context& ctx, const EventsAppended& reply) {
   const EventLog::Appended& appended = reply.appended;
   if (appended.verdict == EventLog::Verdict::appended || appended.verdict == EventLog::Verdict::repeated) {
     command->decision.result.version = appended.version;
-    keep_snapshot(ctx, *command);
+    command->decision.result.is_duplicate = reply.is_duplicate;
+    if (!reply.is_duplicate) keep_snapshot(ctx, *command);
     return answer(ctx, number, command->decision.result);
   }
   if (++command->conflicts > conflicts_max_) return answer(ctx, number, {AnswerStatus::conflict, 0, appended.version});
@@ -177,14 +215,15 @@ void CommandHandler::on_timer(Context& ctx, TimerId timer) {
 }
 
 void CommandHandler::answer(Context& ctx, std::int64_t number, Result result, bool has_effect) {
-  auto command = commands_.extract(number);
-  timers_.take(table_key(command.mapped().timer));
-  ctx.cancel_timer(command.mapped().timer);
-  ServiceAnswer reply;
-  reply.to = command.mapped().call.from;
-  reply.result = result;
-  reply.has_effect = has_effect;
-  ctx.send(command.mapped().from, reply);
+  const auto ended = commands_.extract(number);
+  const Command& command = ended.mapped();
+  const ServiceCall& call = command.call;
+  timers_.take(table_key(command.timer));
+  ctx.cancel_timer(command.timer);
+  if (result.status == AnswerStatus::ok && call.operation.what != client_history::kGet)
+    ctx.record(kCommandAcknowledged, command.from, call.origin.operation, call.idempotency_key,
+               index(call.origin.client));
+  server_.respond(ctx, command.from, {.to = call.from, .result = result, .has_effect = has_effect});
 }
 
 CommandHandler::Command* CommandHandler::asked(Ticket ticket, Stage stage) {

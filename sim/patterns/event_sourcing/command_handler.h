@@ -5,8 +5,9 @@
 //      ^                          | refused, nothing to do, or done before: answered
 //      +--- another has written --+----------+
 //
-// It keeps nothing: whatever it knows is in the store, so that any number of them work side by side, and one that
-// crashes is not missed. What it says to a command that comes again is what the events say of the first time.
+// It keeps only the version of its program: whatever it knows is in the store, so that any number of them work side by
+// side, and one that crashes is not missed. What it says to a command that comes again is what the events say of the
+// first time.
 #pragma once
 
 #include <map>
@@ -19,6 +20,7 @@
 #include "core/parameters.h"
 #include "patterns/event_sourcing/aggregate.h"
 #include "patterns/event_sourcing/event_messages.h"
+#include "services/server/server.h"
 
 namespace orrery {
 
@@ -35,6 +37,8 @@ class CommandHandler : public Node {
   void on_message(Context& ctx, const Envelope& envelope) override;
   void on_timer(Context& ctx, TimerId timer) override;
   void on_order(Context& ctx, const Order& order) override;
+  void on_reset(Context& ctx, NodeId peer) override;
+  bool has_drained() const override { return server_.is_idle(); }
 
  private:
   enum class Stage : std::uint8_t { reading, deciding, writing };
@@ -44,6 +48,7 @@ class CommandHandler : public Node {
     Stage stage = Stage::reading;
     std::int64_t step = 0;      // counts what the store was asked
     std::int64_t attempts = 0;  // at that
+    bool is_backing_off = false;  // the connection was reset during the latest attempt
     std::int64_t conflicts = 0;
     std::int64_t snapshot_version = 0;
     Instant asked;
@@ -74,6 +79,7 @@ class CommandHandler : public Node {
   const bool names_effects_;  // by the command; otherwise anew each time that it comes
   const std::int64_t conflicts_max_;
   std::int64_t schema_;
+  Server server_;
   NodeId store_ = kNoNode;
   std::map<std::int64_t, Command> commands_;
   std::int64_t last_ = 0;           // the number given last

@@ -4,9 +4,15 @@
 
 #include <fmt/format.h>
 
+#include "kit/node_kind.h"
 #include "patterns/event_sourcing/event_sourcing_events.h"
+#include "patterns/event_sourcing/reader_inbox.h"
+#include "patterns/event_sourcing/sagas.h"
+#include "patterns/event_sourcing/store_orders.h"
+#include "patterns/event_sourcing/subscription_inbox.h"
 #include "services/calls/call_events.h"
 #include "services/calls/policies.h"
+#include "services/events/failure_policy.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery {
@@ -14,11 +20,27 @@ namespace orrery {
 using namespace event_sourcing;
 
 namespace {
-constexpr Duration kSubscribeEvery = Duration::seconds(1);
+
+const GroupSpec& source_of_handler(const ParameterValues& values) { return *system_of(values).source_of(values); }
+
+std::unique_ptr<EventInbox> make_inbox(const ParameterValues& values) {
+  const GroupSpec& source = source_of_handler(values);
+  return source.kind->has_event_log ? make_subscription_inbox(values, source.nodes.front())
+                                    : make_reader_inbox(values, source);
+}
+
+bool differs_from_default(const ParameterValues& values, std::string_view path) {
+  return values.text(path) != values.declared().find(path)->default_text;
+}
+
 }  // namespace
 
 const Parameters EventHandler::parameters{
-    {"follows", ParameterType::group_name, "", "event-store", "Event store group that the handler subscribes to"},
+    {"follows", ParameterType::group_name, "none", "",
+     "Group whose events the handler processes: an event store, or any other store. Set either this or "
+     "`subscribes_to`"},
+    {"subscribes_to", ParameterType::group_name, "none", "",
+     "Broker whose messages the handler processes, written GROUP or GROUP/TOPIC. Set either this or `follows`"},
     {"start_from", ParameterType::choice, "earliest", "earliest|latest",
      "Start position of a new subscription. earliest: the first event in the log; latest: the next event appended "
      "(KurrentDB: startFrom)"},
@@ -28,7 +50,7 @@ const Parameters EventHandler::parameters{
      "Processing time per event, excluding any command that the handler sends"},
     {"max_in_flight", ParameterType::integer, "10", "1..1000000",
      "Maximum number of events delivered to one handler but not yet acknowledged. The handler processes them one at a "
-     "time"},
+     "time. Applies only to an event store"},
     {"idempotent", ParameterType::boolean, "true", "",
      "Do not repeat an event's side effect, such as sending an email, when the event is delivered to this handler "
      "again. A crash makes the handler forget which events it has processed"},
@@ -42,162 +64,227 @@ const Parameters EventHandler::parameters{
      "What the handler does with a poison event (an event that always fails). retry: request redelivery; park: set it "
      "aside in a dead-letter list; skip: drop it"},
     {"answers", ParameterType::choice, "after", "after|before",
-     "When an event is acknowledged. after: after processing (at-least-once); before: on receipt (at-most-once)"},
+     "When an event is acknowledged. after: after processing (at-least-once); before: on receipt (at-most-once), "
+     "which requires an event store"},
     {"compensates", ParameterType::boolean, "true", "",
      "When a step of a saga (a multi-step transaction) is rejected, send a command that undoes the earlier step, such "
      "as a refund"},
     {"entities", ParameterType::integer, "100", "1..1000000000",
      "Number of accounts that take part in money transfers. Account N pays account N + 1, and the last account pays "
      "the first"},
+    {"max_attempts", ParameterType::integer, "0", "0..1000000",
+     "Maximum attempts to process an event before `on_failure` applies. With 0, the handler retries forever, which "
+     "blocks later events. With an event store, set its delivery.max_attempts instead"},
+    {"retry_backoff", ParameterType::duration_range, "1s..1s", "1ms..10min",
+     "Minimum and maximum delay before the handler retries an event that failed. With an event store, set its "
+     "delivery.retry_backoff instead"},
+    {"on_failure", ParameterType::choice, "dead-letter", "dead-letter|skip|block",
+     "What the handler does after `max_attempts` failures. dead-letter: park the event on its disk until the admin "
+     "command replay-parked; skip: discard it; block: stop processing until the handler restarts"},
 };
 const std::vector<Field> EventHandler::fields = [] {
   std::vector<Field> fields{kReading,           kPosition,           calls::kBreaker, calls::kProbesPermitted,
                             calls::kProbesDone, calls::kProbesFailed};
   return fields;
 }();
-const std::vector<DomainEvent> EventHandler::events =
-    calls::events_with({kEventHandled, kActedOn, kCompensated, service::kEffectApplied, service::kErrorAnswered});
-const std::vector<std::string_view> EventHandler::orders = calls::orders_with({});
+const std::vector<DomainEvent> EventHandler::events = calls::events_with(
+    {kEventHandled, kActedOn, kCallsBegun, kCompensated, kHandlerSubscribed, kEventRetried, kEventParked, kEventsMissed,
+     kHandlerBlocked, calls::kPartAnswered, service::kEffectApplied, service::kErrorAnswered});
+const std::vector<std::string_view> EventHandler::orders = calls::orders_with({kReplayParked});
 
 std::unique_ptr<Node> EventHandler::make(const ParameterValues& values) {
   return std::make_unique<EventHandler>(values);
 }
 
 std::string EventHandler::contradiction(const ParameterValues& values) {
-  if (values.calls().size() > 1) return "an event-handler can call at most one group of command handlers";
+  if (values.has("follows") == values.has("subscribes_to"))
+    return "an event-handler needs one source: set exactly one of 'follows' and 'subscribes_to'";
+  if (std::string text = FailurePolicy::contradiction(values); !text.empty()) return text;
   return contradiction_of_calls(values.calls());
+}
+
+std::string EventHandler::misfit(const GroupSpec& group) {
+  const ParameterValues& values = group.values;
+  const GroupSpec& source = source_of_handler(values);
+  if (source.kind->make_reader == nullptr)
+    return fmt::format("'{}' has no events to read; name a store or a broker", source.name);
+  if (source.kind->has_event_log) {
+    for (const std::string_view setting : {"max_attempts", "retry_backoff"})
+      if (differs_from_default(values, setting))
+        return fmt::format("{0} does not apply, because the event store retries events; set delivery.{0} on '{1}'",
+                           setting, source.name);
+    return saga_misfit(values);
+  }
+  for (const std::string_view setting : {"max_in_flight", "answers"})
+    if (differs_from_default(values, setting))
+      return fmt::format("{} applies only to the subscriptions of an event-store, and '{}' is of kind {}; remove it",
+                         setting, source.name, source.kind->name);
+  if (values.duration("begins_at") > Duration() && values.word("start_from") == "earliest" &&
+      !offers_past_events(source))
+    return fmt::format(
+        "'{}' keeps no messages for a handler that subscribes later; with begins_at, set start_from: "
+        "latest",
+        source.name);
+  return saga_misfit(values);
+}
+
+std::vector<Name> EventHandler::sends(const ParameterValues& values, const Call& call) {
+  const EventDomain* domain = saga_of(values, call);
+  return domain != nullptr ? saga_commands(*domain) : EventCalls::sends(values, call);
 }
 
 EventHandler::EventHandler(const ParameterValues& values)
     : values_(values),
       entities_(values.integer("entities")),
       poison_(values.has("poison_key") ? std::optional(values.integer("poison_key")) : std::nullopt),
-      answers_first_(values.word("answers") == "before") {
-  if (!values_.calls().empty())
-    caller_ = std::make_unique<Caller>(0, values_.calls().front(), static_cast<CallOwner&>(*this));
+      is_idempotent_(values.boolean("idempotent")),
+      source_(source_of_handler(values).nodes.front()),
+      inbox_(make_inbox(values)),
+      calls_(values, *this) {
+  for (std::size_t number = 0; number < values.calls().size(); ++number) {
+    const EventDomain* domain = saga_of(values, values.calls()[number]);
+    if (domain == nullptr) {
+      has_other_calls_ = true;
+      continue;
+    }
+    calls_.reserve_for_commands(number);
+    const auto saga = std::ranges::find(sagas_, domain, &Saga::domain);
+    if (saga == sagas_.end())
+      sagas_.push_back({domain, {number}});
+    else
+      saga->calls.push_back(number);
+  }
 }
 
 void EventHandler::on_start(Context& ctx) {
-  if (caller_ != nullptr) caller_->start(ctx);
-  store_ = ctx.group(values_.word("follows")).front();
-  subscription_ = index(ctx.peers().front());
+  calls_.callers().start(ctx);
+  subscription_ = ctx.peers().front();
   ctx.expose(kReading, kCatchingUp);
   const Duration left = values_.duration("begins_at") - ctx.clock().since_start();
-  if (left <= Duration()) return subscribe(ctx, true);
-  subscribe_ = ctx.set_timer(kSubscribeAgain, left);
+  if (left <= Duration()) return deploy(ctx);
+  deployment_ = ctx.set_timer(kSubscribeAgain, left);
 }
 
-// Whoever does not hear from the store asks again: it may have been down.
-void EventHandler::subscribe(Context& ctx, bool is_first) {
-  ctx.send(store_, Subscribe{subscription_, values_.integer("max_in_flight"), values_.word("start_from") == "latest",
-                             is_first});
-  subscribe_ = ctx.set_timer(kSubscribeAgain, kSubscribeEvery);
+void EventHandler::deploy(Context& ctx) {
+  is_deployed_ = true;
+  inbox_->start(ctx);
 }
 
 void EventHandler::on_message(Context& ctx, const Envelope& envelope) {
-  match(
-      envelope,
-      [&](const EventHandedOut& event) {
-        queue_.push_back(event);
-        if (answers_first_) answer(ctx, event, Verdict::done);
-        if (queue_.size() == 1) take_up(ctx);
-      },
-      [&](const ServiceAnswer& answer) { caller_->on_answer(ctx, answer); });
+  if (!calls_.callers().on_message(ctx, envelope) && is_deployed_) inbox_->on_message(ctx, envelope);
+  take_next(ctx);
 }
 
 void EventHandler::on_timer(Context& ctx, TimerId timer) {
-  if (timer == subscribe_) return subscribe(ctx, false);
-  if (timer == handled_) return on_handled(ctx);
-  if (caller_ != nullptr) caller_->on_timer(ctx, timer);
+  if (timer == deployment_)
+    deploy(ctx);
+  else if (timer == handled_)
+    on_handled(ctx);
+  else if (!calls_.callers().on_timer(ctx, timer))
+    inbox_->on_timer(ctx, timer);
+  take_next(ctx);
 }
 
 void EventHandler::on_reset(Context& ctx, NodeId peer) {
-  if (caller_ != nullptr) caller_->on_reset(ctx, peer);
+  if (is_deployed_) inbox_->on_reset(ctx, peer);
+  calls_.callers().on_reset(ctx, peer);
+  take_next(ctx);
 }
 
 void EventHandler::on_order(Context& ctx, const Order& order) {
-  if (caller_ != nullptr) caller_->on_order(ctx, order);
+  if (order.what == kReplayParked)
+    inbox_->replay_parked(ctx);
+  else if (calls_.empty())
+    ctx.reject_order("it makes no calls");
+  else
+    calls_.callers().on_order(ctx, order);
+  take_next(ctx);
 }
 
-void EventHandler::take_up(Context& ctx) {
-  if (queue_.empty()) return;
-  const bool is_poison = poison_ == queue_.front().event.key && values_.has("poison_time");
+void EventHandler::take_next(Context& ctx) {
+  if (current_ != nullptr) return;
+  current_ = inbox_->take(ctx);
+  if (current_ == nullptr) return;
+  const bool is_poison = poison_ == current_->event.key && values_.has("poison_time");
   const Duration time = is_poison ? values_.duration("poison_time")
                                   : values_.distribution("service_time").sample_duration(ctx.random(kHandleDraws));
   handled_ = ctx.set_timer(kHandled, time * ctx.service_slowness());
 }
 
 void EventHandler::on_handled(Context& ctx) {
-  const StoredEvent& event = queue_.front().event;
+  const StoredEvent& event = current_->event;
   if (poison_ == event.key) {
-    ctx.record(service::kErrorAnswered, store_, event.origin.operation, 0, index(event.origin.client));
+    ctx.record(service::kErrorAnswered, source_, event.origin.operation, 0, index(event.origin.client));
     const std::string& wish = values_.word("on_poison");
     return finish(ctx, wish == "retry" ? Verdict::retry : wish == "park" ? Verdict::park : Verdict::skip);
   }
-  if (caller_ == nullptr) {
-    have_effect(ctx);
-    return finish(ctx, Verdict::done);
-  }
-  const auto reactions = find_event_domain(event.what.id())->reactions;
-  const auto reaction = std::find_if(reactions.begin(), reactions.end(),
-                                     [&](const Reaction& known) { return known.event == event.what; });
-  if (reaction == reactions.end()) return finish(ctx, Verdict::done);
-  reaction_ = &*reaction;
+  find_reaction();
+  if (reaction_ == nullptr) return act(ctx);
   command(ctx, reaction_->command, reaction_->is_for_next ? event.key % entities_ + 1 : event.key, Step::command);
 }
 
-void EventHandler::have_effect(Context& ctx) {
-  const StoredEvent& event = queue_.front().event;
-  const auto effect = static_cast<std::uint64_t>(effect_of(event));
-  if (values_.boolean("idempotent") && done_.contains(effect)) return;
-  done_.set(effect, true);
-  ctx.record(service::kEffectApplied, store_, event.origin.operation, effect_of(event), index(event.origin.client));
-  ctx.record(kActedOn, store_, queue_.front().position, 0, event.key);
+void EventHandler::find_reaction() {
+  reaction_ = nullptr;
+  for (const Saga& saga : sagas_)
+    for (const Reaction& reaction : saga.domain->reactions)
+      if (reaction.event == current_->event.what) {
+        saga_ = &saga;
+        reaction_ = &reaction;
+      }
 }
 
-// The same for every event handler of the group, and every time that the event is handed out.
-IdempotencyKey EventHandler::effect_of(const StoredEvent& event) const {
-  return idempotency_key(idempotency_key(event.effect, event.version), subscription_);
+void EventHandler::note_calls(Context& ctx, std::int64_t key) {
+  const StoredEvent& event = current_->event;
+  ctx.record(kActedOn, source_, current_->number, 1, key);
+  ctx.record(kCallsBegun, event.origin.client, event.origin.operation, digest_of(event), event.value);
 }
 
 void EventHandler::command(Context& ctx, Name what, std::int64_t key, Step step) {
-  const StoredEvent& event = queue_.front().event;
-  CallRequest call;
-  call.origin = event.origin;
-  call.idempotency_key = idempotency_key(effect_of(event), static_cast<std::int64_t>(step));
-  call.operation.what = what;
-  call.operation.key = key;
-  call.operation.value = event.value;
-  ctx.record(kActedOn, store_, queue_.front().position, 1, key);
-  caller_->call(ctx, call, static_cast<std::uint64_t>(step));
+  note_calls(ctx, key);
+  const auto share = static_cast<std::size_t>(KeyShare::group_of(key, std::ssize(saga_->calls)));
+  // The other calls number their keys from 0 upwards.
+  calls_.command(ctx, saga_->calls[share], {.what = what, .key = key, .value = current_->event.value},
+                 idempotency_key(effect(), -1 - static_cast<std::int64_t>(step)), static_cast<std::uint64_t>(step));
 }
 
-// Without an answer nobody knows what has become of the command: the event is handed out again, and the command with
-// it.
-void EventHandler::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) {
-  if (end.is_ok) return finish(ctx, Verdict::done);
-  if (!end.is_conflict()) return finish(ctx, Verdict::retry);
-  const bool can_compensate = values_.boolean("compensates") && reaction_->otherwise != Name();
-  if (static_cast<Step>(ticket) == Step::compensation || !can_compensate) return finish(ctx, Verdict::done);
-  const EventHandedOut& handed = queue_.front();
-  ctx.record(kCompensated, store_, handed.position, 0, handed.event.key);
-  command(ctx, reaction_->otherwise, handed.event.key, Step::compensation);
+// What the handler does for every event, whether or not a saga has reacted to it.
+void EventHandler::act(Context& ctx) {
+  const StoredEvent& event = current_->event;
+  const auto key = static_cast<std::uint64_t>(effect());
+  if (is_idempotent_ && done_.contains(key)) return finish(ctx, Verdict::done);
+  if (has_other_calls_) {
+    note_calls(ctx, event.key);
+    return calls_.call(ctx, subscription_, event, static_cast<std::uint64_t>(Step::other_calls));
+  }
+  if (calls_.empty()) {
+    done_.set(key, true);
+    ctx.record(service::kEffectApplied, source_, event.origin.operation, effect(), index(event.origin.client));
+    ctx.record(kActedOn, source_, current_->number, 0, event.key);
+  }
+  finish(ctx, Verdict::done);
 }
 
-void EventHandler::answer(Context& ctx, const EventHandedOut& handed, Verdict verdict) {
-  ctx.send(store_,
-           EventAnswered{subscription_, handed.receipt, handed.position, handed.event.key, handed.attempt, verdict});
+// A call that failed may or may not have had its effect, so the event is processed again with the same keys.
+void EventHandler::on_calls_end(Context& ctx, std::uint64_t ticket, CallsOutcome outcome) {
+  if (outcome == CallsOutcome::failed) return finish(ctx, Verdict::retry);
+  const auto step = static_cast<Step>(ticket);
+  if (step == Step::other_calls) {
+    done_.set(static_cast<std::uint64_t>(effect()), true);
+    return finish(ctx, Verdict::done);
+  }
+  const bool compensates = step == Step::command && outcome == CallsOutcome::refused &&
+                           reaction_->otherwise != Name() && values_.boolean("compensates");
+  if (!compensates) return act(ctx);
+  ctx.record(kCompensated, source_, current_->number, 0, current_->event.key);
+  command(ctx, reaction_->otherwise, current_->event.key, Step::compensation);
 }
 
 void EventHandler::finish(Context& ctx, Verdict verdict) {
-  const EventHandedOut& handed = queue_.front();
-  if (!answers_first_) answer(ctx, handed, verdict);
   if (verdict == Verdict::done)
-    ctx.record(kEventHandled, store_, handed.position, handed.end - handed.position - 1, handed.event.key);
-  ctx.expose(kPosition, handed.position + 1);
-  ctx.expose(kReading, handed.position + 1 < handed.end - 1 ? kCatchingUp : kLive);
-  queue_.pop_front();
-  take_up(ctx);
+    ctx.record(kEventHandled, source_, current_->number, current_->behind, current_->event.key);
+  ctx.expose(kReading, current_->behind > 1 ? kCatchingUp : kLive);
+  current_ = nullptr;
+  inbox_->finish(ctx, verdict);
 }
 
 }  // namespace orrery

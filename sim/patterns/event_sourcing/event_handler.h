@@ -1,16 +1,14 @@
-// An event handler: it is handed the events of a store, one after the other, and does something for each: it has an
-// effect in the world, such as a letter, or it leads a process, such as a transfer, by commands to those that it calls.
+// An event handler processes the events of any source, one at a time. Without `calls` it has a side effect itself, such
+// as a letter. With `calls` it sends the command of a saga, if the event has one, and then makes its other calls.
 //
-//   handed out --through the service time--> effect, and answered `done`
-//        |                 +--> command --ok--> answered `done`
-//        |                         +--refused--> the command that makes up for it --> answered `done`
-//        +--it cannot--> answered `retry` or `park`
+//   taken --service time--> saga command --ok--> other calls --> done
+//                                +--rejected--> compensation --^
+//   poison, or a call failed: the inbox retries, parks or skips the event
 //
-// A process has no state but the events: who crashes is handed the event again, and the command that it leads to has
-// the same name as before, so that it takes effect once.
+// A saga has no state but the events. After a crash the event is delivered again, and its commands have the same
+// idempotency keys as before, so they take effect once.
 #pragma once
 
-#include <deque>
 #include <memory>
 #include <optional>
 #include <string>
@@ -19,56 +17,70 @@
 #include "core/flat_table.h"
 #include "core/node.h"
 #include "core/parameters.h"
+#include "kit/system_graph.h"
 #include "patterns/event_sourcing/event_domain.h"
-#include "patterns/event_sourcing/event_messages.h"
-#include "services/calls/caller.h"
+#include "patterns/event_sourcing/event_inbox.h"
+#include "services/events/event_calls.h"
 
 namespace orrery {
 
-class EventHandler : public Node, private CallOwner {
+class EventHandler : public Node, private EventCallsOwner {
  public:
   static const Parameters parameters;
   static const std::vector<Field> fields;
   static const std::vector<DomainEvent> events;
   static const std::vector<std::string_view> orders;
   static std::unique_ptr<Node> make(const ParameterValues& values);
-  // Empty where the values agree; otherwise what must hold between which.
+  // As in NodeKind.
   static std::string contradiction(const ParameterValues& values);
+  static std::string misfit(const GroupSpec& group);
+  static std::vector<Name> sends(const ParameterValues& values, const Call& call);
 
   explicit EventHandler(const ParameterValues& values);
 
   void on_start(Context& ctx) override;
   void on_message(Context& ctx, const Envelope& envelope) override;
   void on_timer(Context& ctx, TimerId timer) override;
+  void on_synced(Context& ctx, SyncId sync) override { inbox_->on_synced(ctx, sync); }
   void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
+  bool has_drained() const override { return current_ == nullptr && inbox_->has_drained(); }
 
  private:
-  using Verdict = event_sourcing::EventAnswered::Verdict;
-  // Where a process stands that the event at hand has led to.
-  enum class Step : std::uint8_t { command, compensation };
+  using Verdict = event_sourcing::EventInbox::Verdict;
+  enum class Step : std::uint8_t { command, compensation, other_calls };
+  struct Saga {
+    const EventDomain* domain = nullptr;
+    std::vector<std::size_t> calls;  // they divide the keys, as a client's calls do
+  };
 
-  void subscribe(Context& ctx, bool is_first);
-  void take_up(Context& ctx);
+  void deploy(Context& ctx);
+  void take_next(Context& ctx);
   void on_handled(Context& ctx);
-  void have_effect(Context& ctx);
+  void find_reaction();
+  void note_calls(Context& ctx, std::int64_t key);
   void command(Context& ctx, Name what, std::int64_t key, Step step);
-  void on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) override;
-  void answer(Context& ctx, const event_sourcing::EventHandedOut& handed, Verdict verdict);
+  void act(Context& ctx);
+  void on_calls_end(Context& ctx, std::uint64_t ticket, CallsOutcome outcome) override;
   void finish(Context& ctx, Verdict verdict);
-  IdempotencyKey effect_of(const StoredEvent& event) const;
+  IdempotencyKey effect() const { return EventCalls::key_of(subscription_, current_->event); }
 
   const ParameterValues values_;
   const std::int64_t entities_;
   const std::optional<std::int64_t> poison_;
-  const bool answers_first_;
-  std::unique_ptr<Caller> caller_;
-  NodeId store_ = kNoNode;
-  std::int64_t subscription_ = 0;
-  std::deque<event_sourcing::EventHandedOut> queue_;  // the first is being handled
-  const Reaction* reaction_ = nullptr;                // to it
-  FlatTable<bool> done_;                              // the effects that it has had
-  TimerId handled_, subscribe_;
+  const bool is_idempotent_;
+  const NodeId source_;
+  const std::unique_ptr<event_sourcing::EventInbox> inbox_;
+  EventCalls calls_;
+  std::vector<Saga> sagas_;
+  bool has_other_calls_ = false;
+  bool is_deployed_ = false;
+  NodeId subscription_ = kNoNode;                               // the first node of the group
+  const event_sourcing::EventInbox::Entry* current_ = nullptr;  // being processed
+  const Saga* saga_ = nullptr;                                  // that reacts to it
+  const Reaction* reaction_ = nullptr;
+  FlatTable<bool> done_;  // the events whose side effect or other calls are complete
+  TimerId handled_, deployment_;
 };
 
 }  // namespace orrery

@@ -68,6 +68,7 @@ struct EventsAppended {
   static constexpr MessageLook look = MessageLook::reply;
   Ticket ticket;
   EventLog::Appended appended;
+  bool is_duplicate = false;  // the events were there already, from another operation
   void describe(Description& out) const {
     const bool is_there = appended.verdict <= EventLog::Verdict::repeated;
     out.add("appended", is_there);

@@ -65,10 +65,30 @@ inline constexpr DomainEvent kDecidedAgain{"decided_again", Tone::undecided, Wei
 // operation, c: the stream.
 inline constexpr DomainEvent kCommandRecognised{"command_recognised", Tone::plain, Weight::detail,
                                                 "detects that operation {a} was already executed"};
+// A command handler reports a write as done. peer: the caller, a: the number of the client's operation, b: the
+// idempotency key that its events are stored with, c: the client.
+inline constexpr DomainEvent kCommandAcknowledged{"command_acknowledged", Tone::plain, Weight::detail,
+                                                  "acknowledges operation {a} to {peer}"};
+// With event_ids: fresh. a: the number of the client's operation, b: the key that its events get, c: the request's key.
+inline constexpr DomainEvent kEventIdsGenerated{"event_ids_generated", Tone::plain, Weight::detail,
+                                                "generates new event ids for operation {a}"};
 // The events that would be needed are gone. c: the stream.
 inline constexpr DomainEvent kRebuildFailed{"rebuild_failed", Tone::failing, Weight::detail,
                                             "cannot load stream {c}: it is truncated and has no usable snapshot"};
 
+// An event handler names an event by its position in an event store. With another source, it uses the event's version,
+// or the publisher's operation if there is none.
+
+// An event handler without saved positions starts to read a source other than an event store. peer: the source.
+inline constexpr DomainEvent kHandlerSubscribed{"handler_subscribed", Tone::plain, Weight::detail,
+                                                "starts reading the events of {peer}"};
+// The handler's next operations result from this event. peer: the client that caused it, a: that client's operation,
+// b: a digest that identifies the event, c: the event's value.
+inline constexpr DomainEvent kCallsBegun{"event_calls_begun", Tone::plain, Weight::detail,
+                                         "makes a call for an event of {peer}'s operation {a}"};
+// on_failure: block. a: the event, b: attempts, c: its stream.
+inline constexpr DomainEvent kHandlerBlocked{"handler_blocked", Tone::failing, Weight::story,
+                                             "stops processing: event {a} of stream {c} failed {b} time{s}"};
 // a: the event's position, b: how many events lay between it and the end of the log, c: its stream.
 inline constexpr DomainEvent kEventHandled{"event_handled", Tone::plain, Weight::detail,
                                            "finishes processing event {a}"};

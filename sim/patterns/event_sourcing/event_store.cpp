@@ -91,7 +91,7 @@ void EventStore::on_restart(Context& ctx) {
 
 void EventStore::on_message(Context& ctx, const Envelope& envelope) {
   const NodeId from = envelope.from();
-  if (outbox_.on_message(ctx, envelope)) return;
+  if (is_closed_ || outbox_.on_message(ctx, envelope)) return;
   match(
       envelope, [&](const AppendEvents& append) { on_append(ctx, from, append); },
       [&](const LoadStream& load) { on_load(ctx, from, load); },
@@ -123,20 +123,40 @@ void EventStore::on_timer(Context& ctx, TimerId timer) {
 }
 
 void EventStore::on_order(Context& ctx, const Order& order) {
-  if (order.what == kReplayParked) {
-    for (auto& [id, subscription] : subscriptions_) {
-      subscription.replay_parked();
-      go_on(ctx, subscription);
-    }
-    return;
-  }
+  if (order.what == kReplayParked) return replay_parked(ctx);
   const StreamOrder asked = StreamOrder::of(order.value);
   const std::int64_t version = log_.version(asked.stream);
   const Cut cut{asked.stream, std::max<std::int64_t>(1, version + 1 - asked.keep), order.what == kBuryStream};
-  if (version == 0) return;
+  if (version == 0) return ctx.reject_order("the stream does not exist");
+  if (log_.state(cut.key) == EventLog::StreamState::buried) return ctx.reject_order("the stream is already deleted");
+  if (!cut.is_buried && cut.first <= log_.first_version(cut.key))
+    return ctx.reject_order("the stream has no more events than it is to keep");
   ctx.storage().append(kCutCell, cut);
   ctx.storage().sync();
   carry_out(ctx, cut);
+}
+
+void EventStore::replay_parked(Context& ctx) {
+  if (std::ranges::none_of(subscriptions_, [](const auto& one) { return one.second.has_parked(); }))
+    return ctx.reject_order("no active subscription has parked events");
+  for (auto& [id, subscription] : subscriptions_) {
+    subscription.replay_parked();
+    go_on(ctx, subscription);
+  }
+}
+
+// The first checkpoint is for the case that the grace period ends before every handler has answered.
+void EventStore::on_stop(Context& ctx) {
+  for (auto& [id, subscription] : subscriptions_) subscription.checkpoint(ctx);
+  close_if_settled(ctx);
+}
+
+void EventStore::close_if_settled(Context& ctx) {
+  if (is_closed_ || std::ranges::any_of(subscriptions_, [](const auto& one) { return one.second.awaits_answers(); }))
+    return;
+  is_closed_ = true;
+  for (auto& [id, subscription] : subscriptions_) subscription.checkpoint(ctx);
+  closing_sync_ = ctx.storage().sync();
 }
 
 void EventStore::on_reset(Context& ctx, NodeId peer) {
@@ -150,6 +170,7 @@ void EventStore::on_reset(Context& ctx, NodeId peer) {
 void EventStore::go_on(Context& ctx, Subscription& subscription) {
   subscription.go_on(ctx, log_, end());
   answer_what_is_handled(ctx);
+  if (ctx.is_stopping()) close_if_settled(ctx);
 }
 
 void EventStore::on_append(Context& ctx, NodeId from, const AppendEvents& append) {
@@ -159,7 +180,11 @@ void EventStore::on_append(Context& ctx, NodeId from, const AppendEvents& append
     case EventLog::Verdict::mixed:
       ctx.record(kAppendConflicted, from, append.expected, answer.appended.version, append.key);
       return ctx.send(from, answer);
-    case EventLog::Verdict::repeated: ctx.record(kAppendRepeated, from, answer.appended.version, 0, append.key); break;
+    case EventLog::Verdict::repeated:
+      answer.is_duplicate =
+          log_.at(answer.appended.position)->origin.operation != append.events.front().origin.operation;
+      ctx.record(kAppendRepeated, from, answer.appended.version, 0, append.key);
+      break;
     case EventLog::Verdict::appended: {
       const auto& batch = log_.latest();
       ctx.storage().append_shared(kLogCell, batch, static_cast<Bytes>(batch->size()) * kEventSize);
@@ -177,6 +202,7 @@ void EventStore::on_append(Context& ctx, NodeId from, const AppendEvents& append
 }
 
 void EventStore::on_synced(Context& ctx, SyncId sync) {
+  if (closing_sync_ == sync) closing_sync_.reset();
   if (!disk_.on_synced(sync)) return;
   const std::int64_t durable_to = syncing_to_;
   for (; !unsynced_.empty() && disk_.is_durable(unsynced_.front().write); unsynced_.pop_front()) {

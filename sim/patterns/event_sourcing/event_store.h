@@ -9,6 +9,9 @@
 // Readers see what is on the disk and nothing else. A snapshot is a help to those who load, and no part of the truth.
 // Who follows the log by position asks for it (Fetch) and keeps the position; for groups of event handlers the store
 // keeps it (subscription.h), for relays it keeps what they have sent (services/data/outbox.h).
+//
+// On a graceful stop it delivers no more events, but serves requests until its handlers have answered for those they
+// have. Then it finishes the requests in progress and saves the positions of its subscriptions.
 #pragma once
 
 #include <deque>
@@ -46,6 +49,8 @@ class EventStore : public Node {
   void on_synced(Context& ctx, SyncId sync) override;
   void on_order(Context& ctx, const Order& order) override;
   void on_reset(Context& ctx, NodeId peer) override;
+  void on_stop(Context& ctx) override;
+  bool has_drained() const override { return is_closed_ && !closing_sync_ && unsynced_.empty() && loads_.empty(); }
 
  private:
   // What is answered once the disk has whatever was written before it.
@@ -85,6 +90,8 @@ class EventStore : public Node {
   void answer_append(Context& ctx, NodeId to, const event_sourcing::EventsAppended& answer, bool waits_for_handlers);
   void answer_what_is_handled(Context& ctx);
   void go_on(Context& ctx, event_sourcing::Subscription& subscription);
+  void close_if_settled(Context& ctx);
+  void replay_parked(Context& ctx);
   void drop_before_snapshot(Context& ctx, std::int64_t key);
   void carry_out(Context& ctx, const Cut& cut);
 
@@ -103,6 +110,8 @@ class EventStore : public Node {
   Outbox outbox_{feed_};
   std::map<std::int64_t, event_sourcing::Subscription> subscriptions_;
   std::deque<Unhandled> unhandled_;
+  bool is_closed_ = false;              // it is stopping, and accepts no more requests
+  std::optional<SyncId> closing_sync_;  // the last one, while it runs
 };
 
 }  // namespace orrery

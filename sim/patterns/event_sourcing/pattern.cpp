@@ -1,12 +1,16 @@
 // Event sourcing: what happened is kept, and what is follows from it.
 #include "kit/pattern.h"
 #include "patterns/event_sourcing/command_handler.h"
+#include "patterns/event_sourcing/commands_once.h"
+#include "patterns/event_sourcing/conserved_money.h"
+#include "patterns/event_sourcing/effects_once.h"
 #include "patterns/event_sourcing/event_handler.h"
 #include "patterns/event_sourcing/event_store.h"
 #include "patterns/event_sourcing/store_checkers.h"
 #include "patterns/event_sourcing/store_metrics.h"
 #include "patterns/event_sourcing/store_orders.h"
 #include "services/events/feed_source.h"
+#include "services/protocol/health_probe.h"
 
 namespace orrery {
 namespace {
@@ -23,21 +27,31 @@ std::vector<std::unique_ptr<Checker>> checkers_of_store(const CheckedGroup& grou
   checkers.push_back(std::make_unique<UnchangedPast>(group.nodes));
   checkers.push_back(std::make_unique<FaithfulSnapshots>(group.nodes));
   checkers.push_back(std::make_unique<SoundEntities>(group.nodes));
-  checkers.push_back(std::make_unique<ConservedMoney>(group.nodes));
+  checkers.push_back(
+      std::make_unique<ConservedMoney>(group.nodes, ConservedMoney::parties_in(system_of(*group.values))));
   return checkers;
 }
 
 std::vector<std::unique_ptr<Checker>> checkers_of_command_handlers(const CheckedGroup& group) {
   std::vector<std::unique_ptr<Checker>> checkers;
-  checkers.push_back(std::make_unique<CommandsOnce>(tied(group, "store"),
-                                                    group.has_plain_ways ? group.origins : std::vector<NodeId>()));
+  checkers.push_back(std::make_unique<CommandsOnce>(tied(group, "store"), CommandsOnce::parties_of(group)));
   return checkers;
 }
 
 std::vector<std::unique_ptr<Checker>> checkers_of_event_handlers(const CheckedGroup& group) {
   std::vector<std::unique_ptr<Checker>> checkers;
-  checkers.push_back(std::make_unique<EffectsOnce>(tied(group, "follows"), group.nodes));
+  const ParameterValues& values = *group.values;
+  checkers.push_back(std::make_unique<EffectsOnce>(tied(group, values.has("follows") ? "follows" : "subscribes_to"),
+                                                   group.nodes, values.word("start_from") == "latest"));
+  if (ConservedMoney::needs_history(values))
+    checkers.push_back(std::make_unique<ConservedMoney>(group.nodes, ConservedMoney::parties_in(system_of(values))));
   return checkers;
+}
+
+std::string event_store_misfit(const GroupSpec& group) {
+  if (group.nodes.size() == 1) return {};
+  return "an event-store is a single node, so 'count' must be 1; for replicated event storage, use kind: raft or kind: "
+         "replica-shard with data: accounts or data: orders";
 }
 
 const std::vector<NodeKind>& kinds() {
@@ -54,9 +68,9 @@ const std::vector<NodeKind>& kinds() {
                                  event_sourcing::EventHandedOut, Fetched, Unsent>(),
        .make = EventStore::make,
        .make_checkers = checkers_of_store,
+       .misfit = event_store_misfit,
        .make_reader = make_feed_reader,
        .orders = EventStore::orders,
-       .is_single = true,
        .has_event_log = true,
        .main_settings = {"read_time", "history", "delivery.deadline", "delivery.max_attempts", "delivery.ordering"}},
       {.name = "command-handler",
@@ -67,7 +81,7 @@ const std::vector<NodeKind>& kinds() {
        .uses = {.service_time = true, .disk = true},
        .events = CommandHandler::events,
        .messages = message_types<event_sourcing::LoadStream, event_sourcing::AppendEvents, event_sourcing::KeepSnapshot,
-                                 ServiceAnswer>(),
+                                 ServiceAnswer, HealthReport>(),
        .make = CommandHandler::make,
        .make_checkers = checkers_of_command_handlers,
        .serves = true,
@@ -80,17 +94,20 @@ const std::vector<NodeKind>& kinds() {
        .main_settings = {"store", "data", "expects", "conflicts", "event_ids", "snapshot_every"}},
       {.name = "event-handler",
        .pattern = "event-sourcing",
-       .help = "Subscribes to an event store and performs a side effect for each event. If `calls` is set, it also "
-               "sends the next command of a multi-step transaction (a saga), such as a money transfer",
+       .help = "Reads the events of a store or broker and performs a side effect for each, or calls the groups under "
+               "`calls`. To a store of accounts or orders it sends the next command of a multi-step transaction (a "
+               "saga), such as a money transfer",
        .parameters = &EventHandler::parameters,
-       .uses = {.service_time = true},
+       .uses = {.service_time = true, .disk = true},
        .fields = EventHandler::fields,
        .events = EventHandler::events,
        .messages = message_types<event_sourcing::Subscribe, event_sourcing::EventAnswered, ServiceCall>(),
        .make = EventHandler::make,
        .make_checkers = checkers_of_event_handlers,
        .contradiction = EventHandler::contradiction,
+       .misfit = EventHandler::misfit,
        .calls = true,
+       .sends = EventHandler::sends,
        .orders = EventHandler::orders,
        .main_settings = {"follows", "start_from", "service_time", "max_in_flight", "idempotent", "compensates"}}};
   return kinds;
@@ -111,8 +128,10 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &kNoOptions,
-              .help = "Admin command: the event store redelivers its parked events, which it set aside because "
-                      "handlers failed to process them",
+              .help =
+                  "Admin command: redeliver the parked events, which were set aside because event handlers failed to "
+                  "process them. An event store holds them for its handlers; with another source, each handler "
+                  "holds its own",
               .strike = event_sourcing::strike_replay_parked,
               .may_draw = runs,
               .order = event_sourcing::kReplayParked,

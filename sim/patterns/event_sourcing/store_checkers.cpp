@@ -1,15 +1,10 @@
 #include "patterns/event_sourcing/store_checkers.h"
 
-#include <algorithm>
-
 #include <fmt/format.h>
 
-#include "kit/client_records.h"
 #include "patterns/event_sourcing/event_log.h"
 #include "patterns/event_sourcing/event_sourcing_events.h"
-#include "services/data/accounts.h"
 #include "services/protocol/digest.h"
-#include "services/protocol/service_events.h"
 
 namespace orrery {
 
@@ -99,89 +94,6 @@ Aggregate& SoundEntities::entity_of(const StoredEvent& event) {
   const EventDomain& domain = *find_event_domain(event.what.id());
   if (entity == nullptr) entity = std::make_unique<Aggregate>(domain, domain.schemas);
   return *entity;
-}
-
-void ConservedMoney::on_store(const Record& record, RecordedLog::Change change) {
-  if (change == RecordedLog::Change::recovered) {
-    under_way_.clear();
-    for (const RecordedEvent& kept : log()) take(kept.event);
-  }
-  if (change != RecordedLog::Change::attributed) return;
-  const StoredEvent& event = log().back().event;
-  if (event.what == accounts::kReceived || event.what == accounts::kReturned) exercise();
-  if (const std::int64_t left = take(event); left < 0)
-    violate(record, fmt::format("an amount of {} is credited to account {} but was never sent, or was already credited",
-                                -left, event.key));
-}
-
-// What is left of the transfer on its way.
-std::int64_t ConservedMoney::take(const StoredEvent& event) {
-  const bool arrives = event.what == accounts::kReceived || event.what == accounts::kReturned;
-  if (!arrives && event.what != accounts::kSent) return 0;
-  std::int64_t& coins = under_way_[{event.origin.client, event.origin.operation}];
-  return coins += arrives ? -event.value : event.value;
-}
-
-void CommandsOnce::on_store(const Record& record, RecordedLog::Change change) {
-  if (change == RecordedLog::Change::recovered) {
-    stored_.clear();
-    led_to_.clear();
-    for (const RecordedEvent& kept : log()) {
-      const Origin& origin = kept.event.origin;
-      stored_.insert({origin.client, origin.operation});
-      led_to_.insert({origin.client, origin.operation, kept.event.what.id(), kept.event.key});
-    }
-    for (const Operation& operation : acknowledged_)
-      if (!stored_.contains(operation))
-        violate(record, fmt::format("{} has lost {}, which was acknowledged", store_name(record), text(operation)));
-  }
-  if (change != RecordedLog::Change::attributed) return;
-  exercise();
-  for (std::size_t n = log().size() - latest_count(); n < log().size(); ++n) {
-    const StoredEvent& event = log()[n].event;
-    const Operation operation{event.origin.client, event.origin.operation};
-    stored_.insert(operation);
-    if (!led_to_.insert({operation.first, operation.second, event.what.id(), event.key}).second)
-      violate(record,
-              fmt::format("{} appends `{}` to stream {} a second time", text(operation), event.what.text(), event.key));
-  }
-}
-
-void CommandsOnce::on_other(const Record& record) {
-  if (!clients_.position(record.node)) return;
-  const Operation operation{record.node, record.a};
-  if (record.kind == RecordKind::invoked) {
-    open_[operation] = record.name != client_history::kGet.id();
-    return;
-  }
-  if (record.kind != RecordKind::ok && record.kind != RecordKind::failed && record.kind != RecordKind::info) return;
-  const auto ended = open_.extract(operation);
-  if (record.kind != RecordKind::ok || ended.empty() || !ended.mapped()) return;
-  exercise();
-  acknowledged_.insert(operation);
-  if (!stored_.contains(operation))
-    violate(record, fmt::format("{} is acknowledged but has no stored event", text(operation)));
-}
-
-std::string CommandsOnce::text(const Operation& operation) const {
-  return fmt::format("operation {} of {}", operation.second, clients_.name(operation.first));
-}
-
-void EffectsOnce::on_store(const Record& record, RecordedLog::Change) {
-  const bool is_first = began_at_ < 0 && record.kind == RecordKind::event && record.name == kSubscriptionBegan.id();
-  if (is_first && handlers_.position(record.peer)) began_at_ = record.a + record.b;
-}
-
-void EffectsOnce::on_other(const Record& record) {
-  if (record.kind != RecordKind::event || !handlers_.position(record.node)) return;
-  if (record.name == service::kEffectApplied.id()) {
-    exercise();
-    if (!effects_.insert(record.b).second)
-      violate(record, fmt::format("{} repeats the side effect of an event", handlers_.name(record.node)));
-  }
-  if (record.name == kActedOn.id() && record.a < began_at_)
-    violate(record, fmt::format("{} acts on event {}, which was stored before the handler subscribed",
-                                handlers_.name(record.node), record.a));
 }
 
 }  // namespace orrery

@@ -1,11 +1,9 @@
-// What must hold of an event store, of those who write to it and of those who handle its events.
+// What must hold of the log of an event store.
 #pragma once
 
 #include <cstdint>
 #include <map>
 #include <memory>
-#include <set>
-#include <tuple>
 #include <vector>
 
 #include "kit/checked_nodes.h"
@@ -99,80 +97,6 @@ class SoundEntities final : public LogChecker {
   void on_store(const Record& record, RecordedLog::Change change) override;
   Aggregate& entity_of(const StoredEvent& event);
   std::map<std::int64_t, std::unique_ptr<Aggregate>> entities_;  // by stream
-};
-
-// Money that leaves an account reaches another or comes back, and does so once: balances and what is on its way add up
-// to what was paid in and not taken out. Money that stays on its way for ever is no violation: `money_under_way` counts
-// it.
-class ConservedMoney final : public LogChecker {
- public:
-  using LogChecker::LogChecker;
-  std::string name() const override { return "conserved-money"; }
-  std::string claim() const override {
-    return "Transfers never create money: a debited amount is credited or refunded at most once";
-  }
-  std::string counts() const override { return "every credit or refund of a transfer"; }
-
- private:
-  using Transfer = std::tuple<NodeId, OperationNumber>;
-  void on_store(const Record& record, RecordedLog::Change change) override;
-  std::int64_t take(const StoredEvent& event);
-  std::map<Transfer, std::int64_t> under_way_;  // coins
-};
-
-// A command that is acknowledged to its client is in the log, and stays there; none is there twice.
-class CommandsOnce final : public LogChecker {
- public:
-  // `clients` are those whose operations come to command handlers alone.
-  CommandsOnce(std::vector<NodeId> store, std::vector<NodeId> clients)
-      : LogChecker(std::move(store)), clients_(std::move(clients)) {}
-  std::string name() const override { return "commands-once"; }
-  std::string claim() const override {
-    return "A command's events are stored at most once. If the command was acknowledged, its events are in the store";
-  }
-  std::string counts() const override { return "every command that appends events, and every acknowledgement"; }
-  void on_start(const RunInfo& info) override {
-    LogChecker::on_start(info);
-    clients_.on_start(info);
-  }
-
- private:
-  using Command = std::tuple<NodeId, OperationNumber, NameId, std::int64_t>;  // what it led to, and in which stream
-  using Operation = std::pair<NodeId, OperationNumber>;
-  void on_store(const Record& record, RecordedLog::Change change) override;
-  void on_other(const Record& record) override;
-  std::string text(const Operation& operation) const;
-
-  CheckedNodes clients_;
-  std::set<Command> led_to_;
-  std::set<Operation> stored_, acknowledged_;
-  std::map<Operation, bool> open_;  // true for those that write
-};
-
-// An event has its effect in the world once for each group of event handlers, and none on account of handlers that came
-// later than it.
-class EffectsOnce final : public LogChecker {
- public:
-  EffectsOnce(std::vector<NodeId> store, std::vector<NodeId> handlers)
-      : LogChecker(std::move(store)), handlers_(std::move(handlers)) {}
-  std::string name() const override { return "effects-once"; }
-  std::string claim() const override {
-    return "A handler group performs an event's side effect at most once, and never for events older than its "
-           "subscription";
-  }
-  std::string counts() const override { return "every side effect of an event"; }
-  void on_start(const RunInfo& info) override {
-    LogChecker::on_start(info);
-    handlers_.on_start(info);
-  }
-
- private:
-  void on_store(const Record& record, RecordedLog::Change change) override;
-  void on_other(const Record& record) override;
-
-  CheckedNodes handlers_;
-  std::set<IdempotencyKey> effects_;
-  std::int64_t began_at_ = -1;  // the end of the log when the group came
 };
 
 }  // namespace orrery

@@ -156,7 +156,7 @@ std::optional<double> StoreMeasure::figure(std::string_view metric, std::string_
 void HandlerMeasure::on_event(const Record& event, bool is_counted) {
   if (event.name != kEventHandled.id()) return;
   const std::int64_t position = event.a;
-  const bool is_first = handled_.insert(position).second;
+  const bool is_first = handled_.emplace(event.c, position).second;
   std::int64_t& latest = latest_[event.c];
   if (is_counted && !is_first) ++again_;
   if (is_counted && is_first && position < latest) ++out_of_order_;

@@ -3,6 +3,7 @@
 
 #include <map>
 #include <set>
+#include <utility>
 
 #include "kit/measure_events.h"
 #include "patterns/event_sourcing/recorded_log.h"
@@ -31,7 +32,7 @@ class HandlerMeasure final : public EventMeasure {
 
  private:
   void on_event(const Record& event, bool is_counted) override;
-  std::set<std::int64_t> handled_;               // positions
+  std::set<std::pair<std::int64_t, std::int64_t>> handled_;  // stream and position
   std::map<std::int64_t, std::int64_t> latest_;  // position, by stream
   std::int64_t again_ = 0, out_of_order_ = 0;
 };

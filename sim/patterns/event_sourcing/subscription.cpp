@@ -91,7 +91,7 @@ void Subscription::go_on(Context& ctx, const EventLog& log, std::int64_t end) {
       delivery_.offer(next_, event->key);
     else
       ++missed;
-  while (const auto handout = delivery_.hand_out(ctx.clock())) {
+  while (const auto handout = ctx.is_stopping() ? std::nullopt : delivery_.hand_out(ctx.clock())) {
     const StoredEvent* event = log.at(handout->position);
     if (event == nullptr) {
       delivery_.acknowledge(handout->receipt);  // removed since it was read

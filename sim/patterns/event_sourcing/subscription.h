@@ -45,6 +45,12 @@ class Subscription {
   void leave(Context& ctx, NodeId handler);
   // Parked events are handed out anew.
   void replay_parked();
+  // Saves the position now, if it has moved.
+  void checkpoint(Context& ctx) {
+    if (handled_to() > written_to_) write(ctx);
+  }
+  bool has_parked() const { return !parked_.empty(); }
+  bool awaits_answers() const { return delivery_.outstanding() > 0; }
   // Every event before it is done or parked.
   std::int64_t handled_to() const { return delivery_.backlog() == 0 ? next_ : delivery_.settled_to(); }
 

@@ -52,6 +52,8 @@ class EventCalls final : private CallOwner {
   void call(Context& ctx, NodeId subscription, const StoredEvent& event, std::uint64_t ticket);
   // Makes only the call `number`, with an operation and a key that the owner chose, such as a saga's command.
   void command(Context& ctx, std::size_t number, const Operation& operation, IdempotencyKey key, std::uint64_t ticket);
+  // From now on call() leaves out the call `number`.
+  void reserve_for_commands(std::size_t number) { std::erase(steps_, number); }
 
  private:
   struct Target {

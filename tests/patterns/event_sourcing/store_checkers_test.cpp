@@ -3,6 +3,9 @@
 
 #include <catch2/catch.hpp>
 
+#include "patterns/event_sourcing/commands_once.h"
+#include "patterns/event_sourcing/conserved_money.h"
+#include "patterns/event_sourcing/effects_once.h"
 #include "patterns/event_sourcing/event_log.h"
 #include "patterns/event_sourcing/event_sourcing_events.h"
 #include "patterns/event_sourcing/store_checkers.h"
@@ -113,7 +116,7 @@ TEST_CASE("a command that is carried out twice, lost, or acknowledged for nothin
     told.stored(accounts::kDeposited, 7, 1, 50, operation);
     told.client.complete(operation, Outcome::ok, 50, 1);
   };
-  const std::vector<NodeId> clients{kClient};
+  const CommandsOnce::Parties clients{{{kClient, {}}}};
   CHECK(violations<CommandsOnce>(
             acknowledged, [](Told& told) { told.stored(accounts::kDeposited, 7, 2, 50, 1); }, clients) == 1);
   CHECK(violations<CommandsOnce>(

@@ -31,6 +31,44 @@ faults:
   - { every: 5s, crash: clerk-1, for: 100ms }
 )";
 
+// The facade sends only half of the commands to the bank, so a client's acknowledgement proves nothing.
+constexpr std::string_view kBankBehindFacade = R"(orrery: 1
+title: A bank behind a facade
+run_for: 10s
+system:
+  user: { kind: client, operation: deposit, value: 10, keys: uniform items=8, arrivals: poisson rate=40/s, calls: { facade: { timeout: 1s } } }
+  facade: { kind: facade, calls: { old: { timeout: 400ms }, bank: { timeout: 400ms } } }
+  migration: { kind: migration, facades: facade, plan: '50%, primary', guards: { good: 2, requests: 10, comparisons: 20 } }
+  old: { kind: service, service_time: 1ms }
+  bank: { kind: command-handler, store: ledger }
+  ledger: { kind: event-store }
+)";
+
+// The responses of the bank come too late, so the store delivers each event again.
+constexpr std::string_view kRedeliveredCommands = R"(orrery: 1
+title: An event handler copies deposits to a second bank
+run_for: 4s
+system:
+  user: { kind: client, operation: deposit, value: 10, keys: uniform items=8, arrivals: poisson rate=5/s, calls: { front: { timeout: 1s } } }
+  front: { kind: command-handler, store: journal }
+  journal: { kind: event-store, delivery: { max_attempts: 3, retry_backoff: 200ms..200ms } }
+  copier: { kind: event-handler, follows: journal, calls: { bank: { timeout: 20ms, operation: deposit } } }
+  bank: { kind: command-handler, store: ledger, decide_time: 30ms }
+  ledger: { kind: event-store }
+)";
+
+constexpr std::string_view kSagaOnService = R"(orrery: 1
+title: Transfers between the accounts of a service
+run_for: 4s
+system:
+  employer: { kind: client, operation: deposit, value: 50, keys: uniform items=4, arrivals: poisson rate=20/s, calls: { bank: { timeout: 1s } } }
+  payer: { kind: client, operation: send, value: 10, keys: uniform items=4, arrivals: poisson rate=20/s, calls: { bank: { timeout: 1s } } }
+  bank: { kind: service, data: accounts, service_time: 1ms }
+  clerk: { kind: event-handler, follows: bank, entities: 4, calls: { bank: { timeout: 1s } } }
+faults:
+  - { at: 2s, crash: clerk, for: 100ms }
+)";
+
 constexpr Name kEventsOnDisk{"stream-events"};
 using Batch = EventLog::Batch;
 
@@ -129,6 +167,46 @@ class HandlesTwice final : public EventHandler {
   }
 };
 
+// Acknowledges an append without storing it.
+class StoresNothing final : public EventStore {
+ public:
+  using EventStore::EventStore;
+  void on_message(Context& ctx, const Envelope& envelope) override {
+    const auto* append = envelope.as<AppendEvents>();
+    if (append == nullptr) return EventStore::on_message(ctx, envelope);
+    ctx.send(envelope.from(), EventsAppended{append->ticket, {}});
+  }
+};
+
+class DrawsFreshIds final : public CommandHandler {
+ public:
+  explicit DrawsFreshIds(ParameterValues values)
+      : CommandHandler((static_cast<void>(values.set("event_ids", "fresh")), values)) {}
+};
+
+// After a restart it reads its source from the start, and takes the events for new ones.
+class RepeatsTransfers final : public EventHandler {
+ public:
+  using EventHandler::EventHandler;
+  void on_restart(Context& ctx) override {
+    has_restarted_ = true;
+    ctx.storage().write("handler-positions", std::vector<std::int64_t>());
+    EventHandler::on_restart(ctx);
+  }
+  void on_message(Context& ctx, const Envelope& envelope) override {
+    const auto* fetched = envelope.as<Fetched>();
+    if (fetched == nullptr || !has_restarted_) return EventHandler::on_message(ctx, envelope);
+    Fetched changed = *fetched;
+    std::vector<StoredEvent> events = *fetched->events;
+    for (StoredEvent& event : events) ++event.effect;
+    changed.events = std::make_shared<const std::vector<StoredEvent>>(std::move(events));
+    EventHandler::on_message(ctx, Envelope(envelope.from(), message_type<Fetched>, &changed));
+  }
+
+ private:
+  bool has_restarted_ = false;
+};
+
 bool has(const Broken& names, std::string_view name) {
   return std::find(names.begin(), names.end(), name) != names.end();
 }
@@ -153,6 +231,18 @@ TEST_CASE("an event store that ignores versions, or keeps snapshots under a wron
 TEST_CASE("a command handler that makes money is caught, and an event handler that acts twice") {
   CHECK(broken<RoundsUp>("bank", kBankThatCrashes) == Broken{"conserved-money"});
   CHECK(broken<HandlesTwice>("mailer", kBankThatCrashes) == Broken{"effects-once"});
+}
+
+TEST_CASE("a command that is lost behind a facade, or stored again for a redelivered event, is caught") {
+  CHECK(broken<EventStore>("ledger", kBankBehindFacade).empty());
+  CHECK(has(broken<StoresNothing>("ledger", kBankBehindFacade), "commands-once"));
+  CHECK(broken<CommandHandler>("bank", kRedeliveredCommands).empty());
+  CHECK(has(broken<DrawsFreshIds>("bank", kRedeliveredCommands), "commands-once"));
+}
+
+TEST_CASE("a saga that repeats a transfer on a store other than an event store is caught") {
+  CHECK(broken<EventHandler>("clerk", kSagaOnService).empty());
+  CHECK(has(broken<RepeatsTransfers>("clerk", kSagaOnService), "conserved-money"));
 }
 
 }  // namespace orrery::test

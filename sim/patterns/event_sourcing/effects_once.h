@@ -1,0 +1,50 @@
+// An event has its side effect once for each group of event handlers, and none if it is older than their subscription.
+// Calls are made at least once, so only the second half applies to them: their target has to recognise a repetition.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <unordered_set>
+#include <utility>
+#include <vector>
+
+#include "kit/checked_nodes.h"
+#include "kit/checker.h"
+#include "services/protocol/service_call.h"
+
+namespace orrery {
+
+class EffectsOnce final : public Checker {
+ public:
+  EffectsOnce(std::vector<NodeId> source, std::vector<NodeId> handlers, bool starts_at_latest = false)
+      : source_(std::move(source)), handlers_(std::move(handlers)), starts_at_latest_(starts_at_latest) {}
+
+  std::string name() const override { return "effects-once"; }
+  std::string claim() const override {
+    return "A handler group performs an event's side effect at most once, and never for events older than its "
+           "subscription";
+  }
+  std::string counts() const override { return "every side effect or call for an event"; }
+  bool reads_traffic() const override { return false; }
+  void on_start(const RunInfo& info) override { handlers_.on_start(info); }
+  void on_batch(const RecordBatch& batch) override;
+
+ private:
+  void on_source(const Record& event);
+  void on_handler(const Record& event);
+  bool is_old(OperationNumber operation) const;
+
+  const CheckedNodes source_;
+  CheckedNodes handlers_;
+  const bool starts_at_latest_;
+  std::unordered_set<IdempotencyKey> effects_;
+  // With an event store: the end of its log when the group subscribed.
+  std::optional<std::int64_t> first_new_position_;
+  // With another source: when the group subscribed, and when the source stored each earlier operation.
+  std::optional<Instant> subscribed_;
+  std::unordered_map<OperationNumber, Instant> stored_before_;
+};
+
+}  // namespace orrery

@@ -1,0 +1,178 @@
+#include "patterns/event_sourcing/reader_inbox.h"
+
+#include <algorithm>
+#include <deque>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "kit/node_kind.h"
+#include "patterns/event_sourcing/event_sourcing_events.h"
+#include "services/data/synced_disk.h"
+#include "services/events/event_reader.h"
+#include "services/events/failure_policy.h"
+
+namespace orrery::event_sourcing {
+
+namespace {
+
+class ReaderInbox final : public EventInbox, private EventSink {
+ public:
+  ReaderInbox(const ParameterValues& values, const GroupSpec& source)
+      : source_(source.nodes.front()),
+        starts_at_latest_(values.word("start_from") == "latest"),
+        policy_(FailurePolicy::of(values)),
+        reader_(source.kind->make_reader(
+            {.source = &source,
+             .topic = std::string(topic_of(values, values.has("follows") ? "follows" : "subscribes_to")),
+             .starts_at_latest = starts_at_latest_},
+            *this)) {}
+
+  void start(Context& ctx) override {
+    keys_ = {static_cast<std::int64_t>(ctx.peers().size()), static_cast<std::int64_t>(ctx.position())};
+    if (const auto* saved = ctx.storage().read<Positions>(kPositionsCell))
+      read_to_ = done_to_ = *saved;
+    else
+      ctx.record(kHandlerSubscribed, source_);
+    reader_->start(ctx, done_to_, FeedHoles({}));
+  }
+
+  bool on_message(Context& ctx, const Envelope& envelope) override { return reader_->on_message(ctx, envelope); }
+  bool on_timer(Context& ctx, TimerId timer) override {
+    if (timer != backoff_) return reader_->on_timer(ctx, timer);
+    is_paused_ = false;
+    return true;
+  }
+  void on_reset(Context& ctx, NodeId peer) override { reader_->on_reset(ctx, peer); }
+
+  void on_synced(Context& ctx, SyncId sync) override {
+    if (!disk_.on_synced(sync)) return;
+    for (std::size_t partition = 0; partition < syncing_.size(); ++partition)
+      reader_->acknowledge(ctx, static_cast<std::int32_t>(partition), syncing_[partition]);
+    save(ctx);
+  }
+
+  void replay_parked(Context& ctx) override {
+    Storage& disk = ctx.storage();
+    replayed_to_ = std::max(replayed_to_, disk.first(kParkedLog));
+    if (replayed_to_ == disk.length(kParkedLog)) return ctx.reject_order("it has no parked events");
+    for (; replayed_to_ < disk.length(kParkedLog); ++replayed_to_)
+      queue_.push_back({.entry = disk.entry<Entry>(kParkedLog, replayed_to_), .is_replayed = true});
+  }
+
+  const Entry* take(Context& ctx) override {
+    while (!queue_.empty() && !queue_.front().entry) pop(ctx);
+    return queue_.empty() || is_paused_ || ctx.is_stopping() ? nullptr : &*queue_.front().entry;
+  }
+
+  void finish(Context& ctx, Verdict verdict) override {
+    using Action = FailurePolicy::Action;
+    const Entry& entry = *queue_.front().entry;
+    FailedAttempts::Decision decision{verdict == Verdict::park ? Action::dead_letter : Action::skip};
+    const std::int64_t attempts = failed_.count() + 1;
+    if (verdict == Verdict::retry) decision = failed_.add(ctx, policy_);
+    switch (decision.action) {
+      case Action::retry:
+        is_paused_ = true;
+        backoff_ = ctx.set_timer(kRetryDue, decision.backoff);
+        return ctx.record(kEventRetried, ctx.self(), entry.number, attempts + 1);
+      case Action::block:
+        is_paused_ = true;
+        return ctx.record(kHandlerBlocked, source_, entry.number, attempts, entry.event.key);
+      case Action::dead_letter:
+        ctx.storage().append(kParkedLog, entry, kEventSize);
+        ctx.record(kEventParked, ctx.self(), entry.number, attempts, entry.event.key);
+        break;
+      case Action::skip: break;
+    }
+    failed_ = {};
+    pop(ctx);
+  }
+
+  bool has_drained() const override { return disk_.is_durable(disk_.latest()); }
+
+ private:
+  static constexpr Name kPositionsCell{"handler-positions"}, kParkedLog{"handler-parked"}, kRetryDue{"retry-due"};
+
+  struct Item {
+    std::optional<Entry> entry = {};  // empty: it only advances the position
+    std::int32_t partition = 0;
+    std::int64_t next = 0;     // the position to resume from after it
+    bool is_replayed = false;  // it is the first of the parked events, and has no position
+  };
+
+  std::int64_t& position_in(Positions& positions, std::int32_t partition) const {
+    const auto at = static_cast<std::size_t>(partition);
+    if (positions.size() <= at) positions.resize(at + 1, starts_at_latest_ ? kFeedEnd : 0);
+    return positions[at];
+  }
+
+  void on_events(Context& ctx, const EventBatch& batch) override {
+    if (batch.first > batch.from) ctx.record(kEventsMissed, ctx.self(), batch.first - batch.from);
+    std::int64_t& read_to = position_in(read_to_, batch.partition);
+    for (std::size_t n = 0; n < batch.events->size(); ++n) {
+      const StoredEvent& event = (*batch.events)[n];
+      if (!keys_.has(event.key)) continue;
+      read_to = batch.places[n].position + 1;
+      // Positions do not identify an event: a relay may publish it twice, and some brokers number each delivery.
+      const std::int64_t number = event.version > 0 ? event.version : event.origin.operation;
+      queue_.push_back(
+          {Entry{event, number, std::max<std::int64_t>(0, batch.end - read_to)}, batch.partition, read_to});
+    }
+    if (std::exchange(read_to, batch.next) != batch.next)
+      queue_.push_back({.partition = batch.partition, .next = batch.next});
+  }
+
+  void pop(Context& ctx) {
+    const Item& item = queue_.front();
+    if (item.is_replayed)
+      ctx.storage().discard(kParkedLog, ctx.storage().first(kParkedLog) + 1);
+    else
+      position_in(done_to_, item.partition) = item.next;
+    queue_.pop_front();
+    disk_.wrote();
+    save(ctx);
+  }
+
+  // One sync at a time: the next one covers all events finished meanwhile.
+  void save(Context& ctx) {
+    if (is_saving() || has_drained()) return;
+    syncing_ = done_to_;
+    saving_ = disk_.latest();
+    ctx.storage().write(kPositionsCell, done_to_, static_cast<Bytes>(sizeof(std::int64_t) * (done_to_.size() + 1)));
+    disk_.begin_sync(ctx);
+    std::int64_t total = 0;
+    for (const std::int64_t position : done_to_) total += std::max<std::int64_t>(0, position);
+    ctx.expose(kPosition, total);
+  }
+  bool is_saving() const { return !disk_.is_durable(saving_); }
+
+  const NodeId source_;
+  const bool starts_at_latest_;
+  const FailurePolicy policy_;
+  const std::unique_ptr<EventReader> reader_;
+  KeyShare keys_;
+  std::deque<Item> queue_;  // the first is being processed
+  Positions read_to_, done_to_, syncing_;
+  SyncedDisk disk_;
+  SyncedDisk::Write saving_ = 0;  // what the latest sync covers
+  std::size_t replayed_to_ = 0;   // parked events before it are in the queue or finished
+  FailedAttempts failed_;         // of the first in the queue
+  bool is_paused_ = false;        // by a backoff, or until a restart
+  TimerId backoff_;
+};
+
+}  // namespace
+
+std::unique_ptr<EventInbox> make_reader_inbox(const ParameterValues& values, const GroupSpec& source) {
+  return std::make_unique<ReaderInbox>(values, source);
+}
+
+bool offers_past_events(const GroupSpec& source) {
+  struct NoSink final : EventSink {
+    void on_events(Context&, const EventBatch&) override {}
+  } sink;
+  return source.kind->make_reader({.source = &source}, sink)->can_replay();
+}
+
+}  // namespace orrery::event_sourcing

@@ -1,0 +1,65 @@
+#include "patterns/event_sourcing/sagas.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "kit/node_kind.h"
+
+namespace orrery::event_sourcing {
+
+namespace {
+
+// A group without `data`, such as a publisher, has no domain events. An event store has those of its writers.
+bool may_produce(const GroupSpec& producer, const EventDomain& domain) {
+  const auto has_domain = [&](const GroupSpec* group) {
+    return group->values.has("data") && group->values.word("data") == domain.name;
+  };
+  if (!producer.kind->has_event_log) return has_domain(&producer);
+  const SystemGraph::Groups writers = writers_of(producer);
+  return writers.empty() || std::ranges::any_of(writers, has_domain);
+}
+
+}  // namespace
+
+std::vector<Name> saga_commands(const EventDomain& domain) {
+  std::vector<Name> commands;
+  for (const Reaction& reaction : domain.reactions)
+    for (const Name command : {reaction.command, reaction.otherwise})
+      if (command != Name() && std::ranges::count(commands, command) == 0) commands.push_back(command);
+  return commands;
+}
+
+const EventDomain* saga_of(const ParameterValues& handler, const Call& call) {
+  if (!operation_of(call).empty()) return nullptr;
+  const auto is_supported = [&](Name command) { return system_of(handler).supports(call.target, command); };
+  for (const EventDomain& domain : event_domains())
+    if (std::ranges::all_of(saga_commands(domain), is_supported)) return &domain;
+  return nullptr;
+}
+
+SystemGraph::Groups writers_of(const GroupSpec& store) {
+  SystemGraph::Groups writers;
+  for (const GroupSpec& group : system_of(store.values).groups())
+    if (group.kind->name == "command-handler" && group.values.word("store") == store.name) writers.push_back(&group);
+  return writers;
+}
+
+std::string saga_misfit(const ParameterValues& handler) {
+  const SystemGraph::Groups producers = system_of(handler).producers_for(handler);
+  for (const Call& call : handler.calls()) {
+    const EventDomain* domain = saga_of(handler, call);
+    if (domain == nullptr) continue;
+    if (call.policies.integer("times") != 1)
+      return fmt::format("calls.{}: a saga sends each command once; remove 'times', or set 'operation'", call.target);
+    const auto produces = [&](const GroupSpec* producer) { return may_produce(*producer, *domain); };
+    if (!producers.empty() && std::ranges::none_of(producers, produces))
+      return fmt::format(
+          "calls.{} would carry only the saga commands of data: {}, but the source has no such events; set 'operation' "
+          "on the call to send a command for every event",
+          call.target, domain->name);
+  }
+  return {};
+}
+
+}  // namespace orrery::event_sourcing

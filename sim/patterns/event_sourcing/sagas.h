@@ -1,0 +1,24 @@
+// Which calls of an event handler carry the commands of a built-in saga (event_domain.h).
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "kit/system_graph.h"
+#include "patterns/event_sourcing/event_domain.h"
+
+namespace orrery::event_sourcing {
+
+// The commands of the domain's reactions, compensations included.
+std::vector<Name> saga_commands(const EventDomain& domain);
+
+// The domain whose saga commands the call's target supports. nullptr if there is none, or the call names an operation.
+const EventDomain* saga_of(const ParameterValues& handler, const Call& call);
+
+// The command handler groups that write to the event store.
+SystemGraph::Groups writers_of(const GroupSpec& store);
+
+// The reason why a saga call of the handler could never send a command; empty if all can.
+std::string saga_misfit(const ParameterValues& handler);
+
+}  // namespace orrery::event_sourcing
