@@ -35,5 +35,7 @@ inline constexpr Name kAdd{"add"};  // invoked: what is to be added; ok: the sum
 
 // Writes a new register, whose key the store draws: no register's history tells of it.
 inline constexpr Name kCreate{"create"};
+// An event, with the operation's number as a: its `ok` that follows comes in part from a fallback.
+inline constexpr Name kFallbackUsed{"part_answered"};
 
 }  // namespace orrery::client_history

@@ -17,6 +17,8 @@
 
 namespace orrery {
 
+class SystemGraph;
+
 // The nodes a figure is of.
 class NodeSet {
  public:
@@ -58,6 +60,8 @@ class Measure {
   // True where it is to have all Records of the run, in rows, instead of its kinds' one by one.
   virtual bool reads_rows() const { return false; }
   virtual void on_records(std::span<const Record> /*records*/) {}
+  // Before on_start, where the run's scenario is known. The graph outlives the measure.
+  virtual void on_system(const SystemGraph& /*system*/) {}
   virtual void on_start(const RunInfo& /*info*/) {}
   virtual void on_finish(Instant /*end*/) {}
   // A metric of the family in its base unit (ns, bytes, 1, 1/s; a share for percent); nothing where nothing was

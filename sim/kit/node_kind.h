@@ -91,6 +91,7 @@ struct NodeKind {
   // Of a broker: the adapter through which any producer publishes to it.
   std::unique_ptr<TopicWriter> (*make_writer)(const WriterSettings&, WriterOwner&) = nullptr;
   bool is_broker = false;                     // its events are those that other groups publish
+  bool has_any_topic = false;                 // of a broker: topics need not be declared
   std::vector<std::string_view> orders = {};  // an operator's, that its on_order carries out
   bool is_configurable = false;               // its on_configure changes the policies of its calls
   bool is_single = false;                     // a group has exactly one node

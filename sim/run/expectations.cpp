@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 #include <fmt/format.h>
 
@@ -66,28 +67,33 @@ Finding find_violation(const InvariantFinding& invariant) {
 
 Finding find_invariants(const Expectation& expectation, const std::vector<InvariantFinding>& invariants) {
   const bool all = expectation.subject == "all";
-  std::size_t meant = 0;
-  std::size_t never_exercised = 0;
-  std::string broken;
-  std::string doubtful;
+  using State = InvariantFinding::State;
+  std::map<State, std::vector<std::string_view>> names;
+  bool is_any_exercised = false;
   for (const InvariantFinding& invariant : invariants) {
-    if (all ? invariant.breach_is_expected : invariant.name != expectation.subject) continue;
+    if (all ? invariant.breach_is_expected : invariant.name != expectation.subject) {
+      is_any_exercised = is_any_exercised || (all && invariant.exercised > 0);
+      continue;
+    }
     if (expectation.is) return find_violation(invariant);
-    ++meant;
-    if (invariant.breach_count > 0)
-      broken += (broken.empty() ? "" : ", ") + invariant.name;
-    else if (invariant.doubt_count > 0)
-      doubtful += (doubtful.empty() ? "" : ", ") + invariant.name;
-    else if (invariant.exercised == 0)
-      ++never_exercised;
+    if (!all && invariant.state() == State::not_promised && invariant.exercised == 0)
+      return {Verdict::undecided, "not promised: " + invariant.unpromised};
+    names[invariant.state()].push_back(invariant.name);
+    is_any_exercised = is_any_exercised || invariant.exercised > 0;
   }
-  if (!broken.empty()) return {Verdict::failed, "violated: " + broken};
-  if (!doubtful.empty()) return {Verdict::undecided, "could not be fully checked: " + doubtful};
-  if (!all && never_exercised == meant) return {Verdict::undecided, "not exercised in this run"};
-  if (meant == 0) return {Verdict::held, "this run has no invariants"};
-  if (never_exercised > 0)
-    return {Verdict::held, fmt::format("{} held, {} not exercised", meant - never_exercised, never_exercised)};
-  return {Verdict::held, fmt::format("{} held", meant)};
+  if (names.contains(State::violated))
+    return {Verdict::failed, fmt::format("violated: {}", fmt::join(names[State::violated], ", "))};
+  if (names.contains(State::not_checked))
+    return {Verdict::undecided, fmt::format("not checked: {}", fmt::join(names[State::not_checked], ", "))};
+  if (all && names.empty()) return {Verdict::held, "this run has no invariants"};
+  if (!is_any_exercised && (!all || names.contains(State::not_exercised)))
+    return {Verdict::undecided, all ? "none was exercised in this run" : "not exercised in this run"};
+  std::string text = fmt::format("{} held", names[State::held].size());
+  if (names.contains(State::not_exercised))
+    text += fmt::format(", {} not exercised", names[State::not_exercised].size());
+  if (names.contains(State::not_promised))
+    text += fmt::format("; not promised: {}", fmt::join(names[State::not_promised], ", "));
+  return {Verdict::held, text};
 }
 
 }  // namespace
@@ -103,7 +109,8 @@ Window window_of(const Expectation& expectation, const InstantOf& instant_of) {
 }
 
 MetricQuery query_of(const Scenario& scenario, const Expectation& expectation, const Window& window) {
-  MetricQuery query{find_metric(expectation.subject), expectation.statistic, {}, window};
+  MetricQuery query{
+      find_metric(expectation.subject), expectation.statistic, {}, window, scenario.groups.front().values.system()};
   ORRERY_CHECK(query.metric != nullptr, "a metric that was validated with its scenario");
   const std::vector<const Selector*> terms = expectation.of ? expectation.of->terms() : std::vector<const Selector*>();
   for (std::uint32_t i = 0; i < scenario.placements.size(); ++i) {

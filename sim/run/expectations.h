@@ -41,6 +41,19 @@ struct InvariantFinding {
   std::vector<Breach> doubts = {};  // the first few
   std::uint64_t doubt_count = 0;
   bool breach_is_expected = false;  // the scenario is to show it broken
+  std::string unpromised = {};      // why some group does not promise it; empty: all do
+
+  enum class State : std::uint8_t { held, violated, not_promised, not_exercised, not_checked };
+  State state() const {
+    if (breach_count > 0) return State::violated;
+    if (doubt_count > 0) return State::not_checked;
+    if (!unpromised.empty()) return State::not_promised;
+    return exercised > 0 ? State::held : State::not_exercised;
+  }
+  std::string_view state_text() const {
+    constexpr std::string_view kTexts[] = {"held", "violated", "not promised", "not exercised", "not checked"};
+    return kTexts[static_cast<std::size_t>(state())];
+  }
 };
 
 struct ExpectationFinding {

@@ -1,9 +1,6 @@
-#include "patterns/registry.h"
 #include "run/invariants.h"
-#include "scenario/ways.h"
 
 #include <algorithm>
-#include <map>
 #include <set>
 
 namespace orrery {
@@ -17,57 +14,30 @@ constexpr std::size_t kBreachesKept = 5;
 // no Record but their own, so that they may come late.
 constexpr std::size_t kHandedOver = 256;
 
-// By position of the group: its nodes.
-std::vector<std::vector<NodeId>> nodes_by_group(const Scenario& scenario) {
-  std::map<std::string_view, std::size_t> position;
-  for (const Group& group : scenario.groups) position.emplace(group.name, position.size());
-  std::vector<std::vector<NodeId>> nodes(scenario.groups.size());
-  for (std::uint32_t i = 0; i < scenario.placements.size(); ++i)
-    nodes[position.at(scenario.placements[i].group)].push_back(NodeId{i});
-  return nodes;
+bool selects(const Observer& observer, const Record& invoked) {
+  const auto is_in = [](const GroupSpec& group, NodeId node) {
+    return index(node) >= index(group.nodes.front()) && index(node) <= index(group.nodes.back());
+  };
+  return is_in(*observer.group, invoked.node) && (invoked.peer == kNoNode || is_in(*observer.called, invoked.peer)) &&
+         observer.has_key(invoked.b);
 }
 
 }  // namespace
 
 Invariants::Invariants(const Scenario& scenario) : scenario_(scenario), bundles_of_(scenario.placements.size()) {
-  const std::vector<std::vector<NodeId>> nodes = nodes_by_group(scenario);
-  std::map<std::string_view, std::vector<NodeId>> callers;
-  for (std::size_t i = 0; i < nodes.size(); ++i)
-    for (const Call& call : scenario.groups[i].values.calls())
-      callers[call.target].insert(callers[call.target].end(), nodes[i].begin(), nodes[i].end());
-  std::vector<const Group*> system;
-  for (const Group& group : scenario.groups) system.push_back(&group);
-  for (std::size_t i = 0; i < nodes.size(); ++i) {
-    const Group& group = scenario.groups[i];
-    CheckedGroup checked{group.name, nodes[i], &group.values, callers[group.name]};
-    const Ways ways = ways_to(system, group.name);
-    checked.has_plain_ways = ways.are_plain;
-    checked.keys = ways.keys;
-    for (const Parameter& parameter : group.values.declared()) {
-      if (parameter.type != ParameterType::group_name || !group.values.has(parameter.path)) continue;
-      const auto named = std::find_if(scenario.groups.begin(), scenario.groups.end(), [&](const Group& other) {
-        return other.name == group.values.word(parameter.path);
-      });
-      checked.ties.emplace(parameter.path, nodes[static_cast<std::size_t>(named - scenario.groups.begin())]);
-    }
-    if (group.kind->chooses)
-      for (std::size_t other = 0; other < nodes.size(); ++other)
-        for (const Call& call : group.values.calls())
-          if (call.target == scenario.groups[other].name)
-            checked.called.insert(checked.called.end(), nodes[other].begin(), nodes[other].end());
-    for (const Group* origin : ways.origins) {
-      const auto& of_origin = nodes[static_cast<std::size_t>(origin - scenario.groups.data())];
-      checked.origins.insert(checked.origins.end(), of_origin.begin(), of_origin.end());
-    }
-    make_bundle(*group.kind, checked);
-  }
+  if (scenario.groups.empty()) return;
+  const SystemGraph& system = system_of(scenario.groups.front().values);
+  for (const GroupSpec& group : system.groups()) make_bundle(checks_of(system, group));
 }
 
-void Invariants::make_bundle(const NodeKind& kind, const CheckedGroup& group) {
-  std::vector<std::unique_ptr<Checker>> checkers = make_checkers(kind, group);
+void Invariants::make_bundle(GroupChecks checks) {
+  auto& [group, observers, checkers, omitted] = checks;
+  omitted_.insert(omitted_.end(), omitted.begin(), omitted.end());
   if (checkers.empty()) return;
   const auto position = static_cast<std::uint32_t>(bundles_.size());
   Bundle& bundle = bundles_.emplace_back();
+  bundle.observers = std::move(observers);
+  bundle.origins = CheckedNodes(group.origins);
   for (auto& checker : checkers) {
     bundle.checkers.push_back(checker.get());
     bundle.reads_traffic = bundle.reads_traffic || checker->reads_traffic();
@@ -92,6 +62,9 @@ void Invariants::on_batch(const RecordBatch& batch) {
   const auto give = [this](std::uint32_t position, const Record& record) {
     Bundle& bundle = bundles_[position];
     if (is_traffic(record.kind) && !bundle.reads_traffic) return;
+    if (record.kind == RecordKind::invoked && bundle.origins.position(record.node) &&
+        std::ranges::none_of(bundle.observers, [&](const Observer& observer) { return selects(observer, record); }))
+      return;
     bundle.records.push_back(record);
     if (bundle.records.size() == kHandedOver) hand_over(bundle);
   };
@@ -126,12 +99,14 @@ std::vector<InvariantFinding> Invariants::findings() const {
              (expected.variant.empty() || expected.variant == scenario_.variant);
     });
   };
+  const auto finding_of = [&](const std::string& name, const std::string& claim) {
+    auto finding = std::ranges::find(findings, name, &InvariantFinding::name);
+    if (finding == findings.end()) finding = findings.insert(findings.end(), {name, claim, 0, {}, 0});
+    finding->breach_is_expected = breach_is_expected(name);
+    return finding;
+  };
   for (const auto& checker : checkers_) {
-    auto finding = std::find_if(findings.begin(), findings.end(),
-                                [&](const InvariantFinding& known) { return known.name == checker->name(); });
-    if (finding == findings.end())
-      finding = findings.insert(findings.end(), {checker->name(), checker->claim(), 0, {}, 0});
-    finding->breach_is_expected = breach_is_expected(finding->name);
+    const auto finding = finding_of(checker->name(), checker->claim());
     finding->exercised += checker->exercised();
     finding->breach_count += checker->violations().size();
     for (const Violation& violation : checker->violations())
@@ -141,6 +116,15 @@ std::vector<InvariantFinding> Invariants::findings() const {
     for (const Doubt& doubt : checker->doubts())
       if (finding->doubts.size() < kBreachesKept)
         finding->doubts.push_back({doubt.time, node_name(doubt.node), doubt.text, doubt.record});
+  }
+  for (const OmittedInvariant& omitted : omitted_) {
+    const auto finding = finding_of(omitted.name, omitted.claim);
+    if (omitted.is_promised) {
+      ++finding->doubt_count;
+      finding->doubts.push_back({Instant::start(), {}, omitted.reason});
+    } else if (finding->unpromised.empty()) {
+      finding->unpromised = omitted.reason;
+    }
   }
   return findings;
 }

@@ -6,8 +6,10 @@
 #include <vector>
 
 #include "core/sink.h"
+#include "kit/checked_nodes.h"
 #include "kit/checker.h"
 #include "run/expectations.h"
+#include "scenario/group_checks.h"
 #include "scenario/scenario.h"
 
 namespace orrery {
@@ -35,15 +37,19 @@ class Invariants final : public Sink {
     std::vector<Checker*> checkers;
     std::vector<Record> records;
     bool reads_traffic = false;
+    // Of the origins' operations, the checkers see only those that an observer sends to the group.
+    CheckedNodes origins{{}};
+    std::vector<Observer> observers;
   };
 
-  void make_bundle(const NodeKind& kind, const CheckedGroup& group);
+  void make_bundle(GroupChecks checks);
   void hand_over(Bundle& bundle);
   std::string node_name(NodeId node) const;  // empty: no node in particular
 
   const Scenario& scenario_;
   std::vector<std::unique_ptr<Checker>> checkers_;
   std::vector<Bundle> bundles_;
+  std::vector<OmittedInvariant> omitted_;
   bool reads_traffic_ = false;                          // any of them
   std::vector<std::vector<std::uint32_t>> bundles_of_;  // by node: positions in bundles_
 };

@@ -56,6 +56,7 @@ Measure& Metrics::measure_for(const MetricQuery& query, std::size_t node_count) 
   known = family.make != nullptr ? family.make(std::move(nodes), query.window, family.metrics)
                                  : std::make_unique<EventMeasure>(std::move(nodes), query.window, family.metrics);
   Measure& measure = *known;
+  if (query.system != nullptr) measure.on_system(*query.system);
   if (measure.reads_rows()) {
     row_readers_.push_back(&measure);
     return measure;

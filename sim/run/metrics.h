@@ -20,6 +20,7 @@ struct MetricQuery {
   std::string statistic;  // of a histogram, one of kMetricStatistics; otherwise empty
   std::vector<NodeId> nodes;
   Window window;
+  const SystemGraph* system = nullptr;
 };
 
 class Metrics final : public Sink {

@@ -71,11 +71,14 @@ std::string invariants_text(const std::vector<InvariantFinding>& invariants, con
            fmt::format("violated {} in {} checks{}", times_text(invariant.breach_count), invariant.exercised,
                        invariant.breach_is_expected ? ", as expected" : ""));
     else if (invariant.doubt_count > 0)
-      line(Verdict::undecided, "undecided", invariant.name, "not fully checked; exercised " + tests);
+      line(Verdict::undecided, "undecided", invariant.name,
+           invariant.exercised == 0 ? "not checked" : "not checked in full; exercised " + tests);
     else if (invariant.exercised > 0)
       line(Verdict::held, "held", invariant.name, "exercised " + tests);
-    else
+    else if (invariant.unpromised.empty())
       untested += (untested.empty() ? "" : ", ") + invariant.name;
+    if (!invariant.unpromised.empty())
+      line(Verdict::undecided, "n/a", invariant.name, "not promised: " + invariant.unpromised);
     text += breaches_text(invariant.breaches, page) + breaches_text(invariant.doubts, page);
   }
   if (!untested.empty()) line(Verdict::undecided, "untested", untested, "not exercised in this run");

@@ -64,6 +64,10 @@ std::string breach_text(const InvariantFinding::Breach& breach) {
                      breach.text);
 }
 
+std::string doubt_text(const InvariantFinding::Breach& doubt) {
+  return doubt.time == Instant::start() ? "not checked: " + doubt.text : "not checked " + breach_text(doubt);
+}
+
 // What was expected and what came of it: first what failed, then what is undecided, each in the order of the file.
 std::vector<Judged> judged(std::span<const RunResult> results, std::span<const ExpectationFinding> comparisons) {
   constexpr int kLast = 1 << 30;
@@ -84,7 +88,7 @@ std::vector<Judged> judged(std::span<const RunResult> results, std::span<const E
       if (invariant.breach_count > 0 && !invariant.breach_is_expected)
         add(result.variant, kLast, Verdict::failed, invariant.name, breach_text(invariant.breaches.front()));
       else if (invariant.doubt_count > 0)
-        add(result.variant, kLast, Verdict::undecided, invariant.name, breach_text(invariant.doubts.front()));
+        add(result.variant, kLast, Verdict::undecided, invariant.name, doubt_text(invariant.doubts.front()));
     }
   }
   for (const ExpectationFinding& found : comparisons)

@@ -128,14 +128,21 @@ Json invariant_json(const InvariantFinding& invariant) {
               {"first_violations", breaches_json(invariant.breaches)},
               {"doubts", invariant.doubt_count},
               {"first_doubts", breaches_json(invariant.doubts)},
-              {"violation_expected", invariant.breach_is_expected}};
+              {"violation_expected", invariant.breach_is_expected},
+              {"state", invariant.state_text()},
+              {"not_promised_because", invariant.unpromised}};
 }
 
 InvariantFinding invariant_from(const Json& json) {
-  return {json.at("name"),       json.at("claim"),
-          json.at("exercised"),  breaches_from(json.at("first_violations")),
-          json.at("violations"), breaches_from(json.at("first_doubts")),
-          json.at("doubts"),     json.at("violation_expected")};
+  return {json.at("name"),
+          json.at("claim"),
+          json.at("exercised"),
+          breaches_from(json.at("first_violations")),
+          json.at("violations"),
+          breaches_from(json.at("first_doubts")),
+          json.at("doubts"),
+          json.at("violation_expected"),
+          json.value("not_promised_because", "")};
 }
 
 Json line_json(const StoryLine& line) {

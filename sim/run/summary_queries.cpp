@@ -37,6 +37,7 @@ std::vector<MetricQuery> told_queries(const Group& group, const std::vector<Node
       if (has_policy) ask(queries, metric, metric.*told, nodes, window);
     }
   }
+  for (MetricQuery& query : queries) query.system = group.values.system();
   return queries;
 }
 

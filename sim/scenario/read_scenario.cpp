@@ -1,4 +1,5 @@
 #include "scenario/read_scenario.h"
+#include "scenario/group_checks.h"
 
 #include <algorithm>
 #include <tuple>
@@ -23,12 +24,17 @@ namespace {
 // The names of the invariants that the system's checkers hold, each once.
 std::vector<std::string> checker_names(const std::vector<ReadGroup>& groups) {
   std::vector<std::string> names;
-  std::uint32_t first = 0;
-  for (const ReadGroup& read : groups) {
-    CheckedGroup checked{read.group.name, {}, &read.group.values};
-    for (int i = 0; i < read.group.count; ++i) checked.nodes.push_back(NodeId{first++});
-    for (const auto& checker : make_checkers(*read.group.kind, checked))
-      if (std::find(names.begin(), names.end(), checker->name()) == names.end()) names.push_back(checker->name());
+  const auto add = [&](const std::string& name) {
+    if (std::ranges::count(names, name) == 0) names.push_back(name);
+  };
+  const SystemGraph& system = system_of(groups.front().group.values);
+  for (const GroupSpec& group : system.groups()) {
+    // Another variant, or a setting, may give the group a direct client.
+    for (const auto& checker : make_checkers(*group.kind, {group.name, group.nodes, &group.values}))
+      add(checker->name());
+    const GroupChecks checks = checks_of(system, group);
+    for (const auto& checker : checks.checkers) add(checker->name());
+    for (const OmittedInvariant& omitted : checks.omitted) add(omitted.name);
   }
   return names;
 }
@@ -67,7 +73,7 @@ Scenario read_scenario(LoadContext& load, const YamlNode& root, const std::strin
   collect_faults(load, fields, references);
 
   // Parameters that are wrong make no checkers, nor does a kind that is not known.
-  const bool has_checkers = !load.reporter.has_errors();
+  const bool has_checkers = !load.reporter.has_errors() && !system.groups.empty();
   std::vector<std::string> checkers;
   if (has_checkers) checkers = checker_names(system.groups);
 

@@ -7,9 +7,9 @@
 
 #include "core/value_text.h"
 #include "patterns/registry.h"
+#include "scenario/check_links.h"
 #include "scenario/read_calls.h"
 #include "scenario/replica_sets.h"
-#include "scenario/ways.h"
 
 namespace orrery {
 namespace {
@@ -387,51 +387,11 @@ void link_groups(LoadContext& load, const std::vector<const YamlEntry*>& entries
   for (const ReadGroup& read : groups)
     specs.push_back({read.group.name, read.group.kind, read.group.values, std::vector<NodeId>(read.group.count)});
   const auto system = std::make_shared<const SystemGraph>(std::move(specs));
-  for (std::size_t i = 0; i < groups.size(); ++i) {
-    groups[i].group.values.set_system(system);
-    const GroupSpec& group = system->groups()[i];
-    if (const std::string misfit = group.kind->misfit ? group.kind->misfit(group) : ""; !misfit.empty())
-      load.reporter.error(culprit_place(entries[i]->value, misfit, groups[i].place),
-                          fmt::format("group '{}': {}", group.name, misfit));
-  }
-}
-
-// What is asked of a store must be what it answers, however many groups lie between.
-void check_operations(LoadContext& load, const std::vector<ReadGroup>& groups) {
-  std::vector<const Group*> system;
-  for (const ReadGroup& read : groups) system.push_back(&read.group);
-  for (const ReadGroup& store : groups) {
-    if (store.group.kind == nullptr || !store.group.kind->answers) continue;
-    std::vector<std::string_view> answers;
-    for (const Name operation : store.group.kind->answers(store.group.values)) answers.push_back(operation.text());
-    if (answers.empty()) continue;
-    for (const Group* client : ways_to(system, store.group.name).origins) {
-      const auto is_answered = [&](std::string_view operation) {
-        return std::find(answers.begin(), answers.end(), operation) != answers.end();
-      };
-      const bool has_choice = client->values.declared().find("mix") != nullptr;
-      const auto read =
-          std::find_if(groups.begin(), groups.end(), [&](const ReadGroup& one) { return &one.group == client; });
-      if (has_choice && client->values.has("mix")) {
-        for (const auto& [operation, share] : client->values.shares("mix"))
-          if (share > 0 && !is_answered(operation))
-            load.reporter.error(read->place,
-                                fmt::format("mix: the operations of '{}' reach '{}', which supports {}, found {}",
-                                            client->name, store.group.name, one_of(answers), in_quotes(operation)));
-        continue;
-      }
-      if (!has_choice || is_answered(client->values.word("operation"))) continue;
-      if (!is_answered("put"))
-        load.reporter.error(
-            read->place,
-            fmt::format("operation: the operations of '{}' reach '{}', which supports {}, found {}", client->name,
-                        store.group.name, one_of(answers), in_quotes(client->values.word("operation"))));
-      else
-        load.reporter.error(read->place,
-                            fmt::format("group '{}' lacks the key 'mix': its operations reach '{}', which supports {}; "
-                                        "give their percentages, such as {{ get: 90%, put: 10% }}",
-                                        client->name, store.group.name, one_of(answers)));
-    }
+  for (ReadGroup& read : groups) read.group.values.set_system(system);
+  for (const auto& [group, text] : link_errors(*system)) {
+    const auto position = static_cast<std::size_t>(group - system->groups().data());
+    load.reporter.error(culprit_place(entries[position]->value, text.substr(0, text.find(':')), groups[position].place),
+                        fmt::format("group '{}': {}", group->name, text));
   }
 }
 
@@ -449,7 +409,6 @@ std::optional<ReadSystem> read_system(LoadContext& load, const Fields& scenario)
   check_beside(load, out.groups, out.known);
   check_ties(load, entries, out);
   if (!load.reporter.has_errors()) link_groups(load, entries, out.groups);
-  if (!load.reporter.has_errors()) check_operations(load, out.groups);
   if (entries.empty())
     load.reporter.error(scenario.place_of("system"), "system: expected at least one group of nodes, found none");
   return out;

@@ -1,20 +1,39 @@
-// The ways of operations through a system: whose operations can reach a group.
+// The request paths that lead to a group, and what they let clients observe of it.
 #pragma once
 
-#include <span>
-#include <string_view>
+#include <string>
 #include <vector>
 
-#include "scenario/scenario.h"
+#include "kit/client_records.h"
+#include "kit/system_graph.h"
 
 namespace orrery {
 
-struct Ways {
-  std::vector<const Group*> origins;  // groups whose nodes have operations of their own, in the order of the system
-  // Each operation comes as one call, and is answered by the group alone: no cache, no fallback on the way.
-  bool are_plain = true;
-  KeyShare keys = {};  // of the operations that come to the group
+// The operations of one call of a client group, as far as the target group's responses reach that client.
+struct Observer {
+  const GroupSpec* group = nullptr;
+  const GroupSpec* called = nullptr;
+  // A key is routed to the target if it is in all shares of any of these paths.
+  std::vector<std::vector<KeyShare>> paths;
+  bool reads_may_be_stale = false;
+
+  bool has_key(std::int64_t key) const;
 };
-Ways ways_to(std::span<const Group* const> system, std::string_view target);
+
+// Each text is the reason, and is empty where the case does not arise.
+struct Ways {
+  std::vector<Observer> observers;
+  std::string stale_reads;    // a cache, a fallback or a read replica may answer instead
+  std::string hidden_writes;  // the group is also written by requests that appear in no history
+  std::string hidden_reads;   // it is read, but the results reach no client
+  // A router that divides the requests for one key between this group and another.
+  const GroupSpec* split_by = nullptr;
+
+  // The observers' history is complete, and every response in it comes from the group.
+  bool are_plain() const { return stale_reads.empty() && hidden_writes.empty() && split_by == nullptr; }
+};
+
+// For a router that keeps its stores in sync, such as a facade, the paths from it to those stores count too.
+Ways ways_to(const SystemGraph& system, const GroupSpec& target);
 
 }  // namespace orrery

@@ -1,10 +1,9 @@
 #include "services/metrics/service_metrics.h"
 
-#include <unordered_map>
-
 #include "core/check.h"
 #include "kit/measure_events.h"
 #include "services/calls/call_events.h"
+#include "services/metrics/duplicate_effects.h"
 #include "services/protocol/service_call.h"
 #include "services/protocol/service_events.h"
 
@@ -140,7 +139,8 @@ constexpr Metric kOfRequests[] = {
     {.name = "double_effects",
      .unit = MetricUnit::count,
      .help = "Number of times that a request's side effect, such as a card charge, was applied again, for example "
-             "after a retry. A repeat on another instance also counts if both instances are measured",
+             "after a retry, under the same idempotency key or a new one. A repeat on another instance also counts if "
+             "both instances are measured",
      .summary = "figure"},
 };
 
@@ -202,6 +202,7 @@ class ArrivalsMeasure final : public Measure {
 class RequestsMeasure final : public EventMeasure {
  public:
   using EventMeasure::EventMeasure;
+  void on_system(const SystemGraph& system) override { effects_.set_system(system); }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
     if (metric == "double_effects") return static_cast<double>(double_effects_);
     return EventMeasure::figure(metric, statistic);
@@ -210,13 +211,12 @@ class RequestsMeasure final : public EventMeasure {
  private:
   void on_event(const Record& event, bool is_counted) override {
     if (event.name != kEffectApplied.id()) return;
-    const bool is_double = ++had_[event.b] > 1;
+    const bool is_double = effects_.is_duplicate(event);
     if (is_counted && is_double) ++double_effects_;
   }
 
   std::int64_t double_effects_ = 0;
-  // How often each effect was had, by its key, from any time of the run; never walked.
-  std::unordered_map<std::int64_t, std::int64_t> had_;
+  DuplicateEffects effects_;
 };
 
 class QueuesMeasure final : public Measure {

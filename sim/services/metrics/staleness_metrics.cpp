@@ -1,5 +1,9 @@
 #include "services/metrics/staleness_metrics.h"
 
+#include <algorithm>
+
+#include <boost/pending/disjoint_sets.hpp>
+
 #include "core/check.h"
 #include "kit/node_kind.h"
 
@@ -32,6 +36,13 @@ constexpr Metric kOfStaleness[] = {
              "read started"},
 };
 
+bool leads_to_data(const SystemGraph& system, const GroupSpec& group) {
+  if (group.kind->is_broker) return false;
+  return group.kind->weakens_reads || !system.stores_behind(group.name).empty() ||
+         std::ranges::any_of(group.values.calls(),
+                             [&](const Call& call) { return system.find(call.target)->kind->weakens_reads; });
+}
+
 }  // namespace
 
 constinit const MetricFamily staleness_metrics{
@@ -39,8 +50,30 @@ constinit const MetricFamily staleness_metrics{
     [](const NodeKind& kind) { return kind.has_operations && kind.parameters->find("mix") != nullptr; }, kOfStaleness,
     make_measure<StalenessMeasure>};
 
+void StalenessMeasure::on_system(const SystemGraph& system) {
+  const auto groups = system.groups();
+  boost::disjoint_sets_with_storage<> sharing(groups.size());
+  const auto join = [&](const GroupSpec& one, const GroupSpec* other) {
+    sharing.union_set(static_cast<std::size_t>(&one - groups.data()), static_cast<std::size_t>(other - groups.data()));
+  };
+  for (const GroupSpec& group : groups) {
+    if (group.kind->is_broker) continue;
+    for (const Call& call : group.values.calls())
+      if (const GroupSpec* target = system.find(call.target); leads_to_data(system, *target)) join(group, target);
+    if (const GroupSpec* store = group.kind->serves ? system.linked(group.values, "store") : nullptr)
+      join(group, store);
+    if (group.kind->is_read_replica)
+      for (const GroupSpec* producer : system.producers_for(group.values)) join(group, producer);
+  }
+  histories_.resize(groups.size());
+  for (std::size_t i = 0; i < groups.size(); ++i)
+    history_of_.insert(history_of_.end(), groups[i].nodes.size(), static_cast<std::uint32_t>(sharing.find_set(i)));
+}
+
 void StalenessMeasure::on_record(const Record& record) {
-  const std::optional<ReadAge> read = reads_.follow(record);
+  if (is_traffic(record.kind)) return;
+  ReadAges& history = histories_[index(record.node) < history_of_.size() ? history_of_[index(record.node)] : 0];
+  const std::optional<ReadAge> read = history.follow(record);
   if (!read || !counts(record)) return;
   ++all_;
   if (read->versions > 0) ++stale_;

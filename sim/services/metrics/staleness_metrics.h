@@ -13,6 +13,7 @@ class StalenessMeasure final : public Measure {
   using Measure::Measure;
 
   std::span<const RecordKind> kinds() const override { return {}; }
+  void on_system(const SystemGraph& system) override;
   void on_record(const Record& record) override;
   // What others were told, or have written, decides what is old.
   bool reads_rows() const override { return true; }
@@ -22,7 +23,9 @@ class StalenessMeasure final : public Measure {
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
 
  private:
-  ReadAges reads_;
+  // Versions of different stores are unrelated, so clients that share no data have separate histories.
+  std::vector<ReadAges> histories_{1};
+  std::vector<std::uint32_t> history_of_;  // by node; empty: all share one
   std::int64_t all_ = 0, stale_ = 0, of_own_ = 0, own_missed_ = 0, gone_back_ = 0;
   Histogram age_, versions_;
 };

@@ -29,13 +29,15 @@ NodeKind mqtt_broker_kind() {
               "can store them for offline clients",
           .parameters = &MqttBroker::parameters,
           .events = MqttBroker::events,
-          .messages = message_types<MqttConnack, MqttDisconnect, MqttPublish, MqttAck, MqttPong, ServiceAnswer, HealthReport>(),
+          .messages =
+              message_types<MqttConnack, MqttDisconnect, MqttPublish, MqttAck, MqttPong, ServiceAnswer, HealthReport>(),
           .make = MqttBroker::make,
           .misfit = mqtt_link_misfit,
           .serves = true,
           .make_reader = make_mqtt_reader,
           .make_writer = make_mqtt_writer,
           .is_broker = true,
+          .has_any_topic = true,
           .is_single = true,
           .main_settings = {"max_queued"}};
 }

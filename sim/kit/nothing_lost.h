@@ -1,0 +1,46 @@
+// Acknowledged writes are kept, judged by the versions in the responses. It needs no complete history and no knowledge
+// of the state machine, so it also applies where linearizability is not promised or cannot be searched.
+#pragma once
+
+#include <map>
+#include <set>
+#include <vector>
+
+#include "core/flat_table.h"
+#include "kit/checked_nodes.h"
+#include "kit/checker.h"
+
+namespace orrery {
+
+class WritesKept final : public Checker {
+ public:
+  // Of `stale_readers`, which are among the clients, only writes are judged.
+  explicit WritesKept(std::vector<NodeId> clients, std::vector<NodeId> stale_readers = {})
+      : clients_(std::move(clients)), stale_readers_(std::move(stale_readers)), open_(clients_.size()) {}
+
+  std::string name() const override { return "nothing-lost"; }
+  std::string claim() const override {
+    return "An acknowledged write is never lost: later writes of its key get a higher version, and later reads that "
+           "bypass caches and read models return at least its version";
+  }
+  std::string counts() const override { return "every response for a key that has an acknowledged write"; }
+  void on_start(const RunInfo& info) override { clients_.on_start(info); }
+  bool reads_traffic() const override { return false; }
+  void on_batch(const RecordBatch& batch) override;
+
+ private:
+  struct Open {
+    std::int64_t key = 0;
+    std::int64_t acknowledged = 0;  // the key's version when the request began
+    bool is_read = false;
+  };
+
+  void invoke(const Record& record, std::size_t client);
+  void succeed(const Record& record, std::size_t client);
+
+  CheckedNodes clients_, stale_readers_;
+  std::vector<std::map<std::int64_t, Open>> open_;  // by client and operation number
+  FlatTable<std::int64_t> acknowledged_;            // by key: the highest version
+};
+
+}  // namespace orrery

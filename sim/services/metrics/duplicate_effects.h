@@ -1,0 +1,31 @@
+// Recognises side effects that were applied again. The idempotency key alone does not tell, because a faulty retry can
+// carry a new key: a client operation also has no more effects at a group than its request paths to that group.
+#pragma once
+
+#include <map>
+
+#include "core/flat_table.h"
+#include "core/record.h"
+#include "kit/system_graph.h"
+
+namespace orrery {
+
+class DuplicateEffects {
+ public:
+  // Without it, effects are told apart by key only.
+  void set_system(const SystemGraph& system) { system_ = &system; }
+
+  // Takes every effect_applied event in order.
+  bool is_duplicate(const Record& effect);
+
+ private:
+  // How many requests to `to` result from one request to `from`, without retries.
+  std::int64_t requests(const GroupSpec& from, const GroupSpec& to);
+
+  const SystemGraph* system_ = nullptr;
+  FlatTable<bool> keys_;
+  FlatTable<std::int64_t> counts_;  // by a digest of operation and group
+  std::map<std::pair<const GroupSpec*, const GroupSpec*>, std::int64_t> requests_;
+};
+
+}  // namespace orrery
