@@ -1,9 +1,11 @@
 #include "patterns/optimistic_locking/row_writer.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
+#include "kit/node_kind.h"
 #include "services/clients/client_events.h"
 #include "services/data/key_value.h"
 
@@ -14,10 +16,20 @@ namespace {
 constexpr Name kUpdate{"update"};
 constexpr std::string_view kPolicies[] = {"retry", "retry.max_attempts", "retry.backoff", "retry.jitter", "timeout"};
 
+// Without retries: after a failure the writer must read again.
+std::vector<Call> single_attempt(const Call& call) {
+  return {{call.target,
+           ParameterValues(call_policies, {{"timeout", call.policies.text("timeout")}, {"balance", "leader"}})}};
+}
+
+bool has_separate_rows(const GroupSpec* target) {
+  return target == nullptr || target->kind->name == "service" || target->kind->name == "versioned-row";
+}
+
 }  // namespace
 
 const Parameters RowWriter::parameters{};
-const std::vector<DomainEvent> RowWriter::events{client::kRetried, client::kGaveUp};
+const std::vector<DomainEvent> RowWriter::events = calls::events_with({client::kRetried});
 
 std::unique_ptr<Node> RowWriter::make(const ParameterValues& values) { return std::make_unique<RowWriter>(values); }
 
@@ -35,9 +47,13 @@ std::string RowWriter::contradiction(const ParameterValues& values) {
 }
 
 RowWriter::RowWriter(const ParameterValues& values)
-    : target_(values.calls().front().target), policies_(values.calls().front().policies) {}
+    : target_(values.calls().front().target),
+      policies_(values.calls().front().policies),
+      has_separate_rows_(has_separate_rows(system_of(values).find(target_))),
+      callers_(single_attempt(values.calls().front()), *this) {}
 
 void RowWriter::on_start(Context& ctx) {
+  callers_.start(ctx);
   store_ = ctx.group(target_).front();
   operation_ = ctx.invoke(kUpdate, 0, 0);
   begin_attempt(ctx);
@@ -47,45 +63,27 @@ void RowWriter::begin_attempt(Context& ctx) {
   ++attempt_;
   has_written_ = false;
   if (attempt_ > 1) ctx.record(client::kRetried, store_, operation_, attempt_);
-  timeout_ = ctx.set_timer(client::kTimeout, policies_.timeout);
   ask(ctx, {KeyValueStore::kGet});
 }
 
-// The read of an attempt is its first call, the write its second: an answer to any other came too late.
 void RowWriter::ask(Context& ctx, const Operation& operation) {
   const Origin origin{ctx.self(), operation_, operation_ - 1};
   const std::int64_t number = 2 * attempt_ + (has_written_ ? 1 : 0);
-  ctx.send(store_, ServiceCall{.from = {number},
-                               .origin = origin,
-                               .idempotency_key = idempotency_key(idempotency_key(origin), number),
-                               .operation = operation,
-                               .attempt = static_cast<std::int32_t>(attempt_)});
+  callers_[0].call(ctx, {origin, idempotency_key(idempotency_key(origin), number), operation}, 0);
 }
 
-void RowWriter::on_message(Context& ctx, const Envelope& envelope) {
-  match(envelope, [&](const ServiceAnswer& answer) { on_answer(ctx, answer); });
-}
-
-void RowWriter::on_answer(Context& ctx, const ServiceAnswer& answer) {
-  if (timeout_ == TimerId{} || answer.to.number != 2 * attempt_ + (has_written_ ? 1 : 0)) return;
-  const bool is_ok = answer.result.status == AnswerStatus::ok;
-  if (is_ok && !has_written_) {
-    has_written_ = true;
-    return ask(ctx, {.what = KeyValueStore::kPut, .value = operation_, .expected = answer.result.version});
+void RowWriter::on_call_end(Context& ctx, std::uint64_t, const CallEnd& call) {
+  if (!call.is_ok) {
+    may_have_effect_ = may_have_effect_ || (has_written_ && call.may_have_effect);
+    return fail_attempt(ctx);
   }
-  ctx.cancel_timer(timeout_);
-  timeout_ = TimerId{};
-  if (is_ok) return end(ctx, Outcome::ok);
-  may_have_effect_ = may_have_effect_ || answer.has_effect;
-  fail_attempt(ctx);
+  if (std::exchange(has_written_, true)) return end(ctx, Outcome::ok);
+  ask(ctx, {.what = KeyValueStore::kPut, .value = operation_, .expected = call.result.version});
 }
 
 void RowWriter::on_timer(Context& ctx, TimerId timer) {
   if (timer == pause_) return begin_attempt(ctx);
-  if (timer != timeout_) return;
-  timeout_ = TimerId{};
-  may_have_effect_ = may_have_effect_ || has_written_;
-  fail_attempt(ctx);
+  callers_.on_timer(ctx, timer);
 }
 
 void RowWriter::fail_attempt(Context& ctx) {
@@ -96,6 +94,6 @@ void RowWriter::fail_attempt(Context& ctx) {
   pause_ = ctx.set_timer(client::kPause, backoff_.next(policies_.retry, ctx.random(client::kBackoffDraws)));
 }
 
-void RowWriter::end(Context& ctx, Outcome outcome) { ctx.complete(operation_, outcome); }
+void RowWriter::end(Context& ctx, Outcome outcome) { ctx.complete(std::exchange(operation_, 0), outcome); }
 
 }  // namespace orrery

@@ -7,7 +7,8 @@
 //      |                    v
 //      +---pause over--- pausing          attempts used up: failed, or info where a write was not answered
 //
-// It is a client whose one operation is `update`: an attempt is a read and the write that follows.
+// It is a client whose one operation is `update`: an attempt is a read and the write that follows. The
+// timeout applies to each of the two calls, and the retry policy to the attempt as a whole.
 #pragma once
 
 #include <memory>
@@ -17,13 +18,14 @@
 
 #include "core/node.h"
 #include "core/parameters.h"
+#include "services/calls/caller_set.h"
 #include "services/calls/policies.h"
 #include "services/calls/retry.h"
 #include "services/protocol/service_call.h"
 
 namespace orrery {
 
-class RowWriter final : public Node {
+class RowWriter final : public Node, private CallOwner {
  public:
   static const Parameters parameters;  // none: its call's policies say all
   static const std::vector<DomainEvent> events;
@@ -31,31 +33,35 @@ class RowWriter final : public Node {
   // Empty where the values agree; otherwise what must hold between which.
   static std::string contradiction(const ParameterValues& values);
 
-  // `values` has one call; its first node has the row.
+  // `values` has one call. If the instances of its target have separate data, the first one has the row.
   explicit RowWriter(const ParameterValues& values);
 
   void on_start(Context& ctx) override;
   // What it had begun when it crashed has no end, and it begins nothing new.
-  void on_restart(Context&) override {}
-  void on_message(Context& ctx, const Envelope& envelope) override;
+  void on_restart(Context& ctx) override { callers_.start(ctx); }
+  void on_message(Context& ctx, const Envelope& envelope) override { callers_.on_message(ctx, envelope); }
   void on_timer(Context& ctx, TimerId timer) override;
+  void on_reset(Context& ctx, NodeId peer) override { callers_.on_reset(ctx, peer); }
+  bool has_drained() const override { return operation_ == 0; }
 
  private:
   void begin_attempt(Context& ctx);
-  void on_answer(Context& ctx, const ServiceAnswer& answer);
+  NodeId route(const CallRequest&) override { return has_separate_rows_ ? store_ : kNoNode; }
+  void on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& call) override;
   void ask(Context& ctx, const Operation& operation);
   void fail_attempt(Context& ctx);
   void end(Context& ctx, Outcome outcome);
 
   const std::string target_;
   const CallPolicies policies_;
+  const bool has_separate_rows_;
+  CallerSet callers_;
   NodeId store_ = kNoNode;
-  std::int64_t operation_ = 0;
+  std::int64_t operation_ = 0;    // 0: none is open
   std::int64_t attempt_ = 0;      // 1 is the first
   bool has_written_ = false;      // the attempt at hand has sent its write
   bool may_have_effect_ = false;  // a write of this or an earlier attempt was never answered
   Backoff backoff_;
-  TimerId timeout_;
   TimerId pause_;
 };
 

@@ -11,20 +11,23 @@
 #include <vector>
 
 #include "core/sink.h"
-#include "patterns/strangler_fig/route.h"
 #include "patterns/cqrs/stored_log.h"
+#include "patterns/strangler_fig/route.h"
+#include "patterns/strangler_fig/systems.h"
 
 namespace orrery::strangler {
 
 // The stores of both systems, by the groups that a facade calls: the old one first, then those of the routes.
 class RoutedStores {
  public:
-  explicit RoutedStores(std::vector<std::string> groups) : groups_(std::move(groups)) {}
-  void on_start(std::span<const RunInfo::NodeInfo> nodes);
+  // A facade without calls counts as having one route.
+  explicit RoutedStores(const ParameterValues& facade);
 
   std::size_t routes() const { return groups_.size() - 1; }
   const std::string& group(std::size_t place) const { return groups_[place]; }
-  // The store's place among the groups; nothing where the node is none of them.
+  // The nodes that the facade calls, and the stores behind them.
+  std::vector<NodeId> nodes() const;
+  // The place of such a node's system among the groups; nothing for other nodes.
   std::optional<std::size_t> place_of(NodeId node) const;
   // The route of a new service, as events name it.
   std::size_t route_to(NodeId service) const { return place_of(service).value() - 1; }
@@ -42,10 +45,11 @@ class RoutedStores {
 // operation that it copied; what a reconciler has written is as on the other side.
 class BothSides {
  public:
-  explicit BothSides(RoutedStores stores) : stores_(std::move(stores)), logs_(stores_.routes() + 1) {}
+  explicit BothSides(RoutedStores stores)
+      : stores_(std::move(stores)), logs_(stores_.routes() + 1), commits_(logs_.size()) {}
   void on_start(std::span<const RunInfo::NodeInfo> nodes);
-  // Any domain event. It reads event_stored and events_recalled of the stores, backfilled, change_copied, and
-  // change_skipped where the answer to the copy was lost.
+  // Any domain event. It reads event_stored, events_recalled and change_committed of the stores, backfilled,
+  // change_copied, and change_skipped where the answer to the copy was lost.
   void follow(const Record& record);
 
   const RoutedStores& stores() const { return stores_; }
@@ -57,6 +61,11 @@ class BothSides {
 
  private:
   using Writer = std::pair<NodeId, std::int64_t>;  // client and operation
+  using Versions = std::map<std::int64_t, std::vector<StoredLog::Change>>;  // by entity, from version 1
+  const Versions& versions(std::size_t place) const {
+    return commits_[place].empty() ? logs_[place].entities() : commits_[place];
+  }
+  const StoredLog::Change* find(std::size_t place, std::int64_t entity, std::int64_t version) const;
   const StoredLog::Change* latest(std::size_t place, std::int64_t entity) const;
   // How many versions of an entity the new service has from the backfill.
   std::int64_t backfilled(std::int64_t entity) const;
@@ -65,6 +74,7 @@ class BothSides {
   RoutedStores stores_;
   std::set<NodeId> captures_, reconcilers_;
   std::vector<StoredLog> logs_;                                          // by place of the store
+  std::vector<Versions> commits_;                                        // the same for replicated and sharded stores
   std::map<std::pair<std::size_t, std::int64_t>, std::int64_t> copied_;  // by place and entity: which version
   std::map<std::size_t, std::int64_t> backfilled_to_;                    // by route: the old system's first event after
 };

@@ -1,13 +1,17 @@
 #include "patterns/strangler_fig/change_capture.h"
 
 #include <algorithm>
+#include <limits>
 
+#include "kit/node_kind.h"
 #include "patterns/strangler_fig/strangler_events.h"
+#include "patterns/strangler_fig/systems.h"
 #include "services/calls/call_events.h"
 #include "services/calls/policies.h"
 #include "services/data/key_value.h"
 #include "services/protocol/fence.h"
 #include "services/protocol/timer_key.h"
+#include "services/server/server.h"
 
 namespace orrery::strangler {
 
@@ -18,6 +22,22 @@ constexpr std::int64_t kBatch = 200;
 constexpr Duration kWait = Duration::seconds(1);
 constexpr Duration kAskAgain = Duration::seconds(1);
 constexpr Duration kRetryPause = Duration::milliseconds(100);
+constexpr std::int64_t kBatchTicket = std::numeric_limits<std::int64_t>::min();  // neither a key nor a fence
+
+// The idempotency key that a write had at the facade, before so many services derived their own from it. A derivation
+// cannot be reversed, so this repeats it from the client's key.
+IdempotencyKey key_at_facade(const StoredEvent& event, std::int64_t services) {
+  constexpr int kServicesBeforeFacade = 8;
+  if (services == 0) return event.effect;
+  IdempotencyKey at_facade = idempotency_key(event.origin), at_store = at_facade;
+  for (std::int64_t i = 0; i < services; ++i) at_store = idempotency_key(at_store, 0);
+  for (int i = 0; i <= kServicesBeforeFacade; ++i) {
+    if (at_store == event.effect) return at_facade;
+    at_facade = idempotency_key(at_facade, 0);
+    at_store = idempotency_key(at_store, 0);
+  }
+  return event.effect;
+}
 
 }  // namespace
 
@@ -59,45 +79,69 @@ ChangeCapture::ChangeCapture(const ParameterValues& values)
       is_reverse_(values.boolean("reverse")),
       counter_lead_(values.integer("counter_lead")),
       backfill_batch_(values.size("backfill.batch")),
-      backfill_pause_(values.duration("backfill.pause")) {
-  for (const Call& call : values_.calls())
-    callers_.push_back(
-        std::make_unique<Caller>(static_cast<std::uint32_t>(callers_.size()), call, static_cast<CallOwner&>(*this)));
-  routes_ = RouteMap(services());
-}
+      backfill_pause_(values.duration("backfill.pause")),
+      callers_(values_.calls(), *this),
+      routes_(services()) {}
 
 void ChangeCapture::on_start(Context& ctx) {
+  make_sources(ctx);
   begin(ctx, nullptr);
-  backfill(ctx);
 }
 
 void ChangeCapture::on_restart(Context& ctx) {
-  const auto* kept = ctx.storage().read<std::vector<std::int64_t>>(kPositionsCell);
-  backfilled_ = ready_ = kept == nullptr ? services() : static_cast<std::size_t>(kept->back());
+  make_sources(ctx);
+  const auto* kept = ctx.storage().read<std::vector<Positions>>(kPositionsCell);
+  const std::size_t without_disk = is_through_calls_ ? 0 : services();
+  backfilled_ = ready_ = kept == nullptr ? without_disk : static_cast<std::size_t>(kept->back().front());
   begin(ctx, kept);
-  backfill(ctx);
+}
+
+void ChangeCapture::make_sources(Context& ctx) {
+  const GroupSpec* self = system_of(values_).group_of(ctx.self());
+  const SystemGraph::Groups facades = facades_of(*self);
+  is_through_calls_ = migrates_through_calls(self);
+  const std::vector<SystemBehind> systems = systems_behind(values_);
+  for (const Call& call : (facades.empty() ? values_ : facades.front()->values).calls()) {
+    const std::size_t number = sources_.size();
+    Source& source = sources_.emplace_back();
+    source.node = ctx.group(call.target).front();
+    const GroupSpec* store = systems[number].stores.front();
+    source.reader = store->kind->make_reader(
+        {.source = store, .batch = kBatch, .wait = kWait, .number = static_cast<std::int32_t>(number)}, *this);
+    source.services = systems[number].services;
+    if (number == 0 && store->values.has("data_size"))
+      route_size_ = std::max<Bytes>(1, store->values.size("data_size") / static_cast<Bytes>(services()));
+  }
 }
 
 // The numbers of its operations begin at its clock: a store remembers those from before a crash.
-void ChangeCapture::begin(Context& ctx, const std::vector<std::int64_t>* kept) {
+void ChangeCapture::begin(Context& ctx, const std::vector<Positions>* kept) {
   written_ = ctx.clock().nanoseconds();
-  for (std::size_t i = 0; i < callers_.size(); ++i) {
-    callers_[i]->start(ctx);
-    sources_.push_back({ctx.group(values_.calls()[i].target).front(), FeedReader(kBatch, kWait)});
-    if (i == 0 || is_reverse_) sources_[i].reader.start(ctx, sources_[i].node, kept == nullptr ? 0 : (*kept)[i]);
+  callers_.start(ctx);
+  for (std::size_t i = 0; i < sources_.size(); ++i) {
+    if (kept != nullptr)
+      for (const std::int64_t done : (*kept)[i]) sources_[i].partitions.push_back({done});
+    if (i == 0 || is_reverse_) start_reading(ctx, i);
   }
-  show(ctx);
+  end_handler(ctx);
+  backfill(ctx);
+}
+
+void ChangeCapture::start_reading(Context& ctx, std::size_t source) {
+  Positions from;
+  for (const Partition& partition : sources_[source].partitions) from.push_back(partition.next);
+  sources_[source].reader->start(ctx, from, FeedHoles({}));
 }
 
 void ChangeCapture::on_message(Context& ctx, const Envelope& envelope) {
-  match(
-      envelope, [&](const Fetched& fetched) { on_fetched(ctx, envelope.from(), fetched); },
-      [&](const ServiceAnswer& answer) { callers_[answer.to.caller]->on_answer(ctx, answer); },
-      [&](const Drain& drain) { on_drain(ctx, envelope.from(), drain); },
-      [&](const KeysCopied& copied) { on_copied(ctx, copied); },
-      [&](const RouteNews& news) { on_news(ctx, envelope.from(), news); });
-  end_drains(ctx);
-  show(ctx);
+  const bool is_handled = callers_.on_message(ctx, envelope) ||
+                          match(
+                              envelope, [&](const Drain& drain) { on_drain(ctx, envelope.from(), drain); },
+                              [&](const KeysCopied& copied) { on_copied(ctx, copied); },
+                              [&](const RouteNews& news) { on_news(ctx, envelope.from(), news); });
+  for (reading_ = 0; !is_handled && reading_ < sources_.size(); ++reading_)
+    if (!is_retired(reading_) && sources_[reading_].reader->on_message(ctx, envelope)) break;
+  end_handler(ctx);
 }
 
 void ChangeCapture::on_timer(Context& ctx, TimerId timer) {
@@ -105,55 +149,89 @@ void ChangeCapture::on_timer(Context& ctx, TimerId timer) {
     backfill(ctx);
   } else if (const auto key = timers_.take(table_key(timer))) {
     is_fence(*key) ? raise_fence(ctx, *key) : write_next(ctx, *key);
-  } else if (std::none_of(sources_.begin(), sources_.end(),
-                          [&](Source& source) { return source.reader.on_timer(ctx, timer); })) {
-    for (const auto& caller : callers_)
-      if (caller->on_timer(ctx, timer)) break;
+  } else if (!callers_.on_timer(ctx, timer)) {
+    for (reading_ = 0; reading_ < sources_.size(); ++reading_)
+      if (sources_[reading_].reader->on_timer(ctx, timer)) break;
   }
-  end_drains(ctx);
-  show(ctx);
+  end_handler(ctx);
 }
 
 void ChangeCapture::on_reset(Context& ctx, NodeId peer) {
-  for (const auto& caller : callers_) caller->on_reset(ctx, peer);
+  callers_.on_reset(ctx, peer);
+  for (reading_ = 0; reading_ < sources_.size(); ++reading_) sources_[reading_].reader->on_reset(ctx, peer);
 }
 
-void ChangeCapture::on_order(Context& ctx, const Order& order) {
-  for (const auto& caller : callers_) caller->on_order(ctx, order);
+void ChangeCapture::on_order(Context& ctx, const Order& order) { callers_.on_order(ctx, order); }
+
+// Changes that are still open are copied after the restart.
+void ChangeCapture::on_stop(Context& ctx) {
+  keep_positions(ctx);
+  stop_sync_ = ctx.storage().sync();
 }
 
-void ChangeCapture::on_fetched(Context& ctx, NodeId from, const Fetched& fetched) {
-  for (std::size_t i = 0; i < sources_.size(); ++i) {
-    Source& source = sources_[i];
-    if (source.node != from || is_retired(i)) continue;
-    const std::int64_t first = source.reader.position();
-    if (const auto fresh = source.reader.on_fetched(ctx, from, fetched))
-      for (std::size_t n = 0; n < fresh->size(); ++n) take(ctx, i, first + static_cast<std::int64_t>(n), (*fresh)[n]);
+void ChangeCapture::on_events(Context& ctx, const EventBatch& batch) {
+  const auto number = static_cast<std::size_t>(batch.partition);
+  std::vector<Partition>& partitions = sources_[reading_].partitions;
+  if (partitions.size() <= number) partitions.resize(number + 1);
+  partitions[number].next = batch.next;
+  if (!partitions[number].first_end) partitions[number].first_end = batch.end;
+  for (std::size_t n = 0; n < batch.events->size(); ++n) {
+    const StoredEvent& event = (*batch.events)[n];
+    // One operation creates a row and moves the counter on: a store that has done one of them for its user knows its
+    // effect, and would leave the other one out. The counter is nobody's.
+    take(ctx, {reading_, number, batch.places[n].position, event, event.version - 1,
+               event.key == KeyValueStore::kCounter, ++read_});
   }
 }
 
+// Data from before the run has a size but no content. Through calls, each of its batches is a request of that size.
 void ChangeCapture::backfill(Context& ctx) {
   if (backfilled_ == services()) return;
   const auto route = static_cast<std::int64_t>(backfilled_);
+  if (is_through_calls_) {
+    if (sent_ >= route_size_) return;
+    const Origin origin{ctx.self(), ++written_};
+    const Bytes size = std::clamp(route_size_ - sent_, kDefaultWireSize, backfill_batch_);
+    return callers_[backfilled_ + 1].call(ctx, {origin, idempotency_key(origin), {KeyValueStore::kGet, route}, size},
+                                          static_cast<std::uint64_t>(kBatchTicket));
+  }
   ctx.send(sources_[0].node, CopyKeys{sources_[backfilled_ + 1].node, route, static_cast<std::int64_t>(services()),
                                       backfill_batch_, backfill_pause_});
   ctx.reset_timer(ask_again_, kBackfill, kAskAgain);
 }
 
+void ChangeCapture::on_batch_end(Context& ctx, const CallEnd& end) {
+  if (end.is_ok) sent_ += backfill_batch_;
+  if (sent_ < route_size_) ctx.reset_timer(ask_again_, kBackfill, end.is_ok ? backfill_pause_ : kRetryPause);
+}
+
+bool ChangeCapture::has_copied_history() const {
+  const std::vector<Partition>& partitions = sources_[0].partitions;
+  return !partitions.empty() && std::ranges::all_of(partitions, [](const Partition& partition) {
+    return partition.done_to() >= partition.first_end.value_or(0);
+  });
+}
+
 void ChangeCapture::on_copied(Context& ctx, const KeysCopied& copied) {
-  if (copied.remainder != static_cast<std::int64_t>(backfilled_)) return;
-  ctx.record(kBackfilled, sources_[++backfilled_].node, copied.position);
-  for (const auto& [position, event] : std::exchange(held_, {})) {
-    sources_[0].open.erase(position);
-    if (position >= copied.position || route_of(event.key) != backfilled_ - 1) take(ctx, 0, position, event);
+  if (copied.remainder == static_cast<std::int64_t>(backfilled_)) end_backfill(ctx, copied.position);
+}
+
+// The changes before `position` came with the bulk copy.
+void ChangeCapture::end_backfill(Context& ctx, std::int64_t position) {
+  ctx.record(kBackfilled, sources_[++backfilled_].node, position);
+  for (const Change& change : std::exchange(held_, {})) {
+    sources_[0].partitions[change.partition].open.erase(change.position);
+    if (change.position >= position || route_of(change.event.key) != backfilled_ - 1) take(ctx, change);
   }
   keep_positions(ctx);
   ready_kept_ = ctx.storage().sync();
+  sent_ = 0;
   backfill(ctx);
 }
 
 // Nobody may be sent to a new service that would be filled again after a crash.
 void ChangeCapture::on_synced(Context& ctx, SyncId sync) {
+  if (sync == stop_sync_) stop_sync_.reset();
   if (sync != ready_kept_) return;
   ready_ = backfilled_;
   if (controller_ != kNoNode) ctx.send(controller_, Backfilled{ready_});
@@ -168,56 +246,64 @@ void ChangeCapture::on_news(Context& ctx, NodeId controller, const RouteNews& ne
            draining.asked.epoch < (*news.routes)[draining.asked.route].epoch;
   });
   for (std::size_t route = 0; route < news.routes->size(); ++route) {
-    Source& source = sources_[route + 1];
     const bool was_retired = is_retired(route + 1);
     routes_.adopt(route, (*news.routes)[route]);
-    if (is_reverse_ && was_retired && !is_retired(route + 1))
-      source.reader.start(ctx, source.node, source.reader.position());
+    if (is_reverse_ && was_retired && !is_retired(route + 1)) start_reading(ctx, route + 1);
   }
 }
 
-void ChangeCapture::take(Context& ctx, std::size_t source, std::int64_t position, const StoredEvent& event) {
-  if (is_fence(event.key)) return on_fence_read(source, position, event);
-  if (event.origin.client == ctx.self() || sources_[source].own.erase({event.key, event.version}) > 0) return;
-  if (event.key == KeyValueStore::kCounter && (counter_lead_ == 0 || source > 0)) return;
-  sources_[source].open.insert(position);
-  if (source == 0 && event.key >= 0 && route_of(event.key) >= backfilled_) {
-    held_.emplace_back(position, event);
-    return;
-  }
-  std::deque<Change>& waiting = changes_[event.key];
-  // One operation creates a row and moves the counter on: a store that has done one of them for its user knows its
-  // effect, and would leave the other one out. The counter is nobody's.
-  waiting.push_back({source, position, event, event.version - 1, event.key == KeyValueStore::kCounter});
+bool ChangeCapture::is_on_both_sides(Context& ctx, const Change& change) {
+  Source& source = sources_[change.source];
+  const StoredEvent& event = change.event;
+  if (!is_through_calls_) return event.origin.client == ctx.self() || source.own.erase({event.key, event.version}) > 0;
+  source.versions.set(static_cast<std::uint64_t>(event.key), std::max(event.version, source.version_of(event.key)));
+  return event.origin.client == ctx.self() || sources_[target_of(change)].version_of(event.key) >= event.version;
+}
+
+void ChangeCapture::take(Context& ctx, Change change) {
+  const std::int64_t key = change.event.key;
+  if (is_fence(key)) return on_fence_read(change);
+  if (is_on_both_sides(ctx, change)) return;
+  if (key == KeyValueStore::kCounter && (counter_lead_ == 0 || change.source > 0)) return;
+  sources_[change.source].partitions[change.partition].open.insert(change.position);
+  if (!is_through_calls_ && change.source == 0 && key >= 0 && route_of(key) >= backfilled_)
+    return held_.push_back(std::move(change));
+  std::deque<Change>& waiting = changes_[key];
+  waiting.push_back(std::move(change));
   if (waiting.size() > 1) return;
-  timers_.set(table_key(ctx.set_timer(kLag, lag_.sample_duration(ctx.random(kLag)))), event.key);
+  timers_.set(table_key(ctx.set_timer(kLag, lag_.sample_duration(ctx.random(kLag)))), key);
 }
 
 void ChangeCapture::write_next(Context& ctx, std::int64_t key) {
   const Change& change = changes_.at(key).front();
-  const std::size_t target = change.source == 0 ? route_of(key) + 1 : 0;
-  const Origin origin = change.is_answered ? Origin{ctx.self(), ++written_} : change.event.origin;
+  Origin origin = change.is_answered ? Origin{ctx.self(), ++written_} : change.event.origin;
+  if (is_through_calls_ && origin.answered_to != kRedeliverable) origin.answered_to = 0;
   Operation operation{KeyValueStore::kPut, key, change.event.value};
   operation.expected = change.expected;
   if (key == KeyValueStore::kCounter) operation.value += counter_lead_;
-  const IdempotencyKey effect = change.is_answered ? idempotency_key(origin) : change.event.effect;
-  callers_[target]->call(ctx, {origin, effect, operation, kDefaultWireSize, Duration::max()},
-                         static_cast<std::uint64_t>(key));
+  const IdempotencyKey effect =
+      change.is_answered ? idempotency_key(origin) : key_at_facade(change.event, sources_[change.source].services);
+  callers_[target_of(change)].call(ctx, {origin, effect, operation, kDefaultWireSize, Duration::max()},
+                                   static_cast<std::uint64_t>(key));
 }
 
 void ChangeCapture::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) {
   const auto key = static_cast<std::int64_t>(ticket);
+  if (key == kBatchTicket) return on_batch_end(ctx, end);
   if (is_fence(key)) return on_fence_end(ctx, key, end);
   Change& change = changes_.at(key).front();
-  const NodeId target = end.answered_by;
-  const bool is_expired = !end.is_ok && end.failure == Failure::timeout && target != kNoNode;
-  if (is_expired && !change.is_answered) {
+  Source& other = sources_[target_of(change)];
+  const NodeId target = other.node;
+  // A shard that has forgotten the user's operation reports success without a version. So does a fallback.
+  const bool is_written = end.is_ok && end.result.version > 0;
+  const bool is_forgotten = was_answered_expired(end) || (end.is_ok && end.is_full && !is_written);
+  if (is_forgotten && !change.is_answered) {
     change.is_answered = true;
     return write_next(ctx, key);
   }
-  if (end.is_ok) {
+  if (is_written) {
     ctx.record(kChangeCopied, target, key, change.event.version, change.event.value);
-    if (!change.is_answered) sources_[change.source == 0 ? route_of(key) + 1 : 0].own.insert({key, end.result.version});
+    if (!change.is_answered && !is_through_calls_) other.own.insert({key, end.result.version});
     return finish(ctx, key);
   }
   if (end.is_conflict() && end.result.version >= change.event.version) {
@@ -234,8 +320,8 @@ void ChangeCapture::on_call_end(Context& ctx, std::uint64_t ticket, const CallEn
 
 void ChangeCapture::finish(Context& ctx, std::int64_t key) {
   const auto waiting = changes_.find(key);
-  Source& source = sources_[waiting->second.front().source];
-  source.open.erase(waiting->second.front().position);
+  const Change& change = waiting->second.front();
+  sources_[change.source].partitions[change.partition].open.erase(change.position);
   waiting->second.pop_front();
   if (waiting->second.empty())
     changes_.erase(waiting);
@@ -245,11 +331,14 @@ void ChangeCapture::finish(Context& ctx, std::int64_t key) {
   if (++done_ % kBatch == 0) ctx.storage().sync();
 }
 
-// The last number is that of the routes that are backfilled.
+// One element for each source, and a last one with the number of routes that are backfilled.
 void ChangeCapture::keep_positions(Context& ctx) {
-  std::vector<std::int64_t> positions;
-  for (const Source& one : sources_) positions.push_back(one.done_to());
-  positions.push_back(static_cast<std::int64_t>(backfilled_));
+  std::vector<Positions> positions;
+  for (const Source& source : sources_) {
+    Positions& done = positions.emplace_back();
+    for (const Partition& partition : source.partitions) done.push_back(partition.done_to());
+  }
+  positions.push_back({static_cast<std::int64_t>(backfilled_)});
   ctx.storage().write(kPositionsCell, std::move(positions));
 }
 
@@ -266,7 +355,7 @@ void ChangeCapture::raise_fence(Context& ctx, std::int64_t ticket) {
       if (fence_ticket(route, side) != ticket) continue;
       const Origin origin{ctx.self(), ++written_};
       const Operation operation{kRaise, fence_of(route), draining.asked.epoch};
-      return callers_[side == 0 ? 0 : route + 1]->call(
+      return callers_[side == 0 ? 0 : route + 1].call(
           ctx, {origin, idempotency_key(origin), operation, kDefaultWireSize, Duration::max()},
           static_cast<std::uint64_t>(ticket));
     }
@@ -274,7 +363,7 @@ void ChangeCapture::raise_fence(Context& ctx, std::int64_t ticket) {
 
 // Where changes go one way the new system's feed is not read: its fence is all that is waited for.
 void ChangeCapture::on_fence_end(Context& ctx, std::int64_t ticket, const CallEnd& end) {
-  if (!end.is_ok) {
+  if (!end.is_ok || end.result.version == 0) {
     timers_.set(table_key(ctx.set_timer(kLag, kRetryPause)), ticket);
   } else if (!is_reverse_) {
     for (Draining& draining : draining_)
@@ -282,10 +371,10 @@ void ChangeCapture::on_fence_end(Context& ctx, std::int64_t ticket, const CallEn
   }
 }
 
-void ChangeCapture::on_fence_read(std::size_t source, std::int64_t position, const StoredEvent& event) {
+void ChangeCapture::on_fence_read(const Change& fence) {
   for (Draining& draining : draining_)
-    if (fence_of(draining.asked.route) == event.key && draining.asked.epoch <= event.value)
-      draining.fences[source == 0 ? 0 : 1] = position;
+    if (fence_of(draining.asked.route) == fence.event.key && draining.asked.epoch <= fence.event.value)
+      draining.fences[fence.source == 0 ? 0 : 1] = fence.sequence;
 }
 
 bool ChangeCapture::is_drained(const Draining& draining) const {
@@ -294,7 +383,7 @@ bool ChangeCapture::is_drained(const Draining& draining) const {
   return std::none_of(changes_.begin(), changes_.end(), [&](const auto& of_key) {
     return route_of(of_key.first) == draining.asked.route &&
            std::any_of(of_key.second.begin(), of_key.second.end(), [&](const Change& change) {
-             return change.position < *draining.fences[change.source == 0 ? 0 : 1];
+             return change.sequence < *draining.fences[change.source == 0 ? 0 : 1];
            });
   });
 }
@@ -309,6 +398,10 @@ void ChangeCapture::end_drains(Context& ctx) {
   });
 }
 
-void ChangeCapture::show(Context& ctx) { ctx.expose(kChangesOpen, static_cast<std::int64_t>(changes_.size())); }
+void ChangeCapture::end_handler(Context& ctx) {
+  if (is_through_calls_ && sent_ >= route_size_ && has_copied_history()) end_backfill(ctx, 0);
+  end_drains(ctx);
+  ctx.expose(kChangesOpen, static_cast<std::int64_t>(changes_.size()));
+}
 
 }  // namespace orrery::strangler

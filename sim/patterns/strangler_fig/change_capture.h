@@ -18,6 +18,9 @@
 // is done after that. The fence is an event of the feed like any other; all that was written before it has been read
 // when it comes.
 //
+// Unless all systems are directly called services (systems.h), there is no bulk copy: the backfill is the old system's
+// feed from its start, written through ordinary calls.
+//
 // Of a route whose old system is retired the changes stay in the new one's feed, until the old one stands by again.
 //
 // Its calls are as a facade's: the old system first, then the new services. An entity with key k belongs to the new
@@ -37,13 +40,13 @@
 #include "core/node.h"
 #include "core/parameters.h"
 #include "patterns/strangler_fig/strangler_messages.h"
-#include "services/calls/caller.h"
-#include "services/data/feed.h"
+#include "services/calls/caller_set.h"
 #include "services/data/store_copy.h"
+#include "services/events/event_reader.h"
 
 namespace orrery::strangler {
 
-class ChangeCapture : public Node, private CallOwner {
+class ChangeCapture : public Node, private CallOwner, private EventSink {
  public:
   static const Parameters parameters;
   static const std::vector<Field> fields;
@@ -61,6 +64,8 @@ class ChangeCapture : public Node, private CallOwner {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
+  void on_stop(Context& ctx) override;
+  bool has_drained() const override { return !stop_sync_; }
 
  protected:
   // The rule that a change capture could get wrong: data are alike when changes are written, and not when they are
@@ -70,44 +75,65 @@ class ChangeCapture : public Node, private CallOwner {
  private:
   struct Change {
     std::size_t source = 0;  // which of the stores
+    std::size_t partition = 0;
     std::int64_t position = 0;
     StoredEvent event;
     std::int64_t expected = 0;  // the version on the other side that it is written over
     bool is_answered = false;   // its user asks no more
+    std::int64_t sequence = 0;  // orders the changes and fences of all partitions as they were read
+  };
+  struct Partition {
+    std::int64_t next = 0;                       // the position to read
+    std::set<std::int64_t> open = {};            // positions that are not done
+    std::optional<std::int64_t> first_end = {};  // the end of the partition when it was first read
+    std::int64_t done_to() const { return open.empty() ? next : *open.begin(); }
   };
   struct Source {
-    NodeId node = kNoNode;
-    FeedReader reader;
-    std::set<std::int64_t> open = {};                          // positions that are not done
+    NodeId node = kNoNode;  // names the system in events: the first node that the facade calls
+    std::unique_ptr<EventReader> reader = nullptr;
+    std::vector<Partition> partitions = {};
     std::set<std::pair<std::int64_t, std::int64_t>> own = {};  // key and version of what was written there
-    std::int64_t done_to() const { return open.empty() ? reader.position() : *open.begin(); }
+    FlatTable<std::int64_t> versions = {};                     // through calls: by key, the latest that was read
+    std::int64_t services = 0;                                 // as of SystemBehind
+    std::int64_t version_of(std::int64_t key) const {
+      const std::int64_t* version = versions.find(static_cast<std::uint64_t>(key));
+      return version == nullptr ? 0 : *version;
+    }
   };
   // A controller waits until all that was written before a fence is on both sides.
   struct Draining {
     NodeId controller = kNoNode;
     Drain asked;
-    std::array<std::optional<std::int64_t>, 2> fences = {};  // their positions in the feeds: old system, new one
+    std::array<std::optional<std::int64_t>, 2> fences = {};  // as Change::sequence: old system, new one
   };
 
   std::size_t services() const { return callers_.size() - 1; }
   std::size_t route_of(std::int64_t key) const { return static_cast<std::uint64_t>(key) % services(); }
-  void on_fetched(Context& ctx, NodeId from, const Fetched& fetched);
-  void take(Context& ctx, std::size_t source, std::int64_t position, const StoredEvent& event);
+  std::size_t target_of(const Change& change) const { return change.source == 0 ? route_of(change.event.key) + 1 : 0; }
+  void make_sources(Context& ctx);
+  void start_reading(Context& ctx, std::size_t source);
+  void on_events(Context& ctx, const EventBatch& batch) override;
+  void take(Context& ctx, Change change);
+  // Whether the change needs no copy, for example because it is one.
+  bool is_on_both_sides(Context& ctx, const Change& change);
   void write_next(Context& ctx, std::int64_t key);
   void on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) override;
   void finish(Context& ctx, std::int64_t key);
-  void begin(Context& ctx, const std::vector<std::int64_t>* kept);
+  void begin(Context& ctx, const std::vector<Positions>* kept);
   void keep_positions(Context& ctx);
   // Asks the old system for a copy of the next route, again and again until there is one.
   void backfill(Context& ctx);
   void on_copied(Context& ctx, const KeysCopied& copied);
+  void on_batch_end(Context& ctx, const CallEnd& end);
+  bool has_copied_history() const;
+  void end_backfill(Context& ctx, std::int64_t position);
   void on_news(Context& ctx, NodeId controller, const RouteNews& news);
   void on_drain(Context& ctx, NodeId controller, const Drain& drain);
   // Calls about fences go by what is no key: -2 and below, by route and side.
   static std::int64_t fence_ticket(std::size_t route, std::size_t side) { return fence_of(2 * route + side); }
   void raise_fence(Context& ctx, std::int64_t ticket);
   void on_fence_end(Context& ctx, std::int64_t ticket, const CallEnd& end);
-  void on_fence_read(std::size_t source, std::int64_t position, const StoredEvent& event);
+  void on_fence_read(const Change& fence);
   // Whether all that was written before the fences is on both sides.
   bool is_drained(const Draining& draining) const;
   bool is_retired(std::size_t source) const {
@@ -115,7 +141,7 @@ class ChangeCapture : public Node, private CallOwner {
            routes_[source - 1].next.stage == Stage::retired;
   }
   void end_drains(Context& ctx);
-  void show(Context& ctx);
+  void end_handler(Context& ctx);
 
   const ParameterValues values_;
   const Distribution lag_;
@@ -123,13 +149,13 @@ class ChangeCapture : public Node, private CallOwner {
   const std::int64_t counter_lead_;  // 0: counters are not copied
   const Bytes backfill_batch_;
   const Duration backfill_pause_;
-  std::vector<std::unique_ptr<Caller>> callers_;
+  CallerSet callers_;
   std::vector<Source> sources_;                             // as the callers
   std::map<std::int64_t, std::deque<Change>> changes_;      // by key, in order; the first is being written, or waits
   FlatTable<std::int64_t> timers_;                          // the keys whose next change is due then
   std::size_t backfilled_ = 0;                              // routes
   std::size_t ready_ = 0;                                   // of them those that its disk knows of
-  std::vector<std::pair<std::int64_t, StoredEvent>> held_;  // of routes that are not backfilled, by position
+  std::vector<Change> held_;                                // of routes that are not backfilled
   TimerId ask_again_;
   SyncId ready_kept_{};
   NodeId controller_ = kNoNode;
@@ -137,6 +163,13 @@ class ChangeCapture : public Node, private CallOwner {
   RouteMap routes_;
   std::int64_t written_ = 0;  // the number of its latest operation
   std::int64_t done_ = 0;
+  std::int64_t read_ = 0;    // changes and fences
+  std::size_t reading_ = 0;  // the source whose reader is handling a message or timer
+  std::optional<SyncId> stop_sync_;
+
+  bool is_through_calls_ = false;
+  Bytes route_size_ = 1;                                             // of a route's data from before the run
+  Bytes sent_ = 0;                                                   // of the route that is being backfilled
 };
 
 }  // namespace orrery::strangler

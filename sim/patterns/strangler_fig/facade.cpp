@@ -6,11 +6,14 @@
 
 #include <fmt/format.h>
 
+#include "kit/client_records.h"
 #include "patterns/strangler_fig/strangler_events.h"
+#include "patterns/strangler_fig/systems.h"
 #include "services/calls/call_events.h"
 #include "services/calls/policies.h"
 #include "services/protocol/fence.h"
 #include "services/protocol/service_events.h"
+#include "services/protocol/stretched.h"
 #include "services/protocol/timer_key.h"
 
 namespace orrery::strangler {
@@ -83,9 +86,9 @@ const Parameters Facade::parameters{
 };
 const std::vector<Field> Facade::fields{
     kOpen, kMoved, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone, calls::kProbesFailed};
-const std::vector<DomainEvent> Facade::events =
-    calls::events_with({kRouteSet, kToOld, kToNew, kCopied, kControlCopied, kTooLargeToCopy, kTooManyCopies, kCompared,
-                        kNoiseCompared, kHeldUp, kWronglyAnswered, kWaitsForMove, kEpochRefused, kHalfWritten});
+const std::vector<DomainEvent> Facade::events = calls::events_with(
+    {kRouteSet, kToOld, kToNew, kCopied, kControlCopied, kTooLargeToCopy, kTooManyCopies, kCompared, kNoiseCompared,
+     kHeldUp, kWronglyAnswered, kWaitsForMove, kEpochRefused, kHalfWritten, service::kErrorAnswered});
 const std::vector<std::string_view> Facade::orders = calls::orders_with({});
 
 std::unique_ptr<Node> Facade::make(const ParameterValues& values) { return std::make_unique<Facade>(values); }
@@ -126,10 +129,9 @@ Facade::Facade(const ParameterValues& values)
       copies_max_(values.integer("shadow.max_in_flight")),
       copied_size_max_(values.has("shadow.largest") ? std::optional(values.size("shadow.largest")) : std::nullopt),
       bears_epochs_(values.has("captures") && values.boolean("fencing")),
-      answer_size_(values.size("answer_size")) {
-  for (const Call& call : values_.calls())
-    callers_.push_back(
-        std::make_unique<Caller>(static_cast<std::uint32_t>(callers_.size()), call, static_cast<CallOwner&>(*this)));
+      is_through_calls_(migrates_through_calls(system_of(values).linked(values, "captures"))),
+      server_(values.size("answer_size")),
+      callers_(values_.calls(), *this) {
   map_ = RouteMap(routes());
   seen_.resize(routes());
   latest_.resize(routes());
@@ -137,7 +139,7 @@ Facade::Facade(const ParameterValues& values)
 }
 
 void Facade::on_start(Context& ctx) {
-  for (const auto& caller : callers_) caller->start(ctx);
+  callers_.start(ctx);
   for (const Call& call : values_.calls().subspan(1)) services_.push_back(ctx.group(call.target).front());
   if (const auto* kept = ctx.storage().read<std::vector<Route>>(kMapCell)) adopt(ctx, *kept);
   show(ctx);
@@ -150,10 +152,10 @@ void Facade::on_restart(Context& ctx) {
 }
 
 void Facade::on_message(Context& ctx, const Envelope& envelope) {
-  match(
-      envelope, [&](const ServiceCall& call) { on_call(ctx, envelope.from(), call); },
-      [&](const ServiceAnswer& answer) { callers_[answer.to.caller]->on_answer(ctx, answer); },
-      [&](const RouteNews& news) { on_news(ctx, envelope.from(), news); });
+  const bool is_handled =
+      server_.on_message(ctx, envelope, [&](const ServiceCall& call) { on_call(ctx, envelope.from(), call); }) ||
+      callers_.on_message(ctx, envelope);
+  if (!is_handled) match(envelope, [&](const RouteNews& news) { on_news(ctx, envelope.from(), news); });
   show(ctx);
 }
 
@@ -161,20 +163,17 @@ void Facade::on_timer(Context& ctx, TimerId timer) {
   if (const auto ticket = timers_.take(table_key(timer))) {
     go_on(ctx, static_cast<std::uint32_t>(*ticket / kParts), static_cast<Part>(*ticket % kParts));
   } else {
-    for (const auto& caller : callers_)
-      if (caller->on_timer(ctx, timer)) break;
+    callers_.on_timer(ctx, timer);
   }
   show(ctx);
 }
 
 void Facade::on_reset(Context& ctx, NodeId peer) {
-  for (const auto& caller : callers_) caller->on_reset(ctx, peer);
+  callers_.on_reset(ctx, peer);
   show(ctx);
 }
 
-void Facade::on_order(Context& ctx, const Order& order) {
-  for (const auto& caller : callers_) caller->on_order(ctx, order);
-}
+void Facade::on_order(Context& ctx, const Order& order) { callers_.on_order(ctx, order); }
 
 void Facade::on_news(Context& ctx, NodeId from, const RouteNews& news) {
   controller_ = from;
@@ -210,14 +209,15 @@ void Facade::adopt(Context& ctx, const std::vector<Route>& routes) {
 }
 
 void Facade::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
-  if (const double outage = ctx.outage(); outage > 0 && ctx.random(service::kOutageDraws).chance(outage))
-    return answer(ctx, from, {call.from, AnswerStatus::failed, true, false, answer_size_});
-  if (is_ignorant_) return answer(ctx, from, {call.from, AnswerStatus::rejected, true, false, answer_size_});
+  if (is_ignorant_) return answer(ctx, from, {call.from, AnswerStatus::rejected});
   const std::uint32_t slot = requests_.acquire();
   Request& request = requests_[slot];
   request = Request();
   request.from = from;
   request.call = call;
+  // The change capture repeats a write after its client has moved on. A replicated store that had discarded the
+  // client's earlier results would ignore the copy.
+  if (is_through_calls_ && call.origin.answered_to != kRedeliverable) request.call.origin.answered_to = 0;
   request.route = route_of(call.operation);
   if (call.left != Duration::max()) request.deadline = ctx.clock() + call.left;
   ++open_;
@@ -300,7 +300,7 @@ void Facade::call_system(Context& ctx, std::uint32_t slot, Part part) {
     if (part != kSecond) tell(ctx, part == kCopy ? kCopied : kControlCopied, request, made.idempotency_key);
   }
   const bool is_new = goes_to_new(request, part);
-  callers_[is_new ? request.route + 1 : 0]->call(ctx, made, std::uint64_t{slot} * kParts + part);
+  callers_[is_new ? request.route + 1 : 0].call(ctx, made, std::uint64_t{slot} * kParts + part);
 }
 
 void Facade::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& call) {
@@ -315,10 +315,11 @@ void Facade::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& call
   if (--request.awaited == 0) end(ctx, slot);
 }
 
-// It learns from the refusal which epoch holds, and asks what that one says.
+// It learns from the refusal which epoch holds, and asks what that one says. Only a directly called service refuses in
+// this way: the redirects of Raft and shards carry epochs of their own.
 void Facade::on_redirect(Context& ctx, const CallRequest& request, NodeId, const Redirect& redirect) {
   std::int64_t& latest = latest_[route_of(request.operation)];
-  if (redirect.epoch <= latest) return;
+  if (!bears_epochs_ || is_through_calls_ || redirect.epoch <= latest) return;
   latest = redirect.epoch;
   if (controller_ != kNoNode) report(ctx, controller_);
 }
@@ -326,17 +327,24 @@ void Facade::on_redirect(Context& ctx, const CallRequest& request, NodeId, const
 void Facade::on_main_end(Context& ctx, std::uint32_t slot) {
   Request& request = requests_[slot];
   request.ended = ctx.clock();
-  request.is_outdated = !request.ends[kMain]->is_ok && request.ends[kMain]->failure == Failure::refused &&
-                        request.epoch < latest_[request.route];
+  const CallEnd& call = *request.ends[kMain];
+  // Through other nodes a refusal looks like any failure.
+  const bool may_be_fenced = bears_epochs_ && is_through_calls_ && !call.is_ok && !call.is_conflict() &&
+                             request.epoch < map_[request.route].epoch;
+  request.is_outdated = may_be_fenced
+                            ? !call.may_have_effect
+                            : !call.is_ok && call.failure == Failure::refused && request.epoch < latest_[request.route];
   if (request.is_outdated) {
     if (copy_way() == CopyWay::in_line) request.is_copied = false;
     return tell(ctx, kEpochRefused, request, request.epoch);
   }
   if (request.side == Side::new_system) {
-    const CallEnd& call = *request.ends[kMain];
-    if (!request.has_waited) {
+    if (!request.has_waited && !may_be_fenced) {
       RouteFigures& seen = seen_[request.route];
-      ++(call.is_ok ? seen.answered : seen.failed);
+      // A business rule that refuses a command is no error, but an id that is already taken is one.
+      const bool is_answered =
+          call.is_ok || (call.is_conflict() && request.call.operation.what != client_history::kCreate);
+      ++(is_answered ? seen.answered : seen.failed);
       seen.latency.add((ctx.clock() - request.passed).nanoseconds());
     }
     if (call.is_ok && translation_.is_wrong(request.call.operation.key, request.call.size))
@@ -363,15 +371,8 @@ void Facade::answer_user(Context& ctx, std::uint32_t slot) {
   if (const Duration held = ctx.clock() - request.ended; request.is_copied && held > Duration())
     tell(ctx, kHeldUp, request, held.nanoseconds());
   request.is_answered = true;
-  const AnswerStatus status = call.is_conflict() ? AnswerStatus::conflict
-                              : call.is_ok       ? AnswerStatus::ok
-                                                 : AnswerStatus::failed;
-  answer(ctx, request.from,
-         {request.call.from,
-          {status, call.result.value, call.result.version},
-          call.is_full || !call.is_ok,
-          call.may_have_effect,
-          answer_size_});
+  const Result result = call.is_ok || call.is_conflict() ? call.result : AnswerStatus::failed;
+  answer(ctx, request.from, {request.call.from, result, call.is_full || !call.is_ok, call.may_have_effect});
 }
 
 void Facade::end(Context& ctx, std::uint32_t slot) {
@@ -426,11 +427,7 @@ void Facade::compare(Context& ctx, const Request& request) {
 }
 
 Duration Facade::stretched_draw(Context& ctx, const Distribution& time) {
-  const Duration drawn = time.sample_duration(ctx.random(kOverheadDraws));
-  const double factor = ctx.service_slowness();
-  if (factor == 1) return drawn;
-  constexpr double kLongest = 0x1p61;
-  return Duration::nanoseconds(std::llround(std::min(static_cast<double>(drawn.nanoseconds()) * factor, kLongest)));
+  return stretched(time.sample_duration(ctx.random(kOverheadDraws)), ctx.service_slowness());
 }
 
 void Facade::tell(Context& ctx, Name event, const Request& request, std::int64_t b) {

@@ -26,7 +26,8 @@
 #include "core/parameters.h"
 #include "core/slab.h"
 #include "patterns/strangler_fig/strangler_messages.h"
-#include "services/calls/caller.h"
+#include "services/calls/caller_set.h"
+#include "services/server/server.h"
 
 namespace orrery::strangler {
 
@@ -69,6 +70,7 @@ class Facade : public Node, private CallOwner {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
+  bool has_drained() const override { return open_ == 0; }
 
  protected:
   // The rules that a facade could get wrong.
@@ -77,7 +79,7 @@ class Facade : public Node, private CallOwner {
   virtual bool must_wait(const Route& route, std::uint32_t user_hash) const { return is_moving(route, user_hash); }
   virtual bool may_copy(const Operation& operation) const { return !is_write(operation.what); }
   virtual CopyWay copy_way() const { return copy_way_; }
-  virtual void answer(Context& ctx, NodeId to, const ServiceAnswer& answer) { ctx.send(to, answer); }
+  virtual void answer(Context& ctx, NodeId to, const ServiceAnswer& answer) { server_.respond(ctx, to, answer); }
 
  private:
   // The calls that one request can lead to.
@@ -140,7 +142,7 @@ class Facade : public Node, private CallOwner {
   static Connection connection_of(const Request& request) {
     return {request.from, std::uint64_t{request.call.from.caller} << 32 | request.call.from.slot};
   }
-  Duration stretched_draw(Context& ctx, const Distribution& time);
+  static Duration stretched_draw(Context& ctx, const Distribution& time);
 
   const ParameterValues values_;
   const Distribution overhead_, translation_time_;
@@ -152,9 +154,10 @@ class Facade : public Node, private CallOwner {
   const std::int64_t copies_max_;
   const std::optional<Bytes> copied_size_max_;
   const bool bears_epochs_;
-  const Bytes answer_size_;
+  const bool is_through_calls_;  // as migrates_through_calls
 
-  std::vector<std::unique_ptr<Caller>> callers_;  // of the old system, then of each route
+  Server server_;
+  CallerSet callers_;                             // of the old system, then of each route
   std::vector<NodeId> services_;                  // the first instance of each route's new service
   RouteMap map_;
   std::vector<std::int64_t> latest_;                 // by route: the epoch that a store has named

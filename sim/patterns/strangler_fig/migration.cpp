@@ -150,7 +150,9 @@ void Migration::on_timer(Context& ctx, TimerId timer) {
 }
 
 void Migration::on_order(Context& ctx, const Order& order) {
-  if (!is_informed(ctx)) return;
+  if (!is_informed(ctx)) return ctx.reject_order("it has not heard from every facade since it started");
+  if (std::ranges::count(routes_, order.peer, &Moving::service) == 0)
+    return ctx.reject_order("its facades have no such route");
   for (Moving& moving : routes_) {
     if (moving.service != order.peer) continue;
     if (order.what == kReleaseRoute)

@@ -2,8 +2,8 @@
 #include <algorithm>
 
 #include "core/words.h"
-#include "kit/pattern.h"
 #include "kit/linearizability.h"
+#include "kit/pattern.h"
 #include "patterns/strangler_fig/change_capture.h"
 #include "patterns/strangler_fig/facade.h"
 #include "patterns/strangler_fig/migration.h"
@@ -12,6 +12,8 @@
 #include "patterns/strangler_fig/strangler_checkers.h"
 #include "patterns/strangler_fig/strangler_events.h"
 #include "patterns/strangler_fig/strangler_metrics.h"
+#include "patterns/strangler_fig/systems.h"
+#include "services/protocol/health_probe.h"
 
 namespace orrery {
 
@@ -21,10 +23,11 @@ namespace {
 
 // No call: then only the checkers' names are wanted, as while a faulty scenario is read.
 std::vector<std::unique_ptr<Checker>> facade_checkers(const CheckedGroup& group) {
-  const std::size_t routes = std::max<std::size_t>(2, group.values->calls().size()) - 1;
+  const RoutedStores stores(*group.values);
+  const std::size_t routes = stores.routes();
   std::vector<std::unique_ptr<Checker>> checkers;
   checkers.push_back(std::make_unique<OneAnswer>(group.nodes, group.clients));
-  checkers.push_back(std::make_unique<CopyWithoutEffect>(group.nodes));
+  checkers.push_back(std::make_unique<CopyWithoutEffect>(group.nodes, stores));
   if (group.values->word("shadow.copies") == "beside")
     checkers.push_back(std::make_unique<CopyDelaysNobody>(group.nodes));
   checkers.push_back(std::make_unique<UsersStay>(group.nodes, routes));
@@ -32,13 +35,10 @@ std::vector<std::unique_ptr<Checker>> facade_checkers(const CheckedGroup& group)
   checkers.push_back(std::make_unique<SharesHold>(group.nodes, routes, audience));
   checkers.push_back(std::make_unique<RetiredIsSilent>(group.nodes, routes));
   if (!group.values->has("captures")) return checkers;
-  std::vector<std::string> groups;
-  for (const Call& call : group.values->calls()) groups.push_back(call.target);
-  groups.resize(routes + 1);
-  checkers.push_back(std::make_unique<OneRecord>(RoutedStores(groups), audience));
-  checkers.push_back(std::make_unique<BothSidesAgree>(RoutedStores(groups), audience));
+  checkers.push_back(std::make_unique<OneRecord>(stores, audience));
+  checkers.push_back(std::make_unique<BothSidesAgree>(stores, audience));
   // Where the data of both systems are kept alike, users must not notice which of them answers.
-  if (group.has_plain_ways)
+  if (group.has_plain_ways && std::ranges::none_of(systems_behind(*group.values), &SystemBehind::has_stale_reads))
     checkers.push_back(std::make_unique<Linearizability>(group.origins, Linearizability::kLimit, group.keys));
   return checkers;
 }
@@ -63,10 +63,11 @@ const std::vector<NodeKind>& kinds() {
        .uses = {.service_time = true, .disk = true},
        .fields = Facade::fields,
        .events = Facade::events,
-       .messages = message_types<ServiceCall, ServiceAnswer, RouteReport>(),
+       .messages = message_types<ServiceCall, ServiceAnswer, HealthReport, RouteReport>(),
        .make = Facade::make,
        .make_checkers = facade_checkers,
        .contradiction = Facade::contradiction,
+       .misfit = facade_misfit,
        .serves = true,
        .calls = true,
        .chooses = true,
@@ -97,6 +98,7 @@ const std::vector<NodeKind>& kinds() {
        .messages = message_types<ServiceCall, Fetch, CopyKeys, Backfilled, Drained>(),
        .make = ChangeCapture::make,
        .contradiction = ChangeCapture::contradiction,
+       .misfit = capture_misfit,
        .calls = true,
        .chooses = true,
        .orders = ChangeCapture::orders,
@@ -110,6 +112,7 @@ const std::vector<NodeKind>& kinds() {
        .messages = message_types<ServiceCall>(),
        .make = Reconciler::make,
        .contradiction = Reconciler::contradiction,
+       .misfit = reconciler_misfit,
        .calls = true,
        .chooses = true,
        .orders = Reconciler::orders,

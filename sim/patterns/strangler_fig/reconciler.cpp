@@ -47,21 +47,18 @@ Reconciler::Reconciler(const ParameterValues& values)
       entities_(values.integer("entities")),
       every_(values.duration("every")),
       patience_(values.duration("recheck_after")),
-      mends_(values.word("repair")) {
-  for (const Call& call : values_.calls())
-    callers_.push_back(
-        std::make_unique<Caller>(static_cast<std::uint32_t>(callers_.size()), call, static_cast<CallOwner&>(*this)));
-}
+      mends_(values.word("repair")),
+      callers_(values_.calls(), *this) {}
 
 void Reconciler::on_start(Context& ctx) {
-  for (const auto& caller : callers_) caller->start(ctx);
+  callers_.start(ctx);
   number_ = ctx.clock().nanoseconds();
   next_ = ctx.set_timer(kNextEntity, every_);
   ctx.expose(kDrifted, static_cast<std::int64_t>(drifted_.size()));
 }
 
 void Reconciler::on_message(Context& ctx, const Envelope& envelope) {
-  match(envelope, [&](const ServiceAnswer& answer) { callers_[answer.to.caller]->on_answer(ctx, answer); });
+  callers_.on_message(ctx, envelope);
   ctx.expose(kDrifted, static_cast<std::int64_t>(drifted_.size()));
 }
 
@@ -74,18 +71,16 @@ void Reconciler::on_timer(Context& ctx, TimerId timer) {
     looks_.erase(*key);
     look(ctx, *key, true);
   } else {
-    for (const auto& caller : callers_)
-      if (caller->on_timer(ctx, timer)) break;
+    callers_.on_timer(ctx, timer);
   }
 }
 
-void Reconciler::on_reset(Context& ctx, NodeId peer) {
-  for (const auto& caller : callers_) caller->on_reset(ctx, peer);
-}
+void Reconciler::on_reset(Context& ctx, NodeId peer) { callers_.on_reset(ctx, peer); }
 
-void Reconciler::on_order(Context& ctx, const Order& order) {
-  for (const auto& caller : callers_) caller->on_order(ctx, order);
-}
+void Reconciler::on_order(Context& ctx, const Order& order) { callers_.on_order(ctx, order); }
+
+// It finishes the reads and repairs in flight, but does not wait for a recheck.
+void Reconciler::on_stop(Context& ctx) { ctx.cancel_timer(next_); }
 
 // An entity that is being looked at, or mended, is left alone.
 void Reconciler::look(Context& ctx, std::int64_t key, bool is_second) {
@@ -98,7 +93,7 @@ void Reconciler::look(Context& ctx, std::int64_t key, bool is_second) {
 void Reconciler::call(Context& ctx, std::int64_t key, std::size_t side, Operation operation) {
   const Origin origin{ctx.self(), ++number_, number_ - 1};
   const std::uint64_t purpose = operation.what == KeyValueStore::kGet ? side : kMending;
-  callers_[side == 0 ? 0 : service_of(key)]->call(
+  callers_[side == 0 ? 0 : service_of(key)].call(
       ctx, {origin, idempotency_key(origin), std::move(operation), kDefaultWireSize, Duration::max()},
       static_cast<std::uint64_t>(key) * kPurposes + purpose);
 }

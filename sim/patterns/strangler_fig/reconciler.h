@@ -19,7 +19,7 @@
 #include "core/flat_table.h"
 #include "core/node.h"
 #include "core/parameters.h"
-#include "services/calls/caller.h"
+#include "services/calls/caller_set.h"
 
 namespace orrery::strangler {
 
@@ -39,6 +39,8 @@ class Reconciler : public Node, private CallOwner {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
+  void on_stop(Context& ctx) override;
+  bool has_drained() const override { return looks_.size() == again_.size(); }
 
  private:
   // What was read of an entity: of the old system, of the new one.
@@ -59,7 +61,7 @@ class Reconciler : public Node, private CallOwner {
   const std::int64_t entities_;
   const Duration every_, patience_;
   const std::string mends_;
-  std::vector<std::unique_ptr<Caller>> callers_;
+  CallerSet callers_;
   std::map<std::int64_t, Look> looks_;  // by entity
   FlatTable<std::int64_t> again_;       // by timer: the entity that is to be read again
   TimerId next_;

@@ -43,7 +43,8 @@ void OneAnswer::on_batch(const RecordBatch& batch) {
   }
 }
 
-CopyWithoutEffect::CopyWithoutEffect(std::vector<NodeId> facades) : facades_(std::move(facades)) {}
+CopyWithoutEffect::CopyWithoutEffect(std::vector<NodeId> facades, RoutedStores stores)
+    : facades_(std::move(facades)), stores_(std::move(stores)) {}
 
 // A service tells of an effect by its idempotency key, a store by the operation.
 void CopyWithoutEffect::on_batch(const RecordBatch& batch) {
@@ -52,13 +53,15 @@ void CopyWithoutEffect::on_batch(const RecordBatch& batch) {
       exercise();
       keys_.insert(record.b);
       if (is_event(record, kCopied))
-        copies_.insert({record.peer, NodeId{static_cast<std::uint32_t>(record.c)}, record.a});
+        copies_.insert({stores_.place_of(record.peer), NodeId{static_cast<std::uint32_t>(record.c)}, record.a});
     } else if (is_event(record, service::kEffectApplied) && keys_.contains(record.b)) {
       violate(record, fmt::format("{} performs a side effect for the shadow request of operation {}",
                                   facades_.name(record.node), record.a));
-    } else if (is_event(record, store::kStored) && copies_.contains({record.node, record.peer, record.b})) {
-      violate(record, fmt::format("{} stores a write for the shadow request of operation {}",
-                                  facades_.name(record.node), record.b));
+    } else if (is_event(record, store::kStored) || is_event(record, store::kCommitted)) {
+      const std::int64_t operation = is_event(record, store::kStored) ? record.b : record.a;
+      if (copies_.contains({stores_.place_of(record.node), record.peer, operation}))
+        violate(record, fmt::format("{} stores a write for the shadow request of operation {}",
+                                    facades_.name(record.node), operation));
     }
   }
 }
@@ -185,16 +188,17 @@ void OneRecord::on_batch(const RecordBatch& batch) {
     } else if (record.name == kToOld.id() || record.name == kToNew.id()) {
       asked_.try_emplace({NodeId{static_cast<std::uint32_t>(record.c)}, record.a}, Asked{record.b});
     } else if (record.name == store::kStored.id()) {
-      check_write(record);
+      check_write(record, record.b, record.c);
+    } else if (record.name == store::kCommitted.id()) {
+      check_write(record, record.a, record.b);
     }
   }
 }
 
-void OneRecord::check_write(const Record& record) {
+void OneRecord::check_write(const Record& record, std::int64_t operation, std::int64_t entity) {
   const auto place = stores_.place_of(record.node);
-  const auto asked = asked_.find({record.peer, record.b});
+  const auto asked = asked_.find({record.peer, operation});
   if (!place || asked == asked_.end() || std::exchange(asked->second.is_written, true)) return;
-  const std::int64_t entity = record.c;
   if (asked->second.key != entity) return;  // its key was drawn by the store
   exercise();
   const Route& route = known_[stores_.route_of(entity)];

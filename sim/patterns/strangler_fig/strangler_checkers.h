@@ -37,19 +37,22 @@ class OneAnswer final : public Checker {
 // Put to the test by every copy.
 class CopyWithoutEffect final : public Checker {
  public:
-  explicit CopyWithoutEffect(std::vector<NodeId> facades);
+  CopyWithoutEffect(std::vector<NodeId> facades, RoutedStores stores);
   std::string name() const override { return "copy-without-effect"; }
   std::string claim() const override {
     return "A shadow request (a test copy of a user request) has no side effects in the legacy or the new system";
   }
   std::string counts() const override { return "every shadow request"; }
+  std::vector<NodeId> also_observes() const override { return stores_.nodes(); }
   void on_start(const RunInfo& info) override { facades_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
 
  private:
   CheckedNodes facades_;
+  RoutedStores stores_;
   struct Copy {
-    NodeId service, client;
+    std::optional<std::size_t> system;  // its place in stores_
+    NodeId client;
     std::int64_t operation;
     friend auto operator<=>(const Copy&, const Copy&) = default;
   };
@@ -170,7 +173,7 @@ class OneRecord final : public Checker {
     return "Only one system, legacy or new, accepts a given user's writes at any time";
   }
   std::string counts() const override { return "every write by a user"; }
-  void on_start(const RunInfo& info) override { stores_.on_start(info.nodes); }
+  std::vector<NodeId> also_observes() const override { return stores_.nodes(); }
   bool reads_traffic() const override { return false; }
   void on_batch(const RecordBatch& batch) override;
 
@@ -184,7 +187,7 @@ class OneRecord final : public Checker {
     std::int64_t key = 0;
     bool is_written = false;  // what follows is a copy
   };
-  void check_write(const Record& record);
+  void check_write(const Record& record, std::int64_t operation, std::int64_t entity);
 
   RoutedStores stores_;
   const Audience audience_;
@@ -203,6 +206,7 @@ class BothSidesAgree final : public Checker {
            "writes have stopped for a while";
   }
   std::string counts() const override { return "every entity that is compared"; }
+  std::vector<NodeId> also_observes() const override { return sides_.stores().nodes(); }
   void on_start(const RunInfo& info) override { sides_.on_start(info.nodes); }
   bool reads_traffic() const override { return false; }
   void on_batch(const RecordBatch& batch) override;

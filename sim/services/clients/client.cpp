@@ -69,12 +69,13 @@ void KvClient::on_timer(Context& ctx, TimerId timer) {
   fail_attempt(ctx, meaning->number, *request, true);
 }
 
-// What was on its way when the stream broke may have arrived.
+// What was on its way when the stream broke may have arrived, unless the connection was refused.
 void KvClient::on_reset(Context& ctx, NodeId peer) {
   if (!belief_.is_member(peer)) return;
   belief_.leave(peer);
   show_leader(ctx);
-  for (const OperationNumber number : open_.asking(peer)) fail_attempt(ctx, number, *open_.find(number), true);
+  for (const OperationNumber number : open_.asking(peer))
+    fail_attempt(ctx, number, *open_.find(number), !ctx.was_refused());
 }
 
 TimerId KvClient::set_timer(Context& ctx, Name what, Duration after, OperationNumber number) {

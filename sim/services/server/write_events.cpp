@@ -34,10 +34,4 @@ StoredEvent event_of_write(const Operation& write, const Result& result) {
   return {known->event, write.key, result.version, write.value * known->scale};
 }
 
-Operation write_of_event(const StoredEvent& event) {
-  const auto* known = std::ranges::find(kWriteEvents, event.what, &WriteEvent::event);
-  if (known == std::end(kWriteEvents)) return {client_history::kPut, event.key, event.value};
-  return {known->write, event.key, known->scale == 0 ? 0 : event.value / known->scale};
-}
-
 }  // namespace orrery

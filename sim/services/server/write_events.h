@@ -1,4 +1,4 @@
-// Converts between a write and the event that a store records for it.
+// Rebuilds the event that a store records for a write, from the request and its response.
 #pragma once
 
 #include "services/data/state_machine.h"
@@ -11,8 +11,5 @@ bool is_query(Name operation);
 // The event of a successful write, without origin and idempotency key. A response does not carry the amount of a
 // payment, so the event of `pay` takes it from the request.
 StoredEvent event_of_write(const Operation& write, const Result& result);
-
-// The write that repeats the event in another store with the same kind of data.
-Operation write_of_event(const StoredEvent& event);
 
 }  // namespace orrery

@@ -57,7 +57,6 @@ TEST_CASE("a writer writes the version that it has read, and begins anew after a
   CHECK(writer.node.sent<ServiceCall>().empty());
   writer.node.fire(client::kPause);
   const ServiceCall read = writer.sent();
-  CHECK(read.attempt == 2);
   CHECK(read.operation.what == KeyValueStore::kGet);
   writer.answer(read, {AnswerStatus::ok, 0, 4});
   const ServiceCall write = writer.sent();

@@ -1,6 +1,7 @@
 // Single rules of the controller, the facade and the change capture, each node alone.
 #include <catch2/catch.hpp>
 
+#include "patterns/registry.h"
 #include "patterns/strangler_fig/change_capture.h"
 #include "patterns/strangler_fig/facade.h"
 #include "patterns/strangler_fig/migration.h"
@@ -28,6 +29,15 @@ std::function<std::unique_ptr<Node>()> maker(
   if constexpr (!std::is_same_v<Kind, Migration>)
     for (const char* target : {"shop", "cart"})
       values.add_call({target, ParameterValues(call_policies, {{"timeout", "1s"}})});
+  if constexpr (std::is_same_v<Kind, ChangeCapture>) {
+    const NodeKind* service = find_node_kind("service");
+    const ParameterValues store(*service->parameters, {{"data", "key-value"}});
+    values.set_system(std::make_shared<const SystemGraph>(
+        std::vector<GroupSpec>{{"others", service, store, std::vector<NodeId>(index(kShop))},
+                               {"shop", service, store, {kShop}},
+                               {"cart", service, store, {kCart}},
+                               {"capture", find_node_kind("change-capture"), values, {kCapture}}}));
+  }
   return [values] { return Kind::make(values); };
 }
 
@@ -198,7 +208,7 @@ TEST_CASE("a change is written on condition of the version before it, and as the
   node.receive(kShop, KeysCopied{0, 0});
   const StoredEvent event{.what = "add", .key = 7, .version = 3, .value = 42, .origin = {kUser, 5}, .effect = 99};
   const auto events = std::make_shared<const std::vector<StoredEvent>>(std::vector<StoredEvent>{event});
-  node.receive(kShop, Fetched{.from = 0, .next = 1, .end = 1, .events = events});
+  node.receive(kShop, Fetched{.from = 0, .next = 1, .end = 1, .events = events, .places = {{0, {}}}});
   node.fire(kLag);
   const auto written = node.sent<ServiceCall>();
   REQUIRE(written.size() == 1);
@@ -231,7 +241,8 @@ TEST_CASE("a change that came while the copy was made is written only where it i
   node.receive(kShop, Fetched{.from = 0,
                               .next = 3,
                               .end = 3,
-                              .events = std::make_shared<const std::vector<StoredEvent>>(std::move(events))});
+                              .events = std::make_shared<const std::vector<StoredEvent>>(std::move(events)),
+                              .places = {{0, {}}, {1, {}}, {2, {}}}});
   CHECK(node.ctx.fields.at(kChangesOpen.id()) == 0);
   node.receive(kShop, KeysCopied{0, 2});
   CHECK(node.ctx.fields.at(kChangesOpen.id()) == 1);

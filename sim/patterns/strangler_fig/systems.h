@@ -1,0 +1,33 @@
+// The legacy and the new systems as the graph of groups shows them: which store each call leads to, and whether a
+// migration can move data between those stores.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "kit/system_graph.h"
+
+namespace orrery::strangler {
+
+// What lies behind one call of a facade, a change capture or a reconciler.
+struct SystemBehind {
+  SystemGraph::Groups stores;
+  std::int64_t services = 0;     // stateless ones in front of the store; each derives a new idempotency key
+  bool has_stale_reads = false;  // a cache, a fallback or a read model may answer
+};
+// One for each call. Without a graph, none has a store.
+std::vector<SystemBehind> systems_behind(const ParameterValues& caller);
+
+// The facades that name the change capture in `captures`.
+SystemGraph::Groups facades_of(const GroupSpec& capture);
+
+// False without a change capture, or if every system is a directly called service, which can copy its data in bulk.
+// Otherwise the data moves through ordinary calls.
+bool migrates_through_calls(const GroupSpec* capture);
+
+// As NodeKind::misfit.
+std::string facade_misfit(const GroupSpec& facade);
+std::string capture_misfit(const GroupSpec& capture);
+std::string reconciler_misfit(const GroupSpec& reconciler);
+
+}  // namespace orrery::strangler
