@@ -61,7 +61,14 @@ void QuorumStore::keep_ring(Context& ctx, const QuorumRing& ring) {
 }
 
 void QuorumStore::on_order(Context& ctx, const Order& order) {
-  orders_[order.peer] = order.what == sharding::kAddShard;
+  const bool joins = order.what == sharding::kAddShard;
+  // While the ring changes, or is about to, only the node concerned can judge the command.
+  if (ring_.next.empty() && orders_.empty() && !wants_) {
+    if (is_among(ring_.members, order.peer) == joins)
+      return ctx.reject_order(joins ? "the node is already in the ring" : "the node is not in the ring");
+    if (!joins && ring_.members.size() == 1) return ctx.reject_order("the last node cannot leave the ring");
+  }
+  orders_[order.peer] = joins;
   keep_orders(ctx);
   pass_orders_on(ctx);
 }
