@@ -19,4 +19,5 @@ faults:
   - { at: 2s, stop: router-1, for: 200ms }
 expect:
   - { invariants: all }
+  - { event: append_conflicted, of: journal, at_most: 0 }
   - { metric: success_rate, of: user, during: 2500ms..3800ms, at_least: 100% }
