@@ -61,7 +61,7 @@ ShardRouter::ShardRouter(const ParameterValues& values)
     : values_(values),
       directory_name_(values_.word("directory")),
       refresh_(values_.has("refresh") ? values_.duration("refresh") : Duration()),
-      fences_shards_(stores_shards(system_of(values).find(values.calls().front().target))),
+      calls_shards_(stores_shards(system_of(values).find(values.calls().front().target))),
       callers_(values_.calls(), *this) {}
 
 void ShardRouter::on_start(Context& ctx) {
@@ -82,6 +82,7 @@ void ShardRouter::on_message(Context& ctx, const Envelope& envelope) {
     told.for_each([&](const ShardMap::Entry& entry) { map_.learn(entry); });
     if (!has_believed_ && map_.epoch() == told.epoch) map_ = *told.map;
     ctx.expose(kMapEpoch, map_.epoch());
+    for (const std::uint32_t slot : std::exchange(unrouted_, {})) ask(ctx, slot);
   });
 }
 
@@ -110,12 +111,14 @@ void ShardRouter::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
 bool ShardRouter::is_divided(const Waiting& waiting) const {
   const Name what = waiting.call.operation.what;
   return what == store_operations::kGetMany || what == store_operations::kCount ||
-         (what == kRaise && fences_shards_ && !waiting.is_fenced);
+         (what == kRaise && calls_shards_ && !waiting.is_fenced);
 }
 
 void ShardRouter::ask(Context& ctx, std::uint32_t slot) {
   Waiting& waiting = waiting_[slot];
   const ServiceCall call = waiting.call;
+  // A shard redirects a request that is not its own; a stateless instance would serve it.
+  if (map_.is_empty() && !calls_shards_) return unrouted_.push_back(slot);
   const Duration left = waiting.until == Instant::max() ? Duration::max() : waiting.until - ctx.clock();
   if (!is_divided(waiting))
     return callers_[0].call(ctx, {call.origin, call.idempotency_key, call.operation, call.size, left}, slot);

@@ -71,11 +71,12 @@ class ShardRouter final : public Node, private CallOwner {
   const ParameterValues values_;
   const std::string directory_name_;
   const Duration refresh_;  // 0: never
-  const bool fences_shards_;  // it calls shards that store data
+  const bool calls_shards_;  // and not a stateless group
   Server server_;
   CallerSet callers_;
   Slab<Waiting> waiting_;
   std::vector<std::uint32_t> outdated_;  // that begin anew
+  std::vector<std::uint32_t> unrouted_;  // that wait for the first map
   TimerId anew_timer_;
   NodeId directory_ = kNoNode;
   NodeId first_shard_ = kNoNode;

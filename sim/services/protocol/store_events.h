@@ -11,7 +11,7 @@ inline constexpr DomainEvent kStored{"event_stored", Tone::plain, Weight::detail
                                      "stores operation {b} of {peer} as event {a}"};
 // A replicated or sharded store that has consumers has committed a change. Any replica may record it, and more than
 // once. peer: the client, a: the number of its operation, b: the entity, c: the entity's new version.
-inline constexpr DomainEvent kCommitted{"change_committed", Tone::plain, Weight::detail,
+inline constexpr DomainEvent kCommitted{"write_committed", Tone::plain, Weight::detail,
                                         "commits version {c} of entity {b} for operation {a}"};
 // A part of what is copied to another store is there. peer: that store, a: the parts that it has, b: all that there
 // are, c: what is copied, as it was asked for.
