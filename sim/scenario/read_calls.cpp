@@ -32,11 +32,13 @@ void publish_after_commit(const NodeKind* target, const Group& caller, Call& cal
     ORRERY_CHECK(call.policies.set("when", "after-commit").has_value(), "a valid setting");
 }
 
-// On a service, `publishes_to` is short for a call to the broker. A name that is no broker's is reported with the other
-// links between groups.
+// On a service, `publishes_to` is short for a call to the broker, which replaces it. Where the setting does not apply
+// or names no broker, it stays, and later checks report it.
 void add_publishing_call(LoadContext& load, const Fields& fields, const std::vector<const YamlEntry*>& groups,
                          Group& group) {
-  if (!group.values.has("publishes_to") || !group.values.has("calling")) return;
+  if (!group.values.has("publishes_to") || !group.values.has("data") || !group.values.has("calling") ||
+      group.values.word("calling") == "by-key")
+    return;
   const std::string target = group.values.word("publishes_to");
   const NodeKind* broker = kind_named(groups, target);
   if (broker == nullptr || !broker->is_broker) return;
@@ -50,6 +52,7 @@ void add_publishing_call(LoadContext& load, const Fields& fields, const std::vec
     ORRERY_CHECK(call.policies.set("topic", topic).has_value(), "any text to be a valid setting");
   publish_after_commit(broker, group, call);
   group.values.add_call(std::move(call));
+  ORRERY_CHECK(group.values.set("publishes_to", "none").has_value(), "an optional setting");
 }
 
 class CallReader {

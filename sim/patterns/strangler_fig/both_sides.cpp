@@ -38,7 +38,7 @@ void BothSides::on_start(std::span<const RunInfo::NodeInfo> nodes) {
 
 void BothSides::follow(const Record& record) {
   const auto place = stores_.place_of(record.node);
-  if (place && record.name == store::kCommitted.id()) {
+  if (place && record.name == store::kCommitted.id() && record.c > 0) {
     std::vector<StoredLog::Change>& changes = commits_[*place][record.b];
     if (std::ssize(changes) < record.c) changes.resize(static_cast<std::size_t>(record.c));
     // Other replicas record the same commit later.

@@ -76,6 +76,27 @@ system:
 nemesis: { profile: hostile, during: 300ms..6s, of: facade and migration and capture and shop and cart and search, rate: 300/min, lasts: 20ms..300ms }
 )";
 
+// The stores are behind a router, and record their writes differently from a service.
+constexpr std::string_view kIntoShards = R"(orrery: 1
+title: Users move into shards
+run_for: 5s
+network: { preset: lan, latency: 20ms }
+system:
+  browser:
+    kind: client
+    arrivals: poisson rate=150/s
+    keys: uniform items=100
+    mix: { get: 20%, put: 80% }
+    calls: { facade: { timeout: 2s } }
+  facade: { kind: facade, captures: capture, calls: { shop: { timeout: 1s }, router: { timeout: 1s } } }
+  migration: { kind: migration, interval: 500ms, plan: '50%, primary', guards: { good: 1, requests: 5, errors: 50% } }
+  capture: { kind: change-capture, lag: 100ms, calls: { shop: { timeout: 1s }, router: { timeout: 1s } } }
+  shop: { kind: service, data: key-value, workers: 16, service_time: 1ms }
+  router: { kind: shard-router, directory: directory, calls: { shard: { timeout: 200ms, retry: { max_attempts: 3 } } } }
+  shard: { kind: shard, count: 2, directory: directory }
+  directory: { kind: shard-directory, shards: shard, pieces: 4, items: 0 }
+)";
+
 class AnswersTwice final : public Facade {
  public:
   using Facade::Facade;
@@ -220,6 +241,12 @@ TEST_CASE("each checker of a migration catches its mutant") {
   CHECK(has(broken<CopiesTooLate>(kScenario, "capture"), "both-sides-agree"));
   CHECK(broken<ChangeCapture>(with_way_back(), "capture") == Names{});
   CHECK(has(broken<CopiesTooLate>(with_way_back(), "capture"), "linearizability"));
+}
+
+TEST_CASE("the checkers of a migration see the writes of shards") {
+  CHECK(broken<Facade>(kIntoShards) == Names{});
+  CHECK(has(broken<LetsMoversThrough>(kIntoShards), "one-record"));
+  CHECK(has(broken<CopiesTooLate>(kIntoShards, "capture"), "both-sides-agree"));
 }
 
 }  // namespace orrery::strangler

@@ -1,0 +1,14 @@
+orrery: 1
+title: Row writers find the leader of a replicated store
+run_for: 3s
+system:
+  writer:
+    kind: row-writer
+    count: 5
+    calls: { store: { timeout: 200ms, retry: { max_attempts: 50, backoff: 20ms..100ms } } }
+  store: { kind: raft, count: 3 }
+faults:
+  - { at: 10ms, kill: store-1 }
+expect:
+  - { invariants: all }
+  - { metric: success_rate, of: writer, is: 100% }
