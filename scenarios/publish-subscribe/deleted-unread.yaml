@@ -21,6 +21,7 @@ system:
   reporter: { kind: consumer, subscribes_to: sales, service_time: 2ms, session: 3s, heartbeat: 300ms }
 
 faults:
+  - { id: till-opens, at: 1s, start: till }   # after the reporter has joined: "latest" skips earlier messages
   - { id: reporter-down, at: 10s, crash: reporter, for: 30s }
 
 variants:

@@ -27,6 +27,7 @@ system:
     keep_alive: 1s
 
 faults:
+  - { id: meters-start, at: 1s, start: meter }   # after the display has subscribed, so that it misses no reading
   - { id: tunnel, every: 8s, partition: display <-> mosquitto, for: 2s }
 
 variants:

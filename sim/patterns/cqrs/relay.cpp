@@ -9,6 +9,7 @@
 #include "kit/node_kind.h"
 #include "patterns/cqrs/cqrs_events.h"
 #include "patterns/cqrs/event_path.h"
+#include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/kafka/producer.h"
 #include "services/clients/client_events.h"
 #include "services/protocol/stretched.h"
@@ -74,8 +75,9 @@ const Parameters& Relay::parameters() {
   return parameters;
 }
 
-const std::vector<DomainEvent> Relay::events{kRelayBegan,     kRelayed, kReadConfirmed,   kPositionGone,
-                                             kMessageCarried, kFedBy,   client::kRetried, client::kGaveUp};
+const std::vector<DomainEvent> Relay::events{kRelayBegan,      kRelayed,        kReadConfirmed,
+                                             kPositionGone,    kMessageCarried, kFedBy,
+                                             client::kRetried, client::kGaveUp, pubsub::kMessageConfirmed};
 
 std::string Relay::contradiction(const ParameterValues& values) {
   if (values.word("reads") == "capture" && values.word("shares") == "messages")

@@ -35,6 +35,14 @@ inline constexpr DomainEvent kCoordinates{"coordinates", Tone::in_charge, Weight
 // client.
 inline constexpr DomainEvent kMessageStored{"message_stored", Tone::plain, Weight::detail,
                                             "appends {peer}'s message {a} to its log"};
+// Precedes message_stored for a message from a relay, service or consumer. peer: the producer, a: the client's
+// operation, b: its message_id, c: its key.
+inline constexpr DomainEvent kMessageReceived{"message_received", Tone::plain, Weight::detail,
+                                              "receives a message for key {c} from {peer}, caused by operation {a}"};
+// Such a message counts as published. Its producer records this, or the broker that responds to a request. peer: the
+// broker, a and b as in message_received.
+inline constexpr DomainEvent kMessageConfirmed{"message_confirmed", Tone::plain, Weight::detail,
+                                               "confirms that {peer} has the message caused by operation {a}"};
 // They are older than the topic keeps them, whoever has read them. a: partition, b: how many, c: the offset of the
 // first that is left.
 inline constexpr DomainEvent kMessagesDeleted{"messages_deleted", Tone::plain, Weight::detail,

@@ -5,252 +5,267 @@
 
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/handout_events.h"
+#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
+#include "services/protocol/digest.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery::pubsub {
 
-namespace {
-
-bool changes_log(const Record& event) {
-  return event.name == kMessageStored.id() || event.name == kPartitionLed.id() ||
-         event.name == kTransactionReached.id() || event.name == kTransactionMarked.id();
-}
-
-}  // namespace
-
-bool PartitionLeaders::is_outdated(const Record& event) {
-  if (!changes_log(event)) return false;
-  auto& [epoch, leader] = latest_[event.name == kMessageStored.id() ? partition_in(event.b) : event.a];
-  if (event.name == kPartitionLed.id() && event.b >= epoch) {
-    epoch = event.b;
-    leader = event.node;
-  }
-  return epoch > 0 && leader != event.node;
+DeliveryAccount::Fate& DeliveryAccount::Group::fate(const Message& message) {
+  if (message.number >= fates.size()) fates.resize(message.number + 1);
+  return fates[message.number];
 }
 
 void DeliveryAccount::on_start(const RunInfo& info) {
-  for (const RunInfo::NodeInfo& node : info.nodes) groups_.push_back(node.group);
+  logs_.on_start(info);
+  const auto count = static_cast<std::uint32_t>(info.nodes.size());
+  for (std::uint32_t n = 0; n < count; ++n)
+    if (is_member_(NodeId{n})) groups_.try_emplace(logs_.group_of(NodeId{n}));
+  for (std::uint32_t n = 0; n < count; ++n)
+    if (const auto group = groups_.find(logs_.group_of(NodeId{n})); group != groups_.end()) {
+      members_.resize(n + 1);
+      members_[n].group = &group->second;
+    }
 }
 
 void DeliveryAccount::on_record(const Record& record) {
   done_.clear();
-  switch (record.kind) {
-    case RecordKind::invoked:
-      if (record.name == kPublish.id())
-        messages_[record.a] = {.operation = record.a, .key = record.b, .client = record.node, .published = record.time};
-      break;
-    case RecordKind::ok:
-      if (const auto message = messages_.find(record.a); message != messages_.end())
-        message->second.is_acknowledged = true;
-      break;
-    case RecordKind::crashed:
-      at_work_.erase(record.node);
-      if (auto published = published_.extract(record.node); !published.empty())
-        left_[record.node] = std::move(published.mapped());
-      break;
-    case RecordKind::event: on_event(record); break;
-    default: break;
+  if (const TopicLogs::Log* truncated = logs_.on_record(record))
+    for (auto& [id, group] : groups_)
+      for (auto& [partition, at] : group.partitions)
+        if (at.log == truncated) {
+          for (std::int64_t* offset : {&at.first, &at.start, &at.begun_to, &at.committed_to})
+            *offset = std::min(*offset, logs_.truncated_to());
+          if (!group.has_offsets) at.first = kUnknown;  // the topic has lost its subscriptions with its disk
+        }
+  if (record.kind == RecordKind::event)
+    if (Member* subject = member(record.peer)) on_event_about(*subject, record);
+  Member* actor = member(record.node);
+  if (actor == nullptr) return;
+  if (record.kind == RecordKind::event) on_event_by(*actor, record);
+  if (record.kind == RecordKind::crashed) on_crash(*actor, record.node);
+  if (record.kind == RecordKind::paused || record.kind == RecordKind::resumed)
+    actor->is_paused = record.kind == RecordKind::paused;
+}
+
+void DeliveryAccount::on_crash(Member& member, NodeId node) {
+  member.at_work.clear();
+  member.is_paused = false;
+  if (!member.published.empty()) member.left = std::exchange(member.published, {});
+  for (auto& [partition, at] : member.group->partitions)
+    if (at.owner == node) at.owner = kNoNode;
+}
+
+DeliveryAccount::Progress& DeliveryAccount::progress(Group& group, NodeId broker, std::int32_t partition) {
+  group.broker = broker;
+  Progress& at = group.partitions[partition];
+  if (at.log == nullptr) at.log = &logs_.log(broker, partition);
+  return at;
+}
+
+void DeliveryAccount::on_event_by(Member& member, const Record& event) {
+  Group& group = *member.group;
+  const std::int64_t subscription = index(member.has_subscription ? event.node : logs_.group_of(event.node));
+  if (event.name == kMessageBegun.id()) {
+    on_begun(member, event);
+  } else if (event.name == service::kEffectApplied.id()) {
+    // Without a known broker, only the key of the effect tells the subscriptions of a group apart.
+    if (member.at_work.contains(event.a))
+      complete(event.node, end_work(member, event.a, {}), group.broker == kNoNode ? event.b : subscription);
+  } else if (event.name == kMessageDone.id()) {
+    complete(event.node, end_work(member, event.a, event.b), subscription);
+  } else if (event.name == kResultPublished.id()) {
+    member.published.insert(&end_work(member, event.a, event.b));
+  } else if (event.name == kWorkFailed.id() && !group.has_offsets) {
+    end_work(member, event.a, {});
+  } else if (event.name == kDeadLettered.id() && group.has_offsets) {
+    Fate& fate = group.fate(end_work(member, event.a, {}));
+    fate.is_given_up = true;
+    fate.is_dropped = fate.is_dropped || member.forwarded != event.a;
+  } else if (event.name == kSubscribed.id()) {
+    progress(group, event.peer, 0);
+  } else if (event.name == kPartitionTaken.id()) {
+    on_taken(group, event);
+  } else if (event.name == kPartitionGivenUp.id() || event.name == kPositionDeleted.id()) {
+    const auto at = group.partitions.find(static_cast<std::int32_t>(event.a));
+    if (at == group.partitions.end()) return;
+    if (event.name == kPositionDeleted.id())
+      drop(group, at->second, event.c - event.b, event.c);
+    else if (at->second.owner == event.node)
+      at->second.owner = kNoNode;
   }
 }
 
-void DeliveryAccount::on_event(const Record& record) {
-  if (changes_log(record)) return on_log_changed(record);
-  if (record.name == kMessagesDeleted.id())
-    topics_[groups_[index(record.node)]].logs[static_cast<std::int32_t>(record.a)].deleted_to = record.c;
-  if (record.peer != kNoNode && is_member_(record.peer)) on_event_about(record);
-  if (!is_member_(record.node)) return;
-  if (record.name == kSubscribed.id()) {
-    topic_ = groups_[index(record.peer)];
-    Log& log = topics_[topic_].logs[0];
-    if (log.begin < 0) log.begin = static_cast<std::int64_t>(log.operations.size());
-  } else if (record.name == kPartitionTaken.id()) {
-    topic_ = groups_[index(record.peer)];
-    Log& log = topics_[topic_].logs[static_cast<std::int32_t>(record.a)];
-    const auto end = static_cast<std::int64_t>(log.operations.size());
-    const std::int64_t from = record.c < 0 ? end : record.c;
-    if (log.begin < 0) log.begin = from;
-    log.owner_began = std::max(log.begin, from);
-  } else if (record.name == kMessageBegun.id()) {
-    at_work_[record.node] = record.a;
-    auto& [first, latest] = received_.try_emplace(record.peer, record.a, record.a).first->second;
-    latest = std::max(latest, record.a);
-    if (topic_.empty()) return;
-    Log& log = topics_[topic_].logs[partition_in(record.b)];
-    log.begun_to = std::max(log.begun_to, offset_in(record.b) + 1);
-  } else if (record.name == kResultPublished.id()) {
-    published_[record.node].insert(record.a);
-    at_work_.erase(record.node);
-  } else if (record.name == service::kEffectApplied.id()) {
-    complete(record.a, !effects_.insert(record.b).second);
-    at_work_.erase(record.node);
-  } else if (record.name == kDeadLettered.id()) {
-    if (const auto message = messages_.find(record.a); message != messages_.end()) message->second.is_done = true;
-    at_work_.erase(record.node);
-  } else if (record.name == kMessageDone.id()) {
-    complete(record.a, !done_by_[groups_[index(record.node)]].insert(record.a).second);
-    at_work_.erase(record.node);
+// Of a broker, about a member.
+void DeliveryAccount::on_event_about(Member& member, const Record& event) {
+  Group& group = *member.group;
+  if (event.name == kMessageStored.id() || event.name == kMessageReceived.id()) {
+    member.forwarded = event.a;
+  } else if (event.name == kSubscriptionCreated.id()) {
+    member.has_subscription = true;
+    // The group starts with its first subscription.
+    Progress& at = progress(group, event.node, 0);
+    if (at.first == kUnknown) at.first = at.start = event.a;
+  } else if (event.name == kSought.id()) {
+    Progress& at = progress(group, event.node, 0);
+    at.start = at.log->end() - event.a;
+  } else if (event.name == kExpired.id() || event.name == kMessageDiscarded.id()) {
+    drop(group, progress(group, event.node, 0), event.c, event.c + 1);
+  } else if (event.name == kDeadLettered.id() && !group.has_offsets && group.broker == event.node) {
+    if (const auto* entry = progress(group, event.node, 0).log->find(event.c, event.a))
+      group.fate(*entry->message).is_given_up = true;
+  } else if (event.name == kNotQueued.id()) {
+    group.fate(logs_.message_of(kNoNode, event.a)).is_dropped = true;
+  } else if (event.name == kOffsetCommitted.id()) {
+    Progress& at = progress(group, event.node, partition_in(event.b));
+    if (offset_in(event.b) > at.begun_to) at.committed_to = offset_in(event.b);
+  } else if (event.name == kTransactionCommitted.id()) {
+    if (event.c <= std::exchange(member.transaction, event.c)) return;
+    std::vector<const Message*> messages;
+    for (const Message* message : std::exchange(member.left.empty() ? member.published : member.left, {}))
+      messages.push_back(message);
+    std::ranges::sort(messages, {}, &Message::number);
+    for (const Message* message : messages) complete(event.peer, *message, index(logs_.group_of(event.peer)));
+  } else if (event.name == kTransactionAborted.id() || event.name == kProducerBegan.id()) {
+    member.left.clear();  // a running member processes the batch again
+  } else if (event.name == kCommitRefused.id()) {
+    member.published.clear();
   }
 }
 
-// Of a coordinator or a topic, about a member.
-void DeliveryAccount::on_event_about(const Record& record) {
-  if (record.name == kExpired.id()) {
-    expired_.insert(record.a);
-  } else if (record.name == kTransactionCommitted.id()) {
-    if (record.c <= std::exchange(committed_[record.peer], record.c)) return;
-    auto left = left_.extract(record.peer);
-    auto published = left.empty() ? published_.extract(record.peer) : std::move(left);
-    if (published.empty()) return;
-    for (const std::int64_t operation : published.mapped())
-      complete(operation, !done_by_[groups_[index(record.peer)]].insert(operation).second);
-  } else if (record.name == kTransactionAborted.id() || record.name == kProducerBegan.id()) {
-    left_.erase(record.peer);  // a member that is well does it all again
-  } else if (record.name == kCommitRefused.id()) {
-    published_.erase(record.peer);
-  }
+void DeliveryAccount::on_taken(Group& group, const Record& taken) {
+  group.has_offsets = true;
+  Progress& at = progress(group, taken.peer, static_cast<std::int32_t>(taken.a));
+  at.owner = taken.node;
+  at.is_start_open = taken.c < 0;
+  at.is_first_open = at.is_start_open && (at.first == kUnknown || at.is_first_open);
+  at.start = at.is_start_open ? at.log->committed_to : taken.c;
+  at.committed_to = 0;
+  if (at.first == kUnknown || at.is_first_open) at.first = at.start;
 }
 
-void DeliveryAccount::complete(std::int64_t operation, bool is_repeated) {
-  const auto message = messages_.find(operation);
-  if (message == messages_.end()) return;
-  message->second.is_done = true;
-  std::int64_t& latest = latest_done_[{message->second.client, message->second.key}];
-  done_.push_back({&message->second, is_repeated, !is_repeated && operation < latest});
-  latest = std::max(latest, operation);
+void DeliveryAccount::on_begun(Member& member, const Record& begun) {
+  Group& group = *member.group;
+  const std::int64_t offset = offset_in(begun.b);
+  const auto found = group.partitions.find(partition_in(begun.b));
+  const auto* entry = found == group.partitions.end() ? nullptr : found->second.log->find(offset, begun.a);
+  const Message& message = entry != nullptr ? *entry->message : logs_.message_of(group.broker, begun.a);
+  group.fate(message).is_begun = true;
+  member.forwarded = kUnknown;
+  // A Kafka consumer that retries begins the same message again.
+  const auto [first, last] = member.at_work.equal_range(begun.a);
+  if (!group.has_offsets || std::none_of(first, last, [&](const auto& work) { return work.second.place == begun.b; }))
+    member.at_work.emplace(begun.a, Work{&message, begun.b});
+  if (entry == nullptr) return;
+  Progress& at = found->second;
+  at.begun_to = std::max(at.begun_to, offset + 1);
+  if (at.owner != begun.node) return;
+  if (std::exchange(at.is_start_open, false)) at.start = offset;
+  if (std::exchange(at.is_first_open, false)) at.first = offset;
 }
 
-void DeliveryAccount::on_log_changed(const Record& record) {
-  Topic& topic = topics_[groups_[index(record.node)]];
-  const bool is_outdated = topic.leaders.is_outdated(record);
-  if (record.name == kMessageStored.id()) {
-    // A checker hears of the publishers nothing but this.
-    messages_.try_emplace(record.a,
-                          Message{.operation = record.a, .client = NodeId{static_cast<std::uint32_t>(record.c)}});
-    if (!is_outdated) return store(topic, record);
-    topic.places.try_emplace(record.a, Place{record.time, partition_in(record.b), offset_in(record.b), false});
-  }
-  if (is_outdated) return;
-  Log& log = topic.logs[static_cast<std::int32_t>(record.a)];
-  if (record.name == kPartitionLed.id()) cut(topic, log, record.c);
-  if (record.name == kTransactionReached.id()) log.open[record.peer] = offset_in(record.b);
-  if (record.name == kTransactionMarked.id()) end_transaction(log, record);
+const DeliveryAccount::Message& DeliveryAccount::end_work(Member& member, std::int64_t operation,
+                                                          std::optional<std::int64_t> place) {
+  const auto [first, last] = member.at_work.equal_range(operation);
+  if (first == last) return logs_.message_of(member.group->broker, operation);
+  const auto work = std::find_if(first, last, [&](const auto& one) { return one.second.place == place; });
+  return *member.at_work.extract(work == last ? first : work).mapped().message;
 }
 
-void DeliveryAccount::store(Topic& topic, const Record& record) {
-  Log& log = topic.logs[partition_in(record.b)];
-  const std::int64_t offset = offset_in(record.b);
-  cut(topic, log, offset);
-  log.operations.resize(static_cast<std::size_t>(offset), 0);
-  log.operations.push_back(record.a);
-  log.publishers.resize(static_cast<std::size_t>(offset), kNoNode);
-  log.publishers.push_back(record.peer);
-  topic.places[record.a] = {record.time, partition_in(record.b), offset, true};
+void DeliveryAccount::complete(NodeId node, const Message& message, std::int64_t subscription) {
+  Group& group = *members_[index(node)].group;
+  group.fate(message).is_done = true;
+  const bool is_repeated =
+      !group.completions.insert(Digest().add(subscription).add(static_cast<std::int64_t>(message.number)).value())
+           .second;
+  std::int64_t& latest = group.latest_done[{message.producer, message.key}];
+  if (is_member_(node)) done_.push_back({&message, node, is_repeated, !is_repeated && message.sequence < latest});
+  latest = std::max(latest, message.sequence);
 }
 
-// What was written in a transaction that is aborted is not in the topic.
-void DeliveryAccount::end_transaction(Log& log, const Record& marked) {
-  const auto began = log.open.extract(marked.peer);
-  if (began.empty()) return;
-  log.marked[offset_in(marked.b)] = {marked.peer, began.mapped()};
-  if (marked.c == 1) return;
-  const auto end = std::min(static_cast<std::size_t>(offset_in(marked.b)), log.operations.size());
-  for (auto offset = static_cast<std::size_t>(began.mapped()); offset < end; ++offset)
-    if (log.publishers[offset] == marked.peer) log.operations[offset] = 0;
+void DeliveryAccount::drop(Group& group, const Progress& progress, std::int64_t from, std::int64_t to) {
+  for (std::int64_t offset = std::max<std::int64_t>(from, 0); offset < std::min(to, progress.log->end()); ++offset)
+    if (const Message* message = progress.log->entries[static_cast<std::size_t>(offset)].message)
+      group.fate(*message).is_dropped = true;
 }
 
-// A leader has the log up to there alone. A transaction whose marker is cut off is open again.
-void DeliveryAccount::cut(Topic& topic, Log& log, std::int64_t end) {
-  while (!log.marked.empty() && log.marked.rbegin()->first >= end) {
-    const auto [producer, began] = log.marked.extract(std::prev(log.marked.end())).mapped();
-    log.open[producer] = began;
-  }
-  while (static_cast<std::int64_t>(log.operations.size()) > end) {
-    if (const auto place = topic.places.find(log.operations.back()); place != topic.places.end())
-      if (place->second.offset + 1 == static_cast<std::int64_t>(log.operations.size())) place->second.is_in_log = false;
-    log.operations.pop_back();
-  }
+DeliveryAccount::Lag DeliveryAccount::lag_at(const Record& begun) const {
+  const auto& partitions = members_[index(begun.node)].group->partitions;
+  const auto at = partitions.find(partition_in(begun.b));
+  if (at == partitions.end()) return {};
+  const TopicLogs::Log& log = *at->second.log;
+  const auto* entry = log.find(offset_in(begun.b), begun.a);
+  return {std::max<std::int64_t>(0, log.end() - offset_in(begun.b) - 1),
+          entry == nullptr ? std::nullopt : std::optional(entry->stored)};
 }
 
-const DeliveryAccount::Topic* DeliveryAccount::topic() const {
-  const auto found = topics_.find(topic_);
-  return found == topics_.end() ? nullptr : &found->second;
-}
-
-std::optional<Instant> DeliveryAccount::stored_at_work(NodeId member) const {
-  const auto operation = at_work_.find(member);
-  if (operation == at_work_.end() || topic() == nullptr) return {};
-  const auto place = topic()->places.find(operation->second);
-  return place == topic()->places.end() ? std::nullopt : std::optional(place->second.stored);
-}
-
-DeliveryAccount::Passed DeliveryAccount::passed(std::int32_t partition, std::int64_t since) const {
-  Passed passed{since, {}};
-  if (topic() == nullptr || !topic()->logs.contains(partition)) return passed;
-  const Log& log = topic()->logs.at(partition);
-  const auto end = std::min(log.owner_began, static_cast<std::int64_t>(log.operations.size()));
-  passed.left_out = undone(log, std::max({since, log.begin, log.deleted_to}), end);
-  passed.up_to = std::max(since, end);
+DeliveryAccount::Passed DeliveryAccount::passed(const Record& taken, std::int64_t since) const {
+  const Group& group = *members_[index(taken.node)].group;
+  const Progress& at = group.partitions.at(static_cast<std::int32_t>(taken.a));
+  Passed passed{std::max(since, std::min(at.start, at.log->end())), {}};
+  for (std::int64_t offset = std::max({since, at.first, at.log->deleted_to}); offset < passed.up_to; ++offset)
+    if (const Message* message = at.log->entries[static_cast<std::size_t>(offset)].message)
+      if (const Fate fate = group.fate(*message); !fate.is_done && !fate.is_given_up && !fate.is_dropped)
+        passed.left_out.push_back(message);
   return passed;
 }
 
-std::vector<const DeliveryAccount::Message*> DeliveryAccount::undone(const Log& log, std::int64_t from,
-                                                                     std::int64_t to) const {
-  std::vector<const Message*> undone;
-  for (std::int64_t offset = from; offset < to; ++offset) {
-    const auto message = messages_.find(log.operations[static_cast<std::size_t>(offset)]);
-    if (message != messages_.end() && !message->second.is_done) undone.push_back(&message->second);
-  }
-  return undone;
+// A running owner may still hold messages that it has committed, or that the broker has deleted.
+std::int64_t DeliveryAccount::skipped_to(const Group& group, const Progress& progress) const {
+  if (!group.has_offsets) return progress.first == kUnknown ? 0 : progress.start;
+  if (progress.owner != kNoNode && !members_[index(progress.owner)].is_paused) return progress.start;
+  return std::max({progress.start, progress.committed_to, progress.log->deleted_to});
 }
 
-bool DeliveryAccount::was_stored(std::int64_t operation) const {
-  return std::any_of(topics_.begin(), topics_.end(),
-                     [&](const auto& topic) { return topic.second.places.contains(operation); });
-}
-
-std::vector<const DeliveryAccount::Message*> DeliveryAccount::lost() const {
-  std::vector<const Message*> lost;
-  const auto add = [&](const Message& message) {
-    if (message.is_acknowledged && !message.is_done) lost.push_back(&message);
-  };
-  // A publisher sends to one topic: a group that has its later messages should have had this one.
-  for (const auto& [operation, message] : messages_)
-    if (const auto got = received_.find(message.client); got != received_.end() && !message.is_done)
-      if (got->second.first < operation && operation < got->second.second &&
-          (topic() == nullptr || !was_stored(operation)))
-        add(message);
-  if (topic() != nullptr) {
-    for (const std::int64_t operation : expired_)
-      if (const auto message = messages_.find(operation); message != messages_.end()) add(message->second);
-    for (const auto& [partition, log] : topic()->logs) {
-      for (const Message* message : passed(partition, 0).left_out) add(*message);
-      if (log.begin < 0) continue;
-      for (const Message* message : undone(log, log.begin, log.deleted_to)) add(*message);
-    }
-    for (const auto& [operation, place] : topic()->places)
-      if (!place.is_in_log) add(messages_.at(operation));
-  }
-  std::ranges::sort(lost, {}, &Message::operation);
-  lost.erase(std::unique(lost.begin(), lost.end()), lost.end());
+std::int64_t DeliveryAccount::lost() const {
+  std::int64_t lost = 0;
+  for (const auto& [id, group] : groups_) lost += lost_by(group);
   return lost;
 }
 
-std::int64_t DeliveryAccount::behind(std::int32_t partition, std::int64_t offset) const {
-  if (topic() == nullptr || !topic()->logs.contains(partition)) return 0;
-  return std::max<std::int64_t>(0, static_cast<std::int64_t>(topic()->logs.at(partition).operations.size()) - offset);
+std::int64_t DeliveryAccount::lost_by(const Group& group) const {
+  // A message is lost if a copy of it was missed, and no copy is still to come.
+  std::vector<bool> is_missed(logs_.messages().size()), is_coming(is_missed.size());
+  for (const auto& [partition, at] : group.partitions) {
+    for (const Message* message : at.log->removed) is_missed[message->number] = true;
+    const std::int64_t start = skipped_to(group, at);
+    for (std::int64_t offset = 0; offset < at.log->end(); ++offset) {
+      const Message* message = at.log->entries[static_cast<std::size_t>(offset)].message;
+      if (message == nullptr) continue;
+      const Fate fate = group.fate(*message);
+      const bool is_jumped = group.has_offsets && offset < at.begun_to && !fate.is_begun;
+      (offset < start || is_jumped || fate.is_dropped ? is_missed : is_coming)[message->number] = true;
+    }
+  }
+  for (const Member& member : members_) {
+    if (member.group != &group) continue;
+    for (const auto& [operation, work] : member.at_work) is_coming[work.message->number] = true;
+    for (const auto* results : {&member.published, &member.left})
+      for (const Message* message : *results) is_coming[message->number] = true;
+  }
+  // Without a log to go by: a producer publishes to one topic, so a group that has a later message of it missed this.
+  std::map<NodeId, std::int64_t> received;
+  for (const Message& message : logs_.messages())
+    if (group.fate(message).is_begun) received[message.producer] = std::max(received[message.producer], message.sequence);
+  return std::ranges::count_if(logs_.messages(), [&](const Message& message) {
+    const Fate fate = group.fate(message);
+    if (fate.is_done || is_coming[message.number] || (fate.is_given_up && !fate.is_dropped)) return false;
+    if (group.broker == kNoNode && fate.is_dropped) return true;
+    const bool is_overtaken = (group.broker == kNoNode || !message.is_stored) && message.sequence < received[message.producer];
+    return message.is_acknowledged && (is_missed[message.number] || is_overtaken);
+  });
 }
 
 std::optional<Instant> DeliveryAccount::oldest_waiting() const {
   std::optional<Instant> oldest;
-  if (topic() == nullptr) return oldest;
-  for (const auto& [partition, log] : topic()->logs) {
-    const auto next = static_cast<std::size_t>(std::max({log.deleted_to, log.begun_to, log.begin}));
-    for (std::size_t at = next; at < log.operations.size(); ++at)
-      if (const auto place = topic()->places.find(log.operations[at]); place != topic()->places.end()) {
-        oldest = std::min(oldest.value_or(Instant::max()), place->second.stored);
-        break;
-      }
-  }
+  for (const auto& [id, group] : groups_)
+    for (const auto& [partition, at] : group.partitions) {
+      const auto& entries = at.log->entries;
+      const std::int64_t next = std::min(at.log->end(), std::max({at.log->deleted_to, at.begun_to, at.first}));
+      const auto entry =
+          std::find_if(entries.begin() + next, entries.end(), [](const auto& one) { return one.message != nullptr; });
+      if (entry != entries.end()) oldest = std::min(oldest.value_or(Instant::max()), entry->stored);
+    }
   return oldest;
 }
 

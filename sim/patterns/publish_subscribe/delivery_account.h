@@ -1,5 +1,4 @@
-// What became of every message, as the Records tell it: published, kept, worked on, and done how often. Checkers and
-// metrics of consumer groups read it.
+// What consumer groups did with each message, reconstructed from the Records of a run. Checkers and metrics read it.
 #pragma once
 
 #include <cstdint>
@@ -7,120 +6,120 @@
 #include <map>
 #include <optional>
 #include <set>
-#include <string>
-#include <unordered_map>
 #include <unordered_set>
 #include <utility>
 #include <vector>
 
-#include "core/sink.h"
+#include "patterns/publish_subscribe/topic_logs.h"
 
 namespace orrery::pubsub {
 
-// The latest leader of each partition of a topic. A former leader may go on writing, and nobody will read that.
-class PartitionLeaders {
- public:
-  // Takes every event of the topic's brokers. True where the event is a former leader's change of its log.
-  bool is_outdated(const Record& event);
-
- private:
-  std::map<std::int64_t, std::pair<std::int64_t, NodeId>> latest_;  // epoch and leader, by partition
-};
-
 class DeliveryAccount {
  public:
-  struct Message {
-    std::int64_t operation = 0, key = 0;
-    NodeId client = kNoNode;
-    Instant published = {};
-    bool is_acknowledged = false;
-    bool is_done = false;  // the group has done what it asks for, or one of several groups that are looked at
-  };
-  // Of the group: whether a node is a member of it.
+  using Message = TopicLogs::Message;
+  // The account covers every group that has such a node, each by itself.
   using IsMember = std::function<bool(NodeId node)>;
   explicit DeliveryAccount(IsMember is_member) : is_member_(std::move(is_member)) {}
 
   void on_start(const RunInfo& info);
   void on_record(const Record& record);
 
-  // Since when the message that the member works on has been in the log; nothing where it works on none.
-  std::optional<Instant> stored_at_work(NodeId member) const;
   // What the latest Record completed: of a transaction all that came of it.
   struct Done {
     const Message* message = nullptr;
-    bool is_repeated = false;  // the group had done it before
-    bool is_late = false;      // done for the first time, after a later message of the same publisher and key
+    NodeId member = kNoNode;
+    bool is_repeated = false;  // the subscription had done it before
+    bool is_late = false;      // done for the first time, after a later message of the same producer and key
   };
   const std::vector<Done>& done() const { return done_; }
 
-  // Messages that the group has passed by: a partition's latest owner began behind them, the topic still had them, and
-  // nobody did what they ask for. `since` is an earlier answer for that partition.
+  // Of a message_begun Record: the messages behind it in its partition, and since when it has been in the log.
+  struct Lag {
+    std::int64_t messages = 0;
+    std::optional<Instant> stored = {};
+  };
+  Lag lag_at(const Record& begun) const;
+
+  // Of a partition_taken Record: the messages that the new owner skips although the group had reached them, the topic
+  // still had them, and nobody processed them. `since` is an earlier `up_to` for that partition.
   struct Passed {
     std::int64_t up_to = 0;
     std::vector<const Message*> left_out;
   };
-  Passed passed(std::int32_t partition, std::int64_t since) const;
+  Passed passed(const Record& taken, std::int64_t since) const;
 
-  // Acknowledged messages that the group will never have: it has passed them by, or no log has them any more. In
-  // the order of their operations.
-  std::vector<const Message*> lost() const;
-  // Messages that are in the log behind the given offset.
-  std::int64_t behind(std::int32_t partition, std::int64_t offset) const;
-  // Of those that nobody has begun the one that has waited longest; nothing where there is none.
+  // Acknowledged messages that a group will never process, summed over the groups.
+  std::int64_t lost() const;
+  // Of the messages that nobody has begun, when the oldest was stored.
   std::optional<Instant> oldest_waiting() const;
 
  private:
-  struct Place {  // of a message in a topic, the latest
-    Instant stored;
-    std::int32_t partition = 0;
-    std::int64_t offset = 0;
-    bool is_in_log = false;  // of the partition's latest leader
+  static constexpr std::int64_t kUnknown = -1;
+  // A group's progress in a partition.
+  struct Progress {
+    const TopicLogs::Log* log = nullptr;
+    NodeId owner = kNoNode;
+    std::int64_t first = kUnknown;  // where the group began
+    std::int64_t start = 0;         // where the latest owner began, or where a seek led
+    std::int64_t begun_to = 0;      // behind the last message that was begun
+    std::int64_t committed_to = 0;  // the latest commit that was ahead of the processing
+    bool is_start_open = false;     // it starts at the latest message; the first one that it begins says where
+    bool is_first_open = false;
   };
-  struct Log {
-    std::vector<std::int64_t> operations;  // by offset; 0: a marker, or of an aborted transaction
-    std::vector<NodeId> publishers;        // the same way
-    std::map<NodeId, std::int64_t> open;   // where the transaction of a producer begins
-    std::map<std::int64_t, std::pair<NodeId, std::int64_t>> marked;  // what was open, by the offset of its marker
-    std::int64_t begin = -1;                                         // where the group began; -1: not yet
-    std::int64_t owner_began = 0;                                    // where the latest owner did
-    std::int64_t begun_to = 0;                                       // behind the last message that was begun
-    std::int64_t deleted_to = 0;                                     // the topic has what lies behind it alone
+  struct Fate {
+    bool is_begun = false, is_done = false;
+    bool is_dropped = false;   // expired, deleted unread, or discarded after its last attempt
+    bool is_given_up = false;  // after its last attempt, with or without a dead-letter topic
   };
-  struct Topic {
-    PartitionLeaders leaders;
-    std::map<std::int32_t, Log> logs;                // by partition
-    std::unordered_map<std::int64_t, Place> places;  // by operation
+  struct Group {
+    NodeId broker = kNoNode;  // kNoNode: unknown, as with MQTT
+    bool has_offsets = false;  // Kafka: it reads each partition in order
+    std::map<std::int32_t, Progress> partitions;
+    std::vector<Fate> fates;                        // by Message::number
+    std::unordered_set<std::int64_t> completions;  // digests of subscription and message
+    std::map<std::pair<NodeId, std::int64_t>, std::int64_t> latest_done;  // sequence, by producer and key
+
+    Fate& fate(const Message& message);
+    Fate fate(const Message& message) const { return message.number < fates.size() ? fates[message.number] : Fate(); }
+  };
+  struct Work {
+    const Message* message = nullptr;
+    std::int64_t place = 0;
+  };
+  struct Member {
+    Group* group = nullptr;
+    bool has_subscription = false;  // one of its own
+    bool is_paused = false;
+    std::multimap<std::int64_t, Work> at_work;  // by operation
+    // The operation of the latest message that it republished, which precedes dead_lettered if it is a dead letter.
+    std::int64_t forwarded = kUnknown;
+    // Messages whose results are in a transaction that is not committed yet. `left`: the same of a process that has
+    // crashed since, and may have requested the commit.
+    std::set<const Message*> published, left;
+    std::int64_t transaction = 0;  // the number of the latest that was committed
   };
 
-  void on_event(const Record& record);
-  void on_event_about(const Record& record);
-  void complete(std::int64_t operation, bool is_repeated);
-  void on_log_changed(const Record& record);
-  static void store(Topic& topic, const Record& record);
-  static void end_transaction(Log& log, const Record& marked);
-  static void cut(Topic& topic, Log& log, std::int64_t end);
-  // Of the messages at these offsets those that nobody has done.
-  std::vector<const Message*> undone(const Log& log, std::int64_t from, std::int64_t to) const;
-  bool was_stored(std::int64_t operation) const;  // in any topic
-  const Topic* topic() const;                     // that the group subscribes to; nullptr: not known yet
+  Member* member(NodeId node) {
+    return index(node) < members_.size() && members_[index(node)].group != nullptr ? &members_[index(node)] : nullptr;
+  }
+  Progress& progress(Group& group, NodeId broker, std::int32_t partition);
+  void on_event_by(Member& member, const Record& event);
+  void on_event_about(Member& member, const Record& event);
+  void on_taken(Group& group, const Record& taken);
+  void on_begun(Member& member, const Record& begun);
+  void on_crash(Member& member, NodeId node);
+  // The message of the event's operation that the member has begun; `place` chooses among several.
+  const Message& end_work(Member& member, std::int64_t operation, std::optional<std::int64_t> place);
+  void complete(NodeId node, const Message& message, std::int64_t subscription);
+  static void drop(Group& group, const Progress& progress, std::int64_t from, std::int64_t to);
+  std::int64_t lost_by(const Group& group) const;
+  std::int64_t skipped_to(const Group& group, const Progress& progress) const;
 
   IsMember is_member_;
-  std::vector<std::string> groups_;                     // by node
-  std::unordered_map<std::int64_t, Message> messages_;  // by operation
-  std::map<std::string, Topic> topics_;                 // by the group of the brokers
-  std::string topic_;                                   // that the group subscribes to; empty: not known yet
-  std::map<NodeId, std::int64_t> at_work_;              // the operation of a member's message
+  TopicLogs logs_;
+  std::map<NodeId, Group> groups_;  // by first node
+  std::vector<Member> members_;     // by node
   std::vector<Done> done_;
-  std::map<std::pair<NodeId, std::int64_t>, std::int64_t> latest_done_;  // operation, by publisher and key
-  std::unordered_set<std::int64_t> effects_;                             // by the key of each
-  std::map<std::string, std::unordered_set<std::int64_t>> done_by_;      // operations, by group
-  // Operations of which a member has published the results in a transaction that nobody has committed yet. Those of a
-  // member that has crashed since: it may have asked for that before.
-  std::map<NodeId, std::set<std::int64_t>> published_, left_;
-  std::map<NodeId, std::int64_t> committed_;  // the number of a member's latest transaction
-  // The first and the latest message that the group has of each publisher.
-  std::map<NodeId, std::pair<std::int64_t, std::int64_t>> received_;
-  std::unordered_set<std::int64_t> expired_;  // operations that a topic has dropped
 };
 
 }  // namespace orrery::pubsub

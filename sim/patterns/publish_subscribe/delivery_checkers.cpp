@@ -55,9 +55,8 @@ void DeliveryPromise::on_batch(const RecordBatch& batch) {
         consumers_.position(record.node))
       on_taken(record);
     if (promise_ == Promise::at_least_once) continue;
-    for (const auto& [message, is_repeated, is_late] : account_.done()) {
+    for (const auto& [message, member, is_repeated, is_late] : account_.done()) {
       exercise();
-      const NodeId member = consumers_.position(record.node) ? record.node : record.peer;
       if (is_repeated)
         violate(record, fmt::format("{} processes message {}, which its group has already processed",
                                     consumers_.name(member), message->operation));
@@ -68,26 +67,56 @@ void DeliveryPromise::on_batch(const RecordBatch& batch) {
 void DeliveryPromise::on_taken(const Record& taken) {
   if (promise_ == Promise::at_least_once) exercise();
   const auto partition = static_cast<std::int32_t>(taken.a);
-  const DeliveryAccount::Passed passed = account_.passed(partition, checked_[partition]);
+  const DeliveryAccount::Passed passed = account_.passed(taken, checked_[partition]);
   checked_[partition] = passed.up_to;
   for (const DeliveryAccount::Message* message : passed.left_out)
     violate(taken, fmt::format("{} skips message {} of partition {}, which no consumer has processed",
                                consumers_.name(taken.node), message->operation, partition));
 }
 
+void PartitionOrder::on_start(const RunInfo& info) {
+  consumers_.on_start(info);
+  logs_.on_start(info);
+}
+
 void PartitionOrder::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
-    if (record.kind != RecordKind::event || record.name != kMessageBegun.id() || !consumers_.position(record.node))
-      continue;
-    std::set<std::int64_t>& begun = begun_[partition_in(record.b)];
-    const std::int64_t offset = offset_in(record.b);
-    const bool is_late = !begun.empty() && offset < *begun.rbegin();
-    if (!begun.insert(offset).second) continue;
-    exercise();
-    if (is_late)
-      violate(record, fmt::format("{} starts message {} of partition {} after its group started a later one",
-                                  consumers_.name(record.node), record.a, partition_in(record.b)));
+    if (const TopicLogs::Log* truncated = logs_.on_record(record))
+      for (auto& [number, partition] : partitions_)
+        if (partition.log == truncated) {
+          partition.reused_from = std::min(partition.reused_from, static_cast<std::size_t>(logs_.truncated_to()));
+          forget_reused(partition);
+        }
+    if (record.kind != RecordKind::event || !consumers_.position(record.node)) continue;
+    if (record.name == kMessageBegun.id()) on_begun(record);
+    if (record.name != kPartitionTaken.id()) continue;
+    const auto number = static_cast<std::int32_t>(record.a);
+    Partition& partition = partitions_[number];
+    partition.log = &logs_.log(record.peer, number);
+    // Until now the owner may have read on from its position in the old log.
+    forget_reused(partition);
+    partition.reused_from = kNoReuse;
   }
+}
+
+void PartitionOrder::forget_reused(Partition& partition) {
+  if (partition.reused_from < partition.begun.size()) partition.begun.resize(partition.reused_from);
+  while (!partition.begun.empty() && !partition.begun.back()) partition.begun.pop_back();
+}
+
+void PartitionOrder::on_begun(const Record& record) {
+  Partition& partition = partitions_[partition_in(record.b)];
+  // It was fetched before the log was truncated.
+  if (partition.log != nullptr && partition.log->find(offset_in(record.b), record.a) == nullptr) return;
+  const auto offset = static_cast<std::size_t>(offset_in(record.b));
+  const bool is_late = offset < partition.begun.size();
+  if (is_late && partition.begun[offset]) return;
+  if (!is_late) partition.begun.resize(offset + 1);
+  partition.begun[offset] = true;
+  exercise();
+  if (is_late)
+    violate(record, fmt::format("{} starts message {} of partition {} after its group started a later one",
+                                consumers_.name(record.node), record.a, partition_in(record.b)));
 }
 
 void OneOwner::on_batch(const RecordBatch& batch) {

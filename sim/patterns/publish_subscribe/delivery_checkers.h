@@ -38,7 +38,8 @@ class DeliveryPromise final : public Checker {
   std::map<std::int32_t, std::int64_t> checked_;  // by partition: up to which offset
 };
 
-// Messages of a partition are begun in the order of the log; only what was begun before may come again.
+// Messages of a partition are begun in the order of the log; only what was begun before may come again. A truncated
+// log uses its offsets again, so only the order within the current log counts.
 class PartitionOrder final : public Checker {
  public:
   explicit PartitionOrder(std::vector<NodeId> consumers) : consumers_(std::move(consumers)) {}
@@ -47,12 +48,22 @@ class PartitionOrder final : public Checker {
     return "A consumer group starts processing the messages of each partition in offset order";
   }
   std::string counts() const override { return "messages processed for the first time"; }
-  void on_start(const RunInfo& info) override { consumers_.on_start(info); }
+  void on_start(const RunInfo& info) override;
   void on_batch(const RecordBatch& batch) override;
 
  private:
+  static constexpr std::size_t kNoReuse = std::numeric_limits<std::size_t>::max();
+  struct Partition {
+    const pubsub::TopicLogs::Log* log = nullptr;
+    std::vector<bool> begun;             // by offset; the last is true
+    std::size_t reused_from = kNoReuse;  // the lowest truncation since the partition was last assigned
+  };
+  static void forget_reused(Partition& partition);
+  void on_begun(const Record& record);
+
   CheckedNodes consumers_;
-  std::map<std::int32_t, std::set<std::int64_t>> begun_;  // offsets, by partition
+  pubsub::TopicLogs logs_;
+  std::map<std::int32_t, Partition> partitions_;
 };
 
 // In one generation of a consumer group no partition has two owners, and nobody else says how far the group is.

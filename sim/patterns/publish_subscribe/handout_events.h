@@ -33,6 +33,13 @@ inline constexpr DomainEvent kTakenBack{"taken_back", Tone::undecided, Weight::d
 inline constexpr DomainEvent kDeadLettered{"dead_lettered", Tone::failing, Weight::story,
                                            "dead-letters message {a} after {b} failed attempt{s}"};
 
+// Follows dead_lettered if the subscription has no dead-letter topic. peer: the subscriber, c: the offset.
+inline constexpr DomainEvent kMessageDiscarded{"message_discarded", Tone::failing, Weight::detail,
+                                               "discards message {a}: {peer} has no dead-letter topic"};
+// peer: its subscriber, or the first node of a group that shares it, a: the offset at which it starts.
+inline constexpr DomainEvent kSubscriptionCreated{"subscription_created", Tone::plain, Weight::detail,
+                                                  "creates a subscription for {peer} at offset {a}"};
+
 // Of a topic: another one has a message that this one put aside. peer: that topic, a: the client's operation, c: the
 // client.
 inline constexpr DomainEvent kDeadLetterKept{"dead_letter_kept", Tone::undecided, Weight::detail,

@@ -15,6 +15,7 @@
 #include "patterns/publish_subscribe/kinds.h"
 #include "patterns/publish_subscribe/publisher.h"
 #include "patterns/publish_subscribe/subscription_metrics.h"
+#include "services/protocol/health_probe.h"
 
 namespace orrery {
 
@@ -29,6 +30,17 @@ std::vector<std::unique_ptr<Checker>> broker_checkers(const CheckedGroup& group)
   if (group.values->integer("replication_factor") > 1 && !group.values->boolean("unclean_election"))
     checkers.push_back(std::make_unique<CommittedIsKept>(group.nodes));
   return checkers;
+}
+
+std::string controller_misfit(const GroupSpec& controller) {
+  for (const GroupSpec& group : system_of(controller.values).groups())
+    for (const Call& call : group.values.calls())
+      if (call.target == controller.name && group.kind->calls_only != controller.kind->name)
+        return fmt::format(
+            "only brokers can call a controller, but '{}' is of kind {}; call the broker group to publish, or a group "
+            "of kind raft to store data",
+            group.name, group.kind->name);
+  return {};
 }
 
 // A group of Raft with another machine. Brokers are no clients with a history that its checkers could hold.
@@ -51,10 +63,8 @@ NodeKind controller_kind() {
     servers.has_plain_ways = false;
     return raft.make_checkers(servers);
   };
-  kind.answers = [](const ParameterValues&) {
-    return std::vector<Name>{ClusterMachine::kRegister, ClusterMachine::kBeat, ClusterMachine::kSetInSync,
-                             ClusterMachine::kCreatePartitions, ClusterMachine::kDescribe};
-  };
+  kind.answers = nullptr;  // it is no store: the requests that reach a broker end there
+  kind.misfit = controller_misfit;
   return kind;
 }
 
@@ -64,24 +74,26 @@ const std::vector<NodeKind>& kinds() {
           {.name = "broker",
            .pattern = "publish-subscribe",
            .help =
-               "Kafka-style broker. A group of brokers stores one topic as replicated partitions and coordinates the "
-               "topic's consumers",
+               "Kafka-style broker. A group of brokers stores topics as replicated partitions and coordinates their "
+               "consumers. A call to it publishes a message",
            .parameters = &Broker::parameters,
            .uses = {.disk = true},
            .fields = Broker::fields,
            .events = Broker::events,
            .messages = message_types<AskMetadata, Metadata, Produced, FetchedMessages, CopyLog, CopiedLog, JoinedGroup,
                                      GroupAnswer, CommittedOffsets, TransactionAnswer, WriteMarker, MarkerWritten,
-                                     ServiceCall>(),
+LeadersChanged, ServiceCall, ServiceAnswer, HealthReport>(),
            .make = Broker::make,
            .make_checkers = broker_checkers,
            .contradiction = Broker::contradiction,
+ .misfit = Broker::misfit,
+ .serves = true,
            .calls = true,
            .make_writer = make_producer_writer,
            .is_broker = true,
            .orders = Broker::orders,
            .calls_only = "controller",
-           .main_settings = {"partitions", "replication_factor", "min_in_sync", "unclean_election", "retention"}}),
+           .main_settings = {"topics", "partitions", "replication_factor", "min_in_sync", "unclean_election", "retention"}}),
       {.name = "publisher",
        .pattern = "publish-subscribe",
        .help = "Producer that publishes keyed messages to a topic, with batching, retries and optional transactions",
@@ -90,6 +102,7 @@ const std::vector<NodeKind>& kinds() {
        .messages = message_types<Produce, AskMetadata, TransactionRequest>(),
        .make = Publisher::make,
        .contradiction = Publisher::contradiction,
+ .misfit = Publisher::misfit,
        .has_operations = true,
        .main_settings = {"publishes_to", "arrivals", "keys", "acks", "idempotent"}},
       consumer_kind(),
@@ -103,8 +116,9 @@ const std::vector<NodeKind>& kinds() {
            .uses = {.disk = true},
            .fields = HandoutTopic::fields,
            .events = HandoutTopic::events,
-           .messages = message_types<Metadata, Produced, Deliver, Confirmed, Produce, AskMetadata>(),
+           .messages = message_types<Metadata, Produced, Deliver, Confirmed, Produce, AskMetadata, ServiceAnswer, HealthReport>(),
            .make = HandoutTopic::make,
+ .serves = true,
            .make_writer = make_producer_writer,
            .is_broker = true,
            .is_single = true,
@@ -116,21 +130,13 @@ const std::vector<NodeKind>& kinds() {
 }
 
 const Parameters add_partitions_options{
-    {"partitions", ParameterType::integer, "", "1..998", "New total number of partitions in the topic"}};
+    {"partitions", ParameterType::integer, "", "1..998", "New total number of partitions in each topic"}};
 
 // Each broker hears it; without a controller they must all know.
 FaultUndo strike_add_partitions(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
   const WorldControl& world = effects.world();
   for (const NodeId node : world.group(group_of_instance(world.node_name(hit.nodes.front()))))
     effects.world().order(node, {kAddPartitions, kNoNode, options.integer("partitions")});
-  return {};
-}
-
-std::string objection_to_partitions(const FaultEffects& effects, const FaultHit& hit) {
-  const WorldControl& world = effects.world();
-  for (const NodeId node : world.group(group_of_instance(world.node_name(hit.nodes.front()))))
-    if (!runs(effects, node))
-      return fmt::format("{} is down or paused and cannot receive the admin command", world.node_name(node));
   return {};
 }
 
@@ -158,11 +164,10 @@ constexpr FaultVerb kOrders[] = {
               .target = FaultTarget::nodes,
               .lasting = false,
               .options = &add_partitions_options,
-              .help = "Increase the number of partitions of a broker group's topic. Later messages with an existing "
+              .help = "Increase the number of partitions of a broker group's topics. Later messages with an existing "
                       "key may go to a different partition",
               .strike = strike_add_partitions,
               .may_draw = runs,
-              .objection = objection_to_partitions,
               .order = kAddPartitions,
               .example = "broker"}};
 

@@ -3,7 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include <fmt/format.h>
+
+#include "kit/node_kind.h"
 #include "patterns/publish_subscribe/broker_events.h"
+#include "patterns/publish_subscribe/kafka/producer_writer.h"
 #include "services/clients/client_events.h"
 #include "services/clients/workload.h"
 #include "services/protocol/timer_key.h"
@@ -24,8 +28,8 @@ std::vector<Parameter> with_producer(std::vector<Parameter> own) {
 }  // namespace
 
 const Parameters Publisher::parameters{with_producer({
-    {"publishes_to", ParameterType::group_name, "", "broker|topic",
-     "Destination of the messages: a group of kind broker or topic"},
+    {"publishes_to", ParameterType::group_name, "", "",
+     "Destination of the messages: a group of kind broker, topic or mqtt-broker. GROUP/TOPIC names one of its topics"},
     {"arrivals", ParameterType::form, "poisson rate=100/s", "",
      "Arrival process that determines when messages are published", &arrival_forms},
     {"keys", ParameterType::form, "uniform items=1000", "",
@@ -46,29 +50,65 @@ std::unique_ptr<Node> Publisher::make(const ParameterValues& values) { return st
 std::string Publisher::contradiction(const ParameterValues& values) {
   if (values.form("arrivals").name == "sessions")
     return "a publisher does not support arrivals: sessions; use open-loop or closed-loop arrivals";
-  if (values.duration("transaction") > Duration() && (values.word("acks") != "all" || !values.boolean("idempotent")))
+  const bool is_idempotent = !values.has("idempotent") || values.boolean("idempotent");
+  if (values.duration("transaction") > Duration() && (values.word("acks") != "all" || !is_idempotent))
     return "transaction requires acks: all and idempotent: true";
+  return {};
+}
+
+// The MQTT broker checks the settings that all producers have.
+std::string Publisher::misfit(const GroupSpec& group) {
+  const GroupSpec* target = system_of(group.values).linked(group.values, "publishes_to");
+  if (target == nullptr || target->kind->name == "broker") return {};
+  if (group.values.duration("transaction") > Duration())
+    return fmt::format("transaction requires a Kafka broker, but '{}' is of kind {}; remove the setting", target->name,
+                       target->kind->name);
+  if (target->kind->make_writer == make_producer_writer) return {};
+  for (const std::string_view path : {"metadata_age", "transaction_timeout"})
+    if (group.values.text(path) != parameters.find(path)->default_text)
+      return fmt::format("{} does not apply to '{}', which is of kind {}; remove the setting", path, target->name,
+                         target->kind->name);
   return {};
 }
 
 Publisher::Publisher(const ParameterValues& values)
     : values_(values),
       arrivals_(make_arrivals(values.form("arrivals"))),
-      producer_(values, values.duration("metadata_age"), *this),
-      transaction_(values.duration("transaction")) {
-  if (transaction_ > Duration())
-    producer_.use_transactions(values.word("publishes_to"), values.duration("transaction_timeout"));
-}
+      transaction_(values.duration("transaction")) {}
 
 void Publisher::on_start(Context& ctx) {
   keys_.emplace(values_.form("keys"), static_cast<std::int64_t>(ctx.position()),
                 static_cast<std::int64_t>(ctx.peers().size()));
-  producer_.start(ctx, ctx.group(values_.word("publishes_to")));
+  const GroupSpec* broker = system_of(values_).linked(values_, "publishes_to");
+  const std::string topic(topic_of(values_, "publishes_to"));
+  if (transaction_ > Duration()) {
+    producer_.emplace(values_, values_.duration("metadata_age"), static_cast<ProducerOwner&>(*this));
+    producer_->use_topic(slot_of(*broker, topic));
+    producer_->use_transactions(broker->name, values_.duration("transaction_timeout"));
+    producer_->start(ctx, ctx.group(broker->name));
+  } else {
+    writer_ = broker->kind->make_writer({broker, topic, values_}, *this);
+    writer_->start(ctx);
+  }
   serial_ = ctx.clock().nanoseconds();
   latest_arrival_ = ctx.clock();
   if (auto* open = std::get_if<OpenLoop>(&arrivals_)) return await_arrival(ctx, *open);
   const auto& closed = std::get<ClosedLoop>(arrivals_);
   for (std::int64_t user = 0; user < closed.outstanding; ++user) think(ctx, closed);
+}
+
+void Publisher::on_message(Context& ctx, const Envelope& envelope) {
+  writer_ ? writer_->on_message(ctx, envelope) : producer_->on_message(ctx, envelope);
+}
+
+void Publisher::on_reset(Context& ctx, NodeId peer) {
+  writer_ ? writer_->on_reset(ctx, peer) : producer_->on_reset(ctx, peer);
+}
+
+// It publishes nothing new, and exits when every message has an outcome.
+void Publisher::on_stop(Context& ctx) {
+  ctx.cancel_timer(std::exchange(arrival_, {}));
+  if (transaction_over_ != TimerId{}) ctx.reset_timer(transaction_over_, kTransactionOver, Duration());
 }
 
 void Publisher::on_timer(Context& ctx, TimerId timer) {
@@ -77,12 +117,12 @@ void Publisher::on_timer(Context& ctx, TimerId timer) {
     await_arrival(ctx, std::get<OpenLoop>(arrivals_));
     publish(ctx, due);
   } else if (const auto due = thoughts_.take(table_key(timer))) {
-    publish(ctx, *due);
+    if (!ctx.is_stopping()) publish(ctx, *due);
   } else if (timer == transaction_over_) {
     transaction_over_ = {};
     commit(ctx);
   } else {
-    producer_.on_timer(ctx, timer);
+    writer_ ? writer_->on_timer(ctx, timer) : producer_->on_timer(ctx, timer);
   }
 }
 
@@ -104,17 +144,17 @@ void Publisher::publish(Context& ctx, Instant intended) {
     ctx.record(client::kStartedLate, kNoNode, number, late.nanoseconds());
   message.origin = {ctx.self(), number, 0};
   message.effect = idempotency_key(message.origin);
-  if (transaction_ > Duration()) {
-    together_.push_back(number);
-    if (committed_.empty() && transaction_over_ == TimerId{})
-      transaction_over_ = ctx.set_timer(kTransactionOver, transaction_);
-  }
-  producer_.publish(ctx, message);
+  ++open_;
+  if (writer_) return writer_->publish(ctx, message, static_cast<std::uint64_t>(number));
+  together_.push_back(number);
+  if (committed_.empty() && transaction_over_ == TimerId{})
+    transaction_over_ = ctx.set_timer(kTransactionOver, transaction_);
+  producer_->publish(ctx, message);
 }
 
 void Publisher::commit(Context& ctx) {
   committed_ = std::exchange(together_, {});
-  producer_.commit(ctx, std::nullopt);
+  producer_->commit(ctx, std::nullopt);
 }
 
 // What was published meanwhile is the next transaction, unless this one has failed before it was to be committed.
@@ -128,10 +168,11 @@ void Publisher::on_transaction_ended(Context& ctx, TransactionClient::Outcome ou
   for (const OperationNumber operation : ended)
     on_published(ctx, operation, is_committed ? Outcome::ok : Outcome::failed);
   if (!together_.empty() && transaction_over_ == TimerId{})
-    transaction_over_ = ctx.set_timer(kTransactionOver, transaction_);
+    transaction_over_ = ctx.set_timer(kTransactionOver, ctx.is_stopping() ? Duration() : transaction_);
 }
 
 void Publisher::on_published(Context& ctx, OperationNumber operation, Outcome outcome) {
+  --open_;
   ctx.complete(operation, outcome);
   if (const auto* closed = std::get_if<ClosedLoop>(&arrivals_)) think(ctx, *closed);
 }

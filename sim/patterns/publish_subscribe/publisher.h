@@ -19,36 +19,46 @@
 #include "patterns/publish_subscribe/kafka/producer.h"
 #include "services/clients/arrivals.h"
 #include "services/clients/keys.h"
+#include "services/events/topic_writer.h"
 
 namespace orrery {
 
-class Publisher final : public Node, private pubsub::ProducerOwner {
+class Publisher final : public Node, private WriterOwner, private pubsub::ProducerOwner {
  public:
   static const Parameters parameters;
   static const std::vector<DomainEvent> events;
   static std::unique_ptr<Node> make(const ParameterValues& values);
   // Empty where the values agree; otherwise what must hold between which.
   static std::string contradiction(const ParameterValues& values);
+  static std::string misfit(const GroupSpec& group);
 
   explicit Publisher(const ParameterValues& values);
 
   void on_start(Context& ctx) override;
-  void on_message(Context& ctx, const Envelope& envelope) override { producer_.on_message(ctx, envelope); }
+  void on_message(Context& ctx, const Envelope& envelope) override;
   void on_timer(Context& ctx, TimerId timer) override;
-  void on_reset(Context& ctx, NodeId peer) override { producer_.on_reset(ctx, peer); }
+  void on_reset(Context& ctx, NodeId peer) override;
+  void on_stop(Context& ctx) override;
+  bool has_drained() const override { return open_ == 0; }
 
  private:
   void await_arrival(Context& ctx, OpenLoop& loop);
   void think(Context& ctx, const ClosedLoop& loop);
   void publish(Context& ctx, Instant intended);
   void commit(Context& ctx);
+  void on_written(Context& ctx, std::uint64_t ticket, Outcome outcome) override {
+    on_published(ctx, static_cast<OperationNumber>(ticket), outcome);
+  }
   void on_published(Context& ctx, OperationNumber operation, Outcome outcome) override;
   void on_transaction_ended(Context& ctx, pubsub::TransactionClient::Outcome outcome) override;
 
   const ParameterValues values_;
   Arrivals arrivals_;
   std::optional<Keys> keys_;
-  pubsub::Producer producer_;
+  // It has one of the two: transactions need the producer itself.
+  std::unique_ptr<TopicWriter> writer_;
+  std::optional<pubsub::Producer> producer_;
+  std::int64_t open_ = 0;  // operations
   TimerId arrival_;              // of the next message of an open loop
   Instant latest_arrival_;       // when it is, or was, meant to come, by the publisher's clock
   FlatTable<Instant> thoughts_;  // by timer: when a user's thinking is to be over

@@ -26,7 +26,7 @@ constexpr Metric kOfSubscriptions[] = {
     {.name = "handled_again",
      .unit = MetricUnit::count,
      .help = "Duplicates: times that a group of consumers or subscribers processed a message that it had already "
-             "processed earlier in the run",
+             "processed earlier in the run. This includes a second copy that a producer's retry put in the topic",
      .summary = "figure",
      .by_phase = "figure"},
     {.name = "out_of_order",
@@ -36,15 +36,18 @@ constexpr Metric kOfSubscriptions[] = {
      .summary = "figure"},
     {.name = "lost_messages",
      .unit = MetricUnit::count,
-     .help = "Successfully published messages that a group of consumers or subscribers will never process because they "
-             "were skipped, expired or lost by the broker; always covers the whole run",
+     .help = "Successfully published messages that a group of consumers or subscribers will never process, over the whole "
+             "run. A message is lost if the group starts reading behind it (`start_from: latest`, a late subscription, "
+             "a seek), skips it after retention deleted it, commits its offset and then fails, or gives up on it without "
+             "a dead-letter topic, or if the broker loses it. Messages that are waiting, in progress or in a dead-letter "
+             "topic are not lost",
      .summary = "figure",
      .is_final = true},
     {.name = "delivery_time",
      .unit = MetricUnit::duration,
      .form = MetricForm::histogram,
      .help = "End-to-end latency from publishing a message until a group of consumers or subscribers first finishes "
-             "processing it",
+             "processing it. For a message from a relay, service or consumer, it starts with the client's request",
      .summary = "p50 p99",
      .by_phase = "p99"},
     {.name = "lag",
@@ -112,7 +115,7 @@ class SubscriptionMeasure final : public Measure {
     if (metric == "handled") return static_cast<double>(handled_);
     if (metric == "handled_again") return static_cast<double>(handled_again_);
     if (metric == "out_of_order") return static_cast<double>(out_of_order_);
-    if (metric == "lost_messages") return static_cast<double>(account_.lost().size());
+    if (metric == "lost_messages") return static_cast<double>(account_.lost());
     if (metric == "unowned_time") return static_cast<double>(unowned_.nanoseconds());
     if (metric == "delivery_time") return statistic_of(delivery_time_, statistic);
     if (metric == "abandoned_time") return statistic_of(abandoned_time_, statistic);
@@ -143,8 +146,9 @@ class SubscriptionMeasure final : public Measure {
     } else if (event.name == kPartitionGivenUp.id()) {
       if (Owner& owner = owners_[partition]; owner.node == event.node) leave(owner, event.time);
     } else if (event.name == kMessageBegun.id() && is_counted) {
-      lag_.add(account_.behind(partition_in(event.b), offset_in(event.b) + 1));
-      if (const auto stored = account_.stored_at_work(event.node)) lag_time_.add((event.time - *stored).nanoseconds());
+      const DeliveryAccount::Lag lag = account_.lag_at(event);
+      lag_.add(lag.messages);
+      if (lag.stored) lag_time_.add((event.time - *lag.stored).nanoseconds());
     }
   }
   void on_done(const DeliveryAccount::Done& done, Instant when) {

@@ -5,7 +5,9 @@
 
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/handout_events.h"
+#include "patterns/publish_subscribe/publishing.h"
 #include "services/clients/client_events.h"
+#include "services/protocol/service_events.h"
 
 namespace orrery {
 
@@ -34,7 +36,7 @@ const Parameters HandoutTopic::parameters{
 const std::vector<Field> HandoutTopic::fields{kBacklog};
 const std::vector<DomainEvent> HandoutTopic::events{
     kMessageStored, kLinedUp, kHandedOut,  kAcknowledged, kAcknowledgementKept, kTakenBack,       kDeadLettered,
-    kExpired,       kSought,  kAlarmBegan, kAlarmEnded,   kDeadLetterKept,      client::kRetried, client::kGaveUp};
+    kExpired,       kSought,  kAlarmBegan, kAlarmEnded,   kDeadLetterKept,      client::kRetried, client::kGaveUp, kMessageReceived, kMessageConfirmed, kMessageDiscarded, kSubscriptionCreated, service::kErrorAnswered};
 
 std::unique_ptr<Node> HandoutTopic::make(const ParameterValues& values) {
   return std::make_unique<HandoutTopic>(values);
@@ -50,7 +52,7 @@ void HandoutTopic::on_restart(Context& ctx) {
   for (std::size_t at = 0; at < ctx.storage().length(kTopicLog); ++at) {
     const BatchPtr batch = ctx.storage().shared_entry<MessageBatch>(kTopicLog, at);
     log_.copy(batch);
-    add(*batch);
+    add(*batch, kNoNode);
   }
   std::map<NodeId, std::set<Offset>> acknowledged;
   for (std::size_t at = 0; at < ctx.storage().length(kAcknowledgements); ++at) {
@@ -76,14 +78,17 @@ void HandoutTopic::on_restart(Context& ctx) {
   end_handler(ctx);
 }
 
-void HandoutTopic::add(const MessageBatch& batch) {
-  for (const StoredEvent& message : *batch.messages) messages_.push_back({message, batch.written});
+void HandoutTopic::add(const MessageBatch& batch, NodeId producer) {
+  for (const StoredEvent& message : *batch.messages) messages_.push_back({message, batch.written, producer});
 }
 
 void HandoutTopic::on_message(Context& ctx, const Envelope& envelope) {
   const NodeId from = envelope.from();
   for (auto& [topic, letters] : dead_letters_)
     if (letters.on_message(ctx, envelope)) return;
+  server_.on_message(ctx, envelope, [&](const ServiceCall& call) {
+    read(ctx, true, [this, from, call](Context& now) { on_request(now, from, call); });
+  });
   match(
       envelope,  //
       [&](const Produce& produce) {
@@ -140,17 +145,30 @@ void HandoutTopic::on_reset(Context& ctx, NodeId peer) {
 }
 
 void HandoutTopic::on_produce(Context& ctx, NodeId publisher, const Produce& produce) {
-  const PartitionLog::Appended appended = log_.append(produce.batch, 1, ctx.clock());
+  if (ctx.is_stopping() || meets_outage(ctx, publisher, produce.batch))
+    return ctx.send(publisher, Produced{produce.number, BrokerStatus::unavailable});
+  const PartitionLog::Appended appended = append(ctx, produce.batch);
   if (appended.status != AppendStatus::ok && appended.status != AppendStatus::duplicate) {
     const bool is_gap = appended.status == AppendStatus::out_of_order_sequence;
     ctx.send(publisher, Produced{produce.number, is_gap ? BrokerStatus::out_of_order : BrokerStatus::fenced});
     return;
   }
-  if (appended.status == AppendStatus::ok) {
-    const BatchPtr& batch = log_.batch(log_.batches() - 1);
-    ctx.storage().append_shared(kTopicLog, batch, batch->size);
-  }
   unsynced_.push_back({publisher, produce.number, appended.first, appended.last + 1, {}});
+}
+
+void HandoutTopic::on_request(Context& ctx, NodeId caller, const ServiceCall& call) {
+  const std::optional<MessageBatch> batch = batch_of(call);
+  if (!batch) return server_.respond(ctx, caller, refuse(ctx, caller, call));
+  const Offset offset = append(ctx, *batch).first;
+  unsynced_.push_back({caller, 0, offset, offset + 1, {}, false, std::pair(call.from, *batch)});
+}
+
+PartitionLog::Appended HandoutTopic::append(Context& ctx, const MessageBatch& batch) {
+  const PartitionLog::Appended appended = log_.append(batch, 1, ctx.clock());
+  if (appended.status != AppendStatus::ok) return appended;
+  const BatchPtr& stored = log_.batch(log_.batches() - 1);
+  ctx.storage().append_shared(kTopicLog, stored, stored->size);
+  return appended;
 }
 
 // One sync at a time: what comes meanwhile is covered by the next.
@@ -166,16 +184,17 @@ void HandoutTopic::on_synced(Context& ctx, SyncId) {
       ctx.send(one.to, Confirmed{*one.receipt, true});
       continue;
     }
-    ctx.send(one.to, Produced{one.number, BrokerStatus::ok, one.first});
+    if (one.request)
+      server_.respond(ctx, one.to, confirm(ctx, one.request->second, log_.message_at(one.first), one.request->first));
+    else
+      ctx.send(one.to, Produced{one.number, BrokerStatus::ok, one.first});
     for (const BatchPtr& batch : log_.batches_from(static_cast<Offset>(messages_.size()))) {
       if (batch->first >= one.end) break;
-      add(*batch);
+      add(*batch, one.to);
     }
   }
-  for (Offset offset = before; offset < static_cast<Offset>(messages_.size()); ++offset) {
-    const Origin& origin = message_at(offset).event.origin;
-    ctx.record(kMessageStored, origin.client, origin.operation, place_of(0, offset), index(origin.client));
-  }
+  for (Offset offset = before; offset < static_cast<Offset>(messages_.size()); ++offset)
+    record_stored(ctx, message_at(offset).producer, message_at(offset).event, 0, offset);
   for (auto& [group, subscription] : subscriptions_) {
     if (before == static_cast<Offset>(messages_.size())) break;
     offer(ctx, group, subscription, before);
@@ -202,6 +221,7 @@ void HandoutTopic::on_subscribe(Context& ctx, NodeId subscriber, const Subscribe
       subscriptions_.try_emplace(subscribe.group, settings, static_cast<Offset>(messages_.size()), ctx.clock());
   Subscription& subscription = found->second;
   if (is_first) {
+    ctx.record(kSubscriptionCreated, subscribe.group, subscription.begin);
     backlogs_.insert(0);
     ctx.storage().append(kNewSubscriptions, NewSubscription{subscribe.group, {settings, subscription.begin}});
   }
@@ -270,9 +290,14 @@ void HandoutTopic::on_seek(Context& ctx, NodeId subscriber, const Seek& seek) {
 void HandoutTopic::settle(Context& ctx, Subscription& subscription, const Delivery::Handout& handout,
                           Delivery::Fate fate, bool was_silent) {
   tell(ctx, handout, fate, was_silent);
-  if (const NodeId letters = subscription.settings.dead_letters_to;
-      fate == Delivery::Fate::parked && letters != kNoNode)
-    dead_letters_to(ctx, letters).send(ctx, message_at(handout.position).event);
+  if (fate == Delivery::Fate::parked) {
+    const StoredEvent& message = message_at(handout.position).event;
+    if (const NodeId letters = subscription.settings.dead_letters_to; letters != kNoNode)
+      dead_letters_to(ctx, letters).send(ctx, message);
+    else
+      ctx.record(kMessageDiscarded, NodeId{static_cast<std::uint32_t>(handout.consumer)}, message.origin.operation, 0,
+                 handout.position);
+  }
   if (!subscription.settings.is_pushed || fate == Delivery::Fate::late) return;
   std::int64_t& window = subscription.capacities[NodeId{static_cast<std::uint32_t>(handout.consumer)}];
   window = fate == Delivery::Fate::done ? window + 1 : std::max<std::int64_t>(1, window / 2);
@@ -297,6 +322,7 @@ void HandoutTopic::tell(Context& ctx, const Delivery::Handout& handout, Delivery
 }
 
 void HandoutTopic::hand_out(Context& ctx, Subscription& subscription) {
+  if (ctx.is_stopping()) return;
   while (const auto handout = subscription.delivery.hand_out(ctx.clock())) {
     const StoredEvent& message = message_at(handout->position).event;
     const NodeId subscriber{static_cast<std::uint32_t>(handout->consumer)};
@@ -364,6 +390,8 @@ void HandoutTopic::end_handler(Context& ctx) {
     if (subscription.due != Instant::max()) dues_.insert({subscription.due, group});
   }
   ctx.expose(kBacklog, longest_backlog());
+  // A topic that stops keeps each acknowledgement, so that it redelivers nothing that is done.
+  if (ctx.is_stopping() && !touched_.empty()) keep(ctx);
   touched_.clear();
   if (syncing_ == 0 && !unsynced_.empty()) {
     keep(ctx);

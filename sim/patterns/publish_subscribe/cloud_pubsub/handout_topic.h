@@ -30,6 +30,7 @@
 #include "patterns/publish_subscribe/cloud_pubsub/handout_messages.h"
 #include "patterns/publish_subscribe/kafka/broker_messages.h"
 #include "patterns/publish_subscribe/kafka/partition_log.h"
+#include "services/server/server.h"
 
 namespace orrery {
 
@@ -48,6 +49,8 @@ class HandoutTopic : public Node {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_synced(Context& ctx, SyncId sync) override;
   void on_reset(Context& ctx, NodeId peer) override;
+  void on_stop(Context& ctx) override { keep(ctx); }
+  bool has_drained() const override { return unsynced_.empty() && server_.is_idle(); }
 
  protected:
   // The rules that its promises rest on, so that a broken one can be put in their place.
@@ -80,6 +83,7 @@ class HandoutTopic : public Node {
   struct Message {
     StoredEvent event;
     Instant published;
+    NodeId producer = kNoNode;
   };
   // What waits for the disk: a batch that somebody has published, an acknowledgement, or a seek.
   struct Unsynced {
@@ -88,6 +92,7 @@ class HandoutTopic : public Node {
     pubsub::Offset first = 0, end = 0;
     std::optional<Delivery::Receipt> receipt;
     bool is_void = false;  // a seek has undone the acknowledgement
+    std::optional<std::pair<ReturnAddress, pubsub::MessageBatch>> request = {};  // that published the batch
   };
   // What a subscription is made of again after a crash.
   struct Kept {
@@ -107,6 +112,8 @@ class HandoutTopic : public Node {
   void read(Context& ctx, bool is_publishers, Reading reading);
   void watch_memory(Context& ctx, std::int64_t backlog);
   void on_produce(Context& ctx, NodeId publisher, const pubsub::Produce& produce);
+  void on_request(Context& ctx, NodeId caller, const ServiceCall& call);
+  pubsub::PartitionLog::Appended append(Context& ctx, const pubsub::MessageBatch& batch);
   void on_subscribe(Context& ctx, NodeId subscriber, const pubsub::Subscribe& subscribe);
   void on_acknowledge(Context& ctx, NodeId subscriber, const pubsub::Acknowledge& acknowledge);
   void on_seek(Context& ctx, NodeId subscriber, const pubsub::Seek& seek);
@@ -120,7 +127,7 @@ class HandoutTopic : public Node {
   Instant due_of(Context& ctx, const Subscription& subscription) const;
   void tell(Context& ctx, const Delivery::Handout& handout, Delivery::Fate fate, bool was_silent) const;
   const Message& message_at(pubsub::Offset offset) const { return messages_[static_cast<std::size_t>(offset)]; }
-  void add(const pubsub::MessageBatch& batch);
+  void add(const pubsub::MessageBatch& batch, NodeId producer);
   void keep(Context& ctx);
   pubsub::DeadLetters& dead_letters_to(Context& ctx, NodeId topic);
   // Something has happened to the subscription: the end of the handler sees to it, and to no other.
@@ -129,6 +136,7 @@ class HandoutTopic : public Node {
   std::int64_t longest_backlog();
 
   const std::int64_t memory_;  // messages; 0: no limit
+  Server server_;
   pubsub::PartitionLog log_;
   std::vector<Message> messages_;                 // by offset, those on the disk
   std::vector<Unsynced> unsynced_;                // in the order in which they came

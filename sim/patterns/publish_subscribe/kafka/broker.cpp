@@ -12,6 +12,7 @@
 #include "patterns/publish_subscribe/kafka/broker_names.h"
 #include "patterns/publish_subscribe/kafka/cluster_machine.h"
 #include "services/calls/call_events.h"
+#include "services/protocol/service_events.h"
 
 namespace orrery {
 
@@ -20,12 +21,39 @@ using namespace pubsub;
 namespace {
 
 constexpr Name kPartitionCount{"partition-count"};
+constexpr std::int64_t kTotalPartitionsMax = kPartitionsMax - 1;
+constexpr Duration kReconnectBackoff = Duration::milliseconds(100);
+
+std::vector<std::string> topic_names(const ParameterValues& values) { return topics_of({"", nullptr, values}); }
+
+std::vector<NameId> topic_ids(const ParameterValues& values) {
+  std::vector<NameId> ids;
+  for (const std::string& name : topic_names(values)) ids.push_back(name_id(name));
+  if (ids.empty()) ids.push_back(kNoName);
+  return ids;
+}
+
+std::string topics_contradiction(const ParameterValues& values) {
+  constexpr Parameter kTopicName{"topics", ParameterType::name, "", "", ""};
+  const std::vector<std::string> names = topic_names(values);
+  for (const std::string& name : names) {
+    if (name == "none" || !read_parameter(kTopicName, name))
+      return fmt::format("topics lists '{}', which is not a valid name; write topics: [orders, mails]", name);
+    if (std::ranges::count(names, name) > 1) return fmt::format("topics lists '{}' twice", name);
+  }
+  if (std::ssize(names) * values.integer("partitions") <= kTotalPartitionsMax) return {};
+  return fmt::format("{} topics with {} partitions each exceed the limit of {} partitions for a broker group",
+                     names.size(), values.integer("partitions"), kTotalPartitionsMax);
+}
 
 }  // namespace
 
 const Parameters Broker::parameters{
+    {"topics", ParameterType::text, "none", "",
+     "Names of the topics, such as [orders, mails]. A link names one as GROUP/TOPIC and a call with `topic`; the "
+     "default is the first. With none, the group has one unnamed topic"},
     {"partitions", ParameterType::integer, "1", "1..998",
-     "Number of partitions in the topic; each key maps to one partition (Kafka's num.partitions: 1)"},
+     "Number of partitions in each topic; each key maps to one partition (Kafka's num.partitions: 1)"},
     {"replication_factor", ParameterType::integer, "1", "1..16",
      "Number of replicas of each partition, including the leader (Kafka's default.replication.factor: 1)"},
     {"min_in_sync", ParameterType::integer, "1", "1..16",
@@ -59,7 +87,7 @@ const std::vector<Field> Broker::fields{kBrokerRole, kPartitionsLed};
 const std::vector<DomainEvent> Broker::events = calls::events_with(
     {kPartitionLed, kCoordinates, kMessageStored, kMessagesDeleted, kCommittedTo, kLogCut, kInSyncChanged,
      kRebalanceBegan, kRebalanceEnded, kMemberEvicted, kCommitRefused, kOffsetCommitted, kTransactionReached,
-     kTransactionMarked, kProducerBegan, kTransactionCommitted, kTransactionAborted});
+     kTransactionMarked, kProducerBegan, kTransactionCommitted, kTransactionAborted, kMessageReceived, kMessageConfirmed, service::kErrorAnswered});
 const std::vector<std::string_view> Broker::orders{kAddPartitions.text()};
 
 std::unique_ptr<Node> Broker::make(const ParameterValues& values) { return std::make_unique<Broker>(values); }
@@ -74,37 +102,63 @@ std::string Broker::contradiction(const ParameterValues& values) {
                        values.integer("replication_factor"));
   if (values.duration("heartbeat") >= values.duration("session"))
     return "heartbeat must be shorter than session, or healthy brokers time out";
-  return {};
+  return topics_contradiction(values);
+}
+
+std::string Broker::misfit(const GroupSpec& group) {
+  if (std::ssize(group.nodes) <= kBrokersMax) return {};
+  return fmt::format("count must not exceed {} for a broker group", kBrokersMax);
 }
 
 Broker::Broker(const ParameterValues& values)
-    : cluster_{0, static_cast<std::int32_t>(values.integer("partitions")),
+    : topics_(topic_ids(values)),
+      cluster_{0, static_cast<std::int32_t>(values.integer("partitions") * std::ssize(topics_)),
                static_cast<std::int32_t>(values.integer("replication_factor")), values.duration("session"),
-               values.boolean("unclean_election")},
+               values.boolean("unclean_election"), static_cast<std::int32_t>(topics_.size())},
       in_sync_min_(static_cast<std::int32_t>(values.integer("min_in_sync"))),
       lag_max_(values.duration("lag_max")),
       fetch_wait_(values.duration("fetch_wait")),
       heartbeat_(values.duration("heartbeat")),
       flush_(values.duration("flush")),
       retention_(values.has("retention") ? values.duration("retention") : Duration::max()),
-      initial_delay_(values.duration("initial_delay")) {
-  if (!values.calls().empty())
-    controller_ = std::make_unique<Caller>(0, values.calls().front(), static_cast<CallOwner&>(*this));
-}
+      initial_delay_(values.duration("initial_delay")),
+ values_(values), controller_(values_.calls(), *this) {}
 
 void Broker::on_start(Context& ctx) {
   brokers_ = ctx.peers();
   self_ = static_cast<BrokerPlace>(ctx.position());
   last_question_ = last_marker_ = ctx.clock().nanoseconds();
-  if (controller_) controller_->start(ctx);
+  controller_.start(ctx);
+  if (!controller_.empty())
+    cluster_number_ = std::ranges::count_if(system_of(values_).groups(), [&](const GroupSpec& group) {
+      const auto calls = group.values.calls();
+      return index(group.nodes.back()) < index(ctx.self()) && !calls.empty() &&
+             calls.front().target == values_.calls().front().target;
+    });
   const auto* grown = ctx.storage().read<std::int32_t>(kPartitionCount);
   grow(ctx, grown == nullptr ? cluster_.partitions : *grown);
   flush_timer_ = ctx.set_timer(kFlush, flush_);
-  if (controller_) on_heartbeat(ctx);
+  if (!controller_.empty()) on_heartbeat(ctx);
   show(ctx);
 }
 
-void Broker::on_restart(Context& ctx) { on_start(ctx); }
+void Broker::on_restart(Context& ctx) {
+  owes_notice_ = true;
+  on_start(ctx);
+}
+
+// Kafka's controlled shutdown. The broker accepts no more messages, and the controller moves its partitions to in-sync
+// replicas. It exits once it knows the new leaders and has responded to the requests that waited for replication.
+void Broker::on_stop(Context& ctx) {
+  if (controller_.empty()) return;
+  owes_notice_ = true;
+  report_to_controller(ctx);
+}
+
+bool Broker::has_drained() const {
+  const auto leads_any = [](const Partition& one) { return one.replica.leads(); };
+  return server_.is_idle() && (controller_.empty() || (is_fenced_ && std::ranges::none_of(partitions_, leads_any)));
+}
 
 // New partitions begin with what the disk has kept of them. Without a controller each has one copy, whose broker leads
 // it.
@@ -116,16 +170,22 @@ void Broker::grow(Context& ctx, std::int32_t partitions) {
         partitions_.emplace_back(Replica(self_, brokers, std::min(in_sync_min_, brokers))).replica.log();
     for (std::size_t at = 0; at < ctx.storage().length(log_name(n)); ++at)
       log.copy(ctx.storage().shared_entry<MessageBatch>(log_name(n), at));
-    const BrokerPlace first = replica_of(n, 0, brokers);
-    if (!controller_) adopt(ctx, n, {first, 1, BrokerSet::of(first)});
+    const BrokerPlace first = replica_of(n, 0, brokers, cluster_.topics);
+    if (controller_.empty()) adopt(ctx, n, {first, 1, BrokerSet::of(first)});
   }
 }
 
 void Broker::on_order(Context& ctx, const Order& order) {
-  if (controller_) {
-    ask_controller(ctx, {ClusterMachine::kCreatePartitions}, {ClusterMachine::kCreatePartitions, 0, order.value});
+  const std::int64_t wanted = order.value * cluster_.topics;
+  if (wanted > kTotalPartitionsMax)
+    return ctx.reject_order(fmt::format("its topics can have at most {} partitions in total", kTotalPartitionsMax));
+  if (wanted <= partitions())
+    return ctx.reject_order(fmt::format("the number of partitions is already {}", partitions() / cluster_.topics));
+  wanted_partitions_ = static_cast<std::int32_t>(wanted);
+  if (!controller_.empty()) {
+    ask_controller(ctx, {ClusterMachine::kCreatePartitions}, {ClusterMachine::kCreatePartitions, 0, wanted});
   } else {
-    grow(ctx, static_cast<std::int32_t>(order.value));
+    grow(ctx, wanted_partitions_);
     ctx.storage().write(kPartitionCount, partitions());
   }
   show(ctx);
@@ -134,12 +194,13 @@ void Broker::on_order(Context& ctx, const Order& order) {
 bool Broker::has_copy(std::int32_t n) const {
   const auto brokers = static_cast<std::int32_t>(brokers_.size());
   for (std::int32_t nth = 0; nth < cluster_.replicas; ++nth)
-    if (replica_of(n, nth, brokers) == self_) return true;
+    if (replica_of(n, nth, brokers, cluster_.topics) == self_) return true;
   return false;
 }
 
 void Broker::on_message(Context& ctx, const Envelope& envelope) {
   const NodeId from = envelope.from();
+  if (server_.on_message(ctx, envelope, [&](const ServiceCall& call) { on_request(ctx, from, call); })) return;
   match(
       envelope,  //
       [&](const Produce& produce) { on_produce(ctx, from, produce); },
@@ -162,7 +223,8 @@ void Broker::on_message(Context& ctx, const Envelope& envelope) {
           if (view.is_of(from)) view.on_metadata(ctx, metadata);
         write_markers(ctx);
       },
-      [&](const ServiceAnswer& answer) { controller_->on_answer(ctx, answer); });
+      [&](const LeadersChanged&) { report_to_controller(ctx); },
+      [&](const ServiceAnswer&) { controller_.on_message(ctx, envelope); });
   show(ctx);
 }
 
@@ -180,6 +242,9 @@ void Broker::on_timer(Context& ctx, TimerId timer) {
   } else if (timer == groups_timer_) {
     groups_timer_ = {};
     settle_groups(ctx);
+  } else if (timer == reconnect_timer_) {
+    reconnect_timer_ = {};
+    for (const NodeId peer : std::exchange(refusing_, {})) reconnect(ctx, peer);
   } else if (timer == markers_timer_) {
     markers_timer_ = {};
     look_after_markers(ctx);
@@ -188,16 +253,26 @@ void Broker::on_timer(Context& ctx, TimerId timer) {
     for (const Transaction* expired : transactions_.expire(ctx.clock())) keep(ctx, *expired, [](Context&, bool) {});
     await_transactions(ctx);
   } else if (std::none_of(views_.begin(), views_.end(),
-                          [&](auto& entry) { return entry.second.on_timer(ctx, timer); }) &&
-             controller_) {
-    controller_->on_timer(ctx, timer);
+                          [&](auto& entry) { return entry.second.on_timer(ctx, timer); })) {
+    controller_.on_timer(ctx, timer);
   }
   show(ctx);
 }
 
-// What was on its way is lost: a follower asks again.
 void Broker::on_reset(Context& ctx, NodeId peer) {
-  if (controller_) controller_->on_reset(ctx, peer);
+  controller_.on_reset(ctx, peer);
+  for (auto& [topic, view] : views_) view.on_reset(ctx, peer);
+  if (ctx.was_refused()) {
+    refusing_.insert(peer);
+    if (reconnect_timer_ == TimerId{}) reconnect_timer_ = ctx.set_timer(kReconnect, kReconnectBackoff);
+  } else {
+    reconnect(ctx, peer);
+  }
+  show(ctx);
+}
+
+// Requests to the peer are lost: followers fetch again, and the coordinator sends its markers again.
+void Broker::reconnect(Context& ctx, NodeId peer) {
   for (std::int32_t n = kCoordination; n < partitions(); ++n) {
     const BrokerPlace leader = partition(n).replica.leadership().leader;
     if (leader != kNobody && brokers_[static_cast<std::size_t>(leader)] == peer) copy(ctx, n);
@@ -205,19 +280,13 @@ void Broker::on_reset(Context& ctx, NodeId peer) {
   for (auto& [topic, view] : views_)
     if (view.is_of(peer)) view.refresh(ctx);
   if (std::erase_if(markers_, [&](const auto& entry) { return entry.second.leader == peer; }) > 0) write_markers(ctx);
-  show(ctx);
 }
 
 void Broker::on_heartbeat(Context& ctx) {
   heartbeat_timer_ = ctx.set_timer(kBrokerHeartbeat, heartbeat_);
-  const Name what = is_registered_ ? ClusterMachine::kBeat : ClusterMachine::kRegister;
-  Operation operation{what, self_, ctx.clock().nanoseconds()};
-  if (!is_registered_) {
-    Cluster::Settings settings = cluster_;
-    settings.brokers = static_cast<std::int32_t>(brokers_.size());
-    operation.body = StoredValue::of(settings);
-  }
-  ask_controller(ctx, {what}, std::move(operation));
+  report_to_controller(ctx);
+  if (wanted_partitions_ > partitions())
+    ask_controller(ctx, {ClusterMachine::kCreatePartitions}, {ClusterMachine::kCreatePartitions, 0, wanted_partitions_});
   for (std::int32_t n = kCoordination; n < partitions(); ++n) {
     ask_for_in_sync(ctx, n);
     // Nobody tells a follower that its leader's answer was lost.
@@ -225,9 +294,22 @@ void Broker::on_heartbeat(Context& ctx) {
   }
 }
 
+void Broker::report_to_controller(Context& ctx) {
+  const Name what = ctx.is_stopping() ? ClusterMachine::kShutDown
+                    : is_registered_  ? ClusterMachine::kBeat
+                                      : ClusterMachine::kRegister;
+  Operation operation{what, self_, ctx.clock().nanoseconds()};
+  if (what == ClusterMachine::kRegister) {
+    Cluster::Settings settings = cluster_;
+    settings.brokers = static_cast<std::int32_t>(brokers_.size());
+    operation.body = StoredValue::of(settings);
+  }
+  ask_controller(ctx, {what}, std::move(operation));
+}
+
 void Broker::ask_for_in_sync(Context& ctx, std::int32_t n) {
   Replica& replica = partition(n).replica;
-  if (!controller_ || !has_copy(n)) return;
+  if (controller_.empty() || !has_copy(n)) return;
   const auto wanted = replica.wanted_in_sync(ctx.clock(), lag_max_);
   if (!wanted) return;
   const Leadership asked{self_, replica.leadership().epoch, *wanted};
@@ -239,7 +321,8 @@ void Broker::ask_controller(Context& ctx, const Question& question, Operation op
   const auto ticket = static_cast<std::uint64_t>(number);
   questions_[ticket] = question;
   const Origin origin{ctx.self(), number, static_cast<OperationNumber>(questions_.begin()->first) - 1};
-  controller_->call(
+  operation.key = ClusterMachine::key_of(cluster_number_, operation.key);
+  controller_[0].call(
       ctx, {.origin = origin, .idempotency_key = idempotency_key(origin), .operation = std::move(operation)}, ticket);
 }
 
@@ -259,8 +342,13 @@ void Broker::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end)
     partition(question.partition).replica.forget_wanted();
     return describe(question.partition);
   }
+  // A conflict: the controller does not know the cluster yet.
+  if (question.what == ClusterMachine::kShutDown) is_fenced_ = is_fenced_ || end.is_ok || end.is_conflict();
   if (!end.is_ok) return;
-  is_registered_ = true;
+  if ((is_fenced_ || question.what == ClusterMachine::kRegister) && std::exchange(owes_notice_, false))
+    for (const NodeId peer : brokers_)
+      if (peer != ctx.self()) ctx.send(peer, LeadersChanged{});
+  if (question.what == ClusterMachine::kRegister) is_registered_ = true;
   if (std::exchange(cluster_version_, end.result.value) == end.result.value) return;
   grow(ctx, ClusterMachine::Version::unpacked(end.result.value).partitions);
   for (std::int32_t n = kCoordination; n < partitions(); ++n) describe(n);

@@ -1,4 +1,4 @@
-// A broker of a topic that is divided into partitions, after Kafka: it keeps copies of partitions, leads some of them,
+// A broker of topics that are divided into partitions, after Kafka: it keeps copies of partitions, leads some of them,
 // and coordinates consumer groups. A controller names the leaders (cluster.h); a single broker needs none.
 //
 //   a publisher's batch:  appended by the leader --every in-sync replica has it--> committed, consumers see it
@@ -8,8 +8,8 @@
 //
 // The positions of consumer groups and the transactions of producers are messages too, in a partition of their own;
 // whoever leads that one coordinates them all. Deviations from Kafka: it has one such partition for both; a successor
-// knows positions and generations of groups but not their members, who join anew; and a group of brokers has one topic,
-// so that a transaction may reach several of them.
+// knows positions and generations of groups but not their members, who join anew; all topics of a broker group have
+// the same settings and share one numbering of partitions (TopicSlot); and a transaction may reach several broker groups.
 //
 // What is written goes to the disk when `flush` is over, as an operating system has it: a crash loses the end of a log,
 // and the copies make up for it.
@@ -26,12 +26,14 @@
 
 #include "core/node.h"
 #include "core/parameters.h"
+#include "kit/system_graph.h"
 #include "patterns/publish_subscribe/kafka/broker_messages.h"
 #include "patterns/publish_subscribe/kafka/cluster.h"
 #include "patterns/publish_subscribe/kafka/replica.h"
 #include "patterns/publish_subscribe/kafka/topic_view.h"
 #include "patterns/publish_subscribe/kafka/transactions.h"
-#include "services/calls/caller.h"
+#include "services/calls/caller_set.h"
+#include "services/server/server.h"
 
 namespace orrery {
 
@@ -44,11 +46,14 @@ class Broker : public Node, private CallOwner {
   static std::unique_ptr<Node> make(const ParameterValues& values);
   // Empty where the values agree; otherwise what must hold between which.
   static std::string contradiction(const ParameterValues& values);
+  static std::string misfit(const GroupSpec& group);
 
   explicit Broker(const ParameterValues& values);
 
   void on_start(Context& ctx) override;
   void on_restart(Context& ctx) override;
+  void on_stop(Context& ctx) override;
+  bool has_drained() const override;
   void on_message(Context& ctx, const Envelope& envelope) override;
   void on_timer(Context& ctx, TimerId timer) override;
   void on_reset(Context& ctx, NodeId peer) override;
@@ -88,7 +93,8 @@ class Broker : public Node, private CallOwner {
     pubsub::GroupCoordinator coordinator;
     std::map<pubsub::MemberId, NodeId> nodes;
     Instant gathering_since;
-    std::int32_t partitions = 0;  // that its members know of
+    std::int32_t partitions = 0;  // of all topics, as far as its members know
+    pubsub::TopicId topic = 0;
   };
   // What the controller is asked, by the ticket of the call.
   struct Question {
@@ -96,7 +102,7 @@ class Broker : public Node, private CallOwner {
     std::int32_t partition = 0;
   };
 
-  // Of the topic; partition() has kCoordination as well.
+  // Of all topics; partition() has kCoordination as well.
   std::int32_t partitions() const { return static_cast<std::int32_t>(partitions_.size()) + pubsub::kCoordination; }
   Partition& partition(std::int32_t n) { return partitions_[static_cast<std::size_t>(n - pubsub::kCoordination)]; }
   bool has_copy(std::int32_t n) const;
@@ -106,10 +112,16 @@ class Broker : public Node, private CallOwner {
   void ask_controller(Context& ctx, const Question& question, Operation operation);
   void on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) override;
   void on_heartbeat(Context& ctx);
+  void report_to_controller(Context& ctx);
+  void reconnect(Context& ctx, NodeId peer);
   void ask_for_in_sync(Context& ctx, std::int32_t n);
   void adopt(Context& ctx, std::int32_t n, const pubsub::Leadership& leadership);
   void grow(Context& ctx, std::int32_t partitions);
   void show(Context& ctx);
+
+  // Requests: broker_requests.cpp.
+  void on_request(Context& ctx, NodeId caller, const ServiceCall& call);
+  std::int32_t partition_for(const pubsub::MessageBatch& batch, std::int32_t topic);
 
   // Logs: broker_logs.cpp.
   void on_produce(Context& ctx, NodeId publisher, const pubsub::Produce& produce);
@@ -157,11 +169,15 @@ class Broker : public Node, private CallOwner {
   void await_transactions(Context& ctx);
   pubsub::TopicView& view_of(Context& ctx, const std::string& topic);
 
+  const std::vector<NameId> topics_;  // one kNoName if they are unnamed
   const pubsub::Cluster::Settings cluster_;
   const std::int32_t in_sync_min_;
   const Duration lag_max_, fetch_wait_, heartbeat_, flush_, retention_;
   const Duration initial_delay_;
-  std::unique_ptr<Caller> controller_;  // none of a single broker
+  const ParameterValues values_;
+  CallerSet controller_;  // empty or one
+  Server server_;
+  std::int64_t cluster_number_ = 0;  // among the broker groups of its controller
 
   std::span<const NodeId> brokers_;
   pubsub::BrokerPlace self_ = 0;
@@ -170,6 +186,10 @@ class Broker : public Node, private CallOwner {
   std::int64_t last_question_ = 0;
   std::int64_t cluster_version_ = -1;
   bool is_registered_ = false;
+  bool owes_notice_ = false;  // LeadersChanged, once the controller has responded
+  bool is_fenced_ = false;    // the controller has accepted the shutdown
+  std::int32_t wanted_partitions_ = 0;  // by add-partitions
+  std::set<NodeId> refusing_;  // peers to reconnect to after a backoff
 
   std::map<NodeId, Group> groups_;                              // by the first node of the group
   std::map<NodeId, std::map<std::int32_t, Offset>> positions_;  // committed by the group, by partition
@@ -187,7 +207,7 @@ class Broker : public Node, private CallOwner {
   std::int64_t last_marker_ = 0;
   std::map<std::string, pubsub::TopicView> views_;  // of the topics that transactions reach
 
-  TimerId heartbeat_timer_, flush_timer_, readers_timer_, groups_timer_, transactions_timer_, markers_timer_;
+  TimerId heartbeat_timer_, flush_timer_, readers_timer_, groups_timer_, transactions_timer_, markers_timer_, reconnect_timer_;
 };
 
 }  // namespace orrery

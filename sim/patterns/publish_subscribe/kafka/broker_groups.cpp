@@ -12,7 +12,14 @@ using namespace pubsub;
 
 namespace {
 
-constexpr TopicId kTopic = 0;  // a broker has one
+// A group subscribes to one topic. Its coordinator sees only that topic, with partitions numbered from 0.
+constexpr TopicId kTopic = 0;
+
+GroupMember within_topic(const GroupMember& member, std::int32_t topics) {
+  GroupMember local{{kTopic}, member.instance, member.generation};
+  for (const TopicPartition one : member.owned) local.owned.insert({kTopic, one.partition / topics});
+  return local;
+}
 
 GroupStatus status_of(GroupCoordinator::Answer answer) { return static_cast<GroupStatus>(answer); }
 
@@ -82,7 +89,8 @@ void Broker::on_join(Context& ctx, NodeId node, const JoinGroup& join) {
   const bool was_gathering = group.coordinator.is_gathering();
   group.nodes[join.member] = node;
   group.partitions = std::max(group.partitions, join.partitions);
-  const auto generation = group.coordinator.join(join.member, join.subscription, ctx.clock());
+  group.topic = *join.subscription.topics.begin();
+  const auto generation = group.coordinator.join(join.member, within_topic(join.subscription, cluster_.topics), ctx.clock());
   note_gathering(ctx, join.group, group, was_gathering);
   if (generation)
     tell(ctx, join.group, *generation, join.member);
@@ -153,7 +161,7 @@ void Broker::settle_groups(Context& ctx) {
   for (auto& [id, group] : groups_) {
     const bool was_gathering = group.coordinator.is_gathering();
     const std::int32_t before = group.coordinator.generation();
-    const auto generation = group.coordinator.settle(ctx.clock(), {{kTopic, std::max(group.partitions, partitions())}});
+    const auto generation = group.coordinator.settle(ctx.clock(), {{kTopic, std::max(group.partitions, partitions()) / cluster_.topics}});
     for (const MemberId member : group.coordinator.take_evicted()) {
       const auto node = group.nodes.extract(member);
       ctx.record(kMemberEvicted, node.empty() ? kNoNode : node.mapped(), before);
@@ -187,9 +195,10 @@ void Broker::tell(Context& ctx, NodeId id, const GroupCoordinator::Generation& g
       if ((only && *only != member) || node == group->second.nodes.end()) continue;
       JoinedGroup joined{member, generation.number, {}};
       for (const TopicPartition one : partitions) {
-        const auto position = committed.find(one.partition);
+        const std::int32_t n = one.partition * cluster_.topics + group->second.topic;
+        const auto position = committed.find(n);
         joined.partitions.push_back(
-            {one.partition, position == committed.end() ? FetchMessages::kLatest : position->second});
+            {n, position == committed.end() ? FetchMessages::kLatest : position->second});
       }
       later.send(node->second, std::move(joined));
     }

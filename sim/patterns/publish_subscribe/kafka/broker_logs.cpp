@@ -7,6 +7,7 @@
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/kafka/broker.h"
 #include "patterns/publish_subscribe/kafka/broker_names.h"
+#include "patterns/publish_subscribe/publishing.h"
 
 namespace orrery {
 
@@ -46,6 +47,7 @@ void Broker::on_produce(Context& ctx, NodeId publisher, const Produce& produce) 
     if (produce.acks != Acks::none) ctx.send(publisher, Produced{produce.number, status, first, produce.partition});
   };
   if (!leads(produce.partition)) return answer(BrokerStatus::not_leader);
+  if (ctx.is_stopping() || meets_outage(ctx, publisher, produce.batch)) return answer(BrokerStatus::unavailable);
   const Replica& replica = partition(produce.partition).replica;
   if (produce.acks == Acks::all && replica.leadership().in_sync.size() < in_sync_min_)
     return answer(BrokerStatus::not_enough_in_sync);
@@ -80,8 +82,7 @@ PartitionLog::Appended Broker::append(Context& ctx, std::int32_t n, const Messag
   if (n != kCoordination && batch.messages != nullptr) {
     Offset offset = appended.first;
     for (const StoredEvent& message : *batch.messages)
-      ctx.record(kMessageStored, publisher, message.origin.operation, place_of(n, offset++),
-                 index(message.origin.client));
+      record_stored(ctx, publisher, message, n, offset++);
   }
   if (advance(replica)) on_committed(ctx, n);
   answer_copiers(ctx, n);
@@ -191,7 +192,7 @@ void Broker::await_readers(Context& ctx) {
 void Broker::copy(Context& ctx, std::int32_t n) {
   const Replica& replica = partition(n).replica;
   const Leadership& leadership = replica.leadership();
-  if (leadership.leader == kNobody || replica.leads() || !has_copy(n)) return;
+  if (leadership.leader == kNobody || replica.leads() || !has_copy(n) || is_fenced_) return;
   partition(n).asked = ctx.clock();
   ctx.send(brokers_[static_cast<std::size_t>(leadership.leader)],
            CopyLog{n, leadership.epoch, replica.log().end(), replica.log().latest_epoch()});
@@ -199,7 +200,7 @@ void Broker::copy(Context& ctx, std::int32_t n) {
 
 // Whoever is a step ahead in what the controller says is answered when this broker has heard it too.
 void Broker::on_copy(Context& ctx, NodeId follower, const CopyLog& request) {
-  grow(ctx, request.partition + 1);
+  grow(ctx, (request.partition + cluster_.topics) / cluster_.topics * cluster_.topics);
   partition(request.partition).copiers[static_cast<BrokerPlace>(index(follower) - index(brokers_.front()))] = request;
   answer_copiers(ctx, request.partition);
 }

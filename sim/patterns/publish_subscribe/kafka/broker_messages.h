@@ -30,6 +30,12 @@ struct Metadata {
   void describe(Description& out) const { out.add("partitions", static_cast<std::int64_t>(partitions.size()) - 1); }
 };
 
+// From a broker that has restarted or is shutting down, to the others: the controller has named new leaders.
+struct LeadersChanged {
+  static constexpr Name name{"LeadersChanged"};
+  void describe(Description&) const {}
+};
+
 enum class BrokerStatus : std::uint8_t {
   ok,
   not_leader,           // another leads the partition, or nobody
@@ -37,9 +43,10 @@ enum class BrokerStatus : std::uint8_t {
   out_of_order,         // a batch before it is missing
   fenced,               // a later life of the producer has written, or the transaction is another
   offset_out_of_range,  // beyond the end of the leader's log, or deleted there
+  unavailable,          // an outage, or the broker is shutting down
 };
 constexpr Name name_of(BrokerStatus status) {
-  constexpr Name names[] = {"ok", "not-leader", "not-enough-in-sync", "out-of-order", "fenced", "offset-out-of-range"};
+  constexpr Name names[] = {"ok", "not-leader", "not-enough-in-sync", "out-of-order", "fenced", "offset-out-of-range", "unavailable"};
   return names[static_cast<std::size_t>(status)];
 }
 

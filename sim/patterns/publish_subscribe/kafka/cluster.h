@@ -23,16 +23,19 @@ class Cluster {
  public:
   struct Settings {
     std::int32_t brokers = 3;
-    std::int32_t partitions = 1;  // of the topic; there is another for what brokers coordinate
+    std::int32_t partitions = 1;  // of all topics; there is another for what brokers coordinate
     std::int32_t replicas = 3;
     Duration session = Duration::seconds(9);  // broker.session.timeout.ms
     bool allows_unclean = false;              // unclean.leader.election.enable
+    std::int32_t topics = 1;
   };
   explicit Cluster(const Settings& settings);
 
   // A broker begins, with what its disk has kept: it may lack the end of its logs.
   void begin(BrokerPlace broker, Instant now);
   void beat(BrokerPlace broker, Instant now);
+  // Controlled shutdown: in-sync replicas take over the broker's partitions at once.
+  void shut_down(BrokerPlace broker) { fence(broker); }
   // The leader of that epoch says who is in sync. False where it leads no more.
   bool set_in_sync(std::int32_t partition, std::int32_t epoch, BrokerSet in_sync);
   // The topic has so many partitions from now on, or more where it had more.
@@ -45,7 +48,9 @@ class Cluster {
   std::int64_t version() const { return version_; }  // rises with every change of a leadership
 
  private:
-  void note(BrokerPlace broker, Instant now);
+  BrokerPlace replica(std::int32_t partition, std::int32_t nth) const {
+    return replica_of(partition, nth, settings_.brokers, settings_.topics);
+  }
   void fence(BrokerPlace broker);
   void elect(std::int32_t partition);
   void change(std::int32_t partition, const Leadership& to);

@@ -5,66 +5,74 @@
 namespace orrery::pubsub {
 namespace {
 
+std::int64_t cluster_in(std::int64_t key) { return (key - kCoordination) / ClusterMachine::kKeysPerCluster; }
+std::int32_t subject_in(std::int64_t key) {
+  return static_cast<std::int32_t>(key - ClusterMachine::key_of(cluster_in(key), 0));
+}
+
 // False where the operation is refused.
-bool carry_out(std::optional<Cluster>& cluster, Name what, std::int64_t key, std::int64_t value,
-               const StoredValue& body) {
-  if (what == ClusterMachine::kRegister) {
-    if (!cluster) cluster.emplace(*body.as<Cluster::Settings>());
-    cluster->begin(static_cast<BrokerPlace>(key), Instant::nanoseconds(value));
-    return true;
+bool carry_out(Cluster& cluster, Name what, std::int32_t subject, std::int64_t value) {
+  if (what == ClusterMachine::kSetInSync) {
+    const Leadership asked = Leadership::unpacked(value);
+    return cluster.set_in_sync(subject, asked.epoch, asked.in_sync);
   }
-  if (!cluster) return false;
-  if (what == ClusterMachine::kBeat) {
-    cluster->beat(static_cast<BrokerPlace>(key), Instant::nanoseconds(value));
-    return true;
-  }
-  if (what == ClusterMachine::kCreatePartitions) {
-    cluster->grow(static_cast<std::int32_t>(value));
-    return true;
-  }
-  const Leadership asked = Leadership::unpacked(value);
-  return cluster->set_in_sync(static_cast<std::int32_t>(key), asked.epoch, asked.in_sync);
+  if (what == ClusterMachine::kRegister) cluster.begin(subject, Instant::nanoseconds(value));
+  if (what == ClusterMachine::kBeat) cluster.beat(subject, Instant::nanoseconds(value));
+  if (what == ClusterMachine::kShutDown) cluster.shut_down(subject);
+  if (what == ClusterMachine::kCreatePartitions) cluster.grow(static_cast<std::int32_t>(value));
+  return true;
 }
 
 }  // namespace
 
 Result ClusterMachine::read(const Operation& operation) const {
-  if (!cluster_) return {AnswerStatus::failed};
-  const Leadership& leadership = cluster_->leadership(static_cast<std::int32_t>(operation.key));
+  const auto cluster = clusters_.find(cluster_in(operation.key));
+  const std::int32_t partition = subject_in(operation.key);
+  if (cluster == clusters_.end() || partition >= cluster->second.partitions()) return {AnswerStatus::failed};
+  const Leadership& leadership = cluster->second.leadership(partition);
   return {AnswerStatus::ok, leadership.packed(), leadership.epoch};
 }
 
 Result ClusterMachine::decide(const Operation& operation, std::vector<StoredEvent>& events) const {
   if (operation.what == kDescribe) return read(operation);
-  std::optional<Cluster> after = cluster_;
-  if (!carry_out(after, operation.what, operation.key, operation.value, operation.body))
-    return {AnswerStatus::conflict, after ? after->version() : 0};
+  const auto known = clusters_.find(cluster_in(operation.key));
+  if (known == clusters_.end() && operation.what != kRegister) return {AnswerStatus::conflict};
+  Cluster after = known != clusters_.end() ? known->second : Cluster(*operation.body.as<Cluster::Settings>());
+  if (!carry_out(after, operation.what, subject_in(operation.key), operation.value))
+    return {AnswerStatus::conflict, after.version()};
   events.push_back({.what = operation.what,
                     .key = operation.key,
-                    .version = after->version(),
+                    .version = after.version(),
                     .value = operation.value,
                     .body = operation.body});
-  return {AnswerStatus::ok, Version{after->version(), after->partitions()}.packed(), after->version()};
+  return {AnswerStatus::ok, Version{after.version(), after.partitions()}.packed(), after.version()};
 }
 
 void ClusterMachine::evolve(const StoredEvent& event) {
-  carry_out(cluster_, event.what, event.key, event.value, event.body);
+  if (event.what == kRegister) clusters_.try_emplace(cluster_in(event.key), *event.body.as<Cluster::Settings>());
+  if (const auto cluster = clusters_.find(cluster_in(event.key)); cluster != clusters_.end())
+    carry_out(cluster->second, event.what, subject_in(event.key), event.value);
 }
 
 std::int64_t ClusterMachine::digest() const {
   Digest digest;
-  if (cluster_)
-    for (std::int32_t n = kCoordination; n < cluster_->partitions(); ++n) digest.add(cluster_->leadership(n).packed());
-  return digest.add(cluster_ ? cluster_->version() : -1).value();
+  if (clusters_.empty()) digest.add(-1);
+  for (const auto& [number, cluster] : clusters_) {
+    for (std::int32_t n = kCoordination; n < cluster.partitions(); ++n) digest.add(cluster.leadership(n).packed());
+    digest.add(cluster.version());
+  }
+  return digest.value();
 }
 
 StateMachine::Part ClusterMachine::part(const KeyTest&) const {
   constexpr Bytes kPerPartition = 32;
-  return {StoredValue::of(cluster_), kPerPartition * (cluster_ ? cluster_->partitions() + 1 : 1)};
+  Bytes size = kPerPartition;
+  for (const auto& [number, cluster] : clusters_) size += kPerPartition * cluster.partitions();
+  return {StoredValue::of(clusters_), size};
 }
 
 void ClusterMachine::drop(const KeyTest& is_gone) {
-  if (!is_gone) cluster_.reset();
+  if (!is_gone) clusters_.clear();
 }
 
 }  // namespace orrery::pubsub

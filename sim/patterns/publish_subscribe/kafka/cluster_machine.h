@@ -2,8 +2,7 @@
 // what.
 #pragma once
 
-#include <memory>
-#include <optional>
+#include <map>
 #include <vector>
 
 #include "patterns/publish_subscribe/kafka/cluster.h"
@@ -22,12 +21,19 @@ class ClusterMachine final : public StateMachine {
       return {value >> 16, static_cast<std::int32_t>(value & 0xffff)};
     }
   };
+  // One controller can serve several broker groups. The key of every operation has the group's number, from 0, and a
+  // subject: a broker's place or a partition.
+  static constexpr std::int64_t kKeysPerCluster = 2048;
+  static constexpr std::int64_t key_of(std::int64_t cluster, std::int64_t subject) {
+    return cluster * kKeysPerCluster + subject;
+  }
   // A broker begins. key: its place, value: its clock, body: Cluster::Settings, of which the first counts.
   static constexpr Name kRegister{"register_broker"};
   static constexpr Name kBeat{"broker_heartbeat"};  // as register_broker, without a body
+  static constexpr Name kShutDown{"shut_down_broker"};  // key: its place
   // key: partition, value: Leadership::packed of the leader that asks, with the brokers that are to be in sync.
   static constexpr Name kSetInSync{"alter_partition"};
-  static constexpr Name kCreatePartitions{"create_partitions"};  // value: how many the topic has from now on
+  static constexpr Name kCreatePartitions{"create_partitions"};  // value: how many the topics have from now on
   static constexpr Name kDescribe{"describe_partition"};         // key: partition; answers its Leadership::packed
 
   bool is_read(Name operation) const override { return operation == kDescribe; }
@@ -37,11 +43,12 @@ class ClusterMachine final : public StateMachine {
   std::int64_t digest() const override;
   // All of it: who leads a partition depends on who is alive, so that no part stands for itself.
   Part part(const KeyTest& is_wanted = nullptr) const override;
-  void join(const StoredValue& part) override { cluster_ = *part.as<std::optional<Cluster>>(); }
+  void join(const StoredValue& part) override { clusters_ = *part.as<Clusters>(); }
   void drop(const KeyTest& is_gone = nullptr) override;
 
  private:
-  std::optional<Cluster> cluster_;  // nothing before the first broker
+  using Clusters = std::map<std::int64_t, Cluster>;
+  Clusters clusters_;  // each from the registration of its first broker
 };
 
 }  // namespace orrery::pubsub

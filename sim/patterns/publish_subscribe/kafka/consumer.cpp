@@ -86,10 +86,10 @@ const Parameters Consumer::parameters{
 };
 const std::vector<Field> Consumer::fields{
     kMembership, kLag, kGeneration, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone, calls::kProbesFailed};
-const std::vector<DomainEvent> Consumer::events =
-    calls::events_with({kPartitionTaken, kPartitionGivenUp, kMessageBegun, kMessageDone, kResultPublished,
-                        kStayedTooLong, kPositionDeleted, kWorkFailed, kDeadLettered, kConsumerBlocked,
-                        service::kEffectApplied, calls::kPartAnswered, client::kRetried, client::kGaveUp});
+const std::vector<DomainEvent> Consumer::events = calls::events_with(
+    {kPartitionTaken, kPartitionGivenUp, kMessageBegun, kMessageDone, kResultPublished, kStayedTooLong,
+     kPositionDeleted, kWorkFailed, kDeadLettered, kConsumerBlocked, service::kEffectApplied, calls::kPartAnswered,
+     client::kRetried, client::kGaveUp, kMessageConfirmed});
 const std::vector<std::string_view> Consumer::orders = calls::orders_with({});
 
 std::unique_ptr<Node> Consumer::make(const ParameterValues& values) { return std::make_unique<Consumer>(values); }

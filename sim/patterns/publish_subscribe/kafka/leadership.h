@@ -59,8 +59,10 @@ inline constexpr std::int32_t kCoordination = -1;
 
 // Where the copies of a partition lie: on so many brokers in a row, each partition one further, the first the preferred
 // leader (Kafka's choice without racks).
-constexpr BrokerPlace replica_of(std::int32_t partition, std::int32_t nth, std::int32_t brokers) {
-  return (partition + brokers + nth) % brokers;
+// Each topic starts one broker further than the previous one.
+constexpr BrokerPlace replica_of(std::int32_t partition, std::int32_t nth, std::int32_t brokers,
+                                 std::int32_t topics = 1) {
+  return (partition / topics + partition % topics + brokers + nth) % brokers;
 }
 
 }  // namespace orrery::pubsub

@@ -8,6 +8,8 @@
 namespace orrery::pubsub {
 
 PartitionLog::Appended PartitionLog::append(MessageBatch batch, std::int32_t leader_epoch, Instant now) {
+  if (const auto known = batch.request ? requests_.find(*batch.request) : requests_.end(); known != requests_.end())
+    return {AppendStatus::duplicate, known->second, known->second};
   const ProducerStates::Verdict verdict = producers_.judge(batch);
   if (verdict.status == AppendStatus::duplicate)
     return {verdict.status, verdict.first, verdict.first + batch.count - 1};
@@ -39,6 +41,7 @@ void PartitionLog::add(BatchPtr added) {
         known.marker = batch.first;
         known.is_aborted = batch.kind == MessageBatch::Kind::abort;
       }
+  if (batch.request) requests_.emplace(*batch.request, batch.first);
   batches_.push_back(std::move(added));
 }
 
@@ -49,6 +52,7 @@ void PartitionLog::truncate(Offset end) {
   transactions_.clear();
   settled_ = 0;
   producers_.clear();
+  requests_.clear();
   for (BatchPtr& batch : kept) add(std::move(batch));
   high_watermark_ = std::min(high_watermark_, this->end());
   deleted_ = std::min(deleted_, batches_.size());
@@ -82,6 +86,11 @@ std::size_t PartitionLog::position_of(Offset offset) const {
   const auto found = std::partition_point(batches_.begin(), batches_.end(),
                                           [&](const BatchPtr& batch) { return batch->end() <= offset; });
   return static_cast<std::size_t>(found - batches_.begin());
+}
+
+const StoredEvent& PartitionLog::message_at(Offset offset) const {
+  const MessageBatch& batch = *batches_[position_of(offset)];
+  return (*batch.messages)[static_cast<std::size_t>(offset - batch.first)];
 }
 
 std::vector<BatchPtr> PartitionLog::batches_from(Offset from, std::int64_t records_max) const {

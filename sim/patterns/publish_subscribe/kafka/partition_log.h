@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <limits>
+#include <unordered_map>
 #include <vector>
 
 #include "patterns/publish_subscribe/kafka/producer_states.h"
@@ -66,6 +67,9 @@ class PartitionLog {
   // What a consumer sees from `from` on, at most `records_max` records.
   Read read(Offset from, Isolation isolation, std::int64_t records_max = std::numeric_limits<Offset>::max()) const;
 
+  // The offset must be that of a message.
+  const StoredEvent& message_at(Offset offset) const;
+  bool has_request(IdempotencyKey key) const { return requests_.contains(key); }
   // Whether the producer has a transaction open here.
   bool has_open(std::int64_t producer) const { return producers_.has_open(producer); }
   void expire_producers(Instant now, Duration after) { producers_.expire(now, after); }
@@ -89,6 +93,7 @@ class PartitionLog {
   std::size_t settled_ = 0;                // transactions before this one end below the high watermark
   Offset high_watermark_ = 0;
   ProducerStates producers_;
+  std::unordered_map<IdempotencyKey, Offset> requests_;
 };
 
 }  // namespace orrery::pubsub

@@ -4,7 +4,9 @@
 #include <limits>
 #include <utility>
 
+#include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/kafka/partitioner.h"
+#include "patterns/publish_subscribe/publishing.h"
 #include "services/clients/client_events.h"
 
 namespace orrery::pubsub {
@@ -24,9 +26,10 @@ const std::vector<Parameter>& Producer::parameters() {
       {"acks", ParameterType::choice, "all", "none|leader|all",
        "When the producer treats a message as published. none: as soon as it is sent; leader: when the partition "
        "leader has stored it; all: when every in-sync (up-to-date) replica has stored it (Kafka's acks: 0, 1 and all)"},
-      {"idempotent", ParameterType::boolean, "true", "",
+      {"idempotent", ParameterType::boolean, "none", "",
        "Whether the producer numbers its batches of messages, so that retries cannot duplicate or reorder them. "
-       "Applies only when `acks` is all (Kafka's enable.idempotence: true)"},
+       "If unset, it does so when `acks` is all, like Kafka's enable.idempotence. Kafka rejects true with other "
+       "`acks`; here it takes effect"},
       {"linger", ParameterType::duration, "5ms", "0ms..1h",
        "Time for which the producer waits for more messages before sending a batch (Kafka's linger.ms: 5ms)"},
       {"batch_size", ParameterType::size, "16KiB", "1B..1GiB",
@@ -34,7 +37,7 @@ const std::vector<Parameter>& Producer::parameters() {
       {"message_size", ParameterType::size, "128B", "1B..1GiB", "Size of one message, including headers"},
       {"in_flight", ParameterType::integer, "5", "1..1000",
        "Maximum number of message batches that the producer sends to a partition without waiting for an "
-       "acknowledgement. When `idempotent` applies, the limit is at most 5 (Kafka's "
+       "acknowledgement. For an idempotent producer, the limit is at most 5 (Kafka's "
        "max.in.flight.requests.per.connection: 5)"},
       {"request_timeout", ParameterType::duration, "30s", "1ms..1h",
        "Time to wait for a broker's response before retrying (Kafka's request.timeout.ms: 30s)"},
@@ -49,7 +52,7 @@ const std::vector<Parameter>& Producer::parameters() {
 
 Producer::Producer(const ParameterValues& values, Duration age_max, ProducerOwner& owner)
     : acks_(acks_of(values.word("acks"))),
-      is_idempotent_(acks_ == Acks::all && values.boolean("idempotent")),
+      is_idempotent_(values.has("idempotent") ? acks_ != Acks::none && values.boolean("idempotent") : acks_ == Acks::all),
       linger_(values.duration("linger")),
       request_timeout_(values.duration("request_timeout")),
       delivery_timeout_(values.duration("delivery_timeout")),
@@ -85,12 +88,13 @@ void Producer::abort(Context& ctx, TransactionClient::Outcome outcome) {
 }
 
 void Producer::publish(Context& ctx, const StoredEvent& message, std::int64_t ticket) {
+  const Pending pending{message, ticket, ctx.clock() + delivery_timeout_};
   if (is_closed_)
-    later_.push_back({message, ticket});
+    later_.push_back(pending);
   else if (partitions_.empty())
-    waiting_.push_back({message, ticket});
+    waiting_.push_back(pending);
   else
-    place(ctx, {message, ticket});
+    place(ctx, pending);
   work(ctx);
 }
 
@@ -156,6 +160,8 @@ bool Producer::on_timer(Context& ctx, TimerId timer) {
 
 void Producer::on_reset(Context& ctx, NodeId peer) {
   view_.on_reset(ctx, peer);
+  // Without acknowledgements, nothing else tells it that a leader is gone.
+  if (acks_ == Acks::none && view_.is_of(peer)) view_.refresh(ctx);
   for (Partition& one : partitions_)
     for (Batch& batch : one.batches)
       if (batch.number != 0 && batch.asked == peer) fail(ctx, batch);
@@ -165,6 +171,10 @@ void Producer::on_reset(Context& ctx, NodeId peer) {
 
 void Producer::work(Context& ctx) {
   const Instant now = ctx.clock();
+  for (; !transactions_ && !waiting_.empty() && waiting_.front().expires <= now; waiting_.pop_front()) {
+    ctx.record(client::kGaveUp, kNoNode, waiting_.front().message.origin.operation);
+    owner_.on_published(ctx, waiting_.front().ticket, Outcome::failed);
+  }
   for (std::int32_t n = 0; n < static_cast<std::int32_t>(partitions_.size()); ++n) {
     std::deque<Batch>& batches = partitions_[static_cast<std::size_t>(n)].batches;
     while (!batches.empty() && batches.front().expires <= now)
@@ -294,8 +304,11 @@ void Producer::end(Context& ctx, std::int32_t n, std::size_t place, Outcome outc
   batches.erase(batches.begin() + static_cast<std::ptrdiff_t>(place));
   if (outcome != Outcome::ok && transactions_) partitions_[static_cast<std::size_t>(n)].needs_epoch = true;
   for (std::size_t at = 0; at < batch.messages.size(); ++at) {
+    const StoredEvent& message = batch.messages[at];
+    if (outcome == Outcome::ok && !transactions_ && !is_from_publisher(message))
+      ctx.record(kMessageConfirmed, batch.asked, message.origin.operation, message_id(message));
     if (outcome != Outcome::ok)
-      ctx.record(client::kGaveUp, batch.asked, batch.messages[at].origin.operation, batch.attempts,
+      ctx.record(client::kGaveUp, batch.asked, message.origin.operation, batch.attempts,
                  outcome == Outcome::info ? 1 : 0);
     if (!transactions_) owner_.on_published(ctx, batch.tickets[at], outcome);
   }
@@ -304,7 +317,7 @@ void Producer::end(Context& ctx, std::int32_t n, std::size_t place, Outcome outc
 // One timer for whatever is due first; of each partition that is among the batches that were sent and the one behind
 // them.
 void Producer::await(Context& ctx) {
-  Instant due = Instant::max();
+  Instant due = transactions_ || waiting_.empty() ? Instant::max() : waiting_.front().expires;
   for (const Partition& one : partitions_) {
     if (!one.batches.empty()) due = std::min(due, one.batches.front().expires);
     for (const Batch& batch : one.batches) {

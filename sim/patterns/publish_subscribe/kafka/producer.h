@@ -75,6 +75,7 @@ class Producer {
   struct Pending {
     StoredEvent message;
     std::int64_t ticket = 0;
+    Instant expires;  // unless the partitions are known by then
   };
   struct Batch {
     MessageBatch records;

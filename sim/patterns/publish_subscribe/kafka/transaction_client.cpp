@@ -74,7 +74,12 @@ void TransactionClient::ask(Context& ctx) {
 }
 
 void TransactionClient::ask_again(Context& ctx, NodeId lost) {
-  if (is_asking_ && (asked_ == lost || asked_ != coordinators_->coordinator())) ask(ctx);
+  if (!is_asking_) return;
+  if (asked_ != coordinators_->coordinator()) return ask(ctx);
+  if (asked_ != lost) return;
+  if (lost == kNoNode || !ctx.was_refused()) return ask(ctx);
+  coordinators_->refresh(ctx);
+  ctx.reset_timer(timer_, kTransactionDue, TopicView::kPause);
 }
 
 bool TransactionClient::on_timer(Context& ctx, TimerId timer) {

@@ -1,0 +1,72 @@
+#include "patterns/publish_subscribe/publishing.h"
+
+#include "kit/client_records.h"
+#include "kit/store_operations.h"
+#include "patterns/publish_subscribe/broker_events.h"
+#include "services/protocol/service_events.h"
+
+namespace orrery::pubsub {
+
+std::optional<MessageBatch> batch_of(const ServiceCall& call) {
+  const Operation& operation = call.operation;
+  if (operation.what == client_history::kGet || operation.what == store_operations::kGetMany ||
+      operation.what == store_operations::kCount)
+    return {};
+  const StoredEvent* given = operation.body.as<StoredEvent>();
+  MessageBatch batch;
+  batch.request = call.idempotency_key;
+  batch.size = call.size;
+  batch.messages = std::make_shared<const std::vector<StoredEvent>>(
+      1, given != nullptr ? *given
+                          : StoredEvent{.what = operation.what,
+                                        .key = operation.key,
+                                        .value = operation.value,
+                                        .origin = call.origin,
+                                        .effect = call.idempotency_key});
+  return batch;
+}
+
+ServiceAnswer confirm(Context& ctx, const MessageBatch& batch, const StoredEvent& stored, ReturnAddress to) {
+  ctx.record(kMessageConfirmed, ctx.self(), stored.origin.operation, message_id(stored));
+  ServiceAnswer answer{to};
+  answer.result.is_duplicate = stored.origin.operation != batch.messages->front().origin.operation;
+  return answer;
+}
+
+ServiceAnswer refuse(Context& ctx, NodeId caller, const ServiceCall& call) {
+  ctx.record(service::kErrorAnswered, caller, call.origin.operation, 0, index(call.origin.client));
+  return {call.from, AnswerStatus::failed};
+}
+
+bool meets_outage(Context& ctx, NodeId producer, const MessageBatch& batch) {
+  const double outage = ctx.outage();
+  if (outage <= 0 || !ctx.random(service::kOutageDraws).chance(outage)) return false;
+  const Origin& origin = batch.messages->front().origin;
+  ctx.record(service::kErrorAnswered, producer, origin.operation, 1, index(origin.client));
+  return true;
+}
+
+bool is_from_publisher(const StoredEvent& message) {
+  return message.what == kPublish && message.effect == idempotency_key(message.origin);
+}
+
+std::int64_t message_id(const StoredEvent& message) {
+  const OperationNumber operation = message.origin.operation;
+  if (is_from_publisher(message)) return operation;
+  return Digest()
+      .add(operation != 0 ? operation : message.effect)
+      .add(static_cast<std::uint32_t>(message.what.id()))
+      .add(message.key)
+      .add(message.version)
+      .add(message.value)
+      .value();
+}
+
+void record_stored(Context& ctx, NodeId producer, const StoredEvent& message, std::int32_t partition, Offset offset) {
+  const Origin& origin = message.origin;
+  if (!is_from_publisher(message))
+    ctx.record(kMessageReceived, producer, origin.operation, message_id(message), message.key);
+  ctx.record(kMessageStored, producer, origin.operation, place_of(partition, offset), index(origin.client));
+}
+
+}  // namespace orrery::pubsub

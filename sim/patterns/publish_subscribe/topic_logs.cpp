@@ -1,0 +1,159 @@
+#include "patterns/publish_subscribe/topic_logs.h"
+
+#include <algorithm>
+
+#include "patterns/publish_subscribe/broker_events.h"
+
+namespace orrery::pubsub {
+
+namespace {
+
+bool changes_log(const Record& event) {
+  return event.name == kMessageStored.id() || event.name == kPartitionLed.id() ||
+         event.name == kTransactionReached.id() || event.name == kTransactionMarked.id();
+}
+
+std::int32_t partition_changed(const Record& event) {
+  return event.name == kMessageStored.id() ? partition_in(event.b) : static_cast<std::int32_t>(event.a);
+}
+
+}  // namespace
+
+bool PartitionLeaders::is_outdated(const Record& event) {
+  if (!changes_log(event)) return false;
+  auto& [epoch, leader] = latest_[partition_changed(event)];
+  if (event.name == kPartitionLed.id() && event.b >= epoch) {
+    epoch = event.b;
+    leader = event.node;
+  }
+  return epoch > 0 && leader != event.node;
+}
+
+const TopicLogs::Entry* TopicLogs::Log::find(std::int64_t offset, std::int64_t operation) const {
+  if (offset < 0 || offset >= end()) return nullptr;
+  const Entry& entry = entries[static_cast<std::size_t>(offset)];
+  return entry.message != nullptr && entry.message->operation == operation ? &entry : nullptr;
+}
+
+void TopicLogs::on_start(const RunInfo& info) {
+  for (std::uint32_t n = 0; n < info.nodes.size(); ++n) {
+    groups_.push_back(n > 0 && info.nodes[n].group == info.nodes[n - 1].group ? groups_.back() : NodeId{n});
+    is_handout_topic_.push_back(info.nodes[n].kind == "topic");
+  }
+}
+
+const TopicLogs::Log* TopicLogs::on_record(const Record& record) {
+  truncated_ = nullptr;
+  if (record.kind == RecordKind::event) {
+    on_event(record);
+  } else if (record.kind == RecordKind::invoked) {
+    invocation(record.a) = {record.time, record.b, record.node};
+    if (record.name == kPublish.id()) published_by(record.a, record.node);
+  } else if (record.kind == RecordKind::ok) {
+    if (Message* message = invocation(record.a).message) message->is_acknowledged = true;
+  } else if (record.kind == RecordKind::restarted && record.a == 0 && is_handout_topic_[index(record.node)]) {
+    truncate(brokers_[record.node].logs[0], 0);
+  }
+  return truncated_;
+}
+
+TopicLogs::Invocation& TopicLogs::invocation(std::int64_t operation) {
+  const auto number = static_cast<std::size_t>(std::max<std::int64_t>(operation, 0));
+  if (number >= invocations_.size()) invocations_.resize(number + 1);
+  return invocations_[number];
+}
+
+TopicLogs::Message& TopicLogs::add(std::int64_t operation, NodeId producer, std::int64_t sequence) {
+  const Invocation& invoked = invocation(operation);
+  return messages_.emplace_back(Message{messages_.size(), operation, invoked.key, producer, sequence, invoked.time});
+}
+
+TopicLogs::Message& TopicLogs::published_by(std::int64_t operation, NodeId client) {
+  Message*& message = invocation(operation).message;
+  if (message == nullptr) message = &add(operation, client, operation);
+  return *message;
+}
+
+// `event` is message_received or message_confirmed.
+TopicLogs::Message& TopicLogs::identified(NodeId broker, const Record& event, NodeId producer) {
+  if (event.b == event.a) return published_by(event.a, invocation(event.a).client);
+  // If the operation is a `publish`, it has reached a broker in this form.
+  if (Message* original = invocation(event.a).message) original->is_stored = true;
+  Brokers& brokers = brokers_[group_of(broker)];
+  Message*& message = brokers.by_id[event.b];
+  if (message == nullptr) {
+    message = &add(event.a, producer, static_cast<std::int64_t>(messages_.size()));
+    if (invocation(event.a).client == kNoNode) message->published = event.time;
+  }
+  brokers.latest[event.a] = message;
+  return *message;
+}
+
+const TopicLogs::Message& TopicLogs::message_of(NodeId broker, std::int64_t operation) {
+  const auto& latest = brokers_[group_of(broker)].latest;
+  const auto found = latest.find(operation);
+  return found != latest.end() ? *found->second : published_by(operation, invocation(operation).client);
+}
+
+void TopicLogs::on_event(const Record& event) {
+  if (event.name == kMessageReceived.id()) {
+    received_ = &identified(event.node, event, event.peer);
+    received_->key = event.c;
+  } else if (event.name == kMessageConfirmed.id()) {
+    identified(event.peer, event, event.node).is_acknowledged = true;
+  } else if (changes_log(event) || event.name == kMessagesDeleted.id() || event.name == kCommittedTo.id()) {
+    Brokers& brokers = brokers_[group_of(event.node)];
+    Log& log = brokers.logs[partition_changed(event)];
+    const bool is_outdated = brokers.leaders.is_outdated(event);
+    if (event.name == kMessageStored.id()) return store(log, event, is_outdated);
+    if (is_outdated) return;
+    if (event.name == kMessagesDeleted.id()) log.deleted_to = std::min(event.c, log.end());
+    if (event.name == kCommittedTo.id()) log.committed_to = event.b;
+    if (event.name == kPartitionLed.id()) truncate(log, event.c);
+    if (event.name == kTransactionReached.id()) log.open[event.peer] = offset_in(event.b);
+    if (event.name == kTransactionMarked.id()) end_transaction(log, event);
+  }
+}
+
+void TopicLogs::store(Log& log, const Record& stored, bool is_outdated) {
+  Message& message = received_ != nullptr ? *std::exchange(received_, nullptr)
+                                          : published_by(stored.a, NodeId{static_cast<std::uint32_t>(stored.c)});
+  message.is_stored = true;
+  if (is_outdated) return log.removed.push_back(&message);
+  const std::int64_t offset = offset_in(stored.b);
+  truncate(log, offset);
+  log.entries.resize(static_cast<std::size_t>(offset));
+  log.entries.push_back({&message, stored.peer, stored.time});
+}
+
+// A commit acknowledges the transaction's messages. Those of an aborted one are not in the topic.
+void TopicLogs::end_transaction(Log& log, const Record& marked) {
+  const auto began = log.open.extract(marked.peer);
+  if (began.empty()) return;
+  log.marked[offset_in(marked.b)] = {marked.peer, began.mapped()};
+  for (std::int64_t offset = began.mapped(); offset < std::min(offset_in(marked.b), log.end()); ++offset) {
+    Entry& entry = log.entries[static_cast<std::size_t>(offset)];
+    if (entry.producer != marked.peer || entry.message == nullptr) continue;
+    if (marked.c == 1)
+      entry.message->is_acknowledged = true;
+    else
+      entry.message = nullptr;
+  }
+}
+
+// A transaction whose marker is cut off is open again.
+void TopicLogs::truncate(Log& log, std::int64_t end) {
+  while (!log.marked.empty() && log.marked.rbegin()->first >= end) {
+    const auto [producer, began] = log.marked.extract(std::prev(log.marked.end())).mapped();
+    log.open[producer] = began;
+  }
+  if (end >= log.end()) return;
+  truncated_ = &log;
+  truncated_to_ = end;
+  for (; log.end() > end; log.entries.pop_back())
+    if (const Message* message = log.entries.back().message) log.removed.push_back(message);
+  log.committed_to = std::min(log.committed_to, end);
+  log.deleted_to = std::min(log.deleted_to, end);
+}
+
+}  // namespace orrery::pubsub

@@ -1,0 +1,100 @@
+// The messages and partition logs of all brokers, reconstructed from the Records of a run.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+#include "core/sink.h"
+
+namespace orrery::pubsub {
+
+// The latest leader of each partition of a topic. A former leader may go on writing, and nobody will read that.
+class PartitionLeaders {
+ public:
+  // Takes every event of the topic's brokers. True where the event is a former leader's change of its log.
+  bool is_outdated(const Record& event);
+
+ private:
+  std::map<std::int64_t, std::pair<std::int64_t, NodeId>> latest_;  // epoch and leader, by partition
+};
+
+class TopicLogs {
+ public:
+  // All copies with one message_id in one broker group are one message.
+  struct Message {
+    std::size_t number = 0;  // from 0, among all messages
+    std::int64_t operation = 0, key = 0;
+    NodeId producer = kNoNode;
+    std::int64_t sequence = 0;  // rises with the producer's messages
+    Instant published = {};     // when its operation began
+    bool is_acknowledged = false;
+    bool is_stored = false;
+  };
+  struct Entry {
+    Message* message = nullptr;  // nullptr: a marker, or a message of an aborted transaction
+    NodeId producer = kNoNode;
+    Instant stored = {};
+  };
+  struct Log {
+    std::int64_t end() const { return static_cast<std::int64_t>(entries.size()); }
+    // nullptr unless the log has a message of that operation at the offset.
+    const Entry* find(std::int64_t offset, std::int64_t operation) const;
+
+    std::vector<Entry> entries;           // by offset, as the latest leader has them
+    std::vector<const Message*> removed;  // truncated, or written by a former leader
+    std::int64_t committed_to = 0, deleted_to = 0;
+    std::map<NodeId, std::int64_t> open;                             // where the transaction of a producer begins
+    std::map<std::int64_t, std::pair<NodeId, std::int64_t>> marked;  // what was open, by the offset of its marker
+  };
+
+  void on_start(const RunInfo& info);
+  // Returns the log that the Record truncated, if any; it now ends at `truncated_to()`.
+  const Log* on_record(const Record& record);
+  std::int64_t truncated_to() const { return truncated_to_; }
+
+  // A group is named by its first node.
+  NodeId group_of(NodeId node) const { return index(node) < groups_.size() ? groups_[index(node)] : kNoNode; }
+  // `broker` is any node of the broker group. The reference stays valid.
+  const Log& log(NodeId broker, std::int32_t partition) { return brokers_[group_of(broker)].logs[partition]; }
+  // The latest message of the operation in the broker group; a new one if there is none. `broker` can be kNoNode.
+  const Message& message_of(NodeId broker, std::int64_t operation);
+  const std::deque<Message>& messages() const { return messages_; }
+
+ private:
+  struct Invocation {
+    Instant time;
+    std::int64_t key = 0;
+    NodeId client = kNoNode;
+    Message* message = nullptr;  // of a publisher's operation
+  };
+  struct Brokers {
+    PartitionLeaders leaders;
+    std::map<std::int32_t, Log> logs;                   // by partition
+    std::unordered_map<std::int64_t, Message*> by_id;   // message_id, for those not from publishers
+    std::unordered_map<std::int64_t, Message*> latest;  // of these, by operation
+  };
+
+  Invocation& invocation(std::int64_t operation);
+  Message& add(std::int64_t operation, NodeId producer, std::int64_t sequence);
+  Message& published_by(std::int64_t operation, NodeId client);
+  Message& identified(NodeId broker, const Record& event, NodeId producer);
+  void on_event(const Record& event);
+  void store(Log& log, const Record& stored, bool is_outdated);
+  static void end_transaction(Log& log, const Record& marked);
+  void truncate(Log& log, std::int64_t end);
+
+  std::vector<NodeId> groups_;           // by node
+  std::vector<bool> is_handout_topic_;   // by node
+  std::vector<Invocation> invocations_;  // by operation
+  std::deque<Message> messages_;
+  std::map<NodeId, Brokers> brokers_;
+  Message* received_ = nullptr;  // the next message_stored is about it
+  const Log* truncated_ = nullptr;
+  std::int64_t truncated_to_ = 0;
+};
+
+}  // namespace orrery::pubsub
