@@ -130,7 +130,8 @@ TEST_CASE(
 TEST_CASE("a view that loses a change or shows one twice is caught") {
   using Checkpoint = Projector::Checkpoint;
   CHECK(broken<GoesOnBehindHoles>("page", crashes("another")) == Names{"view-is-fold", "all-shown"});
-  CHECK(broken<WritesItsPositionApart<Checkpoint::before_view>>("page", crashes("another")) == Names{"view-is-fold"});
+  CHECK(broken<WritesItsPositionApart<Checkpoint::before_view>>("page", crashes("another")) ==
+        Names{"view-is-fold", "all-shown"});
   CHECK(broken<WritesItsPositionApart<Checkpoint::after_view>>("page", crashes("another")) == Names{"view-is-fold"});
 }
 
@@ -168,6 +169,93 @@ std::string relays(const std::string& rules) {
 TEST_CASE("relays bring every change of a store to a topic, whoever crashes") {
   for (const std::string reads : {"outbox", "capture"})
     CHECK(broken<Relay>("relay", relays("reads: " + reads)).empty());
+}
+
+namespace {
+
+class DropsAChange final : public Relay {
+ public:
+  using Relay::Relay;
+
+ protected:
+  int copies_of(Context&, const StoredEvent& event) override { return event.key == 3 && event.version == 2 ? 0 : 1; }
+};
+
+class PublishesTwice final : public Relay {
+ public:
+  using Relay::Relay;
+
+ protected:
+  int copies_of(Context&, const StoredEvent&) override { return 2; }
+};
+
+class ConfirmsWhatIsNotSaved final : public Relay {
+ public:
+  explicit ConfirmsWhatIsNotSaved(const ParameterValues& values) : Relay(confirming_published(values)) {}
+
+ private:
+  static ParameterValues confirming_published(ParameterValues values) {
+    values.set("confirms", "published");
+    return values;
+  }
+};
+
+// After two seconds it ignores every message.
+class StopsListening final : public ReadModel {
+ public:
+  using ReadModel::ReadModel;
+  void on_message(Context& ctx, const Envelope& envelope) override {
+    if (ctx.clock().since_start() < Duration::seconds(2)) ReadModel::on_message(ctx, envelope);
+  }
+};
+
+std::string quiet_system(const std::string& groups) {
+  return "orrery: 1\ntitle: No faults\nrun_for: 8s\nsystem:\n" + groups;
+}
+
+std::string relayed_store(const std::string& store, const std::string& broker) {
+  return quiet_system(
+      "  buyer: { kind: client, arrivals: constant rate=30/s, keys: uniform items=5, mix: { put: 100% },\n"
+      "           calls: { stock: { timeout: 1s, balance: leader, retry: { max_attempts: 9 } } } }\n"
+      "  stock: { kind: " +
+      store +
+      " }\n"
+      "  relay: { kind: relay, follows: stock, publishes_to: news }\n"
+      "  news: { kind: " +
+      broker +
+      " }\n"
+      "  page: { kind: read-model, subscribes_to: news }\n");
+}
+
+}  // namespace
+
+TEST_CASE("a relay that drops a change is caught, also while the faults go on") {
+  for (const std::string reads : {"outbox", "capture"})
+    CHECK(broken<DropsAChange>("relay", relays("reads: " + reads)) ==
+          Names{"all-relayed", "view-is-fold", "all-shown"});
+  CHECK(broken<DropsAChange>("relay", relayed_store("raft, count: 3", "topic")).size() == 3);
+}
+
+TEST_CASE("a relay that duplicates changes is caught by a view that applies them") {
+  CHECK(broken<PublishesTwice>("relay", relayed_store("service, data: key-value", "broker")) == Names{"view-is-fold"});
+  CHECK(broken<PublishesTwice>("relay", relays("reads: capture")).empty());
+}
+
+TEST_CASE("a relay that confirms more than it has saved is caught") {
+  const std::string text = relays("reads: capture, save_every: 1h, confirm_every: 100ms");
+  CHECK(broken<Relay>("relay", text).empty());
+  CHECK(broken<ConfirmsWhatIsNotSaved>("relay", text) == Names{"all-relayed", "confirmed-is-kept"});
+}
+
+TEST_CASE("a view that stops reading its topic is caught, whatever feeds the topic") {
+  for (const std::string broker : {"broker, partitions: 3", "topic", "mqtt-broker"})
+    CHECK(broken<StopsListening>("page", relayed_store("raft, count: 3", broker)) == Names{"all-shown"});
+  const std::string published =
+      quiet_system(R"(  shop: { kind: publisher, publishes_to: news, arrivals: constant rate=30/s }
+  news: { kind: broker }
+  page: { kind: read-model, subscribes_to: news }
+)");
+  CHECK(broken<StopsListening>("page", published) == Names{"all-shown"});
 }
 
 TEST_CASE("a copy that answers readers with less than they have seen is caught") {

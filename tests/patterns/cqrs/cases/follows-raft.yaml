@@ -1,0 +1,22 @@
+orrery: 1
+title: A read model and a relay follow a Raft group across leader changes
+run_for: 8s
+system:
+  user: { kind: client, arrivals: constant rate=40/s, keys: uniform items=20, mix: { put: 50%, add: 50% },
+          calls: { store: { timeout: 300ms, balance: leader, retry: { max_attempts: 8, backoff: 50ms..500ms } } } }
+  store: { kind: raft, count: 3 }
+  relay: { kind: relay, follows: store, publishes_to: news }
+  news: { kind: broker }
+  page: { kind: read-model, subscribes_to: news, projection: { repeated: ignored } }
+  direct: { kind: read-model, follows: store }
+faults:
+  - { at: 2s, crash: leader of store, for: 1s }
+  - { at: 4s, isolate: leader of store, for: 1s }
+  - { at: 5s, rebuild: direct }
+expect:
+  - { invariants: all }
+  - { invariants: all-shown }
+  - { invariants: rebuilt-is-live }
+  - { metric: changes_shown, of: page, at_least: 280 }
+  - { metric: changes_shown, of: direct, at_least: 280 }
+  - { metric: projection_lag, stat: p50, of: page, at_most: 100ms }
