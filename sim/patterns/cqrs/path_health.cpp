@@ -12,7 +12,7 @@ namespace {
 constexpr Duration kFailover = Duration::seconds(5);
 constexpr Duration kAdapterTimeout = Duration::seconds(30);  // the longest that a broker's client uses by default
 
-// The upper end of a duration, range or distribution's mean; zero for another type and for what is unset.
+// A duration, the upper end of a range, or the mean of a distribution; zero for another type or an unset value.
 Duration length_of(const ParameterValues& values, std::string_view path) {
   if (!values.has(path)) return {};
   switch (values.declared().find(path)->type) {
@@ -56,6 +56,7 @@ PathHealth::PathHealth(const EventPath& path, const ParameterValues& consumer, c
     for (const Call& call : broker->values.calls())
       for (const NodeId node : path.system->find(call.target)->nodes) nodes_.insert(node);
   }
+  down_ = nodes_;
 }
 
 void PathHealth::add_delays(const ParameterValues& values) {
@@ -79,6 +80,9 @@ void PathHealth::follow(const Record& record) {
     case RecordKind::crashed:
     case RecordKind::paused:
       if (nodes_.contains(record.node)) down_.insert(record.node);
+      return;
+    case RecordKind::started:
+      if (down_.erase(record.node) > 0 && record.time > Instant::start()) disturb_until(record.time);
       return;
     case RecordKind::restarted:
     case RecordKind::resumed:

@@ -44,7 +44,7 @@ class PathHealth {
   Duration timeout_;                       // the longest that is configured
   Duration longest_;                       // latency of a change that met no fault
   std::multimap<NameId, Instant> faults_;  // in force, with their start
-  std::set<NodeId> down_;
+  std::set<NodeId> down_;                  // or paused, or not started yet
   bool was_disturbed_ = false;
   Instant calm_since_;
 };

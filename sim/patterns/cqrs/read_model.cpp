@@ -211,10 +211,6 @@ void ReadModel::on_order(Context& ctx, const Order& order) {
   if (order.what != kRebuild) return Service::on_order(ctx, order);
   if (rebuilt_) return ctx.reject_order("it is already rebuilding its view");
   if (!served_->can_replay()) return ctx.reject_order("its source cannot replay acknowledged messages");
-  begin_rebuild(ctx);
-}
-
-void ReadModel::begin_rebuild(Context& ctx) {
   which_.is_rebuilding = true;
   ctx.storage().write(kWhich, which_);
   rebuilt_ = make_projector(which_.served + 1);

@@ -1,5 +1,5 @@
-// A read model: a service that answers queries from a view which follows the changes of another group's data, or a
-// topic to which relays bring them. It answers no command.
+// A read model: a service that answers queries from a view of a store's changes or a topic's messages. It rejects
+// commands.
 //
 // A query that asks for a version that the view does not have yet waits as long as the query says, and is then answered
 // `conflict` with the version that there is. An operator can have the view built anew: that goes on beside the queries,
@@ -56,7 +56,6 @@ class ReadModel : public Service {
   };
 
   std::unique_ptr<Projector> make_projector(std::int32_t number) const;
-  void begin_rebuild(Context& ctx);
   // The view has moved on: whoever waited for that is answered, and a view that was built anew may take over.
   void settle(Context& ctx);
   bool try_serve(Context& ctx, std::uint32_t slot);
