@@ -123,8 +123,8 @@ class AnswersWhateverItHas final : public ReadModel {
 TEST_CASE(
     "a view is the fold of what its source has written, whoever crashes, and readers get what they were promised") {
   for (const std::string when_old : {"wait", "another", "primary"})
-    CHECK(broken<ReadModel>("page", crashes(when_old), true).empty());
-  CHECK(broken<ReadModel>("page", crashes("another", true), true).empty());
+    CHECK(broken<ReadModel>("page", crashes(when_old)).empty());
+  CHECK(broken<ReadModel>("page", crashes("another", true)).empty());
 }
 
 TEST_CASE("a view that loses a change or shows one twice is caught") {
