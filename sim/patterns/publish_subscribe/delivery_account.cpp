@@ -217,13 +217,13 @@ std::int64_t DeliveryAccount::skipped_to(const Group& group, const Progress& pro
   return std::max({progress.start, progress.committed_to, progress.log->deleted_to});
 }
 
-std::int64_t DeliveryAccount::lost() const {
-  std::int64_t lost = 0;
-  for (const auto& [id, group] : groups_) lost += lost_by(group);
+std::vector<const DeliveryAccount::Message*> DeliveryAccount::lost() const {
+  std::vector<const Message*> lost;
+  for (const auto& [id, group] : groups_) add_lost(group, lost);
   return lost;
 }
 
-std::int64_t DeliveryAccount::lost_by(const Group& group) const {
+void DeliveryAccount::add_lost(const Group& group, std::vector<const Message*>& lost) const {
   // A message is lost if a copy of it was missed, and no copy is still to come.
   std::vector<bool> is_missed(logs_.messages().size()), is_coming(is_missed.size());
   for (const auto& [partition, at] : group.partitions) {
@@ -247,13 +247,15 @@ std::int64_t DeliveryAccount::lost_by(const Group& group) const {
   std::map<NodeId, std::int64_t> received;
   for (const Message& message : logs_.messages())
     if (group.fate(message).is_begun) received[message.producer] = std::max(received[message.producer], message.sequence);
-  return std::ranges::count_if(logs_.messages(), [&](const Message& message) {
+  const auto is_lost = [&](const Message& message) {
     const Fate fate = group.fate(message);
     if (fate.is_done || is_coming[message.number] || (fate.is_given_up && !fate.is_dropped)) return false;
     if (group.broker == kNoNode && fate.is_dropped) return true;
     const bool is_overtaken = (group.broker == kNoNode || !message.is_stored) && message.sequence < received[message.producer];
     return message.is_acknowledged && (is_missed[message.number] || is_overtaken);
-  });
+  };
+  for (const Message& message : logs_.messages())
+    if (is_lost(message)) lost.push_back(&message);
 }
 
 std::optional<Instant> DeliveryAccount::oldest_waiting() const {

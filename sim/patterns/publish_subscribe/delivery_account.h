@@ -48,8 +48,8 @@ class DeliveryAccount {
   };
   Passed passed(const Record& taken, std::int64_t since) const;
 
-  // Acknowledged messages that a group will never process, summed over the groups.
-  std::int64_t lost() const;
+  // Acknowledged messages that a group will never process, once for each such group.
+  std::vector<const Message*> lost() const;
   // Of the messages that nobody has begun, when the oldest was stored.
   std::optional<Instant> oldest_waiting() const;
 
@@ -112,7 +112,7 @@ class DeliveryAccount {
   const Message& end_work(Member& member, std::int64_t operation, std::optional<std::int64_t> place);
   void complete(NodeId node, const Message& message, std::int64_t subscription);
   static void drop(Group& group, const Progress& progress, std::int64_t from, std::int64_t to);
-  std::int64_t lost_by(const Group& group) const;
+  void add_lost(const Group& group, std::vector<const Message*>& lost) const;
   std::int64_t skipped_to(const Group& group, const Progress& progress) const;
 
   IsMember is_member_;

@@ -115,7 +115,7 @@ class SubscriptionMeasure final : public Measure {
     if (metric == "handled") return static_cast<double>(handled_);
     if (metric == "handled_again") return static_cast<double>(handled_again_);
     if (metric == "out_of_order") return static_cast<double>(out_of_order_);
-    if (metric == "lost_messages") return static_cast<double>(account_.lost());
+    if (metric == "lost_messages") return static_cast<double>(account_.lost().size());
     if (metric == "unowned_time") return static_cast<double>(unowned_.nanoseconds());
     if (metric == "delivery_time") return statistic_of(delivery_time_, statistic);
     if (metric == "abandoned_time") return statistic_of(abandoned_time_, statistic);

@@ -51,6 +51,11 @@ class TopicLogs {
     std::map<std::int64_t, std::pair<NodeId, std::int64_t>> marked;  // what was open, by the offset of its marker
   };
 
+  // It holds pointers into itself, which a move keeps valid.
+  TopicLogs() = default;
+  TopicLogs(TopicLogs&&) = default;
+  TopicLogs& operator=(TopicLogs&&) = default;
+
   void on_start(const RunInfo& info);
   // Returns the log that the Record truncated, if any; it now ends at `truncated_to()`.
   const Log* on_record(const Record& record);
