@@ -81,7 +81,7 @@ void MqttBroker::on_request(Context& ctx, NodeId caller, const ServiceCall& call
     ctx.record(service::kErrorAnswered, caller, call.origin.operation, 0, index(call.origin.client));
     return server_.respond(ctx, caller, {call.from, AnswerStatus::failed});
   }
-  const StoredEvent* event = operation.body.as<StoredEvent>();
+  const StoredEvent* event = operation.body.holds<StoredEvent>() ? operation.body.as<StoredEvent>() : nullptr;
   const Publication publication{
       .topic = request_topics_.at(operation.topic),
       .message = event != nullptr ? *event
