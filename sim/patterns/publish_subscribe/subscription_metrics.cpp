@@ -1,5 +1,6 @@
 #include "patterns/publish_subscribe/subscription_metrics.h"
 
+#include <algorithm>
 #include <map>
 #include <utility>
 
@@ -178,8 +179,9 @@ class SubscriptionMeasure final : public Measure {
   Duration unowned_;
 };
 
+// Other readers of a topic, such as read models, record no such events and have metrics of their own.
 bool subscribes(const NodeKind& kind) {
-  return kind.parameters->find("subscribes_to") != nullptr || kind.parameters->find("filter") != nullptr;
+  return std::ranges::any_of(kind.events, [](const DomainEvent& event) { return event.id() == kMessageBegun.id(); });
 }
 
 }  // namespace
