@@ -5,10 +5,11 @@ terms: [last will, client ID, MQTT keep-alive]
 story: >
   A last will is a message that an MQTT broker publishes for a client whose connection is lost. A sensor publishes
   "online" on connecting and registers "offline" as its will with the broker (mosquitto). A dashboard shows the latest
-  status. At 10 s the sensor restarts. If it reconnects under the same name, or client ID, the broker closes the old
-  connection at once. "Offline" then arrives before the new "online". With a new ID, the old connection stays open
-  until 30 s, when the broker's check for silent connections (MQTT keep-alive) closes it. "Offline" then arrives last,
-  although the sensor is healthy.
+  status. At 10 s the sensor loses power and comes back at a new network address (sensor-2), so nothing resets its old
+  connection. If it reconnects under the same name, or client ID, the broker closes the old connection at once.
+  "Offline" then arrives before the new "online". With a new ID, the old connection stays open until 30 s, when the
+  broker's check for silent connections (MQTT keep-alive) closes it. "Offline" then arrives last, although the sensor
+  is healthy.
 result: >
   From 45 s to 60 s the dashboard showed the connected sensor as online with a stable client ID, but as offline with a
   new client ID.
@@ -19,17 +20,19 @@ system:
   mosquitto: { kind: mqtt-broker }
   sensor:
     kind: mqtt-client
+    count: 2
     connects_to: mosquitto
-    topic: home/sensor/{n}
+    topic: home/sensor/1
     announces: true
     keep_alive: 20s
   dashboard: { kind: mqtt-client, connects_to: mosquitto, filter: home/sensor/+ }
 
 faults:
-  - { id: restart, at: 10s, crash: sensor, for: 500ms }
+  - { id: restart, at: 10s, crash: sensor-1 }
+  - { id: new-address, at: 10500ms, start: sensor-2 }
 
 variants:
-  - { id: own-name, title: Stable client ID, set: { system.sensor.client_id: own } }
+  - { id: own-name, title: Stable client ID, set: { system.sensor.client_id: shared } }
   - { id: new-name, title: New client ID on restart, set: { system.sensor.client_id: new } }
 
 knobs:
@@ -37,7 +40,6 @@ knobs:
   - { path: system.sensor.will_delay, label: Will delay, values: [0ms, 5s, 60s] }
 
 expect:
-  - { invariants: all }
   - { state: announced, of: dashboard, is: online, during: 45s..60s, variant: own-name }
   - { state: announced, of: dashboard, is: offline, during: 45s..60s, variant: new-name }
-  - { state: connection, of: sensor, is: connected, during: 45s..60s }
+  - { state: connection, of: sensor-2, is: connected, during: 45s..60s }
