@@ -144,7 +144,7 @@ void ChangesArrive::arrive(Destination& destination, const Record& record) {
   if (change == CommitLog::kNone) return;
   destination.arrived.resize(changes.size());
   if (changes[change].store != record.peer)
-    for (std::size_t twin = change; twin != CommitLog::kNone && destination.arrived[change]; twin = changes[twin].twin)
+    for (std::size_t twin = change; twin != CommitLog::kNone && arrival(destination, change); twin = changes[twin].twin)
       if (!changes[twin].is_void) change = twin;
   if (!destination.arrived[change] && record.name != kProjectedAnew.id())
     health_.on_arrival(changes[change].time, record.time);

@@ -68,6 +68,8 @@ void PathHealth::add_delays(const ParameterValues& values) {
 void PathHealth::add_timeouts(const ParameterValues& values) {
   for (const Parameter& parameter : values.declared()) {
     const std::string_view path = parameter.path;
+    // A producer retries throughout its delivery timeout.
+    if (path == "delivery_timeout") continue;
     if (path.ends_with("timeout") || path.ends_with("deadline") || path == "session" || path == "lock")
       timeout_ = std::max(timeout_, length_of(values, path));
   }
