@@ -5,15 +5,14 @@ terms: [half-open timeout, half-open, probe call, circuit breaker]
 story: >
   A half-open circuit breaker tests a backend with a few probe calls and rejects all other calls. By default, the
   resilience4j library waits indefinitely for the probes to finish. Clients (user) call the front service, whose
-  breaker protects a backend. After a backend outage the breaker sends ten probes. The backend crashes while
-  processing them and restarts immediately, but never answers them. The request timeout is an hour, so the breaker
+  breaker protects a backend. After a backend outage the breaker sends ten probes. The backend hangs on
+  these requests and never answers them, although it recovers immediately. The request timeout is an hour, so the breaker
   keeps blocking a healthy backend. With a half-open timeout, the breaker gives up on the probes after five seconds.
   It later sends new probes, which succeed, and lets all calls through again.
 result: >
-  After the crash, {waits-for-ever: success_rate of user during crash.end..60s} of the requests succeeded with the
+  After the hang, {waits-for-ever: success_rate of user during crash.end..60s} of the requests succeeded with the
   breaker stuck half-open and {gives-up: success_rate of user during crash.end..60s} with a half-open timeout.
 run_for: 60s
-network: { preset: lan, stream: { reset_after: 1h } }     # no connection reset reveals the crash
 
 system:
   user:
@@ -37,8 +36,8 @@ system:
 
 faults:
   - { id: errors, during: 5s..7s, outage: backend, rate: 100% }
-  # The breaker opens at about 5.1 s and sends its probes 3 s later. Each probe takes 500 ms.
-  - { id: crash, at: 8.4s, crash: backend, for: 50ms }
+  # The breaker opens at about 5.1 s and sends its probes 3 s later. Requests that start in this window take 500 s.
+  - { id: crash, during: 8s..8.6s, slow: backend, what: service, factor: 1000 }
 
 variants:
   - { id: waits-for-ever, title: no half-open timeout, set: {} }

@@ -53,7 +53,7 @@ void BreakerBlocks::judge(const Record& record, const BreakerFollower::Step& ste
     exercise();
     require(!admits_all, record, "rejected an attempt while closed, disabled or metrics-only");
   }
-  if (step.what != What::sent || step.had_waited || admits_all) return;
+  if (step.what != What::sent || step.had_waited) return;
   exercise();
   require(breaker.state != State::open, record, "is open, but an attempt was sent");
   require(breaker.state != State::forced_open, record, "is forced open, but an attempt was sent");
