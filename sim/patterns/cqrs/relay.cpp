@@ -21,6 +21,7 @@ using namespace cqrs;
 namespace {
 
 constexpr Name kRelaying{"relaying"}, kSaveDue{"position-due"}, kConfirmDue{"confirm-due"};
+constexpr Name kDeliveryDue{"delivery-due"};
 constexpr Name kRelayDraws{"relay-time"};
 constexpr Name kPositionCell{"relay-position"};
 constexpr Duration kFeedWait = Duration::milliseconds(500);
@@ -110,7 +111,8 @@ std::string Relay::misfit(const GroupSpec& group) {
   return {};
 }
 
-Relay::Relay(const ParameterValues& values) : values_(values), time_(values.distribution("time")) {}
+Relay::Relay(const ParameterValues& values)
+    : values_(values), time_(values.distribution("time")), delivery_timeout_(values.duration("delivery_timeout")) {}
 
 void Relay::on_start(Context& ctx) {
   const std::size_t instances = ctx.peers().size();
@@ -138,9 +140,12 @@ void Relay::on_start(Context& ctx) {
   if (values_.has("confirm_every")) confirm_due_ = ctx.set_timer(kConfirmDue, values_.duration("confirm_every"));
 }
 
+// The relay enforces the delivery timeout itself: a producer that gives up on a batch sends the next one at once.
 void Relay::start_writer(Context& ctx) {
+  ParameterValues settings = values_;
+  settings.set("delivery_timeout", "24h");
   const GroupSpec* broker = system_of(values_).linked(values_, "publishes_to");
-  writer_ = broker->kind->make_writer({broker, std::string(topic_of(values_, "publishes_to")), values_}, *this);
+  writer_ = broker->kind->make_writer({broker, std::string(topic_of(values_, "publishes_to")), settings}, *this);
   writer_->start(ctx);
 }
 
@@ -155,6 +160,8 @@ void Relay::on_message(Context& ctx, const Envelope& envelope) {
 void Relay::on_timer(Context& ctx, TimerId timer) {
   if (timer == working_) {
     publish_next(ctx);
+  } else if (timer == delivery_due_) {
+    on_delivery_due(ctx);
   } else if (timer == save_due_) {
     save_due_ = ctx.set_timer(kSaveDue, values_.duration("save_every"));
     save_positions(ctx);
@@ -218,6 +225,7 @@ void Relay::end_batch(std::size_t partition, std::int64_t next) {
 void Relay::publish_next(Context& ctx) {
   working_ = {};
   const std::size_t at = published_++;
+  open_[at].expires = ctx.clock() + delivery_timeout_;
   writer_->publish(ctx, open_[at].event, first_ticket_ + at);
 }
 
@@ -231,6 +239,15 @@ void Relay::on_written(Context& ctx, std::uint64_t ticket, Outcome outcome) {
   const StoredEvent& event = change.event;
   ctx.record(kRelayed, change.source, change.position, event.key, event.version);
   if (carries_messages_) ctx.record(kMessageCarried, event.origin.client, event.origin.operation, event.key);
+}
+
+// The timer is not moved when a change is written, so it may be early.
+void Relay::on_delivery_due(Context& ctx) {
+  delivery_due_ = {};
+  if (published_ == 0 || open_.front().expires > ctx.clock()) return;
+  has_write_failed_ = true;
+  for (std::size_t at = 0; at < published_; ++at)
+    if (!open_[at].is_written) ctx.record(client::kGaveUp, kNoNode, open_[at].event.origin.operation, 1, 1);
 }
 
 // The old writer may still hold later changes of a failed change's key, so it is replaced. A later change that was
@@ -261,6 +278,8 @@ void Relay::end_handler(Context& ctx) {
     relayed_[change.partition] = *change.next;
     reader_->acknowledge(ctx, static_cast<std::int32_t>(change.partition), *change.next);
   }
+  if (published_ > 0 && delivery_due_ == TimerId{})
+    delivery_due_ = ctx.set_timer(kDeliveryDue, std::max(Duration(), open_.front().expires - ctx.clock()));
   if (published_ == open_.size()) {
     ctx.cancel_timer(std::exchange(working_, {}));
   } else if (working_ == TimerId{}) {

@@ -55,6 +55,7 @@ class Relay : public Node, private EventSink, private WriterOwner {
     bool is_written = false;
     // Where reading resumes once this and all earlier entries are written. An outbox sets it only at a batch's end.
     std::optional<std::int64_t> next = {};
+    Instant expires = {};  // once it is published: the end of its delivery timeout
   };
   struct Saving {
     SyncId sync;
@@ -69,6 +70,7 @@ class Relay : public Node, private EventSink, private WriterOwner {
   void end_batch(std::size_t partition, std::int64_t next);
   void publish_next(Context& ctx);
   void start_writer(Context& ctx);
+  void on_delivery_due(Context& ctx);
   void republish(Context& ctx);
   void end_handler(Context& ctx);
   void save_positions(Context& ctx);
@@ -76,6 +78,7 @@ class Relay : public Node, private EventSink, private WriterOwner {
 
   const ParameterValues values_;
   const Distribution time_;
+  const Duration delivery_timeout_;
   std::shared_ptr<const GroupSpec> source_;
   KeyShare keys_;
   bool carries_messages_ = false;        // from publishers, which only their operation identifies
@@ -91,6 +94,7 @@ class Relay : public Node, private EventSink, private WriterOwner {
   Positions saved_;
   std::deque<Saving> saving_;
   TimerId working_;
+  TimerId delivery_due_;
   TimerId save_due_;
   TimerId confirm_due_;
 };
