@@ -1,6 +1,8 @@
 #include <catch2/catch.hpp>
 
+#include "services/data/data.h"
 #include "services/data/effects.h"
+#include "services/data/machines.h"
 
 namespace orrery::test {
 
@@ -43,6 +45,40 @@ TEST_CASE("an effect is known by its client, the operation and the call") {
   CHECK_FALSE(effects.has(kOne, 2));
   CHECK_FALSE(effects.has(kOther, 1));
   CHECK(effects.answer(kOther, 1) == std::nullopt);
+}
+
+TEST_CASE("a redelivered event is recognised under any origin, also after its key has moved") {
+  Effects source;
+  const Origin first = origin(kOne, 1, kRedeliverable), again = origin(kOther, 9, kRedeliverable);
+  source.remember(first, 77, 5, {AnswerStatus::ok, 42, 1});
+  source.forget(origin(kOne, 3, 2));
+  Effects target;
+  target.join(source.part([](std::int64_t entity) { return entity == 5; }));
+  CHECK(target.has(again, 77));
+  CHECK_FALSE(target.has(again, 78));
+  CHECK(target.answer(again, 77).value_or(Result()).is_duplicate);
+  CHECK_FALSE(target.answer(first, 77).value_or(Result()).is_duplicate);
+  source.drop([](std::int64_t entity) { return entity == 5; });
+  CHECK_FALSE(source.has(again, 77));
+}
+
+TEST_CASE("a store that replays a deposit remembers the balance as its response") {
+  Data source(make_machine("accounts", 1)), copy(make_machine("accounts", 1));
+  std::vector<StoredEvent> events;
+  for (const OperationNumber operation : {1, 2})
+    source.carry_out(origin(kOne, operation), operation, {accounts::kDeposit, 5, 10}, events);
+  for (const StoredEvent& event : events) copy.evolve(event);
+  CHECK(copy.effects().answer(origin(kOne, 2), 2).value_or(Result()).value == 20);
+  CHECK(copy.machine().running_digest() == source.machine().running_digest());
+}
+
+TEST_CASE("every state machine fails an operation that it does not know") {
+  for (const std::string_view name : {"key-value", "accounts", "orders"}) {
+    Data data(make_machine(name, 1));
+    std::vector<StoredEvent> events;
+    CHECK(data.carry_out(origin(kOne, 1), 1, {Name("paint"), 5}, events).status == AnswerStatus::failed);
+    CHECK(events.empty());
+  }
 }
 
 TEST_CASE("two calls that one operation makes are two effects, and a copy of either is known") {
