@@ -24,3 +24,6 @@ faults:
 expect:
   - { event: projected, of: page, during: 3700ms..4s, at_most: 0 }
   - { event: projected, of: page, during: 5s..7s, at_least: 100 }
+  # The events of the abandoned shard are lost.
+  - { invariants: all-shown, is: violated }
+  - { invariants: view-is-fold, is: violated }
