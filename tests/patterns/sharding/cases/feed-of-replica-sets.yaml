@@ -5,7 +5,7 @@ system:
   user:
     kind: client
     arrivals: poisson rate=80/s
-    keys: uniform items=12
+    keys: uniform items=50
     mix: { deposit: 100% }
     value: 10
     calls: { router: { timeout: 2s } }

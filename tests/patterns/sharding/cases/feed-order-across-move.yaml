@@ -5,7 +5,7 @@ system:
   user:
     kind: client
     arrivals: poisson rate=80/s
-    keys: uniform items=12
+    keys: uniform items=50
     mix: { deposit: 100% }
     value: 10
     calls: { router: { timeout: 2s } }
@@ -28,3 +28,4 @@ expect:
   - { invariants: entity-order }
   - { invariants: all-shown }
   - { event: range_handed_over, of: any shard, at_least: 2 }
+  - { event: write_committed, of: shard-3, during: 1500ms..2500ms, at_least: 5 }
