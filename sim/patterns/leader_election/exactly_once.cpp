@@ -51,6 +51,7 @@ void ExactlyOnce::take_server(const Record& record) {
     if (!pending_) pending_ = Pending{record, {record.peer, record.b}};
     pending_->applied = record;
     pending_->is_skipped = true;
+    judge();
   } else if (pending_ && record.name == replicated_log::kEntryKeyed.id()) {
     pending_->request = {kNoNode, record.b};
   } else if (pending_ && record.name == replicated_log::kEntryRefused.id()) {
