@@ -1,6 +1,6 @@
 // A topic that hands its messages out, after Google Cloud Pub/Sub: each subscription has every message, its subscribers
-// share them, and each answers what became of its message (services/data/delivery.h). Publishers speak to it as to a broker
-// with one partition.
+// share them, and each answers what became of its message (services/data/delivery.h). Publishers speak to it as to a
+// broker with one partition.
 //
 //   published --on disk--> kept, and acknowledged to the publisher --> offered to every subscription
 //
