@@ -246,12 +246,14 @@ void DeliveryAccount::add_lost(const Group& group, std::vector<const Message*>& 
   // Without a log to go by: a producer publishes to one topic, so a group that has a later message of it missed this.
   std::map<NodeId, std::int64_t> received;
   for (const Message& message : logs_.messages())
-    if (group.fate(message).is_begun) received[message.producer] = std::max(received[message.producer], message.sequence);
+    if (group.fate(message).is_begun)
+      received[message.producer] = std::max(received[message.producer], message.sequence);
   const auto is_lost = [&](const Message& message) {
     const Fate fate = group.fate(message);
     if (fate.is_done || is_coming[message.number] || (fate.is_given_up && !fate.is_dropped)) return false;
     if (group.broker == kNoNode && fate.is_dropped) return true;
-    const bool is_overtaken = (group.broker == kNoNode || !message.is_stored) && message.sequence < received[message.producer];
+    const bool is_overtaken =
+        (group.broker == kNoNode || !message.is_stored) && message.sequence < received[message.producer];
     return message.is_acknowledged && (is_missed[message.number] || is_overtaken);
   };
   for (const Message& message : logs_.messages())

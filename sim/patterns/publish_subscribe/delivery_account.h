@@ -72,11 +72,11 @@ class DeliveryAccount {
     bool is_given_up = false;  // after its last attempt, with or without a dead-letter topic
   };
   struct Group {
-    NodeId broker = kNoNode;  // kNoNode: unknown, as with MQTT
+    NodeId broker = kNoNode;   // kNoNode: unknown, as with MQTT
     bool has_offsets = false;  // Kafka: it reads each partition in order
     std::map<std::int32_t, Progress> partitions;
-    std::vector<Fate> fates;                        // by Message::number
-    std::unordered_set<std::int64_t> completions;  // digests of subscription and message
+    std::vector<Fate> fates;                                              // by Message::number
+    std::unordered_set<std::int64_t> completions;                         // digests of subscription and message
     std::map<std::pair<NodeId, std::int64_t>, std::int64_t> latest_done;  // sequence, by producer and key
 
     Fate& fate(const Message& message);

@@ -32,9 +32,9 @@ struct MessageBatch {
   std::int32_t count = 1;
   ProducerId producer;
   std::optional<IdempotencyKey> request;  // of the request that published it; a log stores each request once
-  std::int32_t sequence = -1;           // of the first record; wraps around to 0 after 2^31 - 1
-  std::int32_t coordinator_epoch = -1;  // of a marker: of the transaction coordinator that writes it
-  Offset first = 0;                     // given by the leader, like the two that follow
+  std::int32_t sequence = -1;             // of the first record; wraps around to 0 after 2^31 - 1
+  std::int32_t coordinator_epoch = -1;    // of a marker: of the transaction coordinator that writes it
+  Offset first = 0;                       // given by the leader, like the two that follow
   std::int32_t leader_epoch = 0;
   Instant written;
   Bytes size = kDefaultWireSize;                             // on the wire and on a disk

@@ -58,7 +58,7 @@ class Publisher final : public Node, private WriterOwner, private pubsub::Produc
   // It has one of the two: transactions need the producer itself.
   std::unique_ptr<TopicWriter> writer_;
   std::optional<pubsub::Producer> producer_;
-  std::int64_t open_ = 0;  // operations
+  std::int64_t open_ = 0;        // operations
   TimerId arrival_;              // of the next message of an open loop
   Instant latest_arrival_;       // when it is, or was, meant to come, by the publisher's clock
   FlatTable<Instant> thoughts_;  // by timer: when a user's thinking is to be over

@@ -37,11 +37,12 @@ constexpr Metric kOfSubscriptions[] = {
      .summary = "figure"},
     {.name = "lost_messages",
      .unit = MetricUnit::count,
-     .help = "Successfully published messages that a group of consumers or subscribers will never process, over the whole "
-             "run. A message is lost if the group starts reading behind it (`start_from: latest`, a late subscription, "
-             "a seek), skips it after retention deleted it, commits its offset and then fails, or gives up on it without "
-             "a dead-letter topic, or if the broker loses it. Messages that are waiting, in progress or in a dead-letter "
-             "topic are not lost",
+     .help =
+         "Successfully published messages that a group of consumers or subscribers will never process, over the whole "
+         "run. A message is lost if the group starts reading behind it (`start_from: latest`, a late subscription, "
+         "a seek), skips it after retention deleted it, commits its offset and then fails, or gives up on it without "
+         "a dead-letter topic, or if the broker loses it. Messages that are waiting, in progress or in a dead-letter "
+         "topic are not lost",
      .summary = "figure",
      .is_final = true},
     {.name = "delivery_time",

@@ -34,9 +34,25 @@ const Parameters HandoutTopic::parameters{
      "there is no limit (RabbitMQ: vm_memory_high_watermark)"},
 };
 const std::vector<Field> HandoutTopic::fields{kBacklog};
-const std::vector<DomainEvent> HandoutTopic::events{
-    kMessageStored, kLinedUp, kHandedOut,  kAcknowledged, kAcknowledgementKept, kTakenBack,       kDeadLettered,
-    kExpired,       kSought,  kAlarmBegan, kAlarmEnded,   kDeadLetterKept,      client::kRetried, client::kGaveUp, kMessageReceived, kMessageConfirmed, kMessageDiscarded, kSubscriptionCreated, service::kErrorAnswered};
+const std::vector<DomainEvent> HandoutTopic::events{kMessageStored,
+                                                    kLinedUp,
+                                                    kHandedOut,
+                                                    kAcknowledged,
+                                                    kAcknowledgementKept,
+                                                    kTakenBack,
+                                                    kDeadLettered,
+                                                    kExpired,
+                                                    kSought,
+                                                    kAlarmBegan,
+                                                    kAlarmEnded,
+                                                    kDeadLetterKept,
+                                                    client::kRetried,
+                                                    client::kGaveUp,
+                                                    kMessageReceived,
+                                                    kMessageConfirmed,
+                                                    kMessageDiscarded,
+                                                    kSubscriptionCreated,
+                                                    service::kErrorAnswered};
 
 std::unique_ptr<Node> HandoutTopic::make(const ParameterValues& values) {
   return std::make_unique<HandoutTopic>(values);

@@ -84,10 +84,14 @@ const Parameters Broker::parameters{
      "flush.ms, by default left to the operating system)"},
 };
 const std::vector<Field> Broker::fields{kBrokerRole, kPartitionsLed};
-const std::vector<DomainEvent> Broker::events = calls::events_with(
-    {kPartitionLed, kCoordinates, kMessageStored, kMessagesDeleted, kCommittedTo, kLogCut, kInSyncChanged,
-     kRebalanceBegan, kRebalanceEnded, kMemberEvicted, kCommitRefused, kOffsetCommitted, kTransactionReached,
-     kTransactionMarked, kProducerBegan, kTransactionCommitted, kTransactionAborted, kMessageReceived, kMessageConfirmed, service::kErrorAnswered});
+const std::vector<DomainEvent> Broker::events =
+    calls::events_with({kPartitionLed,         kCoordinates,           kMessageStored,
+                        kMessagesDeleted,      kCommittedTo,           kLogCut,
+                        kInSyncChanged,        kRebalanceBegan,        kRebalanceEnded,
+                        kMemberEvicted,        kCommitRefused,         kOffsetCommitted,
+                        kTransactionReached,   kTransactionMarked,     kProducerBegan,
+                        kTransactionCommitted, kTransactionAborted,    kMessageReceived,
+                        kMessageConfirmed,     service::kErrorAnswered});
 const std::vector<std::string_view> Broker::orders{kAddPartitions.text()};
 
 std::unique_ptr<Node> Broker::make(const ParameterValues& values) { return std::make_unique<Broker>(values); }
@@ -112,9 +116,12 @@ std::string Broker::misfit(const GroupSpec& group) {
 
 Broker::Broker(const ParameterValues& values)
     : topics_(topic_ids(values)),
-      cluster_{0, static_cast<std::int32_t>(values.integer("partitions") * std::ssize(topics_)),
-               static_cast<std::int32_t>(values.integer("replication_factor")), values.duration("session"),
-               values.boolean("unclean_election"), static_cast<std::int32_t>(topics_.size())},
+      cluster_{0,
+               static_cast<std::int32_t>(values.integer("partitions") * std::ssize(topics_)),
+               static_cast<std::int32_t>(values.integer("replication_factor")),
+               values.duration("session"),
+               values.boolean("unclean_election"),
+               static_cast<std::int32_t>(topics_.size())},
       in_sync_min_(static_cast<std::int32_t>(values.integer("min_in_sync"))),
       lag_max_(values.duration("lag_max")),
       fetch_wait_(values.duration("fetch_wait")),
@@ -122,7 +129,8 @@ Broker::Broker(const ParameterValues& values)
       flush_(values.duration("flush")),
       retention_(values.has("retention") ? values.duration("retention") : Duration::max()),
       initial_delay_(values.duration("initial_delay")),
- values_(values), controller_(values_.calls(), *this) {}
+      values_(values),
+      controller_(values_.calls(), *this) {}
 
 void Broker::on_start(Context& ctx) {
   brokers_ = ctx.peers();
@@ -286,7 +294,8 @@ void Broker::on_heartbeat(Context& ctx) {
   heartbeat_timer_ = ctx.set_timer(kBrokerHeartbeat, heartbeat_);
   report_to_controller(ctx);
   if (wanted_partitions_ > partitions())
-    ask_controller(ctx, {ClusterMachine::kCreatePartitions}, {ClusterMachine::kCreatePartitions, 0, wanted_partitions_});
+    ask_controller(ctx, {ClusterMachine::kCreatePartitions},
+                   {ClusterMachine::kCreatePartitions, 0, wanted_partitions_});
   for (std::int32_t n = kCoordination; n < partitions(); ++n) {
     ask_for_in_sync(ctx, n);
     // Nobody tells a follower that its leader's answer was lost.

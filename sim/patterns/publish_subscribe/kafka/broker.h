@@ -9,7 +9,8 @@
 // The positions of consumer groups and the transactions of producers are messages too, in a partition of their own;
 // whoever leads that one coordinates them all. Deviations from Kafka: it has one such partition for both; a successor
 // knows positions and generations of groups but not their members, who join anew; all topics of a broker group have
-// the same settings and share one numbering of partitions (TopicSlot); and a transaction may reach several broker groups.
+// the same settings and share one numbering of partitions (TopicSlot); and a transaction may reach several broker
+// groups.
 //
 // What is written goes to the disk when `flush` is over, as an operating system has it: a crash loses the end of a log,
 // and the copies make up for it.
@@ -186,10 +187,10 @@ class Broker : public Node, private CallOwner {
   std::int64_t last_question_ = 0;
   std::int64_t cluster_version_ = -1;
   bool is_registered_ = false;
-  bool owes_notice_ = false;  // LeadersChanged, once the controller has responded
-  bool is_fenced_ = false;    // the controller has accepted the shutdown
+  bool owes_notice_ = false;            // LeadersChanged, once the controller has responded
+  bool is_fenced_ = false;              // the controller has accepted the shutdown
   std::int32_t wanted_partitions_ = 0;  // by add-partitions
-  std::set<NodeId> refusing_;  // peers to reconnect to after a backoff
+  std::set<NodeId> refusing_;           // peers to reconnect to after a backoff
 
   std::map<NodeId, Group> groups_;                              // by the first node of the group
   std::map<NodeId, std::map<std::int32_t, Offset>> positions_;  // committed by the group, by partition
@@ -207,7 +208,8 @@ class Broker : public Node, private CallOwner {
   std::int64_t last_marker_ = 0;
   std::map<std::string, pubsub::TopicView> views_;  // of the topics that transactions reach
 
-  TimerId heartbeat_timer_, flush_timer_, readers_timer_, groups_timer_, transactions_timer_, markers_timer_, reconnect_timer_;
+  TimerId heartbeat_timer_, flush_timer_, readers_timer_, groups_timer_, transactions_timer_, markers_timer_,
+      reconnect_timer_;
 };
 
 }  // namespace orrery

@@ -90,7 +90,8 @@ void Broker::on_join(Context& ctx, NodeId node, const JoinGroup& join) {
   group.nodes[join.member] = node;
   group.partitions = std::max(group.partitions, join.partitions);
   group.topic = *join.subscription.topics.begin();
-  const auto generation = group.coordinator.join(join.member, within_topic(join.subscription, cluster_.topics), ctx.clock());
+  const auto generation =
+      group.coordinator.join(join.member, within_topic(join.subscription, cluster_.topics), ctx.clock());
   note_gathering(ctx, join.group, group, was_gathering);
   if (generation)
     tell(ctx, join.group, *generation, join.member);
@@ -161,7 +162,8 @@ void Broker::settle_groups(Context& ctx) {
   for (auto& [id, group] : groups_) {
     const bool was_gathering = group.coordinator.is_gathering();
     const std::int32_t before = group.coordinator.generation();
-    const auto generation = group.coordinator.settle(ctx.clock(), {{kTopic, std::max(group.partitions, partitions()) / cluster_.topics}});
+    const auto generation =
+        group.coordinator.settle(ctx.clock(), {{kTopic, std::max(group.partitions, partitions()) / cluster_.topics}});
     for (const MemberId member : group.coordinator.take_evicted()) {
       const auto node = group.nodes.extract(member);
       ctx.record(kMemberEvicted, node.empty() ? kNoNode : node.mapped(), before);
@@ -197,8 +199,7 @@ void Broker::tell(Context& ctx, NodeId id, const GroupCoordinator::Generation& g
       for (const TopicPartition one : partitions) {
         const std::int32_t n = one.partition * cluster_.topics + group->second.topic;
         const auto position = committed.find(n);
-        joined.partitions.push_back(
-            {n, position == committed.end() ? FetchMessages::kLatest : position->second});
+        joined.partitions.push_back({n, position == committed.end() ? FetchMessages::kLatest : position->second});
       }
       later.send(node->second, std::move(joined));
     }

@@ -81,8 +81,7 @@ PartitionLog::Appended Broker::append(Context& ctx, std::int32_t n, const Messag
                batch.kind == MessageBatch::Kind::commit ? 1 : 0);
   if (n != kCoordination && batch.messages != nullptr) {
     Offset offset = appended.first;
-    for (const StoredEvent& message : *batch.messages)
-      record_stored(ctx, publisher, message, n, offset++);
+    for (const StoredEvent& message : *batch.messages) record_stored(ctx, publisher, message, n, offset++);
   }
   if (advance(replica)) on_committed(ctx, n);
   answer_copiers(ctx, n);

@@ -46,7 +46,8 @@ enum class BrokerStatus : std::uint8_t {
   unavailable,          // an outage, or the broker is shutting down
 };
 constexpr Name name_of(BrokerStatus status) {
-  constexpr Name names[] = {"ok", "not-leader", "not-enough-in-sync", "out-of-order", "fenced", "offset-out-of-range", "unavailable"};
+  constexpr Name names[] = {"ok",     "not-leader",          "not-enough-in-sync", "out-of-order",
+                            "fenced", "offset-out-of-range", "unavailable"};
   return names[static_cast<std::size_t>(status)];
 }
 

@@ -14,7 +14,7 @@ inline constexpr Name kGroupsDue{"groups-due"};              // a member's sessi
 inline constexpr Name kTransactionsDue{"transactions-due"};  // one has been open for too long
 
 inline constexpr Name kMarkersDue{"markers-due"};  // the end of a transaction has not reached all of its partitions
-inline constexpr Name kReconnect{"reconnect"};  // the backoff after a refused connection is over
+inline constexpr Name kReconnect{"reconnect"};     // the backoff after a refused connection is over
 
 Name log_name(std::int32_t partition);  // "partition-7", "coordination"
 

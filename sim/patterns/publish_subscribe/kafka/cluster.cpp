@@ -12,8 +12,7 @@ void Cluster::grow(std::int32_t partitions) {
   while (this->partitions() < partitions) {
     const std::int32_t partition = this->partitions();
     BrokerSet& in_sync = partitions_.emplace_back().in_sync;
-    for (std::int32_t n = 0; n < settings_.replicas; ++n)
-      in_sync = in_sync | BrokerSet::of(replica(partition, n));
+    for (std::int32_t n = 0; n < settings_.replicas; ++n) in_sync = in_sync | BrokerSet::of(replica(partition, n));
     ++version_;
     if (began_) elect(partition);
   }
@@ -52,12 +51,10 @@ void Cluster::fence(BrokerPlace broker) {
 void Cluster::elect(std::int32_t partition) {
   Leadership next = leadership(partition);
   const bool is_first = next.epoch == 0;
-  if (is_first && !alive_.contains(replica(partition, 0)) && now_ - *began_ <= settings_.session)
-    return;
+  if (is_first && !alive_.contains(replica(partition, 0)) && now_ - *began_ <= settings_.session) return;
   const auto choose = [&](BrokerSet among) {
     for (std::int32_t n = 0; n < settings_.replicas && next.leader == kNobody; ++n)
-      if (const BrokerPlace broker = replica(partition, n); among.contains(broker))
-        next.leader = broker;
+      if (const BrokerPlace broker = replica(partition, n); among.contains(broker)) next.leader = broker;
   };
   choose(next.in_sync & alive_);
   if (next.leader == kNobody && settings_.allows_unclean) {

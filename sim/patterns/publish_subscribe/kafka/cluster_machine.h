@@ -29,7 +29,7 @@ class ClusterMachine final : public StateMachine {
   }
   // A broker begins. key: its place, value: its clock, body: Cluster::Settings, of which the first counts.
   static constexpr Name kRegister{"register_broker"};
-  static constexpr Name kBeat{"broker_heartbeat"};  // as register_broker, without a body
+  static constexpr Name kBeat{"broker_heartbeat"};      // as register_broker, without a body
   static constexpr Name kShutDown{"shut_down_broker"};  // key: its place
   // key: partition, value: Leadership::packed of the leader that asks, with the brokers that are to be in sync.
   static constexpr Name kSetInSync{"alter_partition"};

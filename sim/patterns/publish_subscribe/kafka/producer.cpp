@@ -52,7 +52,8 @@ const std::vector<Parameter>& Producer::parameters() {
 
 Producer::Producer(const ParameterValues& values, Duration age_max, ProducerOwner& owner)
     : acks_(acks_of(values.word("acks"))),
-      is_idempotent_(values.has("idempotent") ? acks_ != Acks::none && values.boolean("idempotent") : acks_ == Acks::all),
+      is_idempotent_(values.has("idempotent") ? acks_ != Acks::none && values.boolean("idempotent")
+                                              : acks_ == Acks::all),
       linger_(values.duration("linger")),
       request_timeout_(values.duration("request_timeout")),
       delivery_timeout_(values.duration("delivery_timeout")),

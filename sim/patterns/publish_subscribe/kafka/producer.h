@@ -81,8 +81,8 @@ class Producer {
     MessageBatch records;
     std::vector<StoredEvent> messages;
     std::vector<std::int64_t> tickets;  // one for each message
-    std::int64_t number = 0;   // of the attempt that is in flight; 0: none is
-    std::int64_t ordinal = 0;  // among all batches of its partition
+    std::int64_t number = 0;            // of the attempt that is in flight; 0: none is
+    std::int64_t ordinal = 0;           // among all batches of its partition
     std::int32_t attempts = 0;
     NodeId asked = kNoNode;
     Instant ready;    // to be sent from then on: the linger or the pause is over
