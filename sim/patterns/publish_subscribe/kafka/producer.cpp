@@ -246,6 +246,7 @@ void Producer::send_ready(Context& ctx, std::int32_t n) {
         continue;
       }
     }
+    if (is_idempotent_ && batch.asked != view_.leader_of(n)) return;
     ++under_way;
   }
 }
