@@ -5,6 +5,7 @@
 #include "patterns/cqrs/changes_arrive.h"
 #include "patterns/cqrs/cqrs_events.h"
 #include "patterns/cqrs/cqrs_metrics.h"
+#include "patterns/cqrs/end_to_end.h"
 #include "patterns/cqrs/query_router.h"
 #include "patterns/cqrs/read_model.h"
 #include "patterns/cqrs/relay.h"
@@ -26,6 +27,7 @@ std::vector<std::unique_ptr<Checker>> view_checkers(const CheckedGroup& group) {
   checkers.push_back(
       std::make_unique<QueriesChangeNothing>(EventPath(*group.values, group.nodes.size()).store_nodes()));
   checkers.push_back(std::make_unique<ChangesArrive>(group));
+  if (auto end_to_end = EndToEnd::make(group)) checkers.push_back(std::move(end_to_end));
   return checkers;
 }
 

@@ -1,0 +1,149 @@
+#include "patterns/cqrs/end_to_end.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "kit/store_operations.h"
+#include "patterns/cqrs/cqrs_events.h"
+#include "services/protocol/store_events.h"
+
+namespace orrery {
+
+namespace {
+
+// A replica records a commit shortly after it has responded, at the latest.
+constexpr Duration kCommitGrace = Duration::seconds(1);
+
+// Whether each successful write to `group` has been sent to `store` exactly once.
+bool always_writes_to(const SystemGraph& system, const GroupSpec& group, const GroupSpec& store) {
+  if (&group == &store) return true;
+  const auto writes = [&](const Call& call) {
+    return operation_of(call).empty() && !call.policies.has("fallback") && call.policies.integer("times") == 1 &&
+           call.policies.word("when") != "after-commit" && always_writes_to(system, *system.find(call.target), store);
+  };
+  const NodeKind& kind = *group.kind;
+  const auto calls = group.values.calls();
+  if (kind.is_broker || kind.is_read_replica || calls.empty()) return false;
+  if (kind.chooses || (kind.divides_keys && kind.divides_keys(group.values))) return std::ranges::all_of(calls, writes);
+  return std::ranges::count_if(calls, writes) == 1;
+}
+
+std::vector<NodeId> nodes_in(const SystemGraph::Groups& groups) {
+  std::vector<NodeId> nodes;
+  for (const GroupSpec* group : groups) nodes.insert(nodes.end(), group->nodes.begin(), group->nodes.end());
+  return nodes;
+}
+
+std::uint64_t change_of(const Record& record) { return CommitLog::key_of(kNoNode, record.b, record.c); }
+
+}  // namespace
+
+std::unique_ptr<Checker> EndToEnd::make(const CheckedGroup& group) {
+  const ParameterValues& values = *group.values;
+  if (values.word("projection.repeated") != "ignored" || values.word("projection.checkpoint") == "before-view")
+    return nullptr;
+  const EventPath path(values, group.nodes.size());
+  // Outside a scenario, only the name and the claim are wanted.
+  if (values.system() == nullptr) return std::make_unique<EndToEnd>(group, path, std::vector<NodeId>());
+  const auto is_relay = [](const GroupSpec* carrier) { return carrier->values.has("shares"); };
+  if (path.stores.size() != 1 || path.has_publishers || has_outbox_table(*path.stores.front()) ||
+      has_independent_instances(*path.stores.front()) || !std::ranges::all_of(path.carriers, is_relay))
+    return nullptr;
+  SystemGraph::Groups clients;
+  for (const GroupSpec& client : path.system->groups())
+    if (client.kind->has_operations && !client.kind->chooses &&
+        always_writes_to(*path.system, client, *path.stores.front()))
+      clients.push_back(&client);
+  return clients.empty() ? nullptr : std::make_unique<EndToEnd>(group, path, nodes_in(clients));
+}
+
+EndToEnd::EndToEnd(const CheckedGroup& group, const EventPath& path, std::vector<NodeId> clients)
+    : client_nodes_(std::move(clients)),
+      clients_(client_nodes_),
+      stores_(path.store_nodes()),
+      relays_(nodes_in(path.carriers)),
+      views_(group.nodes),
+      arrivals_(group),
+      shown_(group.nodes.size()) {}
+
+std::vector<NodeId> EndToEnd::also_observes() const {
+  std::vector<NodeId> nodes = arrivals_.also_observes();
+  nodes.insert(nodes.end(), client_nodes_.begin(), client_nodes_.end());
+  return nodes;
+}
+
+void EndToEnd::on_start(const RunInfo& info) {
+  views_.on_start(info);
+  arrivals_.on_start(info);
+}
+
+void EndToEnd::on_batch(const RecordBatch& batch) {
+  arrivals_.on_batch(batch);
+  for (const Record& record : batch.records) {
+    if (record.kind == RecordKind::event) {
+      follow_event(record);
+    } else if (record.kind == RecordKind::fault_began || record.kind == RecordKind::crashed) {
+      has_fault_struck_ = true;
+    } else if (record.kind == RecordKind::restarted && record.a == 0) {
+      if (const auto view = views_.position(record.node)) shown_[*view] = {};
+    } else if (clients_.position(record.node)) {
+      follow_client(record);
+    }
+  }
+}
+
+void EndToEnd::follow_client(const Record& record) {
+  const auto operation = static_cast<std::uint64_t>(record.a);
+  if (record.kind == RecordKind::ok && writes_.take(operation)) confirmed_.push_back(record);
+  if (record.kind != RecordKind::invoked) return;
+  for (const Name other : {client_history::kGet, store_operations::kGetMany, store_operations::kCount})
+    if (record.name == other.id()) return;
+  // A `create` also changes the store's counter.
+  if (record.name != client_history::kCreate.id()) writes_.set(operation, true);
+}
+
+void EndToEnd::follow_event(const Record& record) {
+  const auto twice = [&](std::string_view verb) {
+    violate(record, fmt::format("{} {} version {} of entity {} a second time", views_.name(record.node), verb, record.c,
+                                record.b));
+  };
+  if (record.name == store::kCommitted.id() && stores_.position(record.node) && clients_.position(record.peer)) {
+    const auto operation = static_cast<std::uint64_t>(record.a);
+    const std::uint64_t* earlier = stored_.find(operation);
+    if (earlier != nullptr && *earlier != change_of(record) && record.b >= 0)
+      violate(record, fmt::format("{} stores operation {} of {} a second time", views_.name(record.node), record.a,
+                                  views_.name(record.peer)));
+    if (record.b >= 0) stored_.set(operation, change_of(record));
+  } else if (record.name == cqrs::kRelayed.id() && relays_.position(record.node)) {
+    const std::uint64_t by_relay = CommitLog::key_of(record.node, record.b, record.c);
+    if (published_.contains(by_relay) && !has_fault_struck_) twice("publishes");
+    published_.set(by_relay, true);
+    ever_published_.set(change_of(record), true);
+  } else if (const auto view = views_.position(record.node)) {
+    if (record.name == cqrs::kRebuildEnded.id()) shown_[*view] = {};
+    const bool is_new = record.name == cqrs::kProjected.id();
+    if (!is_new && record.name != cqrs::kRecovered.id() && record.name != cqrs::kProjectedAnew.id()) return;
+    if (is_new && shown_[*view].contains(change_of(record))) twice("shows");
+    if (is_new) shown_[*view].set(change_of(record), true);
+    ever_shown_.set(change_of(record), true);
+  }
+}
+
+void EndToEnd::judge(const Record& confirmed, Instant end, bool are_changes_lost) {
+  const std::uint64_t* change = stored_.find(static_cast<std::uint64_t>(confirmed.a));
+  if (change != nullptr && ever_shown_.contains(*change)) return exercise();
+  if (end - confirmed.time < kCommitGrace || (change != nullptr && !are_changes_lost)) return;
+  exercise();
+  const bool is_published = change != nullptr && (relays_.size() == 0 || ever_published_.contains(*change));
+  const std::string_view missing = change == nullptr ? "stored" : is_published ? "shown" : "published";
+  violate(confirmed, fmt::format("operation {} of {} was confirmed but never {}", confirmed.a,
+                                 views_.name(confirmed.node), missing));
+}
+
+void EndToEnd::on_finish(Instant end) {
+  arrivals_.on_finish(end);
+  for (const Record& confirmed : confirmed_) judge(confirmed, end, !arrivals_.violations().empty());
+}
+
+}  // namespace orrery
