@@ -72,7 +72,8 @@ std::size_t seriesFor(std::vector<SummaryQuery>& asked, const Scenario& scenario
     if (asked[i].query.metric->name == expectation.subject && asked[i].query.statistic == expectation.statistic &&
         asked[i].of == of)
       return i;
-  MetricQuery query{find_metric(expectation.subject), expectation.statistic, {}, {}};
+  MetricQuery query{
+      find_metric(expectation.subject), expectation.statistic, {}, {}, scenario.groups.front().values.system()};
   for (std::uint32_t i = 0; i < scenario.placements.size(); ++i) {
     const Scenario::Placement& placement = scenario.placements[i];
     if (!expectation.of || expectation.of->can_mean(placement.node, placement.group)) query.nodes.push_back(NodeId{i});

@@ -111,6 +111,10 @@ class Context {
   // operation that is open when its node crashes is never completed: for whoever reads the history the Record of the
   // crash ends it, as `info` would.
   virtual std::int64_t invoke(Name operation, std::int64_t key, std::int64_t value) = 0;
+  // The same for a client with several targets. `target`, a node of the called group, is the Record's peer.
+  virtual std::int64_t invoke_on(NodeId /*target*/, Name operation, std::int64_t key, std::int64_t value) {
+    return invoke(operation, key, value);
+  }
   // `version`: of the entity that was read or written, as the answer says (services/protocol/operation.h).
   virtual void complete(std::int64_t operation_number, Outcome outcome, std::int64_t value = 0,
                         std::int64_t version = 0) = 0;

@@ -91,8 +91,12 @@ void WorldContext::record(Name event, NodeId peer, std::int64_t a, std::int64_t 
 }
 
 std::int64_t WorldContext::invoke(Name operation, std::int64_t key, std::int64_t value) {
+  return invoke_on(kNoNode, operation, key, value);
+}
+
+std::int64_t WorldContext::invoke_on(NodeId target, Name operation, std::int64_t key, std::int64_t value) {
   const std::int64_t number = ++world_.operation_count_;
-  world_.emit(RecordKind::invoked, self_, operation, kNoNode, number, key, value);
+  world_.emit(RecordKind::invoked, self_, operation, target, number, key, value);
   return number;
 }
 

@@ -38,8 +38,8 @@ std::string values_text(const std::vector<std::int64_t>& values) {
 
 }  // namespace
 
-Linearizability::Linearizability(std::vector<NodeId> clients, std::size_t limit, KeyShare keys)
-    : clients_(std::move(clients)), limit_(limit), share_(keys), open_(clients_.size()) {}
+Linearizability::Linearizability(std::vector<NodeId> clients, std::size_t limit)
+    : clients_(std::move(clients)), limit_(limit), open_(clients_.size()) {}
 
 std::string Linearizability::claim() const {
   return "Each operation on a key appears to take effect atomically at one instant between its request and its "
@@ -79,7 +79,7 @@ void Linearizability::invoke(const Record& record, std::size_t client) {
   // Reads of many keys say nothing of the value of one.
   const bool reads_many =
       record.name == store_operations::kGetMany.id() || record.name == store_operations::kCount.id();
-  if (!share_.has(record.b) || reads_many) return;
+  if (reads_many) return;
   const auto key = keys_.try_emplace(record.b).first;
   Register& of_key = key->second;
   if (!of_key.is_judged) return;

@@ -27,8 +27,8 @@ class Linearizability final : public Checker {
  public:
   static constexpr std::size_t kLimit = 20'000;
 
-  // `clients` are the nodes whose operations on `keys` go to the same registers, and no others' do.
-  explicit Linearizability(std::vector<NodeId> clients, std::size_t limit = kLimit, KeyShare keys = {});
+  // `clients` are the nodes whose operations go to the same registers, and no others' do.
+  explicit Linearizability(std::vector<NodeId> clients, std::size_t limit = kLimit);
 
   std::string name() const override { return "linearizability"; }
   std::string claim() const override;
@@ -60,7 +60,6 @@ class Linearizability final : public Checker {
 
   CheckedNodes clients_;
   const std::size_t limit_;
-  const KeyShare share_;
   Keys keys_;
   std::vector<std::unique_ptr<RegisterHistory>> spare_;      // settled: to be used for whatever key comes next
   std::vector<std::map<std::int64_t, Open>> open_;           // by client, by the operation's number

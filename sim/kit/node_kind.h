@@ -42,11 +42,10 @@ struct CheckedGroup {
   std::vector<NodeId> nodes;
   const ParameterValues* values = nullptr;
   std::vector<NodeId> clients = {};
-  // Those whose operations can reach it, over any number of groups that pass them on.
+  // The clients that receive its responses, at any depth. Checkers see only their operations that are routed to it.
   std::vector<NodeId> origins = {};
   // Whether each operation of theirs comes to it as one call, and is answered by it alone: no cache, no fallback.
   bool has_plain_ways = true;
-  KeyShare keys = {};  // which of their operations come to it, where others have the rest
   // Of a kind that `chooses` the nodes of the groups that it calls: it hears of what they do, too.
   std::vector<NodeId> called = {};
   // The nodes of the groups that its parameters of ParameterType::group_name name, by parameter. It hears of them too.

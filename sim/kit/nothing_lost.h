@@ -12,10 +12,10 @@
 
 namespace orrery {
 
-class WritesKept final : public Checker {
+class NothingLost final : public Checker {
  public:
   // Of `stale_readers`, which are among the clients, only writes are judged.
-  explicit WritesKept(std::vector<NodeId> clients, std::vector<NodeId> stale_readers = {})
+  explicit NothingLost(std::vector<NodeId> clients, std::vector<NodeId> stale_readers = {})
       : clients_(std::move(clients)), stale_readers_(std::move(stale_readers)), open_(clients_.size()) {}
 
   std::string name() const override { return "nothing-lost"; }

@@ -68,6 +68,8 @@ SystemGraph::Groups SystemGraph::stores_behind(std::string_view group) const {
       stores.push_back(at);
       continue;
     }
+    // A broker's own calls are not made on behalf of its callers.
+    if (at->kind->is_broker) continue;
     for (const Call& call : at->values.calls())
       if (operation_of(call).empty()) add_once(reached, find(call.target));
   }

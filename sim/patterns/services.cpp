@@ -34,7 +34,7 @@ std::vector<std::unique_ptr<Checker>> service_checkers(const CheckedGroup& group
   std::vector<std::unique_ptr<Checker>> checkers;
   if (group.values->word("data") != "key-value") return checkers;
   if (group.has_plain_ways && !group.origins.empty())
-    checkers.push_back(std::make_unique<Linearizability>(group.origins, Linearizability::kLimit, group.keys));
+    checkers.push_back(std::make_unique<Linearizability>(group.origins));
   return checkers;
 }
 

@@ -73,6 +73,8 @@ void Story::on_start(const RunInfo& info) {
     if (is_new) leadership_.push_back({node.group, node.name, 0, 0, false, false, {}});
     group_of_.push_back(group->second);
     ++leadership_[group->second].size;
+    const NodeKind* its_kind = find_node_kind(node.kind);
+    is_consumer_.push_back(its_kind != nullptr && its_kind->sends && !its_kind->has_operations);
   }
   outages_.emplace(group_of_, clock_);
   retries_.emplace(info, group_of_);
@@ -102,6 +104,7 @@ void Story::on_batch(const RecordBatch& batch) {
     follow_read(record);
     retries_->follow(record);
     for (const auto& narrator : narrators_) narrator->follow(record, *info_->recent);
+    if (index(record.node) < is_consumer_.size() && is_consumer_[index(record.node)]) continue;
     if (const auto told = outages_->follow(record)) tell_outage(*told);
   }
 }

@@ -108,6 +108,7 @@ class Story final : public Sink {
   std::vector<bool> starts_late_;  // by node
   std::vector<std::unique_ptr<PatternNarrator>> narrators_;
   std::optional<Outages> outages_;
+  std::vector<bool> is_consumer_;  // by node: its failed operations include duplicates, and are no outage
   ReachedRates reached_rates_;
   std::optional<Retries> retries_;
   std::optional<ReadAges> read_ages_;  // where copies are read that may be behind

@@ -61,6 +61,9 @@ std::string call_error(const GroupSpec& group, const Call& call, const GroupSpec
   if (call.policies.word("when") == "after-commit" && !is_service)
     return fmt::format("when: a {} has no commit of its own: remove 'when' from the call to '{}'", kind.name,
                        call.target);
+  if (kind.is_read_replica && target.kind->is_broker && operation_of(call).empty())
+    return fmt::format("calls: a {} serves only queries, which are not published to '{}'; set `operation: publish`",
+                       kind.name, call.target);
   if (const std::string_view operation = operation_of(call); !operation.empty()) {
     if (kind.has_operations || kind.chooses || kind.is_broker)
       return fmt::format("operation: the calls of a {} cannot name an operation: remove it from the call to '{}'",
@@ -77,13 +80,18 @@ class OperationTrace {
   OperationTrace(const SystemGraph& system, Name operation) : system_(system), operation_(operation) {}
 
   const GroupSpec* refusing(const GroupSpec& group) {
-    if (!visited_.insert(&group).second || group.kind->is_broker) return nullptr;
+    if (!visited_.insert(&group).second) return nullptr;
+    const bool is_read = operation_ == client_history::kGet;
+    if (group.kind->is_broker) return is_read ? &group : nullptr;
     const std::vector<Name> supported = supported_by(group);
     if (!supported.empty() && std::ranges::count(supported, operation_) == 0) return &group;
     for (const Call& call : group.values.calls()) {
-      const bool is_skipped = operation_ == client_history::kGet && call.policies.word("when") == "after-commit";
-      if (!operation_of(call).empty() || is_skipped) continue;
-      if (const GroupSpec* found = refusing(*system_.find(call.target))) return found;
+      const GroupSpec& target = *system_.find(call.target);
+      // A service publishes only writes, and a query router sends only writes to its primary.
+      const bool is_for_writes = call.policies.word("when") == "after-commit" ||
+                                 (target.kind->is_broker && (group.values.has("calling") || group.kind->weakens_reads));
+      if (!operation_of(call).empty() || (is_read && is_for_writes)) continue;
+      if (const GroupSpec* found = refusing(target)) return found;
     }
     return nullptr;
   }
@@ -107,6 +115,8 @@ std::string operation_error(const SystemGraph& system, const GroupSpec& group, c
   for (const Name operation : sent) {
     const GroupSpec* store = OperationTrace(system, operation).refusing(*system.find(call.target));
     if (store == nullptr) continue;
+    if (store->kind->is_broker)
+      return fmt::format("calls: its reads reach the broker '{}', which only accepts messages", store->name);
     std::vector<std::string_view> supported;
     for (const Name name : OperationTrace::supported_by(*store)) supported.push_back(name.text());
     const bool has_mix = group.values.has("mix");

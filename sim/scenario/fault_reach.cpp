@@ -19,6 +19,12 @@ bool is_stateless(const Group& group) {
   return is_set_to(group, "data", "none") && !has_setting(group, "follows") && !has_setting(group, "subscribes_to");
 }
 
+// A change feed and its readers use the wall clock only to time gaps.
+bool reads_wall_clock(const Group& group) {
+  return group.kind->uses.wall_clock && !is_set_to(group, "feed.numbers", "at-commit") &&
+         !is_set_to(group, "projection.gap_clock", "reader");
+}
+
 std::string why_disk_unaffected(const Group& group) {
   if (!group.kind->uses.disk) return "does not use its disk";
   return is_stateless(group) ? "has no data, and so does not use its disk" : "";
@@ -45,9 +51,9 @@ std::string why_unaffected(const Fault& fault, const Group& group) {
   if (fault.verb->needs_load)
     return has_setting(group, "arrivals") ? "" : "has no 'arrivals' that a surge could multiply";
   if (verb == Name("skew"))
-    return group.kind->uses.wall_clock && !is_stateless(group)
-               ? ""
-               : "does not read its wall clock; 'drift' changes the clock of its timers";
+    return reads_wall_clock(group) ? "" : "does not read its wall clock; 'drift' changes the clock of its timers";
+  // Without settings and calls there is no duration to wait for.
+  if (verb == kDriftVerb) return group.kind->parameters->empty() && !group.kind->calls ? "sets no timers" : "";
   if (verb == Name("duplicate") || verb == Name("reorder"))
     return is_set_to(group, "transport", "datagram")
                ? ""

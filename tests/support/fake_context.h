@@ -228,7 +228,7 @@ class FakeNode {
  public:
   using Make = std::function<std::unique_ptr<Node>()>;
 
-  FakeNode(FakeRun& run, NodeId self, Make make) : run_(run), self_(self), make_(std::move(make)), ctx(run, self) {}
+  FakeNode(FakeRun& run, NodeId self, Make make) : run_(run), make_(std::move(make)), ctx(run, self) {}
   FakeNode(const FakeNode&) = delete;
   FakeNode& operator=(const FakeNode&) = delete;
 
@@ -370,7 +370,6 @@ class FakeNode {
   }
 
   FakeRun& run_;
-  const NodeId self_;
   Make make_;
   std::unique_ptr<Node> node_;
 

@@ -41,7 +41,7 @@ std::vector<std::string> broken(std::string_view group_name, std::string_view te
   std::vector<std::string> names;
   for (const InvariantFinding& finding : result->invariants) {
     INFO(finding.name);
-    if (all_are_tested) CHECK(finding.exercised > 0);
+    if (all_are_tested && finding.unpromised.empty()) CHECK(finding.exercised > 0);
     if (finding.breach_count > 0) names.push_back(finding.name);
   }
   return names;

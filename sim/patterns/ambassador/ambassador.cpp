@@ -139,6 +139,9 @@ void Ambassador::on_order(Context& ctx, const Order& order) {
   if (!names_endpoint) return route_.on_order(ctx, order);
   if (std::ranges::count(ctx.group(route_.target()), order.peer) == 0)
     return ctx.reject_order("the endpoint is not in the group that it calls");
+  if (order.what != kWeighEndpoint && endpoints_.is_member(order.peer) == (order.what == kAddEndpoint))
+    return ctx.reject_order(order.what == kAddEndpoint ? "the endpoint is already in use"
+                                                       : "the endpoint is already removed");
   if (order.what == kAddEndpoint) endpoints_.set_member(ctx, order.peer, true);
   if (order.what == kRemoveEndpoint) endpoints_.set_member(ctx, order.peer, false);
   if (order.what == kWeighEndpoint) endpoints_.set_weight(ctx, order.peer, order.value);

@@ -65,7 +65,9 @@ const Parameters& ReadModel::parameters() {
   static const Parameters parameters = [] {
     std::vector<Parameter> all(std::begin(kRows), std::end(kRows));
     for (const Parameter& parameter : Service::parameters)
-      if (!parameter.path.starts_with("data") && !parameter.path.starts_with("feed.")) all.push_back(parameter);
+      if (!parameter.path.starts_with("data") && !parameter.path.starts_with("feed.") &&
+          parameter.path != "publishes_to")
+        all.push_back(parameter);
     return Parameters(std::move(all));
   }();
   return parameters;

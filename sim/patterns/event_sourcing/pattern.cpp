@@ -78,7 +78,7 @@ const std::vector<NodeKind>& kinds() {
        .help = "Executes commands. It replays the events of an aggregate (an entity such as an account), checks the "
                "command against the resulting state and appends new events",
        .parameters = &CommandHandler::parameters,
-       .uses = {.service_time = true, .disk = true},
+       .uses = {.service_time = true},
        .events = CommandHandler::events,
        .messages = message_types<event_sourcing::LoadStream, event_sourcing::AppendEvents, event_sourcing::KeepSnapshot,
                                  ServiceAnswer, HealthReport>(),

@@ -7,8 +7,10 @@
 
 namespace orrery {
 
-ExactlyOnce::ExactlyOnce(std::vector<NodeId> servers, std::vector<NodeId> clients, KeyShare keys)
-    : servers_(std::move(servers)), clients_(std::move(clients)), keys_(keys), open_(clients_.size()) {}
+ExactlyOnce::ExactlyOnce(std::vector<NodeId> servers, std::vector<NodeId> clients, const SystemGraph* system)
+    : servers_(std::move(servers)), clients_(std::move(clients)), open_(clients_.size()) {
+  if (system != nullptr) executed_.set_system(*system);
+}
 
 std::string ExactlyOnce::claim() const {
   return "A Raft cluster never executes a client request twice, and acknowledges a request only after executing it "
@@ -71,8 +73,13 @@ void ExactlyOnce::judge() {
     return violate(applied, servers_.name(applied.node) + " skips " + text(operation) + " at entry " +
                                 std::to_string(applied.a) + " as a duplicate, although no earlier entry executed it");
   }
-  const std::int64_t effect = effects_.try_emplace(request, applied.a).first->second;
-  if (request != operation) effects_.try_emplace(operation, applied.a);
+  const auto [known, is_new] = effects_.try_emplace(request, applied.a);
+  std::int64_t effect = known->second;
+  if (request != operation) {
+    const std::int64_t first = effects_.try_emplace(operation, applied.a).first->second;
+    const bool is_update = is_new && updates_.contains(static_cast<std::uint64_t>(applied.b));
+    if (is_update && executed_.is_duplicate(applied.node, {applied.peer, applied.b}, request.number)) effect = first;
+  }
   if (effect == applied.a) return;
   violate(applied, servers_.name(applied.node) + " executes " + text(operation) + " at entry " +
                        std::to_string(applied.a) + ", although entry " + std::to_string(effect) +
@@ -86,7 +93,8 @@ void ExactlyOnce::take_client(const Record& record, std::size_t client) {
     return;
   }
   if (record.kind == RecordKind::invoked) {
-    if (keys_.has(record.b)) open.emplace(record.a, record.name != client_history::kGet.id());
+    open.emplace(record.a, record.name != client_history::kGet.id());
+    if (record.name != client_history::kGet.id()) updates_.set(static_cast<std::uint64_t>(record.a), true);
     return;
   }
   const auto ended = open.extract(record.a);

@@ -10,6 +10,7 @@
 #include "kit/checked_nodes.h"
 #include "kit/checker.h"
 #include "kit/client_records.h"
+#include "services/metrics/duplicate_effects.h"
 
 namespace orrery {
 
@@ -20,8 +21,8 @@ namespace orrery {
 // is acknowledged. Requests are remembered to the end of the run, some 50 bytes each: a duplicate may come at any time.
 class ExactlyOnce final : public Checker {
  public:
-  // `clients` are the nodes whose operations on `keys` all go to these servers; there need not be any.
-  ExactlyOnce(std::vector<NodeId> servers, std::vector<NodeId> clients, KeyShare keys = {});
+  // `clients` are the nodes whose operations all go to these servers; there need not be any.
+  ExactlyOnce(std::vector<NodeId> servers, std::vector<NodeId> clients, const SystemGraph* system = nullptr);
 
   std::string name() const override { return "exactly-once"; }
   std::string claim() const override;
@@ -58,8 +59,9 @@ class ExactlyOnce final : public Checker {
 
   CheckedNodes servers_;
   CheckedNodes clients_;
-  const KeyShare keys_;
   std::unordered_map<Request, std::int64_t, RequestHash> effects_;  // the index of the entry that took effect
+  FlatTable<bool> updates_;                                         // by operation, of the clients
+  DuplicateEffects executed_;                                       // notices a retry under a new idempotency key
   std::optional<Pending> pending_;
   std::vector<std::map<std::int64_t, bool>> open_;  // by client: its open operations, true for updates
 };

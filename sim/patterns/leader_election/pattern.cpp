@@ -30,9 +30,9 @@ std::vector<std::unique_ptr<Checker>> raft_checkers(const CheckedGroup& group) {
   checkers.push_back(std::make_unique<LeaderCompleteness>(group.nodes));
   checkers.push_back(std::make_unique<StateMachineSafety>(group.nodes));
   checkers.push_back(std::make_unique<ExactlyOnce>(
-      group.nodes, group.has_plain_ways ? group.origins : std::vector<NodeId>(), group.keys));
+      group.nodes, group.has_plain_ways ? group.origins : std::vector<NodeId>(), group.values->system()));
   if (group.has_plain_ways && data_of(*group.values) == "key-value")
-    checkers.push_back(std::make_unique<Linearizability>(group.origins, Linearizability::kLimit, group.keys));
+    checkers.push_back(std::make_unique<Linearizability>(group.origins));
   checkers.push_back(std::make_unique<ElectionLiveness>(
       group.nodes, election_liveness_bound(group.values->duration_range("election_timeout"))));
   checkers.push_back(std::make_unique<CommitLiveness>(

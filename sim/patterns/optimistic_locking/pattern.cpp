@@ -32,6 +32,7 @@ const std::vector<NodeKind>& kinds() {
        .messages = message_types<ServiceCall>(),
        .make = RowWriter::make,
        .contradiction = RowWriter::contradiction,
+       .misfit = RowWriter::misfit,
        .has_operations = true,
        .calls = true,
        .calls_by_own_rules = true,

@@ -46,6 +46,15 @@ std::string RowWriter::contradiction(const ParameterValues& values) {
   return {};
 }
 
+std::string RowWriter::misfit(const GroupSpec& group) {
+  const SystemGraph& system = system_of(group.values);
+  const GroupSpec& target = *system.find(group.values.calls().front().target);
+  const auto is_leaderless = [](const GroupSpec* store) { return store->kind->name == "quorum-store"; };
+  if (!target.kind->is_read_replica && std::ranges::none_of(system.stores_behind(target.name), is_leaderless))
+    return {};
+  return fmt::format("calls: '{}' does not support conditional writes", target.name);
+}
+
 RowWriter::RowWriter(const ParameterValues& values)
     : target_(values.calls().front().target),
       policies_(values.calls().front().policies),

@@ -18,6 +18,7 @@
 
 #include "core/node.h"
 #include "core/parameters.h"
+#include "kit/system_graph.h"
 #include "services/calls/caller_set.h"
 #include "services/calls/policies.h"
 #include "services/calls/retry.h"
@@ -32,6 +33,7 @@ class RowWriter final : public Node, private CallOwner {
   static std::unique_ptr<Node> make(const ParameterValues& values);
   // Empty where the values agree; otherwise what must hold between which.
   static std::string contradiction(const ParameterValues& values);
+  static std::string misfit(const GroupSpec& group);
 
   // `values` has one call. If the instances of its target have separate data, the first one has the row.
   explicit RowWriter(const ParameterValues& values);

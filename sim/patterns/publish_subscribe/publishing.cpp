@@ -12,7 +12,7 @@ std::optional<MessageBatch> batch_of(const ServiceCall& call) {
   if (operation.what == client_history::kGet || operation.what == store_operations::kGetMany ||
       operation.what == store_operations::kCount)
     return {};
-  const StoredEvent* given = operation.body.as<StoredEvent>();
+  const StoredEvent* given = operation.body.holds<StoredEvent>() ? operation.body.as<StoredEvent>() : nullptr;
   MessageBatch batch;
   batch.request = call.idempotency_key;
   batch.size = call.size;

@@ -85,6 +85,11 @@ constexpr Metric kOfSubscriptions[] = {
      .by_phase = "figure"},
 };
 
+// Other readers of a topic, such as read models, record no such events and have metrics of their own.
+bool processes_messages(const NodeKind& kind) {
+  return std::ranges::any_of(kind.events, [](const DomainEvent& event) { return event.id() == kMessageBegun.id(); });
+}
+
 class SubscriptionMeasure final : public Measure {
  public:
   SubscriptionMeasure(NodeSet nodes, Window window)
@@ -92,9 +97,16 @@ class SubscriptionMeasure final : public Measure {
 
   std::span<const RecordKind> kinds() const override { return {}; }
   bool reads_rows() const override { return true; }
+  void on_system(const SystemGraph& system) override {
+    is_measured_ = std::ranges::any_of(system.groups(), [this](const GroupSpec& group) {
+      return processes_messages(*group.kind) &&
+             std::ranges::any_of(group.nodes, [this](NodeId node) { return nodes().contains(node); });
+    });
+  }
   void on_start(const RunInfo& info) override { account_.on_start(info); }
   void on_record(const Record& record) override { on_records({&record, 1}); }
   void on_records(std::span<const Record> records) override {
+    if (!is_measured_) return;
     for (const Record& record : records) {
       if (is_traffic(record.kind)) continue;
       account_.on_record(record);
@@ -114,6 +126,7 @@ class SubscriptionMeasure final : public Measure {
       lag_time_.add((end - *oldest).nanoseconds());
   }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
+    if (!is_measured_) return std::nullopt;
     if (metric == "handled") return static_cast<double>(handled_);
     if (metric == "handled_again") return static_cast<double>(handled_again_);
     if (metric == "out_of_order") return static_cast<double>(out_of_order_);
@@ -172,6 +185,7 @@ class SubscriptionMeasure final : public Measure {
   }
 
   DeliveryAccount account_;
+  bool is_measured_ = true;
   std::int64_t handled_ = 0, handled_again_ = 0, out_of_order_ = 0;
   Histogram delivery_time_, lag_, lag_time_, rebalance_time_, abandoned_time_;
   std::map<NodeId, Instant> crashed_;
@@ -180,10 +194,8 @@ class SubscriptionMeasure final : public Measure {
   Duration unowned_;
 };
 
-// Other readers of a topic, such as read models, record no such events and have metrics of their own.
-bool subscribes(const NodeKind& kind) {
-  return std::ranges::any_of(kind.events, [](const DomainEvent& event) { return event.id() == kMessageBegun.id(); });
-}
+// Released scenarios may ask for these metrics of a read model.
+bool subscribes(const NodeKind& kind) { return processes_messages(kind) || kind.is_read_replica; }
 
 }  // namespace
 

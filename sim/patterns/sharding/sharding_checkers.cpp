@@ -7,6 +7,7 @@
 
 #include "kit/client_records.h"
 #include "kit/linearizability.h"
+#include "kit/nothing_lost.h"
 #include "kit/store_operations.h"
 #include "patterns/leader_election/raft_checkers.h"
 #include "patterns/sharding/sharding_events.h"
@@ -25,20 +26,11 @@ std::vector<NodeId> directories_of(const CheckedGroup& group) {
 }
 
 // The writes that give their key its next version.
-bool is_versioned_write(NameId operation) {
-  const auto is_among = [&](std::span<const Name> names) {
-    return std::ranges::count(names, operation, &Name::id) > 0;
-  };
-  return operation == client_history::kPut.id() || operation == client_history::kAdd.id() ||
-         is_among(accounts::kOperations) || is_among(orders::kOperations);
-}
-
 // Whatever keeps the data: what callers see of it.
 void add_client_checkers(const CheckedGroup& group, std::vector<std::unique_ptr<Checker>>& checkers) {
   if (!group.has_plain_ways) return;
-  checkers.push_back(std::make_unique<NothingLost>(group.origins, group.keys));
-  if (data_of(*group.values) == "key-value")
-    checkers.push_back(std::make_unique<Linearizability>(group.origins, Linearizability::kLimit, group.keys));
+  checkers.push_back(std::make_unique<NothingLost>(group.origins));
+  if (data_of(*group.values) == "key-value") checkers.push_back(std::make_unique<Linearizability>(group.origins));
 }
 
 }  // namespace
@@ -105,42 +97,6 @@ void OneOwner::on_batch(const RecordBatch& batch) {
     if (replicas_ > 1 && record.c <= latest) continue;
     violate(record, fmt::format("{} writes version {} of key {}, but {} owns the key since epoch {}",
                                 shards_.name(record.node), record.c, record.a, shards_.name(entry.owner), entry.epoch));
-  }
-}
-
-NothingLost::NothingLost(std::vector<NodeId> clients, KeyShare keys)
-    : clients_(std::move(clients)), keys_(keys), open_(clients_.size()) {}
-
-void NothingLost::on_batch(const RecordBatch& batch) {
-  for (const Record& record : batch.records) {
-    const auto client = clients_.position(record.node);
-    if (!client) continue;
-    auto& open = open_[*client];
-    if (record.kind == RecordKind::invoked) {
-      const bool is_read = record.name == client_history::kGet.id();
-      if (!keys_.has(record.b) || !(is_read || is_versioned_write(record.name))) continue;
-      const std::int64_t* version = acknowledged_.find(static_cast<std::uint64_t>(record.b));
-      open[record.a] = {record.b, version == nullptr ? 0 : *version, is_read};
-    } else if (record.kind == RecordKind::failed || record.kind == RecordKind::info) {
-      open.erase(record.a);
-    } else if (record.kind == RecordKind::crashed) {
-      open.clear();
-    } else if (record.kind == RecordKind::ok) {
-      const auto found = open.find(record.a);
-      if (found == open.end()) continue;
-      const auto [key, expected, is_read] = found->second;
-      open.erase(found);
-      if (expected > 0) exercise();
-      if (record.b < expected || (!is_read && record.b == expected))
-        violate(record,
-                fmt::format("{} {} version {} of key {}, but version {} was acknowledged before the request began",
-                            clients_.name(*client), is_read ? "reads" : "writes", record.b, key, expected));
-      std::int64_t* latest = acknowledged_.find(static_cast<std::uint64_t>(key));
-      if (latest == nullptr)
-        acknowledged_.set(static_cast<std::uint64_t>(key), record.b);
-      else
-        *latest = std::max(*latest, record.b);
-    }
   }
 }
 
@@ -245,10 +201,11 @@ void RedirectsBounded::on_batch(const RecordBatch& batch) {
     if (record.kind == RecordKind::invoked &&
         (record.name == store_operations::kGetMany.id() || record.name == store_operations::kCount.id()))
       divided_.set(key_of(record.a, index(record.node)), true);
-    if (record.kind != RecordKind::event || record.name != calls::kRedirected.id() || !callers_.position(record.node))
-      continue;
-    const std::uint64_t key = key_of(record.a, record.c);
-    if (divided_.contains(key)) continue;
+    if (record.kind != RecordKind::event || !callers_.position(record.node)) continue;
+    const auto key = static_cast<std::uint64_t>(Digest().add(record.a).add(record.c).add(index(record.node)).value());
+    // A retry further upstream begins a new call for the same operation, again with attempt 1.
+    if (record.name == calls::kAttempted.id()) latest_.take(key);
+    if (record.name != calls::kRedirected.id() || divided_.contains(key_of(record.a, record.c))) continue;
     exercise();
     Attempt attempt;
     if (const Attempt* known = latest_.find(key)) attempt = *known;

@@ -47,32 +47,6 @@ class OneOwner final : public Checker {
   FlatTable<std::int64_t> written_;  // by key: the latest version that was written by its owner
 };
 
-// Reads the clients' operations: whoever begins after a write was acknowledged sees that version of the key or a later
-// one. A version that comes back is a write that was lost.
-class NothingLost final : public Checker {
- public:
-  // Of operations on these keys.
-  explicit NothingLost(std::vector<NodeId> clients, KeyShare keys = {});
-  std::string name() const override { return "nothing-lost"; }
-  std::string claim() const override {
-    return "No acknowledged write is lost: later operations on the key see that version or a newer one";
-  }
-  std::string counts() const override { return "responses for keys with an earlier acknowledged write"; }
-  void on_start(const RunInfo& info) override { clients_.on_start(info); }
-  bool reads_traffic() const override { return false; }
-  void on_batch(const RecordBatch& batch) override;
-
- private:
-  struct Open {
-    std::int64_t key = 0, version = 0;  // that was acknowledged when the operation began
-    bool is_read = false;
-  };
-  CheckedNodes clients_;
-  const KeyShare keys_;
-  FlatTable<std::int64_t> acknowledged_;            // the latest version, by key
-  std::vector<std::map<std::int64_t, Open>> open_;  // by client and operation
-};
-
 // Reads `effect_applied`: no operation is carried out twice, wherever its key is by then.
 class OnceOverMoves final : public Checker {
  public:
@@ -189,7 +163,7 @@ class RedirectsBounded final : public Checker {
   };
   CheckedNodes callers_;
   const std::int64_t redirects_max_;
-  FlatTable<Attempt> latest_;  // by operation and client
+  FlatTable<Attempt> latest_;  // by operation, client and caller
   FlatTable<bool> divided_;    // operations that are several calls
 };
 

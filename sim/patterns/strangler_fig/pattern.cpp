@@ -39,7 +39,7 @@ std::vector<std::unique_ptr<Checker>> facade_checkers(const CheckedGroup& group)
   checkers.push_back(std::make_unique<BothSidesAgree>(stores, audience));
   // Where the data of both systems are kept alike, users must not notice which of them answers.
   if (group.has_plain_ways && std::ranges::none_of(systems_behind(*group.values), &SystemBehind::has_stale_reads))
-    checkers.push_back(std::make_unique<Linearizability>(group.origins, Linearizability::kLimit, group.keys));
+    checkers.push_back(std::make_unique<Linearizability>(group.origins));
   return checkers;
 }
 

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "faults/fault.h"
 #include "patterns/strangler_fig/strangler_events.h"
 #include "services/protocol/service_call.h"
 #include "services/protocol/service_events.h"
@@ -234,8 +235,8 @@ void BothSidesAgree::on_batch(const RecordBatch& batch) {
 // An order has no end.
 void BothSidesAgree::follow_fault(const Record& record) {
   latest_ = record;
-  const NameId verb{static_cast<std::uint32_t>(record.a)};
-  if (verb == kSetRoute.id() || verb == kReleaseRoute.id()) return;
+  const FaultVerb* verb = find_general_verb(NameId{static_cast<std::uint32_t>(record.a)});
+  if (verb == nullptr || !verb->lasting) return;
   int& going_on = faults_[record.name];
   going_on += record.kind == RecordKind::fault_began ? 1 : -1;
   if (going_on <= 0) faults_.erase(record.name);

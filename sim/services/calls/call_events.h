@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/context.h"
+#include "kit/client_records.h"
 #include "services/calls/breaker/breaker_events.h"
 
 namespace orrery::calls {
@@ -30,7 +31,7 @@ inline constexpr DomainEvent kFellBack{"fell_back", Tone::undecided, Weight::det
                                        "uses the fallback for operation {a} after {b} attempt{s}"};
 // Of a client: its operation ends ok, with a fallback for a part of the answer. It comes right before the operation's
 // `ok`.
-inline constexpr DomainEvent kPartAnswered{"part_answered", Tone::undecided, Weight::detail,
+inline constexpr DomainEvent kPartAnswered{client_history::kFallbackUsed, Tone::undecided, Weight::detail,
                                            "completes operation {a} with a degraded (fallback) response"};
 
 // As kBreakerRefused, by another policy of the caller's own.

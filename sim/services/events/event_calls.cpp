@@ -50,6 +50,7 @@ EventCalls::EventCalls(const ParameterValues& values, EventCallsOwner& owner)
   for (const Call& call : values_.calls()) {
     steps_.insert(steps_.end(), static_cast<std::size_t>(call.policies.integer("times")), targets_.size());
     targets_.push_back(target_of(values_, call));
+    if (const GroupSpec* group = system_of(values_).find(call.target)) targets_.back().node = group->nodes.front();
   }
 }
 
@@ -80,7 +81,8 @@ void EventCalls::call_next(Context& ctx, std::uint32_t slot) {
 
 void EventCalls::send(Context& ctx, std::uint32_t slot, std::size_t number, Operation operation, IdempotencyKey key) {
   if (targets_[number].is_named) operation.what = targets_[number].operation;
-  const Origin origin{ctx.self(), ctx.invoke(operation.what, operation.key, operation.value), kRedeliverable};
+  const Origin origin{ctx.self(), ctx.invoke_on(targets_[number].node, operation.what, operation.key, operation.value),
+                      kRedeliverable};
   jobs_[slot].operation = origin.operation;
   callers_[number].call(ctx, {.origin = origin, .idempotency_key = key, .operation = std::move(operation)}, slot);
 }

@@ -60,6 +60,7 @@ class EventCalls final : private CallOwner {
     Name operation;         // empty: the event's name
     bool is_named = false;  // by the call's `operation`
     bool is_broker = false;
+    NodeId node = kNoNode;  // the first of the called group
   };
   struct Job {
     std::uint64_t ticket = 0;

@@ -3,22 +3,20 @@
 #include <algorithm>
 
 #include "kit/node_kind.h"
-#include "services/protocol/digest.h"
 
 namespace orrery {
 
-bool DuplicateEffects::is_duplicate(const Record& effect) {
-  const auto key = static_cast<std::uint64_t>(effect.b);
+bool DuplicateEffects::is_duplicate(NodeId node, const Origin& origin, IdempotencyKey effect) {
+  const auto key = static_cast<std::uint64_t>(effect);
   if (keys_.contains(key)) return true;
   keys_.set(key, true);
   if (system_ == nullptr) return false;
-  const GroupSpec* client = system_->group_of(NodeId{static_cast<std::uint32_t>(effect.c)});
-  const GroupSpec* group = system_->group_of(effect.node);
+  const GroupSpec* client = system_->group_of(origin.client);
+  const GroupSpec* group = system_->group_of(node);
   // A consumer of events has no request path from the client.
   const std::int64_t expected = client == nullptr || client == group ? 0 : requests(*client, *group);
   if (expected == 0) return false;
-  const auto slot =
-      static_cast<std::uint64_t>(Digest().add(effect.a).add(effect.c).add(index(group->nodes.front())).value());
+  const auto slot = static_cast<std::uint64_t>(idempotency_key(idempotency_key(origin), index(group->nodes.front())));
   const std::int64_t* before = counts_.find(slot);
   const std::int64_t count = before == nullptr ? 1 : *before + 1;
   counts_.set(slot, count);

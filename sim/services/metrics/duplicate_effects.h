@@ -5,8 +5,8 @@
 #include <map>
 
 #include "core/flat_table.h"
-#include "core/record.h"
 #include "kit/system_graph.h"
+#include "services/protocol/service_call.h"
 
 namespace orrery {
 
@@ -15,8 +15,8 @@ class DuplicateEffects {
   // Without it, effects are told apart by key only.
   void set_system(const SystemGraph& system) { system_ = &system; }
 
-  // Takes every effect_applied event in order.
-  bool is_duplicate(const Record& effect);
+  // Takes every effect in order; `node` has applied it.
+  bool is_duplicate(NodeId node, const Origin& origin, IdempotencyKey effect);
 
  private:
   // How many requests to `to` result from one request to `from`, without retries.

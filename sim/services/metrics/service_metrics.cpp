@@ -211,7 +211,8 @@ class RequestsMeasure final : public EventMeasure {
  private:
   void on_event(const Record& event, bool is_counted) override {
     if (event.name != kEffectApplied.id()) return;
-    const bool is_double = effects_.is_duplicate(event);
+    const bool is_double =
+        effects_.is_duplicate(event.node, {NodeId{static_cast<std::uint32_t>(event.c)}, event.a}, event.b);
     if (is_counted && is_double) ++double_effects_;
   }
 

@@ -97,8 +97,6 @@ std::vector<Name> Service::answers(const ParameterValues& values) {
 std::unique_ptr<Node> Service::make(const ParameterValues& values) { return std::make_unique<Service>(values); }
 
 std::string Service::contradiction(const ParameterValues& values) {
-  if (values.has("publishes_to") && values.declared().find("data") == nullptr)
-    return "this kind serves only queries, which are never published: remove 'publishes_to'";
   if (values.word("calling") == "by-key") {
     if (values.has("publishes_to")) return "calling: by-key makes one call per request: remove 'publishes_to'";
     for (const Call& call : values.calls()) {

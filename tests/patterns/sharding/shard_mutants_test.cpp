@@ -9,6 +9,7 @@
 #include <catch2/catch.hpp>
 
 #include "kit/client_records.h"
+#include "kit/nothing_lost.h"
 #include "patterns/sharding/redis/redis_shard.h"
 #include "patterns/sharding/replica_shard.h"
 #include "patterns/sharding/shard.h"

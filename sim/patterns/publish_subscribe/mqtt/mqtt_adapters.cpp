@@ -141,8 +141,9 @@ std::string mqtt_publisher_misfit(const GroupSpec& publisher, const GroupSpec& b
     if (std::string text = mqtt_topic_misfit(publisher, topic_of(call)); call.target == broker.name && !text.empty())
       return text;
   if (system_of(values).linked(values, "publishes_to") != &broker) return {};
+  // A consumer has settings of the same names for its own purposes, and none of the producer's `acks`.
   for (const Parameter& setting : Producer::parameters())
-    if (values.has(setting.path) && values.text(setting.path) != setting.default_text)
+    if (values.has("acks") && values.has(setting.path) && values.text(setting.path) != setting.default_text)
       return fmt::format("'{}' sets {}, which does not apply to MQTT: it publishes at QoS 1; remove the setting",
                          publisher.name, setting.path);
   return mqtt_topic_misfit(publisher, topic_of(values, "publishes_to"));
