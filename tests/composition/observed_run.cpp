@@ -1,0 +1,107 @@
+#include "composition/observed_run.h"
+
+#include <sys/mman.h>
+
+#include <catch2/catch.hpp>
+
+#include "run/launch.h"
+#include "run/run.h"
+#include "scenario/loader.h"
+#include "services/protocol/digest.h"
+
+namespace orrery::test {
+
+namespace {
+
+class Watcher final : public Sink {
+ public:
+  Watcher(Observation& seen, std::string from, std::string to)
+      : seen_(seen), from_(std::move(from)), to_(std::move(to)) {}
+
+  bool wants_timers() const override { return true; }
+  void on_start(const RunInfo& info) override { nodes_ = info.nodes; }
+  void on_batch(const RecordBatch& batch) override {
+    for (const Record& record : batch.records) follow(record);
+    for (const TimerChange& timer : batch.timers)
+      seen_.behaviour += static_cast<std::uint64_t>(timer.due.value_or(Instant()).nanoseconds());
+  }
+
+ private:
+  bool is_in(NodeId node, const std::string& group) const {
+    return index(node) < nodes_.size() && nodes_[index(node)].group == group;
+  }
+
+  void follow(const Record& record) {
+    const auto is = [&](std::string_view name) { return record.name == name_id(name); };
+    switch (record.kind) {
+      case RecordKind::delivered:
+        seen_.requests += is("Call") && is_in(record.peer, from_) && is_in(record.node, to_) ? 1 : 0;
+        seen_.messages += is_in(record.peer, to_) && is_in(record.node, from_) ? 1 : 0;
+        break;
+      case RecordKind::event:
+        if (!is_in(record.node, from_)) break;
+        seen_.given_up += is("gave_up") ? 1 : 0;
+        seen_.unhealthy += is("health_check_failed") ? 1 : 0;
+        seen_.processed += is("projected") || is("relayed") || is("effect_applied") ? 1 : 0;
+        break;
+      case RecordKind::ok: ++seen_.succeeded; break;
+      case RecordKind::failed:
+      case RecordKind::info: ++seen_.failed; break;
+      case RecordKind::timer_fired:
+      case RecordKind::state:
+      case RecordKind::synced: break;
+      default: return;
+    }
+    // Record::c numbers messages and timers.
+    const std::int64_t digest = Digest()
+                                    .add(record.time.nanoseconds())
+                                    .add(index(record.node))
+                                    .add(static_cast<std::int64_t>(record.name))
+                                    .add(record.b)
+                                    .value();
+    seen_.behaviour += static_cast<std::uint64_t>(digest);
+  }
+
+  Observation& seen_;
+  const std::string from_, to_;
+  std::vector<RunInfo::NodeInfo> nodes_;
+};
+
+}  // namespace
+
+ObservedRun observe(const std::string& text, const std::string& from, const std::string& to) {
+  ScenarioText source;
+  source.text = text;
+  source.shown_name = source.name = "contract.yaml";
+  ObservedRun run;
+  const auto scenario = load_scenario_text(source, {});
+  if (!scenario) {
+    run.refusal = scenario.error().str();
+    return run;
+  }
+  run.warnings = scenario->warnings.str();
+  // The run is a child process.
+  static auto* const shared = static_cast<Observation*>(
+      mmap(nullptr, sizeof(Observation), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0));
+  *shared = {};
+  const auto result = launch([&] {
+    Watcher watcher(*shared, from, to);
+    return run_scenario(*scenario, {.seed = 1, .until = {}, .sinks = {&watcher}});
+  });
+  INFO((result ? std::string() : result.error().text));
+  CHECK(result);
+  if (result) run.result = *result;
+  run.seen = *shared;
+  return run;
+}
+
+std::string verdict_details(const RunResult& result) {
+  std::string text;
+  for (const ExpectationFinding& found : result.expectations) text += found.claim + ": " + found.finding.figure + "\n";
+  for (const InvariantFinding& invariant : result.invariants)
+    for (const auto* breaches : {&invariant.breaches, &invariant.doubts})
+      if (!breaches->empty()) text += invariant.name + ": " + breaches->front().text + "\n";
+  return text;
+}
+
+}  // namespace orrery::test

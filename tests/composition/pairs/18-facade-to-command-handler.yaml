@@ -1,0 +1,14 @@
+orrery: 1
+title: Facade to command handler
+run_for: 12s
+system:
+  user: { kind: client, count: 2, arrivals: poisson rate=25/s, keys: uniform items=40, mix: { get: 40%, deposit: 60% }, value: 10, calls: { facade: { timeout: 500ms, deadline: 3s, retry: { max_attempts: 5, backoff: 20ms..200ms } } } }
+  facade: { kind: facade, calls: { old: { timeout: 400ms }, bank: { timeout: 400ms } } }
+  migration: { kind: migration, facades: facade, plan: '50%, primary', guards: { good: 2, requests: 10, comparisons: 20 } }
+  old: { kind: service, workers: 8, service_time: 1ms }
+  bank: { kind: command-handler, count: 2, store: journal }
+  journal: { kind: event-store }
+expect:
+  - { invariants: all }
+  - { metric: success_rate, of: user, during: 1s..12s, at_least: 99% }
+  - { metric: new_share, of: facade, at_least: 10% }

@@ -1,0 +1,18 @@
+orrery: 1
+title: Outbox to consumer to raft
+run_for: 12s
+system:
+  user: { kind: client, count: 2, arrivals: poisson rate=25/s, keys: uniform items=40, mix: { get: 50%, put: 25%, add: 25% }, calls: { orders: { timeout: 500ms, deadline: 3s, retry: { max_attempts: 5, backoff: 20ms..200ms } } } }
+  orders: { kind: service, data: key-value, workers: 8, service_time: 1ms }
+  relay: { kind: relay, follows: orders, publishes_to: news, reads: capture }
+  news: { kind: broker, partitions: 3, initial_delay: 100ms }
+  worker: { kind: consumer, subscribes_to: news, from: earliest, calls: { store: { timeout: 200ms, deadline: 2s, balance: leader, retry: { max_attempts: 10, backoff: 20ms..100ms } } } }
+  store: { kind: raft, count: 3 }
+  reader: { kind: client, count: 2, arrivals: poisson rate=25/s, keys: uniform items=40, mix: { get: 100% }, calls: { store: { timeout: 200ms, deadline: 2s, balance: leader, retry: { max_attempts: 10, backoff: 20ms..100ms } } } }
+expect:
+  - { invariants: all }
+  - { metric: success_rate, of: user, during: 1s..12s, at_least: 99% }
+  - { metric: changes_relayed, of: relay, at_least: 100 }
+  - { metric: handled, of: worker, at_least: 250 }
+  - { metric: call_attempts, of: worker, at_least: 250 }
+  - { metric: success_rate, of: reader, during: 1s..12s, at_least: 99% }

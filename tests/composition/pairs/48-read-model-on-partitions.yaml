@@ -1,0 +1,14 @@
+orrery: 1
+title: Read model on partitions
+run_for: 12s
+system:
+  user: { kind: client, count: 2, arrivals: poisson rate=25/s, keys: uniform items=40, mix: { get: 50%, put: 25%, add: 25% }, calls: { orders: { timeout: 500ms, deadline: 3s, retry: { max_attempts: 5, backoff: 20ms..200ms } } } }
+  orders: { kind: service, data: key-value, workers: 8, service_time: 1ms }
+  relay: { kind: relay, follows: orders, publishes_to: news, reads: capture }
+  news: { kind: broker, partitions: 3, initial_delay: 100ms }
+  page: { kind: read-model, subscribes_to: news, workers: 8, service_time: 1ms, projection: { repeated: ignored } }
+expect:
+  - { invariants: all }
+  - { metric: success_rate, of: user, during: 1s..12s, at_least: 99% }
+  - { metric: changes_relayed, of: relay, at_least: 100 }
+  - { metric: changes_shown, of: page, at_least: 250 }

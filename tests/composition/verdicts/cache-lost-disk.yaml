@@ -1,0 +1,13 @@
+orrery: 1
+title: A lost disk is noticed behind a cache
+run_for: 6s
+system:
+  user: { kind: client, count: 2, arrivals: poisson rate=25/s, keys: uniform items=10, mix: { get: 50%, put: 25%, add: 25% }, calls: { shop: { timeout: 500ms } } }
+  shop: { kind: service, workers: 8, calls: { store: { timeout: 400ms, cache: { ttl: 1s } } } }
+  store: { kind: service, data: key-value, workers: 8 }
+faults:
+  - { at: 2s, crash: store }
+  - { at: 2100ms, restart: store, disk: lose }
+expect:
+  - { invariants: all }
+  - { invariants: nothing-lost, is: violated }
