@@ -59,14 +59,14 @@ std::string call_error(const GroupSpec& group, const Call& call, const GroupSpec
   const NodeKind& kind = *group.kind;
   const bool is_service = kind.serves && group.values.has("data");
   if (call.policies.word("when") == "after-commit" && !is_service)
-    return fmt::format("when: a {} has no commit of its own: remove 'when' from the call to '{}'", kind.name,
+    return fmt::format("when: kind {} has no commit of its own: remove 'when' from the call to '{}'", kind.name,
                        call.target);
   if (kind.is_read_replica && target.kind->is_broker && operation_of(call).empty())
-    return fmt::format("calls: a {} serves only queries, which are not published to '{}'; set `operation: publish`",
+    return fmt::format("calls: kind {} serves only queries, which are not published to '{}'; set `operation: publish`",
                        kind.name, call.target);
   if (const std::string_view operation = operation_of(call); !operation.empty()) {
     if (kind.has_operations || kind.chooses || kind.is_broker)
-      return fmt::format("operation: the calls of a {} cannot name an operation: remove it from the call to '{}'",
+      return fmt::format("operation: the calls of kind {} cannot name an operation: remove it from the call to '{}'",
                          kind.name, call.target);
     if (const auto name = read_name(operation); !name && operation != "take_back")
       return fmt::format("operation: {}", name.error().text);

@@ -48,10 +48,10 @@ Checkers direct_checkers(const GroupSpec& group, bool as_registers = false) {
   return group.kind->make_checkers ? group.kind->make_checkers(direct) : Checkers();
 }
 
-void add_version_checker(GroupChecks& checks) {
+void add_version_checker(GroupChecks& checks, bool all_reads_may_be_stale = false) {
   std::vector<NodeId> stale_readers;
   for (const Observer& observer : checks.observers)
-    if (observer.reads_may_be_stale) add_nodes(stale_readers, *observer.group);
+    if (all_reads_may_be_stale || observer.reads_may_be_stale) add_nodes(stale_readers, *observer.group);
   auto checker = std::make_unique<NothingLost>(checks.group.origins, stale_readers);
   if (!has_checker(checks.checkers, checker->name())) checks.checkers.push_back(std::move(checker));
 }
@@ -71,6 +71,9 @@ GroupChecks checks_of(const SystemGraph& system, const GroupSpec& group) {
 
   const bool is_linearizable = has_checker(direct_checkers(group, true), strongest.name());
   if (is_store && is_linearizable && is_observed) add_version_checker(checks);
+  // A change capture keeps each key's version, so the two stores count as one. A cache may also lie behind the facade.
+  const bool joins_stores = group.kind->migrates_routes && group.values.has("captures");
+  if (joins_stores && is_observed && ways.hidden_writes.empty()) add_version_checker(checks, true);
   if (!is_linearizable && is_observed && system.supports(group.name, client_history::kPut) && is_store)
     checks.omitted.push_back({strongest.name(), strongest.claim(),
                               fmt::format("the replication of {} does not guarantee it", group.name), false});
@@ -85,6 +88,7 @@ GroupChecks checks_of(const SystemGraph& system, const GroupSpec& group) {
   } else if (!ways.stale_reads.empty()) {
     reason = ways.stale_reads;
   } else {
+    if (ways.hidden_writes.empty()) return checks;  // no read of a store that nobody writes can be wrong
     // With versions from one store, the version checker covers a history that lacks some writes.
     reason = !is_observed ? ways.hidden_reads : is_store && is_linearizable ? "" : ways.hidden_writes;
     is_promised = true;

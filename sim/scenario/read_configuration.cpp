@@ -6,11 +6,17 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "kit/system_graph.h"
 #include "scenario/setting_aliases.h"
 #include "services/calls/policies.h"
 
 namespace orrery {
 namespace {
+
+// These say what a call sends. Validation and the choice of invariants depend on them, so they are fixed for the run.
+bool is_fixed_policy(std::string_view path) {
+  return path == "times" || path == "operation" || path == "when" || path == "topic";
+}
 
 class ConfigurationReader {
  public:
@@ -73,13 +79,22 @@ class ConfigurationReader {
     if (!text) return;
     if (spelling.given != nullptr) text = spelling.given->to_declared(*text);
     const Parameter* parameter = call_policies.find(policy);
-    if (parameter == nullptr || policy == "times") {
+    if (parameter == nullptr || is_fixed_policy(policy)) {
       std::vector<std::string_view> known;
       for (const Parameter& one : call_policies)
-        if (one.path != "times") known.push_back(one.path);
+        if (!is_fixed_policy(one.path)) known.push_back(one.path);
       load_.reporter.error(entry.key_place,
                            fmt::format("set: a call has no policy {} that can be set", in_quotes(policy)),
                            did_you_mean(policy, known));
+      return;
+    }
+    const std::string section = policy.substr(0, policy.find('.'));
+    if ((section == "cache" || section == "fallback") && !call.policies.has(section) &&
+        !system_of(group_.values).stores_behind(call.target).empty()) {
+      load_.reporter.error(entry.key_place,
+                           fmt::format("set: a {} in front of a store changes which invariants apply, so it cannot be "
+                                       "added at run time: give the call from '{}' to '{}' one from the start",
+                                       section, group_.name, call.target));
       return;
     }
     const auto set = call.policies.set(policy, *text, load_.directory);

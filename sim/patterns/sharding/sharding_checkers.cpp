@@ -25,11 +25,11 @@ std::vector<NodeId> directories_of(const CheckedGroup& group) {
   return named == group.ties.end() ? std::vector<NodeId>() : named->second;
 }
 
-// The writes that give their key its next version.
 // Whatever keeps the data: what callers see of it.
 void add_client_checkers(const CheckedGroup& group, std::vector<std::unique_ptr<Checker>>& checkers) {
   if (!group.has_plain_ways) return;
   checkers.push_back(std::make_unique<NothingLost>(group.origins));
+  checkers.push_back(std::make_unique<AllKeysRead>(group.origins));
   if (data_of(*group.values) == "key-value") checkers.push_back(std::make_unique<Linearizability>(group.origins));
 }
 
@@ -119,6 +119,21 @@ void OnceOverMoves::on_batch(const RecordBatch& batch) {
       done_.set(key, record.node);
       unsynced_[record.node].push_back({record.time, record.b});
     }
+  }
+}
+
+void AllKeysRead::on_batch(const RecordBatch& batch) {
+  for (const Record& record : batch.records) {
+    if (!clients_.position(record.node)) continue;
+    if (record.kind == RecordKind::invoked && record.name == store_operations::kGetMany.id())
+      asked_[{record.node, record.a}] = record.c;
+    if (record.kind != RecordKind::ok && record.kind != RecordKind::failed && record.kind != RecordKind::info) continue;
+    const auto asked = asked_.extract({record.node, record.a});
+    if (asked.empty() || record.kind != RecordKind::ok) continue;
+    exercise();
+    if (record.c != asked.mapped())
+      violate(record, fmt::format("{} asked for {} keys, but the response covers {}", clients_.name(record.node),
+                                  asked.mapped(), record.c));
   }
 }
 

@@ -70,6 +70,25 @@ class OnceOverMoves final : public Checker {
   std::map<NodeId, std::vector<Write>> unsynced_;  // not on the disk for certain
 };
 
+// Reads the clients' `get-many` operations. The response says how many keys the shards have read.
+class AllKeysRead final : public Checker {
+ public:
+  explicit AllKeysRead(std::vector<NodeId> clients) : clients_(std::move(clients)) {}
+  std::string name() const override { return "all-keys-read"; }
+  std::string claim() const override {
+    return "A successful read of several keys (get-many) covers as many keys as the client asked for, however many "
+           "shards hold them";
+  }
+  std::string counts() const override { return "successful get-many operations"; }
+  void on_start(const RunInfo& info) override { clients_.on_start(info); }
+  bool reads_traffic() const override { return false; }
+  void on_batch(const RecordBatch& batch) override;
+
+ private:
+  CheckedNodes clients_;
+  std::map<std::pair<NodeId, std::int64_t>, std::int64_t> asked_;  // by client and operation: the number of keys
+};
+
 // Reads `batch_sent` and `batch_received`: what arrives was sent, in full.
 class BytesReconcile final : public Checker {
  public:

@@ -294,8 +294,9 @@ void ChangeCapture::on_call_end(Context& ctx, std::uint64_t ticket, const CallEn
   Change& change = changes_.at(key).front();
   Source& other = sources_[target_of(change)];
   const NodeId target = other.node;
-  // A shard that has forgotten the user's operation reports success without a version. So does a fallback.
-  const bool is_written = end.is_ok && end.result.version > 0;
+  // A shard that has forgotten the user's operation reports success without a version. A fallback reports none, or an
+  // earlier one.
+  const bool is_written = end.is_ok && end.result.version >= (end.is_full ? 1 : change.event.version);
   const bool is_forgotten = was_answered_expired(end) || (end.is_ok && end.is_full && !is_written);
   if (is_forgotten && !change.is_answered) {
     change.is_answered = true;
@@ -363,7 +364,7 @@ void ChangeCapture::raise_fence(Context& ctx, std::int64_t ticket) {
 
 // Where changes go one way the new system's feed is not read: its fence is all that is waited for.
 void ChangeCapture::on_fence_end(Context& ctx, std::int64_t ticket, const CallEnd& end) {
-  if (!end.is_ok || end.result.version == 0) {
+  if (!end.is_ok || !end.is_full || end.result.version == 0) {
     timers_.set(table_key(ctx.set_timer(kLag, kRetryPause)), ticket);
   } else if (!is_reverse_) {
     for (Draining& draining : draining_)

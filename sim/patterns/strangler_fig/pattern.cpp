@@ -35,8 +35,10 @@ std::vector<std::unique_ptr<Checker>> facade_checkers(const CheckedGroup& group)
   checkers.push_back(std::make_unique<SharesHold>(group.nodes, routes, audience));
   checkers.push_back(std::make_unique<RetiredIsSilent>(group.nodes, routes));
   if (!group.values->has("captures")) return checkers;
-  checkers.push_back(std::make_unique<OneRecord>(stores, audience));
-  checkers.push_back(std::make_unique<BothSidesAgree>(stores, audience));
+  std::vector<NodeId> routers = group.nodes;
+  for (const auto& [parameter, capture] : group.ties) routers.insert(routers.end(), capture.begin(), capture.end());
+  checkers.push_back(std::make_unique<OneRecord>(routers, stores, audience));
+  checkers.push_back(std::make_unique<BothSidesAgree>(routers, stores, audience));
   // Where the data of both systems are kept alike, users must not notice which of them answers.
   if (group.has_plain_ways && std::ranges::none_of(systems_behind(*group.values), &SystemBehind::has_stale_reads))
     checkers.push_back(std::make_unique<Linearizability>(group.origins));

@@ -101,8 +101,9 @@ void Reconciler::call(Context& ctx, std::int64_t key, std::size_t side, Operatio
 void Reconciler::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) {
   const auto key = static_cast<std::int64_t>(ticket / kPurposes);
   const std::uint64_t purpose = ticket % kPurposes;
+  const bool is_done = end.is_ok && end.is_full;  // by the store, and not by a fallback
   if (purpose == kMending) {
-    if (end.is_ok) {
+    if (is_done) {
       ctx.record(kDriftMended, end.answered_by, key, end.result.version, end.result.value);
       drifted_.erase(key);
     }
@@ -110,7 +111,7 @@ void Reconciler::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& 
     return;
   }
   Look& look = looks_.at(key);
-  if (end.is_ok) look.read[purpose] = end.result;
+  if (is_done) look.read[purpose] = end.result;
   if (++look.ended == 2) compare(ctx, key, Look(look));
 }
 

@@ -45,7 +45,7 @@ void OneAnswer::on_batch(const RecordBatch& batch) {
 }
 
 CopyWithoutEffect::CopyWithoutEffect(std::vector<NodeId> facades, RoutedStores stores)
-    : facades_(std::move(facades)), stores_(std::move(stores)) {}
+    : facades_(std::move(facades)), systems_(stores.nodes()), stores_(std::move(stores)) {}
 
 // A service tells of an effect by its idempotency key, a store by the operation.
 void CopyWithoutEffect::on_batch(const RecordBatch& batch) {
@@ -57,12 +57,12 @@ void CopyWithoutEffect::on_batch(const RecordBatch& batch) {
         copies_.insert({stores_.place_of(record.peer), NodeId{static_cast<std::uint32_t>(record.c)}, record.a});
     } else if (is_event(record, service::kEffectApplied) && keys_.contains(record.b)) {
       violate(record, fmt::format("{} performs a side effect for the shadow request of operation {}",
-                                  facades_.name(record.node), record.a));
+                                  systems_.name(record.node), record.a));
     } else if (is_event(record, store::kStored) || is_event(record, store::kCommitted)) {
       const std::int64_t operation = is_event(record, store::kStored) ? record.b : record.a;
       if (copies_.contains({stores_.place_of(record.node), record.peer, operation}))
         violate(record, fmt::format("{} stores a write for the shadow request of operation {}",
-                                    facades_.name(record.node), operation));
+                                    systems_.name(record.node), operation));
     }
   }
 }
@@ -180,19 +180,25 @@ void RetiredIsSilent::on_batch(const RecordBatch& batch) {
 void OneRecord::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event) continue;
-    if (record.name == kRouteSet.id()) {
-      Route& route = known_[stores_.route_to(record.peer)];
-      if (record.c > route.epoch) route = {record.c, record.b, record.b};
-    } else if (record.name == kAlike.id()) {
-      Route& route = known_[stores_.route_to(record.peer)];
-      if (record.c >= route.epoch) route = {record.c, record.a, record.b};
-    } else if (record.name == kToOld.id() || record.name == kToNew.id()) {
-      asked_.try_emplace({NodeId{static_cast<std::uint32_t>(record.c)}, record.a}, Asked{record.b});
+    if (routers_.position(record.node)) {
+      follow_router(record);
     } else if (record.name == store::kStored.id()) {
       check_write(record, record.b, record.c);
     } else if (record.name == store::kCommitted.id()) {
       check_write(record, record.a, record.b);
     }
+  }
+}
+
+void OneRecord::follow_router(const Record& record) {
+  if (record.name == kRouteSet.id()) {
+    Route& route = known_[stores_.route_to(record.peer)];
+    if (record.c > route.epoch) route = {record.c, record.b, record.b};
+  } else if (record.name == kAlike.id()) {
+    Route& route = known_[stores_.route_to(record.peer)];
+    if (record.c >= route.epoch) route = {record.c, record.a, record.b};
+  } else if (record.name == kToOld.id() || record.name == kToNew.id()) {
+    asked_.try_emplace({NodeId{static_cast<std::uint32_t>(record.c)}, record.a}, Asked{record.b});
   }
 }
 
@@ -219,7 +225,9 @@ void BothSidesAgree::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind == RecordKind::fault_began || record.kind == RecordKind::fault_ended) follow_fault(record);
     if (record.kind != RecordKind::event) continue;
-    sides_.follow(record);
+    const bool is_of_router = routers_.position(record.node).has_value();
+    if (is_of_router || stores.place_of(record.node)) sides_.follow(record);
+    if (!is_of_router) continue;
     if (record.name == kRouteSet.id()) {
       auto& [epoch, stage] = stages_[stores.route_to(record.peer)];
       if (record.c > epoch) std::tie(epoch, stage) = std::pair(record.c, static_cast<Stage>(record.a));

@@ -44,11 +44,11 @@ class CopyWithoutEffect final : public Checker {
   }
   std::string counts() const override { return "every shadow request"; }
   std::vector<NodeId> also_observes() const override { return stores_.nodes(); }
-  void on_start(const RunInfo& info) override { facades_.on_start(info); }
+  void on_start(const RunInfo& info) override { systems_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
 
  private:
-  CheckedNodes facades_;
+  CheckedNodes facades_, systems_;
   RoutedStores stores_;
   struct Copy {
     std::optional<std::size_t> system;  // its place in stores_
@@ -167,7 +167,9 @@ class RetiredIsSilent final : public Checker {
 // none: from when the change capture finds both alike. Put to the test by every write that a user's request leads to.
 class OneRecord final : public Checker {
  public:
-  OneRecord(RoutedStores stores, Audience audience) : stores_(std::move(stores)), audience_(audience) {}
+  // `routers` are the facades and the change capture of this migration. Those of a nested one record the same events.
+  OneRecord(std::vector<NodeId> routers, RoutedStores stores, Audience audience)
+      : routers_(std::move(routers)), stores_(std::move(stores)), audience_(audience) {}
   std::string name() const override { return "one-record"; }
   std::string claim() const override {
     return "Only one system, legacy or new, accepts a given user's writes at any time";
@@ -187,8 +189,10 @@ class OneRecord final : public Checker {
     std::int64_t key = 0;
     bool is_written = false;  // what follows is a copy
   };
+  void follow_router(const Record& record);
   void check_write(const Record& record, std::int64_t operation, std::int64_t entity);
 
+  CheckedNodes routers_;
   RoutedStores stores_;
   const Audience audience_;
   std::map<std::size_t, Route> known_;
@@ -199,7 +203,9 @@ class OneRecord final : public Checker {
 // where nothing has disturbed it for a while. Put to the test by each entity then.
 class BothSidesAgree final : public Checker {
  public:
-  BothSidesAgree(RoutedStores stores, Audience audience) : sides_(std::move(stores)), audience_(audience) {}
+  // `routers` as for OneRecord.
+  BothSidesAgree(std::vector<NodeId> routers, RoutedStores stores, Audience audience)
+      : routers_(std::move(routers)), sides_(std::move(stores)), audience_(audience) {}
   std::string name() const override { return "both-sides-agree"; }
   std::string claim() const override {
     return "The legacy and new systems hold the same data for a user who switches between them, and for all users once "
@@ -217,6 +223,7 @@ class BothSidesAgree final : public Checker {
   void compare(std::size_t route, const Record& at, const IsWanted& is_wanted);
   void follow_fault(const Record& record);
 
+  CheckedNodes routers_;
   BothSides sides_;
   const Audience audience_;
   std::map<std::size_t, std::pair<std::int64_t, Stage>> stages_;  // by route, with its epoch

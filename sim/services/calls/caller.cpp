@@ -1,4 +1,3 @@
-#include "kit/store_operations.h"
 #include "services/calls/caller.h"
 
 #include <algorithm>
@@ -6,9 +5,11 @@
 
 #include "core/check.h"
 #include "kit/client_records.h"
+#include "kit/store_operations.h"
 #include "services/calls/call_events.h"
 #include "services/data/accounts.h"
 #include "services/data/orders.h"
+#include "services/protocol/fence.h"
 #include "services/protocol/timer_key.h"
 
 namespace orrery {
@@ -36,7 +37,8 @@ bool is_write(Name operation) {
   if (operation == client_history::kGet) return false;
   return operation == client_history::kPut || operation == client_history::kAdd ||
          operation == client_history::kCreate || operation == store_operations::kDelete ||
-         operation == store_operations::kPublish || is_in(accounts::kOperations) || is_in(orders::kOperations);
+         operation == store_operations::kPublish || operation == kRaise || is_in(accounts::kOperations) ||
+         is_in(orders::kOperations);
 }
 
 Failure failure_of(AttemptOutcome outcome) {

@@ -10,6 +10,7 @@
 
 #include "kit/client_records.h"
 #include "kit/nothing_lost.h"
+#include "kit/store_operations.h"
 #include "patterns/sharding/redis/redis_shard.h"
 #include "patterns/sharding/replica_shard.h"
 #include "patterns/sharding/shard.h"
@@ -17,6 +18,7 @@
 #include "patterns/sharding/sharding_events.h"
 #include "services/calls/call_events.h"
 #include "services/protocol/service_events.h"
+#include "services/server/server.h"
 #include "support/fake_context.h"
 #include "support/mutant_run.h"
 
@@ -115,7 +117,29 @@ class ForgetsEffects final : public Shard {
   bool has_done(const ServiceCall&) const override { return false; }
 };
 
+// A router that responds as soon as one key is read.
+class GathersOneKey final : public Node {
+ public:
+  explicit GathersOneKey(const ParameterValues&) {}
+  void on_start(Context&) override {}
+  void on_timer(Context&, TimerId) override {}
+  void on_message(Context& ctx, const Envelope& envelope) override {
+    server_.on_message(ctx, envelope, [&](const ServiceCall& call) {
+      const bool reads_many = call.operation.what == store_operations::kGetMany;
+      server_.respond(ctx, envelope.from(),
+                      {call.from, Result(reads_many ? AnswerStatus::ok : AnswerStatus::failed, 1)});
+    });
+  }
+
+ private:
+  Server server_;
+};
+
 }  // namespace
+
+TEST_CASE("a checker catches a router that responds before all shards have") {
+  CHECK(broken<GathersOneKey>("router", under_load()) == std::vector<std::string>{"all-keys-read"});
+}
 
 TEST_CASE("checkers catch a shard that serves what it has handed over, never pauses, or forgets what it has done") {
   const auto catches = [](const std::vector<std::string>& broken, std::string_view name) {
