@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "patterns/cqrs/cqrs_events.h"
+#include "patterns/event_sourcing/event_sourcing_events.h"
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_events.h"
 
@@ -23,9 +24,6 @@ constexpr Duration kReorderGrace = Duration::seconds(1);
 bool has_word(const ParameterValues& values, std::string_view path, std::string_view word) {
   return values.has(path) && values.text(path) == word;
 }
-
-// MQTT does not record the topic of a message, but it records the sessions whose filter matches.
-bool is_filtered(const EventPath::Topic& topic) { return !topic.name.empty() && topics_of(*topic.broker).empty(); }
 
 bool loses_at_crashes(const EventPath& path, const ParameterValues& consumer) {
   return has_word(consumer, "projection.checkpoint", "before-view") ||
@@ -44,9 +42,12 @@ std::string producer_names(const EventPath& path) {
 }  // namespace
 
 ChangesArrive::ChangesArrive(const CheckedGroup& group)
-    : path_(*group.values, group.nodes.size()),
+    : group_(group.name),
       is_of_relays_(group.values->declared().find("shares") != nullptr),
-      shares_work_(is_of_relays_ ? !path_.is_paired : group.values->boolean("partitioned")),
+      is_of_handlers_(group.values->declared().find("begins_at") != nullptr),
+      // Event handlers divide the keys of the whole source, so they count as one reader.
+      path_(*group.values, is_of_handlers_ ? 1 : group.nodes.size()),
+      shares_work_(is_of_relays_ ? !path_.is_paired : is_of_handlers_ || group.values->boolean("partitioned")),
       keeps_key_order_(!has_word(*group.values, "shares", "messages") &&
                        std::ranges::none_of(
                            path_.carriers,
@@ -57,6 +58,16 @@ ChangesArrive::ChangesArrive(const CheckedGroup& group)
       health_(path_, *group.values, group.nodes),
       destinations_(shares_work_ ? 1 : group.nodes.size()),
       states_(group.nodes.size()) {}
+
+std::string ChangesArrive::name() const {
+  return is_of_relays_ ? "all-relayed" : is_of_handlers_ ? "all-handled" : "all-shown";
+}
+
+std::string ChangesArrive::claim() const {
+  if (is_of_handlers_) return "Every committed change is eventually processed, parked or skipped by the event handler";
+  return is_of_relays_ ? "Every committed change is eventually published to the topic"
+                       : "Every committed change is eventually applied to the read model";
+}
 
 std::vector<NodeId> ChangesArrive::also_observes() const {
   std::vector<NodeId> nodes = health_.nodes();
@@ -96,7 +107,10 @@ void ChangesArrive::follow_instance(std::size_t instance, const Record& record) 
 
   if (record.name == kProjected.id() || record.name == kRecovered.id() || record.name == kRelayed.id()) {
     arrive(destination, record);
-  } else if (record.name == kMessageCarried.id()) {
+  } else if (record.name == event_sourcing::kEventFinished.id()) {
+    arrive(destination, record);
+    if (path_.has_publishers) destination.messages.set(static_cast<std::uint64_t>(record.a), record.time);
+  } else if (record.name == kMessageCarried.id() || record.name == kSuperseded.id()) {
     destination.messages.set(static_cast<std::uint64_t>(record.a), record.time);
   } else if (record.name == kProjectedAnew.id()) {
     state.rebuilt.push_back(record);
@@ -125,14 +139,15 @@ void ChangesArrive::follow_path(const Record& record) {
   }
 }
 
-// Whether the Record tells of a message in a topic that leads here.
+// Whether the Record tells of a message in a topic that leads here. MQTT does not record the topic of a message, but it
+// records the sessions whose filter matches.
 bool ChangesArrive::is_on_path(const Record& stored) const {
   const bool is_queued = stored.name == pubsub::kQueued.id() || stored.name == pubsub::kNotQueued.id();
   if (is_queued) return instances_.position(stored.peer).has_value();
-  if (stored.name != pubsub::kMessageStored.id() || is_filtered(path_.topics.front())) return false;
+  if (stored.name != pubsub::kMessageStored.id() || path_.topics.front().is_filtered) return false;
   return std::ranges::any_of(path_.topics, [&](const EventPath::Topic& topic) {
-    return std::ranges::count(topic.broker->nodes, stored.node) > 0 && !is_filtered(topic) &&
-           slot_of(*topic.broker, topic.name).has(pubsub::partition_in(stored.b));
+    return std::ranges::count(topic.broker->nodes, stored.node) > 0 && !topic.is_filtered &&
+           (topics_of(*topic.broker).empty() || slot_of(*topic.broker, topic.name).has(pubsub::partition_in(stored.b)));
   });
 }
 
@@ -219,7 +234,7 @@ void ChangesArrive::tally_messages(const Destination& destination, Instant end, 
   }
 }
 
-// A read model that has long known of unapplied changes is working on them, or waits at a gap in the log.
+// A consumer that has long known of unapplied changes is working on them, or waits at a gap in the log.
 bool ChangesArrive::is_catching_up(std::size_t number, Instant end) const {
   const auto is_behind = [&](const Instance& state) {
     return state.behind_since && end - *state.behind_since > kReorderGrace;
@@ -245,7 +260,8 @@ void ChangesArrive::judge(std::size_t number, Instant end) {
   if (tally.lost > 0) {
     exercise();
     violate(last, fmt::format(fmt::runtime(is_of_relays_ ? "{} never reached the topic of {}" : "{} never reached {}"),
-                              text(tally.lost), instances_.name(number)));
+                              text(tally.lost),
+                              shares_work_ && !is_of_relays_ ? group_ : std::string(instances_.name(number))));
   } else if (tally.stalled > 0 && state == PathHealth::State::recovering) {
     doubt(last, fmt::format("{} did not move after the faults ended, but a timeout on the way may still be running; a "
                             "longer run decides whether they are lost",

@@ -1,4 +1,5 @@
-// The invariants all-shown and all-relayed: every committed change reaches the read model, or the relay's topic.
+// The invariants all-shown, all-relayed and all-handled: every committed change reaches the read model, the relay's
+// topic or the event handler.
 //
 // A change that has not arrived when the run ends is
 //   lost       if a later change overtook it on an ordered route, if the consumer is stuck for good, or if nothing as
@@ -22,14 +23,11 @@ namespace orrery {
 
 class ChangesArrive final : public Checker {
  public:
-  // The group is of read models or relays.
+  // The group is of read models, relays, or event handlers whose source is not an event store.
   explicit ChangesArrive(const CheckedGroup& group);
 
-  std::string name() const override { return is_of_relays_ ? "all-relayed" : "all-shown"; }
-  std::string claim() const override {
-    return is_of_relays_ ? "Every committed change is eventually published to the topic"
-                         : "Every committed change is eventually applied to the read model";
-  }
+  std::string name() const override;
+  std::string claim() const override;
   std::string counts() const override { return "every committed change that has arrived or is lost"; }
   std::vector<NodeId> also_observes() const override;
   bool reads_traffic() const override { return false; }
@@ -70,8 +68,10 @@ class ChangesArrive final : public Checker {
   bool is_catching_up(std::size_t number, Instant end) const;
   void judge(std::size_t number, Instant end);
 
-  const EventPath path_;
+  const std::string group_;
   const bool is_of_relays_;
+  const bool is_of_handlers_;
+  const EventPath path_;
   const bool shares_work_;
   const bool keeps_key_order_;
   // The settings give up delivery across crashes. view-is-fold reports that loss while the faults go on.

@@ -82,18 +82,26 @@ void EventPath::add_source(const ParameterValues& consumer) {
   }
   const std::string topic = source_topic(consumer);
   topics.push_back({source, topic});
+  const auto is_read = [&](std::string_view published) {
+    const bool is_same = is_same_topic(*source, topic, published);
+    if (!is_same && topics_of(*source).empty()) topics.back().is_filtered = true;
+    return is_same;
+  };
   for (const GroupSpec* publisher : system->publishers_to(*source)) {
     const ParameterValues& values = publisher->values;
     const auto is_linked = [&](std::string_view link) {
-      return system->linked(values, link) == source && is_same_topic(*source, topic, topic_of(values, link));
+      return system->linked(values, link) == source && is_read(topic_of(values, link));
     };
     if (is_linked("publishes_to") && system->source_of(values) != nullptr)
       add_group(carriers, publisher);
-    else if (is_linked("publishes_to") || values.has("connects_to"))
+    else if (is_linked("publishes_to"))
       has_publishers = true;
+    if (values.has("connects_to") && values.word("topic") != "none")
+      for (std::size_t position = 0; position < publisher->nodes.size(); ++position)
+        if (is_read(pubsub::topic_of_instance(values.word("topic"), position))) has_publishers = true;
     if (is_linked("dead_letters_to")) has_publishers = true;
     for (const Call& call : values.calls()) {
-      if (call.target != source->name || !is_same_topic(*source, topic, topic_of(call))) continue;
+      if (call.target != source->name || !is_read(topic_of(call))) continue;
       has_publishers = true;
       const bool has_data = values.has("data") && values.word("data") != "none";
       if (has_data && call.policies.word("when") == "after-commit") add_group(stores, publisher);

@@ -30,6 +30,7 @@ struct EventPath {
   struct Topic {
     const GroupSpec* broker = nullptr;
     std::string name;
+    bool is_filtered = false;  // the name is an MQTT filter that excludes some of the broker's messages
   };
 
   EventPath(const ParameterValues& consumer, std::size_t instances);

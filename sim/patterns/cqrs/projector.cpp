@@ -179,9 +179,14 @@ void Projector::on_synced(Context& ctx, SyncId sync) {
 }
 
 void Projector::show_batch(Context& ctx) {
-  for (const Entry& entry : batch_.entries)
-    if (const std::int64_t count = evolve(entry.event); count > 0)
+  for (const Entry& entry : batch_.entries) {
+    const StoredEvent& event = entry.event;
+    // A key-value event holds the whole value, so a later one replaces it. Other events are increments.
+    if (const std::int64_t count = evolve(event); count > 0)
       record(ctx, is_served_ ? kProjected : kProjectedAnew, entry, count);
+    else if (rules_.records_messages && find_event_domain(event.what.id()) == nullptr)
+      ctx.record(kSuperseded, event.origin.client, event.origin.operation, event.key);
+  }
   positions_ = batch_.next;
 }
 

@@ -86,7 +86,7 @@ const std::vector<DomainEvent>& ReadModel::events() {
   static const std::vector<DomainEvent> events = [] {
     std::vector<DomainEvent> all = Service::events;
     all.insert(all.end(), {kProjected, kProjectedAnew, kRecovered, kMessageCarried, kFedBy, kNotShown, kResumed,
-                           kTooOld, kRebuildBegan, kRebuildEnded});
+                           kTooOld, kRebuildBegan, kRebuildEnded, kSuperseded});
     return all;
   }();
   return events;

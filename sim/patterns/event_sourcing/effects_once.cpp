@@ -27,7 +27,7 @@ std::optional<OperationNumber> operation_stored_by(const Record& event) {
 void EffectsOnce::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event) continue;
-    if (source_.position(record.node)) on_source(record);
+    if (start_ != Start::with_the_run && source_.position(record.node)) on_source(record);
     if (handlers_.position(record.node)) on_handler(record);
   }
 }
@@ -61,7 +61,7 @@ void EffectsOnce::on_handler(const Record& event) {
 bool EffectsOnce::is_old(OperationNumber operation) const {
   const auto stored = stored_before_.find(operation);
   return subscribed_ && stored != stored_before_.end() &&
-         (!starts_at_latest_ || *subscribed_ - stored->second > kVisibilityDelayMax);
+         (start_ != Start::latest || *subscribed_ - stored->second > kVisibilityDelayMax);
 }
 
 }  // namespace orrery

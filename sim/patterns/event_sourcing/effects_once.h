@@ -18,8 +18,11 @@ namespace orrery {
 
 class EffectsOnce final : public Checker {
  public:
-  EffectsOnce(std::vector<NodeId> source, std::vector<NodeId> handlers, bool starts_at_latest = false)
-      : source_(std::move(source)), handlers_(std::move(handlers)), starts_at_latest_(starts_at_latest) {}
+  // No event is too old for a handler that is deployed with the run, even if a fault delays its subscription.
+  enum class Start : std::uint8_t { with_the_run, deployed_later, latest };
+
+  EffectsOnce(std::vector<NodeId> source, std::vector<NodeId> handlers, Start start = Start::deployed_later)
+      : source_(std::move(source)), handlers_(std::move(handlers)), start_(start) {}
 
   std::string name() const override { return "effects-once"; }
   std::string claim() const override {
@@ -38,7 +41,7 @@ class EffectsOnce final : public Checker {
 
   const CheckedNodes source_;
   CheckedNodes handlers_;
-  const bool starts_at_latest_;
+  const Start start_;
   std::unordered_set<IdempotencyKey> effects_;
   // With an event store: the end of its log when the group subscribed.
   std::optional<std::int64_t> first_new_position_;

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "kit/node_kind.h"
+#include "patterns/cqrs/cqrs_events.h"
 #include "patterns/event_sourcing/event_sourcing_events.h"
 #include "patterns/event_sourcing/reader_inbox.h"
 #include "patterns/event_sourcing/sagas.h"
@@ -83,13 +84,14 @@ const Parameters EventHandler::parameters{
      "command replay-parked; skip: discard it; block: stop processing until the handler restarts"},
 };
 const std::vector<Field> EventHandler::fields = [] {
-  std::vector<Field> fields{kReading,           kPosition,           calls::kBreaker, calls::kProbesPermitted,
-                            calls::kProbesDone, calls::kProbesFailed};
+  std::vector<Field> fields{
+      kReading,     kPosition, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone, calls::kProbesFailed,
+      cqrs::kBehind};
   return fields;
 }();
 const std::vector<DomainEvent> EventHandler::events = calls::events_with(
     {kEventHandled, kActedOn, kCallsBegun, kCompensated, kHandlerSubscribed, kEventRetried, kEventParked, kEventsMissed,
-     kHandlerBlocked, calls::kPartAnswered, service::kEffectApplied, service::kErrorAnswered});
+     kHandlerBlocked, kEventFinished, calls::kPartAnswered, service::kEffectApplied, service::kErrorAnswered});
 const std::vector<std::string_view> EventHandler::orders = calls::orders_with({kReplayParked});
 
 std::unique_ptr<Node> EventHandler::make(const ParameterValues& values) {

@@ -92,6 +92,10 @@ inline constexpr DomainEvent kHandlerBlocked{"handler_blocked", Tone::failing, W
 // a: the event's position, b: how many events lay between it and the end of the log, c: its stream.
 inline constexpr DomainEvent kEventHandled{"event_handled", Tone::plain, Weight::detail,
                                            "finishes processing event {a}"};
+// With a source other than an event store: the handler has processed, parked or skipped an event. peer: its source,
+// a: the client's operation, b: the key, c: the version, or 0.
+inline constexpr DomainEvent kEventFinished{"event_finished", Tone::plain, Weight::detail,
+                                            "moves past the event of operation {a} with key {b}"};
 // An event leads to something: an effect in the world, or a command. a: the event's position, b: 1 for a command, c:
 // the stream that it is about.
 inline constexpr DomainEvent kActedOn{"acted_on", Tone::plain, Weight::detail,

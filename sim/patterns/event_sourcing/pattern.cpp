@@ -1,5 +1,6 @@
 // Event sourcing: what happened is kept, and what is follows from it.
 #include "kit/pattern.h"
+#include "patterns/cqrs/changes_arrive.h"
 #include "patterns/event_sourcing/command_handler.h"
 #include "patterns/event_sourcing/commands_once.h"
 #include "patterns/event_sourcing/conserved_money.h"
@@ -41,8 +42,16 @@ std::vector<std::unique_ptr<Checker>> checkers_of_command_handlers(const Checked
 std::vector<std::unique_ptr<Checker>> checkers_of_event_handlers(const CheckedGroup& group) {
   std::vector<std::unique_ptr<Checker>> checkers;
   const ParameterValues& values = *group.values;
+  using Start = EffectsOnce::Start;
+  const bool is_latest = values.word("start_from") == "latest";
+  const Start start = is_latest                                   ? Start::latest
+                      : values.duration("begins_at") > Duration() ? Start::deployed_later
+                                                                  : Start::with_the_run;
   checkers.push_back(std::make_unique<EffectsOnce>(tied(group, values.has("follows") ? "follows" : "subscribes_to"),
-                                                   group.nodes, values.word("start_from") == "latest"));
+                                                   group.nodes, start));
+  const GroupSpec* source = system_of(values).source_of(values);
+  if (!is_latest && (source == nullptr || !source->kind->has_event_log))
+    checkers.push_back(std::make_unique<ChangesArrive>(group));
   if (ConservedMoney::needs_history(values))
     checkers.push_back(std::make_unique<ConservedMoney>(group.nodes, ConservedMoney::parties_in(system_of(values))));
   return checkers;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "kit/node_kind.h"
+#include "patterns/cqrs/cqrs_events.h"
 #include "patterns/event_sourcing/event_sourcing_events.h"
 #include "services/data/synced_disk.h"
 #include "services/events/event_reader.h"
@@ -62,6 +63,7 @@ class ReaderInbox final : public EventInbox, private EventSink {
 
   const Entry* take(Context& ctx) override {
     while (!queue_.empty() && !queue_.front().entry) pop(ctx);
+    ctx.expose(cqrs::kBehind, std::ssize(queue_));
     return queue_.empty() || is_paused_ || ctx.is_stopping() ? nullptr : &*queue_.front().entry;
   }
 
@@ -85,6 +87,8 @@ class ReaderInbox final : public EventInbox, private EventSink {
         break;
       case Action::skip: break;
     }
+    const StoredEvent& event = entry.event;
+    ctx.record(kEventFinished, queue_.front().source, event.origin.operation, event.key, event.version);
     failed_ = {};
     pop(ctx);
   }
@@ -98,6 +102,7 @@ class ReaderInbox final : public EventInbox, private EventSink {
     std::optional<Entry> entry = {};  // empty: it only advances the position
     std::int32_t partition = 0;
     std::int64_t next = 0;     // the position to resume from after it
+    NodeId source = kNoNode;   // of the partition
     bool is_replayed = false;  // it is the first of the parked events, and has no position
   };
 
@@ -116,8 +121,8 @@ class ReaderInbox final : public EventInbox, private EventSink {
       read_to = batch.places[n].position + 1;
       // Positions do not identify an event: a relay may publish it twice, and some brokers number each delivery.
       const std::int64_t number = event.version > 0 ? event.version : event.origin.operation;
-      queue_.push_back(
-          {Entry{event, number, std::max<std::int64_t>(0, batch.end - read_to)}, batch.partition, read_to});
+      queue_.push_back({Entry{event, number, std::max<std::int64_t>(0, batch.end - read_to)}, batch.partition, read_to,
+                        batch.source});
     }
     if (std::exchange(read_to, batch.next) != batch.next)
       queue_.push_back({.partition = batch.partition, .next = batch.next});

@@ -114,8 +114,10 @@ void DeliveryAccount::on_event_about(Member& member, const Record& event) {
   } else if (event.name == kDeadLettered.id() && !group.has_offsets && group.broker == event.node) {
     if (const auto* entry = progress(group, event.node, 0).log->find(event.c, event.a))
       group.fate(*entry->message).is_given_up = true;
+  } else if (event.name == kClientConnected.id()) {
+    group.mqtt_broker = event.node;
   } else if (event.name == kNotQueued.id()) {
-    group.fate(logs_.message_of(kNoNode, event.a)).is_dropped = true;
+    group.fate(logs_.message_of(event.node, event.a)).is_dropped = true;
   } else if (event.name == kOffsetCommitted.id()) {
     Progress& at = progress(group, event.node, partition_in(event.b));
     if (offset_in(event.b) > at.begun_to) at.committed_to = offset_in(event.b);
@@ -149,7 +151,7 @@ void DeliveryAccount::on_begun(Member& member, const Record& begun) {
   const std::int64_t offset = offset_in(begun.b);
   const auto found = group.partitions.find(partition_in(begun.b));
   const auto* entry = found == group.partitions.end() ? nullptr : found->second.log->find(offset, begun.a);
-  const Message& message = entry != nullptr ? *entry->message : logs_.message_of(group.broker, begun.a);
+  const Message& message = entry != nullptr ? *entry->message : logs_.message_of(group.source(), begun.a);
   group.fate(message).is_begun = true;
   member.forwarded = kUnknown;
   // A Kafka consumer that retries begins the same message again.
@@ -167,7 +169,7 @@ void DeliveryAccount::on_begun(Member& member, const Record& begun) {
 const DeliveryAccount::Message& DeliveryAccount::end_work(Member& member, std::int64_t operation,
                                                           std::optional<std::int64_t> place) {
   const auto [first, last] = member.at_work.equal_range(operation);
-  if (first == last) return logs_.message_of(member.group->broker, operation);
+  if (first == last) return logs_.message_of(member.group->source(), operation);
   const auto work = std::find_if(first, last, [&](const auto& one) { return one.second.place == place; });
   return *member.at_work.extract(work == last ? first : work).mapped().message;
 }
@@ -175,11 +177,13 @@ const DeliveryAccount::Message& DeliveryAccount::end_work(Member& member, std::i
 void DeliveryAccount::complete(NodeId node, const Message& message, std::int64_t subscription) {
   Group& group = *members_[index(node)].group;
   group.fate(message).is_done = true;
-  const bool is_repeated =
-      !group.completions.insert(Digest().add(subscription).add(static_cast<std::int64_t>(message.number)).value())
-           .second;
+  const std::int64_t times =
+      ++group.completions[Digest().add(subscription).add(static_cast<std::int64_t>(message.number)).value()];
   std::int64_t& latest = group.latest_done[{message.producer, message.key}];
-  if (is_member_(node)) done_.push_back({&message, node, is_repeated, !is_repeated && message.sequence < latest});
+  const bool is_repeated = times > 1;
+  if (is_member_(node))
+    done_.push_back({&message, node, is_repeated, !is_repeated && message.sequence < latest,
+                     is_repeated && times > message.copies});
   latest = std::max(latest, message.sequence);
 }
 
@@ -252,8 +256,9 @@ void DeliveryAccount::add_lost(const Group& group, std::vector<const Message*>& 
     const Fate fate = group.fate(message);
     if (fate.is_done || is_coming[message.number] || (fate.is_given_up && !fate.is_dropped)) return false;
     if (group.broker == kNoNode && fate.is_dropped) return true;
-    const bool is_overtaken =
-        (group.broker == kNoNode || !message.is_stored) && message.sequence < received[message.producer];
+    const bool is_on_route =
+        group.broker == kNoNode ? message.broker == kNoNode || message.broker == group.mqtt_broker : !message.is_stored;
+    const bool is_overtaken = is_on_route && message.sequence < received[message.producer];
     return message.is_acknowledged && (is_missed[message.number] || is_overtaken);
   };
   for (const Message& message : logs_.messages())

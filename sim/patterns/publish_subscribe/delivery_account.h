@@ -6,7 +6,7 @@
 #include <map>
 #include <optional>
 #include <set>
-#include <unordered_set>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -30,6 +30,8 @@ class DeliveryAccount {
     NodeId member = kNoNode;
     bool is_repeated = false;  // the subscription had done it before
     bool is_late = false;      // done for the first time, after a later message of the same producer and key
+    // Done more often than the topic has it. A producer that retries can store a message twice.
+    bool is_reread = false;
   };
   const std::vector<Done>& done() const { return done_; }
 
@@ -73,12 +75,14 @@ class DeliveryAccount {
   };
   struct Group {
     NodeId broker = kNoNode;   // kNoNode: unknown, as with MQTT
+    NodeId mqtt_broker = kNoNode;
     bool has_offsets = false;  // Kafka: it reads each partition in order
     std::map<std::int32_t, Progress> partitions;
     std::vector<Fate> fates;                                              // by Message::number
-    std::unordered_set<std::int64_t> completions;                         // digests of subscription and message
+    std::unordered_map<std::int64_t, std::int64_t> completions;  // times, by digest of subscription and message
     std::map<std::pair<NodeId, std::int64_t>, std::int64_t> latest_done;  // sequence, by producer and key
 
+    NodeId source() const { return broker != kNoNode ? broker : mqtt_broker; }
     Fate& fate(const Message& message);
     Fate fate(const Message& message) const { return message.number < fates.size() ? fates[message.number] : Fate(); }
   };

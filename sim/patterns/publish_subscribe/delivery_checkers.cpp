@@ -55,11 +55,11 @@ void DeliveryPromise::on_batch(const RecordBatch& batch) {
         consumers_.position(record.node))
       on_taken(record);
     if (promise_ == Promise::at_least_once) continue;
-    for (const auto& [message, member, is_repeated, is_late] : account_.done()) {
+    for (const DeliveryAccount::Done& done : account_.done()) {
       exercise();
-      if (is_repeated)
+      if (done.is_reread)
         violate(record, fmt::format("{} processes message {}, which its group has already processed",
-                                    consumers_.name(member), message->operation));
+                                    consumers_.name(done.member), done.message->operation));
     }
   }
 }
@@ -93,6 +93,7 @@ void PartitionOrder::on_batch(const RecordBatch& batch) {
     const auto number = static_cast<std::int32_t>(record.a);
     Partition& partition = partitions_[number];
     partition.log = &logs_.log(record.peer, number);
+    partition.owner = record.node;
     // Until now the owner may have read on from its position in the old log.
     forget_reused(partition);
     partition.reused_from = kNoReuse;
@@ -114,7 +115,7 @@ void PartitionOrder::on_begun(const Record& record) {
   if (!is_late) partition.begun.resize(offset + 1);
   partition.begun[offset] = true;
   exercise();
-  if (is_late)
+  if (is_late && (partition.owner == kNoNode || partition.owner == record.node))
     violate(record, fmt::format("{} starts message {} of partition {} after its group started a later one",
                                 consumers_.name(record.node), record.a, partition_in(record.b)));
 }

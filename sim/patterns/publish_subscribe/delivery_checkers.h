@@ -39,7 +39,8 @@ class DeliveryPromise final : public Checker {
 };
 
 // Messages of a partition are begun in the order of the log; only what was begun before may come again. A truncated
-// log uses its offsets again, so only the order within the current log counts.
+// log uses its offsets again, so only the order within the current log counts. A consumer that has lost the partition
+// without noticing still finishes its batch, and Kafka promises no order for that.
 class PartitionOrder final : public Checker {
  public:
   explicit PartitionOrder(std::vector<NodeId> consumers) : consumers_(std::move(consumers)) {}
@@ -55,6 +56,7 @@ class PartitionOrder final : public Checker {
   static constexpr std::size_t kNoReuse = std::numeric_limits<std::size_t>::max();
   struct Partition {
     const pubsub::TopicLogs::Log* log = nullptr;
+    NodeId owner = kNoNode;              // the latest to take it
     std::vector<bool> begun;             // by offset; the last is true
     std::size_t reused_from = kNoReuse;  // the lowest truncation since the partition was last assigned
   };

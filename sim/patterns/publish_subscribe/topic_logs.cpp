@@ -1,6 +1,7 @@
 #include "patterns/publish_subscribe/topic_logs.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "patterns/publish_subscribe/broker_events.h"
 
@@ -38,7 +39,11 @@ const TopicLogs::Entry* TopicLogs::Log::find(std::int64_t offset, std::int64_t o
 void TopicLogs::on_start(const RunInfo& info) {
   for (std::uint32_t n = 0; n < info.nodes.size(); ++n) {
     groups_.push_back(n > 0 && info.nodes[n].group == info.nodes[n - 1].group ? groups_.back() : NodeId{n});
-    is_handout_topic_.push_back(info.nodes[n].kind == "topic");
+    const std::string_view kind = info.nodes[n].kind;
+    roles_.push_back(kind == "publisher" || kind == "mqtt-client" ? Role::producer
+                     : kind == "topic"                            ? Role::handout_topic
+                     : kind == "mqtt-broker"                      ? Role::mqtt_broker
+                                                                  : Role::other);
   }
 }
 
@@ -48,10 +53,11 @@ const TopicLogs::Log* TopicLogs::on_record(const Record& record) {
     on_event(record);
   } else if (record.kind == RecordKind::invoked) {
     invocation(record.a) = {record.time, record.b, record.node};
-    if (record.name == kPublish.id()) published_by(record.a, record.node);
+    if (roles_[index(record.node)] == Role::producer) published_by(record.a, record.node);
   } else if (record.kind == RecordKind::ok) {
     if (Message* message = invocation(record.a).message) message->is_acknowledged = true;
-  } else if (record.kind == RecordKind::restarted && record.a == 0 && is_handout_topic_[index(record.node)]) {
+  } else if (record.kind == RecordKind::restarted && record.a == 0 &&
+             roles_[index(record.node)] == Role::handout_topic) {
     truncate(brokers_[record.node].logs[0], 0);
   }
   return truncated_;
@@ -83,6 +89,7 @@ TopicLogs::Message& TopicLogs::identified(NodeId broker, const Record& event, No
   Message*& message = brokers.by_id[event.b];
   if (message == nullptr) {
     message = &add(event.a, producer, static_cast<std::int64_t>(messages_.size()));
+    message->broker = group_of(broker);
     if (invocation(event.a).client == kNoNode) message->published = event.time;
   }
   brokers.latest[event.a] = message;
@@ -99,6 +106,8 @@ void TopicLogs::on_event(const Record& event) {
   if (event.name == kMessageReceived.id()) {
     received_ = &identified(event.node, event, event.peer);
     received_->key = event.c;
+    // An MQTT broker acknowledges on receipt.
+    if (roles_[index(event.node)] == Role::mqtt_broker) received_->is_acknowledged = true;
   } else if (event.name == kMessageConfirmed.id()) {
     identified(event.peer, event, event.node).is_acknowledged = true;
   } else if (changes_log(event) || event.name == kMessagesDeleted.id() || event.name == kCommittedTo.id()) {
@@ -124,6 +133,7 @@ void TopicLogs::store(Log& log, const Record& stored, bool is_outdated) {
   truncate(log, offset);
   log.entries.resize(static_cast<std::size_t>(offset));
   log.entries.push_back({&message, stored.peer, stored.time});
+  ++message.copies;
 }
 
 // A commit acknowledges the transaction's messages. Those of an aborted one are not in the topic.
@@ -137,7 +147,7 @@ void TopicLogs::end_transaction(Log& log, const Record& marked) {
     if (marked.c == 1)
       entry.message->is_acknowledged = true;
     else
-      entry.message = nullptr;
+      --std::exchange(entry.message, nullptr)->copies;
   }
 }
 
@@ -151,7 +161,10 @@ void TopicLogs::truncate(Log& log, std::int64_t end) {
   truncated_ = &log;
   truncated_to_ = end;
   for (; log.end() > end; log.entries.pop_back())
-    if (const Message* message = log.entries.back().message) log.removed.push_back(message);
+    if (Message* message = log.entries.back().message) {
+      --message->copies;
+      log.removed.push_back(message);
+    }
   log.committed_to = std::min(log.committed_to, end);
   log.deleted_to = std::min(log.deleted_to, end);
 }

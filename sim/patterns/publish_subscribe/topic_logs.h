@@ -33,6 +33,8 @@ class TopicLogs {
     Instant published = {};     // when its operation began
     bool is_acknowledged = false;
     bool is_stored = false;
+    std::int64_t copies = 0;  // in the logs, without those truncated or aborted
+    NodeId broker = kNoNode;  // the group that has it; kNoNode for a publisher's own message
   };
   struct Entry {
     Message* message = nullptr;  // nullptr: a marker, or a message of an aborted transaction
@@ -92,8 +94,11 @@ class TopicLogs {
   static void end_transaction(Log& log, const Record& marked);
   void truncate(Log& log, std::int64_t end);
 
+  // A producer's operation is a message even if it reaches no broker. A caller's `publish` is only a request.
+  enum class Role : std::uint8_t { other, producer, handout_topic, mqtt_broker };
+
   std::vector<NodeId> groups_;           // by node
-  std::vector<bool> is_handout_topic_;   // by node
+  std::vector<Role> roles_;              // by node
   std::vector<Invocation> invocations_;  // by operation
   std::deque<Message> messages_;
   std::map<NodeId, Brokers> brokers_;

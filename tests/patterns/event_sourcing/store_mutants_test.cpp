@@ -240,6 +240,25 @@ TEST_CASE("a command that is lost behind a facade, or stored again for a redeliv
   CHECK(has(broken<DrawsFreshIds>("bank", kRedeliveredCommands), "commands-once"));
 }
 
+TEST_CASE("an event handler that stops reading its source is caught") {
+  struct StopsReading final : EventHandler {
+    using EventHandler::EventHandler;
+    void on_message(Context& ctx, const Envelope& envelope) override {
+      if (ctx.clock().since_start() < Duration::seconds(1)) EventHandler::on_message(ctx, envelope);
+    }
+  };
+  constexpr std::string_view kMails = R"(orrery: 1
+title: A handler reads a topic
+run_for: 6s
+system:
+  shop: { kind: publisher, publishes_to: news, arrivals: constant rate=20/s }
+  news: { kind: broker }
+  mailer: { kind: event-handler, subscribes_to: news }
+)";
+  CHECK(broken<EventHandler>("mailer", kMails).empty());
+  CHECK(broken<StopsReading>("mailer", kMails) == Broken{"all-handled"});
+}
+
 TEST_CASE("a saga that repeats a transfer on a store other than an event store is caught") {
   CHECK(broken<EventHandler>("clerk", kSagaOnService).empty());
   CHECK(has(broken<RepeatsTransfers>("clerk", kSagaOnService), "conserved-money"));

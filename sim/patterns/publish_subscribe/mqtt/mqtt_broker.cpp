@@ -9,6 +9,7 @@
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_adapters.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_events.h"
+#include "patterns/publish_subscribe/publishing.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery {
@@ -33,8 +34,9 @@ const Parameters MqttBroker::parameters{
      "Maximum number of messages waiting to be sent to one client; further messages are dropped. Counts only messages "
      "that need an acknowledgement, with `qos` 1 or 2 (Mosquitto's max_queued_messages: 1000)"},
 };
-const std::vector<DomainEvent> MqttBroker::events{kMessageStored,   kQueued,    kNotQueued,     kSentOn,
-                                                  kClientConnected, kTakenOver, kConnectionLost, service::kErrorAnswered};
+const std::vector<DomainEvent> MqttBroker::events{
+    kMessageStored,          kQueued,         kNotQueued, kSentOn, kClientConnected, kTakenOver, kConnectionLost,
+    service::kErrorAnswered, kMessageReceived};
 
 std::unique_ptr<Node> MqttBroker::make(const ParameterValues& values) { return std::make_unique<MqttBroker>(values); }
 
@@ -88,7 +90,7 @@ void MqttBroker::on_request(Context& ctx, NodeId caller, const ServiceCall& call
                                   : StoredEvent{operation.what, operation.key, 0, operation.value, call.origin,
                                                 call.idempotency_key},
       .qos = 1};
-  note_stored(ctx, publication.message.origin);
+  note_stored(ctx, caller, publication.message);
   MqttPackets packets;
   sessions_.publish(kRequestClient, 0, publication, packets);
   server_.respond(ctx, caller, {call.from, AnswerStatus::ok});
@@ -101,7 +103,11 @@ void MqttBroker::on_disconnect(Context& ctx, ClientId client) {
   watch(ctx, sessions_.next_due());
 }
 
-void MqttBroker::note_stored(Context& ctx, const Origin& origin) {
+// The Records of a session name only the operation, so all messages of one operation share an id.
+void MqttBroker::note_stored(Context& ctx, NodeId producer, const StoredEvent& message) {
+  const Origin& origin = message.origin;
+  if (origin.operation != 0 && !is_from_publisher(message))
+    ctx.record(kMessageReceived, producer, origin.operation, -origin.operation, message.key);
   ctx.record(kMessageStored, origin.client, origin.operation, place_of(0, published_++), index(origin.client));
 }
 
@@ -144,7 +150,8 @@ void MqttBroker::on_publish(Context& ctx, ClientId client, const MqttPublish& pu
     connections_.erase(client);
     return end_connection(ctx, client);
   }
-  if (publish.qos < 2 || !sessions_.awaits_release(client, publish.id)) note_stored(ctx, origin);
+  if (publish.qos < 2 || !sessions_.awaits_release(client, publish.id))
+    note_stored(ctx, connections_.at(client).node, publish.publication->message);
   MqttPackets packets;
   sessions_.publish(client, publish.id, *publish.publication, packets);
   if (publish.qos > 0) {

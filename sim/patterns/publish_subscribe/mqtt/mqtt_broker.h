@@ -45,7 +45,7 @@ class MqttBroker : public Node {
 
   void on_request(Context& ctx, NodeId caller, const ServiceCall& call);
   void on_disconnect(Context& ctx, pubsub::ClientId client);
-  void note_stored(Context& ctx, const Origin& origin);
+  void note_stored(Context& ctx, NodeId producer, const StoredEvent& message);
   void on_connect(Context& ctx, NodeId node, const pubsub::MqttConnect& connect);
   void on_publish(Context& ctx, pubsub::ClientId client, const pubsub::MqttPublish& publish);
   void on_ack(Context& ctx, pubsub::ClientId client, const pubsub::MqttAck& ack);

@@ -88,8 +88,7 @@ MqttClient::MqttClient(const ParameterValues& values)
 }
 
 void MqttClient::on_start(Context& ctx) {
-  if (const std::size_t at = topic_.find("{n}"); at != std::string::npos)
-    topic_.replace(at, 3, std::to_string(ctx.position() + 1));
+  topic_ = topic_of_instance(std::move(topic_), ctx.position());
   const std::string& name = values_.word("client_id");
   client_ = name == "shared" ? index(ctx.peers().front()) : index(ctx.self());
   if (name == "new") client_ += (ctx.clock().nanoseconds() / 1'000'000 + 1) << 32;

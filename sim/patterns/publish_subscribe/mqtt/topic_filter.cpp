@@ -59,4 +59,10 @@ bool matches(std::string_view filter, std::string_view topic) {
   return wanted.size() == levels.size();
 }
 
+std::string topic_of_instance(std::string topic, std::size_t position) {
+  if (const std::size_t at = topic.find("{n}"); at != std::string::npos)
+    topic.replace(at, 3, std::to_string(position + 1));
+  return topic;
+}
+
 }  // namespace orrery::pubsub

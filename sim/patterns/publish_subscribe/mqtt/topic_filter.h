@@ -2,6 +2,7 @@
 // follow (OASIS, "MQTT Version 5.0", section 4.7).
 #pragma once
 
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -22,5 +23,8 @@ std::vector<std::string_view> levels_of(std::string_view topic);
 
 // A topic that begins with `$` is not matched by a filter that begins with a wildcard.
 bool matches(std::string_view filter, std::string_view topic);
+
+// Replaces {n} with the number of the instance at `position` in its group.
+std::string topic_of_instance(std::string topic, std::size_t position);
 
 }  // namespace orrery::pubsub

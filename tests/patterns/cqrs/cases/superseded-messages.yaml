@@ -1,0 +1,15 @@
+orrery: 1
+title: A view that ignores an overtaken value has not lost it
+run_for: 4s
+system:
+  user: { kind: client, arrivals: constant rate=20/s, keys: uniform items=5, operation: put, calls: { store: { timeout: 500ms } } }
+  store: { kind: service, data: key-value, workers: 8, service_time: 1ms }
+  relay: { kind: relay, follows: store, publishes_to: cloud }
+  cloud: { kind: topic }
+  bridge: { kind: subscriber, subscribes_to: cloud, workers: 16, service_time: exponential mean=200ms,
+            calls: { news: { timeout: 500ms } } }
+  news: { kind: broker }
+  page: { kind: read-model, subscribes_to: news, projection: { repeated: ignored } }
+expect:
+  - { invariants: all }
+  - { event: message_superseded, of: page, at_least: 1 }
