@@ -25,11 +25,21 @@ std::vector<NodeId> directories_of(const CheckedGroup& group) {
   return named == group.ties.end() ? std::vector<NodeId>() : named->second;
 }
 
+// Without a system, the reference lists all invariants.
+bool may_read_many(const SystemGraph& system) {
+  for (const GroupSpec& group : system.groups())
+    for (const Call& call : group.values.calls())
+      if (group.kind->sends &&
+          std::ranges::count(group.kind->sends(group.values, call), store_operations::kGetMany) > 0)
+        return true;
+  return system.groups().empty();
+}
+
 // Whatever keeps the data: what callers see of it.
 void add_client_checkers(const CheckedGroup& group, std::vector<std::unique_ptr<Checker>>& checkers) {
   if (!group.has_plain_ways) return;
   checkers.push_back(std::make_unique<NothingLost>(group.origins));
-  checkers.push_back(std::make_unique<AllKeysRead>(group.origins));
+  if (may_read_many(system_of(*group.values))) checkers.push_back(std::make_unique<AllKeysRead>(group.origins));
   if (data_of(*group.values) == "key-value") checkers.push_back(std::make_unique<Linearizability>(group.origins));
 }
 

@@ -27,7 +27,7 @@ std::vector<std::unique_ptr<Checker>> facade_checkers(const CheckedGroup& group)
   const std::size_t routes = stores.routes();
   std::vector<std::unique_ptr<Checker>> checkers;
   checkers.push_back(std::make_unique<OneAnswer>(group.nodes, group.clients));
-  checkers.push_back(std::make_unique<CopyWithoutEffect>(group.nodes, stores));
+  checkers.push_back(std::make_unique<CopyWithoutEffect>(group.nodes, stores, effects_behind(*group.values)));
   if (group.values->word("shadow.copies") == "beside")
     checkers.push_back(std::make_unique<CopyDelaysNobody>(group.nodes));
   checkers.push_back(std::make_unique<UsersStay>(group.nodes, routes));

@@ -19,6 +19,12 @@ bool is_event(const Record& record, const DomainEvent& event) {
   return record.kind == RecordKind::event && record.name == event.id();
 }
 
+std::vector<NodeId> nodes_behind(const RoutedStores& stores, const EffectsBehind& effects) {
+  std::vector<NodeId> nodes = stores.nodes();
+  for (const auto& [node, group] : effects.groups) nodes.push_back(node);
+  return nodes;
+}
+
 }  // namespace
 
 OneAnswer::OneAnswer(std::vector<NodeId> facades, std::vector<NodeId> callers)
@@ -44,18 +50,37 @@ void OneAnswer::on_batch(const RecordBatch& batch) {
   }
 }
 
-CopyWithoutEffect::CopyWithoutEffect(std::vector<NodeId> facades, RoutedStores stores)
-    : facades_(std::move(facades)), systems_(stores.nodes()), stores_(std::move(stores)) {}
+CopyWithoutEffect::CopyWithoutEffect(std::vector<NodeId> facades, RoutedStores stores, EffectsBehind effects)
+    : facades_(std::move(facades)),
+      stores_(std::move(stores)),
+      effects_(std::move(effects)),
+      systems_(nodes_behind(stores_, effects_)) {}
+
+std::vector<NodeId> CopyWithoutEffect::also_observes() const { return nodes_behind(stores_, effects_); }
+
+void CopyWithoutEffect::add_keys(std::int64_t key_at_facade) {
+  for (const auto& [group, numbers] : effects_.derivations) {
+    IdempotencyKey key = key_at_facade;
+    for (const std::int64_t number : numbers) key = idempotency_key(key, number);
+    keys_.emplace(group, key);
+  }
+}
+
+bool CopyWithoutEffect::is_effect_of_copy(const Record& record) const {
+  if (!is_event(record, service::kEffectApplied)) return false;
+  const auto group = effects_.groups.find(record.node);
+  return group != effects_.groups.end() && keys_.contains({group->second, record.b});
+}
 
 // A service tells of an effect by its idempotency key, a store by the operation.
 void CopyWithoutEffect::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if ((is_event(record, kCopied) || is_event(record, kControlCopied)) && facades_.position(record.node)) {
       exercise();
-      keys_.insert(record.b);
+      add_keys(record.b);
       if (is_event(record, kCopied))
         copies_.insert({stores_.place_of(record.peer), NodeId{static_cast<std::uint32_t>(record.c)}, record.a});
-    } else if (is_event(record, service::kEffectApplied) && keys_.contains(record.b)) {
+    } else if (is_effect_of_copy(record)) {
       violate(record, fmt::format("{} performs a side effect for the shadow request of operation {}",
                                   systems_.name(record.node), record.a));
     } else if (is_event(record, store::kStored) || is_event(record, store::kCommitted)) {

@@ -37,26 +37,31 @@ class OneAnswer final : public Checker {
 // Put to the test by every copy.
 class CopyWithoutEffect final : public Checker {
  public:
-  CopyWithoutEffect(std::vector<NodeId> facades, RoutedStores stores);
+  CopyWithoutEffect(std::vector<NodeId> facades, RoutedStores stores, EffectsBehind effects);
   std::string name() const override { return "copy-without-effect"; }
   std::string claim() const override {
     return "A shadow request (a test copy of a user request) has no side effects in the legacy or the new system";
   }
   std::string counts() const override { return "every shadow request"; }
-  std::vector<NodeId> also_observes() const override { return stores_.nodes(); }
+  std::vector<NodeId> also_observes() const override;
   void on_start(const RunInfo& info) override { systems_.on_start(info); }
   void on_batch(const RecordBatch& batch) override;
 
  private:
-  CheckedNodes facades_, systems_;
+  void add_keys(std::int64_t key_at_facade);
+  bool is_effect_of_copy(const Record& record) const;
+
+  CheckedNodes facades_;
   RoutedStores stores_;
+  EffectsBehind effects_;
+  CheckedNodes systems_;
   struct Copy {
     std::optional<std::size_t> system;  // its place in stores_
     NodeId client;
     std::int64_t operation;
     friend auto operator<=>(const Copy&, const Copy&) = default;
   };
-  std::set<std::int64_t> keys_;  // of idempotency
+  std::set<std::pair<NodeId, std::int64_t>> keys_;  // of copies, as each group with effects receives them
   std::set<Copy> copies_;
 };
 

@@ -6,6 +6,7 @@
 
 #include "kit/node_kind.h"
 #include "services/data/machines.h"
+#include "services/server/call_plan.h"
 
 namespace orrery::strangler {
 
@@ -74,6 +75,40 @@ std::vector<SystemBehind> systems_behind(const ParameterValues& caller) {
   std::vector<SystemBehind> systems;
   for (const Call& call : caller.calls()) explore(system_of(caller), call, 0, systems.emplace_back());
   return systems;
+}
+
+EffectsBehind effects_behind(const ParameterValues& facade) {
+  constexpr std::size_t kPathsMax = 1000;  // paths multiply where calls part and meet again
+  using Path = std::pair<const GroupSpec*, std::vector<std::int64_t>>;
+  std::vector<Path> paths;
+  const auto add = [&](const Call& call, std::vector<std::int64_t> numbers) {
+    const Path path{system_of(facade).find(call.target), std::move(numbers)};
+    if (path.first != nullptr && paths.size() < kPathsMax && std::ranges::count(paths, path) == 0)
+      paths.push_back(path);
+  };
+  for (const Call& call : facade.calls()) add(call, {});
+  EffectsBehind effects;
+  std::size_t next = 0;
+  while (next < paths.size()) {
+    const auto [group, numbers] = paths[next++];
+    if (!is_service(*group)) {
+      for (const Call& call : group->values.calls()) add(call, numbers);
+      continue;
+    }
+    if (group->values.boolean("effects")) {
+      effects.derivations.emplace(group->nodes.front(), numbers);
+      for (const NodeId node : group->nodes) effects.groups.emplace(node, group->nodes.front());
+    }
+    // Of a call that is made several times, the first shows the effect.
+    std::set<std::size_t> called;
+    for (const CallPlan::Step& step : CallPlan(group->values).steps) {
+      if (!called.insert(step.caller).second) continue;
+      std::vector<std::int64_t> derived = numbers;
+      derived.push_back(step.number);
+      add(group->values.calls()[step.caller], std::move(derived));
+    }
+  }
+  return effects;
 }
 
 SystemGraph::Groups facades_of(const GroupSpec& capture) {

@@ -2,7 +2,10 @@
 // migration can move data between those stores.
 #pragma once
 
+#include <map>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "kit/system_graph.h"
@@ -17,6 +20,14 @@ struct SystemBehind {
 };
 // One for each call. Without a graph, none has a store.
 std::vector<SystemBehind> systems_behind(const ParameterValues& caller);
+
+// The services with `effects` that a facade's requests reach, at any depth.
+struct EffectsBehind {
+  std::map<NodeId, NodeId> groups;  // by node: the first node of its group
+  // For each path to a group, the numbers with which the services on the path derive their idempotency keys.
+  std::set<std::pair<NodeId, std::vector<std::int64_t>>> derivations;
+};
+EffectsBehind effects_behind(const ParameterValues& facade);
 
 // The facades that name the change capture in `captures`.
 SystemGraph::Groups facades_of(const GroupSpec& capture);
