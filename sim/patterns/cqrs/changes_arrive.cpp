@@ -53,6 +53,7 @@ ChangesArrive::ChangesArrive(const CheckedGroup& group)
                            path_.carriers,
                            [](const GroupSpec* carrier) { return has_word(carrier->values, "shares", "messages"); })),
       loses_at_crashes_(loses_at_crashes(path_, *group.values)),
+      deployed_(Instant::start() + (is_of_handlers_ ? group.values->duration("begins_at") : Duration())),
       instances_(group.nodes),
       stores_(path_.store_nodes()),
       health_(path_, *group.values, group.nodes),
@@ -85,7 +86,7 @@ void ChangesArrive::on_start(const RunInfo& info) {
 
 void ChangesArrive::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
-    if (record.kind != RecordKind::event) health_.follow(record);
+    health_.follow(record);
     if (const auto instance = instances_.position(record.node))
       follow_instance(*instance, record);
     else if (stores_.position(record.node))
@@ -110,6 +111,8 @@ void ChangesArrive::follow_instance(std::size_t instance, const Record& record) 
   } else if (record.name == event_sourcing::kEventFinished.id()) {
     arrive(destination, record);
     if (path_.has_publishers) destination.messages.set(static_cast<std::uint64_t>(record.a), record.time);
+  } else if (record.name == kSuperseded.id() && record.c == 1) {
+    destination.dropped.set(static_cast<std::uint64_t>(record.a), true);
   } else if (record.name == kMessageCarried.id() || record.name == kSuperseded.id()) {
     destination.messages.set(static_cast<std::uint64_t>(record.a), record.time);
   } else if (record.name == kProjectedAnew.id()) {
@@ -206,7 +209,8 @@ void ChangesArrive::tally_changes(std::size_t number, Instant end, Tally& tally)
   const Destination& destination = destinations_[number];
   const auto changes = commits_.changes();
   const std::vector<bool> overtaken = find_overtaken(destination, end);
-  Instant moved;  // the latest progress of any change up to this one
+  const Instant held_back = health_.held_back_since(end);
+  Instant moved = deployed_;  // the latest progress of any change up to this one
   for (std::size_t at = 0; at < changes.size(); ++at) {
     const CommitLog::Change& change = changes[at];
     if (change.is_void || (path_.is_paired && stores_.position(change.store) != number % stores_.size())) continue;
@@ -216,20 +220,23 @@ void ChangesArrive::tally_changes(std::size_t number, Instant end, Tally& tally)
       exercise();
     else if (overtaken[at] || destination.poison == change.entity)
       ++tally.lost;
-    else if (end - moved > health_.patience())
+    else if (end - moved > health_.patience() && moved < held_back)
       ++tally.stalled;
   }
 }
 
 void ChangesArrive::tally_messages(const Destination& destination, Instant end, Tally& tally) {
-  Instant moved;
+  const Instant held_back = health_.held_back_since(end);
+  Instant moved = deployed_;
   for (const Message& message : messages_) {
     const auto operation = static_cast<std::uint64_t>(message.operation);
     const Instant* arrived = destination.messages.find(operation);
     moved = std::max({moved, message.stored, arrived != nullptr ? *arrived : moved});
     if (arrived != nullptr)
       exercise();
-    else if (succeeded_.contains(operation) && end - moved > health_.patience())
+    else if (destination.dropped.contains(operation))
+      ++tally.lost;
+    else if (succeeded_.contains(operation) && end - moved > health_.patience() && moved < held_back)
       ++tally.stalled;
   }
 }

@@ -40,6 +40,7 @@ class ChangesArrive final : public Checker {
   struct Destination {
     std::vector<std::optional<Instant>> arrived = {};  // by index in the commit log
     FlatTable<Instant> messages = {};                  // by operation
+    FlatTable<bool> dropped = {};                      // by operation: an increment that the view took for a duplicate
     std::optional<std::int64_t> poison = {};           // the entity whose changes fail
     bool is_stuck = false;                             // for good
   };
@@ -76,6 +77,7 @@ class ChangesArrive final : public Checker {
   const bool keeps_key_order_;
   // The settings give up delivery across crashes. view-is-fold reports that loss while the faults go on.
   const bool loses_at_crashes_;
+  const Instant deployed_;  // nothing is expected earlier
   CheckedNodes instances_;
   CheckedNodes stores_;
   PathHealth health_;

@@ -25,9 +25,10 @@ inline constexpr DomainEvent kRecovered{"change_recovered", Tone::plain, Weight:
 // number of its operation, b: the key.
 inline constexpr DomainEvent kMessageCarried{"message_carried", Tone::plain, Weight::detail,
                                              "completes {peer}'s message {a} with key {b}"};
-// A view ignores such a message, because it has this or a later value of the key. As message_carried.
+// A view ignores such a message, because it has this or a later version of the key. As message_carried; c: 1 if the
+// event is an increment, such as a deposit, which a later version does not replace.
 inline constexpr DomainEvent kSuperseded{"message_superseded", Tone::plain, Weight::detail,
-                                         "ignores {peer}'s message {a}: key {b} is already up to date"};
+                                         "ignores {peer}'s message {a}: it has this or a later version of key {b}"};
 // A read model or relay that reads a topic starts. peer: the first node of a store whose changes reach that topic, or,
 // with a = 1, of a broker that has publishers.
 inline constexpr DomainEvent kFedBy{"fed_by", Tone::plain, Weight::detail, "expects changes that originate at {peer}"};

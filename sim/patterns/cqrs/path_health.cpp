@@ -4,6 +4,8 @@
 
 #include "faults/fault.h"
 #include "kit/node_kind.h"
+#include "patterns/publish_subscribe/broker_events.h"
+#include "patterns/publish_subscribe/handout_events.h"
 
 namespace orrery {
 
@@ -77,9 +79,10 @@ void PathHealth::add_timeouts(const ParameterValues& values) {
 
 void PathHealth::follow(const Record& record) {
   switch (record.kind) {
+    case RecordKind::event: return follow_event(record);
     case RecordKind::fault_began:
     case RecordKind::fault_ended: return follow_fault(record);
-    case RecordKind::crashed:
+    case RecordKind::crashed: blocking_.erase(record.node); [[fallthrough]];
     case RecordKind::paused:
       if (nodes_.contains(record.node)) down_.insert(record.node);
       return;
@@ -92,6 +95,27 @@ void PathHealth::follow(const Record& record) {
       return;
     default: return;
   }
+}
+
+void PathHealth::follow_event(const Record& event) {
+  if (event.name == pubsub::kAlarmBegan.id()) {
+    if (nodes_.contains(event.node)) blocking_.insert(event.node);
+  } else if (event.name == pubsub::kAlarmEnded.id()) {
+    if (blocking_.erase(event.node) > 0) disturb_until(event.time);
+  } else if (event.name == pubsub::kTransactionReached.id()) {
+    if (nodes_.contains(event.node)) open_.try_emplace({event.peer, event.a}, event.time);
+  } else if (event.name == pubsub::kTransactionMarked.id()) {
+    if (const auto began = open_.extract({event.peer, event.a})) ended_.emplace_back(began.mapped(), event.time);
+    while (!ended_.empty() && event.time - ended_.front().second > patience()) ended_.pop_front();
+  }
+}
+
+Instant PathHealth::held_back_since(Instant now) const {
+  Instant since = Instant::max();
+  for (const auto& [transaction, began] : open_) since = std::min(since, began);
+  for (const auto& [began, ended] : ended_)
+    if (now - ended <= patience()) since = std::min(since, began);
+  return since;
 }
 
 void PathHealth::follow_fault(const Record& record) {
@@ -121,7 +145,7 @@ void PathHealth::on_arrival(Instant committed, Instant now) {
 }
 
 PathHealth::State PathHealth::state(Instant now) const {
-  if (!down_.empty() || !faults_.empty()) return State::disturbed;
+  if (!down_.empty() || !faults_.empty() || !blocking_.empty()) return State::disturbed;
   if (!was_disturbed_) return State::healthy;
   const Duration calm = now - calm_since_;
   if (calm < patience() + failover_) return State::disturbed;

@@ -2,8 +2,10 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "core/record.h"
@@ -14,7 +16,7 @@ namespace orrery {
 class PathHealth {
  public:
   enum class State : std::uint8_t {
-    disturbed,   // a fault is in force, or has only just ended
+    disturbed,   // a fault or backpressure is in force, or has only just ended
     recovering,  // the faults are over, but a timeout that they caused may still be running
     healthy,
   };
@@ -31,11 +33,14 @@ class PathHealth {
   // The longest that a change rests on a healthy path.
   Duration patience() const { return delay_ + longest_ + longest_; }
   State state(Instant now) const;
+  // A read-committed reader waits at an open transaction, so what was stored from this time on may be held back.
+  Instant held_back_since(Instant now) const;
 
  private:
   void add_delays(const ParameterValues& values);
   void add_timeouts(const ParameterValues& values);
   void follow_fault(const Record& record);
+  void follow_event(const Record& event);
   void disturb_until(Instant time);
 
   std::set<NodeId> nodes_;
@@ -45,6 +50,9 @@ class PathHealth {
   Duration longest_;                       // latency of a change that met no fault
   std::multimap<NameId, Instant> faults_;  // in force, with their start
   std::set<NodeId> down_;                  // or paused, or not started yet
+  std::set<NodeId> blocking_;              // topics that block their publishers
+  std::map<std::pair<NodeId, std::int64_t>, Instant> open_;  // start of a transaction, by producer and partition
+  std::deque<std::pair<Instant, Instant>> ended_;            // start and end of the recent transactions
   bool was_disturbed_ = false;
   Instant calm_since_;
 };

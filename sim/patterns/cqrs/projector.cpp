@@ -181,11 +181,11 @@ void Projector::on_synced(Context& ctx, SyncId sync) {
 void Projector::show_batch(Context& ctx) {
   for (const Entry& entry : batch_.entries) {
     const StoredEvent& event = entry.event;
-    // A key-value event holds the whole value, so a later one replaces it. Other events are increments.
     if (const std::int64_t count = evolve(event); count > 0)
       record(ctx, is_served_ ? kProjected : kProjectedAnew, entry, count);
-    else if (rules_.records_messages && find_event_domain(event.what.id()) == nullptr)
-      ctx.record(kSuperseded, event.origin.client, event.origin.operation, event.key);
+    else if (rules_.records_messages)
+      ctx.record(kSuperseded, event.origin.client, event.origin.operation, event.key,
+                 find_event_domain(event.what.id()) != nullptr ? 1 : 0);
   }
   positions_ = batch_.next;
 }

@@ -108,7 +108,8 @@ void MqttBroker::note_stored(Context& ctx, NodeId producer, const StoredEvent& m
   const Origin& origin = message.origin;
   if (origin.operation != 0 && !is_from_publisher(message))
     ctx.record(kMessageReceived, producer, origin.operation, -origin.operation, message.key);
-  ctx.record(kMessageStored, origin.client, origin.operation, place_of(0, published_++), index(origin.client));
+  ctx.record(kMessageStored, origin.operation != 0 ? producer : origin.client, origin.operation,
+             place_of(0, published_++), index(origin.client));
 }
 
 std::optional<ClientId> MqttBroker::client_of(Context& ctx, NodeId node, ConnectionId connection) {

@@ -1,5 +1,5 @@
 orrery: 1
-title: A view that ignores an overtaken value has not lost it
+title: A view may ignore an overtaken value, but an ignored deposit is lost
 run_for: 4s
 system:
   user: { kind: client, arrivals: constant rate=20/s, keys: uniform items=5, operation: put, calls: { store: { timeout: 500ms } } }
@@ -10,6 +10,10 @@ system:
             calls: { news: { timeout: 500ms } } }
   news: { kind: broker }
   page: { kind: read-model, subscribes_to: news, projection: { repeated: ignored } }
+variants:
+  - { id: values, title: Values, set: {} }
+  - { id: deposits, title: Deposits, set: { system.store.data: accounts, system.user.operation: deposit, system.user.value: 5 } }
 expect:
-  - { invariants: all }
+  - { invariants: all, variant: values }
+  - { invariants: all-shown, is: violated, variant: deposits }
   - { event: message_superseded, of: page, at_least: 1 }
