@@ -35,7 +35,7 @@ bool loses_at_crashes(const EventPath& path, const ParameterValues& consumer) {
 std::string producer_names(const EventPath& path) {
   std::vector<std::string_view> names;
   for (const GroupSpec* group : path.stores) names.push_back(group->name);
-  if (path.has_publishers) names.push_back(path.topics.front().broker->name);
+  if (path.has_publishers) names.push_back(path.topics.back().broker->name);
   return fmt::format("{}", fmt::join(names, " and "));
 }
 
