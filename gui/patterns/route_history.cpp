@@ -61,7 +61,7 @@ RouteHistory::RouteHistory(const run_file::RunFile& file)
     service = std::min(service, NodeId{i});
   }
   if (!has("change-capture") && !has("reconciler")) return;
-  sides_.emplace(RoutedStores(systems));
+  sides_.emplace(RoutedStores(std::ranges::find(scenario->groups, facades.front().group, &Group::name)->values));
   sides_->on_start(nodes);
   data_.resize(lanes_.size());
   for (RouteLane& lane : lanes_) lane.data.resize(kBuckets + 1);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "patterns/cqrs/cqrs_events.h"
+#include "patterns/registry.h"
 #include "services/protocol/store_events.h"
 
 namespace orrery::gui {
@@ -19,6 +20,12 @@ std::size_t ViewHistory::bucketOf(Instant time) const {
 }
 
 FollowedStore& ViewHistory::storeOf(NodeId source) {
+  // The nodes of a replicated or sharded store count as one.
+  const auto& nodes = file_.info().nodes;
+  const NodeKind* kind = find_node_kind(nodes[index(source)].kind);
+  if (kind != nullptr && std::ranges::count(kind->events, store::kCommitted.id(), &DomainEvent::id) > 0)
+    while (index(source) > 0 && nodes[index(source) - 1].group == nodes[index(source)].group)
+      source = NodeId{index(source) - 1};
   for (FollowedStore& store : stores_)
     if (store.written.node == source) return store;
   return stores_.emplace_back(FollowedStore{{source, std::vector<std::int64_t>(kBuckets + 1)}, {}});
@@ -32,7 +39,7 @@ bool ViewHistory::readOn(std::size_t events) {
 
 bool ViewHistory::readChanges(std::size_t count) {
   bool isMore = false;
-  std::vector<NameId> names{cqrs::kRelayBegan.id(), store::kStored.id(), cqrs::kProjected.id()};
+  std::vector<NameId> names{cqrs::kRelayBegan.id(), store::kStored.id(), store::kCommitted.id(), cqrs::kProjected.id()};
   for (const EventDomain& domain : event_domains())
     for (const DomainEvent& event : domain.events) names.push_back(event.id());
   for (const NameId name : names) {
@@ -44,6 +51,9 @@ bool ViewHistory::readChanges(std::size_t count) {
       if (name == cqrs::kRelayBegan.id()) continue;
       const bool isShown = name == cqrs::kProjected.id();
       FollowedStore& store = storeOf(isShown ? topics_.store_behind(record.peer) : record.node);
+      // Every replica may record a commit.
+      if (name == store::kCommitted.id() && !committed_.emplace(store.written.node, record.b, record.c).second)
+        continue;
       ChangeCurve* curve = &store.written;
       if (isShown) {
         // In the order of their names.

@@ -3,6 +3,8 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
+#include <tuple>
 #include <vector>
 
 #include "patterns/cqrs/stored_log.h"
@@ -50,6 +52,7 @@ class ViewHistory {
   Duration bucket_;
   std::map<NameId, RecordId> changesRead_;  // by the name of the event
   TopicSources topics_;
+  std::set<std::tuple<NodeId, std::int64_t, std::int64_t>> committed_;  // store, entity and version
   RecordId operationsRead_{};
   ReadAges ages_;
   std::vector<FollowedStore> stores_;

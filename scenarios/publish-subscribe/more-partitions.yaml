@@ -39,7 +39,7 @@ faults:
 
 variants:
   - { id: grown, title: Partitions added under load, set: { system.broker.partitions: 3 } }
-  - { id: ample, title: All partitions from the start, set: { system.broker.partitions: 6 } }
+  - { id: ample, title: All partitions from the start, set: { system.broker.partitions: 6, faults.more-lanes: none } }
 
 knobs:
   - { path: system.tracker.service_time, label: Processing time, values: [5ms, 18ms, 30ms] }

@@ -197,9 +197,9 @@ class RepeatsTransfers final : public EventHandler {
     const auto* fetched = envelope.as<Fetched>();
     if (fetched == nullptr || !has_restarted_) return EventHandler::on_message(ctx, envelope);
     Fetched changed = *fetched;
-    std::vector<StoredEvent> events = *fetched->events;
-    for (StoredEvent& event : events) ++event.effect;
-    changed.events = std::make_shared<const std::vector<StoredEvent>>(std::move(events));
+    std::vector<StoredEvent> renamed = *fetched->events;
+    for (StoredEvent& event : renamed) ++event.effect;
+    changed.events = std::make_shared<const std::vector<StoredEvent>>(std::move(renamed));
     EventHandler::on_message(ctx, Envelope(envelope.from(), message_type<Fetched>, &changed));
   }
 
