@@ -1,9 +1,9 @@
 orrery: 1
-title: "Online shop: one order crosses all eight patterns"
+title: "Microservices: one order crosses all eight patterns of a shop"
 patterns: [ambassador, circuit-breaker, strangler-fig, sharding, leader-election, event-sourcing, publish-subscribe, cqrs]
-terms: [ambassador, circuit breaker, strangler fig, shard, event sourcing, relay, read model]
+terms: [microservice, circuit breaker, shard, event sourcing, read model]
 story: >
-  An online shop combines all eight patterns. A browser sends each order through an ambassador with a circuit breaker
+  An online shop of microservices combines all eight patterns. A browser sends each order through an ambassador with a circuit breaker
   (proxy). A query router (front) passes it to a strangler fig facade, which is moving traffic from the monolith to a new
   service (orders). Both ask a fraud check and then write through a router to the shard that owns the order. Each shard
   uses event sourcing and is replicated by Raft under an elected leader. A relay publishes the shards' events to a Kafka

@@ -18,7 +18,7 @@ network: { preset: lan }
 system:
   shop: { kind: publisher, publishes_to: orders, arrivals: poisson rate=100/s, keys: uniform items=5000 }
   orders: { kind: broker, partitions: 4, initial_delay: 200ms }
-  biller: { kind: consumer, count: 2, subscribes_to: orders, service_time: 2ms, poison_rate: 0.2%, retry_backoff: 20ms..100ms }
+  biller: { kind: consumer, count: 2, subscribes_to: orders, start_from: earliest, service_time: 2ms, poison_rate: 0.2%, retry_backoff: 20ms..100ms }
   unreadable: { kind: broker, initial_delay: 200ms }
   clerk: { kind: consumer, subscribes_to: unreadable, start_from: earliest, service_time: 500ms }
 

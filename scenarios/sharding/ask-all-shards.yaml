@@ -56,5 +56,6 @@ knobs:
 show: { layout: ring, hide: [directory] }
 
 expect:
+  - { invariants: all }
   - { metric: latency, stat: p50, of: user, during: slow..slow.end, variant: scattered, at_least: 2 times together }
   - { metric: success_rate, of: user, at_least: 99.9% }

@@ -117,7 +117,9 @@ void WorldImpl::pause(NodeId node) {
 
 void WorldImpl::resume(NodeId node) {
   NodeSlot& slot = nodes_[index(node)];
-  if (slot.paused == 0 || --slot.paused > 0) return;
+  if (slot.paused == 0) return;
+  --slot.paused;
+  if (slot.paused > 0) return;
   std::vector<Deferred> deferred;
   if (slot.extras != nullptr) deferred.swap(slot.extras->deferred);
   emit(RecordKind::resumed, node, Name(), kNoNode, static_cast<std::int64_t>(deferred.size()));

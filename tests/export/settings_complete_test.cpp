@@ -31,7 +31,11 @@ const std::map<std::string, PathsAndTexts, std::less<>> kContext{
 };
 
 const std::map<std::string, std::string, std::less<>> kTexts{
-    {"retry.on", "reset"}, {"weights", "3 1"}, {"order", "breaker retry adaptive_throttle rate_limit bulkhead"}};
+    {"operation", "put"},
+    {"topic", "orders"},
+    {"retry.on", "reset"},
+    {"weights", "3 1"},
+    {"order", "breaker retry adaptive_throttle rate_limit bulkhead"}};
 
 // Values of a row other than its default.
 std::vector<std::string> other_values(const Parameter& row) {

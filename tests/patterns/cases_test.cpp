@@ -12,21 +12,27 @@ namespace orrery::test {
 
 namespace {
 
+void check_case(const std::filesystem::path& file, const std::string& variant) {
+  const auto scenario = load_scenario(file.string(), {.variant = variant, .overrides = {}});
+  INFO((scenario ? scenario->title : scenario.error().str()));
+  REQUIRE(scenario);
+  if (variant.empty() && !scenario->variants.empty()) {
+    for (const Variant& one : scenario->variants) check_case(file, one.id);
+    return;
+  }
+  const std::uint64_t seeds = scenario->nemesis ? 30 : 4;
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    INFO("orrery run " << file << " --seed " << seed << " " << variant);
+    const auto result = launch([&] { return run_scenario(*scenario, {.seed = seed, .until = {}, .sinks = {}}); });
+    CHECK((result && verdict_of(*result) == Verdict::held));
+  }
+}
+
 void check_cases(const std::filesystem::path& folder) {
   namespace fs = std::filesystem;
   const std::set<fs::path> files(fs::directory_iterator{folder}, fs::directory_iterator{});
   REQUIRE_FALSE(files.empty());
-  for (const fs::path& file : files) {
-    const auto scenario = load_scenario(file.string());
-    INFO((scenario ? scenario->title : scenario.error().str()));
-    REQUIRE(scenario);
-    const std::uint64_t seeds = scenario->nemesis ? 30 : 4;
-    for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
-      INFO("orrery run " << file << " --seed " << seed);
-      const auto result = launch([&] { return run_scenario(*scenario, {.seed = seed, .until = {}, .sinks = {}}); });
-      CHECK((result && verdict_of(*result) == Verdict::held));
-    }
-  }
+  for (const fs::path& file : files) check_case(file, {});
 }
 
 }  // namespace

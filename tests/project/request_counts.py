@@ -7,13 +7,14 @@ import tempfile
 import unittest
 from pathlib import Path
 
-USER = ("user: { kind: client, count: 2, arrivals: poisson rate=50/s, keys: uniform items=5, mix: { get: 50%, put: 50% },"
-        " calls: { front: { timeout: 100ms, retry: {} } } }")
+USER = ("user: { kind: client, count: 2, arrivals: poisson rate=50/s, keys: uniform items=5,"
+        " mix: { get: 50%, put: 50% }, calls: { front: { timeout: 100ms, retry: {} } } }")
 STORE = "store: { kind: service, data: key-value, workers: 16, service_time: 1ms }"
 
 STALE = {
-    "cache": ["front: { kind: service, count: 2, workers: 16, calls: { store: { timeout: 50ms, cache: { ttl: 1s } } } }",
-              STORE],
+    "cache": [
+        "front: { kind: service, count: 2, workers: 16, calls: { store: { timeout: 50ms, cache: { ttl: 1s } } } }",
+        STORE],
     "read model behind a topic": [
         "front: { kind: query-router, primary: store, calls: { store: { timeout: 50ms }, page: { timeout: 50ms } } }",
         STORE, "relay: { kind: relay, follows: store, publishes_to: news }", "news: { kind: broker, partitions: 3 }",

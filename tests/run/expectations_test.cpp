@@ -281,7 +281,7 @@ TEST_CASE("an invariant that could not be fully checked is neither held nor fail
   const Expectation all = expect(ExpectationKind::invariants, "all");
   const Finding found = judged.find(all, 10_s, {safety, doubtful});
   CHECK(found.verdict == Verdict::undecided);
-  CHECK(found.figure == "could not be fully checked: linearizability");
+  CHECK(found.figure == "not checked: linearizability");
   safety.breach_count = 1;
   CHECK(judged.find(all, 10_s, {safety, doubtful}).verdict == Verdict::failed);
 }

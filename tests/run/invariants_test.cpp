@@ -2,6 +2,8 @@
 
 #include <catch2/catch.hpp>
 
+#include "services/calls/policies.h"
+
 namespace orrery::test {
 
 namespace {
@@ -52,8 +54,9 @@ void place(Scenario& scenario, const std::string& group, const NodeKind& kind, i
   Group added;
   added.name = group;
   added.kind = &kind;
+  added.count = count;
   added.values = ParameterValues(kNone);
-  for (const std::string& target : called) added.values.add_call({target, {}});
+  for (const std::string& target : called) added.values.add_call({target, ParameterValues(call_policies)});
   scenario.groups.push_back(added);
   for (int i = 1; i <= count; ++i) {
     Scenario::Placement placement;
@@ -61,6 +64,14 @@ void place(Scenario& scenario, const std::string& group, const NodeKind& kind, i
     placement.node = group + "-" + std::to_string(i);
     scenario.placements.push_back(placement);
   }
+}
+
+const Scenario& linked(Scenario& scenario) {
+  std::vector<GroupSpec> groups;
+  for (const Group& group : scenario.groups)
+    groups.push_back({group.name, group.kind, group.values, std::vector<NodeId>(group.count)});
+  scenario.groups.front().values.set_system(std::make_shared<const SystemGraph>(std::move(groups)));
+  return scenario;
 }
 
 }  // namespace
@@ -73,7 +84,7 @@ TEST_CASE("a group's checkers know its nodes and the clients that call it, and n
   place(scenario, "left", server, 2);
   place(scenario, "right", server, 1);
   place(scenario, "writer", client, 2, {"left", "right"});
-  const Invariants invariants(scenario);
+  const Invariants invariants(linked(scenario));
   REQUIRE(invariants.checkers().size() == 2);
   const auto group = [&](std::size_t i) { return dynamic_cast<const Probe&>(*invariants.checkers()[i]).group(); };
   CHECK(group(0).name == "left");
@@ -90,7 +101,7 @@ TEST_CASE("a checker sees the Records of its group, of the group's clients and o
   place(scenario, "left", server, 1);
   place(scenario, "right", server, 1);
   place(scenario, "writer", client, 1, {"right"});
-  Invariants invariants(scenario);
+  Invariants invariants(linked(scenario));
   std::vector<Record> records(4);
   for (std::uint64_t i = 0; i < records.size(); ++i) records[i].id = RecordId{i + 1};
   records[0].node = NodeId{2};
@@ -113,7 +124,7 @@ TEST_CASE("findings of one name are one, with the first few violations and doubt
   Scenario scenario;
   place(scenario, "left", server, 1);
   place(scenario, "right", server, 1);
-  Invariants invariants(scenario);
+  Invariants invariants(linked(scenario));
   Record record{};
   record.node = NodeId{1};
   for (int i = 0; i < 8; ++i) invariants.on_batch({std::span(&record, 1), {}});

@@ -8,6 +8,7 @@ namespace orrery {
 
 std::vector<NodeId> first_nodes_of_groups(const RunInfo& info) {
   std::vector<NodeId> first;
+  first.reserve(info.nodes.size());
   for (std::uint32_t node = 0; node < info.nodes.size(); ++node)
     first.push_back(node > 0 && info.nodes[node].group == info.nodes[node - 1].group ? first.back() : NodeId{node});
   return first;

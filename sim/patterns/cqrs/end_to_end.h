@@ -40,13 +40,13 @@ class EndToEnd final : public Checker {
   CheckedNodes clients_, stores_, relays_, views_;
   ChangesArrive arrivals_;  // tells lost changes from those in flight
   bool has_fault_struck_ = false;
-  FlatTable<bool> writes_;            // by operation: invoked and not yet confirmed
-  std::vector<Record> confirmed_;     // their `ok`
-  FlatTable<std::uint64_t> stored_;   // by operation: its change, a digest of entity and version
-  FlatTable<bool> published_;         // by change and relay
-  FlatTable<bool> ever_published_;    // by change
+  FlatTable<bool> writes_;              // by operation: invoked and not yet confirmed
+  std::vector<Record> confirmed_;       // their `ok`
+  FlatTable<std::uint64_t> stored_;     // by operation: its change, a digest of entity and version
+  FlatTable<bool> published_;           // by change and relay
+  FlatTable<bool> ever_published_;      // by change
   std::vector<FlatTable<bool>> shown_;  // by view and change
-  FlatTable<bool> ever_shown_;        // by change
+  FlatTable<bool> ever_shown_;          // by change
 };
 
 }  // namespace orrery

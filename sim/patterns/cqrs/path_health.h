@@ -44,13 +44,13 @@ class PathHealth {
   void disturb_until(Instant time);
 
   std::set<NodeId> nodes_;
-  Duration delay_ = Duration::seconds(1);  // plus the configured intervals and delays
-  Duration failover_;                      // allowed for elections and reconnects after a fault
-  Duration timeout_;                       // the longest that is configured
-  Duration longest_;                       // latency of a change that met no fault
-  std::multimap<NameId, Instant> faults_;  // in force, with their start
-  std::set<NodeId> down_;                  // or paused, or not started yet
-  std::set<NodeId> blocking_;              // topics that block their publishers
+  Duration delay_ = Duration::seconds(1);                    // plus the configured intervals and delays
+  Duration failover_;                                        // allowed for elections and reconnects after a fault
+  Duration timeout_;                                         // the longest that is configured
+  Duration longest_;                                         // latency of a change that met no fault
+  std::multimap<NameId, Instant> faults_;                    // in force, with their start
+  std::set<NodeId> down_;                                    // or paused, or not started yet
+  std::set<NodeId> blocking_;                                // topics that block their publishers
   std::map<std::pair<NodeId, std::int64_t>, Instant> open_;  // start of a transaction, by producer and partition
   std::deque<std::pair<Instant, Instant>> ended_;            // start and end of the recent transactions
   bool was_disturbed_ = false;

@@ -21,7 +21,7 @@ using namespace cqrs;
 namespace {
 
 constexpr Name kRelaying{"relaying"}, kSaveDue{"position-due"}, kConfirmDue{"confirm-due"};
-constexpr Name kDeliveryDue{"delivery-due"};
+constexpr Name kDeliveryDue{"relay-delivery-due"};
 constexpr Name kRelayDraws{"relay-time"};
 constexpr Name kPositionCell{"relay-position"};
 constexpr Duration kFeedWait = Duration::milliseconds(500);

@@ -220,7 +220,9 @@ void CommandHandler::answer(Context& ctx, std::int64_t number, Result result, bo
   const ServiceCall& call = command.call;
   timers_.take(table_key(command.timer));
   ctx.cancel_timer(command.timer);
-  if (result.status == AnswerStatus::ok && call.operation.what != client_history::kGet)
+  // A direct client's own history already holds the acknowledgement.
+  const bool is_direct = command.from == call.origin.client && call.origin.answered_to != kRedeliverable;
+  if (result.status == AnswerStatus::ok && call.operation.what != client_history::kGet && !is_direct)
     ctx.record(kCommandAcknowledged, command.from, call.origin.operation, call.idempotency_key,
                index(call.origin.client));
   server_.respond(ctx, command.from, {.to = call.from, .result = result, .has_effect = has_effect});

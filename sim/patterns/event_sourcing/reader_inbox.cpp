@@ -64,12 +64,17 @@ class ReaderInbox final : public EventInbox, private EventSink {
   const Entry* take(Context& ctx) override {
     while (!queue_.empty() && !queue_.front().entry) pop(ctx);
     ctx.expose(cqrs::kBehind, std::ssize(queue_));
-    return queue_.empty() || is_paused_ || ctx.is_stopping() ? nullptr : &*queue_.front().entry;
+    return queue_.empty() || is_paused_ || ctx.is_stopping() ? nullptr : front_entry();
+  }
+
+  const Entry* front_entry() const {
+    const std::optional<Entry>& entry = queue_.front().entry;
+    return entry ? &*entry : nullptr;
   }
 
   void finish(Context& ctx, Verdict verdict) override {
     using Action = FailurePolicy::Action;
-    const Entry& entry = *queue_.front().entry;
+    const Entry& entry = *front_entry();
     FailedAttempts::Decision decision{verdict == Verdict::park ? Action::dead_letter : Action::skip};
     const std::int64_t attempts = failed_.count() + 1;
     if (verdict == Verdict::retry) decision = failed_.add(ctx, policy_);

@@ -5,6 +5,7 @@
 #include <cstdint>
 
 #include "core/observed.h"
+#include "kit/store_operations.h"
 #include "patterns/publish_subscribe/kafka/assignment.h"
 
 namespace orrery::pubsub {
@@ -15,7 +16,7 @@ constexpr std::int32_t partition_in(std::int64_t place) { return static_cast<std
 constexpr std::int64_t offset_in(std::int64_t place) { return place / 1000; }
 
 inline constexpr Name kAddPartitions{"add-partitions"};  // an operator's order; its value: how many there shall be
-inline constexpr Name kPublish{"publish"};               // a client's operation; ok: it is kept as `acks` asks for
+using store_operations::kPublish;                        // a client's operation; ok: it is kept as `acks` asks for
 
 inline constexpr Word kLeading{"leading", Standing::in_charge};
 inline constexpr Word kCopying{"copying"};

@@ -55,8 +55,8 @@ class TopicLogs {
 
   // It holds pointers into itself, which a move keeps valid.
   TopicLogs() = default;
-  TopicLogs(TopicLogs&&) = default;
-  TopicLogs& operator=(TopicLogs&&) = default;
+  TopicLogs(TopicLogs&&) noexcept = default;
+  TopicLogs& operator=(TopicLogs&&) noexcept = default;
 
   void on_start(const RunInfo& info);
   // Returns the log that the Record truncated, if any; it now ends at `truncated_to()`.

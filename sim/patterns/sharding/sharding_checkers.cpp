@@ -229,7 +229,13 @@ void RedirectsBounded::on_batch(const RecordBatch& batch) {
     if (record.kind != RecordKind::event || !callers_.position(record.node)) continue;
     const auto key = static_cast<std::uint64_t>(Digest().add(record.a).add(record.c).add(index(record.node)).value());
     // A retry further upstream begins a new call for the same operation, again with attempt 1.
-    if (record.name == calls::kAttempted.id()) latest_.take(key);
+    if (record.name == calls::kAttempted.id()) {
+      Attempt attempt{record.b, 0};
+      // Such calls can overlap, and each of them may be redirected.
+      if (const Attempt* known = latest_.find(key); known != nullptr && known->number == record.b)
+        attempt.redirects = known->redirects - redirects_max_;
+      latest_.set(key, attempt);
+    }
     if (record.name != calls::kRedirected.id() || divided_.contains(key_of(record.a, record.c))) continue;
     exercise();
     Attempt attempt;

@@ -124,7 +124,10 @@ bool migrates_through_calls(const GroupSpec* capture) {
   const auto calls_others = [&](const GroupSpec* caller) {
     return std::ranges::any_of(caller->values.calls(), [&](const Call& call) {
       const GroupSpec& target = *system_of(capture->values).find(call.target);
-      return !is_service(target) || target.values.word("data") != "key-value";
+      // A bulk copy bypasses the change feed, which the consumers of a new service must see in full.
+      const bool is_followed =
+          &call != caller->values.calls().data() && !system_of(capture->values).consumers_of(target).empty();
+      return !is_service(target) || target.values.word("data") != "key-value" || is_followed;
     });
   };
   return calls_others(capture) || std::ranges::any_of(facades_of(*capture), calls_others);

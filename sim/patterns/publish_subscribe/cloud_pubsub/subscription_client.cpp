@@ -9,7 +9,7 @@ namespace {
 
 constexpr Name kStreamDue{"stream-due"};  // the stream to the topic is renewed
 constexpr Name kLeasesDue{"leases-due"};  // deadlines are extended
-constexpr Name kReconnectDraws{"reconnect"};
+constexpr Name kReconnectDraws{"resubscribe-backoff"};
 constexpr Duration kStreamRenewal = Duration::seconds(5);
 constexpr RetryPolicy kReconnect{0, {Duration::milliseconds(50), Duration::seconds(1)}, Jitter::none};
 

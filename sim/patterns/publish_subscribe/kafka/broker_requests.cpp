@@ -36,7 +36,7 @@ std::int32_t Broker::partition_for(const MessageBatch& batch, std::int32_t topic
   const std::int32_t topics = cluster_.topics;
   if (partitions() > cluster_.partitions)
     for (std::int32_t n = topic; n < partitions(); n += topics)
-      if (partition(n).replica.log().has_request(*batch.request)) return n;
+      if (batch.request && partition(n).replica.log().has_request(*batch.request)) return n;
   return partition_of(batch.messages->front().key, partitions() / topics) * topics + topic;
 }
 

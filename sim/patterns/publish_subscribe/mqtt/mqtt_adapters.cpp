@@ -154,11 +154,15 @@ std::string mqtt_consumer_misfit(const GroupSpec& consumer) {
       topic_of(consumer.values, consumer.values.has("follows") ? "follows" : "subscribes_to");
   if (filter.empty()) return {};
   if (!is_valid_filter(filter))
-    return fmt::format("'{}' subscribes to the invalid filter '{}': + must be a whole level, and # must be the whole "
-                       "last level", consumer.name, filter);
+    return fmt::format(
+        "'{}' subscribes to the invalid filter '{}': + must be a whole level, and # must be the whole "
+        "last level",
+        consumer.name, filter);
   if (split_shared(filter).group.empty()) return {};
-  return fmt::format("'{}' cannot use the shared subscription '{}', because each of its instances needs every message; "
-                     "use '{}'", consumer.name, filter, split_shared(filter).filter);
+  return fmt::format(
+      "'{}' cannot use the shared subscription '{}', because each of its instances needs every message; "
+      "use '{}'",
+      consumer.name, filter, split_shared(filter).filter);
 }
 
 }  // namespace

@@ -11,7 +11,7 @@ namespace orrery::pubsub {
 
 namespace {
 
-constexpr Name kConnectionDue{"connection-due"};  // a ping, or the next attempt to connect
+constexpr Name kConnectionDue{"connection-due"};                 // a ping, or the next attempt to connect
 constexpr Duration kConnectInterval = Duration::seconds(1);      // unless reconnect_after is longer
 constexpr Duration kConnectPatienceMax = Duration::seconds(30);  // Paho's connection timeout
 
