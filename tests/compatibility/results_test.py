@@ -43,8 +43,16 @@ class Results(ProgramTest):
             self.assertIn("not reused", self.batch(self.text.replace(old, new), "--seeds=1..1", "--out=old").stderr)
         self.assertEqual(self.sql(OLD, "SELECT count(*) FROM runs"), [(14,)])
 
-    def test_rerun_reproduces_a_stored_run(self):
-        self.assertIn("e33596ffddba1cda42c2db9b247f5aed", self.orrery("rerun", "old", "--level", 3).stdout)
+    def test_rerun_of_a_released_run_reports_the_corrected_model(self):
+        """The crashed leader resets its connections when it restarts; it did not in the release."""
+        done = self.orrery("rerun", "old", "--level", 3, codes=(1,))
+        self.assertIn("e33596ffddba1cda42c2db9b247f5aed", done.stderr)
+        self.assertIn("0.1.0 (f0f4e28)", done.stderr)
+        self.assertIn("all held", done.stdout)
+
+    def test_rerun_reproduces_a_run_added_to_a_released_database(self):
+        self.batch(self.text, "--seeds", "6..6", "--out", "old")
+        self.assertIn("all held", self.orrery("rerun", "old", "--level", 3, "--seed", 6).stdout)
 
     def test_rerun_names_both_versions_if_the_run_differs(self):
         self.batch(self.text, "--seeds", "6..6", "--out", "old")

@@ -3,6 +3,13 @@ import unittest
 
 from harness import RELEASED, ProgramTest
 
+# Its expectation relies on a restarted node that keeps its old connections open.
+CORRECTED_VERDICTS = {"publish-subscribe/last-will"}
+
+
+def fingerprints_in(path):
+    return {name: rest for name, *rest in map(str.split, path.read_text().splitlines()) if name != "#"}
+
 
 class Scenarios(ProgramTest):
     def test_every_released_file_is_valid(self):
@@ -14,10 +21,11 @@ class Scenarios(ProgramTest):
 
     def test_files_with_renamed_settings_give_the_released_fingerprints(self):
         scenarios = self.unpack_scenarios("f0f4e28")
-        for line in (RELEASED / "fingerprints.f0f4e28.txt").read_text().splitlines():
-            name, *fingerprints = line.split()
+        expected = fingerprints_in(RELEASED / "fingerprints.f0f4e28.txt")
+        expected |= fingerprints_in(RELEASED.parent / "corrected_fingerprints.txt")
+        for name, fingerprints in expected.items():
             with self.subTest(name):
-                runs = self.json("run", scenarios / f"{name}.yaml", codes=(0,))["runs"]
+                runs = self.json("run", scenarios / f"{name}.yaml", codes=(int(name in CORRECTED_VERDICTS),))["runs"]
                 self.assertEqual([run["fingerprint"] for run in runs], fingerprints)
 
     def test_versioned_row(self):

@@ -3,4 +3,4 @@ title: A mistake
 run_for: 10s
 system: { server: { kind: raft, count: 3 } }
 faults:
-  - { id: dies, at: 2s, kill: leader of server }
+  - { id: lags, at: 2s, latency: server <-> server }
