@@ -1,5 +1,5 @@
 orrery: 1
-title: "Microservices: one order crosses all eight patterns of a shop"
+title: "Microservices: one order in a shop crosses all eight patterns"
 patterns: [ambassador, circuit-breaker, strangler-fig, sharding, leader-election, event-sourcing, publish-subscribe, cqrs]
 terms: [microservice, circuit breaker, shard, event sourcing, read model]
 story: >

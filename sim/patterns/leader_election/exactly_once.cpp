@@ -77,13 +77,24 @@ void ExactlyOnce::judge() {
   std::int64_t effect = known->second;
   if (request != operation) {
     const std::int64_t first = effects_.try_emplace(operation, applied.a).first->second;
-    const bool is_update = is_new && updates_.contains(static_cast<std::uint64_t>(applied.b));
-    if (is_update && executed_.is_duplicate(applied.node, {applied.peer, applied.b}, request.number)) effect = first;
+    if (is_new && is_update(operation) &&
+        executed_.is_duplicate(applied.node, {applied.peer, applied.b}, request.number))
+      effect = first;
   }
   if (effect == applied.a) return;
   violate(applied, servers_.name(applied.node) + " executes " + text(operation) + " at entry " +
                        std::to_string(applied.a) + ", although entry " + std::to_string(effect) +
                        " already executed it");
+}
+
+// Remembered from its first execution, because a duplicate may come after the operation has ended.
+bool ExactlyOnce::is_update(const Request& operation) {
+  const auto number = static_cast<std::uint64_t>(operation.number);
+  if (const auto client = clients_.position(operation.client)) {
+    const auto open = open_[*client].find(operation.number);
+    if (open != open_[*client].end() && open->second) updates_.set(number, true);
+  }
+  return updates_.contains(number);
 }
 
 void ExactlyOnce::take_client(const Record& record, std::size_t client) {
@@ -94,7 +105,6 @@ void ExactlyOnce::take_client(const Record& record, std::size_t client) {
   }
   if (record.kind == RecordKind::invoked) {
     open.emplace(record.a, record.name != client_history::kGet.id());
-    if (record.name != client_history::kGet.id()) updates_.set(static_cast<std::uint64_t>(record.a), true);
     return;
   }
   const auto ended = open.extract(record.a);

@@ -55,6 +55,7 @@ class ExactlyOnce final : public Checker {
   void take_server(const Record& record);
   void take_client(const Record& record, std::size_t client);
   void judge();
+  bool is_update(const Request& operation);
   std::string text(const Request& request) const;
 
   CheckedNodes servers_;
