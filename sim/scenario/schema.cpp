@@ -108,9 +108,11 @@ Json value_schema(const Parameter& parameter) {
     case ParameterType::size: return pattern(kSize);
     case ParameterType::bandwidth: return pattern(kBandwidth);
     case ParameterType::choice: return choice_schema(parameter);
-    case ParameterType::name:
-    case ParameterType::group_name: return pattern(kName);
-    case ParameterType::text: return {{"type", {"string", "number", "boolean"}}};
+    case ParameterType::name: return pattern(kName);
+    case ParameterType::group_name: return pattern(std::string(kName) + "(/.+)?");
+    case ParameterType::text:
+      if (parameter.path == "topics") return {{"type", {"string", "array"}}};
+      return {{"type", {"string", "number", "boolean"}}};
     case ParameterType::trace: return {{"type", "string"}};
     case ParameterType::distribution: return distribution_schema();
     case ParameterType::form: return forms_schema(*parameter.forms);

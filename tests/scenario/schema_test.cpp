@@ -209,6 +209,11 @@ TEST_CASE("the schema refuses what an editor should underline") {
   }
 }
 
+TEST_CASE("the schema takes a list of topics and a link to one of them") {
+  CHECK(is_valid_text(kHead + "system:\n  news: { kind: broker, topics: [orders, mails] }\n"
+                              "  mailer: { kind: consumer, subscribes_to: news/mails }\n"));
+}
+
 TEST_CASE("the schema takes every form of the language") {
   CHECK(is_valid_text(kHead + R"(patterns: [leader-election]
 network:
