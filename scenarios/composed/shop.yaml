@@ -10,7 +10,7 @@ story: >
   topic (news), and a read model (page) shows them to the customers who query their orders (viewer).
 result: >
   {success_rate of browser} of the orders were confirmed, and the read model showed {changes_shown of page} orders.
-  Every confirmed order was stored, published and shown exactly once.
+  Every confirmed order was published, and was stored and shown exactly once.
 run_for: 30s
 network: { preset: lan, stream: { retransmit_limit: 1s } }
 
