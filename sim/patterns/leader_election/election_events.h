@@ -3,13 +3,11 @@
 #pragma once
 
 #include "core/observed.h"
+#include "services/election/candidate_events.h"
 
 namespace orrery::election {
 
-inline constexpr Word kFollower{"follower"};
 inline constexpr Word kPreCandidate{"pre-candidate", Standing::undecided};
-inline constexpr Word kCandidate{"candidate", Standing::undecided};
-inline constexpr Word kLeader{kLeaderRole, Standing::in_charge};
 inline constexpr Word kRoles[] = {kFollower, kPreCandidate, kCandidate, kLeader};
 
 inline constexpr Field kRole{kRoleField, ValueType::name, kRoles};
