@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include "core/input_files.h"
 #include "core/text_lines.h"
 #include "core/value_text.h"
 #include "core/words.h"
@@ -50,7 +51,7 @@ Read<double> number(const Arguments& arguments, std::string_view key, bool above
 
 // One duration a line, or one number in seconds. Blank lines count for nothing.
 Read<Distribution> read_samples(std::string_view file, std::string_view directory) {
-  const std::filesystem::path path = std::filesystem::path(directory) / file;
+  const std::filesystem::path path = input_file(directory, file);
   const auto lines = read_lines(path);
   if (!lines) return tl::unexpected(ValueError{fmt::format("file: cannot read {}", in_quotes(path.generic_string()))});
   std::vector<double> samples;

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "core/input_files.h"
 #include "core/text_lines.h"
 #include "core/trace.h"
 
@@ -120,7 +121,7 @@ class TraceReader {
 }  // namespace
 
 Read<std::shared_ptr<const Trace>> read_trace(std::string_view file, std::string_view directory) {
-  const std::filesystem::path path = std::filesystem::path(directory) / file;
+  const std::filesystem::path path = input_file(directory, file);
   const auto lines = read_lines(path);
   if (!lines) return tl::unexpected(ValueError{fmt::format("cannot read {}", in_quotes(path.generic_string()))});
   TraceReader reader(path.generic_string());

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/input_files.h"
 #include "core/value_text.h"
 #include "scenario/regions.h"
 #include "scenario/zones.h"
@@ -131,7 +132,7 @@ class NetworkReader {
   void read_file() {
     const auto name = fields_.value<std::string>("platform");
     if (!name) return;
-    const std::filesystem::path path = std::filesystem::path(load_.directory) / *name;
+    const std::filesystem::path path = input_file(load_.directory, *name, InputKind::platform);
     std::error_code error;
     const Place place = fields_.node("platform")->place;
     if (!std::filesystem::exists(path, error)) {
