@@ -7,7 +7,7 @@ ROOT = Path(__file__).resolve().parents[2]
 
 # A layer may include itself and the layers before it.
 LAYERS = """core faults kit services/protocol services/data services/calls services/clients services/server
-    services/events services/election services/metrics patterns scenario engine run reference run_file experiment
+    services/events services/coordination services/election services/metrics patterns scenario engine run reference run_file experiment
     export cli""".split()
 # What generic code may include of the patterns.
 PATTERN_INTERFACE = {"patterns/registry.h", "patterns/aliases.h"}

@@ -3,8 +3,19 @@
 #include <algorithm>
 
 #include "services/protocol/fence.h"
+#include "services/protocol/fencing_token.h"
 
 namespace orrery {
+
+namespace {
+
+void raise_to_token(std::map<std::int64_t, std::int64_t>& fences, const StoredEvent& event) {
+  if (!event.body.holds<FencingToken>()) return;
+  const FencingToken& token = *event.body.as<FencingToken>();
+  fences[token.election] = std::max(fences[token.election], token.token);
+}
+
+}  // namespace
 
 std::optional<Result> Data::fence_refusal(const Operation& operation) const {
   if (fences_.empty() || !operation.body.holds<Fence>()) return std::nullopt;
@@ -31,6 +42,15 @@ Result Data::carry_out(const Origin& origin, IdempotencyKey effect, const Operat
     return {};
   }
   if (const auto refusal = fence_refusal(operation)) return *refusal;
+  const bool has_token = operation.body.holds<FencingToken>() && !machine_->is_read(operation.what);
+  if (has_token) {
+    const FencingToken& token = *operation.body.as<FencingToken>();
+    if (const auto highest = fences_.find(token.election); highest != fences_.end() && token.token < highest->second) {
+      const Result rejection = stale_token_result(highest->second);
+      effects_.remember(origin, effect, operation.key, rejection);
+      return rejection;
+    }
+  }
   const std::size_t first = events.size();
   const Result result = machine_->decide(operation, events);
   // What was not begun may yet be, here or elsewhere.
@@ -38,6 +58,9 @@ Result Data::carry_out(const Origin& origin, IdempotencyKey effect, const Operat
   for (std::size_t i = first; i < events.size(); ++i) {
     events[i].origin = origin;
     events[i].effect = effect;
+    // The event carries the token to the disk, and to wherever the key moves.
+    if (has_token) events[i].body = operation.body;
+    raise_to_token(fences_, events[i]);
     machine_->evolve(events[i]);
   }
   effects_.remember(origin, effect, operation.key, result);
@@ -45,6 +68,7 @@ Result Data::carry_out(const Origin& origin, IdempotencyKey effect, const Operat
 }
 
 void Data::evolve(const StoredEvent& event) {
+  raise_to_token(fences_, event);
   machine_->evolve(event);
   effects_.remember(event.origin, event.effect, event.key, machine_->result_of(event));
   effects_.forget(event.origin);
