@@ -1,3 +1,3 @@
 orrery_library(experiment
   LINKS orrery_run orrery_run_file
-  PRIVATE_LINKS Boost::headers)
+  PRIVATE_LINKS Boost::headers PkgConfig::xxhash SQLite::SQLite3)
