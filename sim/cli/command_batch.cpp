@@ -93,6 +93,8 @@ tl::expected<experiment::Question, std::string> question_of(const BatchOptions& 
     question.seeds = {1, 100};
   }
   if (!options.variant.empty()) question.variant = options.variant;
+  if (!options.baseline.empty() || !options.vary.empty()) question.baseline = options.baseline;
+  if (!options.every.empty()) question.every = options.every;
   if (!options.measures.empty()) question.measures = options.measures;
   if (!options.seeds.empty()) question.seeds = *experiment::read_seeds(options.seeds);
   // What was published is for the levels that the file has.
@@ -121,6 +123,8 @@ std::string arguments_text(const BatchOptions& options) {
   for (const std::string& one : options.set) add("--set", one);
   for (const std::string& one : options.vary) add("--vary", one);
   for (const std::string& one : options.measures) add("--measure", one);
+  add("--every", options.every);
+  add("--baseline", options.baseline);
   add("--seeds", options.seeds);
   return text;
 }
@@ -166,7 +170,8 @@ void print_kept(const Experiment& experiment, const experiment::Store& store) {
         of_measure.emplace(one.seed, one.figure);
     }
     for (const experiment::KeptRun& run : store.runs(level, experiment.seeds)) {
-      if (!finished[run.seed - experiment.seeds.first]) continue;  // it is run again, for a measure that it lacks
+      if (!finished[experiment.seeds.position_of(run.seed).value_or(0)])
+        continue;  // it is run again, for a measure that it lacks
       Trial trial{level, run.seed, run.outcome, run.why, run.fingerprint, 0, {}};
       for (const auto& of_measure : figures) {
         if (!experiment::has_ended(run.outcome)) break;
@@ -179,9 +184,8 @@ void print_kept(const Experiment& experiment, const experiment::Store& store) {
 }
 
 // The seeds that were needed. The error is one line.
-tl::expected<experiment::SeedRange, std::string> run_all(const BatchOptions& options,
-                                                         const std::filesystem::path& folder,
-                                                         const Experiment& experiment, experiment::Store& store) {
+tl::expected<experiment::Seeds, std::string> run_all(const BatchOptions& options, const std::filesystem::path& folder,
+                                                     const Experiment& experiment, experiment::Store& store) {
   ProgressLine line;
   experiment::Execution execution;
   execution.jobs = options.jobs == 0 ? std::max(1u, std::thread::hardware_concurrency()) : options.jobs;
@@ -189,7 +193,7 @@ tl::expected<experiment::SeedRange, std::string> run_all(const BatchOptions& opt
   execution.limits.memory = ::sysconf(_SC_PHYS_PAGES) / 4 * 3 * ::sysconf(_SC_PAGESIZE);
   if (!options.part.empty()) execution.part = *read_part(options.part);
   if (!options.launcher.empty())
-    execution.gather = [&](experiment::SeedRange seeds) {
+    execution.gather = [&](const experiment::Seeds& seeds) {
       BatchOptions round = options;
       round.seeds = experiment::seeds_text(seeds);
       constexpr unsigned kTasks = 16;
@@ -229,6 +233,7 @@ ExitCode batch(const BatchOptions& options) {
   // What is precise enough takes all parts to tell.
   if (!options.part.empty()) experiment->precision.reset();
   if (const std::string error = merge(options, *experiment, *store); !error.empty()) return refuse("batch", error);
+  for (const std::string& note : experiment->notes) complain("note: " + note, "batch");
   for (const std::string& note : store->notes()) complain("note: " + note, "batch");
   const auto seeds = run_all(options, folder, *experiment, *store);
   if (!seeds) return refuse("batch", seeds.error());

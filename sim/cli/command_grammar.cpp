@@ -124,7 +124,8 @@ void CommandGrammar::add_run() {
       ->type_name("FILE");
   command.add_option("--seed", asked_.seed_text, "Random seed; the same seed gives the same run (default 1)")
       ->type_name("N");
-  command.add_option("--seeds", asked_.run.seeds, "Run a range of seeds, such as 1..300, and report which ones fail")
+  command
+      .add_option("--seeds", asked_.run.seeds, "Run many seeds, such as 1..300 or 1,5,9, and report which ones fail")
       ->type_name("A..B");
   command.add_option("--jobs", asked_.jobs_text, "Number of parallel runs with --seeds (default: one per processor)")
       ->type_name("N");
@@ -169,12 +170,16 @@ void CommandGrammar::add_batch() {
           "PATH=VALUE,...");
   command
       .add_option("--seeds", asked_.batch.seeds,
-                  "Seeds at which every level runs (default: the experiment's, or 1..100)")
+                  "Seeds for every level, such as 1..300 or 1,5,9 (default: the experiment's, or 1..100)")
       ->type_name("A..B");
   several("--measure", asked_.batch.measures,
           "Metric to record, such as 'p99 latency of client during 3s..10s as delay', where delay is its report label; "
           "may be repeated (default: the metrics in the scenario's result)",
           "FIGURE");
+  command.add_option("--every", asked_.batch.every, "Also plot each measure over time, in windows of this length")
+      ->type_name("DURATION");
+  command.add_option("--baseline", asked_.batch.baseline, "Level to compare the others with (default: the first)")
+      ->type_name("LEVEL");
   several("--set", asked_.batch.set, "Change a value of the scenario at every level; may be repeated", "PATH=VALUE");
   command.add_option("--variant", asked_.batch.variant, "Run only this variant of the scenario")->type_name("ID");
   command

@@ -58,6 +58,8 @@ struct BatchOptions {
   std::string part;                   // "2/8": that part alone; empty: all
   std::vector<std::string> merge;     // folders with the results of parts
   ColorChoice color = ColorChoice::automatic;
+  std::string baseline = {};  // the level to compare with; empty: the experiment's, or the first
+  std::string every = {};     // window length for measures over time
 };
 // Runs every level of an experiment at every seed that its results do not have yet, and tells what they come to.
 ExitCode batch(const BatchOptions& options);

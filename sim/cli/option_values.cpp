@@ -31,7 +31,7 @@ std::string check_word(std::string_view needs, const std::string& text, const st
 
 std::string check_range(const std::string& seeds) {
   if (experiment::read_seeds(seeds)) return "";
-  return fmt::format("--seeds needs FIRST..LAST such as 1..300, at most a million of them, found {}", in_quotes(seeds));
+  return fmt::format("--seeds needs {}, found {}", experiment::kSeedsForm, in_quotes(seeds));
 }
 
 std::string read_jobs(const std::string& text, unsigned& jobs) {
@@ -82,10 +82,10 @@ std::optional<experiment::Part> read_part(const std::string& text) {
   if (slash == std::string::npos) return std::nullopt;
   const auto number = experiment::read_seeds(text.substr(0, slash)),
              count = experiment::read_seeds(text.substr(slash + 1));
-  if (!number || !count || number->count() != 1 || count->count() != 1 || number->first < 1 ||
-      number->first > count->first)
+  if (!number || !count || number->count() != 1 || count->count() != 1 || (*number)[0] < 1 ||
+      (*number)[0] > (*count)[0])
     return std::nullopt;
-  return experiment::Part{number->first - 1, count->first};
+  return experiment::Part{(*number)[0] - 1, (*count)[0]};
 }
 
 std::string check_values(CommandGrammar& grammar) {

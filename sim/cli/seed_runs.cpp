@@ -206,7 +206,7 @@ class Medians {
 // What came of all seeds, on one screen.
 std::string short_text(const SeedRuns& runs, const std::vector<Tally>& tallies, const Tally& between,
                        const std::vector<Medians>& medians, const Paint& paint) {
-  const std::uint64_t seeds = runs.seeds.last - runs.seeds.first + 1;
+  const std::uint64_t seeds = runs.seeds.count();
   std::vector<Tally::RowText> rows;
   std::string replays, fingerprints;
   std::set<std::uint64_t> looked_at(between.looked_at().begin(), between.looked_at().end());
@@ -288,7 +288,7 @@ void print_comparisons(const Scenario& scenario, std::uint64_t seed,
 
 ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
   const std::size_t variants = runs.scenarios.size();
-  const std::size_t count = static_cast<std::size_t>(runs.seeds.last - runs.seeds.first + 1) * variants;
+  const std::size_t count = runs.seeds.count() * variants;
   std::vector<Tally> tallies;
   for (const Scenario& scenario : runs.scenarios) tallies.emplace_back(scenario);
   Scenario every_variant = runs.scenarios.front();
@@ -302,7 +302,7 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
       [&](std::size_t number) {
         return [&, number]() -> tl::expected<RunResult, std::string> {
           RunRequest request = runs.request;
-          request.seed = runs.seeds.first + number / variants;
+          request.seed = runs.seeds[number / variants];
           request.outline = &runs.outline;
           auto result = run_scenario(runs.scenarios[number % variants], request);
           if (result) std::erase_if(result->story, [](const StoryLine& line) { return !line.is_warning; });
@@ -311,7 +311,7 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
       },
       [&](std::size_t number, const tl::expected<RunResult, RunError>& result) {
         Tally& tally = tallies[number % variants];
-        const std::uint64_t seed = runs.seeds.first + number / variants;
+        const std::uint64_t seed = runs.seeds[number / variants];
         if (number % variants == 0) of_seed.clear();
         if (result) {
           tally.add(seed, *result);

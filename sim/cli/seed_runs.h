@@ -13,7 +13,7 @@
 namespace orrery::cli {
 
 struct SeedRuns {
-  experiment::SeedRange seeds;
+  experiment::Seeds seeds;
   unsigned jobs = 0;                // runs at a time; 0: as many as there are processors
   std::vector<Scenario> scenarios;  // one a variant; where there are none, one
   RunRequest request;               // but for the seed

@@ -22,14 +22,14 @@ struct Task {
 
 // Seed by seed, so that levels can be compared early: each run that the store lacks, with the part that it belongs to.
 template <class Take>
-void for_each_missing(const Experiment& experiment, const Store& store, SeedRange seeds, std::size_t parts,
+void for_each_missing(const Experiment& experiment, const Store& store, const Seeds& seeds, std::size_t parts,
                       const Take& take) {
   std::vector<std::vector<bool>> finished;
   for (std::size_t level = 0; level < experiment.levels.size(); ++level)
     finished.push_back(store.finished(level, seeds));
   for (std::uint64_t i = 0; i < seeds.count(); ++i)
     for (std::uint32_t level = 0; level < finished.size(); ++level)
-      if (!finished[level][i]) take(Task{level, seeds.first + i}, (i * finished.size() + level) % parts);
+      if (!finished[level][i]) take(Task{level, seeds[i]}, (i * finished.size() + level) % parts);
 }
 
 // Whether the system ended the run for reasons that need not be the run's own: for want of memory that others took, or
@@ -38,7 +38,7 @@ bool is_worth_another_try(const tl::expected<RunResult, RunError>& result) {
   return !result && result.error().kind == RunError::Kind::stopped && result.error().signal != SIGXCPU;
 }
 
-bool is_precise(const Experiment& experiment, const Store& store, SeedRange seeds) {
+bool is_precise(const Experiment& experiment, const Store& store, const Seeds& seeds) {
   for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
     std::vector<double> sample;
     for (const SeedFigure& one : store.figures(level, 0, seeds)) sample.push_back(one.figure);
@@ -56,7 +56,7 @@ class Batch {
       : experiment_(experiment), store_(store), execution_(execution) {}
 
   // Whether all runs of the seeds are there.
-  bool run(SeedRange seeds) {
+  bool run(const Seeds& seeds) {
     const auto [part, count] = execution_.part;
     std::vector<Task> tasks;
     for_each_missing(experiment_, store_, seeds, count, [&, own = part](const Task& task, std::size_t its) {
@@ -110,19 +110,19 @@ class Batch {
 
 }  // namespace
 
-std::vector<std::uint64_t> missing_by_part(const Experiment& experiment, const Store& store, SeedRange seeds,
+std::vector<std::uint64_t> missing_by_part(const Experiment& experiment, const Store& store, const Seeds& seeds,
                                            std::size_t parts) {
   std::vector<std::uint64_t> missing(parts);
   for_each_missing(experiment, store, seeds, parts, [&](const Task&, std::size_t part) { ++missing[part]; });
   return missing;
 }
 
-tl::expected<std::optional<SeedRange>, std::string> run_batch(const Experiment& experiment, Store& store,
-                                                              const Execution& execution) try {
+tl::expected<std::optional<Seeds>, std::string> run_batch(const Experiment& experiment, Store& store,
+                                                          const Execution& execution) try {
   constexpr std::uint64_t kFirstLook = 32;  // seeds after which the precision is looked at, and then twice as many ...
   Batch batch(experiment, store, execution);
-  SeedRange seeds = experiment.seeds;
-  if (experiment.precision) seeds.last = std::min(experiment.seeds.last, seeds.first + kFirstLook - 1);
+  Seeds seeds = experiment.seeds;
+  if (experiment.precision) seeds = experiment.seeds.prefix(kFirstLook);
   for (;;) {
     if (execution.gather)
       if (auto gathered = execution.gather(seeds); !gathered) return tl::unexpected(gathered.error());
@@ -131,8 +131,8 @@ tl::expected<std::optional<SeedRange>, std::string> run_batch(const Experiment& 
       return tl::unexpected(fmt::format("{}; {} runs are saved; repeat the command to resume", batch.error(),
                                         batch.progress().kept + batch.progress().done));
     }
-    if (seeds.last == experiment.seeds.last || is_precise(experiment, store, seeds)) break;
-    seeds.last = std::min(experiment.seeds.last, seeds.last + seeds.count());
+    if (seeds.count() == experiment.seeds.count() || is_precise(experiment, store, seeds)) break;
+    seeds = experiment.seeds.prefix(2 * seeds.count());
   }
   store.conclude();
   return seeds;

@@ -36,16 +36,16 @@ struct Execution {
   Part part = {};
   // Brings runs of these seeds into the store that other machines carry out: what is missing afterwards is run here.
   // The error is one line.
-  std::function<tl::expected<void, std::string>(SeedRange seeds)> gather = {};
+  std::function<tl::expected<void, std::string>(const Seeds& seeds)> gather = {};
 };
 
 // How many runs of each part the store does not hold yet.
-std::vector<std::uint64_t> missing_by_part(const Experiment& experiment, const Store& store, SeedRange seeds,
+std::vector<std::uint64_t> missing_by_part(const Experiment& experiment, const Store& store, const Seeds& seeds,
                                            std::size_t parts);
 
 // The seeds that were needed: all, or as many as give the precision that is asked for. Nothing where it was told to
 // stop. The store is concluded then. The error is one line; whatever was finished is kept in any case.
-tl::expected<std::optional<SeedRange>, std::string> run_batch(const Experiment& experiment, Store& store,
-                                                              const Execution& execution);
+tl::expected<std::optional<Seeds>, std::string> run_batch(const Experiment& experiment, Store& store,
+                                                          const Execution& execution);
 
 }  // namespace orrery::experiment

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "experiment/seeds.h"
 #include "kit/metric.h"
 #include "scenario/scenario.h"
 
@@ -33,13 +34,21 @@ struct Measure {
   std::string name;          // for people: "time without a leader"; where it has none, its text
 };
 
-struct SeedRange {
-  std::uint64_t first = 1, last = 1;  // both included
-  std::uint64_t count() const { return last - first + 1; }
+// A measure over time. Each window is an ordinary measure: Experiment::measures[first + i] covers windows[i].
+struct TimeSeries {
+  struct Window {
+    Duration begin, end;  // from the start of the run
+  };
+  std::size_t measure = 0;  // the same metric over all windows together
+  std::size_t first = 0;
+  std::vector<Window> windows = {};
 };
-// "1..300" or "7", first <= last, at most a million seeds.
-std::optional<SeedRange> read_seeds(const std::string& text);
-std::string seeds_text(SeedRange seeds);
+
+// One dimension of the grid of levels. The levels are all combinations, with the last factor changing fastest.
+struct Dimension {
+  std::string path, name;           // "system.server.count", "count"
+  std::vector<std::string> values;  // of that path
+};
 
 // A figure that was published, for one level.
 struct Published {
@@ -62,13 +71,20 @@ struct Experiment {
   std::string story;               // may be empty
   std::vector<std::string> paths;  // what is varied: settings, `variant`, `scenario`
   std::vector<Level> levels;       // at least one
-  std::vector<Measure> measures;   // at least one
-  SeedRange seeds;
+  std::vector<Measure> measures;   // at least one; the windows of time series come last
+  Seeds seeds;
   // Fewer seeds will do once the interval of every mean of the first measure is within this share of it.
   std::optional<double> precision;
   bool is_judged = true;  // held to what the scenario expects
   std::string source;     // of what was published
   std::vector<Published> published;
+  std::size_t baseline = 0;  // the level that the tables compare the others with
+  std::vector<Dimension> factors = {};
+  std::vector<TimeSeries> series = {};
+  std::vector<std::string> notes = {};  // what the user may not expect about this plan, one line each
+
+  // Number of measures that are not windows of a time series.
+  std::size_t scalar_measures() const { return series.empty() ? measures.size() : series.front().first; }
 };
 
 // One run: a level at a seed.

@@ -67,8 +67,7 @@ class QuestionReader {
       out_.seeds = *seeds;
     else
       load_.reporter.error(fields_.place_of("seeds"),
-                           fmt::format("seeds: expected FIRST..LAST such as 1..300, at most a million seeds, found {}",
-                                       in_quotes(given)));
+                           fmt::format("seeds: expected {}, found {}", kSeedsForm, in_quotes(given)));
   }
 
   // `{ system.server.count: [3, 5, 7] }`; of several paths, the values that stand in one place belong together.

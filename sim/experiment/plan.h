@@ -36,10 +36,12 @@ struct Question {
   std::vector<std::pair<std::string, std::string>> set;  // at every level
   std::vector<Factor> vary;                              // every combination of their rows is a level
   std::vector<std::string> measures;  // "p99 latency of client as delay"; empty: the figures of the scenario's sentence
-  SeedRange seeds;
+  Seeds seeds;
   std::optional<double> precision;  // as Experiment has them
   bool is_judged = true;
   std::vector<PublishedText> published;
+  std::string baseline = {};  // a level; empty: the first
+  std::string every = {};     // a duration: every measure is also recorded in windows of this length
 };
 
 // The error is the text to show, with its final newline.

@@ -55,7 +55,7 @@ void merge_parts(const fs::path& parts, const Experiment& experiment, Store& sto
 }  // namespace
 
 tl::expected<void, std::string> run_on_slurm(const SlurmArray& array, const Experiment& experiment, Store& store,
-                                             SeedRange seeds) {
+                                             const Seeds& seeds) {
   constexpr int kTries = 3;  // submissions in a row that bring nothing
   const fs::path parts = fs::absolute(array.folder) / "parts", script = parts / "task.sh";
   std::error_code error;

@@ -25,6 +25,6 @@ struct SlurmArray {
 // submitted again: it goes on where it was. Partition, account and limits are what Slurm's own variables say
 // (SBATCH_PARTITION ...). Blocks until all runs are there, or submitting brings no more of them; the error is one line.
 tl::expected<void, std::string> run_on_slurm(const SlurmArray& array, const Experiment& experiment, Store& store,
-                                             SeedRange seeds);
+                                             const Seeds& seeds);
 
 }  // namespace orrery::experiment

@@ -152,20 +152,18 @@ class Store::Impl {
     add_figure_.emplace(*database_, "INSERT OR REPLACE INTO figures VALUES (?,?,?,?)");
   }
 
-  std::vector<bool> finished(std::size_t level, SeedRange seeds) {
+  std::vector<bool> finished(std::size_t level, const Seeds& seeds) {
     std::vector<std::uint32_t> figures(seeds.count());
     for (const std::int64_t measure : measures_) {
       Statement known(*database_, "SELECT seed FROM figures WHERE measure = ? AND level = ? AND seed BETWEEN ? AND ?");
       known.bind(1, measure).bind(2, levels_[level]);
-      bind_seeds(known, 3, seeds);
-      while (known.step()) ++figures[position(known.number(0), seeds)];
+      for_each_row(known, 3, seeds, [&] { ++figures[position(known.number(0), seeds)]; });
     }
     std::vector<bool> finished(seeds.count());
     for (std::size_t i = 0; i < finished.size(); ++i) finished[i] = figures[i] == measures_.size();
     Statement broken(*database_, "SELECT seed FROM runs WHERE level = ? AND seed BETWEEN ? AND ? AND fingerprint = ''");
     broken.bind(1, levels_[level]);
-    bind_seeds(broken, 2, seeds);
-    while (broken.step()) finished[position(broken.number(0), seeds)] = true;
+    for_each_row(broken, 2, seeds, [&] { finished[position(broken.number(0), seeds)] = true; });
     return finished;
   }
 
@@ -267,36 +265,41 @@ class Store::Impl {
     return {notes_.begin(), notes_.end()};
   }
 
-  std::vector<KeptRun> runs(std::size_t level, SeedRange seeds) {
+  std::vector<KeptRun> runs(std::size_t level, const Seeds& seeds) {
     Statement rows(*database_,
                    "SELECT seed, outcome, why, fingerprint FROM runs WHERE level = ? AND seed BETWEEN ? AND ? "
                    "ORDER BY seed");
     rows.bind(1, levels_[level]);
-    bind_seeds(rows, 2, seeds);
     std::vector<KeptRun> runs;
-    while (rows.step())
+    for_each_row(rows, 2, seeds, [&] {
       runs.push_back({static_cast<std::uint64_t>(rows.number(0)), outcome_from(rows.text(1)), std::string(rows.text(2)),
                       std::string(rows.text(3))});
+    });
     return runs;
   }
 
-  std::vector<SeedFigure> figures(std::size_t level, std::size_t measure, SeedRange seeds) {
+  std::vector<SeedFigure> figures(std::size_t level, std::size_t measure, const Seeds& seeds) {
     Statement rows(*database_,
                    "SELECT seed, figure FROM figures WHERE measure = ? AND level = ? AND seed BETWEEN ? AND ? "
                    "AND figure IS NOT NULL ORDER BY seed");
     rows.bind(1, measures_[measure]).bind(2, levels_[level]);
-    bind_seeds(rows, 3, seeds);
     std::vector<SeedFigure> figures;
-    while (rows.step()) figures.push_back({static_cast<std::uint64_t>(rows.number(0)), rows.real(1)});
+    for_each_row(rows, 3, seeds,
+                 [&] { figures.push_back({static_cast<std::uint64_t>(rows.number(0)), rows.real(1)}); });
     return figures;
   }
 
  private:
-  static void bind_seeds(Statement& statement, int at, SeedRange seeds) {
-    statement.bind(at, static_cast<std::int64_t>(seeds.first)).bind(at + 1, static_cast<std::int64_t>(seeds.last));
+  // Runs a query for each range of seeds, whose ends are its parameters `at` and `at + 1`.
+  template <class Take>
+  static void for_each_row(Statement& statement, int at, const Seeds& seeds, const Take& take) {
+    for (const SeedRange& range : seeds.ranges()) {
+      statement.bind(at, static_cast<std::int64_t>(range.first)).bind(at + 1, static_cast<std::int64_t>(range.last));
+      while (statement.step()) take();
+    }
   }
-  static std::size_t position(std::int64_t seed, SeedRange seeds) {
-    return static_cast<std::size_t>(static_cast<std::uint64_t>(seed) - seeds.first);
+  static std::size_t position(std::int64_t seed, const Seeds& seeds) {
+    return seeds.position_of(static_cast<std::uint64_t>(seed)).value_or(0);
   }
 
   std::int64_t last_row() { return database_->number("SELECT last_insert_rowid()"); }
@@ -409,7 +412,7 @@ Store::Store(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 Store::Store(Store&&) noexcept = default;
 Store::~Store() = default;
 
-std::vector<bool> Store::finished(std::size_t level, SeedRange seeds) const { return impl_->finished(level, seeds); }
+std::vector<bool> Store::finished(std::size_t level, const Seeds& seeds) const { return impl_->finished(level, seeds); }
 void Store::add(const Trial& trial) { impl_->add(trial); }
 void Store::merge(const fs::path& folder, const Experiment& experiment) {
   if (!fs::is_regular_file(folder / kResultsFile))
@@ -418,8 +421,8 @@ void Store::merge(const fs::path& folder, const Experiment& experiment) {
 }
 void Store::conclude() { impl_->conclude(); }
 std::vector<std::string> Store::notes() const { return impl_->notes(); }
-std::vector<KeptRun> Store::runs(std::size_t level, SeedRange seeds) const { return impl_->runs(level, seeds); }
-std::vector<SeedFigure> Store::figures(std::size_t level, std::size_t measure, SeedRange seeds) const {
+std::vector<KeptRun> Store::runs(std::size_t level, const Seeds& seeds) const { return impl_->runs(level, seeds); }
+std::vector<SeedFigure> Store::figures(std::size_t level, std::size_t measure, const Seeds& seeds) const {
   return impl_->figures(level, measure, seeds);
 }
 

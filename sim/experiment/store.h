@@ -43,8 +43,8 @@ class Store {
   Store& operator=(Store&&) = delete;
   ~Store();
 
-  // Whether a run of the seed is kept with all measures, or as one that broke off; by position from `seeds.first`.
-  std::vector<bool> finished(std::size_t level, SeedRange seeds) const;
+  // Whether a run of the seed is kept with all measures, or as one that broke off; by position in `seeds`.
+  std::vector<bool> finished(std::size_t level, const Seeds& seeds) const;
   // Of a run that is kept already, its figures are put in place.
   void add(const Trial& trial);
   // Takes over the runs of the same experiment that lie in another folder. Throws SqliteError, also where none do.
@@ -56,9 +56,9 @@ class Store {
   std::vector<std::string> notes() const;
 
   // Of all runs of a level within the seeds, by seed.
-  std::vector<KeptRun> runs(std::size_t level, SeedRange seeds) const;
+  std::vector<KeptRun> runs(std::size_t level, const Seeds& seeds) const;
   // Of those that gave one.
-  std::vector<SeedFigure> figures(std::size_t level, std::size_t measure, SeedRange seeds) const;
+  std::vector<SeedFigure> figures(std::size_t level, std::size_t measure, const Seeds& seeds) const;
 
  private:
   class Impl;

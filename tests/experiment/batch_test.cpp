@@ -24,7 +24,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-Experiment elections(SeedRange seeds, std::vector<std::string> measures = {"p50 election_time of server"}) {
+Experiment elections(const Seeds& seeds, std::vector<std::string> measures = {"p50 election_time of server"}) {
   Question question;
   question.scenario = "leader-election/first-election";
   question.set = {{"run_for", "1s"}};

@@ -101,7 +101,7 @@ published:
   REQUIRE(experiment.has_value());
   CHECK(experiment->name == "mine");
   CHECK(experiment->levels.size() == 2);
-  CHECK(experiment->seeds.last == 20);
+  CHECK(experiment->seeds.count() == 20);
   REQUIRE(experiment->published.size() == 2);
   CHECK(experiment->published[0].level == 1);
   CHECK(experiment->published[0].value == 171e6);

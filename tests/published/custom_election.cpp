@@ -39,7 +39,7 @@ tl::expected<ParameterValues, std::string> parse_settings(const std::vector<std:
   return values;
 }
 
-Question election_question(const ParameterValues& values, SeedRange seeds) {
+Question election_question(const ParameterValues& values, const Seeds& seeds) {
   // Times are in nanoseconds.
   const DurationRange timeout = values.duration_range("election_timeout");
   std::int64_t heartbeat = values.duration("heartbeat").nanoseconds();
@@ -89,7 +89,8 @@ std::string election_summary(const Measurement& result) {
 
 }  // namespace
 
-tl::expected<std::string, std::string> run_custom_election(const std::vector<std::string>& settings, SeedRange seeds) {
+tl::expected<std::string, std::string> run_custom_election(const std::vector<std::string>& settings,
+                                                           const Seeds& seeds) {
   const auto values = parse_settings(settings);
   if (!values) return tl::unexpected(values.error());
   return plan(election_question(*values, seeds)).and_then(measure).map(election_summary);

@@ -15,6 +15,6 @@ extern const Parameters election_parameters;
 
 // Runs one leader crash per seed and returns a one-line summary. Each setting has the form PATH=VALUE.
 tl::expected<std::string, std::string> run_custom_election(const std::vector<std::string>& settings,
-                                                           experiment::SeedRange seeds);
+                                                           const experiment::Seeds& seeds);
 
 }  // namespace orrery::published

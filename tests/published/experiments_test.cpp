@@ -26,7 +26,7 @@ TEST_CASE("every shipped experiment meets its published values") {
       REQUIRE_FALSE(planned->published.empty());
       if (const auto count = seed_counts.find(planned->name); count != seed_counts.end()) {
         if (count->second == 0) continue;
-        planned->seeds.last = planned->seeds.first + count->second - 1;
+        planned->seeds = {planned->seeds[0], planned->seeds[0] + count->second - 1};
       }
       const auto result = measure(*planned);
       if (!result) FAIL(result.error());

@@ -28,7 +28,7 @@ struct Options {
   std::vector<std::string> settings;
 
   bool includes(std::string_view part) const { return only.empty() || only == part; }
-  experiment::SeedRange seeds(std::uint64_t count) const { return {seed, seed + count - 1}; }
+  experiment::Seeds seeds(std::uint64_t count) const { return {seed, seed + count - 1}; }
 };
 
 std::string settings_help() {
