@@ -11,17 +11,21 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "cli/batch_merge.h"
+#include "cli/batch_question.h"
 #include "cli/batch_text.h"
 #include "cli/commands.h"
 #include "cli/option_values.h"
 #include "experiment/batch.h"
-#include "experiment/experiment_file.h"
 #include "experiment/plan.h"
 #include "experiment/report.h"
+#include "experiment/report_files.h"
+#include "experiment/results_folder.h"
 #include "experiment/slurm.h"
+#include "experiment/slurm_commands.h"
+#include "experiment/slurm_job.h"
 #include "experiment/summary.h"
 #include "run/metrics.h"
-#include "scenario/loader.h"
 
 namespace orrery::cli {
 
@@ -81,66 +85,11 @@ ExitCode code_of(const Experiment& experiment, const Summary& summary) {
   return code;
 }
 
-// Of an experiment file, and what the command line adds to it or says otherwise.
-tl::expected<experiment::Question, std::string> question_of(const BatchOptions& options) {
-  experiment::Question question;
-  if (const std::string file = experiment::find_experiment(options.experiment); !file.empty()) {
-    auto read = experiment::read_experiment(file);
-    if (!read) return read;
-    question = *std::move(read);
-  } else {
-    question.scenario = options.experiment;
-    question.seeds = {1, 100};
-  }
-  if (!options.variant.empty()) question.variant = options.variant;
-  if (!options.baseline.empty() || !options.vary.empty()) question.baseline = options.baseline;
-  if (!options.every.empty()) question.every = options.every;
-  if (!options.measures.empty()) question.measures = options.measures;
-  if (!options.seeds.empty()) question.seeds = *experiment::read_seeds(options.seeds);
-  // What was published is for the levels that the file has.
-  if (!options.measures.empty() || !options.vary.empty()) question.published.clear();
-  if (!options.vary.empty()) question.vary.clear();
-  for (const std::string& one : options.set) {
-    auto change = parse_override(one);
-    if (!change) return tl::unexpected(change.error().str());
-    question.set.push_back(*std::move(change));
-  }
-  for (const std::string& one : options.vary) {
-    auto factor = experiment::read_factor(one);
-    if (!factor) return tl::unexpected(fmt::format("orrery batch: --vary: {}\n", factor.error()));
-    question.vary.push_back(*std::move(factor));
-  }
-  return question;
-}
-
-// What asks the same again, wherever it is run.
-std::string arguments_text(const BatchOptions& options) {
-  std::string text = "batch " + experiment::shell_word(options.experiment);
-  const auto add = [&](const char* option, const std::string& value) {
-    if (!value.empty()) text += fmt::format(" {} {}", option, experiment::shell_word(value));
-  };
-  add("--variant", options.variant);
-  for (const std::string& one : options.set) add("--set", one);
-  for (const std::string& one : options.vary) add("--vary", one);
-  for (const std::string& one : options.measures) add("--measure", one);
-  add("--every", options.every);
-  add("--baseline", options.baseline);
-  add("--seeds", options.seeds);
-  return text;
-}
-
-// What other machines have finished. The error is one line; empty where there is none.
-std::string merge(const BatchOptions& options, const Experiment& experiment, experiment::Store& store) try {
-  for (const std::string& folder : options.merge) store.merge(folder, experiment);
-  return {};
-} catch (const SqliteError& error) {
-  return error.what();
-}
-
 using Json = nlohmann::ordered_json;
 
 Json head_json(const Experiment& experiment) {
   Json head{{"levels", Json::array()}, {"measures", Json::array()}};
+  head["scalar_measures"] = experiment.scalar_measures();
   head["runs"] = experiment.levels.size() * experiment.seeds.count();
   for (const experiment::Level& level : experiment.levels) head["levels"].push_back(level.name);
   for (const experiment::Measure& measure : experiment.measures)
@@ -171,7 +120,7 @@ void print_kept(const Experiment& experiment, const experiment::Store& store) {
     }
     for (const experiment::KeptRun& run : store.runs(level, experiment.seeds)) {
       if (!finished[experiment.seeds.position_of(run.seed).value_or(0)])
-        continue;  // it is run again, for a measure that it lacks
+        continue;  // it is run again, as it was aborted or lacks a measure
       Trial trial{level, run.seed, run.outcome, run.why, run.fingerprint, 0, {}};
       for (const auto& of_measure : figures) {
         if (!experiment::has_ended(run.outcome)) break;
@@ -183,85 +132,102 @@ void print_kept(const Experiment& experiment, const experiment::Store& store) {
   }
 }
 
-// The seeds that were needed. The error is one line.
-tl::expected<experiment::Seeds, std::string> run_all(const BatchOptions& options, const std::filesystem::path& folder,
-                                                     const Experiment& experiment, experiment::Store& store) {
-  ProgressLine line;
+experiment::Execution local_execution(const BatchOptions& options) {
   experiment::Execution execution;
   execution.jobs = options.jobs == 0 ? std::max(1u, std::thread::hardware_concurrency()) : options.jobs;
   // What takes more would take the machine with it.
   execution.limits.memory = ::sysconf(_SC_PHYS_PAGES) / 4 * 3 * ::sysconf(_SC_PAGESIZE);
-  if (!options.part.empty()) execution.part = *read_part(options.part);
+  execution.part = read_part(options.part).value_or(experiment::Part{});
+  execution.tell = [](const Progress&, const Trial*) { return true; };
+  return execution;
+}
+
+// Runs what the store lacks and, unless this is a part, reports. The exit code does not depend on the output format.
+ExitCode run_and_report(const BatchOptions& options, const std::filesystem::path& folder, Experiment& experiment,
+                        experiment::Store& store, const Paint& paint) {
+  ProgressLine line;
+  experiment::Execution execution = local_execution(options);
   if (!options.launcher.empty())
     execution.gather = [&](const experiment::Seeds& seeds) {
-      BatchOptions round = options;
-      round.seeds = experiment::seeds_text(seeds);
       constexpr unsigned kTasks = 16;
-      return experiment::run_on_slurm({options.jobs == 0 ? kTasks : options.jobs, folder, arguments_text(round),
-                                       [](const std::string& text) { complain(text, "batch"); }},
-                                      experiment, store, seeds);
+      return experiment::run_on_slurm(
+          {options.jobs == 0 ? kTasks : options.jobs, folder, [](const std::string& text) { complain(text, "batch"); }},
+          experiment, store, seeds);
     };
   execution.tell = [&](const Progress& progress, const Trial* last) {
     if (options.json && last != nullptr) print_line(trial_json(experiment, *last));
     if (!options.json) line.tell(progress);
     return true;
   };
-  return experiment::run_batch(experiment, store, execution).map([](const auto& seeds) { return seeds.value(); });
+  ExitCode code = ExitCode::held;
+  std::string text =
+      fmt::format("Part {} is in {}. To combine the parts, run the same command with --merge instead of --part\n",
+                  options.part, folder.string());
+  tl::expected<void, std::string> written;
+  if (options.part.empty())
+    execution.finish = [&](const experiment::Seeds& seeds) {
+      experiment.seeds = seeds;
+      const Summary summary = experiment::summarise(experiment, store);
+      written = experiment::write_report(folder, experiment, summary, store, "orrery " + arguments_text(options));
+      if (written) store.mark_reported(experiment);
+      text = batch_text(experiment, summary, folder, options.quiet, paint);
+      code = code_of(experiment, summary);
+    };
+  const auto ended = experiment::run_batch(experiment, store, execution);
+  line.clear();
+  if (!ended) return refuse("batch", ended.error());
+  if (!written) return refuse("batch", written.error() + "; the runs are saved");
+  if (!options.json) print(text);
+  return code;
+}
+
+ExitCode run_experiment(const BatchOptions& options, Experiment& experiment) try {
+  // What is precise enough takes all parts to tell.
+  if (!options.part.empty()) experiment.precision.reset();
+  const experiment::Invocation invocation{experiment::subject_of(options.experiment),
+                                          "orrery " + arguments_text(options), local_execution(options).part.count};
+  const std::filesystem::path folder = options.out.empty() ? experiment::default_folder(experiment, invocation.subject)
+                                                           : std::filesystem::path(options.out);
+  if (options.part.empty())
+    if (const auto checked = experiment::check_report_folder(folder); !checked) return refuse("batch", checked.error());
+  auto store = experiment::Store::open(folder, experiment, invocation);
+  if (!store) return refuse("batch", store.error());
+  const Paint paint(wants_color(options.color));
+  if (options.json)
+    print_line(head_json(experiment));
+  else if (!options.quiet)
+    print(batch_heading(experiment, paint) + "\n");
+  std::fflush(stdout);
+  for (const std::string& note : experiment.notes) complain("note: " + note, "batch");
+  for (const std::string& note : store->notes()) complain("note: " + note, "batch");
+  merge_parts(options, experiment, *store);
+  if (options.json) print_kept(experiment, *store);
+  return run_and_report(options, folder, experiment, *store, paint);
+} catch (const SqliteError& error) {
+  return refuse("batch", error.what());
+}
+
+ExitCode run_array_task(const BatchOptions& options) {
+  if (options.out.empty() || options.part.empty())
+    return refuse("batch", "this file belongs to a Slurm job; to resume it, repeat the command that submitted it");
+  const auto done = experiment::run_slurm_task(options.experiment, options.out, local_execution(options));
+  return done ? ExitCode::held : refuse("batch", done.error());
 }
 
 }  // namespace
 
 ExitCode batch(const BatchOptions& options) {
+  if (experiment::is_slurm_job(options.experiment)) return run_array_task(options);
   auto question = question_of(options);
   auto experiment = question ? experiment::plan(*question) : tl::unexpected(question.error());
   if (!experiment) {
     complain_text(experiment.error());
     return ExitCode::bad_input;
   }
-  const std::filesystem::path folder =
-      options.out.empty() ? std::filesystem::path("results") / experiment->name : std::filesystem::path(options.out);
-  auto store = experiment::Store::open(folder, *experiment);
-  if (!store) return refuse("batch", store.error());
-  const Paint paint(wants_color(options.color));
-  if (options.json)
-    print_line(head_json(*experiment));
-  else if (!options.quiet)
-    print(batch_heading(*experiment, paint) + "\n");
+  const ExitCode code = run_experiment(options, *experiment);
   std::fflush(stdout);
-  if (options.json) print_kept(*experiment, *store);
-
-  // What is precise enough takes all parts to tell.
-  if (!options.part.empty()) experiment->precision.reset();
-  if (const std::string error = merge(options, *experiment, *store); !error.empty()) return refuse("batch", error);
-  for (const std::string& note : experiment->notes) complain("note: " + note, "batch");
-  for (const std::string& note : store->notes()) complain("note: " + note, "batch");
-  const auto seeds = run_all(options, folder, *experiment, *store);
-  if (!seeds) return refuse("batch", seeds.error());
-  experiment->seeds = *seeds;
-  if (options.json) return ExitCode::held;
-  if (!options.part.empty()) {
-    print(fmt::format("Part {} is in {}. To combine the parts, run the same command with --merge instead of --part\n",
-                      options.part, folder.string()));
-    return ExitCode::held;
-  }
-  const Summary summary = experiment::summarise(*experiment, *store);
-  const auto written =
-      experiment::write_report(folder, *experiment, summary, *store, "orrery " + arguments_text(options));
-  print(batch_text(*experiment, summary, folder, options.quiet, paint));
-  return written ? code_of(*experiment, summary) : refuse("batch", written.error());
-}
-
-ExitCode rerun(const RerunOptions& options) {
-  const auto recorded = experiment::find_recorded(options.results, options.level, options.run.seed);
-  if (!recorded) return refuse("rerun", recorded.error());
-  RunOptions run = options.run;
-  run.scenario = recorded->scenario;
-  run.text = recorded->text;
-  run.variant = recorded->variant;
-  for (const auto& [path, value] : recorded->settings) run.set.push_back(fmt::format("{}={}", path, value));
-  run.fingerprint = recorded->run.fingerprint;
-  run.recorded_by = recorded->version;
-  return cli::run(run);
+  experiment::raise_deferred_signal();
+  return code;
 }
 
 }  // namespace orrery::cli

@@ -28,6 +28,11 @@ struct Part {
   std::size_t number = 0, count = 1;
 };
 
+struct PendingRun {
+  std::uint32_t level = 0;
+  std::uint64_t seed = 0;
+};
+
 struct Execution {
   unsigned jobs = 1;
   Limits limits;
@@ -37,15 +42,21 @@ struct Execution {
   // Brings runs of these seeds into the store that other machines carry out: what is missing afterwards is run here.
   // The error is one line.
   std::function<tl::expected<void, std::string>(const Seeds& seeds)> gather = {};
+  // Called with the seeds that were needed once all runs are stored, before the store is concluded.
+  std::function<void(const Seeds& seeds)> finish = {};
 };
 
-// How many runs of each part the store does not hold yet.
-std::vector<std::uint64_t> missing_by_part(const Experiment& experiment, const Store& store, const Seeds& seeds,
-                                           std::size_t parts);
+// The runs that the store lacks, seed by seed, so that levels can be compared early.
+std::vector<PendingRun> missing_runs(const Experiment& experiment, const Store& store, const Seeds& seeds);
+std::size_t part_of(const Experiment& experiment, const PendingRun& run, std::size_t parts);
 
 // The seeds that were needed: all, or as many as give the precision that is asked for. Nothing where it was told to
 // stop. The store is concluded then. The error is one line; whatever was finished is kept in any case.
 tl::expected<std::optional<Seeds>, std::string> run_batch(const Experiment& experiment, Store& store,
                                                           const Execution& execution);
+
+// Carries out those of the runs that the store lacks, and concludes it. The error is one line.
+tl::expected<void, std::string> run_listed(const Experiment& experiment, Store& store, const Execution& execution,
+                                           const std::vector<PendingRun>& runs);
 
 }  // namespace orrery::experiment

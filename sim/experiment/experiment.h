@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "experiment/inputs.h"
 #include "experiment/seeds.h"
 #include "kit/metric.h"
 #include "scenario/scenario.h"
@@ -23,6 +24,7 @@ struct Level {
   std::string name;                 // "150ms..300ms": what tells it from the others
   std::vector<std::string> values;  // of Experiment::paths, in their order
   Scenario scenario;                // with all of them set; its sentence asks for the measures
+  std::vector<InputFile> inputs = {};  // the files that the scenario reads
 
   std::string label() const { return name == kDefaultLevel ? "default" : name; }
 };

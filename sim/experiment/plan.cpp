@@ -384,12 +384,16 @@ tl::expected<Experiment, std::string> plan(const Question& question) {
   }
   const std::vector<std::string> names = short_names(experiment.paths);
   Loading loading(question, figures_of(measures));
+  InputRecorder recorder;
   for (std::vector<std::string>& values : combinations(factors)) {
     auto scenario = loading.load(experiment.paths, values);
     if (!scenario) return tl::unexpected(scenario.error());
     std::string name =
         factors.empty() && !question.variant.empty() ? question.variant : level_name(factors, names, values);
     experiment.levels.push_back({std::move(name), std::move(values), *std::move(scenario)});
+    auto inputs = recorder.take();
+    if (!inputs) return tl::unexpected(fmt::format("orrery batch: {}\n", inputs.error()));
+    experiment.levels.back().inputs = *std::move(inputs);
   }
   experiment.measures = measures_of(measures, measure_names, experiment.levels.front().scenario.result.figures);
   for (const PublishedText& one : question.published) {

@@ -1,14 +1,16 @@
 #include "experiment/slurm.h"
 
-#include <cstdio>
-#include <cstdlib>
-#include <fstream>
-#include <numeric>
+#include <algorithm>
+#include <chrono>
+#include <optional>
+#include <thread>
+#include <utility>
 
 #include <fmt/format.h>
 
-#include "experiment/batch.h"
-#include "experiment/report.h"
+#include "experiment/digest.h"
+#include "experiment/slurm_commands.h"
+#include "experiment/slurm_job.h"
 
 namespace orrery::experiment {
 
@@ -16,76 +18,163 @@ namespace fs = std::filesystem;
 
 namespace {
 
-std::string task_script(const SlurmArray& array, const fs::path& parts) {
-  return fmt::format(
-      "#!/bin/sh\nexec {} {} --part \"$SLURM_ARRAY_TASK_ID/{}\" --out {}/\"$SLURM_ARRAY_TASK_ID\" "
-      "--jobs \"${{SLURM_CPUS_PER_TASK:-1}}\" --quiet\n",
-      shell_word(fs::read_symlink("/proc/self/exe")), array.arguments, array.tasks, shell_word(parts));
+std::string count_text(std::size_t count, std::string_view noun) {
+  return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
 }
 
-// Blocks until all tasks have ended, one way or another; false where Slurm took none of them, which sbatch then has
-// explained on standard error.
-bool submit(const fs::path& parts, const fs::path& script, const std::string& tasks) {
-  // Tasks of an earlier array, whose batch was ended, may still run. They have the same name, and are waited for.
-  const std::string command =
-      fmt::format("sbatch --parsable --wait --dependency=singleton --job-name={} --array={} --output={} {}",
-                  shell_word("orrery " + parts.string()), tasks, shell_word(parts / "%a.log"), shell_word(script));
-  std::FILE* const output = ::popen(command.c_str(), "re");
-  if (output == nullptr) return false;
-  const bool is_taken = std::fgetc(output) != EOF;  // the number of the job
-  while (std::fgetc(output) != EOF) {
+class SlurmLauncher {
+ public:
+  SlurmLauncher(const SlurmArray& array, const Experiment& experiment, Store& store)
+      : array_(array),
+        experiment_(experiment),
+        store_(store),
+        work_(fs::weakly_canonical(fs::absolute(array.folder)) / "orrery-slurm"),
+        job_name_("orrery-" + digest_of(work_.string()).substr(0, 12)),
+        tasks_(array.tasks) {}
+
+  tl::expected<void, std::string> run(const Seeds& seeds) {
+    constexpr int kTries = 3;  // submissions in a row that bring nothing
+    resume();
+    std::size_t before = 0;
+    for (int tries = 0;;) {
+      const std::vector<PendingRun> missing = missing_runs(experiment_, store_, seeds);
+      if (is_interrupted()) {
+        remove_merged();
+        return tl::unexpected(fmt::format("interrupted with {} missing; repeat the command to resume",
+                                          count_text(missing.size(), "run")));
+      }
+      if (missing.empty()) break;
+      tries = missing.size() == before ? tries + 1 : 0;
+      if (tries == kTries) return tl::unexpected(failure_text(missing.size()));
+      if (auto submitted = submit(missing, before > 0); !submitted) return submitted;
+      before = missing.size();
+    }
+    remove_merged();
+    return {};
   }
-  ::pclose(output);  // that tasks have failed is seen from what they left
-  return is_taken;
-}
 
-void merge_parts(const fs::path& parts, const Experiment& experiment, Store& store) {
-  std::error_code none;
-  for (const fs::directory_entry& part : fs::directory_iterator(parts, none)) {
-    if (!fs::exists(part.path() / kResultsFile)) continue;
-    try {
-      store.merge(part.path(), experiment);
-    } catch (const SqliteError& error) {
-      if (error.is_disk_full()) throw;
-      // A part that its machine has ruined: its runs are missing.
+ private:
+  // A batch that was killed leaves its job behind: wait for it, and take what it has done.
+  void resume() {
+    const std::vector<SlurmJob> earlier = SlurmJob::find_all(work_);
+    if (earlier.empty()) return;
+    if (const auto queued = queued_jobs(job_name_); !queued.empty()) {
+      array_.tell(
+          fmt::format("waiting for Slurm job {} of an earlier batch; Ctrl-C cancels it", fmt::join(queued, ", ")));
+      wait_for_queue(std::chrono::hours::max(), true);
+      if (is_interrupted()) cancel(queued);
+    }
+    std::uint64_t taken = 0;
+    for (const SlurmJob& job : earlier) taken += merge(job, false);
+    if (taken > 0) array_.tell(fmt::format("took {} from an earlier Slurm job", count_text(taken, "run")));
+  }
+
+  // Asks less and less often, to spare the controller.
+  template <class Patience>
+  void wait_for_queue(Patience patience, bool can_be_interrupted) const {
+    constexpr std::chrono::milliseconds kStep(100), kLongestPause(30'000);
+    std::chrono::milliseconds waited(0), next = 5 * kStep;
+    while (std::chrono::duration_cast<Patience>(waited) < patience && !(can_be_interrupted && is_interrupted())) {
+      std::this_thread::sleep_for(kStep);
+      if ((waited += kStep) < next) continue;
+      if (queued_jobs(job_name_).empty()) return;
+      next += std::min(waited / 2, kLongestPause);
     }
   }
-}
+
+  void cancel(const std::vector<std::string>& jobs) const {
+    const bool is_cancelled = cancel_jobs(jobs);
+    array_.tell(is_cancelled ? fmt::format("cancelled Slurm job {}", fmt::join(jobs, ", "))
+                             : fmt::format("Slurm job {} may still be running; cancel it with: scancel {}",
+                                           fmt::join(jobs, ", "), fmt::join(jobs, " ")));
+    if (is_cancelled) wait_for_queue(std::chrono::seconds(10), false);
+  }
+
+  tl::expected<void, std::string> submit(const std::vector<PendingRun>& runs, bool is_repeated) {
+    if (!std::exchange(knows_limit_, true)) {
+      const std::size_t limit = max_array_tasks();
+      if (std::min(tasks_, runs.size()) > limit)
+        array_.tell(fmt::format("note: Slurm's MaxArraySize allows {} in an array", count_text(limit, "task")));
+      tasks_ = std::min(tasks_, limit);
+    }
+    const auto job = SlurmJob::create(work_, experiment_, runs);
+    if (!job) return tl::unexpected(job.error());
+    for (;;) {
+      const std::size_t tasks = std::min(tasks_, runs.size());
+      if (auto written = job->write_script(tasks); !written) return written;
+      const Submitted submitted = submit_array({job_name_, job->script(), tasks}, [&](const std::string& id) {
+        array_.tell(fmt::format("{} in {} submitted {} as job {}", count_text(runs.size(), "run"),
+                                count_text(tasks, "task"), is_repeated ? "again" : "to Slurm", id));
+      });
+      if (!submitted.id.empty()) {
+        // sbatch also returns when it loses contact with the controller.
+        if (!is_interrupted() && !queued_jobs(job_name_).empty()) wait_for_queue(std::chrono::hours::max(), true);
+        if (is_interrupted()) cancel({submitted.id});
+        merge(*job, !is_interrupted());
+        latest_ = *job;
+        return {};
+      }
+      if (!submitted.is_too_large() || tasks == 1 || is_interrupted()) {
+        job->remove();
+        return tl::unexpected(fmt::format("could not submit the job to Slurm: {}", submitted.error));
+      }
+      tasks_ = tasks / 2;
+      array_.tell(fmt::format("note: Slurm refuses {}; trying {}", count_text(tasks, "task"), tasks_));
+    }
+  }
+
+  // The number of runs taken. A job with runs of another experiment stays, for the batch that they belong to.
+  std::uint64_t merge(const SlurmJob& job, bool takes_aborted) {
+    std::uint64_t taken = 0, unused = 0;
+    for (const fs::path& part : job.parts()) {
+      try {
+        const Merged merged = store_.merge(part, experiment_, takes_aborted);
+        taken += merged.taken;
+        unused += merged.unusable;
+      } catch (const SqliteError& error) {
+        if (error.is_disk_full()) throw;
+        array_.tell(fmt::format("note: {}; its runs are repeated", error.what()));
+      }
+    }
+    if (unused == 0)
+      merged_.push_back(job);
+    else
+      array_.tell(fmt::format("note: {} holds {} of another batch, which stay there", job.folder().string(),
+                              count_text(unused, "run")));
+    return taken;
+  }
+
+  void remove_merged() const {
+    for (const SlurmJob& job : merged_) job.remove();
+  }
+
+  std::string failure_text(std::size_t missing) const {
+    const std::string said = latest_ ? latest_->last_log_line() : std::string();
+    const std::string hint =
+        said.empty()
+            ? fmt::format("the tasks logged nothing; check that all nodes see {} and the program", work_.string())
+            : said;
+    return fmt::format("{} still missing after repeated submissions ({}); repeat the command to resume",
+                       count_text(missing, "run") + (missing == 1 ? " is" : " are"), hint);
+  }
+
+  const SlurmArray& array_;
+  const Experiment& experiment_;
+  Store& store_;
+  const fs::path work_;
+  const std::string job_name_;
+  std::size_t tasks_;
+  bool knows_limit_ = false;
+  std::vector<SlurmJob> merged_;
+  std::optional<SlurmJob> latest_;
+};
 
 }  // namespace
 
 tl::expected<void, std::string> run_on_slurm(const SlurmArray& array, const Experiment& experiment, Store& store,
                                              const Seeds& seeds) {
-  constexpr int kTries = 3;  // submissions in a row that bring nothing
-  const fs::path parts = fs::absolute(array.folder) / "parts", script = parts / "task.sh";
-  std::error_code error;
-  fs::create_directories(parts, error);
-  if (!(std::ofstream(script) << task_script(array, parts) << std::flush))
-    return tl::unexpected(fmt::format("{} cannot be written", script.string()));
-  std::uint64_t before = 0;
-  for (int tries = 0;;) {
-    merge_parts(parts, experiment, store);
-    const std::vector<std::uint64_t> missing = missing_by_part(experiment, store, seeds, array.tasks);
-    const std::uint64_t runs = std::accumulate(missing.begin(), missing.end(), std::uint64_t{0});
-    if (runs == 0) break;
-    tries = runs == before ? tries + 1 : 0;
-    if (tries == kTries)
-      return tl::unexpected(
-          fmt::format("{} runs are still missing after repeated submissions; see {}, then "
-                      "repeat the command to resume",
-                      runs, (parts / "*.log").string()));
-    std::string tasks;
-    std::size_t count = 0;
-    for (std::size_t part = 0; part < missing.size(); ++part)
-      if (missing[part] > 0) tasks += fmt::format("{}{}", count++ == 0 ? "" : ",", part + 1);
-    array.tell(fmt::format("{} run{} in {} task{} submitted {}", runs, runs == 1 ? "" : "s", count,
-                           count == 1 ? "" : "s", before == 0 ? "to Slurm" : "again"));
-    before = runs;
-    if (!submit(parts, script, tasks))
-      return tl::unexpected(std::string("could not submit the job to Slurm; check that sbatch works on this machine"));
-  }
-  fs::remove_all(parts, error);
-  return {};
+  const DeferredSignals signals;
+  return SlurmLauncher(array, experiment, store).run(seeds);
 }
 
 }  // namespace orrery::experiment

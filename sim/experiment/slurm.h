@@ -1,5 +1,6 @@
-// Many machines: Slurm runs the parts of a batch as the tasks of a job array. Each writes into a folder of its own, on
-// a file system that all machines see, until the parts are put together.
+// Runs the missing runs of a batch as a Slurm job array, on a file system that all machines see.
+//
+// Each submission has a numbered folder under RESULTS/orrery-slurm (slurm_job.h), which is removed once it is merged.
 #pragma once
 
 #include <cstddef>
@@ -15,15 +16,15 @@
 namespace orrery::experiment {
 
 struct SlurmArray {
-  std::size_t tasks = 1;
-  std::filesystem::path folder;                  // of the results; those of the parts lie below it
-  std::string arguments;                         // of the program, for a shell, without --part and --out
+  std::size_t tasks = 1;                         // at most
+  std::filesystem::path folder;                  // of the results
   std::function<void(const std::string&)> tell;  // what is submitted, in one line
 };
 
-// Brings in the runs of the seeds that the store lacks. A task that is lost, with its machine or to a time limit, is
-// submitted again: it goes on where it was. Partition, account and limits are what Slurm's own variables say
-// (SBATCH_PARTITION ...). Blocks until all runs are there, or submitting brings no more of them; the error is one line.
+// Brings in the runs of the seeds that the store lacks. The runs of a task that is lost, with its machine or to a time
+// limit, are submitted again. Partition, account and limits are what Slurm's own variables say (SBATCH_PARTITION ...).
+// Blocks until all runs are there, or submitting brings no more of them; the error is one line. SIGINT and SIGTERM
+// cancel the job and make it fail; the caller then ends with raise_deferred_signal() (slurm_commands.h).
 tl::expected<void, std::string> run_on_slurm(const SlurmArray& array, const Experiment& experiment, Store& store,
                                              const Seeds& seeds);
 

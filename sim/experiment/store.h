@@ -6,22 +6,17 @@
 #include <cstdint>
 #include <filesystem>
 #include <memory>
+#include <set>
 #include <string>
-#include <string_view>
-#include <utility>
 #include <vector>
 
 #include <tl/expected.hpp>
 
 #include "experiment/experiment.h"
-#include "run_file/sqlite.h"
+#include "experiment/results_database.h"
+#include "experiment/stored_batch.h"
 
 namespace orrery::experiment {
-
-// SQLite's application_id: "Orrx". Its user_version is the version of the format.
-inline constexpr std::int32_t kApplicationId = 0x4f727278;
-inline constexpr std::int32_t kVersion = 1;
-inline constexpr std::string_view kResultsFile = "results.sqlite";
 
 // What is kept of a run apart from its figures.
 struct KeptRun {
@@ -34,25 +29,44 @@ struct SeedFigure {
   double figure = 0;  // infinite: what was waited for never came
 };
 
+// What became of the runs of a part.
+struct Merged {
+  std::uint64_t taken = 0;
+  std::uint64_t known = 0;             // already stored
+  std::uint64_t other_seeds = 0;       // stored, but not among the experiment's seeds
+  std::uint64_t incomplete = 0;        // stored, but without one of the experiment's measures
+  std::uint64_t aborted = 0;           // left out, to be run again
+  std::uint64_t unusable = 0;          // of other levels, inputs or versions
+  std::set<std::string> reasons = {};  // why those are unusable, as clauses
+  std::size_t parts = 1;               // N of its --part K/N
+};
+
+// Members other than open() throw SqliteError.
 class Store {
  public:
   // For the results of an experiment in a folder, which is made where there is none; results of earlier batches stay.
   // Nobody else can write there meanwhile. The error is one line.
-  static tl::expected<Store, std::string> open(const std::filesystem::path& folder, const Experiment& experiment);
+  static tl::expected<Store, std::string> open(const std::filesystem::path& folder, const Experiment& experiment,
+                                               const Invocation& invocation = {});
+  // A store that can only be read.
+  Store(ResultsReader reader, const StoredBatch& batch);
   Store(Store&&) noexcept;
   Store& operator=(Store&&) = delete;
   ~Store();
 
-  // Whether a run of the seed is kept with all measures, or as one that broke off; by position in `seeds`.
+  // By position in `seeds`: whether the run is stored with all measures, or was aborted since the store was opened.
+  // A run that an earlier batch aborted, for lack of memory for example, is not finished.
   std::vector<bool> finished(std::size_t level, const Seeds& seeds) const;
   // Of a run that is kept already, its figures are put in place.
   void add(const Trial& trial);
-  // Takes over the runs of the same experiment that lie in another folder. Throws SqliteError, also where none do.
-  void merge(const std::filesystem::path& folder, const Experiment& experiment);
+  // Copies the runs of the same levels from another folder, which is only read. The error names the folder.
+  Merged merge(const std::filesystem::path& folder, const Experiment& experiment, bool takes_aborted = false);
+  // Records that the folder's report now shows this experiment, so that its level names lead to its runs.
+  void mark_reported(const Experiment& experiment);
   // Puts everything in order. Afterwards nothing can be added.
   void conclude();
 
-  // What the user should know about stored runs: those that are not reused, and those from other versions of Orrery.
+  // Why stored runs with the same settings are not reused.
   std::vector<std::string> notes() const;
 
   // Of all runs of a level within the seeds, by seed.
@@ -65,17 +79,5 @@ class Store {
   explicit Store(std::unique_ptr<Impl> impl);
   std::unique_ptr<Impl> impl_;
 };
-
-// A run as it was recorded, with all that is needed to run it again.
-struct Recorded {
-  std::string scenario, text;  // its name, and the whole file
-  std::string variant;
-  std::vector<std::pair<std::string, std::string>> settings;
-  KeptRun run;
-  std::string version = {};  // of the Orrery that recorded the run
-};
-// From the results in a folder; `level` may be empty where there is only one. The error is one line.
-tl::expected<Recorded, std::string> find_recorded(const std::filesystem::path& folder, const std::string& level,
-                                                  std::uint64_t seed);
 
 }  // namespace orrery::experiment

@@ -11,11 +11,11 @@
 
 #include "run/tone_text.h"
 #include "run_file/event_rows.h"
+#include "run_file/file_lock.h"
 #include "run_file/format.h"
 #include "run_file/json_text.h"
 #include "run_file/sqlite.h"
 #include "run_file/statements.h"
-#include "run_file/target_file.h"
 #include "run_file/versions.h"
 
 namespace orrery::run_file {

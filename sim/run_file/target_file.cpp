@@ -1,7 +1,6 @@
 #include "run_file/target_file.h"
 
 #include <fcntl.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -10,11 +9,11 @@
 #include <cstdint>
 #include <cstring>
 #include <system_error>
-#include <thread>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "run_file/file_lock.h"
 #include "run_file/format.h"
 
 namespace orrery::run_file {
@@ -28,15 +27,6 @@ bool is_run_file(int file) {
   unsigned char bytes[4] = {};
   if (::pread(file, bytes, sizeof bytes, kApplicationIdAt) != sizeof bytes) return false;
   return (bytes[0] << 24 | bytes[1] << 16 | bytes[2] << 8 | bytes[3]) == kApplicationId;
-}
-
-// Readers hold the lock for some microseconds to find out whether a writer does: a tenth of a second is a writer's.
-bool lock(int file) {
-  for (int attempt = 0; attempt < 100; ++attempt) {
-    if (::flock(file, LOCK_EX | LOCK_NB) == 0) return true;
-    std::this_thread::sleep_for(std::chrono::milliseconds(1));
-  }
-  return false;
 }
 
 // What SQLite keeps beside a file. It goes before the file does: afterwards it may be that of another run's.
@@ -63,12 +53,13 @@ tl::expected<TargetFile, std::string> TargetFile::claim(const fs::path& path) {
     if (file < 0) return refuse(fmt::format(" cannot be written: {}", std::strerror(errno)));
     TargetFile claimed(path, file);
     claimed.keep();
-    if (!lock(file)) return refuse(" is being written by another run");
-    struct stat locked {
-    }, named{};
-    if (::fstat(file, &locked) != 0 || ::stat(path.c_str(), &named) != 0 || locked.st_ino != named.st_ino ||
-        locked.st_dev != named.st_dev)
-      continue;
+    if (const std::error_code error = lock_for_writing(file, std::chrono::milliseconds(100))) {
+      if (error == std::errc::device_or_resource_busy) return refuse(" is being written by another run");
+      claimed.is_kept_ = fs::exists(status);
+      return tl::unexpected(lock_error_text(path, error));
+    }
+    struct stat locked = {};
+    if (!is_file_at(file, path) || ::fstat(file, &locked) != 0) continue;
     if (locked.st_size > 0 && !is_run_file(file))
       return refuse(" already exists and is not a run file; it was not overwritten");
     remove_journals(path);
@@ -92,12 +83,6 @@ TargetFile::~TargetFile() {
     fs::remove(path_, ignored);
   }
   ::close(lock_);
-}
-
-bool is_being_written(int descriptor) {
-  if (::flock(descriptor, LOCK_SH | LOCK_NB) != 0) return true;
-  ::flock(descriptor, LOCK_UN);
-  return false;
 }
 
 }  // namespace orrery::run_file

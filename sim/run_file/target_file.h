@@ -30,7 +30,4 @@ class TargetFile {
   bool is_kept_ = false;
 };
 
-// Whether somebody holds the right to write the file that is open as `descriptor`.
-bool is_being_written(int descriptor);
-
 }  // namespace orrery::run_file

@@ -12,6 +12,7 @@
 #include <catch2/catch.hpp>
 
 #include "experiment/plan.h"
+#include "experiment/stored_results.h"
 #include "experiment/summary.h"
 #include "run/run.h"
 #include "scenario/loader.h"

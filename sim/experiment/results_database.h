@@ -1,0 +1,42 @@
+// The format of results.sqlite: its schema, the migration from format 1, and the checks of a file before it is used.
+// Everything here throws SqliteError.
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <string>
+#include <string_view>
+
+#include "experiment/experiment.h"
+#include "experiment/inputs.h"
+#include "run_file/sqlite.h"
+
+namespace orrery::experiment {
+
+// SQLite's application_id: "Orrx". Its user_version is the version of the format.
+inline constexpr std::int32_t kApplicationId = 0x4f727278;
+inline constexpr std::int32_t kVersion = 2;
+inline constexpr std::string_view kResultsFile = "results.sqlite";
+
+// Creates the schema in an empty database; checks and migrates any other.
+void prepare_results(Database& database);
+
+// A checked database in the current format. The file is not changed: an older format is migrated in a copy.
+struct ResultsReader {
+  // `results` is the database or its folder.
+  explicit ResultsReader(const std::filesystem::path& results);
+
+  ScratchFolder scratch;
+  Database database;
+};
+
+// Copies all pages, including those still in the write-ahead log, to a new file.
+void copy_database(const Database& from, const std::filesystem::path& to);
+
+Trial::Outcome outcome_from(std::string_view text);
+// The version of Orrery that recorded a run.
+std::string recorded_version(const Database& database, std::int64_t level, std::uint64_t seed);
+// One line that names the file.
+std::string results_error(const std::filesystem::path& results, const SqliteError& error);
+
+}  // namespace orrery::experiment

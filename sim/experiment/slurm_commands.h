@@ -1,0 +1,49 @@
+// Slurm's command-line tools, and the signals that interrupt waiting for them.
+#pragma once
+
+#include <csignal>
+#include <cstddef>
+#include <filesystem>
+#include <functional>
+#include <string>
+#include <vector>
+
+namespace orrery::experiment {
+
+// While it lives, SIGINT and SIGTERM only make is_interrupted() true. A second one ends the process.
+class DeferredSignals {
+ public:
+  DeferredSignals();
+  DeferredSignals(const DeferredSignals&) = delete;
+  DeferredSignals& operator=(const DeferredSignals&) = delete;
+  ~DeferredSignals();
+
+ private:
+  struct sigaction interrupt_ = {};
+  struct sigaction terminate_ = {};
+};
+bool is_interrupted();
+// Ends the process with the deferred signal, if there was one.
+void raise_deferred_signal();
+
+struct ArrayRequest {
+  std::string name;
+  std::filesystem::path script;  // absolute; task N logs to N.log beside it
+  std::size_t tasks = 1;         // numbered from 1
+};
+struct Submitted {
+  std::string id;     // empty if Slurm refused the job
+  std::string error;  // one line
+  // Whether fewer tasks may be accepted.
+  bool is_too_large() const;
+};
+// Blocks until the job has ended or is_interrupted(). `accepted` gets the job id as soon as it is known.
+Submitted submit_array(const ArrayRequest& request, const std::function<void(const std::string&)>& accepted);
+
+// The ids of the pending and running arrays with this name; none if squeue fails.
+std::vector<std::string> queued_jobs(const std::string& name);
+bool cancel_jobs(const std::vector<std::string>& ids);
+// From MaxArraySize and max_array_tasks; Slurm's default if scontrol does not tell.
+std::size_t max_array_tasks();
+
+}  // namespace orrery::experiment

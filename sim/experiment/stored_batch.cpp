@@ -1,0 +1,131 @@
+#include "experiment/stored_batch.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "experiment/experiment_json.h"
+#include "experiment/stored_levels.h"
+
+namespace orrery::experiment {
+
+namespace {
+
+std::vector<std::pair<std::int64_t, std::string>> level_names(const Database& database) {
+  std::vector<std::pair<std::int64_t, std::string>> names;
+  for (Statement rows(database, "SELECT level, name FROM levels ORDER BY level DESC"); rows.step();)
+    names.emplace_back(rows.number(0), rows.text(1));
+  return names;
+}
+
+// A later level keeps its name against an earlier one, and a level of the batch against both.
+void rename_levels(const Database& database, const std::map<std::int64_t, std::string>& of_batch) {
+  std::set<std::string> taken;
+  for (const auto& [level, name] : of_batch) taken.insert(name);
+  Statement rename(database, "UPDATE levels SET name = ? WHERE level = ?");
+  for (const auto& [level, name] : level_names(database)) {
+    const auto own = of_batch.find(level);
+    const std::string renamed = own != of_batch.end()        ? own->second
+                                : taken.insert(name).second ? name
+                                                            : suffixed_name(name, level);
+    if (renamed != name) rename.bind(1, renamed).bind(2, level).run();
+  }
+}
+
+std::vector<Measure> stored_measures(const Database& database, std::int64_t level) {
+  Statement rows(database,
+                 "SELECT name, unit FROM measures WHERE "
+                 "EXISTS (SELECT 1 FROM figures WHERE figures.measure = measures.measure AND level = ?1) OR "
+                 "NOT EXISTS (SELECT 1 FROM figures WHERE level = ?1) ORDER BY measure");
+  rows.bind(1, level);
+  std::vector<Measure> measures;
+  while (rows.step()) {
+    Measure& measure = measures.emplace_back();
+    measure.text = measure.name = rows.text(0);
+    std::ranges::replace(measure.name, '_', ' ');
+    measure.unit = unit_from(rows.text(1));
+    measure.is_quotient = measure.text.find(" per ") != std::string::npos;
+  }
+  return measures;
+}
+
+std::vector<SeedRange> stored_seeds(const Database& database) {
+  std::vector<SeedRange> seeds;
+  Statement rows(database, "SELECT DISTINCT seed FROM runs ORDER BY seed < 0, seed LIMIT ?");
+  rows.bind(1, static_cast<std::int64_t>(kMaxSeeds));
+  while (rows.step()) {
+    const auto seed = static_cast<std::uint64_t>(rows.number(0));
+    seeds.push_back({seed, seed});
+  }
+  return seeds;
+}
+
+}  // namespace
+
+std::string suffixed_name(const std::string& name, std::int64_t level) { return fmt::format("{} (#{})", name, level); }
+
+void write_batch(Database& database, const Experiment& experiment, const std::vector<std::int64_t>& levels,
+                 const Invocation& invocation, bool is_reported) {
+  database.execute("DELETE FROM batch; DELETE FROM batch_levels");
+  const std::string json = experiment_json(experiment);
+  Statement row(database, "INSERT INTO batch VALUES (1,?,?,?,?,?)");
+  row.bind(1, invocation.subject).bind(2, invocation.command).bind(3, static_cast<std::int64_t>(invocation.parts));
+  row.bind(4, std::int64_t{is_reported}).bind(5, json).run();
+  Statement add(database, "INSERT INTO batch_levels VALUES (?,?,?)");
+  std::map<std::int64_t, std::string> names;
+  for (std::size_t i = 0; i < levels.size(); ++i) {
+    add.bind(1, static_cast<std::int64_t>(i + 1)).bind(2, levels[i]).bind(3, experiment.levels[i].name).run();
+    names.emplace(levels[i], experiment.levels[i].name);
+  }
+  rename_levels(database, names);
+}
+
+std::optional<StoredBatch> read_batch(Database& database) {
+  Statement row(database, "SELECT subject, command, parts, experiment FROM batch");
+  if (!row.step()) return std::nullopt;
+  auto experiment = experiment_from_json(row.text(3));
+  if (!experiment) throw SqliteError::damage("the description of the batch is invalid");
+  StoredBatch batch{*std::move(experiment), {}, {std::string(row.text(0)), std::string(row.text(1))}};
+  batch.invocation.parts = static_cast<std::size_t>(std::max<std::int64_t>(row.number(2), 1));
+  Statement levels(database, "SELECT level, name FROM batch_levels ORDER BY position");
+  for (Level& level : batch.experiment.levels) {
+    if (!levels.step()) throw SqliteError::damage("a level of the batch is missing");
+    batch.levels.push_back(levels.number(0));
+    level.name = levels.text(1);
+    read_scenario(database, levels.number(0), level.scenario);
+  }
+  return batch;
+}
+
+void infer_batch(Database& database) {
+  rename_levels(database, {});
+  Experiment experiment;
+  std::vector<std::int64_t> levels;
+  for (Statement rows(database, "SELECT level, name FROM levels ORDER BY level"); rows.step();) {
+    const std::string name(rows.text(1));
+    if (name.ends_with(suffixed_name("", rows.number(0)))) continue;
+    levels.push_back(rows.number(0));
+    experiment.levels.push_back({name, {name}, {}});
+  }
+  const std::vector<SeedRange> seeds = stored_seeds(database);
+  if (levels.empty() || seeds.empty()) return;
+  experiment.seeds = Seeds(seeds);
+  experiment.measures = stored_measures(database, levels.back());
+  if (experiment.measures.empty()) throw SqliteError::damage("the runs have no measures");
+  Level& last = experiment.levels.back();
+  read_scenario(database, levels.back(), last.scenario);
+  experiment.title = last.scenario.name;
+  experiment.name = std::filesystem::path(last.scenario.name).stem().string();
+  const auto& settings = last.scenario.overrides;
+  if (levels.size() == 1 && last.name == kDefaultLevel)
+    last.values.clear();
+  else if (!settings.empty() && settings.back().second == last.name)
+    experiment.paths = {settings.back().first};
+  else
+    experiment.paths = {last.name == last.scenario.variant ? "variant" : "setting"};
+  write_batch(database, experiment, levels, {}, true);
+}
+
+}  // namespace orrery::experiment

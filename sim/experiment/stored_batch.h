@@ -1,0 +1,40 @@
+// The batch that a results database describes: the one that its report shows or, without a report, the latest.
+// Everything here throws SqliteError.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "experiment/experiment.h"
+#include "run_file/sqlite.h"
+
+namespace orrery::experiment {
+
+// How a batch was started.
+struct Invocation {
+  std::string subject = {};  // see subject_of()
+  std::string command = {};
+  std::size_t parts = 1;  // N of --part K/N
+};
+
+struct StoredBatch {
+  // Its levels are not loaded: their scenarios have only a name, source, variant and overrides, and they have no inputs.
+  Experiment experiment;
+  std::vector<std::int64_t> levels;  // their numbers in the database
+  Invocation invocation;
+};
+
+// Also gives the levels their names in the table `levels`; other levels with those names get a suffix.
+void write_batch(Database& database, const Experiment& experiment, const std::vector<std::int64_t>& levels,
+                 const Invocation& invocation, bool is_reported);
+// Nothing if no batch was stored.
+std::optional<StoredBatch> read_batch(Database& database);
+// Format 1 has no record of a batch. Takes the latest level of each name, at every stored seed.
+void infer_batch(Database& database);
+
+// The name of a level whose own name another level has.
+std::string suffixed_name(const std::string& name, std::int64_t level);
+
+}  // namespace orrery::experiment

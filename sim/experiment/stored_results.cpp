@@ -1,0 +1,141 @@
+#include "experiment/stored_results.h"
+
+#include <algorithm>
+#include <map>
+
+#include <fmt/format.h>
+
+#include "core/value_text.h"
+#include "experiment/report.h"
+#include "experiment/report_files.h"
+#include "experiment/results_folder.h"
+#include "experiment/stored_levels.h"
+#include "experiment/summary.h"
+#include "scenario/loader.h"
+
+namespace orrery::experiment {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+StoredBatch required_batch(Database& database) {
+  auto batch = read_batch(database);
+  if (!batch) throw SqliteError("it contains no runs", 0);
+  return *std::move(batch);
+}
+
+// A quotient needs both of its figures.
+std::vector<std::string> asked_figures(const std::vector<Measure>& measures) {
+  constexpr std::string_view kSeparator = " per ";
+  std::vector<std::string> figures;
+  for (const Measure& measure : measures) {
+    const std::size_t per = measure.is_quotient ? measure.text.find(kSeparator) : std::string::npos;
+    figures.push_back(measure.text.substr(0, per));
+    if (per != std::string::npos) figures.push_back(measure.text.substr(per + kSeparator.size()));
+  }
+  return figures;
+}
+
+tl::expected<std::int64_t, std::string> find_stored_level(Database& database, const std::string& name) {
+  const StoredBatch batch = required_batch(database);
+  const std::vector<Level>& levels = batch.experiment.levels;
+  std::vector<std::string_view> names;
+  for (std::size_t i = 0; i < levels.size(); ++i) {
+    if (levels[i].name == name || levels[i].label() == name || (name.empty() && levels.size() == 1))
+      return batch.levels[i];
+    names.push_back(levels[i].name);
+  }
+  if (name.empty()) return tl::unexpected(fmt::format("choose a level with --level: {}", one_of(names)));
+  Statement earlier(database, "SELECT level FROM levels WHERE name = ? ORDER BY level DESC");
+  if (earlier.bind(1, name).step()) return earlier.number(0);
+  return tl::unexpected(fmt::format("there is no level {}; levels are: {}", in_quotes(name), one_of(names)));
+}
+
+}  // namespace
+
+tl::expected<StoredResults, std::string> open_results(const fs::path& results) try {
+  ResultsReader reader(results);
+  StoredBatch batch = required_batch(reader.database);
+  Store store(std::move(reader), batch);
+  return StoredResults{std::move(batch.experiment), std::move(store), std::move(batch.invocation.command)};
+} catch (const SqliteError& error) {
+  return tl::unexpected(results_error(results, error));
+}
+
+tl::expected<void, std::string> save_results(const fs::path& results, const fs::path& folder) try {
+  const auto stored = open_results(results);
+  if (!stored) return tl::unexpected(stored.error());
+  const auto lock = FolderLock::take(folder);
+  if (!lock) return tl::unexpected(lock.error());
+  std::error_code error;
+  if (fs::exists(folder / kResultsFile, error))
+    return tl::unexpected(fmt::format("{} already holds results; choose another folder", folder.string()));
+  const Experiment& experiment = stored->experiment;
+  // A report without a command could not be recognised as Orrery's by its page alone.
+  const std::string command =
+      stored->command.empty() ? "orrery batch " + shell_word(experiment.levels.front().scenario.name) : stored->command;
+  if (auto written = write_report(folder, experiment, summarise(experiment, stored->store), stored->store, command);
+      !written)
+    return written;
+  const fs::path staged = folder / ".orrery-new-results";
+  fs::remove(staged, error);
+  copy_database(ResultsReader(results).database, staged);
+  Database(staged, Database::Mode::create).execute("UPDATE batch SET is_reported = 1");
+  fs::rename(staged, folder / kResultsFile, error);
+  if (error) return tl::unexpected(fmt::format("{} cannot be written", (folder / kResultsFile).string()));
+  return {};
+} catch (const SqliteError& error) {
+  return tl::unexpected(results_error(results, error));
+}
+
+tl::expected<Experiment, std::string> load_stored_experiment(const fs::path& results, ScratchFolder& copies) try {
+  ResultsReader reader(results);
+  StoredBatch batch = required_batch(reader.database);
+  const std::vector<std::string> figures = asked_figures(batch.experiment.measures);
+  std::map<std::pair<std::string, std::string>, ParsedScenario> parsed;  // by name and text
+  InputContents contents;
+  for (std::size_t i = 0; i < batch.levels.size(); ++i) {
+    Level& level = batch.experiment.levels[i];
+    const Scenario& stored = level.scenario;
+    level.inputs = read_inputs(reader.database, batch.levels[i], contents);
+    const auto paths = write_inputs(level.inputs, copies);
+    if (!paths) return tl::unexpected(paths.error());
+    const auto [text, is_new] =
+        parsed.try_emplace({stored.name, stored.source}, ScenarioText{stored.source, stored.name, stored.name, {}});
+    if (is_new) text->second.ask_for(figures);
+    const InputHook redirection = redirect_inputs(*paths);
+    auto scenario = text->second.load({stored.variant, stored.overrides});
+    if (!scenario) return tl::unexpected(scenario.error().str());
+    level.scenario = *std::move(scenario);
+  }
+  return std::move(batch.experiment);
+} catch (const SqliteError& error) {
+  return tl::unexpected(results_error(results, error));
+}
+
+tl::expected<Recorded, std::string> find_recorded(const fs::path& results, const std::string& level,
+                                                  std::uint64_t seed) try {
+  ResultsReader reader(results);
+  Database& database = reader.database;
+  const auto number = find_stored_level(database, level);
+  if (!number) return tl::unexpected(number.error());
+  Statement run(database, "SELECT outcome, why, fingerprint FROM runs WHERE level = ? AND seed = ?");
+  if (!run.bind(1, *number).bind(2, static_cast<std::int64_t>(seed)).step())
+    return tl::unexpected(fmt::format("these results contain no run with seed {}", seed));
+  Scenario scenario;
+  read_scenario(database, *number, scenario);
+  if (scenario.source.empty()) throw SqliteError::damage("the text of a scenario is missing");
+  InputContents contents;
+  return Recorded{scenario.name,
+                  scenario.source,
+                  scenario.variant,
+                  scenario.overrides,
+                  {seed, outcome_from(run.text(0)), std::string(run.text(1)), std::string(run.text(2))},
+                  recorded_version(database, *number, seed),
+                  read_inputs(database, *number, contents)};
+} catch (const SqliteError& error) {
+  return tl::unexpected(results_error(results, error));
+}
+
+}  // namespace orrery::experiment

@@ -1,0 +1,23 @@
+// The lock that marks a file as being written. On NFS and SMB, flock() locks every byte and so shuts SQLite out
+// (flock(2), "NFS details"). This locks one byte that SQLite neither locks nor stores data in.
+#pragma once
+
+#include <chrono>
+#include <filesystem>
+#include <string>
+#include <system_error>
+
+namespace orrery::run_file {
+
+// The lock lasts until every copy of the descriptor is closed. Fails with std::errc::device_or_resource_busy if someone
+// else holds it for longer than `patience`; any other error means that the file cannot be locked.
+std::error_code lock_for_writing(int descriptor, std::chrono::milliseconds patience);
+std::string lock_error_text(const std::filesystem::path& path, std::error_code error);
+
+// Whether someone holds the lock through another descriptor.
+bool is_being_written(int descriptor);
+
+// Whether the path still names the open file.
+bool is_file_at(int descriptor, const std::filesystem::path& path);
+
+}  // namespace orrery::run_file
