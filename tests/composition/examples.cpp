@@ -54,6 +54,8 @@ const Example& example_of(const NodeKind& kind) {
       {"ambassador", {.default_target = "service"}},
       {"raft", {.settings = "count: 3"}},
       {"measured-raft", {.settings = "count: 3"}},
+      {"etcd", {.settings = "count: 3"}},
+      {"zookeeper", {.settings = "count: 3"}},
       {"controller",
        {.companions = {"@-broker: { kind: broker, count: 2, replication_factor: 2, heartbeat: 200ms, session: 1s, "
                        "calls: { @: { timeout: 200ms, balance: leader } } }"},

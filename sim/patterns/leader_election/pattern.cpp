@@ -2,6 +2,7 @@
 #include "kit/pattern.h"
 #include "kit/linearizability.h"
 #include "patterns/leader_election/commit_liveness.h"
+#include "patterns/leader_election/coordination/coordination_kinds.h"
 #include "patterns/leader_election/election_liveness.h"
 #include "patterns/leader_election/election_safety.h"
 #include "patterns/leader_election/exactly_once.h"
@@ -77,7 +78,7 @@ const std::vector<NodeKind>& kinds() {
     measured.parameters = &MeasuredRaft::all_parameters();
     measured.main_settings = {"short_logs", "campaign_sync", "election_timeout", "heartbeat", "disk.sync"};
     measured.make = MeasuredRaft::make;
-    return std::vector{raft, measured};
+    return std::vector{raft, measured, coordination::etcd_kind(raft), coordination::zookeeper_kind(raft)};
   }();
   return kinds;
 }

@@ -25,14 +25,14 @@ const std::vector<std::string_view> Raft::orders{kTransferLeadership.text(), kAd
 
 std::unique_ptr<Node> Raft::make(const ParameterValues& values) { return std::make_unique<Raft>(values); }
 
-Raft::Raft(const ParameterValues& values) : Raft(values, make_machine(data_of(values), values.size("bytes_per_key"))) {
-  records_keys_ = true;
-}
+Raft::Raft(const ParameterValues& values)
+    : Raft(values, make_machine(data_of(values), values.size("bytes_per_key")), true) {}
 
-Raft::Raft(const ParameterValues& values, std::unique_ptr<StateMachine> machine)
+Raft::Raft(const ParameterValues& values, std::unique_ptr<StateMachine> machine, bool records_keys)
     : settings_(values),
       system_(system_of(values)),
       server_(kDefaultWireSize, settings_.transport),
+      records_keys_(records_keys),
       data_(std::move(machine)) {}
 
 void Raft::on_start(Context& ctx) {
@@ -199,12 +199,13 @@ void Raft::leave_leadership(Context& ctx) {
   ctx.cancel_timer(std::exchange(transfer_timer_, TimerId{}));
   if (leader_ == ctx.self()) leader_ = kNoNode;
   progress_.clear();
-  for (std::size_t unanswered = pending_.size() + reads_.size(); unanswered > 0; --unanswered) server_.abandon();
+  for (std::size_t unanswered = pending_.size(); unanswered > 0; --unanswered) server_.abandon();
   pending_.clear();
   transfer_.reset();
   if (change_ && change_->index == 0) abort_change(ctx);
   change_.reset();
   forget_reads();
+  on_leadership_ended(ctx);
 }
 
 void Raft::show(Context& ctx) const {

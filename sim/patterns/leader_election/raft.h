@@ -65,7 +65,7 @@ class Raft : public Node {
 
   // Replicates the state machine that `data` names.
   explicit Raft(const ParameterValues& values);
-  Raft(const ParameterValues& values, std::unique_ptr<StateMachine> machine);
+  Raft(const ParameterValues& values, std::unique_ptr<StateMachine> machine, bool records_keys = false);
 
   void on_start(Context& ctx) override;
   void on_restart(Context& ctx) override;
@@ -102,6 +102,18 @@ class Raft : public Node {
   virtual std::span<const NodeId> servers(Context& ctx) const { return ctx.peers(); }
   // Executes a committed command that is no duplicate. Adds the events that belong in the change feed.
   virtual Result execute(const raft::Entry& entry, std::vector<StoredEvent>& published);
+
+  // For a subclass with a protocol of its own. Its handlers end with sync().
+  // Of a leader: appends an internal entry, which key and value identify. False during a leadership transfer.
+  bool propose(Context& ctx, const Operation& operation);
+  // Of a leader: on_read_confirmed follows when the state is up to date, unless the leadership ends first.
+  void confirm_read(Context& ctx, const Operation& operation);
+  virtual void on_read_confirmed(Context&, const Operation&) {}
+  // Applies a committed entry that is not a client's command.
+  virtual void apply_internal(Context&, const raft::Entry&) {}
+  virtual void on_leadership_ended(Context&) {}
+  const raft::Settings& settings() const { return settings_; }
+  void sync(Context& ctx);
 
   // The rules that safety and liveness rest on, one function each, so that a broken one can be put in its place and the
   // checkers be held against it.
@@ -217,6 +229,7 @@ class Raft : public Node {
 
   // Reads without the log (dissertation, section 6.4).
   void on_read(Context& ctx, const Asker& asker, const Operation& operation);
+  void serve_read(Context& ctx, const Asker& asker, const Operation& operation);
   void begin_read_round(Context& ctx);
   void begin_lease_round(Context& ctx);
   void confirm_rounds(Context& ctx);
@@ -259,7 +272,6 @@ class Raft : public Node {
 
   // Durability (section 5.1, figure 2).
   SyncedDisk::Write save_state(Context& ctx);
-  void sync(Context& ctx);
   void fulfil(Context& ctx, const Promise& promise);
   void fulfil(Context& ctx, const AskForVotes& promise);
   void fulfil(Context& ctx, const Answer<raft::RequestVoteReply>& promise);

@@ -3,6 +3,7 @@
 
 #include "patterns/leader_election/raft.h"
 #include "patterns/leader_election/raft_events.h"
+#include "services/protocol/fencing_token.h"
 
 namespace orrery {
 
@@ -54,6 +55,7 @@ void Raft::apply_committed(Context& ctx) {
 // Dissertation, section 6.3: a request takes effect once, wherever in the log it stands again.
 void Raft::apply(Context& ctx, LogIndex index, const Entry& entry) {
   if (entry.kind != Entry::Kind::command) {
+    apply_internal(ctx, entry);
     ctx.record(kEntryApplied, kNoNode, index, 0, machine().running_digest());
     return;
   }
@@ -65,7 +67,8 @@ void Raft::apply(Context& ctx, LogIndex index, const Entry& entry) {
     for (const StoredEvent& event : events_) changes_->log().append(event);
   data_.forget(entry.origin);
   ctx.record(kEntryApplied, entry.origin.client, index, entry.origin.operation, machine().running_digest());
-  const bool is_refused = result && result->status != AnswerStatus::ok && result->status != AnswerStatus::conflict;
+  const bool is_refused = result && result->status != AnswerStatus::ok &&
+                          (result->status != AnswerStatus::conflict || is_stale_token(*result));
   const bool is_redeliverable = entry.origin.answered_to == kRedeliverable;
   if (records_keys_ && (is_redeliverable || entry.effect != idempotency_key(entry.origin)))
     ctx.record(kEntryKeyed, kNoNode, index, entry.effect);

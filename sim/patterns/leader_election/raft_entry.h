@@ -32,8 +32,9 @@ inline constexpr Bytes kMessageOverhead = 96;
 inline constexpr Bytes kFieldSize = 8;
 
 struct Entry {
-  // no_op: what a leader begins its term with (section 8).
-  enum class Kind : std::uint8_t { no_op, command, configuration };
+  // no_op: what a leader begins its term with (section 8). internal: a command that a subclass of Raft proposes and
+  // applies by itself.
+  enum class Kind : std::uint8_t { no_op, command, configuration, internal };
 
   Term term = 0;
   Kind kind = Kind::no_op;
@@ -59,6 +60,12 @@ struct Entry {
     // An operation may come to one store by several calls.
     if (call.idempotency_key != idempotency_key(call.origin)) digest.add(call.idempotency_key);
     entry.digest = digest.value();
+    return entry;
+  }
+  static Entry internal(Term term, const Operation& operation) {
+    Entry entry{.term = term, .kind = Kind::internal, .operation = operation};
+    entry.size += kDefaultWireSize;
+    entry.digest = Digest().add(operation.key).add(operation.value).value();
     return entry;
   }
   static Entry change(Term term, Configuration configuration) {

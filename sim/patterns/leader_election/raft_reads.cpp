@@ -9,9 +9,16 @@ namespace orrery {
 using namespace raft;
 
 void Raft::on_read(Context& ctx, const Asker& asker, const Operation& operation) {
-  if (may_read_at_once(ctx)) return answer(ctx, asker, data_.read(operation));
+  if (may_read_at_once(ctx)) return serve_read(ctx, asker, operation);
   reads_.push_back({asker, operation});
   begin_read_round(ctx);
+}
+
+void Raft::confirm_read(Context& ctx, const Operation& operation) { on_read(ctx, {kNoNode, {}, 0, {}}, operation); }
+
+void Raft::serve_read(Context& ctx, const Asker& asker, const Operation& operation) {
+  if (asker.node == kNoNode) return on_read_confirmed(ctx, operation);
+  answer(ctx, asker, data_.read(operation));
 }
 
 // Section 6.4.1: for as long as a majority cannot have voted for another, by this server's clock. A server that was
@@ -39,7 +46,7 @@ void Raft::confirm_rounds(Context& ctx) {
       [&](NodeId member) { return member == ctx.self() ? rounds_.latest() : progress_of(member).acknowledged; }));
   if (reads_in_round_ == 0 || rounds_.confirmed() < read_round_) return;
   for (; reads_in_round_ > 0; --reads_in_round_) {
-    answer(ctx, reads_.front().asker, data_.read(reads_.front().operation));
+    serve_read(ctx, reads_.front().asker, reads_.front().operation);
     reads_.pop_front();
   }
   begin_read_round(ctx);
@@ -58,7 +65,8 @@ Rounds::Number Raft::round_to_prove() const {
 }
 
 void Raft::forget_reads() {
-  reads_.clear();
+  for (; !reads_.empty(); reads_.pop_front())
+    if (reads_.front().asker.node != kNoNode) server_.abandon();
   reads_in_round_ = 0;
   rounds_ = {};
 }

@@ -43,6 +43,13 @@ void Raft::on_command(Context& ctx, const Asker& asker, const ServiceCall& call)
   on_command_appended(ctx, asker, call.operation);
 }
 
+bool Raft::propose(Context& ctx, const Operation& operation) {
+  if (transfer_) return false;
+  append(ctx, std::make_shared<const Entry>(Entry::internal(term(), operation)));
+  replicate(ctx);
+  return true;
+}
+
 // The client hears nothing before the entry is committed and applied.
 void Raft::on_command_appended(Context&, const Asker&, const Operation&) {}
 

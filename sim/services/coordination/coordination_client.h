@@ -104,13 +104,15 @@ class Client {
   void send_next(Context& ctx);
   void reconnect(Context& ctx, NodeId leader);
   void queue_restoration();
-  bool accepts(Context& ctx, const Connection& connection, std::int64_t sequence);
+  bool is_closing() const;
+  bool take_campaign(etcd::Revision create_revision);  // false if no such campaign waits
   void on_response(Context& ctx, const Response& response);
   void on_response(Context& ctx, const Queued& asked, const etcd::Response& response);
   void on_response(Context& ctx, const Queued& asked, const zookeeper::Response& response);
   void on_notification(Context& ctx, const EtcdNotification& notification);
   void on_opened(Context& ctx, const Queued& asked, std::int64_t session, Duration ttl);
-  void on_expired(Context& ctx);
+  void on_watching(Context& ctx, etcd::WatchId id, const etcd::Response& response);
+  void on_renewal(Context& ctx, Instant sent, bool is_alive);
   void forget_session();
   void ping(Context& ctx);
   Duration ping_interval() const;
@@ -120,6 +122,8 @@ class Client {
   std::span<const NodeId> servers_;
   std::size_t server_ = 0;
   std::size_t failures_ = 0;  // connections since the last response
+  std::size_t timeouts_ = 0;  // among them
+  Duration round_trip_;       // of a client that is too far away for the timeout
   std::int64_t connection_ = 0;
   std::int64_t next_sequence_ = 0;
   std::int64_t last_number_ = 0;

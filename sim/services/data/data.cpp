@@ -45,11 +45,9 @@ Result Data::carry_out(const Origin& origin, IdempotencyKey effect, const Operat
   const bool has_token = operation.body.holds<FencingToken>() && !machine_->is_read(operation.what);
   if (has_token) {
     const FencingToken& token = *operation.body.as<FencingToken>();
-    if (const auto highest = fences_.find(token.election); highest != fences_.end() && token.token < highest->second) {
-      const Result rejection = stale_token_result(highest->second);
-      effects_.remember(origin, effect, operation.key, rejection);
-      return rejection;
-    }
+    // The rejection is not remembered: the next leader may repeat the write with the same idempotency key.
+    const auto highest = fences_.find(token.election);
+    if (highest != fences_.end() && token.token < highest->second) return stale_token_result(highest->second);
   }
   const std::size_t first = events.size();
   const Result result = machine_->decide(operation, events);

@@ -1,0 +1,71 @@
+#include "patterns/leader_election/coordination/coordination_kinds.h"
+
+#include "patterns/leader_election/coordination/coordinator.h"
+#include "patterns/leader_election/coordination/etcd_backend.h"
+#include "patterns/leader_election/coordination/zookeeper_backend.h"
+#include "services/election/candidate_events.h"
+
+namespace orrery::coordination {
+
+namespace {
+
+Parameters with_raft_parameters(std::vector<Parameter> list) {
+  for (Parameter parameter : Raft::parameters) {
+    if (parameter.path == "pre_vote" || parameter.path == "check_quorum") parameter.default_text = "true";
+    if (parameter.path == "snapshot_after") parameter.default_text = "100000";
+    list.push_back(parameter);
+  }
+  return Parameters(std::move(list));
+}
+
+template <class Notification>
+NodeKind coordinator_kind(NodeKind kind) {
+  kind.events.insert(kind.events.end(), {election::kLeaseExtended, election::kLeaseEnded});
+  for (const MessageType* message : message_types<Response, Disconnect, Notification>())
+    kind.messages.push_back(message);
+  return kind;
+}
+
+}  // namespace
+
+NodeKind etcd_kind(const NodeKind& raft) {
+  static const Parameters parameters = with_raft_parameters(
+      {{"min_ttl", ParameterType::duration, "2s", "10ms..1h",
+        "Shortest time to live (TTL) of a lease. A client that asks for less gets this TTL"},
+       {"expiry_check", ParameterType::duration, "500ms", "1ms..1h",
+        "Interval at which the leader looks for expired leases, so a lease can outlast its TTL by up to this time"},
+       {"history", ParameterType::integer, "10000", "0..1000000000",
+        "Number of past revisions that automatic compaction keeps. A watcher that falls further behind must read the "
+        "key again. 0 keeps all (etcd: --auto-compaction-retention)"}});
+  NodeKind kind = coordinator_kind<EtcdNotification>(raft);
+  kind.name = "etcd";
+  kind.help = "An etcd server: a key-value store on Raft with revisions, transactions, leases, watches and elections";
+  kind.parameters = &parameters;
+  kind.main_settings = {"min_ttl", "expiry_check", "history", "election_timeout", "heartbeat", "snapshot_after"};
+  kind.make = [](const ParameterValues& values) {
+    const EtcdBackend::Settings settings{values.duration("min_ttl"), values.duration("expiry_check"),
+                                         values.duration_range("election_timeout").low, values.integer("history")};
+    return std::make_unique<Coordinator>(values, std::make_unique<EtcdBackend>(settings));
+  };
+  return kind;
+}
+
+NodeKind zookeeper_kind(const NodeKind& raft) {
+  static const Parameters parameters = with_raft_parameters(
+      {{"tick_time", ParameterType::duration, "2s", "5ms..1h",
+        "Interval at which the leader looks for expired sessions. A session's timeout is at least 2 and at most 20 "
+        "ticks, whatever the client asks for (ZooKeeper: tickTime)"}});
+  NodeKind kind = coordinator_kind<ZooKeeperNotification>(raft);
+  kind.name = "zookeeper";
+  kind.help =
+      "A ZooKeeper server: sessions, ephemeral and sequential nodes, and one-shot watches. It replicates with Raft; "
+      "ZooKeeper's own protocol, ZAB, is not modelled";
+  kind.parameters = &parameters;
+  kind.main_settings = {"tick_time", "election_timeout", "heartbeat", "snapshot_after"};
+  kind.make = [](const ParameterValues& values) {
+    return std::make_unique<Coordinator>(values, std::make_unique<ZooKeeperBackend>(values.duration("tick_time")));
+  };
+  return kind;
+}
+
+}  // namespace orrery::coordination

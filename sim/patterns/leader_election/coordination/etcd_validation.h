@@ -1,0 +1,10 @@
+// The checks that etcd makes on a request before it looks at its data. They cover both branches of a transaction.
+#pragma once
+
+#include "services/coordination/etcd_api.h"
+
+namespace orrery::etcd {
+
+Error validate(const Txn& txn);
+
+}  // namespace orrery::etcd
