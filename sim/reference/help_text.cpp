@@ -32,6 +32,7 @@ std::string shape_help(const language::Key& key) {
     case Shape::path: return "setting path, such as system.server.count";
     case Shape::bound: return "value in the unit of the measured quantity";
     case Shape::sentence: return "text with computed values (orrery describe sentence)";
+    case Shape::seeds: return "range or list of seeds";
     case Shape::words: return "list of names";
     case Shape::values: return "list of values of the setting";
     case Shape::range: return "range of the setting, MIN..MAX";

@@ -218,7 +218,10 @@ constexpr Key kExperiment[] = {
     shaped("vary", Shape::factors,
            "Factors to vary: values for settings, `variant` or `scenario`. Each combination is one level; paths in the "
            "same list item change together. By default the scenario's variants are compared"),
-    value("seeds", text, "1..100", "", "Range of seeds; every level is run once per seed"),
+    value("baseline", text, "", "", "Level that the tables compare the others with; by default the first"),
+    shaped("seeds", Shape::seeds,
+           "Seeds, such as 1..300 or [1, 5, 10..20]; every level is run once per seed. By default 1..100"),
+    value("every", duration, "", "1ns..", "Also plot each measure over time, in windows of this length"),
     value("precision", percent, "", "",
           "Stop adding seeds when, at every level, the 95% confidence interval of the first measure is within this "
           "percentage of its mean"),

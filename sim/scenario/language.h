@@ -24,6 +24,7 @@ enum class Shape : std::uint8_t {
   bound,         // a figure in the unit of what is bounded
   sentence,      // a text with figures: {[VARIANT:] [STAT] METRIC [of SELECTOR] [during WINDOW]}
   words,         // a list of texts
+  seeds,         // FIRST..LAST, one seed, or a list of both
   values,        // a list of values of the setting that `path` names
   range,         // X..X of the setting that `path` names
   settings,      // a map from paths to values

@@ -27,6 +27,10 @@ struct Override {
 // The version decides how everything else is read: when it is not ours, nothing else is said.
 bool is_our_version(const YamlNode& root, Reporter& reporter) {
   const YamlEntry* entry = root.find("orrery");
+  if (entry == nullptr && root.find("experiment") != nullptr) {
+    reporter.error(root.place, "this is an experiment file, not a scenario", "run it with `orrery batch`");
+    return false;
+  }
   if (entry == nullptr) {
     reporter.error(root.place, fmt::format("the format version is missing: a scenario begins with 'orrery: {}'",
                                            language::kVersion));

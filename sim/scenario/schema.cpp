@@ -183,6 +183,7 @@ Json shape_schema(const language::Key& key) {
     case Shape::bound: return {{"type", {"string", "number", "boolean"}}};
     case Shape::sentence: return pattern("[^{}]*(\\{[^{}]+\\}[^{}]*)*");
     case Shape::words: return {{"anyOf", Json::array({{{"type", "string"}}, scalar_list()})}};
+    case Shape::seeds: return {{"type", {"string", "integer", "array"}}};
     case Shape::values: return {{"type", "array"}, {"minItems", 1}};
     case Shape::settings: return {{"type", "object"}};
     case Shape::factors:

@@ -10,6 +10,7 @@
 #include "patterns/registry.h"
 #include "scenario/language.h"
 #include "scenario/read_faults.h"
+#include "scenario/setting_argument.h"
 #include "services/calls/policies.h"
 
 namespace orrery {
@@ -68,11 +69,18 @@ class PathWalk {
   }
 
   Result found_value(std::size_t at, const Parameter* parameter, bool is_optional) {
+    if (!is_last(at) && parameter != nullptr && has_arguments(*parameter))
+      return found_argument(*parameter, path_.substr(offsets_[at + 1]));
     if (!is_last(at))
       return wrong(at + 1, fmt::format("{} is a single value and has no key {}", in_quotes(keys_[at]),
                                        in_quotes(keys_[at + 1])));
     setting_.parameter = parameter;
     setting_.is_optional = is_optional;
+    return setting_;
+  }
+
+  Result found_argument(const Parameter& of, std::string_view argument) {
+    setting_.argument = {&of, std::string(argument)};
     return setting_;
   }
 
@@ -180,6 +188,8 @@ class PathWalk {
     std::vector<std::string_view> known;
     for (const Parameter& parameter : parameters) {
       if (parameter.path.starts_with(rest) && parameter.path[rest.size()] == '.') return setting_;
+      if (has_arguments(parameter) && rest.starts_with(parameter.path) && rest[parameter.path.size()] == '.')
+        return found_argument(parameter, rest.substr(parameter.path.size() + 1));
       known.push_back(parameter.path);
     }
     for (const language::Key& key : beside.keys)
@@ -246,12 +256,43 @@ void remove(YamlNode& parent, const std::string& key) {
   }
 }
 
+// Null if the file does not have these keys.
+const YamlNode* node_at_keys(const YamlNode& root, const std::vector<std::string>& keys) {
+  const YamlNode* node = &root;
+  for (const std::string& key : keys) {
+    const YamlEntry* entry = node->find(key);
+    const YamlNode* next = entry != nullptr ? &entry->value : nullptr;
+    for (std::size_t i = 0; i < node->items.size(); ++i)
+      if (fault_id(node->items[i], i) == key) next = &node->items[i];
+    if (next == nullptr) return nullptr;
+    node = next;
+  }
+  return node;
+}
+
+tl::expected<Setting, SettingError> find_argument(const YamlNode& root, std::string_view path,
+                                                  Setting::Argument argument) {
+  const std::size_t offset = path.size() - argument.path.size();
+  Setting setting;
+  setting.spelling = spell_path(root, path.substr(0, offset - 1));
+  setting.keys = setting.spelling.file_keys;
+  const YamlNode* node = node_at_keys(root, setting.keys);
+  argument.current = node == nullptr   ? std::string(argument.of->default_text)
+                     : node->is_text() ? node->text
+                                       : flow_text(*node);
+  if (const auto changed = with_argument(*argument.of, argument.current, argument.path, ""); !changed)
+    return tl::unexpected(SettingError{offset, changed.error(), {}});
+  setting.argument = std::move(argument);
+  return setting;
+}
+
 }  // namespace
 
 tl::expected<Setting, SettingError> find_setting(const YamlNode& root, std::string_view path, const YamlNode* value) {
   const PathSpelling spelling = spell_path(root, path);
   auto setting = PathWalk(root, spelling.declared, value).walk();
   if (!setting) return setting;
+  if (setting->argument.of != nullptr) return find_argument(root, path, setting->argument);
   setting->keys = spelling.file_keys;
   setting->spelling = spelling;
   if (setting->parameter != nullptr && spelling.given != nullptr) setting->parameter = alias_parameter(*spelling.given);
@@ -260,6 +301,13 @@ tl::expected<Setting, SettingError> find_setting(const YamlNode& root, std::stri
 
 void apply_setting(YamlNode& root, const Setting& setting, YamlNode value) {
   if (setting.adds_fault) return add_fault(root, setting.keys.back(), std::move(value));
+  if (const auto& [of, path, current] = setting.argument; of != nullptr) {
+    YamlNode whole;
+    whole.kind = YamlNode::Kind::text;
+    whole.text = with_argument(*of, current, path, value.is_text() ? value.text : flow_text(value)).value();
+    whole.place = value.place;
+    value = std::move(whole);
+  }
   YamlNode* node = &root;
   for (std::size_t i = 0; i + 1 < setting.keys.size(); ++i) node = step(*node, setting.keys[i], value.place);
   // The new value belongs to the given spelling, so the file's key takes that spelling.

@@ -22,6 +22,12 @@ struct Setting {
   bool is_of_unknown_kind = false;       // below a group whose kind is not known: nothing can be said of it
   bool adds_fault = false;               // faults.ID, where the scenario has no fault of this name yet
   PathSpelling spelling;
+  // Set if the path ends in one argument of a value, as `arrivals.rate` does. `keys` then name the whole value.
+  struct Argument {
+    const Parameter* of = nullptr;
+    std::string path = {};     // "rate"
+    std::string current = {};  // "poisson rate=5/s"
+  } argument = {};
 };
 
 struct SettingError {

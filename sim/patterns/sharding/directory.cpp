@@ -17,7 +17,7 @@ using namespace sharding;
 
 namespace {
 
-constexpr Name kKept{"directory"}, kPauseOver{"pause_between_moves"};
+constexpr Name kKept{"directory"}, kPauseOver{"pause_between_moves"}, kSaltDraws{"shard-hash"};
 
 }  // namespace
 
@@ -27,6 +27,9 @@ const Parameters ShardDirectory::parameters{
      "requests, such as command handlers"},
     {"placement", ParameterType::form, "ring points=160", "", "Strategy that assigns chunks (groups of keys) to shards",
      &placement_forms},
+    {"hash", ParameterType::choice, "fixed", "fixed|seeded",
+     "Hash function for keys and shards. fixed: the same at every seed; seeded: drawn from the seed, so that a batch "
+     "averages over hash functions"},
     {"chunks", ParameterType::integer, "256", "1..16384",
      "Number of chunks into which the keys are divided. A chunk is a group of keys that move between shards together "
      "(Redis Cluster: 16384 hash slots)"},
@@ -76,6 +79,8 @@ std::string ShardDirectory::contradiction(const ParameterValues& values) {
   const std::string_view placement = values.form("placement").name;
   if (values.has("load_max") && placement != "ring" && placement != "rendezvous")
     return fmt::format("load_max requires placement ring or rendezvous, found {}", placement);
+  if (values.word("hash") == "seeded" && placement == "ranges")
+    return "hash: seeded has no effect with placement ranges, which does not hash keys";
   if (values.has("range_max") && placement != "ranges")
     return fmt::format("range_max requires placement ranges, found {}", placement);
   return {};
@@ -86,6 +91,7 @@ ShardDirectory::ShardDirectory(const ParameterValues& values)
       is_stateless_(system_of(values).find(group_) != nullptr && !stores_shards(system_of(values).find(group_))),
       is_followed_(is_followed(system_of(values), system_of(values).find(group_))),
       placement_(values.form("placement"), values.has("load_max") ? values.number("load_max") : 0),
+      is_hash_seeded_(values.word("hash") == "seeded"),
       initial_members_(values.has("members") ? values.integer("members") : 0),
       moves_max_(values.has("moves.max_concurrent") ? values.integer("moves.max_concurrent") : 0),
       pause_(values.duration("moves.pause")),
@@ -108,6 +114,7 @@ void ShardDirectory::on_start(Context& ctx) {
 void ShardDirectory::place_first(Context& ctx, const AskMap& asked) {
   kept_.replicas = asked.replicas;
   kept_.splits = asked.splits;
+  if (is_hash_seeded_) kept_.salt = static_cast<std::uint32_t>(ctx.random(kSaltDraws).between(1, UINT32_MAX));
   find_shards(ctx);
   const auto count = static_cast<std::int64_t>(shards_.size());
   kept_.members.resize(static_cast<std::size_t>(initial_members_ == 0 ? count : std::min(count, initial_members_)));
@@ -141,6 +148,7 @@ void ShardDirectory::on_restart(Context& ctx) {
 
 void ShardDirectory::find_shards(Context& ctx) {
   keyspace_.replicas = kept_.replicas;
+  keyspace_.salt = kept_.salt;
   const auto nodes = ctx.group(group_);
   for (std::size_t i = 0; i < nodes.size(); i += static_cast<std::size_t>(keyspace_.replicas))
     shards_.push_back(nodes[i]);
@@ -261,8 +269,8 @@ void ShardDirectory::place() {
   for (const Entry& entry : kept_.map.entries())
     if (kept_.map.epoch() > 0 && begins_piece(entry))
       now.push_back(shard_of(entry.next != kNoNode && is_member(shard_of(entry.next)) ? entry.next : entry.owner));
-  kept_.wanted =
-      std::make_shared<const std::vector<std::int32_t>>(placement_.place(keyspace_.pieces, kept_.members, now));
+  kept_.wanted = std::make_shared<const std::vector<std::int32_t>>(
+      placement_.place(keyspace_.pieces, kept_.members, now, kept_.salt));
   is_list_old_ = true;
 }
 

@@ -65,6 +65,7 @@ class ShardDirectory final : public Node {
     std::int64_t replicas = 1;  // as the shards say
     bool splits = true;         // false of hash slots, which move key by key: such a move cannot be cancelled either
     std::map<NodeId, std::int64_t> orders;  // the number of the latest that each node has passed on
+    std::uint32_t salt = 0;                 // of the hash functions; 0 with `hash: fixed`
   };
   struct Telling {
     SyncedDisk::Write write;
@@ -120,6 +121,7 @@ class ShardDirectory final : public Node {
   const bool is_stateless_;  // the group has no data to move
   const bool is_followed_;   // consumers read the group's change feed
   const sharding::Placement placement_;
+  const bool is_hash_seeded_;
   const std::int64_t initial_members_;  // 0: all
   const std::int64_t moves_max_;        // 0: half of the shards
   const Duration pause_;

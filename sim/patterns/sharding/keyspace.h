@@ -26,6 +26,7 @@ struct Keyspace {
   std::int64_t span = 0;      // of ordered keys: the last one that the first cut into pieces reckons with
   Bytes range_max = 0;        // of a range that is not to be split; 0: none is
   std::int64_t replicas = 1;  // nodes that make up a shard: those of one follow one another in their group
+  std::uint32_t salt = 0;     // selects the hash function; 0: CRC-16, as in Redis Cluster
 
   std::int64_t end() const { return is_ordered ? std::max(span, pieces) : pieces; }
   // The n-th of the pieces that are placed and moved.
@@ -34,7 +35,8 @@ struct Keyspace {
   // Keys above the last one lie with it.
   std::int64_t position(std::int64_t key) const {
     if (is_ordered) return std::clamp<std::int64_t>(key - 1, 0, end() - 1);
-    return redis_slot(key_text(key, keys_per_tag)) * pieces / kRedisSlots;
+    const std::string text = key_text(key, keys_per_tag);
+    return (salt == 0 ? redis_slot(text) : murmur3(hash_tag(text), salt) % kRedisSlots) * pieces / kRedisSlots;
   }
   // Of the values that lie there from the start.
   Bytes size_of(ShardMap::Range range) const {

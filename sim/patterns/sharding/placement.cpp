@@ -15,7 +15,9 @@ namespace orrery::sharding {
 
 namespace {
 
-std::string name_of_shard(std::int32_t shard) { return fmt::format("shard-{}", shard + 1); }
+std::string name_of_shard(std::int32_t shard, std::uint32_t salt) {
+  return salt == 0 ? fmt::format("shard-{}", shard + 1) : fmt::format("{}/shard-{}", salt, shard + 1);
+}
 
 // As many pieces for each shard as for any other, and none moves without need: who has too many gives his last ones to
 // who has too few.
@@ -100,16 +102,16 @@ Placement::Placement(const FormValue& placement, double load_max)
       load_max_(load_max) {}
 
 std::vector<std::int32_t> Placement::place(std::int64_t pieces, std::span<const std::int32_t> members,
-                                           std::span<const std::int32_t> now) const {
+                                           std::span<const std::int32_t> now, std::uint32_t salt) const {
   ORRERY_CHECK(!members.empty(), "a shard at least");
   if (name_ == "ranges" || name_ == "slots") return place_evenly(pieces, members, now);
-  if (name_ == "ring" || name_ == "rendezvous") return place_bounded(pieces, members);
+  if (name_ == "ring" || name_ == "rendezvous") return place_bounded(pieces, members, salt);
   const auto count = static_cast<std::int32_t>(members.size());
   std::vector<std::int32_t> table;
   if (name_ == "maglev") {
     std::vector<MaglevWay> ways;
     for (const std::int32_t shard : members) {
-      const std::string name = name_of_shard(shard);
+      const std::string name = name_of_shard(shard, salt);
       const auto size = static_cast<std::uint64_t>(table_);
       ways.push_back({murmur3(name) % size, murmur3(name, 1) % (size - 1) + 1});
     }
@@ -119,7 +121,8 @@ std::vector<std::int32_t> Placement::place(std::int64_t pieces, std::span<const 
   for (std::int64_t piece = 0; piece < pieces; ++piece) {
     std::int32_t place = 0;
     if (name_ == "modulo") place = static_cast<std::int32_t>(piece % count);
-    if (name_ == "jump") place = jump_bucket(static_cast<std::uint64_t>(Digest().add(piece).value()), count);
+    if (name_ == "jump")
+      place = jump_bucket(static_cast<std::uint64_t>(Digest().add(piece + (std::int64_t{salt} << 16)).value()), count);
     if (name_ == "maglev") place = table[static_cast<std::size_t>(piece * table_ / pieces)];
     placed.push_back(members[static_cast<std::size_t>(place)]);
   }
@@ -127,9 +130,10 @@ std::vector<std::int32_t> Placement::place(std::int64_t pieces, std::span<const 
 }
 
 // Each piece goes to the first shard of its own order that has room.
-std::vector<std::int32_t> Placement::place_bounded(std::int64_t pieces, std::span<const std::int32_t> members) const {
+std::vector<std::int32_t> Placement::place_bounded(std::int64_t pieces, std::span<const std::int32_t> members,
+                                                   std::uint32_t salt) const {
   std::vector<std::string> names;
-  for (const std::int32_t shard : members) names.push_back(name_of_shard(shard));
+  for (const std::int32_t shard : members) names.push_back(name_of_shard(shard, salt));
   const double mean = static_cast<double>(pieces) / static_cast<double>(members.size());
   const auto room = load_max_ > 0 ? static_cast<std::int64_t>(std::ceil(load_max_ * mean)) : pieces;
   std::vector<std::int64_t> held(members.size(), 0);

@@ -22,9 +22,10 @@ class Placement {
   Placement(const FormValue& placement, double load_max);
 
   // The shard of each piece. `members` are the numbers of the shards, rising; `now` is where the pieces are: `ranges`
-  // and `slots` move as few of them as they can, the others do not look at it.
+  // and `slots` move as few of them as they can, the others do not look at it. A `salt` other than 0 selects
+  // another hash function.
   std::vector<std::int32_t> place(std::int64_t pieces, std::span<const std::int32_t> members,
-                                  std::span<const std::int32_t> now) const;
+                                  std::span<const std::int32_t> now, std::uint32_t salt = 0) const;
   // It numbers its shards: only the last one can go.
   bool loses_last_only() const { return name_ == "modulo" || name_ == "jump"; }
   // A piece stays where an operator has it moved to; the others compute where each piece is to be.
@@ -32,7 +33,8 @@ class Placement {
   bool is_ordered() const { return name_ == "ranges"; }
 
  private:
-  std::vector<std::int32_t> place_bounded(std::int64_t pieces, std::span<const std::int32_t> members) const;
+  std::vector<std::int32_t> place_bounded(std::int64_t pieces, std::span<const std::int32_t> members,
+                                          std::uint32_t salt) const;
 
   const std::string name_;
   const std::int64_t points_;  // of a ring, for each shard
