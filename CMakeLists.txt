@@ -3,6 +3,7 @@ project(orrery VERSION 0.2.0 LANGUAGES CXX)
 
 option(ORRERY_TESTS "Build the tests (needs Catch2 and RapidCheck)" OFF)
 option(ORRERY_BENCH "Build the benchmarks (needs Google Benchmark)" OFF)
+option(ORRERY_FUZZ "Build the fuzzers (needs clang and the flags of the preset fuzz)" OFF)
 option(ORRERY_GUI "Build the window (needs Qt 6)" OFF)
 
 set(CMAKE_CXX_STANDARD 20)
@@ -86,6 +87,9 @@ if(ORRERY_TESTS)
 endif()
 if(ORRERY_BENCH)
   add_subdirectory(tests/bench)
+endif()
+if(ORRERY_FUZZ)
+  add_subdirectory(tests/fuzz)
 endif()
 
 include(install.cmake)

@@ -53,7 +53,7 @@ class ProgressLine {
     is_shown_ = is_terminal_;
   }
   void clear() {
-    if (is_shown_) complain_text("\r\033[K");
+    if (is_shown_) erase_progress_line();
     is_shown_ = false;
   }
 

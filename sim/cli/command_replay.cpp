@@ -11,6 +11,7 @@
 #include "cli/commands.h"
 #include "cli/run_queries.h"
 #include "core/value_text.h"
+#include "experiment/report.h"
 #include "export/stored_events.h"
 #include "patterns/event_sourcing/time_travel.h"
 #include "run/text_table.h"
@@ -125,9 +126,9 @@ void print_steps(const RunFile& run, const std::vector<TravelStep>& steps, const
   const auto wrong =
       std::find_if(steps.begin(), steps.end(), [](const TravelStep& step) { return !step.fault.empty(); });
   if (wrong == steps.end()) return;
-  print(
-      paint.bold(fmt::format("\nThe first invalid event is version {}. `orrery why {} {}` shows its causes.\n",
-                             wrong->event.event.version, run.path(), static_cast<std::uint64_t>(wrong->event.record))));
+  print(paint.bold(fmt::format("\nThe first invalid event is version {}. `orrery why {} {}` shows its causes.\n",
+                               wrong->event.event.version, experiment::shell_word(run.path()),
+                               static_cast<std::uint64_t>(wrong->event.record))));
 }
 
 // Every entity in a line.

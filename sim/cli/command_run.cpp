@@ -11,6 +11,7 @@
 #include "cli/loading.h"
 #include "cli/seed_runs.h"
 #include "core/value_text.h"
+#include "experiment/report.h"
 #include "run/comparisons.h"
 #include "run/launch.h"
 #include "run/narrator.h"
@@ -176,13 +177,18 @@ tl::expected<RunResult, RunError> run_in_child(const Scenario& scenario, const R
   });
 }
 
+std::string quoted_argument(const std::string& text) {
+  const std::string word = experiment::shell_word(text);
+  return word == text ? "'" + text + "'" : word;
+}
+
 std::string replay_command(const RunOptions& options, const Scenario& scenario, std::uint64_t seed) {
-  std::string command = fmt::format("orrery run {}", options.scenario);
-  if (!options.as.empty()) command += fmt::format(" --as '{}'", options.as);
+  std::string command = "orrery run " + experiment::shell_word(options.scenario);
+  if (!options.as.empty()) command += " --as " + quoted_argument(options.as);
   command += fmt::format(" --seed {}", seed);
   if (!scenario.variant.empty()) command += " --variant " + scenario.variant;
-  for (const std::string& change : options.set) command += fmt::format(" --set '{}'", change);
-  if (!options.until.empty()) command += " --until " + options.until;
+  for (const std::string& change : options.set) command += " --set " + quoted_argument(change);
+  if (!options.until.empty()) command += " --until " + experiment::shell_word(options.until);
   return command;
 }
 

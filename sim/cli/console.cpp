@@ -24,7 +24,10 @@ void secure_standard_streams() {
     if (::fcntl(descriptor, F_GETFD) == -1 && errno == EBADF) static_cast<void>(::open("/dev/null", O_RDONLY));
 }
 
-void print(std::string_view text) { std::fwrite(text.data(), 1, text.size(), stdout); }
+void print(std::string_view text) {
+  const std::string shown = for_terminal(text);
+  std::fwrite(shown.data(), 1, shown.size(), stdout);
+}
 
 void print_line(const nlohmann::ordered_json& json) {
   print(with_key_aliases(json.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace)) + "\n");
@@ -42,8 +45,11 @@ ExitCode refuse(std::string_view command, std::string_view text) {
 
 void complain_text(std::string_view text) {
   std::fflush(stdout);
-  std::fwrite(text.data(), 1, text.size(), stderr);
+  const std::string shown = for_terminal(text);
+  std::fwrite(shown.data(), 1, shown.size(), stderr);
 }
+
+void erase_progress_line() { std::fputs("\r\033[K", stderr); }
 
 ExitCode finish(ExitCode code) {
   if (std::fflush(stdout) == 0 && std::ferror(stdout) == 0) return code;

@@ -14,6 +14,7 @@ namespace orrery::cli {
 // Opens what the caller has closed, so that no file or pipe of ours becomes standard output by accident. First of all.
 void secure_standard_streams();
 
+// This and the following functions show control characters as text (for_terminal).
 void print(std::string_view text);
 // One document on a line of its own, at once.
 void print_line(const nlohmann::ordered_json& json);
@@ -23,6 +24,8 @@ void complain(std::string_view text, std::string_view command = {});
 ExitCode refuse(std::string_view command, std::string_view text);
 // Text that says itself where it is from, such as diagnostics: on standard error as it is.
 void complain_text(std::string_view text);
+// Clears the current line of standard error, which must be a terminal.
+void erase_progress_line();
 
 // Flushes; a standard output that could not be written turns `code` into bad_input and is complained about.
 ExitCode finish(ExitCode code);

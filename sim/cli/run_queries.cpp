@@ -9,6 +9,7 @@
 #include "cli/console.h"
 #include "core/value_text.h"
 #include "patterns/aliases.h"
+#include "run_file/damage.h"
 #include "run_file/sqlite.h"
 #include "scenario/diagnostics.h"
 
@@ -59,7 +60,7 @@ std::optional<RunFile> open_run(const std::string& path, std::string_view comman
 
 ExitCode reading(std::string_view command, const std::string& path, const std::function<ExitCode()>& body) {
   try {
-    return body();
+    return run_file::interpreting(body);
   } catch (const SqliteError& error) {
     complain(fmt::format("{} is damaged: {}", path, error.what()), command);
     return ExitCode::bad_input;

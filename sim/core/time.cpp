@@ -1,5 +1,7 @@
 #include "core/time.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 namespace orrery {
@@ -16,7 +18,7 @@ std::string decimal_text(std::int64_t steps, std::int64_t steps_a_unit, int deci
 
 std::string to_text(Duration duration) {
   const std::string sign = duration < Duration() ? "-" : "";
-  const Duration size = duration < Duration() ? -duration : duration;
+  const Duration size = duration < Duration() ? -std::max(duration, -Duration::max()) : duration;
   if (size < Duration::microseconds(1)) return fmt::format("{} ns", duration.nanoseconds());
   struct Unit {
     Duration length;

@@ -1,24 +1,10 @@
 #include <fmt/format.h>
 
+#include "core/safe_text.h"
 #include "export/run_formats.h"
 #include "run_file/output_aliases.h"
 
 namespace orrery {
-
-namespace {
-
-// RFC 4180, section 2: quoted where it holds a comma, a quote or a line break.
-std::string field(std::string_view text) {
-  if (text.find_first_of(",\"\r\n") == std::string_view::npos) return std::string(text);
-  std::string quoted = "\"";
-  for (const char c : text) {
-    if (c == '"') quoted += '"';
-    quoted += c;
-  }
-  return quoted + '"';
-}
-
-}  // namespace
 
 void write_csv(const ExportedRun& run, const TextOutput& out) {
   const run_file::RunFile& file = run.file;
@@ -28,10 +14,10 @@ void write_csv(const ExportedRun& run, const TextOutput& out) {
     const Record& record = event.record;
     out(aliased(fmt::format(
         "{},{},{},{},{},{},{},{},{},{},{}\n", static_cast<std::uint64_t>(record.id), record.time.nanoseconds(),
-        record_kind_text(record.kind), record.node == kNoNode ? "" : field(file.node_name(record.node)),
-        record.name == kNoName ? "" : field(file.name(record.name)),
-        record.peer == kNoNode ? "" : field(file.node_name(record.peer)), static_cast<std::uint64_t>(record.cause),
-        record.a, record.b, record.c, field(event.details))));
+        record_kind_text(record.kind), record.node == kNoNode ? "" : csv_cell(file.node_name(record.node)),
+        record.name == kNoName ? "" : csv_cell(file.name(record.name)),
+        record.peer == kNoNode ? "" : csv_cell(file.node_name(record.peer)), static_cast<std::uint64_t>(record.cause),
+        record.a, record.b, record.c, csv_cell(event.details_json()))));
   });
 }
 

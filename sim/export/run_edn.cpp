@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/safe_text.h"
 #include "export/run_formats.h"
 
 namespace orrery {
@@ -71,7 +72,7 @@ void write_edn(const ExportedRun& run, const TextOutput& out) {
     // What a read will find is not known until it has.
     const bool is_unknown = function == "read" && type != "ok";
     out(fmt::format("{{:index {}, :time {}, :type :{}, :process {}, :f :{}, :value [{} {}]}}\n", index++,
-                    at.time.nanoseconds(), type, process, function, operation.key,
+                    at.time.nanoseconds(), type, process, single_line(function), operation.key,
                     is_unknown ? "nil" : fmt::format("{}", value)));
   };
   const auto end = [&](const Record& at, std::int64_t number, std::string_view type, bool goes_on) {

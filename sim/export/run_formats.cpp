@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "core/safe_text.h"
 #include "run_file/json_text.h"
 #include "run_file/output_aliases.h"
 
@@ -40,8 +41,8 @@ std::string event_json(const run_file::RunFile& run, const run_file::Event& even
     json += R"(,"text":)";
     append(text);
   }
-  if (!event.details.empty()) json += R"(,"details":)" + event.details;
-  return with_key_aliases(json + "}");
+  if (!event.details.empty()) json += R"(,"details":)" + event.details_json();
+  return with_key_aliases(terminal_text(json + "}"));
 }
 
 void for_each_event(const ExportedRun& run, const std::function<void(const run_file::Event&)>& visit) {

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "core/safe_text.h"
 #include "export/player_page.h"
 #include "export/run_formats.h"
 #include "patterns/leader_election/log_events.h"
@@ -43,7 +44,7 @@ constexpr std::string_view kMessageLooks[] = {"request", "reply", "vote", "vote-
 
 // A closing tag within the data would end the script that holds it.
 std::string for_script(const Json& value) {
-  std::string json = value.dump(-1, ' ', false, Json::error_handler_t::replace);
+  std::string json = terminal_text(value.dump(-1, ' ', false, Json::error_handler_t::replace));
   for (std::size_t at = 0; (at = json.find('<', at)) != std::string::npos;) json.replace(at, 1, "\\u003c");
   return json;
 }

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/safe_text.h"
 #include "export/run_formats.h"
 #include "run/state_text.h"
 #include "run_file/event_text.h"
@@ -25,7 +26,7 @@ std::string micros(Instant time) {
 std::string json_text(std::string_view text) {
   std::string json;
   run_file::append_json(json, text);
-  return json;
+  return terminal_text(json);
 }
 
 class TraceWriter {

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "core/safe_text.h"
 #include "export/run_formats.h"
 #include "run_file/event_text.h"
 
@@ -38,7 +39,7 @@ void write_shiviz(const ExportedRun& run, const TextOutput& out) {
     for (const auto& [node, count] : clock)
       text += fmt::format("{}\"{}\":{}", text.empty() ? "" : ", ", file.node_name(NodeId{node}), count);
     out(fmt::format("{} {{{}}}\n{}  {}\n", file.node_name(record.node), text,
-                    to_text(record.time, Duration::microseconds(1)), teller.tell(event).text));
+                    to_text(record.time, Duration::microseconds(1)), single_line(teller.tell(event).text)));
   });
 }
 

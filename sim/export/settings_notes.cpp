@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "core/safe_text.h"
 #include "core/time.h"
 #include "core/value_text.h"
 
@@ -44,10 +45,11 @@ std::int64_t SettingsNotes::percent(std::string_view setting, double fraction) {
 }
 
 std::string SettingsNotes::above(const ExportedCall& call, const std::string& body) const {
-  std::string text = "# The call from " + call.caller + " to " + call.target + " in " + call.scenario + ".\n";
+  std::string text =
+      "# The call from " + call.caller + " to " + call.target + " in " + single_line(call.scenario) + ".\n";
   for (const std::string_view path : {"operation", "when", "topic"})
     if (is_set(*call.policies, path)) text += fmt::format("# - {} is omitted: it is application logic\n", path);
-  for (const std::string& line : lines_) text += "# - " + line + "\n";
+  for (const std::string& line : lines_) text += "# - " + single_line(line) + "\n";
   return text + body;
 }
 

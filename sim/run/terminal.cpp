@@ -1,8 +1,11 @@
 #include "run/terminal.h"
 
 #include <algorithm>
+#include <random>
 
 #include <fmt/format.h>
+
+#include "core/safe_text.h"
 
 namespace orrery {
 
@@ -24,11 +27,33 @@ std::string_view codes_of(Tone tone) {
   return "";
 }
 
+// Begins each of Paint's escape sequences, and tells them from any in a user's text. Its random part consists of UTF-8
+// continuation bytes, which take no columns.
+const std::string& color_marker() {
+  static const std::string marker = [] {
+    std::string text = "\033[";
+    std::random_device random;
+    for (int i = 0; i < 8; ++i) text += static_cast<char>(0x80 | (random() & 0x3f));
+    return text;
+  }();
+  return marker;
+}
+
 }  // namespace
 
 std::string Paint::with(std::string_view codes, std::string_view text) const {
   if (!colored_ || codes.empty()) return std::string(text);
-  return fmt::format("\033[{}m{}\033[0m", codes, text);
+  return fmt::format("{0}{1}m{2}{0}0m", color_marker(), codes, text);
+}
+
+std::string for_terminal(std::string_view text) {
+  if (text.find('\033') == std::string_view::npos) return terminal_text(text);
+  std::string out;
+  for (std::size_t at = 0; (at = text.find(color_marker())) != std::string_view::npos;) {
+    out += terminal_text(text.substr(0, at)) + "\033[";
+    text.remove_prefix(at + color_marker().size());
+  }
+  return out + terminal_text(text);
 }
 
 std::string Paint::tone(Tone tone, std::string_view text) const { return with(codes_of(tone), text); }

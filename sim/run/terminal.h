@@ -16,7 +16,8 @@ struct Page {
   bool breaks = false;     // whether lines of figures and of the story are broken too: on a terminal, not in a file
 };
 
-// Colours text, or leaves it alone where colour is off. Colour never says what the words do not.
+// Colours text, or leaves it alone where colour is off. Colour never says what the words do not. Coloured text must
+// pass through for_terminal().
 class Paint {
  public:
   explicit Paint(bool colored = false) : colored_(colored) {}
@@ -30,6 +31,9 @@ class Paint {
   std::string with(std::string_view codes, std::string_view text) const;
   bool colored_;
 };
+
+// What is finally written: Paint's colours take effect, and every other control character becomes visible text.
+std::string for_terminal(std::string_view text);
 
 // `text` with its white space folded, in lines of at most `width` characters that each begin with `indent`.
 std::string wrapped(std::string_view text, std::size_t width, std::string_view indent);

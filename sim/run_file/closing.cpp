@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "core/recoverable_checks.h"
 #include "run/comparisons.h"
 #include "run/outline.h"
 #include "scenario/loader.h"
@@ -22,6 +23,9 @@ std::optional<Scenario> scenario_of(const RunFile& file) {
   options.overrides = head.overrides;
   auto scenario = load_scenario_text(text, options);
   if (!scenario) return std::nullopt;
+  // In a damaged file the text may describe another system.
+  const auto& nodes = file.info().nodes;
+  if (!nodes.empty() && nodes.size() != scenario->placements.size()) return std::nullopt;
   return *std::move(scenario);
 }
 
@@ -40,7 +44,8 @@ std::optional<RunResult> result_alone(const RunFile& file, const Sentence& sente
 
 }  // namespace
 
-std::string closing_sentence(const RunFile& file, const Scenario& scenario, std::span<const RunFile> others) {
+std::string closing_sentence(const RunFile& file, const Scenario& scenario, std::span<const RunFile> others) try {
+  const RecoverableChecks recoverable;
   const auto result = result_alone(file, scenario.result);
   if (!result) return {};
   std::vector<RunResult> all{*result};
@@ -62,6 +67,8 @@ std::string closing_sentence(const RunFile& file, const Scenario& scenario, std:
   const bool is_of_this =
       std::ranges::equal(sentence.figures, result->told, {}, &Expectation::subject, &MetricFinding::name);
   return is_of_this ? sentence_text(sentence, {&*result, 1}) : "";
+} catch (const FailedCheck&) {
+  return {};  // the stored result does not belong to the stored scenario
 }
 
 }  // namespace orrery::run_file

@@ -2,23 +2,20 @@
 
 #include <algorithm>
 #include <functional>
+#include <limits>
 
 #include <fmt/format.h>
 
+#include "run_file/damage.h"
 #include "run_file/format.h"
 
 namespace orrery::run_file {
 
-NameId name_from(const Statement& row, int column) {
-  return row.is_null(column) ? kNoName : NameId{static_cast<std::uint32_t>(row.number(column))};
-}
-RecordId event_from(const Statement& row, int column) {
-  return RecordId{static_cast<std::uint64_t>(row.number(column))};
-}
 std::int64_t number_of(RecordId event) { return static_cast<std::int64_t>(event); }
 
 namespace {
 
+constexpr std::int64_t kMaxInteger = std::numeric_limits<std::int64_t>::max();
 constexpr std::string_view kEventColumns = "id, time, kind, node, name, peer, cause, a, b, c, details";
 
 std::string select_events(std::string_view which) {
@@ -27,32 +24,70 @@ std::string select_events(std::string_view which) {
 const std::string kSelectOne = select_events("WHERE id = ?");
 }  // namespace
 
-NodeId EventRows::node_from(const Statement& row, int column) const {
-  if (row.is_null(column)) return kNoNode;
-  const std::int64_t node = row.number(column);
-  if (node < 0 || node >= static_cast<std::int64_t>(node_count_))
-    throw SqliteError::damage(fmt::format("a row refers to node {}, but the run has {} nodes", node, node_count_));
-  return NodeId{static_cast<std::uint32_t>(node)};
+void EventRows::set_extent(RecordId last, Instant reached, bool is_final) {
+  last_ = number_of(last);
+  is_final_ = is_final;
+  latest_ = is_final ? reached : info_.end;
+}
+
+NodeId EventRows::node_from(const Statement& row, int column, std::string_view what) const {
+  return NodeId{static_cast<std::uint32_t>(integer_within(row, column, 0, std::ssize(info_.nodes) - 1, what))};
+}
+
+NameId EventRows::name_from(const Statement& row, int column, std::string_view what) const {
+  if (row.is_null(column)) return kNoName;
+  const std::int64_t id = integer_within(row, column, 0, std::numeric_limits<std::uint32_t>::max(), what);
+  const NameId name{static_cast<std::uint32_t>(id)};
+  if (is_final_ && name != kNoName && !names_.contains(name))
+    throw SqliteError::damage(fmt::format("{} is {}, which is not in the table of names", what, id));
+  return name;
+}
+
+RecordId EventRows::event_from(const Statement& row, int column, std::string_view what) const {
+  return RecordId{static_cast<std::uint64_t>(integer_within(row, column, 0, is_final_ ? last_ : kMaxInteger, what))};
+}
+
+Instant EventRows::time_from(const Statement& row, int column, std::string_view what) const {
+  return Instant::nanoseconds(integer_within(row, column, 0, latest_.nanoseconds(), what));
+}
+
+ValueType EventRows::type_from(const Statement& row, int column, std::string_view what) {
+  return ValueType{integer_within(row, column, 0, static_cast<std::int64_t>(ValueType::boolean), what)};
+}
+
+Record EventRows::read_record(const Statement& row) const {
+  const auto kind = kind_of(row.number(2));
+  if (!kind) throw SqliteError::damage("its kind is unknown");
+  const bool is_fault = kind == RecordKind::fault_began || kind == RecordKind::fault_ended;
+  const bool is_message = kind == RecordKind::delivered || kind == RecordKind::dropped;
+  const auto any_integer = [&](int column, std::string_view what) {
+    return integer_within(row, column, std::numeric_limits<std::int64_t>::min(), kMaxInteger, what);
+  };
+  Record record{};
+  record.kind = *kind;
+  record.id = event_from(row, 0, "its id");
+  if (record.id == RecordId{}) throw SqliteError::damage("ids begin at 1");
+  record.time = time_from(row, 1, "its time");
+  if (!is_fault || !row.is_null(3)) record.node = node_from(row, 3, "its node");
+  record.name = name_from(row, 4, "its name");
+  if (is_message || !row.is_null(5)) record.peer = node_from(row, 5, "its peer");
+  if (!row.is_null(6))
+    record.cause =
+        RecordId{static_cast<std::uint64_t>(integer_within(row, 6, 0, number_of(record.id) - 1, "its cause"))};
+  record.a = is_traffic(*kind) ? integer_within(row, 7, 0, record.time.nanoseconds(), "its start time")
+                               : any_integer(7, "its column a");
+  record.b = is_message ? integer_within(row, 8, 0, kMaxInteger, "its size") : any_integer(8, "its column b");
+  record.c = kind == RecordKind::state ? static_cast<std::int64_t>(type_from(row, 9, "its value type"))
+                                       : any_integer(9, "its column c");
+  return record;
 }
 
 Event EventRows::read_event(const Statement& row) const {
-  Event event;
-  event.record.id = event_from(row, 0);
-  event.record.time = Instant::nanoseconds(row.number(1));
-  const auto kind = kind_of(row.number(2));
-  if (!kind) throw SqliteError::damage(fmt::format("event {} has an unknown kind", row.number(0)));
-  event.record.kind = *kind;
-  event.record.node = node_from(row, 3);
-  event.record.name = name_from(row, 4);
-  event.record.peer = node_from(row, 5);
-  event.record.cause = row.is_null(6) ? kNoCause : event_from(row, 6);
-  if (event.record.cause >= event.record.id)
-    throw SqliteError::damage(fmt::format("event {} is caused by event {}", row.number(0), row.number(6)));
-  event.record.a = row.number(7);
-  event.record.b = row.number(8);
-  event.record.c = row.number(9);
-  event.details = std::string(row.text(10));
-  return event;
+  try {
+    return {read_record(row), std::string(row.text(10))};
+  } catch (const SqliteError& error) {
+    throw SqliteError::damage(fmt::format("event {}: {}", row.number(0), error.what()));
+  }
 }
 
 std::vector<Event> EventRows::read_events(Statement& rows) const {
@@ -71,13 +106,24 @@ std::vector<Event> EventRows::from(RecordId first, std::size_t count) const {
                              static_cast<std::int64_t>(events.size()))
     throw SqliteError::damage(
         fmt::format("an event between {} and {} is missing", number_of(first), number_of(events.back().record.id)));
+  if (events.empty()) return events;
+  const std::optional<Event> before = one(RecordId{static_cast<std::uint64_t>(events.front().record.id) - 1});
+  Instant previous = before ? before->record.time : Instant::start();
+  for (const Event& event : events) {
+    if (event.record.time < previous)
+      throw SqliteError::damage(
+          fmt::format("event {} is earlier than the event before it", number_of(event.record.id)));
+    previous = event.record.time;
+  }
   return events;
 }
 
 std::optional<Event> EventRows::one(RecordId id) const {
   auto row = statements_.lend(kSelectOne);
-  if (!row->bind(1, number_of(id)).step()) return std::nullopt;
-  return read_event(*row);
+  if (row->bind(1, number_of(id)).step()) return read_event(*row);
+  if (number_of(id) >= 1 && number_of(id) <= last_)
+    throw SqliteError::damage(fmt::format("event {} is missing", number_of(id)));
+  return std::nullopt;
 }
 
 std::vector<Event> EventRows::way_back(RecordId from, RecordId first) const {
@@ -92,14 +138,12 @@ std::vector<Event> EventRows::way_back(RecordId from, RecordId first) const {
 }
 
 RecordId EventRows::last_until(Instant time, RecordId last) const {
-  auto row = statements_.lend("SELECT time FROM events WHERE id = ?");
   std::int64_t known_before = 0;
   std::int64_t known_after = number_of(last) + 1;
   while (known_after - known_before > 1) {
     const std::int64_t middle = known_before + (known_after - known_before) / 2;
-    const bool is_before = row->bind(1, middle).step() && row->number(0) <= time.nanoseconds();
-    row->reset();
-    (is_before ? known_before : known_after) = middle;
+    const std::optional<Event> event = one(RecordId{static_cast<std::uint64_t>(middle)});
+    (event && event->record.time <= time ? known_before : known_after) = middle;
   }
   return RecordId{static_cast<std::uint64_t>(known_before)};
 }

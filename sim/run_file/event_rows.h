@@ -6,6 +6,7 @@
 #include <optional>
 #include <span>
 #include <tuple>
+#include <unordered_set>
 #include <vector>
 
 #include "run_file/run_file.h"
@@ -13,22 +14,23 @@
 
 namespace orrery::run_file {
 
-// Columns that hold what an id says, or nothing.
-NameId name_from(const Statement& row, int column);
-RecordId event_from(const Statement& row, int column);
 std::int64_t number_of(RecordId event);
 
 // The functions are those of RunFile, which says what they find. Rows that point nowhere throw SqliteError.
 class EventRows {
  public:
-  // The statements must outlive this.
-  explicit EventRows(Statements& statements) : statements_(statements) {}
-  // Of the run: 0 until its nodes are known.
-  void set_node_count(std::size_t count) { node_count_ = count; }
-  // How far the file has come.
-  void set_last(RecordId last) { last_ = number_of(last); }
-  // Of a row of any table.
-  NodeId node_from(const Statement& row, int column) const;
+  // The arguments must outlive this. `info` has no nodes until the run has begun.
+  EventRows(Statements& statements, const RunInfo& info, const std::unordered_set<NameId>& names)
+      : statements_(statements), info_(info), names_(names) {}
+  // How far the file has come. One that is not final may already have rows beyond that.
+  void set_extent(RecordId last, Instant reached, bool is_final);
+
+  // Columns of any table, checked against the run. `what` names the column in the error.
+  NodeId node_from(const Statement& row, int column, std::string_view what) const;
+  NameId name_from(const Statement& row, int column, std::string_view what) const;  // kNoName for NULL
+  RecordId event_from(const Statement& row, int column, std::string_view what) const;
+  Instant time_from(const Statement& row, int column, std::string_view what) const;
+  static ValueType type_from(const Statement& row, int column, std::string_view what);
 
   std::vector<Event> from(RecordId first, std::size_t count) const;
   std::optional<Event> one(RecordId id) const;
@@ -41,6 +43,7 @@ class EventRows {
   std::vector<Event> under_way(RecordId keyframe) const;
 
  private:
+  Record read_record(const Statement& row) const;
   Event read_event(const Statement& row) const;
   std::vector<Event> read_events(Statement& rows) const;
   std::vector<Event> all_of(std::span<const std::int64_t> ids) const;
@@ -49,7 +52,10 @@ class EventRows {
   std::span<const std::int64_t> place(RecordKind kind, NameId name, NodeId node, RecordId first, RecordId last) const;
 
   Statements& statements_;
-  std::size_t node_count_ = 0;
+  const RunInfo& info_;
+  const std::unordered_set<NameId>& names_;
+  bool is_final_ = false;
+  Instant latest_;  // no row has a later time
   std::int64_t last_ = 0;
   // The events apart from traffic by kind, name and node, read on before each use. An index in the file would cost its
   // writer more than the events themselves; here it is a tenth of that, and only for whoever asks.

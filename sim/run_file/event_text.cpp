@@ -1,5 +1,7 @@
 #include "run_file/event_text.h"
 
+#include "run_file/damage.h"
+
 namespace orrery::run_file {
 
 EventTeller::EventTeller(const RunFile& file) : file_(file), info_(file.info()) { info_.recent = &recent_; }
@@ -37,7 +39,7 @@ EventText EventTeller::tell(const Event& event) {
   story.on_start(info_);
   std::vector<RecordBatch::Described> described;
   if (!event.details.empty()) described.push_back({record.id, event.description()});
-  story.on_batch({std::span(&record, 1), described, {}});
+  interpreting([&] { story.on_batch({std::span(&record, 1), described, {}}); });
   return told;
 }
 

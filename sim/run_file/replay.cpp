@@ -4,10 +4,13 @@
 #include <vector>
 
 #include "core/recent_records.h"
+#include "run_file/damage.h"
 
 namespace orrery::run_file {
 
-void replay(const RunFile& file, std::span<Sink* const> sinks, const Progress& progress) {
+namespace {
+
+void feed_sinks(const RunFile& file, std::span<Sink* const> sinks, const Progress& progress) {
   constexpr std::size_t kBatch = 1024;
   static_assert(RecentRecords::kKept % kBatch == 0, "a batch lies in one piece");
   RecentRecords recent;
@@ -41,6 +44,12 @@ void replay(const RunFile& file, std::span<Sink* const> sinks, const Progress& p
     if (progress && !progress(events.back().record.id)) break;
   }
   for (Sink* sink : sinks) sink->on_finish(file.reached());
+}
+
+}  // namespace
+
+void replay(const RunFile& file, std::span<Sink* const> sinks, const Progress& progress) {
+  interpreting([&] { feed_sinks(file, sinks, progress); });
 }
 
 }  // namespace orrery::run_file

@@ -6,10 +6,14 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
+#include <limits>
 
 #include <fmt/format.h>
 
+#include "core/safe_text.h"
+#include "core/value_text.h"
 #include "run/tone_text.h"
+#include "run_file/damage.h"
 #include "run_file/event_rows.h"
 #include "run_file/file_lock.h"
 #include "run_file/format.h"
@@ -25,6 +29,8 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::string_view kTooYoung = "is still being created and cannot be read yet";
+// In nanoseconds: more than a year, longer than any scenario may run.
+constexpr std::int64_t kMaxRunLength = std::int64_t{1} << 55;
 constexpr std::string_view kMeta = "SELECT value FROM meta WHERE key = ?";
 
 std::string meta_text(Statements& statements, std::string_view key) {
@@ -35,6 +41,25 @@ std::string meta_text(Statements& statements, std::string_view key) {
 std::int64_t meta_number(Statements& statements, std::string_view key) {
   auto row = statements.lend(kMeta);
   return row->bind(1, key).step() ? row->number(0) : 0;
+}
+
+// 0 if the key is absent, as it is before the run has begun.
+std::int64_t meta_within(Statements& statements, std::string_view key, std::int64_t most) {
+  auto row = statements.lend(kMeta);
+  return row->bind(1, key).step() ? integer_within(*row, 0, 0, most, fmt::format("'{}' in its metadata", key)) : 0;
+}
+
+// Null if the key is absent.
+nlohmann::ordered_json meta_json(Statements& statements, std::string_view key) {
+  const std::string text = meta_text(statements, key);
+  if (text.empty()) return nullptr;
+  if (!is_sound_json(text)) throw SqliteError::damage(fmt::format("'{}' in its metadata is not valid JSON", key));
+  return nlohmann::ordered_json::parse(text);
+}
+
+// A timer may be due long after the run has ended.
+Instant due_from(const Statement& row, int column) {
+  return Instant::nanoseconds(integer_within(row, column, 0, Instant::max().nanoseconds(), "the due time of a timer"));
 }
 
 // What can be told of a file that is none, before SQLite says it in its own words; empty where nothing is wrong.
@@ -67,7 +92,14 @@ std::string find_truncation(const std::string& path, Database& database) {
 
 }  // namespace
 
-Description Event::description() const { return description_from(details); }
+Description Event::description() const { return description_from(details_json()); }
+
+std::string Event::details_json() const {
+  std::string json = single_line(details);
+  if (!json.empty() && !(json.starts_with('{') && is_sound_json(json)))
+    throw SqliteError::damage(fmt::format("event {}: its details are not a JSON object", number_of(record.id)));
+  return json;
+}
 
 class RunFile::Impl {
  public:
@@ -99,11 +131,10 @@ class RunFile::Impl {
     if (head_.version.empty())
       head_.version = database_.number("PRAGMA user_version") == 1 ? kFirstRelease : kSecondRelease;
     head_.seed = static_cast<std::uint64_t>(meta_number(statements_, "seed"));
-    using Json = nlohmann::json;
-    for (const Json& item : Json::parse(meta_text(statements_, "overrides"), nullptr, false))
+    for (const auto& item : meta_json(statements_, "overrides"))
       head_.overrides.emplace_back(item.at(0).get<std::string>(), item.at(1).get<std::string>());
-    for (const Json& item : Json::parse(meta_text(statements_, "patterns"), nullptr, false))
-      head_.patterns.push_back(item.get<std::string>());
+    for (const auto& item : meta_json(statements_, "patterns")) head_.patterns.push_back(item.get<std::string>());
+    meta_json(statements_, "result");  // checked here, so that result() need not fail
     info_.names = &names_;
     refresh();
   }
@@ -113,15 +144,19 @@ class RunFile::Impl {
     const Completeness was = completeness_;
     // Who holds the lock is asked first: a writer that ends in between has then told its state.
     const bool is_written = is_locked();
-    // How far the file goes is asked next: what belongs to those events is there by then.
-    last_ = RecordId{static_cast<std::uint64_t>(meta_number(statements_, "records"))};
-    reached_ = Instant::nanoseconds(meta_number(statements_, "end"));
-    if (info_.nodes.empty()) load_nodes();
-    check_extent();
-    events_.set_last(last_);
-    auto names = statements_.lend("SELECT text FROM names");
-    while (names->step()) names_.intern_text(names->text(0));
+    // Then the state: if it is final, so is everything that is read after it.
     const std::string state = meta_text(statements_, "state");
+    if (state != kRecording && state != kComplete && state != kBrokenOff)
+      throw SqliteError::damage(fmt::format("its recording state {} is unknown", in_quotes(state)));
+    // How far the file goes is asked next: what belongs to those events is there by then.
+    const std::int64_t last = meta_within(statements_, "records", std::numeric_limits<std::int64_t>::max());
+    const Instant reached = Instant::nanoseconds(meta_within(statements_, "end", kMaxRunLength));
+    if (info_.nodes.empty()) load_nodes();
+    check_extent(last, reached, state == kComplete);
+    load_names();
+    last_ = RecordId{static_cast<std::uint64_t>(last)};
+    reached_ = reached;
+    events_.set_extent(last_, reached_, state == kComplete);
     why_ = meta_text(statements_, "why");
     fingerprint_ = meta_text(statements_, "fingerprint");
     if (state == kComplete)
@@ -136,11 +171,12 @@ class RunFile::Impl {
   std::string path_;
   mutable Database database_;
   mutable Statements statements_{database_};
-  EventRows events_{statements_};
   int lock_ = -1;
   Head head_;
   RunInfo info_;
   NameTable names_;
+  std::unordered_set<NameId> name_ids_;
+  EventRows events_{statements_, info_, name_ids_};
   RecordId last_{};
   Instant reached_;
   Completeness completeness_ = Completeness::recording;
@@ -152,25 +188,44 @@ class RunFile::Impl {
 
   void load_nodes() {
     info_.seed = head_.seed;
-    info_.end = Instant::nanoseconds(meta_number(statements_, "planned_end"));
-    auto nodes = statements_.lend("SELECT name, \"group\", kind, host FROM nodes ORDER BY id");
-    while (nodes->step())
-      info_.nodes.push_back({std::string(nodes->text(0)), std::string(nodes->text(1)), std::string(nodes->text(2)),
-                             std::string(nodes->text(3))});
+    auto nodes = statements_.lend("SELECT id, name, \"group\", kind, host FROM nodes ORDER BY id");
+    while (nodes->step()) {
+      if (nodes->number(0) != std::ssize(info_.nodes))
+        throw SqliteError::damage(fmt::format("node {} is missing", info_.nodes.size()));
+      info_.nodes.push_back({std::string(identifier_from(*nodes, 1)), std::string(identifier_from(*nodes, 2)),
+                             std::string(identifier_from(*nodes, 3)), std::string(nodes->text(4))});
+    }
+    // After the nodes, which the writer commits together with it.
+    info_.end = Instant::nanoseconds(meta_within(statements_, "planned_end", kMaxRunLength));
     auto faults = statements_.lend("SELECT id, target, link, options FROM faults");
     while (faults->step())
       info_.faults.push_back({std::string(faults->text(0)), std::string(faults->text(1)), std::string(faults->text(2)),
                               std::string(faults->text(3))});
-    events_.set_node_count(info_.nodes.size());
+  }
+
+  // The id of a name is the hash of its text. For a name without a known text the writer stores a placeholder.
+  void load_names() {
+    auto rows = statements_.lend("SELECT id, text FROM names");
+    while (rows->step()) {
+      const NameId id{static_cast<std::uint32_t>(rows->number(0))};
+      if (!name_ids_.insert(id).second || rows->text(1) == fmt::format("?{:08x}", rows->number(0))) continue;
+      if (name_id(rows->text(1)) != id)
+        throw SqliteError::damage(fmt::format("the name {} does not match its id", in_quotes(rows->text(1))));
+      names_.intern_text(rows->text(1));
+    }
   }
 
   // What is read of a file relies on these.
-  void check_extent() const {
-    const auto last = static_cast<std::int64_t>(last_);
-    if (last < 0 || reached_ < Instant() || info_.end < Instant()) throw SqliteError::damage("its length is negative");
+  void check_extent(std::int64_t last, Instant reached, bool is_complete) const {
+    if (reached > info_.end)
+      throw SqliteError::damage(
+          fmt::format("it ends at {}, after its planned end at {}", to_text(reached), to_text(info_.end)));
     if (last > 0 && info_.nodes.empty()) throw SqliteError::damage("it has no nodes");
-    if (const std::int64_t held = database_.number("SELECT max(id) FROM events"); held < last)
+    if (const std::int64_t held = database_.number("SELECT max(id) FROM events");
+        held < last || (is_complete && held != last))
       throw SqliteError::damage(fmt::format("its events end at {}, but its metadata lists {}", held, last));
+    if (last > database_.number("PRAGMA page_count") * database_.number("PRAGMA page_size"))
+      throw SqliteError::damage(fmt::format("it is too small for {} events", last));
   }
 };
 
@@ -212,7 +267,8 @@ std::vector<Host> RunFile::hosts() const {
   std::vector<Host> hosts;
   auto rows = impl_->statements_.lend("SELECT name, zone, latency, bandwidth FROM hosts");
   while (rows->step())
-    hosts.push_back({std::string(rows->text(0)), std::string(rows->text(1)), Duration::nanoseconds(rows->number(2)),
+    hosts.push_back({std::string(rows->text(0)), std::string(rows->text(1)),
+                     Duration::nanoseconds(integer_within(*rows, 2, 0, kMaxRunLength, "the latency of a host")),
                      rows->real(3)});
   return hosts;
 }
@@ -233,8 +289,7 @@ Instant RunFile::reached() const { return impl_->reached_; }
 const std::string& RunFile::fingerprint() const { return impl_->fingerprint_; }
 
 std::optional<RunResult> RunFile::result() const {
-  const std::string text = meta_text(impl_->statements_, "result");
-  auto json = nlohmann::ordered_json::parse(text, nullptr, false);
+  auto json = meta_json(impl_->statements_, "result");
   if (!json.is_object()) return std::nullopt;
   // Format 1 lacks these lists.
   for (const char* key : {"told", "topics"}) json.emplace(key, nlohmann::ordered_json::array());
@@ -285,11 +340,11 @@ std::vector<TimerChange> RunFile::timer_changes(RecordId first, RecordId last) c
   rows->bind(1, number_of(first)).bind(2, number_of(last));
   while (rows->step()) {
     TimerChange& change = changes.emplace_back();
-    change.event = event_from(*rows, 0);
-    change.node = impl_->events_.node_from(*rows, 1);
-    change.name = name_from(*rows, 2);
+    change.event = impl_->events_.event_from(*rows, 0, "the event of a timer");
+    change.node = impl_->events_.node_from(*rows, 1, "the node of a timer");
+    change.name = impl_->events_.name_from(*rows, 2, "the name of a timer");
     change.number = static_cast<std::uint64_t>(rows->number(3));
-    if (!rows->is_null(4)) change.due = Instant::nanoseconds(rows->number(4));
+    if (!rows->is_null(4)) change.due = due_from(*rows, 4);
     if (!rows->is_null(5)) change.replaces = static_cast<std::uint64_t>(rows->number(5));
   }
   return changes;
@@ -299,11 +354,12 @@ std::int64_t RunFile::note_count() const { return impl_->database_.number("SELEC
 
 namespace {
 
-std::vector<Note> read_notes(Statement& rows) {
+std::vector<Note> read_notes(Statement& rows, const EventRows& events) {
   std::vector<Note> notes;
   while (rows.step())
-    notes.push_back({event_from(rows, 0), Instant::nanoseconds(rows.number(1)), std::string(rows.text(2)),
-                     tone_from(rows.text(3)).value_or(Tone::plain), std::string(rows.text(4))});
+    notes.push_back({events.event_from(rows, 0, "the event of a note"), events.time_from(rows, 1, "the time of a note"),
+                     std::string(rows.text(2)), tone_from(rows.text(3)).value_or(Tone::plain),
+                     std::string(rows.text(4))});
   return notes;
 }
 
@@ -313,16 +369,17 @@ std::vector<Note> RunFile::notes(RecordId first, RecordId last) const {
   auto rows = impl_->statements_.lend(
       "SELECT event, time, who, tone, text FROM notes WHERE event BETWEEN ? AND ? ORDER BY event, id");
   rows->bind(1, number_of(first)).bind(2, number_of(last));
-  return read_notes(*rows);
+  return read_notes(*rows, impl_->events_);
 }
 
 std::vector<Note> RunFile::all_notes(std::size_t limit) const {
   auto rows = impl_->statements_.lend("SELECT event, time, who, tone, text FROM notes ORDER BY id LIMIT ?");
   rows->bind(1, static_cast<std::int64_t>(limit));
-  return read_notes(*rows);
+  return read_notes(*rows, impl_->events_);
 }
 
 std::vector<Operation> RunFile::operations(RecordId first, RecordId last) const {
+  const EventRows& events = impl_->events_;
   std::vector<Operation> operations;
   auto rows = impl_->statements_.lend(
       "SELECT invoked, ended, node, number, name, key, value, began, took, outcome, result FROM operations "
@@ -330,15 +387,15 @@ std::vector<Operation> RunFile::operations(RecordId first, RecordId last) const 
   rows->bind(1, number_of(first)).bind(2, number_of(last));
   while (rows->step()) {
     Operation& operation = operations.emplace_back();
-    operation.invoked = event_from(*rows, 0);
-    if (!rows->is_null(1)) operation.ended = event_from(*rows, 1);
-    operation.client = impl_->events_.node_from(*rows, 2);
+    operation.invoked = events.event_from(*rows, 0, "the first event of an operation");
+    if (!rows->is_null(1)) operation.ended = events.event_from(*rows, 1, "the last event of an operation");
+    operation.client = events.node_from(*rows, 2, "the client of an operation");
     operation.number = rows->number(3);
-    operation.name = name_from(*rows, 4);
+    operation.name = events.name_from(*rows, 4, "the name of an operation");
     operation.key = rows->number(5);
     operation.value = rows->number(6);
-    operation.began = Instant::nanoseconds(rows->number(7));
-    if (!rows->is_null(8)) operation.took = Duration::nanoseconds(rows->number(8));
+    operation.began = events.time_from(*rows, 7, "the start time of an operation");
+    if (!rows->is_null(8)) operation.took = events.time_from(*rows, 8, "the duration of an operation").since_start();
     operation.outcome = std::string(rows->text(9));
     if (!rows->is_null(10)) operation.result = rows->number(10);
   }
@@ -349,7 +406,8 @@ std::vector<StoredViolation> RunFile::violations() const {
   std::vector<StoredViolation> violations;
   auto rows = impl_->statements_.lend("SELECT event, time, invariant, node, text FROM violations ORDER BY event, id");
   while (rows->step())
-    violations.push_back({event_from(*rows, 0), Instant::nanoseconds(rows->number(1)), std::string(rows->text(2)),
+    violations.push_back({impl_->events_.event_from(*rows, 0, "the event of a violation"),
+                          impl_->events_.time_from(*rows, 1, "the time of a violation"), std::string(rows->text(2)),
                           std::string(rows->text(3)), std::string(rows->text(4))});
   return violations;
 }
@@ -357,10 +415,12 @@ std::vector<StoredViolation> RunFile::violations() const {
 RunFile::Keyframe RunFile::keyframe_before(RecordId event) const {
   auto found = impl_->statements_.lend("SELECT max(event) FROM keyframes WHERE event <= ?");
   Keyframe keyframe{RecordId{}, SystemState(info().nodes.size())};
-  if (found->bind(1, number_of(event)).step()) keyframe.event = event_from(*found, 0);
+  const EventRows& events = impl_->events_;
+  if (found->bind(1, number_of(event)).step() && !found->is_null(0))
+    keyframe.event = events.event_from(*found, 0, "the event of a keyframe");
   const std::int64_t id = number_of(keyframe.event);
   const auto node_at = [&](const Statement& row) -> NodeState& {
-    return keyframe.state.nodes.at(index(impl_->events_.node_from(row, 0)));
+    return keyframe.state.nodes.at(index(events.node_from(row, 0, "a node of a keyframe")));
   };
   auto nodes = impl_->statements_.lend("SELECT node, up, paused, since FROM keyframe_nodes WHERE keyframe = ?");
   nodes->bind(1, id);
@@ -368,28 +428,30 @@ RunFile::Keyframe RunFile::keyframe_before(RecordId event) const {
     NodeState& node = node_at(*nodes);
     node.up = nodes->number(1) != 0;
     node.paused = nodes->number(2) != 0;
-    node.since = Instant::nanoseconds(nodes->number(3));
+    node.since = events.time_from(*nodes, 3, "a time in a keyframe");
   }
   auto fields =
       impl_->statements_.lend("SELECT node, field, value, type, event, since FROM keyframe_fields WHERE keyframe = ?");
   fields->bind(1, id);
   while (fields->step())
-    node_at(*fields).fields.push_back({name_from(*fields, 1), fields->number(2), ValueType{fields->number(3)},
-                                       event_from(*fields, 4), Instant::nanoseconds(fields->number(5))});
+    node_at(*fields).fields.push_back({events.name_from(*fields, 1, "a field of a keyframe"), fields->number(2),
+                                       EventRows::type_from(*fields, 3, "a value type in a keyframe"),
+                                       events.event_from(*fields, 4, "an event in a keyframe"),
+                                       events.time_from(*fields, 5, "a time in a keyframe")});
   auto timers =
       impl_->statements_.lend("SELECT number, node, name, set_at, due FROM keyframe_timers WHERE keyframe = ?");
   timers->bind(1, id);
   while (timers->step())
     keyframe.state.timers[static_cast<std::uint64_t>(timers->number(0))] = {
-        impl_->events_.node_from(*timers, 1), name_from(*timers, 2), Instant::nanoseconds(timers->number(3)),
-        Instant::nanoseconds(timers->number(4))};
+        events.node_from(*timers, 1, "the node of a timer"), events.name_from(*timers, 2, "the name of a timer"),
+        events.time_from(*timers, 3, "the start time of a timer"), due_from(*timers, 4)};
   return keyframe;
 }
 
 std::optional<RecordId> RunFile::keyframe_after(RecordId event) const {
   auto found = impl_->statements_.lend("SELECT event FROM keyframes WHERE event > ? ORDER BY event LIMIT 1");
   if (!found->bind(1, number_of(event)).step()) return std::nullopt;
-  return event_from(*found, 0);
+  return impl_->events_.event_from(*found, 0, "the event of a keyframe");
 }
 
 }  // namespace orrery::run_file

@@ -51,7 +51,9 @@ struct Event {
   Record record;
   std::string details;  // a JSON object, or empty; json_text.h reads it
 
+  // These two throw SqliteError if the details are damaged.
   Description description() const;
+  std::string details_json() const;  // on one line, without control characters
 };
 
 struct Note {

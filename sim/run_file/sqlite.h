@@ -73,6 +73,7 @@ class Statement {
 
   bool is_null(int column) const;
   bool is_text(int column) const;
+  bool is_integer(int column) const;
   std::int64_t number(int column) const;
   double real(int column) const;
   // Until the next step.

@@ -1,6 +1,10 @@
 #include <fstream>
 
+#include "run/metrics.h"
+#include "run/summary_queries.h"
+#include "run_file/closing.h"
 #include "run_file/frame.h"
+#include "run_file/replay.h"
 #include "run_file/sqlite.h"
 #include "support/traced_run.h"
 
@@ -81,4 +85,30 @@ TEST_CASE("damage anywhere in a run file is an error or a wrong value, and never
     }
   }
   CHECK(refused > 0);
+}
+
+TEST_CASE("events that contradict each other are an error for whoever computes metrics from them") {
+  const TemporaryFolder directory;
+  const std::string path = directory.file("run.orrery");
+  const Scenario scenario = scenario_of("circuit-breaker/first-trip");
+  run_traced(scenario, 1, path);
+  // Operations end that never began.
+  Database(path, Database::Mode::create).execute("UPDATE events SET a = a + 1000000 WHERE kind = 9");
+  const auto run = RunFile::open(path);
+  REQUIRE(run.has_value());
+  std::vector<MetricQuery> queries;
+  for (const SummaryQuery& asked : summary_queries(scenario)) queries.push_back(asked.query);
+  Metrics metrics(run->info().nodes.size(), queries);
+  Sink* const sinks[] = {&metrics};
+  CHECK_THROWS_WITH(replay(*run, sinks), Catch::Contains("inconsistent"));
+}
+
+TEST_CASE("a stored scenario with other nodes than the run is not used") {
+  const TemporaryFolder directory;
+  const std::string path = directory.file("run.orrery");
+  run_traced(scenario_of("leader-election/first-election"), 1, path);
+  CHECK(run_file::scenario_of(RunFile::open(path).value()).has_value());
+  Database(path, Database::Mode::create)
+      .execute("INSERT INTO nodes SELECT count(*), 'x-1', 'x', 'raft', '' FROM nodes");
+  CHECK_FALSE(run_file::scenario_of(RunFile::open(path).value()).has_value());
 }

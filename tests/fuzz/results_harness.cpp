@@ -1,0 +1,24 @@
+#include <cstdlib>
+
+#include "cli/commands.h"
+#include "damage.h"
+#include "harnesses.h"
+
+namespace orrery::fuzz {
+
+void fuzz_results(std::string_view input) {
+  for (const char* folder : {"damaged", "merged"}) std::filesystem::remove_all(folder);
+  std::filesystem::create_directory("damaged");
+  copy_original(input, "damaged/results.sqlite");
+  const std::uint64_t command = take(input, 1) % 4;
+  damage("damaged/results.sqlite", input);
+  cli::BatchOptions batch{.experiment = "queue.experiment.yaml", .out = "damaged", .jobs = 1};
+  if (command == 1) {
+    batch.out = "merged";
+    batch.merge = {"damaged"};
+  }
+  const cli::RerunOptions rerun{.results = "damaged", .level = "1", .run = {.until = "1s", .quiet = true}};
+  if ((command == 0 ? cli::rerun(rerun) : cli::batch(batch)) == cli::ExitCode::bug) std::abort();
+}
+
+}  // namespace orrery::fuzz

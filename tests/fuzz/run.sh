@@ -1,0 +1,76 @@
+#!/usr/bin/env bash
+# run.sh [SECONDS [READER...]]: fuzzes each reader (scenario, table, run-file, results) for SECONDS, by default 600.
+# Needs clang-19 and libclang-rt-19-dev. Everything is written to ORRERY_FUZZ_BUILD, by default build/fuzz, where the
+# corpus stays for the next run. Exits with 1 if an input crashes a reader, and prints the command that repeats it.
+set -euo pipefail
+
+root=$(cd "$(dirname "$0")/../.." && pwd)
+build=$(realpath --canonicalize-missing "${ORRERY_FUZZ_BUILD:-$root/build/fuzz}")
+seeds=$root/tests/fuzz/seeds released=$root/tests/compatibility/released
+orrery=$build/sim/cli/orrery fuzzer=$build/tests/fuzz/orrery_fuzz
+seconds=${1:-600}
+readers=("${@:2}")
+((${#readers[@]} > 0)) || readers=(scenario table run-file results)
+if [[ ! $seconds =~ ^[1-9][0-9]*$ || ! " ${readers[*]}" =~ ^(\ (scenario|table|run-file|results))+$ ]]; then
+  echo "usage: $0 [SECONDS [scenario|table|run-file|results]...]" >&2
+  exit 2
+fi
+
+record() {
+  "$orrery" run "$1" --until "$2" --quiet --trace "originals/${1#*/}.orrery" >/dev/null || (($? == 1 || $? == 4))
+}
+
+# Fills the current directory for a reader, and sets the longest input.
+prepare() {
+  rm -rf originals
+  mkdir -p corpus originals
+  cp "$seeds"/*/* .
+  case $1 in
+    scenario)
+      cp "$seeds"/scenario/* "$root"/scenarios/*/*.yaml --backup=numbered -t originals
+      max_length=8192
+      ;;
+    table)
+      cp "$seeds"/table/* originals
+      max_length=1024
+      ;;
+    run-file)
+      gzip -dc "$released/first-election.v1.orrery.gz" >originals/v1.orrery
+      record leader-election/first-election 400ms
+      record event-sourcing/refused-transfer 3s
+      record circuit-breaker/first-trip 8s
+      record publish-subscribe/last-will 60s
+      record sharding/add-a-shard 10ms
+      max_length=55
+      ;;
+    results)
+      gzip -dc "$released/results.v1.sqlite.gz" >originals/v1.sqlite
+      rm -rf whole
+      "$orrery" batch queue.experiment.yaml --out whole --jobs 1 --quiet >/dev/null
+      cp whole/results.sqlite originals/current.sqlite
+      max_length=54
+      ;;
+  esac
+}
+
+(cd "$root" && cmake --preset fuzz -B "$build" >/dev/null)
+cmake --build "$build" --target orrery orrery_fuzz --parallel "$(nproc)"
+
+failed=0
+for reader in "${readers[@]}"; do
+  mkdir -p "$build/work/$reader"
+  cd "$build/work/$reader"
+  prepare "$reader"
+  corpora=(corpus)
+  [[ $reader != scenario && $reader != table ]] || corpora+=(originals)
+  echo "== $reader"
+  if "$fuzzer" --reader="$reader" -max_total_time="$seconds" -max_len="$max_length" -len_control=0 -timeout=60 \
+    -close_fd_mask=3 "${corpora[@]}" 2>log; then
+    grep -E '^(#[0-9]+\s+DONE|Done)' log
+  else
+    tail -n 60 log
+    echo "To repeat it: cd $PWD && $fuzzer --reader=$reader $(grep -oE '\./(crash|leak|oom|timeout)-\w+' log | tail -n 1)"
+    failed=1
+  fi
+done
+exit $failed
