@@ -94,6 +94,10 @@ class Context {
   // In Node::on_order: the admin command cannot take effect. The story reports the reason: "it is not the leader".
   virtual void reject_order(std::string_view /*reason*/) {}
 
+  // The process exits with an error when this handler returns. Its supervisor starts it again after the delay, unless a
+  // fault takes the node down in the meantime.
+  virtual void exit_with_error(Duration /*restart_after*/) {}
+
   // Shows the value of a field; a Record is made when it changed.
   virtual void expose(const Field& field, std::int64_t value) = 0;
   void expose(const Field& field, Name value) { expose(field, intern(value)); }

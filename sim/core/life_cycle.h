@@ -14,6 +14,7 @@ enum class End : std::uint8_t {
   kill,    // the process died
   stop,    // it drained and exited
   forced,  // it was still draining when its time ran out
+  error,   // it exited with an error
 };
 
 // Follows the name of the node.
@@ -22,6 +23,7 @@ constexpr std::string_view end_text(std::int64_t end) {
     case End::kill: return "is killed";
     case End::stop: return "has drained and exits";
     case End::forced: return "is killed before it has drained";
+    case End::error: return "exits with an error";
     case End::crash: break;
   }
   return "crashes";

@@ -40,6 +40,8 @@ class WorldControl {
   virtual std::optional<NodeId> find_node(std::string_view name) const = 0;
   virtual std::span<const NodeId> group(std::string_view name) const = 0;
   virtual bool is_up(NodeId node) const = 0;
+  // It has exited with an error, and its supervisor will restart it.
+  virtual bool awaits_restart(NodeId) const { return false; }
   // The value of an exposed field; nothing where the node has not exposed it since it last started.
   virtual std::optional<std::int64_t> field(NodeId node, NameId field) const = 0;
 

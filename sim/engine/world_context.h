@@ -35,6 +35,7 @@ class WorldContext final : public Context {
   void reject_order(std::string_view reason) override {
     world_.report_command(self_, life_cycle::kCommandRejected, world_.extras(self_).command, reason);
   }
+  void exit_with_error(Duration restart_after) override { world_.exit_with_error(self_, restart_after); }
   using Context::expose;
   void expose(const Field& field, std::int64_t value) override;
   void record(Name event, NodeId peer, std::int64_t a, std::int64_t b, std::int64_t c) override;

@@ -46,6 +46,9 @@ class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformList
   std::optional<NodeId> find_node(std::string_view name) const override;
   std::span<const NodeId> group(std::string_view name) const override;
   bool is_up(NodeId node) const override { return nodes_[index(node)].up; }
+  bool awaits_restart(NodeId node) const override {
+    return nodes_[index(node)].extras != nullptr && nodes_[index(node)].extras->restart_after;
+  }
   std::optional<std::int64_t> field(NodeId node, NameId field) const override;
   void hold_back(NodeId node) override;
   void crash(NodeId node) override;
@@ -104,6 +107,9 @@ class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformList
     Name command;                                       // the latest admin command that it received
     bool is_signalled = false;                          // to stop; a paused process has not noticed yet
     bool is_stopping = false;
+    std::optional<Duration>
+        restart_after;  // it has exited with an error, or is about to, and its supervisor restarts it
+    std::vector<std::vector<ConfigurationChange>> configuration;  // the updates that the supervisor applies again
   };
   struct alignas(64) NodeSlot {
     std::unique_ptr<Node> node;  // none while it is down
@@ -155,6 +161,9 @@ class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformList
   void take_down(NodeId node, life_cycle::End end);
   void begin_stop(NodeId node);
   void exit_if_drained(NodeId node);
+  void exit_with_error(NodeId node, Duration restart_after);
+  void supervise(NodeId node, Duration restart_after);
+  void cancel_restart(NodeId node);
   // Whether the node can receive an admin command now. Records it if not.
   bool hears(NodeId node, Name command);
   void report_command(NodeId node, Name event, Name command, std::string_view reason);

@@ -1,7 +1,7 @@
 // The life cycle of a node's process, and the admin commands that reach it.
 //
 //   not started --> running --shut_down--> stopping --drained, or out of time--> down --restart--> running
-//                      +-------------------crash, kill----------------------------^
+//                      +-------------------crash, kill, error---------------------^
 #include <utility>
 
 #include "engine/world_context.h"
@@ -18,6 +18,7 @@ void WorldImpl::hold_back(NodeId node) {
 
 void WorldImpl::crash(NodeId node) {
   NodeSlot& slot = nodes_[index(node)];
+  cancel_restart(node);
   if (!slot.up) return network_.silence(node);
   take_down(node, End::crash);
   if (!slot.alone_on_host) return;
@@ -27,11 +28,13 @@ void WorldImpl::crash(NodeId node) {
 }
 
 void WorldImpl::kill(NodeId node) {
+  cancel_restart(node);
   if (is_up(node)) take_down(node, End::kill);
 }
 
 void WorldImpl::shut_down(NodeId node, Duration grace) {
   NodeSlot& slot = nodes_[index(node)];
+  cancel_restart(node);
   if (!slot.up) return;
   if (grace <= end() - now())
     schedule(now() + grace, [this, node, epoch = slot.epoch] {
@@ -54,7 +57,31 @@ void WorldImpl::begin_stop(NodeId node) {
 void WorldImpl::exit_if_drained(NodeId node) {
   const NodeSlot& slot = nodes_[index(node)];
   if (slot.extras == nullptr || !slot.extras->is_stopping || slot.paused > 0) return;
+  if (const std::optional<Duration> restart_after = slot.extras->restart_after) return supervise(node, *restart_after);
   if (slot.extras->lagging.empty() && slot.node->has_drained()) take_down(node, End::stop);
+}
+
+void WorldImpl::exit_with_error(NodeId node, Duration restart_after) {
+  extras(node).restart_after = restart_after;
+  if (!std::exchange(extras(node).is_stopping, true)) ++stopping_count_;
+}
+
+// A process that was told to stop is not restarted.
+void WorldImpl::supervise(NodeId node, Duration restart_after) {
+  if (extras(node).is_signalled) cancel_restart(node);
+  take_down(node, End::error);
+  if (restart_after > end() - now()) return;
+  schedule(now() + restart_after, [this, node, epoch = nodes_[index(node)].epoch, cause = cause_] {
+    if (nodes_[index(node)].epoch != epoch || !extras(node).restart_after) return;
+    cause_ = cause;
+    const auto configuration = std::move(extras(node).configuration);
+    restart(node, true);
+    for (const auto& changes : configuration) configure(node, changes);
+  });
+}
+
+void WorldImpl::cancel_restart(NodeId node) {
+  if (Extras* const extras = nodes_[index(node)].extras.get()) extras->restart_after.reset();
 }
 
 // Everything that the process held in memory is gone; what it had sent is still on its way. Only a crash loses the
@@ -95,6 +122,8 @@ void WorldImpl::restart(NodeId node, bool keep_disk) {
   NodeSlot& slot = nodes_[index(node)];
   if (slot.extras != nullptr && slot.extras->is_signalled) take_down(node, End::forced);
   if (slot.up) return;
+  cancel_restart(node);
+  if (slot.extras != nullptr) slot.extras->configuration.clear();
   if (slot.host_turned_off || !platform_->is_on(slot.host)) {
     platform_->turn_on(slot.host);
     fabric_.interrupt();
@@ -141,6 +170,8 @@ void WorldImpl::on_host_state(HostIndex host, bool on) {
       take_down(NodeId{i}, End::crash);
       slot.down_with_host = true;
     } else if (!on) {
+      if (slot.extras != nullptr && slot.extras->restart_after) slot.down_with_host = true;
+      cancel_restart(NodeId{i});
       network_.silence(NodeId{i});
     } else if (slot.down_with_host) {
       restart(NodeId{i}, true);
@@ -193,7 +224,10 @@ void WorldImpl::give_postponed(NodeId node) {
 
 bool WorldImpl::configure(NodeId node, std::span<const ConfigurationChange> changes) {
   constexpr Name kConfigure{"configure"};
-  if (!hears(node, kConfigure)) return false;
+  const bool is_heard = hears(node, kConfigure);
+  if (!is_heard && !extras(node).restart_after) return false;
+  extras(node).configuration.emplace_back(changes.begin(), changes.end());
+  if (!is_heard) return true;
   const RecordId fault = std::exchange(cause_, emit(RecordKind::ordered, node, kConfigure));
   extras(node).command = kConfigure;
   nodes_[index(node)].node->on_configure(context_->lend_to(node), changes);

@@ -13,7 +13,8 @@ double within_reason(double factor) { return std::clamp(factor, 1e-9, 1e9); }
 }  // namespace
 
 void FaultEffects::take_down(StrikeId strike, NodeId node, const Takedown& takedown) {
-  if (!world_.is_up(node) && !crashed_.contains(node) && !unstarted_.contains(node)) return;
+  if (!world_.is_up(node) && !world_.awaits_restart(node) && !crashed_.contains(node) && !unstarted_.contains(node))
+    return;
   Crashed& crashed = crashed_[node];
   crashed.strikes.push_back(strike);
   crashed.keep_disk = crashed.keep_disk && takedown.keep_disk;

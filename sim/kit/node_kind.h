@@ -74,7 +74,7 @@ struct NodeKind {
   // Some of its answers come from copies that may be behind: readers are promised less than linearizability.
   bool weakens_reads = false;
   bool calls = false;  // it calls other groups: `calls` stands beside its parameters
-  // Its calls follow a few of the policies, by rules of its own; otherwise all of them, and are recorded as a Caller's.
+  // It supports only some call policies, which `configure` cannot change, and does not record `attempted`.
   bool calls_by_own_rules = false;
   // Whether it calls one of its groups for each operation, by the key (KeyShare), instead of all of them.
   std::function<bool(const ParameterValues&)> divides_keys = nullptr;
@@ -92,7 +92,6 @@ struct NodeKind {
   bool is_broker = false;                     // its events are those that other groups publish
   bool has_any_topic = false;                 // of a broker: topics need not be declared
   std::vector<std::string_view> orders = {};  // an operator's, that its on_order carries out
-  bool is_configurable = false;               // its on_configure changes the policies of its calls
   bool is_single = false;                     // a group has exactly one node
   std::string_view calls_only = {};           // the only kind that it can call; empty: any kind that serves
   bool is_read_replica = false;               // it serves reads from data that it receives asynchronously

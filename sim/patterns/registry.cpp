@@ -6,6 +6,7 @@
 
 #include "core/check.h"
 #include "core/life_cycle.h"
+#include "faults/fault_effects.h"
 #include "kit/measure_traffic.h"
 #include "patterns/aliases.h"
 
@@ -30,6 +31,9 @@ std::span<const NodeKind> node_kinds() {
   static const std::vector<NodeKind> kinds = [] {
     std::vector<NodeKind> all;
     for (const Pattern* pattern : patterns()) append(all, pattern->kinds);
+    for (NodeKind& kind : all)
+      if (has_caller(kind) && std::ranges::count(kind.fields, kUpdatesRejected.id(), &Field::id) == 0)
+        kind.fields.push_back(kUpdatesRejected);
     return all;
   }();
   return kinds;

@@ -35,7 +35,7 @@ std::vector<const YamlEntry*> verbs_of(const YamlNode& item) {
 
 bool can_be_hit(const NodeKind& kind, const FaultVerb& verb) {
   if (verb.needs_load) return kind.has_operations;
-  if (verb.needs_configuration) return kind.is_configurable;
+  if (verb.needs_configuration) return has_caller(kind);
   if (verb.needs_calls) return kind.serves;
   return verb.order == Name() ||
          std::find(kind.orders.begin(), kind.orders.end(), verb.order.text()) != kind.orders.end();
@@ -272,7 +272,7 @@ void FaultReader::read_set() {
   }
   if (const auto* target = std::get_if<Selector>(&fault_.target))
     for (const ReadGroup* group : groups_hit(*target))
-      if (group->group.kind->is_configurable) fault_.set = read_configuration(load_, *set, group->group);
+      if (has_caller(*group->group.kind)) fault_.set = read_configuration(load_, *set, group->group);
 }
 
 void FaultReader::check_life_cycle() {

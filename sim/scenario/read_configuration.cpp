@@ -38,6 +38,8 @@ class ConfigurationReader {
       if (const std::string contradiction = contradiction_of_policies(call.policies); !contradiction.empty())
         load_.reporter.error(node.place, fmt::format("set: the call from '{}' to '{}' would be invalid: {}",
                                                      group_.name, call.target, contradiction));
+    if (const std::string contradiction = contradiction_of_calls(calls_); !contradiction.empty())
+      load_.reporter.error(node.place, "set: " + contradiction);
     return std::move(changes_);
   }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <initializer_list>
+#include <map>
 #include <memory>
 #include <string_view>
 #include <utility>
@@ -24,6 +25,20 @@ inline ParameterValues client_values(Texts workload, Texts policies) {
 
 inline constexpr NodeId kS1{0}, kS2{1}, kS3{2}, kClient{3};
 
+// Remembers where the response to each attempt goes.
+struct CallingNode : FakeNode {
+  using FakeNode::FakeNode;
+  void fire(Name timer) {
+    FakeNode::fire(timer);
+    remember_calls();
+  }
+  void remember_calls() {
+    for (const auto& [to, call] : sent<ServiceCall>()) addresses[{call.origin.operation, call.attempt}] = call.from;
+  }
+
+  std::map<std::pair<OperationNumber, std::int32_t>, ReturnAddress> addresses;
+};
+
 // Node 3 is the client, nodes 0 to 2 the servers; it asks server 0 first.
 struct ClientFixture {
   ClientFixture(Texts workload, Texts policies)
@@ -41,8 +56,9 @@ struct ClientFixture {
   }
   void reply(NodeId from, OperationNumber number, std::int32_t attempt, AnswerStatus status, std::int64_t value = 0,
              NodeId redirect = kNoNode) {
-    node.receive(from, ServiceAnswer{.to = {number, static_cast<std::uint32_t>(attempt)},
-                                     .result = {status, value, 0, {redirect}}});
+    node.receive(from,
+                 ServiceAnswer{.to = node.addresses.at({number, attempt}), .result = {status, value, 0, {redirect}}});
+    node.remember_calls();
   }
   std::vector<Record> history() const {
     std::vector<Record> records;
@@ -64,7 +80,7 @@ struct ClientFixture {
   }
 
   FakeRun run;
-  FakeNode node;
+  CallingNode node;
 };
 
 }  // namespace orrery::test

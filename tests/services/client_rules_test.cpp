@@ -245,11 +245,13 @@ TEST_CASE("a read that got no answer has failed, whatever became of it") {
   CHECK(client.outcome(1) == RecordKind::failed);
 }
 
-TEST_CASE("the deadline ends an operation in an attempt and in a pause, and leaves no timer behind") {
+TEST_CASE(
+    "the deadline ends an operation in an attempt, or instead of a backoff that would outlast it, and leaves no timer "
+    "behind") {
   ClientFixture asking({{"arrivals", "constant rate=1/s"}, {"mix", "{ put: 100% }"}},
                        {{"timeout", "500ms"}, {"deadline", "500ms"}, {"retry.max_attempts", "9"}});
   asking.node.fire(kArrival);
-  asking.node.fire(kDeadline);
+  asking.node.fire(kTimeout);
   CHECK(asking.outcome(1) == RecordKind::info);
   CHECK(asking.pending(kTimeout) == 0);
 
@@ -258,7 +260,6 @@ TEST_CASE("the deadline ends an operation in an attempt and in a pause, and leav
       {{"timeout", "500ms"}, {"deadline", "600ms"}, {"retry.backoff", "1s..1s"}, {"retry.jitter", "none"}});
   pausing.node.fire(kArrival);
   pausing.reply(kS1, 1, 1, kReplyRejected);
-  pausing.node.fire(kDeadline);
   CHECK(pausing.outcome(1) == RecordKind::failed);
   CHECK(pausing.pending(kPause) == 0);
 }

@@ -64,9 +64,9 @@ const std::vector<Field> Ambassador::fields{kActive,
                                             calls::kProbesPermitted,
                                             calls::kProbesDone,
                                             calls::kProbesFailed};
-const std::vector<DomainEvent> Ambassador::events = calls::events_with(
-    {kAccepted, kForwarded, kAnswered, kProxyFailed, kProxyTimedOut, kProxyOverflowed, kPoliciesSet, kPoliciesRefused,
-     kCheckFailed, kCheckPassed, kEndpointAdded, kEndpointRemoved, kEndpointWeighed, service::kErrorAnswered});
+const std::vector<DomainEvent> Ambassador::events =
+    calls::events_with({kAccepted, kForwarded, kAnswered, kProxyFailed, kProxyTimedOut, kProxyOverflowed, kCheckFailed,
+                        kCheckPassed, kEndpointAdded, kEndpointRemoved, kEndpointWeighed, service::kErrorAnswered});
 const std::vector<std::string_view> Ambassador::orders =
     calls::orders_with({kAddEndpoint, kRemoveEndpoint, kWeighEndpoint});
 
@@ -113,7 +113,7 @@ void Ambassador::on_message(Context& ctx, const Envelope& envelope) {
   if (!server_.on_message(
           ctx, envelope, [&](const ServiceCall& call) { on_call(ctx, envelope.from(), call); }, log_refusal))
     match(
-        envelope, [&](const ServiceAnswer& answer) { route_.on_answer(ctx, answer); },
+        envelope, [&](const ServiceAnswer&) { route_.on_message(ctx, envelope); },
         [&](const HealthReport& report) { checker_.on_report(ctx, envelope.from(), report, endpoints_); });
   log_.show(ctx);
 }

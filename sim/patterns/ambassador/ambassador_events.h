@@ -7,6 +7,7 @@
 
 #include "core/context.h"
 #include "faults/fault_effects.h"
+#include "services/calls/call_events.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery::ambassador {
@@ -52,16 +53,10 @@ inline std::optional<std::size_t> end_of(const Record& record) {
   return std::nullopt;
 }
 
-// The policies that calls begun from now on go by. a: the route's timeout in nanoseconds (0: none), b: attempts at
-// most, the first included; c: 0 when it starts, 1 when an operator has set them, and on top kBreakerChanged and
-// kBudgetChanged where the settings of the breaker and those of the retry budget are then not those it started with.
-inline constexpr std::int64_t kBreakerChanged = 2;
-inline constexpr std::int64_t kBudgetChanged = 4;
-inline constexpr DomainEvent kPoliciesSet{"policies_set", Tone::plain, Weight::detail,
-                                          "applies its policies: at most {b} attempt{s} per request"};
-// They contradict one another: those before are kept.
-inline constexpr DomainEvent kPoliciesRefused{"policies_refused", Tone::plain, Weight::story,
-                                              "rejects the configuration update: conflicting policies"};
+using calls::kBreakerChanged;
+using calls::kBudgetChanged;
+using calls::kPoliciesRefused;
+using calls::kPoliciesSet;
 // How often since it started; shown from the first time on.
 using orrery::kUpdatesRejected;
 

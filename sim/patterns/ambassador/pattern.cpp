@@ -62,7 +62,6 @@ const std::vector<NodeKind>& kinds() {
        .serves = true,
        .calls = true,
        .orders = Ambassador::orders,
-       .is_configurable = true,
        .main_settings = {"overhead", "health_check", "limits.connections", "limits.pending", "limits.retries"}}};
   return kinds;
 }

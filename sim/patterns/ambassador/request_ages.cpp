@@ -15,7 +15,11 @@ void RequestAges::read(const Record& record) {
     return;
   } else if (record.name == kForwarded.id()) {
     proxies_[record.node].open[record.a].push_back({record.c, false});
-  } else if (is_change(record)) {
+  } else if (record.name == kOldPoliciesUsed.id()) {
+    announced_ = record.id;
+  } else if (record.name == kPoliciesSet.id() && record.c == 0) {
+    proxies_.try_emplace(record.node);
+  } else if (is_change(record) && proxies_.contains(record.node)) {
     Proxy& proxy = proxies_[record.node];
     proxy.was_changed = true;
     for (auto& [operation, requests] : proxy.open)
@@ -31,7 +35,8 @@ void RequestAges::read(const Record& record) {
 
 bool RequestAges::may_be_old(const Record& record) const {
   const auto proxy = proxies_.find(record.node);
-  if (proxy == proxies_.end() || !proxy->second.was_changed) return false;
+  if (proxy == proxies_.end()) return announced_ && record.id == RecordId{static_cast<std::uint64_t>(*announced_) + 1};
+  if (!proxy->second.was_changed) return false;
   const auto requests = proxy->second.open.find(record.a);
   if (requests == proxy->second.open.end()) return true;
   return std::any_of(requests->second.begin(), requests->second.end(),

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -37,6 +38,7 @@ class RequestAges {
     bool was_changed = false;
   };
   std::map<NodeId, Proxy> proxies_;
+  std::optional<RecordId> announced_;  // the latest old_policies_used, which other nodes record instead
 };
 
 }  // namespace orrery

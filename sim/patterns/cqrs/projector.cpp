@@ -136,7 +136,7 @@ bool Projector::survives_poison(Context& ctx) {
     if (is_poison(entry)) ctx.record(kNotShown, entry.source, entry.event.key, entry.event.version);
   const auto [action, backoff] = attempts_.add(ctx, rules_.failure);
   if (action == FailurePolicy::Action::retry) timer_ = ctx.set_timer(kProjecting, backoff);
-  if (action == FailurePolicy::Action::block) step_ = Step::blocked;
+  if (action == FailurePolicy::Action::block || action == FailurePolicy::Action::crash) step_ = Step::blocked;
   if (action != FailurePolicy::Action::skip) return false;
   attempts_ = {};
   std::erase_if(batch_.entries, is_poison);

@@ -47,12 +47,14 @@ constexpr Parameter kRows[] = {
      "version, or by its id if it has none, and drop it"},
     {"projection.poison_key", ParameterType::integer, "none", "0..",
      "Key of an entity whose changes always fail to apply (poison events). If unset, no change fails"},
-    {"projection.on_poison", ParameterType::choice, "stop", "stop|skip",
+    {"projection.restart_after", ParameterType::duration, "10s", "1ms..24h",
+     "Delay before the read model is restarted after it exits because of `projection.on_poison: crash`"},
+    {"projection.on_poison", ParameterType::choice, "stop", "stop|skip|crash",
      "What the read model does when it fails to apply a change. stop: retry forever, blocking all later changes; skip: "
-     "drop the change and continue"},
+     "drop the change and continue; crash: exit, and restart after projection.restart_after"},
     {"projection.max_attempts", ParameterType::integer, "none", "1..1000000",
-     "Attempts to apply a failing change before the read model gives up and stops or skips (projection.on_poison). If "
-     "unset, stop retries forever and skip makes one attempt"},
+     "Attempts to apply a failing change before the read model gives up and applies projection.on_poison. If "
+     "unset, stop retries forever, and skip and crash make one attempt"},
     {"projection.retry_backoff", ParameterType::duration_range, "1s..1s", "1ms..10min",
      "Minimum and maximum delay (backoff) before the read model retries a change that failed"},
     {"partitioned", ParameterType::boolean, "false", "",
@@ -107,6 +109,9 @@ std::string ReadModel::contradiction(const ParameterValues& values) {
   const bool sets_backoff = values.duration_range("projection.retry_backoff") != FailurePolicy().backoff;
   if (!values.has("projection.poison_key") && (values.has("projection.max_attempts") || sets_backoff))
     return "projection.max_attempts and projection.retry_backoff require projection.poison_key: no other change fails";
+  if (values.word("projection.on_poison") != "crash" &&
+      values.duration("projection.restart_after") != FailurePolicy().restart_after)
+    return "projection.restart_after requires projection.on_poison: crash";
   return Service::contradiction(values);
 }
 
@@ -136,9 +141,9 @@ Projector::Rules ReadModel::rules(Context& ctx) const {
   rules.time = values().distribution("projection.time");
   rules.ignores_repeated = values().word("projection.repeated") == "ignored";
   if (values().has("projection.poison_key")) rules.poison = values().integer("projection.poison_key");
-  const bool skips = values().word("projection.on_poison") == "skip";
-  rules.failure = {skips ? 1 : 0, values().duration_range("projection.retry_backoff"),
-                   skips ? FailurePolicy::Action::skip : FailurePolicy::Action::block};
+  const FailurePolicy::Action action = FailurePolicy::action_of(values().word("projection.on_poison"));
+  rules.failure = {action == FailurePolicy::Action::block ? 0 : 1, values().duration_range("projection.retry_backoff"),
+                   action, values().duration("projection.restart_after")};
   if (values().has("projection.max_attempts")) rules.failure.attempts_max = values().integer("projection.max_attempts");
   using At = FeedHoles::Rule::At;
   const std::string& holes = values().word("projection.gaps");

@@ -79,9 +79,11 @@ const Parameters EventHandler::parameters{
     {"retry_backoff", ParameterType::duration_range, "1s..1s", "1ms..10min",
      "Minimum and maximum delay before the handler retries an event that failed. With an event store, set its "
      "delivery.retry_backoff instead"},
-    {"on_failure", ParameterType::choice, "dead-letter", "dead-letter|skip|block",
+    {"on_failure", ParameterType::choice, "dead-letter", "dead-letter|skip|block|crash",
      "What the handler does after `max_attempts` failures. dead-letter: park the event on its disk until the admin "
-     "command replay-parked; skip: discard it; block: stop processing until the handler restarts"},
+     "command replay-parked; skip: discard it; block: stop processing until the handler restarts; crash: exit, and "
+     "restart after `restart_after`"},
+    FailurePolicy::kRestartAfter,
 };
 const std::vector<Field> EventHandler::fields = [] {
   std::vector<Field> fields{

@@ -44,6 +44,9 @@ class EventHandler : public Node, private EventCallsOwner {
   void on_synced(Context& ctx, SyncId sync) override { inbox_->on_synced(ctx, sync); }
   void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
+  void on_configure(Context& ctx, std::span<const ConfigurationChange> changes) override {
+    calls_.callers().configure(ctx, changes);
+  }
   bool has_drained() const override { return current_ == nullptr && inbox_->has_drained(); }
 
  private:

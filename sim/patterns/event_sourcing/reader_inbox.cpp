@@ -86,6 +86,7 @@ class ReaderInbox final : public EventInbox, private EventSink {
       case Action::block:
         is_paused_ = true;
         return ctx.record(kHandlerBlocked, source_, entry.number, attempts, entry.event.key);
+      case Action::crash: is_paused_ = true; return;
       case Action::dead_letter:
         ctx.storage().append(kParkedLog, entry, kEventSize);
         ctx.record(kEventParked, ctx.self(), entry.number, attempts, entry.event.key);

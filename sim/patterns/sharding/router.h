@@ -42,6 +42,9 @@ class ShardRouter final : public Node, private CallOwner {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_reset(Context& ctx, NodeId peer) override { callers_.on_reset(ctx, peer); }
   void on_order(Context& ctx, const Order& order) override { callers_.on_order(ctx, order); }
+  void on_configure(Context& ctx, std::span<const ConfigurationChange> changes) override {
+    callers_.configure(ctx, changes);
+  }
   bool has_drained() const override { return server_.is_idle(); }
 
  private:

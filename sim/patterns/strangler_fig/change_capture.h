@@ -64,6 +64,9 @@ class ChangeCapture : public Node, private CallOwner, private EventSink {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
+  void on_configure(Context& ctx, std::span<const ConfigurationChange> changes) override {
+    callers_.configure(ctx, changes);
+  }
   void on_stop(Context& ctx) override;
   bool has_drained() const override { return !stop_sync_; }
 

@@ -70,6 +70,9 @@ class Facade : public Node, private CallOwner {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
+  void on_configure(Context& ctx, std::span<const ConfigurationChange> changes) override {
+    callers_.configure(ctx, changes);
+  }
   bool has_drained() const override { return open_ == 0; }
 
  protected:

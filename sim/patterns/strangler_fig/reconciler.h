@@ -39,6 +39,9 @@ class Reconciler : public Node, private CallOwner {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
+  void on_configure(Context& ctx, std::span<const ConfigurationChange> changes) override {
+    callers_.configure(ctx, changes);
+  }
   void on_stop(Context& ctx) override;
   bool has_drained() const override { return looks_.size() == again_.size(); }
 

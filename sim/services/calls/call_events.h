@@ -75,6 +75,20 @@ inline constexpr DomainEvent kPanicBegan{"panic_began", Tone::failing, Weight::s
 inline constexpr DomainEvent kPanicEnded{"panic_ended", Tone::serving, Weight::story,
                                          "leaves panic mode: {a} of {b} are healthy"};
 
+// The policies that calls begun from now on go by. a: the route's timeout in nanoseconds (0: none), b: attempts at
+// most, the first included; c: 0 when it starts, 1 when an operator has set them, and on top kBreakerChanged and
+// kBudgetChanged where the settings of the breaker and those of the retry budget are then not those it started with.
+inline constexpr std::int64_t kBreakerChanged = 2;
+inline constexpr std::int64_t kBudgetChanged = 4;
+inline constexpr DomainEvent kPoliciesSet{"policies_set", Tone::plain, Weight::detail,
+                                          "applies its policies: at most {b} attempt{s} per request"};
+// Directly before an attempt or refusal of a call that began before an update. Proxies do not record it.
+inline constexpr DomainEvent kOldPoliciesUsed{"old_policies_used", Tone::plain, Weight::detail,
+                                              "continues operation {a} under its previous policies"};
+// They contradict one another: those before are kept.
+inline constexpr DomainEvent kPoliciesRefused{"policies_refused", Tone::plain, Weight::story,
+                                              "rejects the configuration update: conflicting policies"};
+
 inline constexpr Name kTimeout{"timeout"};    // of an attempt, or the deadline of its call where that is earlier
 inline constexpr Name kPause{"retry-pause"};  // before a further attempt
 inline constexpr Name kTurn{"turn"};          // of a rate limit, or of the patience with a bulkhead
@@ -101,7 +115,8 @@ inline constexpr DomainEvent kEvents[] = {kAttempted,       kHedged,
                                           kBreakerClosed,   kBreakerHeard,
                                           kBreakerReleased, kHostEjected,
                                           kHostRestored,    kPanicBegan,
-                                          kPanicEnded};
+                                          kPanicEnded,      kPoliciesSet,
+                                          kPoliciesRefused, kOldPoliciesUsed};
 // Those events and the events of the node's own.
 inline std::vector<DomainEvent> events_with(std::initializer_list<DomainEvent> own) {
   std::vector<DomainEvent> all(own);

@@ -1,6 +1,7 @@
 #include "services/calls/caller.h"
 
 #include <algorithm>
+#include <numeric>
 #include <utility>
 
 #include "core/check.h"
@@ -52,7 +53,11 @@ Failure failure_of(AttemptOutcome outcome) {
 }
 
 Caller::Caller(std::uint32_t number, const Call& call, CallOwner& owner)
-    : number_(number), target_(call.target), owner_(owner), stack_(std::make_shared<const CallStack>(call.policies)) {}
+    : number_(number),
+      target_(call.target),
+      owner_(owner),
+      has_session_(owner.has_session()),
+      stack_(std::make_shared<const CallStack>(call.policies)) {}
 
 // The numbers of tries begin at the node's clock, in nanoseconds: as long as it sends fewer tries than nanoseconds
 // pass, an answer to one from before a crash is told from all others.
@@ -182,7 +187,7 @@ void Caller::on_answer(Context& ctx, const ServiceAnswer& answer) {
   Open& call = open_[slot];
   std::size_t n = 0;
   while (n < call.tries.size() && call.tries[n].number != answer.to.number) ++n;
-  if (n == call.tries.size()) return;
+  if (n == call.tries.size()) return on_late_success(ctx, slot, answer);
   call.answered_by = node_of(call.tries[n].host);
   const Result& result = answer.result;
   if (result.status == AnswerStatus::redirected) {
@@ -203,6 +208,14 @@ void Caller::on_answer(Context& ctx, const ServiceAnswer& answer) {
     end(ctx, slot, {is_ok, answer.is_full, may_have_effect, call.attempt, {}, call.answered_by, result});
   }
   let_ready_go_on(ctx);
+}
+
+void Caller::on_late_success(Context& ctx, std::uint32_t slot, const ServiceAnswer& answer) {
+  Open& call = open_[slot];
+  const bool is_for_call = call.first_try != 0 && answer.to.number >= call.first_try;
+  if (!has_session_ || !is_for_call || answer.result.status != AnswerStatus::ok) return;
+  end_attempt(ctx, slot, AttemptOutcome::ok);
+  end(ctx, slot, {.is_ok = true, .is_full = answer.is_full, .attempts = call.attempt, .result = answer.result});
 }
 
 bool Caller::on_timer(Context& ctx, TimerId timer) {
@@ -253,19 +266,24 @@ void Caller::on_pause_over(Context& ctx, std::uint32_t slot) {
 // meanwhile goes over a new stream.
 void Caller::on_reset(Context& ctx, NodeId peer) {
   const std::int64_t sent_before = last_number_;
-  const bool is_refused = ctx.was_refused();
-  for (std::uint32_t slot = 0; slot < slots_; ++slot)
-    for (std::size_t n = open_[slot].tries.size(); n-- > 0;) {
-      const Try sent = open_[slot].tries[n];
-      if (sent.number > sent_before || node_of(sent.host) != peer) continue;
-      open_[slot].answered_by = kNoNode;
-      // An earlier try of a hedged attempt may have arrived elsewhere.
-      const bool never_left = is_refused && (open_[slot].tries_made == 1 || !open_[slot].may_have_effect);
-      fail_try(ctx, slot, n, AttemptOutcome::reset, never_left ? Failure::connect_failure : Failure::reset,
-               !is_refused);
-      n = std::min(n, open_[slot].tries.size());
-    }
+  std::vector<std::uint32_t> slots(slots_);
+  std::iota(slots.begin(), slots.end(), 0);
+  if (has_session_) std::ranges::stable_sort(slots, {}, [&](std::uint32_t slot) { return open_[slot].first_try; });
+  for (const std::uint32_t slot : slots) reset_tries(ctx, slot, peer, sent_before);
   let_ready_go_on(ctx);
+}
+
+void Caller::reset_tries(Context& ctx, std::uint32_t slot, NodeId peer, std::int64_t sent_before) {
+  const bool is_refused = ctx.was_refused();
+  for (std::size_t n = open_[slot].tries.size(); n-- > 0;) {
+    const Try sent = open_[slot].tries[n];
+    if (sent.number > sent_before || node_of(sent.host) != peer) continue;
+    open_[slot].answered_by = kNoNode;
+    // An earlier try of a hedged attempt may have arrived elsewhere.
+    const bool never_left = is_refused && (open_[slot].tries_made == 1 || !open_[slot].may_have_effect);
+    fail_try(ctx, slot, n, AttemptOutcome::reset, never_left ? Failure::connect_failure : Failure::reset, !is_refused);
+    n = std::min(n, open_[slot].tries.size());
+  }
 }
 
 void Caller::on_order(Context& ctx, const Order& order) {
@@ -353,6 +371,7 @@ void Caller::end(Context& ctx, std::uint32_t slot, CallEnd end) {
   end_retry(call);
   const std::uint64_t ticket = call.ticket;
   end.key = call.request.operation.key;
+  call.first_try = 0;
   open_.release(slot);
   --in_flight_;
   owner_.on_call_end(ctx, ticket, end);

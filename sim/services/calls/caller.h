@@ -17,7 +17,7 @@
 // another where that one's refuses, or where the endpoint is out of order by the time that the attempt has waited.
 //
 // An answer that comes when its attempt is over counts for nothing: whoever made the attempt has hung up. The service
-// is not told so; it knows from the time left that each call carries.
+// is not told so; it knows from the time left that each call carries. An owner with a session is the exception.
 #pragma once
 
 #include <array>
@@ -88,6 +88,15 @@ class CallOwner {
   // An instance sent the call on.
   virtual void on_redirect(Context&, const CallRequest&, NodeId /*asked*/, const Redirect&) {}
 
+  // A try is about to be sent; `event` is `attempted`, `hedged` or `redirected`. Records the event by default.
+  virtual void on_try(Context& ctx, const DomainEvent& event, CallRequest& request, NodeId instance,
+                      std::int32_t attempt) {
+    ctx.record(event, instance, request.origin.operation, attempt, index(request.origin.client));
+  }
+  // The target applies each of its requests at most once, as Raft does for a client session. A late success of an
+  // earlier attempt then ends the call, and calls that one reset interrupts are retried in their original order.
+  virtual bool has_session() const { return false; }
+
   virtual BreakerBoard& breakers() { return breakers_; }
 
  protected:
@@ -105,7 +114,7 @@ class Caller {
   Caller& operator=(const Caller&) = delete;
 
   // It is a proxy's: its attempts keep to the limits, which outlive it, and what another proxy says is overloaded is
-  // not tried again. Before `start`. Whoever owns the limits asks them for their next when a handler is through.
+  // not tried again. Before the first call. Whoever owns the limits asks them for their next when a handler is through.
   void act_as_proxy(UpstreamLimits& limits) { limits_ = &limits; }
   // The limits have let this attempt in.
   void let_in(Context& ctx, std::uint32_t slot);
@@ -155,6 +164,7 @@ class Caller {
     bool has_waited = false;  // the attempt at hand, at a gate
     std::uint8_t gates_passed = 0;
     std::int32_t attempt = 0;
+    std::int64_t first_try = 0;  // its number; 0 before it is sent and after the call has ended
     std::size_t tries_made = 0;  // by the attempt at hand
     std::size_t redirects = 0;   // that it has followed
     std::size_t tried_count = 0;
@@ -232,6 +242,7 @@ class Caller {
   void on_host_result(Context& ctx, HostId host, AttemptOutcome outcome);
   void on_outlier_interval(Context& ctx);
   void tell_outlier(Context& ctx, const OutlierChange& change);
+  void note_if_retired(Context& ctx, const Open& call) const;
   void show_mode(Context& ctx);
 
   // caller.cpp: the life of a call.
@@ -242,6 +253,8 @@ class Caller {
   void await_place(Context& ctx, std::uint32_t slot);
   void send_attempt(Context& ctx, std::uint32_t slot);
   void await_answer(Context& ctx, std::uint32_t slot);
+  void on_late_success(Context& ctx, std::uint32_t slot, const ServiceAnswer& answer);
+  void reset_tries(Context& ctx, std::uint32_t slot, NodeId peer, std::int64_t sent_before);
   void on_attempt_timer(Context& ctx, std::uint32_t slot);
   void on_pause_over(Context& ctx, std::uint32_t slot);
   // Whoever has waited may go on after the deadline: the node may have been paused when its turn came.
@@ -260,6 +273,7 @@ class Caller {
   const std::uint32_t number_;
   const std::string target_;
   CallOwner& owner_;
+  const bool has_session_;
   UpstreamLimits* limits_ = nullptr;  // a proxy's
 
   // Of each policy that the call has, what it keeps; nothing of the others.

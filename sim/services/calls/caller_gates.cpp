@@ -123,6 +123,7 @@ void Caller::refuse(Context& ctx, std::uint32_t slot, Name refusal, Failure fail
   Open& call = open_[slot];
   call.answered_by = kNoNode;
   const auto peer = [&] { return has_own_breakers() ? group_.front() : owner_.breakers().on(breakers_.front().id); };
+  note_if_retired(ctx, call);
   ctx.record(refusal, refusal == kBreakerRefused ? peer() : kNoNode, call.request.origin.operation, call.attempt,
              index(call.request.origin.client));
   const std::size_t outside = stack_->gates.outside_retry;

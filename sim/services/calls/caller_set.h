@@ -1,9 +1,14 @@
-// The Caller role: one Caller for each group under `calls`, and the routing of responses, timers, connection resets and
-// admin commands to them.
+// The Caller role: one Caller for each group under `calls`, and the routing of responses, timers, connection resets,
+// admin commands and configuration updates to them.
+//
+// An update replaces the Caller of each call that it changes. Calls in flight finish under their old policies, as in
+// Envoy. State such as a breaker's window starts empty.
 #pragma once
 
+#include <initializer_list>
 #include <memory>
 #include <span>
+#include <string_view>
 #include <vector>
 
 #include "services/calls/caller.h"
@@ -12,40 +17,47 @@ namespace orrery {
 
 class CallerSet {
  public:
-  // The owner outlives the set. Callers are numbered in the order of `calls`.
-  CallerSet(std::span<const Call> calls, CallOwner& owner) {
-    for (const Call& call : calls)
-      callers_.push_back(std::make_unique<Caller>(static_cast<std::uint32_t>(callers_.size()), call, owner));
-  }
+  // The owner outlives the set. Calls are numbered in the order of `calls`.
+  CallerSet(std::span<const Call> calls, CallOwner& owner);
+  virtual ~CallerSet() = default;
 
-  std::size_t size() const { return callers_.size(); }
-  bool empty() const { return callers_.empty(); }
-  Caller& operator[](std::size_t number) { return *callers_[number]; }
+  std::size_t size() const { return calls_.size(); }
+  bool empty() const { return calls_.empty(); }
+  // The Caller for new calls. Valid after start().
+  Caller& operator[](std::size_t number) { return *callers_[calls_[number].caller]; }
+  const ParameterValues& policies(std::size_t number) const { return calls_[number].call.policies; }
 
-  void start(Context& ctx) {
-    for (const auto& caller : callers_) caller->start(ctx);
-  }
+  void start(Context& ctx);
   // False if the message is not a response to a call.
-  bool on_message(Context& ctx, const Envelope& envelope) {
-    const auto* answer = envelope.as<ServiceAnswer>();
-    if (answer != nullptr) callers_.at(answer->to.caller)->on_answer(ctx, *answer);
-    return answer != nullptr;
-  }
+  bool on_message(Context& ctx, const Envelope& envelope);
   // False if the timer belongs to no caller.
-  bool on_timer(Context& ctx, TimerId timer) {
-    for (const auto& caller : callers_)
-      if (caller->on_timer(ctx, timer)) return true;
-    return false;
-  }
-  void on_reset(Context& ctx, NodeId peer) {
-    for (const auto& caller : callers_) caller->on_reset(ctx, peer);
-  }
-  void on_order(Context& ctx, const Order& order) {
-    for (const auto& caller : callers_) caller->on_order(ctx, order);
-  }
+  bool on_timer(Context& ctx, TimerId timer);
+  void on_reset(Context& ctx, NodeId peer);
+  void on_order(Context& ctx, const Order& order);
+  // Applies all changes, or none if the policies would conflict. Each change is valid by itself.
+  bool configure(Context& ctx, std::span<const ConfigurationChange> changes);
+
+ protected:
+  virtual std::unique_ptr<Caller> start_caller(Context& ctx, std::uint32_t number, const Call& call);
+  // By ReturnAddress::caller; null once a replaced Caller has finished its calls.
+  std::span<const std::unique_ptr<Caller>> callers() const { return callers_; }
+  void record_policies(Context& ctx, std::size_t number, std::int64_t change) const;
 
  private:
+  struct Target {
+    Call call;
+    ParameterValues initial_policies;
+    std::uint32_t caller = 0;
+  };
+
+  void add_caller(Context& ctx, Target& target);
+  void drop_finished();
+  bool has_changed(std::initializer_list<std::string_view> policies) const;
+
+  CallOwner& owner_;
+  std::vector<Target> calls_;
   std::vector<std::unique_ptr<Caller>> callers_;
+  std::int64_t updates_rejected_ = 0;
 };
 
 }  // namespace orrery

@@ -47,21 +47,24 @@ std::optional<HostId> Caller::take_host(Context& ctx, Open& call) {
 
 void Caller::send_try(Context& ctx, std::uint32_t slot, HostId host, Instant since, const Redirect* redirect) {
   Open& call = open_[slot];
-  const CallRequest& request = call.request;
+  CallRequest& request = call.request;
   const NodeId node = node_of(host);
   hosts_->on_call_begin(host);
   ++tries_under_way_;
   call.tries.push_back({++last_number_, host, since});
+  if (call.first_try == 0) call.first_try = last_number_;
   call.tried[call.tried_count++ % kTriedMax] = host;
   ++call.tries_made;
   call.asked_last = node;
   const DomainEvent& event = redirect != nullptr ? kRedirected : call.tries_made == 1 ? kAttempted : kHedged;
-  ctx.record(event, node, request.origin.operation, call.attempt, index(request.origin.client));
+  note_if_retired(ctx, call);
+  owner_.on_try(ctx, event, request, node, call.attempt);
+  const Instant until = has_session_ ? call.deadline : call.attempt_until;
   ctx.send(node, ServiceCall{{last_number_, slot, number_},
                              request.origin,
                              request.idempotency_key,
                              request.operation,
-                             call.attempt_until - ctx.clock(),
+                             until == Instant::max() ? Duration::max() : until - ctx.clock(),
                              call.attempt,
                              request.size,
                              redirect != nullptr && !redirect->is_lasting});
@@ -189,6 +192,10 @@ void Caller::on_health(Context& ctx, NodeId instance, bool is_healthy) {
       if (const auto change = outliers_->on_health_check_passed(*hosts_, host)) tell_outlier(ctx, *change);
   }
   show_mode(ctx);
+}
+
+void Caller::note_if_retired(Context& ctx, const Open& call) const {
+  if (is_retired_ && limits_ == nullptr) ctx.record(kOldPoliciesUsed, kNoNode, call.request.origin.operation);
 }
 
 void Caller::show_mode(Context& ctx) {

@@ -1,14 +1,6 @@
 // A client of a replicated key-value service: it invokes operations as its workload says, asks the member of the
 // service that it believes to lead, follows redirections, and tries again as its policies say.
-//
-//   invoked --> asked --ok--> ok
-//                 | ^ redirected to another: asked again, within the attempt
-//                 | |
-//   no answer in time, stream reset, rejected, no leader known
-//                 v
-//              pausing --> asked again: the next attempt
-//                 |
-//   attempts or time used up: failed where it certainly had no effect or is a read, info otherwise
+// An operation that it gives up has failed if it is a read or certainly had no effect; otherwise its outcome is `info`.
 //
 // Its invocations and completions make the run's history. An operation that is open when its client crashes gets no
 // completion: the Record of the crash ends it, as `info` would.
@@ -20,6 +12,7 @@
 // not repeat either.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -27,15 +20,15 @@
 
 #include "core/node.h"
 #include "core/parameters.h"
+#include "services/calls/caller_set.h"
 #include "services/calls/policies.h"
-#include "services/clients/client_requests.h"
 #include "services/clients/client_target.h"
 #include "services/clients/pacer.h"
 #include "services/clients/workload.h"
 
 namespace orrery {
 
-class KvClient final : public Node {
+class KvClient final : public Node, private CallOwner {
  public:
   static const Parameters& parameters;           // workload::parameters
   static const std::vector<Field> fields;        // leader_believed
@@ -52,40 +45,28 @@ class KvClient final : public Node {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_reset(Context& ctx, NodeId peer) override;
   void on_load_changed(Context& ctx, double before) override { pacer_.on_load_changed(ctx, before); }
-  bool has_drained() const override { return open_.size() == 0; }
+  bool has_drained() const override { return open_.empty(); }
 
  private:
-  // What a timer of this client stands for.
-  struct Meaning {
-    Name what;
-    OperationNumber number;  // of the request that waits for it
-  };
-
-  TimerId set_timer(Context& ctx, Name what, Duration after, OperationNumber number);
-  void cancel_timer(Context& ctx, TimerId timer);
-
-  // The life of a request.
   void invoke(Context& ctx, Instant intended);
-  void begin_attempt(Context& ctx, OperationNumber number, OpenRequest& request);
-  void ask(Context& ctx, OperationNumber number, OpenRequest& request);
-  void on_answer(Context& ctx, NodeId from, const ServiceAnswer& answer);
-  void follow_redirect(Context& ctx, OperationNumber number, OpenRequest& request, NodeId named);
-  void fail_attempt(Context& ctx, OperationNumber number, OpenRequest& request, bool may_have_effect);
-  void give_up(Context& ctx, OperationNumber number, OpenRequest& request);
-  void end(Context& ctx, OperationNumber number, OpenRequest& request, Outcome outcome, const Result& result);
   void show_leader(Context& ctx);
 
+  bool has_session() const override { return true; }
+  NodeId route(const CallRequest&) override { return belief_.leader(); }
+  void on_try(Context& ctx, const DomainEvent& event, CallRequest& request, NodeId instance,
+              std::int32_t attempt) override;
+  void on_failed_try(Context& ctx, const CallRequest&, NodeId instance) override;
+  void on_redirect(Context& ctx, const CallRequest&, NodeId asked, const Redirect& redirect) override;
+  void on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) override;
+
   const ParameterValues values_;
-  const std::string target_;
-  const CallPolicies policies_;
   Pacer pacer_;
+  CallerSet callers_;
 
   std::unique_ptr<Workload> workload_;
   LeaderBelief belief_;
-  OpenRequests open_;
-  TimerMeanings<Meaning> timers_;
-  std::int64_t serial_ = 0;     // of the operation drawn last
-  OperationNumber latest_ = 0;  // the number given last
+  std::map<OperationNumber, Name> open_;  // the operations in flight
+  std::int64_t serial_ = 0;               // of the operation drawn last
 };
 
 }  // namespace orrery

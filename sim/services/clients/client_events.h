@@ -25,7 +25,6 @@ inline constexpr Name kArrival{"arrival"};  // an operation of an open loop begi
 inline constexpr Name kThought{"thought"};  // a user of a closed loop has thought
 using calls::kPause;
 using calls::kTimeout;
-inline constexpr Name kDeadline{"deadline"};  // of all attempts
 
 using calls::kBackoffDraws;
 

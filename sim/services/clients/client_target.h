@@ -22,8 +22,6 @@ class LeaderBelief {
   }
 
   NodeId leader() const { return members_[believed_]; }
-  std::size_t members() const { return members_.size(); }
-  bool is_member(NodeId node) const { return std::find(members_.begin(), members_.end(), node) != members_.end(); }
 
   void follow(NodeId leader) {
     const auto named = std::find(members_.begin(), members_.end(), leader);

@@ -45,6 +45,9 @@ class RequestClient final : public Node, private CallOwner {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
+  void on_configure(Context& ctx, std::span<const ConfigurationChange> changes) override {
+    callers_.configure(ctx, changes);
+  }
   void on_load_changed(Context& ctx, double before) override { pacer_.on_load_changed(ctx, before); }
   bool has_drained() const override { return in_flight_ == 0; }
 

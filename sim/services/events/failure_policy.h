@@ -1,7 +1,7 @@
 // What a consumer does when it fails to process an event, whether the event is poison or a call failed.
 //
 //   failed --attempts left--> backoff --> next attempt
-//      +-----none left-----> dead-letter | skip | block
+//      +-----none left-----> dead-letter | skip | block | crash
 #pragma once
 
 #include <algorithm>
@@ -20,6 +20,7 @@ struct FailurePolicy {
     dead_letter,  // store the event for later inspection, and continue
     skip,         // discard the event, and continue
     block,        // stop consuming until the node restarts
+    crash,        // exit; after the restart the event is delivered again
   };
 
   static constexpr Duration kBackoffMin = Duration::milliseconds(1);  // so that simulated time advances
@@ -33,28 +34,47 @@ struct FailurePolicy {
       "retry_backoff", ParameterType::duration_range, "1s..1s", "1ms..10min",
       "Minimum and maximum delay (backoff) before the consumer retries a message whose processing failed"};
   static constexpr Parameter kOnFailure{
-      "on_failure", ParameterType::choice, "dead-letter", "dead-letter|skip|block",
+      "on_failure", ParameterType::choice, "dead-letter", "dead-letter|skip|block|crash",
       "What the consumer does after `max_attempts` failures. dead-letter: send the message to `dead_letters_to`, if "
-      "set, and continue; skip: discard it and continue; block: stop consuming until the consumer restarts"};
+      "set, and continue; skip: discard it and continue; block: stop consuming until the consumer restarts; crash: "
+      "exit, "
+      "and restart after `restart_after`"};
+  static constexpr Parameter kRestartAfter{
+      "restart_after", ParameterType::duration, "10s", "1ms..24h",
+      "Delay before a consumer is restarted after it exits because of `on_failure: crash` (Kubernetes: the first "
+      "CrashLoopBackOff delay; systemd: RestartSec)"};
 
-  // `values` declare the three rows.
+  static Action action_of(std::string_view word) {
+    return word == "skip"                      ? Action::skip
+           : word == "block" || word == "stop" ? Action::block
+           : word == "crash"                   ? Action::crash
+                                               : Action::dead_letter;
+  }
+
+  // `values` declare the four rows.
   static FailurePolicy of(const ParameterValues& values) {
-    const std::string& action = values.word(kOnFailure.path);
     return {values.integer(kMaxAttempts.path), values.duration_range(kRetryBackoff.path),
-            action == "skip"    ? Action::skip
-            : action == "block" ? Action::block
-                                : Action::dead_letter};
+            action_of(values.word(kOnFailure.path)), values.duration(kRestartAfter.path)};
   }
   static std::string contradiction(const ParameterValues& values) {
     const FailurePolicy policy = of(values);
     if (policy.attempts_max == 0 && policy.exhausted != Action::dead_letter)
       return "on_failure requires max_attempts of at least 1";
+    if (policy.exhausted != Action::crash && policy.restart_after != FailurePolicy().restart_after)
+      return "restart_after requires on_failure: crash";
+    if (policy.exhausted != Action::dead_letter && values.declared().find("dead_letters_to") != nullptr &&
+        values.has("dead_letters_to"))
+      return "dead_letters_to requires on_failure: dead-letter";
     return {};
   }
+
+  // Whether an event that has used up its attempts stays unacknowledged.
+  bool keeps_event() const { return exhausted == Action::block || exhausted == Action::crash; }
 
   std::int64_t attempts_max = 0;                                         // the first included; 0: no limit
   DurationRange backoff = {Duration::seconds(1), Duration::seconds(1)};  // doubles from `low` to `high`
   Action exhausted = Action::dead_letter;
+  Duration restart_after = Duration::seconds(10);  // of `crash`
 };
 
 // The failed attempts at one event. Assign {} for the next event.
@@ -65,9 +85,13 @@ class FailedAttempts {
     Duration backoff = {};  // of `retry`; at least FailurePolicy::kBackoffMin
   };
 
+  // Carries out `crash` itself: the consumer then only has to leave the event unacknowledged, as with `block`.
   Decision add(Context& ctx, const FailurePolicy& policy) {
     ++count_;
-    if (policy.attempts_max != 0 && count_ >= policy.attempts_max) return {policy.exhausted};
+    if (policy.attempts_max != 0 && count_ >= policy.attempts_max) {
+      if (policy.exhausted == FailurePolicy::Action::crash) ctx.exit_with_error(policy.restart_after);
+      return {policy.exhausted};
+    }
     const Duration backoff = backoff_.next({policy.attempts_max, policy.backoff, Jitter::none}, ctx.random(kDraws));
     return {FailurePolicy::Action::retry, std::max(backoff, FailurePolicy::kBackoffMin)};
   }

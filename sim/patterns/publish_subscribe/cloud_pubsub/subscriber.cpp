@@ -4,6 +4,7 @@
 
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/handout_events.h"
+#include "patterns/publish_subscribe/kafka/consumer_names.h"
 #include "patterns/publish_subscribe/poison.h"
 #include "services/calls/call_events.h"
 #include "services/calls/policies.h"
@@ -61,6 +62,8 @@ const Parameters Subscriber::parameters{
     {"max_attempts", ParameterType::integer, "0", "0..100",
      "Maximum attempts to deliver a message before the topic gives up and sends it to `dead_letters_to`, if set. With "
      "0, there is no limit (Cloud Pub/Sub: 5..100; RabbitMQ: delivery-limit; SQS: maxReceiveCount)"},
+    FailurePolicy::kOnFailure,
+    FailurePolicy::kRestartAfter,
     {"dead_letters_to", ParameterType::group_name, "none", "topic",
      "Topic that receives messages whose delivery has failed `max_attempts` times (the dead-letter topic). If unset, "
      "those messages are discarded (RabbitMQ: dead-letter exchange; SQS: dead-letter queue)"},
@@ -82,8 +85,9 @@ const Parameters Subscriber::parameters{
 };
 const std::vector<Field> Subscriber::fields{kHeld, calls::kBreaker, calls::kProbesPermitted, calls::kProbesDone,
                                             calls::kProbesFailed};
-const std::vector<DomainEvent> Subscriber::events = calls::events_with(
-    {kSubscribed, kMessageBegun, kMessageDone, kWorkFailed, service::kEffectApplied, calls::kPartAnswered});
+const std::vector<DomainEvent> Subscriber::events =
+    calls::events_with({kSubscribed, kMessageBegun, kMessageDone, kWorkFailed, kConsumerBlocked,
+                        service::kEffectApplied, calls::kPartAnswered});
 const std::vector<std::string_view> Subscriber::orders = calls::orders_with({kSeek});
 
 std::unique_ptr<Node> Subscriber::make(const ParameterValues& values) { return std::make_unique<Subscriber>(values); }
@@ -95,6 +99,7 @@ std::string Subscriber::contradiction(const ParameterValues& values) {
     return "exactly_once requires delivery: pull";
   if (values.has("dead_letters_to") && values.integer("max_attempts") == 0)
     return "dead_letters_to requires max_attempts of at least 1";
+  if (std::string text = FailurePolicy::contradiction(values); !text.empty()) return text;
   return contradiction_of_calls(values.calls());
 }
 
@@ -103,7 +108,7 @@ Subscriber::Subscriber(const ParameterValues& values)
       acknowledges_after_(values.duration("ack_after")),
       poison_(values.number("poison_rate")),
       keeps_order_(values.boolean("ordering")),
-      failure_policy_{values.integer("max_attempts"), values.duration_range("retry_backoff")},
+      failure_policy_(FailurePolicy::of(values)),
       workers_(values, kMessageWorked),
       calls_(values, *this) {}
 
@@ -111,8 +116,9 @@ SubscriptionClient::Settings Subscriber::settings(Context& ctx) const {
   const auto node_of = [&](std::string_view link) {
     return values_.has(link) ? ctx.group(values_.word(link)).front() : kNoNode;
   };
-  const DeliveryRules rules{values_.duration("ack_deadline"), failure_policy_.backoff, failure_policy_.attempts_max,
-                            keeps_order_, values_.boolean("exactly_once")};
+  const DeliveryRules rules{values_.duration("ack_deadline"), failure_policy_.backoff,
+                            failure_policy_.keeps_event() ? 0 : failure_policy_.attempts_max, keeps_order_,
+                            values_.boolean("exactly_once")};
   const bool learns = values_.word("extension") == "learned";
   return {.topic = node_of("subscribes_to"),
           .subscription = {.group = values_.word("subscription") == "own" ? ctx.self() : ctx.peers().front(),
@@ -176,7 +182,7 @@ void Subscriber::on_stop(Context& ctx) {
 }
 
 void Subscriber::settle(Context& ctx) {
-  if (ctx.is_stopping())
+  if (ctx.is_stopping() || is_blocked_)
     drain(ctx);
   else
     begin_waiting(ctx);
@@ -229,7 +235,14 @@ void Subscriber::on_calls_end(Context& ctx, std::uint64_t ticket, CallsOutcome o
     postpone(ctx, acknowledges_after_, slot, Verdict::ack);
 }
 
+// The topic counts the deliveries, and itself dead-letters or discards a message after the last one.
 void Subscriber::send_back(Context& ctx, Slot slot) {
+  if (failure_policy_.keeps_event() && client_[slot].attempt >= failure_policy_.attempts_max) {
+    if (failure_policy_.exhausted == FailurePolicy::Action::crash)
+      return ctx.exit_with_error(failure_policy_.restart_after);
+    if (!std::exchange(is_blocked_, true)) note(ctx, kConsumerBlocked, slot, client_[slot].attempt);
+    client_.pause(ctx);
+  }
   free_worker(slot);
   // Without processing time, backoff and network latency, redeliveries would never let time advance.
   if (client_.received(slot) == ctx.clock() && failure_policy_.backoff.low == Duration())
@@ -244,6 +257,7 @@ void Subscriber::retry_in_order(Context& ctx, Slot slot) {
     client_.count_attempt(slot);
     return postpone(ctx, backoff, slot, std::nullopt);
   }
+  if (failure_policy_.keeps_event()) return send_back(ctx, slot);
   free_worker(slot);
   client_.release(ctx, slot, Verdict::reject);
 }

@@ -45,6 +45,9 @@ class Subscriber final : public Node, private EventCallsOwner {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
+  void on_configure(Context& ctx, std::span<const ConfigurationChange> changes) override {
+    calls_.callers().configure(ctx, changes);
+  }
   void on_stop(Context& ctx) override;
   bool has_drained() const override { return is_closed_; }
 
@@ -82,6 +85,7 @@ class Subscriber final : public Node, private EventCallsOwner {
   std::map<std::uint64_t, Pending> pending_;  // by timer
   std::map<Slot, FailedAttempts> retried_;
   std::set<std::int64_t> keys_at_work_;  // with ordering: one worker for a key
+  bool is_blocked_ = false;              // by `on_failure: block`
   bool is_closed_ = false;
 };
 

@@ -59,6 +59,9 @@ class Broker : public Node, private CallOwner {
   void on_timer(Context& ctx, TimerId timer) override;
   void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
+  void on_configure(Context& ctx, std::span<const ConfigurationChange> changes) override {
+    controller_.configure(ctx, changes);
+  }
 
  protected:
   using Offset = pubsub::Offset;

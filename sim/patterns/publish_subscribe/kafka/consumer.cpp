@@ -75,6 +75,7 @@ const Parameters Consumer::parameters{
     FailurePolicy::kMaxAttempts,
     FailurePolicy::kRetryBackoff,
     FailurePolicy::kOnFailure,
+    FailurePolicy::kRestartAfter,
     {"dead_letters_to", ParameterType::group_name, "none", "",
      "Broker group, or GROUP/TOPIC, that receives messages whose processing has failed `max_attempts` times (the "
      "dead-letter topic). If unset, those messages are discarded"},
@@ -103,8 +104,6 @@ std::string Consumer::contradiction(const ParameterValues& values) {
     return "commit: with-results requires publishes_to, the topic that receives the results";
   if (values.has("dead_letters_to") && values.integer("max_attempts") == 0)
     return "dead_letters_to requires max_attempts of at least 1";
-  if (values.has("dead_letters_to") && FailurePolicy::of(values).exhausted != FailurePolicy::Action::dead_letter)
-    return "dead_letters_to requires on_failure: dead-letter";
   if (std::string text = FailurePolicy::contradiction(values); !text.empty()) return text;
   return contradiction_of_calls(values.calls());
 }
@@ -315,6 +314,7 @@ void Consumer::fail(Context& ctx) {
   const auto [action, backoff] = attempts_.add(ctx, failure_policy_);
   ctx.record(kWorkFailed, event.origin.client, event.origin.operation, attempts_.count(), index(event.origin.client));
   if (action == Action::retry) return back_off(ctx, backoff);
+  if (action == Action::crash) return void(activity_ = Activity::blocked);
   if (action != Action::block)
     return dead_letters_ ? dead_letters_->publish(ctx, event, kDeadLetterTicket) : discard(ctx);
   ctx.record(kConsumerBlocked, event.origin.client, event.origin.operation, attempts_.count());

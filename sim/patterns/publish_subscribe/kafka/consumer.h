@@ -53,6 +53,9 @@ class Consumer : public Node, private EventCallsOwner, private WriterOwner, priv
   void on_timer(Context& ctx, TimerId timer) override;
   void on_reset(Context& ctx, NodeId peer) override;
   void on_order(Context& ctx, const Order& order) override;
+  void on_configure(Context& ctx, std::span<const ConfigurationChange> changes) override {
+    calls_.callers().configure(ctx, changes);
+  }
   void on_stop(Context& ctx) override;
   bool has_drained() const override { return shutdown_ == Shutdown::left && published_.empty(); }
 

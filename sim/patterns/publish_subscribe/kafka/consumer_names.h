@@ -1,4 +1,4 @@
-// Timers and events that only Kafka consumers have.
+// Timers and events of consumers.
 #pragma once
 
 #include "core/observed.h"
