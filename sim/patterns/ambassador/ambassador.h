@@ -93,7 +93,7 @@ class Ambassador : public Node, private CallOwner {
   ambassador::HealthChecker checker_;
   ambassador::Route route_;
   ambassador::AccessLog log_;
-  Slab<Request> requests_;
+  Slab<Request, 8> requests_;
   FlatTable<std::uint32_t> timers_;  // the request that each is of
   FlatTable<std::uint32_t> works_;
 };

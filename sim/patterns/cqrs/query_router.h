@@ -59,7 +59,7 @@ class QueryRouter final : public Node, private CallOwner {
   Server server_;
   CallerSet callers_;
   const std::size_t primary_, copies_;  // of the callers
-  Slab<Request> requests_;
+  Slab<Request, 8> requests_;
 };
 
 }  // namespace orrery

@@ -77,7 +77,7 @@ class ShardRouter final : public Node, private CallOwner {
   const bool calls_shards_;  // and not a stateless group
   Server server_;
   CallerSet callers_;
-  Slab<Waiting> waiting_;
+  Slab<Waiting, 8> waiting_;
   std::vector<std::uint32_t> outdated_;  // that begin anew
   std::vector<std::uint32_t> unrouted_;  // that wait for the first map
   TimerId anew_timer_;

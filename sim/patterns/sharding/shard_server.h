@@ -156,7 +156,7 @@ class ShardServer : public Node {
 
   Server server_;
   WorkerPool pool_;
-  Slab<Request> requests_;
+  Slab<Request, 8> requests_;
   std::vector<std::uint32_t> held_;
   std::deque<Reply> replies_;
   std::deque<std::pair<SyncedDisk::Write, std::int64_t>> feed_ends_;  // that hold once the write is durable

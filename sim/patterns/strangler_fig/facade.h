@@ -168,7 +168,7 @@ class Facade : public Node, private CallOwner {
   std::vector<std::vector<std::uint32_t>> waiting_;  // by route: requests that wait for news
   NodeId controller_ = kNoNode;
   bool is_ignorant_ = false;  // it is back without its map, and serves nobody until a controller speaks
-  Slab<Request> requests_;
+  Slab<Request, 8> requests_;
   FlatTable<std::uint64_t> timers_;  // tickets of calls that are to begin
   std::map<Connection, Busy> busy_;  // connections with a copy under way
   std::int64_t open_ = 0;

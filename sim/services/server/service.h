@@ -150,7 +150,7 @@ class Service : public Node, private CallOwner {
   };
   Ring<Unanswered> unanswered_;
   CallerSet callers_;
-  Slab<Request> requests_;
+  Slab<Request, 8> requests_;
   std::int64_t in_flight_ = 0;
 };
 

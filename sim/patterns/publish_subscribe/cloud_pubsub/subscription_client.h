@@ -58,7 +58,7 @@ class SubscriptionClient {
   Acknowledge response_to(const Deliver& delivered, Acknowledge::Verdict verdict) const;
 
   Settings settings_;
-  Slab<Deliver> held_;
+  Slab<Deliver, 8> held_;
   std::map<Slot, Instant> received_;                 // when each held message arrived
   std::map<std::int64_t, Acknowledge> unconfirmed_;  // of exactly-once delivery, by receipt number
   Histogram processing_times_;                       // in nanoseconds

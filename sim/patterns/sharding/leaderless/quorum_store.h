@@ -257,10 +257,10 @@ class QuorumStore : public Node {
 
   std::map<std::int64_t, Row> rows_;
   std::map<std::int64_t, std::int64_t> dropped_;  // markers, by key their versions: only to tell of rows that return
-  Slab<Request> requests_;
+  Slab<Request, 8> requests_;
   FlatTable<std::uint32_t> timeouts_;  // by timer
   FlatTable<std::uint32_t> delays_;    // by timer: the place in later_
-  Slab<Later> later_;
+  Slab<Later, 8> later_;
   SyncedDisk disk_;
   std::vector<std::pair<SyncedDisk::Write, Later>> unsaid_;  // until the write is durable
   std::int64_t first_number_ = 0, last_number_ = 0;          // of the requests since it started
