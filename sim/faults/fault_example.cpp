@@ -25,6 +25,8 @@ std::string example_options(const FaultVerb& verb) {
       required += ", endpoint: any backend";
     } else if (option.path == "call") {
       required += ", call: database";
+    } else if (option.path == "key" && verb.needs_configuration) {
+      required += ", key: api";
     } else if (option.path == "route") {
       required += ", route: cart";
     } else if (option.type == ParameterType::choice && option.default_text.empty()) {

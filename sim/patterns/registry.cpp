@@ -9,6 +9,7 @@
 #include "faults/fault_effects.h"
 #include "kit/measure_traffic.h"
 #include "patterns/aliases.h"
+#include "patterns/leader_election/config/config_watcher.h"
 
 namespace orrery {
 
@@ -34,6 +35,8 @@ std::span<const NodeKind> node_kinds() {
     for (NodeKind& kind : all)
       if (has_caller(kind) && std::ranges::count(kind.fields, kUpdatesRejected.id(), &Field::id) == 0)
         kind.fields.push_back(kUpdatesRejected);
+    for (NodeKind& kind : all)
+      if (has_caller(kind)) config::add_config_watching(kind);
     return all;
   }();
   return kinds;

@@ -31,9 +31,9 @@ std::vector<MetricQuery> told_queries(const Group& group, const std::vector<Node
     if (family == &traffic_metrics || !family->concerns(*group.kind) || (family->is_of_callers && calls.empty()))
       continue;
     for (const Metric& metric : family->metrics) {
-      const bool has_policy = metric.policy.empty() || std::any_of(calls.begin(), calls.end(), [&](const Call& call) {
-                                return call.policies.has(metric.policy);
-                              });
+      const bool has_policy =
+          metric.policy.empty() || group.values.has(metric.policy) ||
+          std::any_of(calls.begin(), calls.end(), [&](const Call& call) { return call.policies.has(metric.policy); });
       if (has_policy) ask(queries, metric, metric.*told, nodes, window);
     }
   }

@@ -9,6 +9,7 @@
 #include "patterns/registry.h"
 #include "scenario/fault_reach.h"
 #include "scenario/read_configuration.h"
+#include "services/coordination/config_settings.h"
 
 namespace orrery {
 namespace {
@@ -35,7 +36,7 @@ std::vector<const YamlEntry*> verbs_of(const YamlNode& item) {
 
 bool can_be_hit(const NodeKind& kind, const FaultVerb& verb) {
   if (verb.needs_load) return kind.has_operations;
-  if (verb.needs_configuration) return has_caller(kind);
+  if (verb.needs_configuration && verb.order == Name()) return has_caller(kind);
   if (verb.needs_calls) return kind.serves;
   return verb.order == Name() ||
          std::find(kind.orders.begin(), kind.orders.end(), verb.order.text()) != kind.orders.end();
@@ -43,7 +44,7 @@ bool can_be_hit(const NodeKind& kind, const FaultVerb& verb) {
 
 std::string_view why_not(const FaultVerb& verb) {
   if (verb.needs_load) return "generate no load";
-  if (verb.needs_configuration) return "cannot be reconfigured at run time";
+  if (verb.needs_configuration && verb.order == Name()) return "cannot be reconfigured at run time";
   return verb.needs_calls ? "serve no calls" : "do not support this admin command";
 }
 
@@ -272,7 +273,30 @@ void FaultReader::read_set() {
   }
   if (const auto* target = std::get_if<Selector>(&fault_.target))
     for (const ReadGroup* group : groups_hit(*target))
-      if (has_caller(*group->group.kind)) fault_.set = read_configuration(load_, *set, group->group);
+      if (can_be_hit(*group->group.kind, *fault_.verb)) read_set_for(*set, group->group);
+}
+
+// A command that publishes settings is checked against the groups that watch its key.
+void FaultReader::read_set_for(const YamlNode& set, const Group& target) {
+  if (fault_.verb->order == Name()) {
+    fault_.set = read_configuration(load_, set, target);
+    return;
+  }
+  if (!fault_.options.has("key")) return;
+  const std::string& key = fault_.options.word("key");
+  std::vector<std::string> keys;
+  for (const ReadGroup& read : groups_) {
+    const Group& group = read.group;
+    if (!group.values.has("config.from") || config::source_of(group.values) != target.name) continue;
+    keys.push_back(config::key_of(group.values, group.name));
+    if (keys.back() == key) fault_.set = read_configuration(load_, set, group);
+  }
+  if (std::ranges::count(keys, key) > 0) return;
+  const std::vector<std::string_view> known(keys.begin(), keys.end());
+  load_.reporter.error(
+      fields_->place_of("key"),
+      fmt::format("key: no group watches '{}' in '{}'{}", key, target.name,
+                  keys.empty() ? ": give one `config: { from: " + target.name + " }`" : suggestion(key, known)));
 }
 
 void FaultReader::check_life_cycle() {

@@ -43,6 +43,7 @@ class FaultReader {
   // Those whose kind is known.
   std::vector<const ReadGroup*> groups_hit(const Selector& selector) const;
   void read_set();
+  void read_set_for(const YamlNode& set, const Group& target);
   void check_life_cycle();
   void warn_if_unaffected();
   // What can be told before the run of FaultVerb::objection.

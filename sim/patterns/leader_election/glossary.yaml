@@ -575,3 +575,19 @@
     Simulating individual packets and protocol stacks, as OMNeT++ and ns-3 do. Orrery simulates whole messages.
   synonyms: [OMNeT++, ns-3]
   see: [discrete-event simulation, network]
+- term: configuration management
+  definition: >-
+    Keeping the settings of services in a central store, such as etcd or ZooKeeper, from which running instances pick up
+    changes without a restart.
+  synonyms: [dynamic configuration, centralized configuration, hot reload]
+  see: [publish-config, config_propagation_time, leader-election/config-change-partition]
+- term: watch
+  definition: >-
+    A client's subscription to the changes of a key. An etcd watch streams every revision; a ZooKeeper watch fires once
+    and must be set again.
+  synonyms: [watcher, one-shot watch]
+  see: [etcd, zookeeper, leader-election/config-change-partition]
+- term: stale configuration
+  definition: Settings that an instance still uses although the configuration store holds a newer version.
+  synonyms: [configuration drift]
+  see: [stale_config_time, leader-election/config-change-partition]

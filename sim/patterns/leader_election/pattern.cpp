@@ -2,6 +2,9 @@
 #include "kit/pattern.h"
 #include "kit/linearizability.h"
 #include "patterns/leader_election/commit_liveness.h"
+#include "patterns/leader_election/config/config_checkers.h"
+#include "patterns/leader_election/config/config_metrics.h"
+#include "patterns/leader_election/config/config_publisher.h"
 #include "patterns/leader_election/coordination/coordination_kinds.h"
 #include "patterns/leader_election/election_liveness.h"
 #include "patterns/leader_election/election_safety.h"
@@ -115,7 +118,8 @@ constexpr FaultVerb kOrders[] = {
               .may_draw = is_any,
               .objection = objection_to_change,
               .order = raft::kRemoveServer,
-              .example = "any follower of server"}};
+              .example = "any follower of server"},
+    config::kPublishConfigVerb};
 
 }  // namespace
 
@@ -137,8 +141,9 @@ const Pattern& leader_election_pattern() {
                                  "Zab, and Chubby uses Paxos.",
                       .first = "leader-election/first-election"},
       .kinds = kinds(),
-      .metrics = {&leadership_metrics},
+      .metrics = {&leadership_metrics, &config::config_metrics},
       .orders = kOrders,
+      .make_checkers = config::config_checkers,
       .make_narrator = [](const RunInfo& info) -> std::unique_ptr<PatternNarrator> {
         return std::make_unique<LostCandidacy>(info);
       }};

@@ -316,7 +316,7 @@ std::string mismatch_text(const json& what, const json& expected, const json& fo
   return fmt::format("{}: expected {}, found {}", what.dump(), expected.dump(), found.dump());
 }
 
-TEST_CASE("the etcd backend replays the traces of etcd 3.4") {
+TEST_CASE("vectors: the etcd backend replays the traces of etcd 3.4") {
   const int traces = test::replay_vectors("coordination/etcd.jsonl", [](const json& trace) -> std::string {
     EtcdReplay replay(trace);
     for (const json& step : trace["ops"]) {
@@ -334,7 +334,7 @@ TEST_CASE("the etcd backend replays the traces of etcd 3.4") {
   CHECK(traces > 0);
 }
 
-TEST_CASE("the ZooKeeper backend replays the traces of ZooKeeper 3.8") {
+TEST_CASE("vectors: the ZooKeeper backend replays the traces of ZooKeeper 3.8") {
   const int traces = test::replay_vectors("coordination/zookeeper.jsonl", [](const json& trace) -> std::string {
     ZooKeeperReplay replay;
     for (const json& step : trace["ops"]) {

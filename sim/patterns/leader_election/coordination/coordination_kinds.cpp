@@ -1,5 +1,6 @@
 #include "patterns/leader_election/coordination/coordination_kinds.h"
 
+#include "patterns/leader_election/config/config_events.h"
 #include "patterns/leader_election/coordination/coordinator.h"
 #include "patterns/leader_election/coordination/etcd_backend.h"
 #include "patterns/leader_election/coordination/zookeeper_backend.h"
@@ -20,8 +21,10 @@ Parameters with_raft_parameters(std::vector<Parameter> list) {
 
 template <class Notification>
 NodeKind coordinator_kind(NodeKind kind) {
-  kind.events.insert(kind.events.end(), {election::kLeaseExtended, election::kLeaseEnded});
-  for (const MessageType* message : message_types<Response, Disconnect, Notification>())
+  kind.events.insert(kind.events.end(), {election::kLeaseExtended, election::kLeaseEnded, config::kConfigCommitted,
+                                         config::kConfigPublished});
+  kind.orders.push_back(config::kPublishConfig.text());
+  for (const MessageType* message : message_types<Request, Response, Disconnect, Notification>())
     kind.messages.push_back(message);
   return kind;
 }

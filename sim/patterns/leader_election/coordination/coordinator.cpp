@@ -18,13 +18,16 @@ Coordinator::Coordinator(const ParameterValues& values, std::unique_ptr<Backend>
     : Coordinator(values, std::make_unique<Machine>(std::move(backend), values.size("bytes_per_key")).release()) {}
 
 Coordinator::Coordinator(const ParameterValues& values, Machine* machine)
-    : Raft(values, std::unique_ptr<StateMachine>(machine), true), machine_(*machine), backend_(machine->backend()) {}
+    : Raft(values, std::unique_ptr<StateMachine>(machine), true),
+      groups_(system_of(values)),
+      machine_(*machine),
+      backend_(machine->backend()) {}
 
 void Coordinator::on_message(Context& ctx, const Envelope& envelope) {
   if (const auto* request = envelope.as<Request>()) {
     on_request(ctx, envelope.from(), *request);
     sync(ctx);
-  } else {
+  } else if (!publisher_ || !publisher_->client().on_message(ctx, envelope)) {
     Raft::on_message(ctx, envelope);
   }
   flush(ctx);
@@ -33,7 +36,7 @@ void Coordinator::on_message(Context& ctx, const Envelope& envelope) {
 void Coordinator::on_timer(Context& ctx, TimerId timer) {
   if (timer == expiry_timer_)
     propose_expiries(ctx);
-  else
+  else if (!publisher_ || !publisher_->client().on_timer(ctx, timer))
     Raft::on_timer(ctx, timer);
   flush(ctx);
 }
@@ -41,6 +44,16 @@ void Coordinator::on_timer(Context& ctx, TimerId timer) {
 void Coordinator::on_synced(Context& ctx, SyncId done) {
   Raft::on_synced(ctx, done);
   flush(ctx);
+}
+
+void Coordinator::on_reset(Context& ctx, NodeId peer) {
+  Raft::on_reset(ctx, peer);
+  if (publisher_) publisher_->client().on_reset(ctx, peer);
+}
+
+void Coordinator::on_configure(Context& ctx, std::span<const ConfigurationChange> command) {
+  if (!publisher_) publisher_ = std::make_unique<config::Publisher>(ctx, *groups_.group_of(ctx.self()));
+  publisher_->publish(ctx, command);
 }
 
 void Coordinator::on_request(Context& ctx, NodeId from, const Request& request) {
@@ -86,7 +99,10 @@ void Coordinator::apply_internal(Context& ctx, const raft::Entry& entry) {
   const Command& command = *body.as<Command>();
   if (backend_.is_read(command.request)) return on_read_confirmed(ctx, entry.operation);
   const ResponseBody* response = machine_.write(command.client, command.request, ctx.clock());
-  if (response != nullptr && is_awaited(command)) respond(ctx, command.client, *response);
+  if (response == nullptr) return;
+  if (command.client.second == Channel::administration)
+    config::Publisher::record_commit(ctx, groups_.group_of(ctx.self())->name, command.request, *response);
+  if (is_awaited(command)) respond(ctx, command.client, *response);
 }
 
 void Coordinator::on_leadership_ended(Context& ctx) {
@@ -128,6 +144,8 @@ void Coordinator::flush(Context& ctx) {
   using Kind = Output::LeaseChange::Kind;
   Output output = backend_.take_output();
   for (const Output::LeaseChange& change : output.leases) {
+    // The publisher's session is part of an admin command.
+    if (std::ranges::binary_search(ctx.peers(), change.owner)) continue;
     if (change.kind == Kind::extended)
       ctx.record(election::kLeaseExtended, change.owner, change.lease, (change.until - ctx.clock()).nanoseconds());
     else if (is_caught_up_ && (role() == Role::leader || backend_.is_leading()))
@@ -148,8 +166,8 @@ void Coordinator::notify(Context& ctx, Output::Notification& notification) {
   const std::int64_t sequence = open->second.next_sequence++;
   if (auto* event = std::get_if<zookeeper::WatchEvent>(&notification.body))
     ctx.send(node, ZooKeeperNotification{connection, sequence, std::move(*event)});
-  else if (auto* events = std::get_if<etcd::WatchEvents>(&notification.body))
-    ctx.send(node, EtcdNotification{connection, sequence, std::move(*events)});
+  else if (auto* batch = std::get_if<etcd::WatchEvents>(&notification.body))
+    ctx.send(node, EtcdNotification{connection, sequence, std::move(*batch)});
   else
     ctx.send(node, EtcdNotification{connection, sequence, std::get<etcd::Elected>(std::move(notification.body))});
 }

@@ -12,6 +12,7 @@
 #include <map>
 #include <memory>
 
+#include "patterns/leader_election/config/config_publisher.h"
 #include "patterns/leader_election/coordination/coordination_machine.h"
 #include "patterns/leader_election/raft.h"
 
@@ -24,6 +25,9 @@ class Coordinator : public Raft {
   void on_message(Context& ctx, const Envelope& envelope) override;
   void on_timer(Context& ctx, TimerId timer) override;
   void on_synced(Context& ctx, SyncId done) override;
+  void on_reset(Context& ctx, NodeId peer) override;
+  // The admin command publish-config.
+  void on_configure(Context& ctx, std::span<const ConfigurationChange> command) override;
 
  private:
   // A client's request, in a log entry or waiting for the confirmation of a read.
@@ -53,11 +57,13 @@ class Coordinator : public Raft {
   void flush(Context& ctx);
   void notify(Context& ctx, Output::Notification& notification);
 
+  const SystemGraph& groups_;
   Machine& machine_;
   Backend& backend_;
   std::map<ClientId, OpenConnection> connections_;  // of a leader
   // False while a restarted server replays its log, whose leases ended long ago.
   bool is_caught_up_ = false;
+  std::unique_ptr<config::Publisher> publisher_;  // from the first admin command on
   TimerId expiry_timer_;
   Instant next_check_ = Instant::max();
 };

@@ -1,0 +1,138 @@
+#include "patterns/leader_election/config/config_metrics.h"
+
+#include <algorithm>
+#include <map>
+#include <vector>
+
+#include "kit/measure.h"
+#include "kit/node_kind.h"
+#include "patterns/leader_election/config/config_events.h"
+#include "services/calls/call_events.h"
+
+namespace orrery::config {
+
+namespace {
+
+constexpr Metric kConfigMetrics[] = {
+    {.name = "config_propagation_time",
+     .unit = MetricUnit::duration,
+     .form = MetricForm::histogram,
+     .help = "Time from the commit of a configuration version in etcd or ZooKeeper until an instance applies it or a "
+             "later one. One sample per instance and version; versions older than the process do not count",
+     .summary = "p50 max",
+     .policy = "config"},
+    {.name = "stale_config_time",
+     .unit = MetricUnit::duration,
+     .help = "Total time during which at least one instance was up with an older configuration than the latest "
+             "committed one",
+     .summary = "figure",
+     .policy = "config"},
+    {.name = "stale_config_attempts",
+     .unit = MetricUnit::count,
+     .help = "Number of call attempts that instances made while their configuration was older than the latest "
+             "committed one",
+     .summary = "figure",
+     .policy = "config"},
+};
+
+// Reads whole batches, because the commits are events of other nodes.
+class ConfigMeasure final : public Measure {
+ public:
+  using Measure::Measure;
+
+  void on_system(const SystemGraph& system) override {
+    for (const GroupSpec& group : system.groups()) {
+      if (!group.values.has("config")) continue;
+      for (const NodeId node : group.nodes)
+        if (nodes().contains(node)) instances_.try_emplace(node);
+    }
+  }
+  bool reads_rows() const override { return !instances_.empty(); }
+  std::span<const RecordKind> kinds() const override { return {}; }
+  void on_records(std::span<const Record> records) override {
+    for (const Record& record : records) on_record(record);
+  }
+
+  void on_record(const Record& record) override {
+    const bool is_event = record.kind == RecordKind::event;
+    if (!is_event && record.kind != RecordKind::crashed) return;
+    if (is_event && record.name == kConfigCommitted.id()) return on_commit(record);
+    const auto found = instances_.find(record.node);
+    if (found == instances_.end()) return;
+    Instance& instance = found->second;
+    if (!is_event) {
+      instance.key = 0;
+      update(instance, record.time);
+    } else if (record.name == kConfigWatched.id()) {
+      instance = {record.b, 0, commits_[record.b].size(), instance.is_stale};
+      update(instance, record.time);
+    } else if (record.name == calls::kPoliciesRefused.id()) {
+      instance.refused_in = record.cause;
+    } else if (record.name == kConfigReceived.id() && instance.refused_in != record.cause) {
+      on_applied(instance, record);
+    } else if (record.name == calls::kAttempted.id() && instance.is_stale && counts(record)) {
+      ++stale_attempts_;
+    }
+  }
+  void on_finish(Instant end) override { advance(end); }
+
+  std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
+    if (instances_.empty()) return std::nullopt;
+    if (metric == "stale_config_time") return static_cast<double>(stale_time_.nanoseconds());
+    if (metric == "stale_config_attempts") return static_cast<double>(stale_attempts_);
+    return statistic_of(propagation_, statistic);
+  }
+
+ private:
+  struct Instance {
+    std::int64_t key = 0;  // 0 while it is down
+    std::size_t version = 0;
+    std::size_t sampled = 0;  // the versions up to this one need no sample
+    bool is_stale = false;
+    RecordId refused_in = {};  // the cause of the handler that last rejected an update
+  };
+
+  void on_commit(const Record& record) {
+    std::vector<Instant>& commits = commits_[record.b];
+    if (record.a <= std::ssize(commits)) return;
+    commits.resize(static_cast<std::size_t>(record.a), record.time);
+    for (auto& [node, instance] : instances_) update(instance, record.time);
+  }
+
+  void on_applied(Instance& instance, const Record& record) {
+    const std::vector<Instant>& commits = commits_[instance.key];
+    instance.version = static_cast<std::size_t>(record.a);
+    for (; instance.sampled < std::min(instance.version, commits.size()); ++instance.sampled)
+      if (counts(record)) propagation_.add((record.time - commits[instance.sampled]).nanoseconds());
+    update(instance, record.time);
+  }
+
+  void update(Instance& instance, Instant now) {
+    advance(now);
+    stale_ -= instance.is_stale ? 1 : 0;
+    instance.is_stale = instance.key != 0 && instance.version < commits_[instance.key].size();
+    stale_ += instance.is_stale ? 1 : 0;
+  }
+
+  void advance(Instant now) {
+    const Duration within = std::min(now, window().end) - std::max(advanced_to_, window().begin);
+    if (stale_ > 0 && within > Duration()) stale_time_ += within;
+    advanced_to_ = now;
+  }
+
+  std::map<NodeId, Instance> instances_;
+  std::map<std::int64_t, std::vector<Instant>> commits_;  // by key, from version 1
+  std::int64_t stale_ = 0;
+  Instant advanced_to_;
+  Duration stale_time_;
+  std::int64_t stale_attempts_ = 0;
+  Histogram propagation_;
+};
+
+}  // namespace
+
+constinit const MetricFamily config_metrics{"a watched configuration",
+                                            [](const NodeKind& kind) { return has_caller(kind); }, kConfigMetrics,
+                                            make_measure<ConfigMeasure>};
+
+}  // namespace orrery::config
