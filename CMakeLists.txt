@@ -42,6 +42,12 @@ find_package(nlohmann_json REQUIRED)
 find_package(tl-expected REQUIRED)
 find_package(Boost REQUIRED)
 find_package(SQLite3 REQUIRED)
+# libcsv has neither a CMake package nor a pkg-config file.
+find_path(LIBCSV_INCLUDE_DIR csv.h REQUIRED)
+find_library(LIBCSV_LIBRARY csv REQUIRED)
+add_library(libcsv UNKNOWN IMPORTED)
+set_target_properties(libcsv PROPERTIES
+  IMPORTED_LOCATION ${LIBCSV_LIBRARY} INTERFACE_INCLUDE_DIRECTORIES ${LIBCSV_INCLUDE_DIR})
 
 # The files of a folder are compiled as one: most of the time went into reading the same headers, and functions are inlined
 # across them. So names in anonymous namespaces are unique within a folder.

@@ -52,6 +52,8 @@ tl::expected<std::string, std::string> withFault(const std::string& text, const 
   const std::string item = hasId ? fault : fmt::format("{{ id: {},{}", id, fault.substr(1));
   std::vector<std::string> lines = linesOf(text);
   const YamlEntry* list = root->find(kFaultList);
+  if (list != nullptr && list->value.is_shared)
+    return tl::unexpected(std::string("the fault list is shared through a YAML anchor: edit it in the text"));
   if (list == nullptr) {
     lines.push_back("");
     lines.push_back(fmt::format("{}:", kFaultList));

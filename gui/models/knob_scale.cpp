@@ -33,7 +33,8 @@ std::optional<Figure> readFigure(std::string_view text) {
   const auto [end, failure] =
       std::from_chars(text.data(), text.data() + text.size(), figure.number, std::chars_format::fixed);
   if (failure != std::errc()) return std::nullopt;
-  const std::string_view name(end, static_cast<std::size_t>(text.data() + text.size() - end));
+  std::string_view name(end, static_cast<std::size_t>(text.data() + text.size() - end));
+  if (name.starts_with(' ')) name.remove_prefix(1);
   for (const Unit& unit : kUnits)
     if (unit.name == name) figure.unit = &unit;
   if (figure.unit == nullptr) return std::nullopt;

@@ -190,6 +190,8 @@ tl::expected<TextEdit, std::string> settingEdit(const std::string& text, const s
   while (depth < setting->keys.size()) {
     const YamlNode* next = below(*node, setting->keys[depth]);
     if (next == nullptr) break;
+    if (next->is_shared)
+      return tl::unexpected(fmt::format("{} is shared through a YAML anchor: edit it in the text", path));
     node = next;
     ++depth;
   }

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
-#include <filesystem>
 #include <map>
 #include <span>
 #include <string>
@@ -10,10 +9,9 @@
 
 #include <fmt/format.h>
 
-#include "core/input_files.h"
-#include "core/text_lines.h"
+#include "core/samples_text.h"
 #include "core/value_text.h"
-#include "core/words.h"
+#include "core/value_words.h"
 
 namespace orrery {
 
@@ -49,35 +47,12 @@ Read<double> number(const Arguments& arguments, std::string_view key, bool above
   return *value;
 }
 
-// One duration a line, or one number in seconds. Blank lines count for nothing.
-Read<Distribution> read_samples(std::string_view file, std::string_view directory) {
-  const std::filesystem::path path = input_file(directory, file);
-  const auto lines = read_lines(path);
-  if (!lines) return tl::unexpected(ValueError{fmt::format("file: cannot read {}", in_quotes(path.generic_string()))});
-  std::vector<double> samples;
-  for (std::size_t at = 0; at < lines->size(); ++at) {
-    const std::string& line = (*lines)[at];
-    const std::vector<std::string_view> values = words(line);
-    if (values.empty()) continue;
-    const auto duration = read_duration(values[0]);
-    const auto plain = duration ? Read<double>(duration->seconds()) : read_number(values[0]);
-    if (!plain || *plain < 0.0 || values.size() > 1)
-      return tl::unexpected(
-          ValueError{fmt::format("{}:{}: expected one duration such as 5ms or a number of seconds, "
-                                 "not negative, found {}",
-                                 path.generic_string(), at + 1, in_quotes(line))});
-    samples.push_back(*plain);
-  }
-  if (samples.empty())
-    return tl::unexpected(ValueError{fmt::format("file: {} contains no values", in_quotes(path.generic_string()))});
-  return Distribution::empirical(std::move(samples));
-}
-
 // What a shape is written with. `make` finds every key in its arguments.
 struct ShapeText {
   std::string_view name;
   std::vector<std::string_view> keys;
   Read<Distribution> (*make)(const Arguments& arguments, std::string_view directory);
+  std::vector<std::string_view> optional_keys = {};
 };
 
 Read<Distribution> make_exponential(const Arguments& arguments, std::string_view) {
@@ -101,14 +76,15 @@ Read<Distribution> make_pareto(const Arguments& arguments, std::string_view) {
   return number(arguments, "shape", true).map([&](double shape) { return Distribution::pareto(*scale, shape); });
 }
 Read<Distribution> make_empirical(const Arguments& arguments, std::string_view directory) {
-  return read_samples(arguments.at("file"), directory);
+  const auto given = [&](std::string_view key) { return arguments.contains(key) ? arguments.at(key) : ""; };
+  return read_samples({arguments.at("file"), given("column"), given("unit")}, directory);
 }
 
 const std::array<ShapeText, 5>& shapes() {
   static const std::array<ShapeText, 5> table = {
       ShapeText{"exponential", {"mean"}, make_exponential}, ShapeText{"normal", {"mean", "deviation"}, make_normal},
       ShapeText{"lognormal", {"median", "sigma"}, make_lognormal}, ShapeText{"pareto", {"scale", "shape"}, make_pareto},
-      ShapeText{"empirical", {"file"}, make_empirical}};
+      ShapeText{"empirical", {"file"}, make_empirical, {"column", "unit"}}};
   return table;
 }
 
@@ -116,6 +92,7 @@ const std::array<ShapeText, 5>& shapes() {
 std::string keys_text(const ShapeText& shape) {
   std::string text;
   for (const std::string_view key : shape.keys) text += fmt::format("{}{}=", text.empty() ? "" : " ", key);
+  for (const std::string_view key : shape.optional_keys) text += fmt::format(" [{}=]", key);
   return text;
 }
 
@@ -126,13 +103,13 @@ Read<Arguments> read_arguments(const ShapeText& shape, std::span<const std::stri
     const std::size_t equals = pair.find('=');
     if (equals == std::string_view::npos)
       return tl::unexpected(unexpected(expected, pair, "not of the form key=value"));
-    const std::string_view key = pair.substr(0, equals);
-    if (std::find(shape.keys.begin(), shape.keys.end(), key) == shape.keys.end()) {
+    const auto [key, value] = split_argument(pair);
+    if (std::ranges::count(shape.keys, key) + std::ranges::count(shape.optional_keys, key) == 0) {
       ValueError error = unexpected(expected, key);
       error.text += suggestion(key, shape.keys);
       return tl::unexpected(std::move(error));
     }
-    if (!arguments.emplace(key, pair.substr(equals + 1)).second)
+    if (!arguments.emplace(key, value).second)
       return tl::unexpected(unexpected(expected, pair, fmt::format("{} is given twice", key)));
   }
   for (const std::string_view key : shape.keys)
@@ -158,7 +135,7 @@ Read<Distribution> read_uniform(std::string_view text, std::span<const std::stri
 }  // namespace
 
 Read<Distribution> read_distribution(std::string_view text, std::string_view directory) {
-  const std::vector<std::string_view> parts = words(text);
+  const std::vector<std::string_view> parts = value_words(text);
   if (parts.empty()) return tl::unexpected(unexpected(kExpected, text, "it is empty"));
   const std::span<const std::string_view> rest = std::span(parts).subspan(1);
   if (parts[0] == "uniform") return read_uniform(text, rest);

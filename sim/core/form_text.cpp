@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/form.h"
-#include "core/words.h"
+#include "core/value_words.h"
 
 namespace orrery {
 
@@ -44,7 +44,7 @@ class FormReader {
     const std::size_t equals = words[0].find('=');
     if (equals == std::string_view::npos)
       return tl::unexpected(unexpected(expected_, words[0], "not of the form key=value"));
-    const std::string_view key = words[0].substr(0, equals);
+    const std::string_view key = split_argument(words[0]).key;
     const Parameter* argument = form_.arguments.find(key);
     if (argument == nullptr) {
       ValueError error = unexpected(expected_, key);
@@ -54,7 +54,7 @@ class FormReader {
     if (std::find(given_.begin(), given_.end(), key) != given_.end())
       return tl::unexpected(unexpected(expected_, words[0], fmt::format("{} is given twice", key)));
     given_.push_back(key);
-    std::string value(words[0].substr(equals + 1));
+    std::string value(split_argument(words[0]).value);
     std::size_t taken = 1;
     if (argument->type == ParameterType::distribution)
       for (; taken < words.size() && goes_on(words[taken]); ++taken) value += fmt::format(" {}", words[taken]);
@@ -70,7 +70,7 @@ class FormReader {
   bool goes_on(std::string_view word) const {
     const std::size_t equals = word.find('=');
     if (equals == std::string_view::npos) return true;
-    return nearest_name(word.substr(0, equals), keys()).empty();
+    return nearest_name(split_argument(word).key, keys()).empty();
   }
   tl::unexpected<ValueError> missing(std::string_view key) const {
     return wrong("expected {}, {}= is missing", expected_, key);
@@ -98,7 +98,7 @@ std::string arguments_text(const Form& form) {
 
 Read<FormValue> read_form(const Forms& forms, std::string_view text, std::string_view directory) {
   const std::string expected = fmt::format("{} such as {}", forms.name, forms.example);
-  const std::vector<std::string_view> parts = words(text);
+  const std::vector<std::string_view> parts = value_words(text);
   if (parts.empty()) return tl::unexpected(unexpected(expected, text, "it is empty"));
   std::vector<std::string_view> names;
   for (const Form& form : forms.list) {

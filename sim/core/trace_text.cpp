@@ -1,136 +1,223 @@
-// How recorded arrivals are read from CSV.
+// How recorded arrivals are read from a table.
 #include <algorithm>
-#include <filesystem>
+#include <array>
 #include <optional>
 
 #include <fmt/format.h>
 
-#include "core/input_files.h"
-#include "core/text_lines.h"
+#include "core/ascii.h"
+#include "core/decimal.h"
+#include "core/table.h"
+#include "core/table_file.h"
+#include "core/table_values.h"
+#include "core/timestamp_text.h"
 #include "core/trace.h"
+#include "core/words.h"
 
 namespace orrery {
 
 namespace {
 
-std::string_view trimmed(std::string_view text) {
-  constexpr std::string_view kBlanks = " \t";
-  const std::size_t begin = text.find_first_not_of(kBlanks);
-  if (begin == std::string_view::npos) return {};
-  return text.substr(begin, text.find_last_not_of(kBlanks) + 1 - begin);
+// The names of each column, as ColumnHeading::name() gives them. Of two that are there, the earlier one is used.
+constexpr std::string_view kTimeNames =
+    "time timestamp datetime arrivaltime arrival starttime start ts t at unixtime epoch timelocal timeiso8601 date";
+constexpr std::string_view kSizeNames = "size sizes requestsize requestlength request contentlength length";
+constexpr std::string_view kOperationNames = "operation operations op method httpmethod requestmethod verb";
+
+bool is_one_of(std::string_view names, std::string_view name) { return std::ranges::count(words(names), name) > 0; }
+
+bool names_time(const ColumnHeading& heading) { return is_one_of(kTimeNames, heading.name()); }
+
+// A column that is called "bytes" holds sizes; one that is called "request" does only with such a unit.
+std::string column_name(const ColumnHeading& heading) {
+  std::string name = heading.name();
+  if (name == "request" && (heading.unit.empty() || find_time_unit(heading.unit))) return {};  // a line of text
+  if (!name.empty() || heading.is_bracketed) return name;
+  return ascii::lower(heading.unit) == "bytes" ? "size" : "";
 }
 
-// Some programs put every text into double quotes.
-std::string_view unquoted(std::string_view cell) {
-  return cell.size() >= 2 && cell.starts_with('"') && cell.ends_with('"') ? cell.substr(1, cell.size() - 2) : cell;
+// A Unix time in seconds, milliseconds, microseconds or nanoseconds lies between the years 2001 and 2100.
+std::optional<int> unix_exponent(double number) {
+  for (int exponent = 0; exponent >= -9; exponent -= 3, number /= 1000)
+    if (number >= 1e9 && number < 4.1e9) return exponent;
+  return std::nullopt;
 }
 
-std::vector<std::string_view> cells(std::string_view line) {
-  std::vector<std::string_view> all;
-  for (std::size_t begin = 0; begin <= line.size();) {
-    const std::size_t end = std::min(line.find(',', begin), line.size());
-    all.push_back(unquoted(trimmed(line.substr(begin, end - begin))));
-    begin = end + 1;
+tl::expected<LogTime, std::string> read_arrival_time(std::string_view cell, std::optional<TimeUnit> unit) {
+  if (looks_like_timestamp(cell)) return read_timestamp(cell);
+  const auto seconds = read_seconds(cell, unit.value_or(TimeUnit()));
+  if (!seconds) return because(seconds.error());
+  if (*seconds < 0) return because("it must not be negative");
+  if (*seconds < 1e9) {
+    const auto exact = is_plain_number(cell) ? tl::unexpected(ValueError()) : read_duration(cell);
+    return LogTime{LogTime::Kind::elapsed, exact.value_or(Duration::from_seconds(*seconds)).nanoseconds()};
   }
-  return all;
+  const std::optional<int> exponent = unix_exponent(*seconds);
+  if (!exponent || !is_plain_number(cell) || (unit && (unit->factor != 1 || *exponent != 0)))
+    return because("it is too large for a time since the start, and is not a Unix time between 2001 and 2100");
+  if (const std::size_t e = cell.find('E'); e != std::string_view::npos && e <= 7)
+    return because("a spreadsheet has rounded this Unix time: export it with all digits");
+  const int to_nanoseconds = 9 + (unit ? unit->exponent : *exponent);
+  return scale_rounded(cell, to_nanoseconds).map([](std::int64_t nanoseconds) {
+    return LogTime{LogTime::Kind::universal, nanoseconds};
+  });
 }
 
-Read<Duration> read_time(std::string_view text) {
-  const auto duration = read_duration(text);
-  if (duration && *duration >= Duration()) return duration;
-  constexpr double kLongest = 1e9;  // seconds
-  if (const auto seconds = read_number(text); seconds && *seconds >= 0 && *seconds <= kLongest)
-    return Duration::from_seconds(*seconds);
-  return tl::unexpected(unexpected("a time such as 150ms or a number of seconds, not negative", text));
-}
-
-Read<Bytes> read_bytes(std::string_view text) {
+// 0 if it was not recorded.
+Read<Bytes> read_arrival_size(const std::string& cell, const std::string& unit) {
   constexpr Bytes kLargest = 1 << 30;  // of a request
-  const auto size = read_size(text);
-  const auto bytes = size ? size : read_integer(text);
-  if (bytes && *bytes > 0 && *bytes <= kLargest) return bytes;
-  return tl::unexpected(unexpected("a size such as 2KiB or a number of bytes, from 1B to 1GiB", text));
+  if (is_missing_value(cell) && !cell.starts_with('#')) return 0;
+  const bool is_plain = is_plain_number(cell);
+  const bool is_in_bytes = unit.empty() || is_one_of("byte bytes", ascii::lower(unit));
+  const auto bytes = !is_plain ? read_size(cell) : is_in_bytes ? read_integer(cell) : read_size(cell + unit);
+  if (!bytes || (*bytes >= 0 && *bytes <= kLargest)) return bytes;
+  return tl::unexpected(unexpected("a size such as 2KiB or a number of bytes, from 0 to 1GiB", cell));
+}
+
+// Empty if it was not recorded. "GET /index.html HTTP/1.1" is the operation get.
+Read<std::string> read_arrival_operation(std::string_view cell) {
+  if (is_missing_value(cell) && !read_name(cell) && !cell.starts_with('#')) return std::string();
+  std::string name = ascii::lower(cell);
+  const std::string method = name.substr(0, name.find(" /"));
+  if (is_one_of("get head post put delete patch options connect trace", method)) return method;
+  std::ranges::replace(name, '_', '-');
+  return read_name(name);
 }
 
 class TraceReader {
  public:
-  explicit TraceReader(std::string name) : name_(std::move(name)) {}
+  explicit TraceReader(const Table& table) : table_(table) {}
 
-  // Nothing where the line is in order.
-  std::optional<ValueError> read_line(std::string_view line) {
-    ++number_;
-    if (trimmed(line).empty()) return std::nullopt;
-    const std::vector<std::string_view> found = cells(line);
-    if (columns_.empty()) return read_columns(found);
-    if (found.size() != columns_.size())
-      return wrong(
-          fmt::format("expected {} values, one for each header column, found {}", columns_.size(), found.size()));
-    Trace::Arrival arrival;
-    for (std::size_t i = 0; i < found.size(); ++i)
-      if (auto error = read_cell(columns_[i], found[i], arrival)) return error;
-    if (!trace_.arrivals.empty() && arrival.at < trace_.arrivals.back().at)
-      return wrong(fmt::format("expected times in order, found {} after {}", duration_text(arrival.at),
-                               duration_text(trace_.arrivals.back().at)));
-    trace_.arrivals.push_back(std::move(arrival));
-    return std::nullopt;
+  Read<Trace> read() {
+    if (const auto found = find_columns(); !found) return tl::unexpected(found.error());
+    const std::size_t time = time_.value_or(0);
+    auto columns = table_.read(std::array{time, size_.value_or(time), operation_.value_or(time), date_.value_or(time)});
+    if (!columns) return tl::unexpected(columns.error());
+    TableColumn &times = (*columns)[0], &sizes = (*columns)[1];
+    const TableColumn &operations = (*columns)[2], &dates = (*columns)[3];
+    if (!size_) sizes = {};
+    if (const auto done = normalize_numbers(table_, std::array{&times, &sizes}); !done)
+      return tl::unexpected(done.error());
+    for (std::size_t i = 0; date_ && i < times.cells.size(); ++i)
+      if (is_time_of_day(times.cells[i])) times.cells[i] = dates.cells[i] + " " + times.cells[i];
+
+    trace_.arrivals.resize(times.cells.size());
+    if (const auto done = read_times(times, table_.headings()[time]); !done) return tl::unexpected(done.error());
+    for (std::size_t i = 0; i < times.cells.size(); ++i) {
+      const auto size = size_ ? read_arrival_size(sizes.cells[i], table_.headings()[*size_].unit) : 0;
+      if (!size) return table_.error(times.lines[i], "size: " + size.error().text);
+      auto operation = operation_ ? read_arrival_operation(operations.cells[i]) : std::string();
+      if (!operation) return table_.error(times.lines[i], "operation: " + operation.error().text);
+      trace_.arrivals[i].size = *size;
+      trace_.arrivals[i].operation = *std::move(operation);
+    }
+    start_at_first_arrival();
+    return std::move(trace_);
   }
-  Trace take() { return std::move(trace_); }
 
  private:
-  static constexpr std::string_view kTime = "time", kSize = "size", kOperation = "operation";
+  using Done = tl::expected<void, ValueError>;
 
-  ValueError wrong(const std::string& text) const { return {fmt::format("{}:{}: {}", name_, number_, text)}; }
-
-  std::optional<ValueError> read_columns(const std::vector<std::string_view>& found) {
-    const std::vector<std::string_view> known = {kTime, kSize, kOperation};
-    for (const std::string_view column : found) {
-      if (std::find(known.begin(), known.end(), column) == known.end())
-        return wrong(unexpected("a line of column names: time, size, operation", column).text +
-                     suggestion(column, known));
-      if (std::count(found.begin(), found.end(), column) > 1)
-        return wrong(fmt::format("duplicate column '{}'", column));
-      columns_.emplace_back(column);
-    }
-    if (std::find(found.begin(), found.end(), kTime) == found.end()) return wrong("the column 'time' is missing");
-    return std::nullopt;
+  static bool is_time_of_day(std::string_view cell) {
+    return cell.substr(ascii::leading_digits(cell)).starts_with(':');
   }
 
-  std::optional<ValueError> read_cell(std::string_view column, std::string_view text, Trace::Arrival& arrival) const {
-    if (column == kTime) {
-      const auto time = read_time(text);
-      if (!time) return wrong("time: " + time.error().text);
-      arrival.at = *time;
-    } else if (column == kSize && !text.empty()) {
-      const auto size = read_bytes(text);
-      if (!size) return wrong("size: " + size.error().text);
-      arrival.size = *size;
-    } else if (column == kOperation && !text.empty()) {
-      const auto operation = read_name(text);
-      if (!operation) return wrong("operation: " + operation.error().text);
-      arrival.operation = *operation;
+  Done find_column(std::string_view names, std::optional<std::size_t>& column) const {
+    const std::vector<ColumnHeading>& headings = table_.headings();
+    for (const std::string_view name : words(names)) {
+      for (std::size_t i = 0; i < headings.size(); ++i) {
+        if (column_name(headings[i]) != name) continue;
+        if (column) return table_.error(table_.header_line(), fmt::format("duplicate column '{}'", name));
+        column = i;
+      }
+      if (column) return {};
     }
-    return std::nullopt;
+    return refuse_misspelling(words(names).front());
   }
 
-  const std::string name_;
-  int number_ = 0;
-  std::vector<std::string> columns_;
+  // Other columns are ignored, so a misspelt one would be lost silently. "site" is not a misspelling of "size".
+  Done refuse_misspelling(std::string_view name) const {
+    for (const ColumnHeading& heading : table_.headings()) {
+      const std::string given = heading.name();
+      const bool is_other_word = given.size() == 4 && !std::ranges::is_permutation(given, name);
+      if (name != "date" && !is_other_word && given.starts_with(name[0]) && !nearest_name(given, {name}).empty())
+        return table_.error(table_.header_line(),
+                            fmt::format("unknown column {} (did you mean '{}'?)", in_quotes(heading.text), name));
+    }
+    return {};
+  }
+
+  Done find_columns() {
+    const Done found = find_column(kTimeNames, time_)
+                           .and_then([&] { return find_column(kSizeNames, size_); })
+                           .and_then([&] { return find_column(kOperationNames, operation_); })
+                           .and_then([&] { return find_column("date", date_); });
+    if (date_ == time_) date_.reset();
+    if (!found || time_) return found;
+    if (table_.has_header())
+      return table_.error(table_.header_line(),
+                          "the column 'time' is missing; the columns are " + table_.headings_text());
+    if (table_.headings().size() == 1) return {};
+    return table_.error(table_.header_line(), "the header is missing: name the columns, as in time,size,operation");
+  }
+
+  Done read_times(const TableColumn& times, const ColumnHeading& heading) {
+    const auto unit = time_unit_of(table_, heading);
+    std::int64_t previous = 0;
+    for (std::size_t i = 0; i < times.cells.size(); ++i) {
+      const std::string& cell = times.cells[i];
+      auto time = read_arrival_time(cell, unit.value_or(std::nullopt));
+      const bool is_elapsed = time && time->kind == LogTime::Kind::elapsed;
+      if (!unit && is_elapsed && is_plain_number(cell)) return table_.error(table_.header_line(), unit.error());
+      if (is_elapsed && is_one_of("date datetime", heading.name()))
+        time = because("a spreadsheet's day number is not supported: format the column as 2024-03-01 12:00:00");
+      if (time && i > 0 && time->kind != kind_)
+        time = because(
+            fmt::format("it is not the same kind of time as {} in line {}", in_quotes(times.cells[0]), times.lines[0]));
+      if (!time)
+        return table_.error(
+            times.lines[i],
+            "time: " + unexpected("a time such as 150ms, a number of seconds or a timestamp", cell, time.error()).text);
+      kind_ = time->kind;
+      // Only UTC can be sorted safely: other times may be intervals, or cross midnight or a change of daylight saving.
+      if (i > 0 && time->nanoseconds < previous && kind_ != LogTime::Kind::universal)
+        return table_.error(times.lines[i],
+                            fmt::format("expected times in order, found {} after {}: sort the rows by time",
+                                        in_quotes(cell), in_quotes(times.cells[i - 1])));
+      previous = time->nanoseconds;
+      trace_.arrivals[i].at = Duration::nanoseconds(time->nanoseconds);
+    }
+    return {};
+  }
+
+  void start_at_first_arrival() {
+    if (kind_ == LogTime::Kind::elapsed) return;
+    std::ranges::stable_sort(trace_.arrivals, {}, &Trace::Arrival::at);
+    const Duration start = trace_.arrivals.front().at;
+    for (Trace::Arrival& arrival : trace_.arrivals) arrival.at -= start;
+  }
+
+  const Table& table_;
+  std::optional<std::size_t> time_, size_, operation_, date_;
+  LogTime::Kind kind_ = LogTime::Kind::elapsed;
   Trace trace_;
 };
+
+Read<std::shared_ptr<const Trace>> parse_trace(const std::string& name, std::string bytes) {
+  const auto table = Table::open(name, std::move(bytes), names_time);
+  if (!table) return tl::unexpected(table.error());
+  auto trace = table->first_row().cells.empty() ? table->read({}).map([](const auto&) { return Trace(); })
+                                                : TraceReader(*table).read();
+  if (!trace) return tl::unexpected(trace.error());
+  if (trace->arrivals.empty())
+    return tl::unexpected(ValueError{fmt::format("{} contains no arrivals", in_quotes(name))});
+  return std::make_shared<const Trace>(*std::move(trace));
+}
 
 }  // namespace
 
 Read<std::shared_ptr<const Trace>> read_trace(std::string_view file, std::string_view directory) {
-  const std::filesystem::path path = input_file(directory, file);
-  const auto lines = read_lines(path);
-  if (!lines) return tl::unexpected(ValueError{fmt::format("cannot read {}", in_quotes(path.generic_string()))});
-  TraceReader reader(path.generic_string());
-  for (const std::string& line : *lines)
-    if (auto error = reader.read_line(line)) return tl::unexpected(*std::move(error));
-  auto trace = std::make_shared<const Trace>(reader.take());
-  if (trace->arrivals.empty())
-    return tl::unexpected(ValueError{fmt::format("{} contains no arrivals", in_quotes(path.generic_string()))});
-  return trace;
+  return read_table_file<std::shared_ptr<const Trace>>(directory, file, "", parse_trace);
 }
 
 }  // namespace orrery

@@ -7,7 +7,9 @@
 
 #include <fmt/format.h>
 
+#include "core/ascii.h"
 #include "core/decimal.h"
+#include "core/text_encoding.h"
 
 namespace orrery {
 
@@ -38,11 +40,11 @@ struct BandwidthUnit {
   int exponent;
   double factor;
 };
-constexpr std::array kBandwidthUnits = {BandwidthUnit{"B/s", 0, 1.0},      BandwidthUnit{"kB/s", 3, 1.0},
-                                        BandwidthUnit{"MB/s", 6, 1.0},     BandwidthUnit{"GB/s", 9, 1.0},
-                                        BandwidthUnit{"KiB/s", 0, 0x1p10}, BandwidthUnit{"MiB/s", 0, 0x1p20},
-                                        BandwidthUnit{"GiB/s", 0, 0x1p30}, BandwidthUnit{"kbit/s", 3, 0.125},
-                                        BandwidthUnit{"Mbit/s", 6, 0.125}, BandwidthUnit{"Gbit/s", 9, 0.125}};
+constexpr std::array kBandwidthUnits = {
+    BandwidthUnit{"B/s", 0, 1.0},      BandwidthUnit{"kB/s", 3, 1.0},      BandwidthUnit{"MB/s", 6, 1.0},
+    BandwidthUnit{"GB/s", 9, 1.0},     BandwidthUnit{"KiB/s", 0, 0x1p10},  BandwidthUnit{"MiB/s", 0, 0x1p20},
+    BandwidthUnit{"GiB/s", 0, 0x1p30}, BandwidthUnit{"kbit/s", 3, 0.125},  BandwidthUnit{"Mbit/s", 6, 0.125},
+    BandwidthUnit{"Gbit/s", 9, 0.125}, BandwidthUnit{"Tbit/s", 12, 0.125}, BandwidthUnit{"bit/s", 0, 0.125}};
 
 constexpr auto kDuration = "a duration such as 150ms";
 constexpr auto kDurationRange = "a duration range such as 150ms..300ms";
@@ -60,22 +62,53 @@ std::vector<std::string_view> symbols(const Units& units) {
   return all;
 }
 
+// Other spellings that have one meaning. A small b is a bit.
+constexpr std::pair<std::string_view, std::string_view> kUnitSpellings[] = {
+    {"µs", "us"},       {"μs", "us"},       {"kbps", "kbit/s"}, {"Kbps", "kbit/s"}, {"Mbps", "Mbit/s"},
+    {"Gbps", "Gbit/s"}, {"Tbps", "Tbit/s"}, {"bps", "bit/s"},   {"kb/s", "kbit/s"}, {"Kb/s", "kbit/s"},
+    {"Mb/s", "Mbit/s"}, {"Gb/s", "Gbit/s"}, {"Tb/s", "Tbit/s"}, {"b/s", "bit/s"},   {"Kbit/s", "kbit/s"},
+    {"Bps", "B/s"},     {"kBps", "kB/s"},   {"MBps", "MB/s"},   {"GBps", "GB/s"},   {"KiBps", "KiB/s"},
+    {"MiBps", "MiB/s"}, {"GiBps", "GiB/s"}};
+
+// Why an unknown unit has several readings, among which a spelling hint must not choose; empty if it has not.
+std::string unit_ambiguity(std::string_view symbol, const std::vector<std::string_view>& known) {
+  const auto has = [&](std::string_view unit) { return std::ranges::count(known, unit) > 0; };
+  const std::string small = ascii::lower(symbol);
+  if (has("min") && small == "m") return "write 'min' for minutes or 'ms' for milliseconds";
+  if (has("/min") && small == "/m") return "write '/min' for a rate per minute";
+  const std::size_t prefix = small.empty() ? std::string_view::npos : std::string_view("kmg").find(small[0]);
+  if (prefix == std::string_view::npos) return {};
+  const char decimal = "kMG"[prefix], binary = "KMG"[prefix];
+  if (has("B") && symbol == "KB") return "write 'kB' for 1000 bytes or 'KiB' for 1024";
+  if (has("B") && (small.size() == 1 || small.substr(1).starts_with('b')))
+    return fmt::format("sizes are in bytes, with a capital B: write '{}B' or '{}iB'", decimal, binary);
+  if (has("B/s")) return fmt::format("write '{0}bit/s' for bits or '{0}B/s' for bytes", decimal);
+  return {};
+}
+
 // The unit that `symbol` names, or why there is none.
 template <class Units>
 Reasoned<typename Units::value_type> find_unit(const Units& units, std::string_view symbol) {
+  std::string_view declared = symbol;
+  for (const auto& [spelling, meaning] : kUnitSpellings)
+    if (symbol == spelling) declared = meaning;
   for (const auto& unit : units)
-    if (unit.symbol == symbol) return unit;
+    if (unit.symbol == declared) return unit;
   const std::vector<std::string_view> known = symbols(units);
   const std::string list = fmt::format("{}", fmt::join(known, ", "));
   if (symbol.empty()) return because(fmt::format("a unit is missing: {}", list));
+  if (const std::string readings = unit_ambiguity(symbol, known); !readings.empty())
+    return because(fmt::format("{} is ambiguous: {}", in_quotes(symbol), readings));
+  // "1h30min", "10k/s": a hint would drop a part of the value.
+  if (std::ranges::any_of(symbol, ascii::is_digit)) return because("write one number with one unit");
+  if (symbol.find('/') == 1 && known.front() == "/s") return because("write the number in full, without a prefix");
   std::string nearest = nearest_name(symbol, known);
   // Many misspelt units are a longer form of the right one: "sec", "msec", "minutes".
   for (const std::string_view candidate : known)
     if (nearest.size() < candidate.size() && symbol.starts_with(candidate)) nearest = candidate;
-  // Minutes, not a slip of a letter: "3m" is how other tools write them.
-  if (symbol == "m" && std::find(known.begin(), known.end(), "min") != known.end()) nearest = "min";
-  // "Mbps" is near to MB/s, which is eight times as much.
-  if (symbol.ends_with("bps")) nearest.clear();
+  // A unit that differs in its first letter has another magnitude.
+  if (ascii::lower(nearest.substr(0, 1)) != ascii::lower(symbol.substr(0, 1))) nearest.clear();
+  if (known.front() == "B/s") nearest.clear();
   const std::string hint = nearest.empty() ? "" : fmt::format("; did you mean '{}'?", nearest);
   return because(fmt::format("{} is not one of {}{}", in_quotes(symbol), list, hint));
 }
@@ -84,6 +117,8 @@ Reasoned<typename Units::value_type> find_unit(const Units& units, std::string_v
 Reasoned<std::string_view> bare_number(std::string_view text) {
   const auto split = split_number(text);
   if (!split) return because(split.error());
+  if (split->rest.size() == 1 && std::string_view("kKmMG").find(split->rest) != std::string_view::npos)
+    return because(fmt::format("{} follows the number: write the number in full", in_quotes(split->rest)));
   if (!split->rest.empty()) return because(fmt::format("{} follows the number", in_quotes(split->rest)));
   return split->number;
 }
@@ -100,10 +135,11 @@ Reasoned<Duration> parse_duration(std::string_view text) {
 
 Reasoned<DurationRange> parse_duration_range(std::string_view text) {
   const std::size_t dots = text.find("..");
-  if (dots == std::string_view::npos) return because("separate the two bounds with '..'");
-  const auto low = parse_duration(text.substr(0, dots));
+  if (dots == std::string_view::npos || text.substr(dots).starts_with("..."))
+    return because("separate the two bounds with '..'");
+  const auto low = parse_duration(ascii::trimmed(text.substr(0, dots)));
   if (!low) return because(fmt::format("lower bound: {}", low.error()));
-  const auto high = parse_duration(text.substr(dots + 2));
+  const auto high = parse_duration(ascii::trimmed(text.substr(dots + 2)));
   if (!high) return because(fmt::format("upper bound: {}", high.error()));
   if (*low > *high) return because("the lower bound exceeds the upper bound");
   return DurationRange{*low, *high};
@@ -155,8 +191,10 @@ Reasoned<double> parse_bandwidth(std::string_view text) {
 Reasoned<std::int64_t> parse_integer(std::string_view text) {
   const auto number = bare_number(text);
   if (!number) return because(number.error());
-  if (number->find('.') != std::string_view::npos) return because("it has a fraction");
-  return scale_exactly(*number, 1, "ones");
+  if (could_be_grouped(*number, '.')) return because(two_readings(*number));
+  const auto whole = scale_exactly(*number, 1, "ones");
+  if (!whole && scale_rounded(*number, 0)) return because("it has a fraction");
+  return whole;
 }
 
 Reasoned<double> parse_number(std::string_view text) {
@@ -187,9 +225,13 @@ Read<T> explained(Reasoned<T> parsed, std::string_view expected, std::string_vie
 }  // namespace
 
 Read<bool> read_boolean(std::string_view text) {
-  if (text == "true") return true;
-  if (text == "false") return false;
-  return tl::unexpected(unexpected("true or false", text));
+  if (text == "true" || text == "True" || text == "TRUE") return true;
+  if (text == "false" || text == "False" || text == "FALSE") return false;
+  const std::string word = ascii::lower(text);
+  const std::string_view hint = word == "yes" || word == "on"   ? "did you mean 'true'?"
+                                : word == "no" || word == "off" ? "did you mean 'false'?"
+                                                                : "";
+  return tl::unexpected(unexpected("true or false", text, hint));
 }
 
 Read<std::int64_t> read_integer(std::string_view text) { return explained(parse_integer(text), kInteger, text); }
@@ -234,11 +276,15 @@ std::string in_prose(std::string_view text) {
   const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
   const auto is_letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
   std::string prose;
+  std::size_t at = 0;
   bool in_number = false;
   bool may_begin = true;  // a digit within a name begins no number
   for (const char c : text) {
-    if (in_number && is_letter(c)) prose += ' ';
-    in_number = in_number ? is_digit(c) || c == '.' : is_digit(c) && may_begin;
+    const std::string_view rest = text.substr(at++);
+    const bool is_exponent = in_number && std::string_view("eE+-").find(c) != std::string_view::npos &&
+                             (is_letter(c) ? begins_with_number(rest.substr(1)) : is_letter(prose.back()));
+    if (in_number && is_letter(c) && !is_exponent) prose += ' ';
+    in_number = in_number ? is_digit(c) || c == '.' || is_exponent : is_digit(c) && may_begin;
     may_begin = c == ' ' || c == '=' || c == '.' || (c == '-' && may_begin);
     prose += c;
   }
@@ -252,12 +298,23 @@ std::string duration_range_text(DurationRange range) {
 std::string in_quotes(std::string_view text) {
   constexpr std::size_t kShownMax = 60;
   std::string shown = "'";
-  for (const char c : text.substr(0, kShownMax)) {
-    const auto code = static_cast<unsigned char>(c);
-    const bool control = code < 0x20 || code == 0x7f;
-    shown += control ? fmt::format("\\x{:02x}", code) : std::string(1, c);
+  std::size_t at = 0;
+  while (at < text.size() && at < kShownMax) {
+    const auto code = static_cast<unsigned char>(text[at]);
+    const std::size_t length = utf8_length(text.substr(at));
+    const std::string_view character = text.substr(at, std::max<std::size_t>(length, 1));
+    at += character.size();
+    if (length == 0 || code < 0x20 || code == 0x7f) {
+      shown += fmt::format("\\x{:02x}", code);
+    } else if (character == kNoBreakSpace) {
+      shown += "<no-break space>";
+    } else if (character == "\u200B" || character == "\uFEFF") {
+      shown += "<zero-width space>";
+    } else {
+      shown += character;
+    }
   }
-  if (text.size() > kShownMax) shown += "...";
+  if (at < text.size()) shown += "...";
   return shown + "'";
 }
 

@@ -4,7 +4,8 @@
 
 #include <algorithm>
 #include <array>
-#include <vector>
+
+#include "core/xml_tags.h"
 
 namespace orrery {
 namespace {
@@ -41,79 +42,8 @@ bool is_bare(std::string_view value) {
   return has_digit && !is_zero;
 }
 
-struct Attribute {
-  std::string_view name, value;
-};
-
-// The tags of an XML text, one after another, without those in comments.
-class Tags {
- public:
-  explicit Tags(std::string_view xml) : rest_(xml), whole_(xml) {}
-
-  // False where there is none any more.
-  bool next() {
-    while (skip_past("<")) {
-      if (rest_.starts_with("!--")) {
-        skip_past("-->");
-      } else if (rest_.starts_with("!") || rest_.starts_with("?")) {
-        skip_past(">");
-      } else {
-        name_ = rest_.substr(0, rest_.find_first_of(" \t\r\n>"));
-        read_attributes();
-        return true;
-      }
-    }
-    return false;
-  }
-  std::string_view name() const { return name_; }  // "/zone" of one that closes
-  const std::vector<Attribute>& attributes() const { return attributes_; }
-  std::string_view value(std::string_view name) const {
-    for (const Attribute& attribute : attributes_)
-      if (attribute.name == name) return attribute.value;
-    return {};
-  }
-  // Of a part of the text, from 1.
-  std::ptrdiff_t line_of(std::string_view part) const {
-    return 1 + std::count(whole_.begin(), whole_.begin() + (part.data() - whole_.data()), '\n');
-  }
-
- private:
-  bool skip_past(std::string_view end) {
-    const std::size_t at = rest_.find(end);
-    rest_.remove_prefix(at == std::string_view::npos ? rest_.size() : at + end.size());
-    return at != std::string_view::npos;
-  }
-
-  // Up to the end of the tag at hand: name="value", by either kind of quote.
-  void read_attributes() {
-    attributes_.clear();
-    while (true) {
-      const std::size_t at = rest_.find_first_of("\"'>");
-      if (at == std::string_view::npos || rest_[at] == '>') return;
-      const std::string_view name = attribute_name(rest_.substr(0, at));
-      const char quote = rest_[at];
-      rest_.remove_prefix(at + 1);
-      const std::size_t end = std::min(rest_.find(quote), rest_.size());
-      attributes_.push_back({name, rest_.substr(0, end)});
-      rest_.remove_prefix(std::min(end + 1, rest_.size()));
-    }
-  }
-
-  // The word before the equals sign.
-  static std::string_view attribute_name(std::string_view text) {
-    while (!text.empty() && (is_blank(text.back()) || text.back() == '=')) text.remove_suffix(1);
-    std::size_t begin = text.size();
-    while (begin > 0 && !is_blank(text[begin - 1])) --begin;
-    return text.substr(begin);
-  }
-
-  std::string_view rest_, name_;
-  std::vector<Attribute> attributes_;
-  const std::string_view whole_;
-};
-
 // The speeds of a processor's states are a list.
-std::string check(const Tags& tags, const Attribute& attribute) {
+std::string check(const XmlTags& tags, const XmlAttribute& attribute) {
   const auto figure = std::find_if(kFigures.begin(), kFigures.end(),
                                    [&](const Figure& known) { return known.attribute == attribute.name; });
   if (figure == kFigures.end()) return {};
@@ -132,15 +62,15 @@ std::string check(const Tags& tags, const Attribute& attribute) {
 }  // namespace
 
 std::string unitless_figure(std::string_view xml) {
-  for (Tags tags(xml); tags.next();)
-    for (const Attribute& attribute : tags.attributes())
+  for (XmlTags tags(xml); tags.next();)
+    for (const XmlAttribute& attribute : tags.attributes())
       if (std::string found = check(tags, attribute); !found.empty()) return found;
   return {};
 }
 
 std::string unnamed_mistake(std::string_view xml) {
   bool is_over = false;
-  for (Tags tags(xml); tags.next();) {
+  for (XmlTags tags(xml); tags.next();) {
     if (is_over)
       return fmt::format("{}: <{}> appears after the end of the platform", tags.line_of(tags.name()), tags.name());
     is_over = tags.name() == "/platform";

@@ -1,15 +1,20 @@
 #include "engine/simgrid_engine.h"
 
 #include <fmt/format.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
 #include <array>
 #include <cmath>
 #include <csignal>
 #include <filesystem>
+#include <limits>
 #include <simgrid/s4u.hpp>
 #include <utility>
 
 #include "core/check.h"
+#include "core/platform_text.h"
+#include "core/text_encoding.h"
 #include "engine/platform_check.h"
 #include "engine/simgrid_version.h"
 
@@ -79,10 +84,9 @@ void listen_to_creations() {
 }
 
 std::string host_error(const s4u::Host& host) {
-  for (unsigned long state = 0; state < host.get_pstate_count(); ++state)
-    if (!is_positive(host.get_pstate_speed(state)))
-      return fmt::format("host '{}': its speed must be above 0, found {}", host.get_name(),
-                         host.get_pstate_speed(state));
+  // Its other power states are never entered; a sleep state has the speed 0.
+  if (!is_positive(host.get_speed()))
+    return fmt::format("host '{}': its speed must be above 0, found {}", host.get_name(), host.get_speed());
   if (host.get_core_count() < 1)
     return fmt::format("host '{}': at least one core is required, found {}", host.get_name(), host.get_core_count());
   for (const s4u::Disk* disk : host.get_disks())
@@ -101,6 +105,18 @@ std::string link_error(const s4u::Link& link) {
   if (!std::isfinite(link.get_latency()) || link.get_latency() < 0)
     return fmt::format("link '{}': its latency must not be negative, found {}", link.get_name(), link.get_latency());
   return {};
+}
+
+// SimGrid reads only files, so a text that had to be changed goes into one in memory.
+void load_prepared(s4u::Engine& engine, const std::filesystem::path& path) {
+  const std::string bytes = read_file_start(path, std::numeric_limits<std::size_t>::max()).value_or("");
+  const std::string xml = prepare_platform_text(bytes).xml;
+  if (xml == bytes) return engine.load_platform(path.string());
+  const int file = memfd_create("platform", MFD_CLOEXEC);
+  ORRERY_CHECK(file >= 0 && write(file, xml.data(), xml.size()) == std::ssize(xml), "memory for a platform file");
+  s4u::Engine::set_config("path", path.parent_path().string());  // where its profiles are
+  engine.load_platform(fmt::format("/proc/self/fd/{}", file));
+  close(file);
 }
 
 }  // namespace
@@ -128,10 +144,17 @@ LoadedPlatform load_platform_file(s4u::Engine& engine, const std::string& path) 
   static Created made;
   made = {};
   created = &made;
-  engine.load_platform(std::filesystem::absolute(path).string());
+  load_prepared(engine, std::filesystem::absolute(path));
   created = nullptr;
 
-  LoadedPlatform loaded{made.hosts, 0};
+  LoadedPlatform loaded;
+  for (s4u::Host* host : made.hosts) {
+    if (host->get_speed() == 0) {
+      loaded.idle_hosts.push_back(host->get_name());
+    } else {
+      loaded.hosts.push_back(host);
+    }
+  }
   for (const s4u::NetZone* zone : made.zones)
     if (version::is_outermost(*zone)) ++loaded.root_count;
   // Sealing a platform without a root would crash; loaded_platform_error tells of it.
@@ -140,7 +163,8 @@ LoadedPlatform load_platform_file(s4u::Engine& engine, const std::string& path) 
 }
 
 std::string loaded_platform_error(const s4u::Engine& engine, const LoadedPlatform& loaded) {
-  if (loaded.hosts.empty()) return "the platform has no host";
+  if (loaded.hosts.empty())
+    return loaded.idle_hosts.empty() ? "the platform has no host" : "the platform has no host with a speed above 0";
   if (loaded.root_count > 1) return "the platform has a second root zone: put one zone around all the others";
   for (const s4u::Host* host : loaded.hosts)
     if (std::string error = host_error(*host); !error.empty()) return error;

@@ -29,7 +29,8 @@ bool has_simgrid_engine();
 
 // What a platform file made.
 struct LoadedPlatform {
-  std::vector<simgrid::s4u::Host*> hosts;  // in the order of the file
+  std::vector<simgrid::s4u::Host*> hosts;  // in the order of the file, without the idle ones
+  std::vector<std::string> idle_hosts;     // of speed 0, such as storage servers: no node can run there
   std::size_t root_count = 0;              // zones that are in no other
 };
 
@@ -37,7 +38,8 @@ struct LoadedPlatform {
 // forked probe, or for a file that one has read to its end.
 LoadedPlatform load_platform_file(simgrid::s4u::Engine& engine, const std::string& path);
 
-// What SimGrid accepts in silence though no run can use it (no host, a speed of 0, a Wi-Fi link ...); empty if nothing.
+// What SimGrid accepts in silence though no run can use it (no host, a negative speed, a Wi-Fi link ...); empty if
+// nothing.
 std::string loaded_platform_error(const simgrid::s4u::Engine& engine, const LoadedPlatform& loaded);
 
 // The objects of a built platform, by the positions in the spec.

@@ -6,6 +6,10 @@
 #include <array>
 #include <charconv>
 #include <optional>
+#include <vector>
+
+#include "core/value_text.h"
+#include "core/words.h"
 
 namespace orrery {
 namespace {
@@ -36,9 +40,10 @@ std::string first_sentence(std::string_view text) {
 
 // "Parse error at FILE:LINE: what": takes LINE out and leaves what.
 std::optional<int> take_place(std::string_view& text, std::string_view loaded) {
+  constexpr std::string_view kInMemory = "Parse error at /proc/self/fd/";
   const std::string start = fmt::format("Parse error at {}:", loaded);
-  if (!starts_with(text, start)) return std::nullopt;
-  text.remove_prefix(start.size());
+  if (!starts_with(text, start) && !starts_with(text, kInMemory)) return std::nullopt;
+  text.remove_prefix(starts_with(text, start) ? start.size() : text.find(':') + 1);
   int line = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), line);
   if (error != std::errc()) return std::nullopt;
@@ -68,6 +73,16 @@ constexpr std::array kRewordings{
     Rewording{"Non-WIFI links must use only 1 bandwidth",
               "a link with several bandwidths is a Wi-Fi link, which Orrery does not support"},
     Rewording{"input in flex scanner failed", "the file cannot be read"},
+    Rewording{"EOF in prolog", "the file has no <platform> element"},
+    Rewording{"Premature EOF", "the file ends before its tags are closed"},
+    Rewording{"EOF in comment", "a comment is never closed: --> is missing"},
+    Rewording{"EOF in ", "the file ends inside a tag: a quote or > is missing"},
+    Rewording{"Flex returned an error code", "the file is not well-formed XML: check its tags, quotes and comments"},
+    Rewording{"Bad declaration",
+              "this declaration is not supported; a platform file begins with <?xml version='1.0'?> and "
+              "<!DOCTYPE platform SYSTEM \"https://simgrid.org/simgrid.dtd\">"},
+    Rewording{"Error while creating an actor",
+              "<actor> belongs to a SimGrid deployment: remove it; the scenario places the nodes"},
     Rewording{"stod", "expected a number (in the file or in a profile that it names)"},
     Rewording{"stoi", "expected a whole number of at most nine digits"},
     Rewording{"Impossible to create host", "the platform has a second root zone: put one zone around all the others"},
@@ -86,6 +101,9 @@ struct Element {
 constexpr std::array kElements{
     Element{"host", "id, speed, core, coordinates, pstate, availability_file, speed_file and state_file"},
     Element{"link", "id, bandwidth, latency, sharing_policy, bandwidth_file, latency_file and state_file"},
+    Element{"cluster",
+            "id, prefix, suffix, radical, speed, core, bw, lat, bb_bw, bb_lat, sharing_policy, bb_sharing_policy, "
+            "topology, topo_parameters, router_id, limiter_link, loopback_bw and loopback_lat"},
     Element{"zone", "id and routing"},
     Element{"route", "src, dst and symmetrical"},
     Element{"zoneRoute", "src, dst, gw_src, gw_dst and symmetrical"},
@@ -93,14 +111,40 @@ constexpr std::array kElements{
     Element{"disk", "id, read_bw and write_bw"},
 };
 
+// SimGrid follows "Bad config key" with its own hint, if it has one, and with the keys that it knows.
+std::string config_hint(std::string_view key, std::string_view said) {
+  constexpr std::string_view kHint = "Did you mean '";
+  std::string meant;
+  if (const std::size_t at = said.find(kHint); at != std::string_view::npos) {
+    const std::string_view rest = said.substr(at + kHint.size());
+    meant = rest.substr(0, rest.find('\''));
+  } else {
+    std::vector<std::string_view> keys;
+    for (std::string_view word : words(said.substr(std::min(said.find("Existing config keys"), said.size()))))
+      if (word.ends_with(':')) keys.push_back(word.substr(0, word.size() - 1));
+    meant = nearest_name(key, keys);
+  }
+  return meant.empty() ? "SimGrid has no such setting: remove this <prop>" : fmt::format("did you mean '{}'?", meant);
+}
+
 // What would be valid where the parser of the XML says only what is not.
-std::string hint_of(std::string_view text) {
+std::string hint_of(std::string_view text, std::string_view said) {
+  constexpr std::string_view kBadKey = "Bad config key: ";
+  if (starts_with(text, kBadKey)) return config_hint(text.substr(kBadKey.size()), said);
   if (starts_with(text, "Unexpected character `<'")) return "a tag is misspelt or not allowed here";
+  if (text.ends_with("in prolog."))
+    return "expected a SimGrid platform in XML, with nothing but comments before <platform>";
+  if (starts_with(text, "Unexpected character"))
+    return "only tags and comments are allowed here, and values need straight quotes";
+  if (starts_with(text, "Unexpected end-tag")) return "a tag above is not closed; one without content ends in />";
+  if (starts_with(text, "unknown unit"))
+    return "a speed is written as 1Gf, a bandwidth as 125MBps (bytes) or 1Gbps (bits), a latency as 50us, without "
+           "spaces";
   if (!starts_with(text, "Bad attribute")) return {};
   for (const Element& element : kElements)
     if (text.find(fmt::format("in `{}' element", element.name)) != std::string_view::npos)
       return fmt::format("a {} has the attributes {}", element.name, element.attributes);
-  return {};
+  return "an attribute is misspelt, or its value is not allowed or not in straight quotes";
 }
 
 void replace(std::string& text, std::string_view what, std::string_view by) {
@@ -119,9 +163,10 @@ std::string platform_file_error(std::string_view file, std::string_view loaded, 
   // Of a profile SimGrid tells the line alone.
   const bool of_a_profile = text.find(": Invalid trace: ") != std::string_view::npos;
   std::string what = of_a_profile ? fmt::format("in a referenced profile, line {}", text) : std::string(text);
-  for (const Rewording& rewording : kRewordings)
-    if (starts_with(text, rewording.beginning)) what = rewording.meaning;
-  if (const std::string hint = hint_of(text); !hint.empty()) {
+  const auto rewording =
+      std::ranges::find_if(kRewordings, [&](const Rewording& known) { return starts_with(text, known.beginning); });
+  if (rewording != kRewordings.end()) what = rewording->meaning;
+  if (const std::string hint = hint_of(text, said); !hint.empty()) {
     if (what.ends_with('.')) what.pop_back();
     what += fmt::format("; {}", hint);
   }

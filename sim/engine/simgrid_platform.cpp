@@ -134,7 +134,7 @@ void SimgridPlatform::stop() {
 void SimgridPlatform::on_state_change(const s4u::Host& changed) {
   if (own_change_ || listener_ == nullptr) return;
   const auto found = by_name_.find(changed.get_name());
-  ORRERY_CHECK(found != by_name_.end(), "a host that the platform had when it was loaded");
+  if (found == by_name_.end()) return;  // a host of speed 0, which has no node
   const HostIndex index = found->second;
   on_[static_cast<std::uint32_t>(index)] = changed.is_on();
   notices_.push_back({index, changed.is_on()});

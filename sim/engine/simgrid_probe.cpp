@@ -19,11 +19,11 @@
 #include <cstring>
 #include <exception>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <simgrid/s4u.hpp>
 
 #include "core/check.h"
+#include "core/platform_text.h"
+#include "core/text_encoding.h"
 #include "engine/platform_units.h"
 #include "engine/simgrid_engine.h"
 #include "engine/simgrid_message.h"
@@ -56,7 +56,8 @@ bool write_all(int out, std::string_view text) {
   return true;
 }
 
-// What the child reports, one letter and its text: the names of the hosts, each ended by a NUL; what SimGrid threw;
+// What the child reports, one letter and its text: the names of the hosts, an empty name and those of the idle hosts,
+// each ended by a NUL; what SimGrid threw;
 // what we find wrong ourselves; nothing but the parser's line, when SimGrid aborts. "." ends a report that is whole.
 enum class Report : char { hosts = 'H', thrown = 'T', unfit = 'U', aborted = 'A' };
 
@@ -91,6 +92,8 @@ void report_abort(int) {
     } else {
       std::string names;
       for (const simgrid::s4u::Host* host : loaded.hosts) (names += host->get_name()) += '\0';
+      names += '\0';
+      for (const std::string& name : loaded.idle_hosts) (names += name) += '\0';
       report(out, Report::hosts, 0, names);
     }
   } catch (const std::exception& error) {
@@ -166,9 +169,7 @@ std::string unreadable(const std::string& path) {
 
 // "FILE:LINE: ..." of what `find` finds in the text; empty where that is nothing.
 std::string found_in(const std::string& path, std::string (*find)(std::string_view xml)) {
-  std::ifstream file(path, std::ios::binary);
-  const std::string text((std::istreambuf_iterator<char>(file)), std::istreambuf_iterator<char>());
-  const std::string found = find(text);
+  const std::string found = find(prepare_platform_text(read_file_start(path, kPlatformFileLimit).value_or("")).xml);
   return found.empty() ? found : fmt::format("{}:{}", path, found);
 }
 
@@ -179,9 +180,8 @@ std::vector<std::string> split_names(std::string_view text) {
   return names;
 }
 
-}  // namespace
-
-tl::expected<std::vector<std::string>, std::string> probe_platform_file(const std::string& path, unsigned seconds) {
+// The names as the child reports them.
+tl::expected<std::vector<std::string>, std::string> probe_names(const std::string& path, unsigned seconds) {
   ORRERY_CHECK(!has_simgrid_engine(), "platform files to be probed before this process makes its engine");
   if (const std::string error = unreadable(path); !error.empty())
     return tl::unexpected(fmt::format("{}: {}", path, error));
@@ -212,6 +212,19 @@ tl::expected<std::vector<std::string>, std::string> probe_platform_file(const st
     case Report::aborted: break;
   }
   return tl::unexpected(platform_file_error(path, loaded, ending.last_words, line));
+}
+
+}  // namespace
+
+tl::expected<std::vector<std::string>, std::string> probe_platform_file(const std::string& path, unsigned seconds) {
+  auto names = probe_names(path, seconds);
+  if (names) names->erase(std::find(names->rbegin(), names->rend(), "").base() - 1, names->end());
+  return names;
+}
+
+std::vector<std::string> probe_idle_hosts(const std::string& path) {
+  const std::vector<std::string> names = probe_names(path, kProbeSeconds).value_or(std::vector<std::string>());
+  return {std::find(names.rbegin(), names.rend(), "").base(), names.end()};
 }
 
 RouteProbe::RouteProbe(const std::vector<simgrid::s4u::Host*>& hosts) : hosts_(hosts), verdicts_(hosts.size()) {

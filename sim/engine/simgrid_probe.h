@@ -28,6 +28,9 @@ inline constexpr unsigned kProbeSeconds = 10;
 tl::expected<std::vector<std::string>, std::string> probe_platform_file(const std::string& path,
                                                                         unsigned seconds = kProbeSeconds);
 
+// The hosts of speed 0, which probe_platform_file leaves out. Empty if the file is refused.
+std::vector<std::string> probe_idle_hosts(const std::string& path);
+
 // Tells whether pairs of hosts have a route, by asking SimGrid in a child: on a pair that has none SimGrid throws,
 // aborts, crashes or says nothing, by the kind of zone. For a loaded platform.
 class RouteProbe {

@@ -1,6 +1,7 @@
 #include "faults/fault_schedule.h"
 
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -13,8 +14,9 @@ namespace {
 // Those of both sides, each once, the first side first.
 std::vector<NodeId> both_sides(const FaultHit& hit) {
   std::vector<NodeId> nodes = hit.from;
+  const std::set<NodeId> first(hit.from.begin(), hit.from.end());
   for (const NodeId node : hit.to)
-    if (std::find(hit.from.begin(), hit.from.end(), node) == hit.from.end()) nodes.push_back(node);
+    if (!first.contains(node)) nodes.push_back(node);
   return nodes;
 }
 

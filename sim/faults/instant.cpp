@@ -16,7 +16,10 @@ std::string_view trimmed(std::string_view text) {
   return begin < end ? text.substr(begin, end - begin) : std::string_view();
 }
 
-bool begins_as_number(std::string_view text) { return !text.empty() && text[0] >= '0' && text[0] <= '9'; }
+bool begins_as_number(std::string_view text) {
+  if (text.starts_with('.')) text.remove_prefix(1);
+  return !text.empty() && text[0] >= '0' && text[0] <= '9';
+}
 
 struct Sum {
   std::string_view base;
@@ -26,7 +29,12 @@ struct Sum {
 
 // A minus stands between spaces, since names hold dashes.
 Sum split_sum(std::string_view text) {
-  const std::size_t plus = text.find('+');
+  std::size_t plus = text.find('+');
+  const auto is_in_exponent = [&](std::size_t at) {
+    const std::size_t word = text.find_last_of(" +", at - 1) + 1;
+    return (text[at - 1] == 'e' || text[at - 1] == 'E') && begins_as_number(text.substr(word));
+  };
+  while (plus != std::string_view::npos && plus > 0 && is_in_exponent(plus)) plus = text.find('+', plus + 1);
   if (plus != std::string_view::npos) return {trimmed(text.substr(0, plus)), trimmed(text.substr(plus + 1)), false};
   const std::size_t minus = text.find(" - ");
   if (minus != std::string_view::npos) return {trimmed(text.substr(0, minus)), trimmed(text.substr(minus + 3)), true};
@@ -85,7 +93,7 @@ Read<InstantExpression> read_instant(std::string_view text) {
 
 Read<WindowExpression> read_window(std::string_view text) {
   const std::size_t dots = text.find("..");
-  if (dots == std::string_view::npos)
+  if (dots == std::string_view::npos || text.substr(dots).starts_with("..."))
     return tl::unexpected(unexpected(kWindow, text, "separate the start and the end with '..'"));
   const auto begin = read_instant(text.substr(0, dots));
   if (!begin) return tl::unexpected(begin.error());

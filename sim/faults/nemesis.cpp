@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -44,9 +46,7 @@ Selector joined(std::vector<Selector> terms) {
   return whole;
 }
 
-bool contains(const std::vector<std::string>& names, const std::string& name) {
-  return std::find(names.begin(), names.end(), name) != names.end();
-}
+using NodeNames = std::set<std::string_view>;
 
 Duration whole_grains(Duration duration) {
   return Duration::nanoseconds(duration.nanoseconds() / kGrain.nanoseconds() * kGrain.nanoseconds());
@@ -64,7 +64,7 @@ struct Held {
   Instant until;
   const NemesisGroup* group;
   int count;
-  std::vector<std::string> nodes;  // empty where a leader was aimed at: whose name is not known yet
+  NodeNames nodes;  // empty where a leader was aimed at: whose name is not known yet
 };
 
 // Draws the faults of one nemesis, strike by strike.
@@ -78,7 +78,6 @@ class NemesisDraw {
     std::erase_if(held_, [now](const Held& held) { return held.until <= now; });
     group_ = &choose_group();
     room_ = nemesis_.down_of(*group_) - held_count();
-    free_ = free_nodes();
     const std::vector<const FaultVerb*> fitting = fitting_kinds();
     if (fitting.empty()) return std::nullopt;
 
@@ -91,6 +90,7 @@ class NemesisDraw {
     fault.options = ParameterValues(*fault.verb->options);
     held_.push_back({now + *fault.schedule.lasts, group_, 0, {}});
     fault.target = draw_target(*fault.verb);
+    if (held_.back().count == 0) held_.pop_back();
     set_options(fault);
     return fault;
   }
@@ -114,10 +114,12 @@ class NemesisDraw {
       if (held.group == group_) count += held.count;
     return count;
   }
-  std::vector<std::string> free_nodes() const {
-    std::vector<std::string> free = group_->nodes;
-    for (const Held& held : held_)
-      std::erase_if(free, [&](const std::string& node) { return contains(held.nodes, node); });
+  std::vector<std::string_view> free_nodes() const {
+    NodeNames taken;
+    for (const Held& held : held_) taken.insert(held.nodes.begin(), held.nodes.end());
+    std::vector<std::string_view> free;
+    for (const std::string& node : group_->nodes)
+      if (!taken.contains(node)) free.push_back(node);
     return free;
   }
 
@@ -163,25 +165,29 @@ class NemesisDraw {
   Selector draw_node(bool takes_it_away) {
     const bool at_leader = random_->chance(nemesis_.values.number("leaders"));
     if (at_leader && group_->leaders) return *group_->leaders;
-    const std::vector<std::string>& from = takes_it_away ? free_ : group_->nodes;
-    const std::string& name = from[random_->below(from.size())];
-    if (takes_it_away) held_.back().nodes = {name};
-    return instance(name);
+    if (!takes_it_away) return instance(group_->nodes[random_->below(group_->nodes.size())]);
+    const std::vector<std::string_view> free = free_nodes();
+    const std::string_view name = free[random_->below(free.size())];
+    held_.back().nodes = {name};
+    return instance(std::string(name));
   }
 
   // A minority of the group on one side, everyone else on the other; half of them cut both ways.
   LinkSelector draw_partition() {
     const auto most = std::min<std::int64_t>(room_, std::max<std::int64_t>(1, std::ssize(group_->nodes) / 2));
-    const auto size = static_cast<std::size_t>(random_->between(1, std::min<std::int64_t>(most, std::ssize(free_))));
-    std::vector<std::string> left = free_, side;
+    const std::vector<std::string_view> free = free_nodes();
+    const auto size = static_cast<std::size_t>(random_->between(1, std::min<std::int64_t>(most, std::ssize(free))));
+    std::vector<std::uint32_t> left(free.size());
+    std::iota(left.begin(), left.end(), 0);
+    NodeNames side;
     while (side.size() < size) {
-      const auto at = static_cast<std::ptrdiff_t>(random_->below(left.size()));
-      side.push_back(left[static_cast<std::size_t>(at)]);
-      left.erase(left.begin() + at);
+      const auto at = left.begin() + static_cast<std::ptrdiff_t>(random_->below(left.size()));
+      side.insert(free[*at]);
+      left.erase(at);
     }
     std::vector<Selector> cut_off;
     for (const std::string& node : group_->nodes)
-      if (contains(side, node)) cut_off.push_back(instance(node));
+      if (side.contains(node)) cut_off.push_back(instance(node));
     held_.back().count = static_cast<int>(size);
     held_.back().nodes = side;
     LinkSelector link{joined(cut_off), others(side), random_->chance(0.5)};
@@ -204,7 +210,7 @@ class NemesisDraw {
     for (const NemesisGroup& group : nemesis_.groups) add_rest(group, {}, terms);
     return joined(std::move(terms));
   }
-  Selector others(const std::vector<std::string>& taken) const {
+  Selector others(const NodeNames& taken) const {
     std::vector<Selector> terms;
     for (const NemesisGroup& group : nemesis_.groups) add_rest(group, taken, terms);
     return joined(std::move(terms));
@@ -217,16 +223,16 @@ class NemesisDraw {
     return joined(std::move(terms));
   }
   // The nodes of the group but for those taken, in as few words as may be.
-  void add_rest(const NemesisGroup& group, const std::vector<std::string>& taken, std::vector<Selector>& terms) const {
+  void add_rest(const NemesisGroup& group, const NodeNames& taken, std::vector<Selector>& terms) const {
     const bool is_touched = std::any_of(group.nodes.begin(), group.nodes.end(),
-                                        [&](const std::string& node) { return contains(taken, node); });
+                                        [&](const std::string& node) { return taken.contains(node); });
     if (group.whole) {
       terms.push_back(*group.whole);
       if (is_touched) terms.back().pick = Selector::Pick::others;
       return;
     }
     for (const std::string& node : group.nodes)
-      if (!contains(taken, node)) terms.push_back(instance(node));
+      if (!taken.contains(node)) terms.push_back(instance(node));
   }
 
   // How hard it strikes: a quarter, a half, three quarters or all of the figure.
@@ -283,7 +289,6 @@ class NemesisDraw {
   std::optional<RandomStream> random_;
   const NemesisGroup* group_ = nullptr;
   int room_ = 0;
-  std::vector<std::string> free_;
 };
 
 }  // namespace

@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <memory>
 #include <new>
+#include <set>
 #include <span>
 
 #include <fmt/format.h>
 
 #include "core/check.h"
 #include "engine/platform.h"
+#include "engine/simgrid_probe.h"
 #include "engine/world.h"
 #include "faults/fault_schedule.h"
 #include "run/breaker_log.h"
@@ -205,9 +207,14 @@ std::string find_platform_error(const Scenario& scenario) {
   const auto offered = Platform::probe(scenario.platform);
   if (!offered) return error_in(scenario, offered.error(), {}, place_of_network(scenario));
   const std::vector<std::string_view> hosts(offered->begin(), offered->end());
+  const std::set<std::string_view> known(hosts.begin(), hosts.end());
   for (const Scenario::Placement& placement : scenario.placements) {
-    if (placement.host.empty() || std::find(hosts.begin(), hosts.end(), placement.host) != hosts.end()) continue;
+    if (placement.host.empty() || known.contains(placement.host)) continue;
     const Group& group = group_named(scenario, placement.group);
+    if (std::ranges::count(probe_idle_hosts(scenario.platform.file), placement.host) > 0)
+      return error_in(
+          scenario, fmt::format("node '{}' is placed on host '{}', whose speed is 0", placement.node, placement.host),
+          "choose another host, or give it a speed in the platform file", {0, group.on_line, group.on_column});
     return error_in(scenario,
                     fmt::format("node '{}' is placed on host '{}', which the platform does not have; its hosts are: {}",
                                 placement.node, placement.host, one_of(hosts)),

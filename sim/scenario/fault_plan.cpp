@@ -1,5 +1,7 @@
 #include "scenario/fault_plan.h"
 
+#include <algorithm>
+
 namespace orrery {
 
 std::vector<Fault> named_faults(const std::vector<Fault>& faults, const std::optional<Nemesis>& nemesis) {
@@ -14,6 +16,7 @@ tl::expected<FaultPlan, std::string> plan_faults(const Scenario& scenario, std::
     const auto named = resolve_times(named_faults(scenario.faults, scenario.nemesis), seed);
     if (!named) return tl::unexpected(named.error());
     const FaultTimes::Times& window = named->of(scenario.faults.size());
+    until = std::min(until, Instant::at(scenario.run_for));
     for (Fault& fault : draw_nemesis(*scenario.nemesis, window.strike, *window.end, seed, until))
       plan.faults.push_back(std::move(fault));
   }

@@ -59,7 +59,21 @@ std::string map_example(const language::Section& section) {
   return fmt::format("expected a map such as {{ {} }}", keys);
 }
 
+bool is_file_root(const language::Section& section) {
+  return &section == &language::scenario || &section == &language::experiment;
+}
+
+// `$schema` is for editors; keys that begin with x- hold anchors, as in Compose files.
+bool is_extension_key(std::string_view key) { return key == "$schema" || key.starts_with("x-"); }
+
 }  // namespace
+
+bool may_be_left_empty(const language::Key& key) {
+  using enum language::Shape;
+  const bool is_collection = key.shape == section || key.shape == section_map || key.shape == section_list ||
+                             key.shape == words || key.shape == settings || key.shape == factors;
+  return !key.required && (is_collection || key.name() == "story");
+}
 
 bool is_misspelt(const YamlNode& map, std::string_view key, const std::vector<std::string_view>& known) {
   return std::any_of(map.entries.begin(), map.entries.end(), [&](const YamlEntry& entry) {
@@ -109,9 +123,13 @@ Fields::Fields(LoadContext& load, const YamlNode& node, const language::Section&
   known.insert(known.end(), also_known.begin(), also_known.end());
   for (const YamlEntry& entry : node.entries) {
     if (std::find(known.begin(), known.end(), entry.key) != known.end()) continue;
+    if (is_file_root(section) && is_extension_key(entry.key)) continue;
     has_unknown_keys_ = true;
-    load_.reporter.error(entry.key_place, fmt::format("unknown key {} in {}", in_quotes(entry.key), what_),
-                         known_keys_note(entry.key, known, described.empty() ? section.name : described));
+    load_.reporter.error(
+        entry.key_place, fmt::format("unknown key {} in {}", in_quotes(entry.key), what_),
+        is_file_root(section) && entry.value.is_shared
+            ? fmt::format("a key that only holds anchors must begin with 'x-': write 'x-{}'", entry.key)
+            : known_keys_note(entry.key, known, described.empty() ? section.name : described));
   }
   for (const language::Key& key : section.keys)
     if (key.required && !has(key.name()) && !is_misspelt(node, key.name(), known))
@@ -122,7 +140,9 @@ Fields::Fields(LoadContext& load, const YamlNode& node, const language::Section&
 const YamlNode* Fields::node(std::string_view key) const {
   ORRERY_CHECK(section_.find(key) != nullptr, "a key that its section declares");
   const YamlEntry* entry = node_.find(key);
-  return entry == nullptr || entry->value.is_none() ? nullptr : &entry->value;
+  if (entry == nullptr || entry->value.is_none()) return nullptr;
+  return entry->value.kind == YamlNode::Kind::nothing && may_be_left_empty(*section_.find(key)) ? nullptr
+                                                                                                : &entry->value;
 }
 
 Place Fields::place_of(std::string_view key) const {

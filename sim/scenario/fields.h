@@ -74,6 +74,10 @@ class Fields {
   bool has_unknown_keys_ = false;
 };
 
+// True if the key without a value counts as absent: a list or map whose items are all commented out. An empty single
+// value stays an error, because it was probably forgotten.
+bool may_be_left_empty(const language::Key& key);
+
 // Whether a key of the map, itself not among `known`, was probably meant to be `key`: then that it is missing need not
 // be said beside that the other is unknown.
 bool is_misspelt(const YamlNode& map, std::string_view key, const std::vector<std::string_view>& known);

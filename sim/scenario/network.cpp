@@ -7,6 +7,8 @@
 #include <fmt/format.h>
 
 #include "core/input_files.h"
+#include "core/platform_text.h"
+#include "core/text_encoding.h"
 #include "core/value_text.h"
 #include "scenario/regions.h"
 #include "scenario/zones.h"
@@ -142,6 +144,11 @@ class NetworkReader {
       load_.reporter.error(place, fmt::format("platform: {} is not a file", in_quotes(*name)));
     }
     out_.platform.file = path.string();
+    constexpr std::size_t kConfigBytesMax = 1 << 16;  // <config> comes first
+    const PlatformText text = prepare_platform_text(read_file_start(path, kConfigBytesMax).value_or(""));
+    if (!text.ignored.empty())
+      load_.reporter.warning(place, fmt::format("platform: settings for other SimGrid tools have no effect here: {}",
+                                                fmt::join(text.ignored, ", ")));
   }
 
   void read_zones() {

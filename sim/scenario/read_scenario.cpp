@@ -17,6 +17,7 @@
 #include "scenario/read_sentence.h"
 #include "scenario/references.h"
 #include "scenario/system.h"
+#include "scenario/totals.h"
 
 namespace orrery {
 namespace {
@@ -62,6 +63,7 @@ Scenario read_scenario(LoadContext& load, const YamlNode& root, const std::strin
   const Fields fields(load, root, language::scenario, "this scenario", root.place);
   if (!fields.is_map()) return out;
   read_head(load, fields, out);
+  if (!check_system_totals(load, root)) return out;
   // A run of unknown length is no reason to call anything late.
   const Duration run_for = out.run_for > Duration() ? out.run_for : Duration::max();
 
@@ -95,6 +97,7 @@ Scenario read_scenario(LoadContext& load, const YamlNode& root, const std::strin
   out.nemesis = read_nemesis(load, fields, references);
   out.faults = read_faults(load, fields, references, system.groups, out.nemesis, run_for);
   const bool has_times = load.reporter.error_count() == errors_before_faults;
+  if (!load.reporter.has_errors()) check_fault_totals(load, fields, references, out);
   const std::vector<Fault> named = named_faults(out.faults, out.nemesis);
 
   ExpectedOf expected_of{references, has_checkers ? &checkers : nullptr, has_times ? &named : nullptr, {}, variant,

@@ -12,6 +12,7 @@
 #include "faults/nemesis.h"
 #include "kit/metric.h"
 #include "patterns/registry.h"
+#include "scenario/fields.h"
 #include "scenario/language.h"
 #include "scenario/regions.h"
 #include "scenario/setting_aliases.h"
@@ -24,11 +25,11 @@ using language::Shape;
 using Json = nlohmann::ordered_json;
 
 // The grammar of value_text.h, as far as a regular expression can say it.
-#define ORRERY_NUMBER "-?[0-9]+(\\.[0-9]+)?"
-constexpr std::string_view kDuration = ORRERY_NUMBER "(ns|us|ms|s|min|h)";
+#define ORRERY_NUMBER "[+-]?([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE][+-]?[0-9]+)? *"
+constexpr std::string_view kDuration = ORRERY_NUMBER "(ns|us|µs|μs|ms|s|min|h)";
 constexpr std::string_view kRate = ORRERY_NUMBER "/(s|min|h)";
 constexpr std::string_view kSize = ORRERY_NUMBER "([kMG]?B|[KMG]iB)";
-constexpr std::string_view kBandwidth = ORRERY_NUMBER "(([kMG]?B|[KMG]iB)|[kMG]bit)/s";
+constexpr std::string_view kBandwidth = ORRERY_NUMBER "(([kMG]?B|[KMG]iB|[kKMGT]?b)[/p]s|[kKMGT]?bit/s)";
 constexpr std::string_view kPercent = ORRERY_NUMBER "%";
 constexpr std::string_view kName = "[a-z]([a-z0-9]|-(?![0-9]+$))*";
 #undef ORRERY_NUMBER
@@ -103,7 +104,7 @@ Json value_schema(const Parameter& parameter) {
     case ParameterType::number: return number_schema(parameter, "number");
     case ParameterType::percent: return pattern(kPercent);
     case ParameterType::duration: return pattern(kDuration);
-    case ParameterType::duration_range: return pattern(fmt::format("{0}\\.\\.{0}", kDuration));
+    case ParameterType::duration_range: return pattern(fmt::format("{0} *\\.\\. *{0}", kDuration));
     case ParameterType::rate: return pattern(kRate);
     case ParameterType::size: return pattern(kSize);
     case ParameterType::bandwidth: return pattern(kBandwidth);
@@ -200,7 +201,9 @@ Json shape_schema(const language::Key& key) {
 Json key_schema(const language::Key& key) {
   const bool may_be_none = !key.required && key.parameter.default_text.empty();
   Json schema = shape_schema(key);
-  return described(may_be_none ? or_none(std::move(schema)) : std::move(schema), key.parameter);
+  if (may_be_none) schema = or_none(std::move(schema));
+  if (may_be_none && may_be_left_empty(key)) schema["anyOf"].push_back({{"type", "null"}});
+  return described(std::move(schema), key.parameter);
 }
 
 Json object_schema(const language::Section& section) {
@@ -406,6 +409,7 @@ std::string whole_schema(const char* title, const language::Section& section, co
   schema.update(object_schema(section));
   add_setting_aliases(schema, section.name);
   schema["properties"][version]["const"] = language::kVersion;
+  schema["patternProperties"] = {{"^(x-|\\$schema$)", Json::object()}};
   schema["$defs"] = std::move(defs);
   constexpr int kIndent = 2;
   return schema.dump(kIndent) + "\n";

@@ -2,34 +2,29 @@
 
 #include <cstdint>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <system_error>
 
 #include <fmt/format.h>
 
+#include "core/text_encoding.h"
+
 namespace orrery {
 namespace {
 
-constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 constexpr std::string_view kDatabase = "SQLite format 3";  // how a run file begins
 
-// The length of the well-formed character at the start of `bytes` (Unicode 15, table 3-7); 0 where there is none.
-std::size_t character_length(std::string_view bytes) {
-  const auto byte = [&](std::size_t at) { return static_cast<std::uint8_t>(bytes[at]); };
-  const std::uint8_t lead = byte(0);
-  if (lead < 0x80) return 1;
-  const std::size_t length = lead >= 0xF0 ? 4 : lead >= 0xE0 ? 3 : 2;
-  if (lead < 0xC2 || lead > 0xF4 || bytes.size() < length) return 0;
-  for (std::size_t at = 1; at < length; ++at)
-    if ((byte(at) & 0xC0) != 0x80) return 0;
-  // Overlong forms, surrogates, and what lies beyond U+10FFFF.
-  const std::uint8_t second = byte(1);
-  if (lead == 0xE0 && second < 0xA0) return 0;
-  if (lead == 0xED && second > 0x9F) return 0;
-  if (lead == 0xF0 && second < 0x90) return 0;
-  if (lead == 0xF4 && second > 0x8F) return 0;
-  return length;
+// Text copied from a web page or a chat has no-break spaces where YAML needs plain ones: at either end of a line, or
+// beside its punctuation. In any other file they are part of the prose.
+bool has_pasted_spaces(std::string_view text) {
+  for (std::size_t at = text.find(kNoBreakSpace); at != std::string_view::npos; at = text.find(kNoBreakSpace, at + 1)) {
+    const std::size_t before = at == 0 ? std::string_view::npos : text.find_last_not_of(' ', at - 1);
+    const std::size_t after = text.find_first_not_of(' ', at + kNoBreakSpace.size());
+    if (before == std::string_view::npos || after == std::string_view::npos ||
+        std::string_view("\n:-,[{").find(text[before]) != std::string_view::npos ||
+        std::string_view("\r\n]}#").find(text[after]) != std::string_view::npos)
+      return true;
+  }
+  return false;
 }
 
 tl::unexpected<TextFault> fault(std::string text) { return tl::unexpected(TextFault{std::move(text)}); }
@@ -44,8 +39,9 @@ std::optional<TextFault> find_text_fault(std::string_view bytes) {
     const int column = static_cast<int>(at - line_start) + 1;
     const bool is_control = (first < 0x20 && first != '\n' && first != '\r' && first != '\t') || first == 0x7F;
     if (is_control) return TextFault{"not a text file: it contains a control character here", line, column};
-    const std::size_t length = character_length(bytes.substr(at));
-    if (length == 0) return TextFault{"not a text file: this is not UTF-8", line, column};
+    const std::size_t length = utf8_length(bytes.substr(at));
+    if (length == 0)
+      return TextFault{"this character is not UTF-8: save the file with the encoding UTF-8", line, column};
     at += length;
     if (first != '\n') continue;
     ++line;
@@ -59,7 +55,8 @@ tl::expected<std::string, TextFault> check_text(std::string bytes) {
     return fault("this is a database, not a text file: use `orrery log` to read a run file");
   if (bytes.size() > kTextFileBytesMost)
     return fault(fmt::format("the file is larger than {} KiB", kTextFileBytesMost / 1024));
-  if (bytes.starts_with(kByteOrderMark)) bytes.erase(0, kByteOrderMark.size());
+  bytes = decode_text(std::move(bytes));
+  if (has_pasted_spaces(bytes)) bytes = with_plain_spaces(std::move(bytes));
   if (std::optional<TextFault> wrong = find_text_fault(bytes)) return tl::unexpected(std::move(*wrong));
   return bytes;
 }
@@ -70,18 +67,9 @@ tl::expected<std::string, TextFault> read_text_file(const std::string& path) {
   if (!std::filesystem::exists(status)) return fault("no such file");
   if (std::filesystem::is_directory(status)) return fault("this is a directory, not a file");
   if (!std::filesystem::is_regular_file(status)) return fault("this is not a regular file");
-  std::ifstream stream(path, std::ios::binary);
-  if (!stream) return fault("the file cannot be read");
-  std::string bytes;
-  while (stream && bytes.size() <= kTextFileBytesMost) {
-    constexpr std::size_t kBlock = std::size_t{1} << 16;
-    const std::size_t before = bytes.size();
-    bytes.resize(before + kBlock);
-    stream.read(bytes.data() + before, kBlock);
-    bytes.resize(before + static_cast<std::size_t>(stream.gcount()));
-  }
-  if (stream.bad()) return fault("the file cannot be read");
-  return check_text(std::move(bytes));
+  std::optional<std::string> bytes = read_file_start(path, kTextFileBytesMost + 1);
+  if (!bytes) return fault("the file cannot be read");
+  return check_text(*std::move(bytes));
 }
 
 }  // namespace orrery

@@ -17,7 +17,7 @@ struct TextFault {
   int line = 0, column = 0;  // from 1, the column in bytes; 0: the file as a whole
 };
 
-// The text without a byte order mark.
+// The text as UTF-8 without a byte order mark, lone CRs, or no-break spaces that stand for plain ones.
 tl::expected<std::string, TextFault> read_text_file(const std::string& path);
 
 // The same of bytes that were read elsewhere, up to one more than kTextFileBytesMost.

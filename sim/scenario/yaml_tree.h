@@ -1,5 +1,5 @@
-// YAML as plain data: maps, lists and texts, each with its place. Of YAML 1.2 it takes what a scenario needs and
-// refuses the rest: tags, anchors, aliases, several documents, keys that are not text, a key twice in one map.
+// YAML as plain data: maps, lists and texts, each with its place. Aliases and merge keys are expanded. It refuses tags,
+// several documents, keys that are not text, and a key twice in one map.
 #pragma once
 
 #include <cstdint>
@@ -24,6 +24,7 @@ struct YamlNode {
   Kind kind = Kind::nothing;
   std::string text;
   bool is_quoted = false;  // or a block: then it never means `none`
+  bool is_shared = false;  // has an anchor or comes from one: an edit of its text may change other nodes
   Place place;
   std::vector<YamlNode> items;     // of a list
   std::vector<YamlEntry> entries;  // of a map, in the order of the file; no key twice

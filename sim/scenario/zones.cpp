@@ -1,6 +1,7 @@
 #include "scenario/zones.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include <fmt/format.h>
@@ -136,17 +137,22 @@ std::vector<Scenario::Placement> Zones::place(const std::vector<ReadGroup>& grou
 
 std::vector<KnownZone> Zones::inhabitants(const std::vector<Scenario::Placement>& placements) const {
   std::vector<KnownZone> known;
-  const auto add = [&](const std::string& name, const std::vector<std::string>& hosts) {
-    KnownZone& zone = known.emplace_back(KnownZone{name, {}});
-    const std::set<std::string_view> its(hosts.begin(), hosts.end());
-    for (const Scenario::Placement& placement : placements)
-      if (its.contains(placement.host)) zone.instances.push_back(placement.node);
-  };
-  for (const Zone& zone : zones_) add(zone.name, zone.hosts);
+  std::multimap<std::string_view, std::size_t> known_of_host;
+  for (const Zone& zone : zones_) {
+    for (const std::string& host : zone.hosts) known_of_host.emplace(host, known.size());
+    known.push_back({zone.name, {}});
+  }
   // Hosts that were made for nodes have the nodes' names.
-  for (const Zone& zone : zones_)
-    for (const std::string& host : zone.hosts)
-      if (!zone.makes_hosts) add(host, {host});
+  for (const Zone& zone : zones_) {
+    if (zone.makes_hosts) continue;
+    for (const std::string& host : zone.hosts) {
+      known_of_host.emplace(host, known.size());
+      known.push_back({host, {}});
+    }
+  }
+  for (const Scenario::Placement& placement : placements)
+    for (auto [at, end] = known_of_host.equal_range(placement.host); at != end; ++at)
+      known[at->second].instances.push_back(placement.node);
   return known;
 }
 

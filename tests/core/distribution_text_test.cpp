@@ -87,9 +87,9 @@ TEST_CASE("a file of samples that is wrong is named with its line") {
   const auto read = [&](const std::string& file) {
     return error_of(read_distribution("empirical file=" + file, directory.path().string()));
   };
-  CHECK(read("bad.csv") == directory.path().string() +
-                               "/bad.csv:2: expected one duration such as 5ms or a number of seconds, not negative, "
-                               "found 'soon'");
+  CHECK(read("bad.csv") == "file: " + directory.path().string() +
+                               "/bad.csv:2: expected one duration such as 5ms or a number of seconds, "
+                               "found 'soon' (it does not begin with a number)");
   CHECK(read("negative.csv").find("/negative.csv:3: ") != std::string::npos);
   CHECK(read("empty.csv") == "file: '" + directory.path().string() + "/empty.csv' contains no values");
   CHECK(read("none.csv") == "file: cannot read '" + directory.path().string() + "/none.csv'");

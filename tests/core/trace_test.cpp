@@ -67,18 +67,19 @@ TEST_CASE("a trace may have a byte order mark, quoted texts and the line ends of
 
 TEST_CASE("a mistake in a trace is told with its line") {
   CHECK(CsvFile("time\n1\nsoon\n").error() ==
-        ":3: time: expected a time such as 150ms or a number of seconds, not negative, found 'soon'");
+        ":3: time: expected a time such as 150ms, a number of seconds or a timestamp, found 'soon' (it does not begin "
+        "with a number)");
   CHECK(CsvFile("time\n-1\n").error() ==
-        ":2: time: expected a time such as 150ms or a number of seconds, not negative, found '-1'");
-  CHECK(CsvFile("time\n2\n1\n").error() == ":3: expected times in order, found 1s after 2s");
+        ":2: time: expected a time such as 150ms, a number of seconds or a timestamp, found '-1' (it must not be "
+        "negative)");
+  CHECK(CsvFile("time\n2\n1\n").error() == ":3: expected times in order, found '1' after '2': sort the rows by time");
   CHECK(CsvFile("time,size\n1\n").error() == ":2: expected 2 values, one for each header column, found 1");
-  CHECK(CsvFile("time,size\n1,0\n").error() ==
-        ":2: size: expected a size such as 2KiB or a number of bytes, from 1B to 1GiB, found '0'");
+  CHECK(CsvFile("time,size\n1,-1\n").error() ==
+        ":2: size: expected a size such as 2KiB or a number of bytes, from 0 to 1GiB, found '-1'");
   CHECK(CsvFile("time,size\n1,2GiB\n").error().starts_with(":2: size: expected"));
   CHECK(CsvFile("time,operation\n1,Buy It\n").error().starts_with(":2: operation: expected a name"));
-  CHECK(CsvFile("tiem\n1\n").error() ==
-        ":1: expected a line of column names: time, size, operation, found 'tiem' (did you mean 'time'?)");
-  CHECK(CsvFile("size\n1\n").error() == ":1: the column 'time' is missing");
+  CHECK(CsvFile("tiem\n1\n").error() == ":1: unknown column 'tiem' (did you mean 'time'?)");
+  CHECK(CsvFile("size\n1\n").error() == ":1: the column 'time' is missing; the columns are 'size'");
   CHECK(CsvFile("time,time\n1,1\n").error() == ":1: duplicate column 'time'");
   CHECK(CsvFile("time\n").error() == "' contains no arrivals");
   CHECK(!read_trace("nowhere.csv", "."));

@@ -57,15 +57,27 @@ TEST_CASE("a duration that is none says what was expected, what was found and wh
   CHECK(
       error_of(read_duration("5MS")) ==
       "expected a duration such as 150ms, found '5MS' ('MS' is not one of ns, us, ms, s, min, h; did you mean 'ms'?)");
-  CHECK(error_of(read_duration("1e3ms")) == "expected a duration such as 150ms, found '1e3ms' (no exponents)");
-  CHECK(error_of(read_duration("+5ms")) == "expected a duration such as 150ms, found '+5ms' (no leading +)");
-  CHECK(error_of(read_duration("5 ms")) == "expected a duration such as 150ms, found '5 ms' (no spaces)");
+  CHECK(error_of(read_duration("1.5m")) ==
+        "expected a duration such as 150ms, found '1.5m' ('m' is ambiguous: write 'min' for minutes or 'ms' for "
+        "milliseconds)");
   CHECK(error_of(read_duration("")) == "expected a duration such as 150ms, found '' (it is empty)");
 }
 
+TEST_CASE("a number may have an exponent, a sign, a bare decimal point and a space before its unit") {
+  for (const char* text :
+       {"5e2ms", "5E-1s", "+500ms", ".5s", "500.ms", "500 ms", "500\u00A0ms", "500000µs", "0.0005e+3 s"})
+    CHECK(read_duration(text) == 500_ms);
+  CHECK(read_integer("1.2e3") == 1200);
+  CHECK(read_integer("2.0") == 2);
+  CHECK(read_number("0e999999999999") == 0.0);
+  for (const char* text : {"1e19", "1e-1", "1e999999999999", "1e-999999999999", "1.000", "1,000", "1 000", "1e"})
+    CHECK_FALSE(read_integer(text).has_value());
+  CHECK(in_prose("mean=5e-3s") == "mean=5e-3 s");
+}
+
 TEST_CASE("what only looks like a number is refused") {
-  for (const char* text : {"inf", "nan", "infs", "-inf", ".5s", "5.s", "1.2.3s", "0x10s", "--5s", "-", "-s", "1,5s",
-                           "1_000ms", "five", "5ms ", " 5ms", "1e-3s", "5\nms"}) {
+  for (const char* text : {"inf", "nan", "infs", "-inf", "1.2.3s", "0x10s", "--5s", "-", "-s", "1,5s", "1_000ms",
+                           "five", "5ms ", " 5ms", "5\nms"}) {
     INFO(text);
     CHECK_FALSE(read_duration(text).has_value());
     CHECK_FALSE(read_number(text).has_value());
@@ -126,7 +138,7 @@ TEST_CASE("whole numbers are read over the whole 64-bit range") {
   CHECK(read_integer("9223372036854775807") == std::numeric_limits<std::int64_t>::max());
   CHECK(error_of(read_integer("9223372036854775808")) ==
         "expected a whole number such as 5, found '9223372036854775808' (it is too large)");
-  CHECK(error_of(read_integer("2.0")) == "expected a whole number such as 5, found '2.0' (it has a fraction)");
+  CHECK(error_of(read_integer("2.5")) == "expected a whole number such as 5, found '2.5' (it has a fraction)");
   CHECK(error_of(read_integer("5ms")) == "expected a whole number such as 5, found '5ms' ('ms' follows the number)");
   holds([](std::int64_t value) { RC_ASSERT(read_integer(std::to_string(value)) == value); });
 }
@@ -170,8 +182,7 @@ TEST_CASE("sizes are whole bytes") {
   CHECK(error_of(read_size("1.5B")) ==
         "expected a size such as 16KiB, found '1.5B' (it is not a whole number of bytes)");
   CHECK(error_of(read_size("16KB")) ==
-        "expected a size such as 16KiB, found '16KB' ('KB' is not one of B, kB, MB, GB, KiB, MiB, GiB; did you mean "
-        "'kB'?)");
+        "expected a size such as 16KiB, found '16KB' ('KB' is ambiguous: write 'kB' for 1000 bytes or 'KiB' for 1024)");
   CHECK_FALSE(read_size("9000000000GiB").has_value());
   CHECK_FALSE(read_size("-1B").has_value());
 }
@@ -182,8 +193,11 @@ TEST_CASE("bandwidths are bytes per second, from bits or from bytes") {
   CHECK(read_bandwidth("1.5MB/s") == 1.5e6);
   CHECK(read_bandwidth("1MiB/s") == 1048576.0);
   CHECK_FALSE(read_bandwidth("10Gbit").has_value());
-  // Mbps is near to MB/s in letters, and eight times off in meaning.
-  CHECK(error_of(read_bandwidth("10Mbps")).find("did you mean") == std::string::npos);
+  CHECK(read_bandwidth("8Mbps") == 1e6);
+  CHECK(read_bandwidth("8Mb/s") == 1e6);
+  CHECK(read_bandwidth("8MBps") == 8e6);
+  // mbps is near to MB/s in letters, and may be eight times off in meaning.
+  CHECK(error_of(read_bandwidth("10mbps")).find("did you mean") == std::string::npos);
 }
 
 TEST_CASE("a name is small letters, digits and dashes, and no instance") {
@@ -201,7 +215,8 @@ TEST_CASE("a name is small letters, digits and dashes, and no instance") {
 TEST_CASE("booleans are the two words and nothing else") {
   CHECK(read_boolean("true") == true);
   CHECK(read_boolean("false") == false);
-  for (const char* text : {"yes", "True", "1", "on", ""}) CHECK_FALSE(read_boolean(text).has_value());
+  CHECK(read_boolean("False") == false);
+  for (const char* text : {"yes", "tRue", "1", "on", ""}) CHECK_FALSE(read_boolean(text).has_value());
 }
 
 TEST_CASE("an error shows what cannot be printed as numbers, and no more than a line of it") {

@@ -30,6 +30,8 @@ const std::string kPair =
     "<link id=\"l\" bandwidth=\"1MBps\" latency=\"1ms\"/>\n";
 const std::string kRoute = "<route src=\"a\" dst=\"b\"><link_ctn id=\"l\"/></route>\n";
 
+const std::string kNoPlatform = "; expected a SimGrid platform in XML, with nothing but comments before <platform>";
+
 std::string zone(const std::string& inside, const std::string& routing = "Full") {
   return "<zone id=\"z\" routing=\"" + routing + "\">" + inside + "</zone>";
 }
@@ -61,15 +63,16 @@ std::string error_in(const std::string& text) {
 }  // namespace
 
 TEST_CASE("a platform file that is no XML, or no platform, is refused with its line") {
-  CHECK(error_in("hello world\n") == "1: Unexpected character `h' in prolog.");
-  CHECK(error_in("") == "1: EOF in prolog.");
+  CHECK(error_in("hello world\n") == "1: Unexpected character `h' in prolog" + kNoPlatform);
+  CHECK(error_in("") == "1: the file has no <platform> element");
   CHECK(error_in(std::string("\x7f"
                              "ELF\0\1\2",
-                             7)) == "1: Unexpected character `?' in prolog.");
+                             7)) == "1: Unexpected character `?' in prolog" + kNoPlatform);
   CHECK(error_in(std::string(kHead) + "<platform version=\"4.1\">\n<zone id=\"z\" rou") ==
         "4: Bad attribute `rou' in `zone' element start tag; a zone has the attributes id and routing");
   CHECK(error_in(platform_text("<zone id=\"z\" routing=\"Full\">")) ==
-        "5: Unexpected end-tag `</platform>': `</zone>' expected.");
+        "5: Unexpected end-tag `</platform>': `</zone>' expected; a tag above is not closed; one without content ends "
+        "in />");
   CHECK(error_in(std::string(kHead) + "<platform version=\"3\">\n</platform>\n") ==
         "3: the platform's version is too old; expected version=\"4.1\" (simgrid_update_xml converts)");
   CHECK(error_in(std::string(kHead) + "<platform>\n</platform>\n") ==
@@ -93,18 +96,20 @@ TEST_CASE("what SimGrid's parser refuses is told with its line") {
         "pstate, availability_file, speed_file and state_file");
   CHECK(error_in(platform_text(zone("<host speed=\"1Gf\"/>"))) ==
         "4: Required attribute `id' not set for `host' element.");
-  CHECK(error_in(platform_text(zone(host("speed=\"1Gparsec\"")))) == "4: unknown unit: Gparsec");
+  CHECK(error_in(platform_text(zone(host("speed=\"1Gparsec\""))))
+            .starts_with("4: unknown unit: Gparsec; a speed is written as 1Gf"));
   CHECK(error_in(platform_text(zone(host("speed=\"1Gf\""), "Foo"))) ==
         "4: unknown routing; expected Full, Floyd, Dijkstra, DijkstraCache, Cluster, Vivaldi or None");
   CHECK(error_in(platform_text(zone("<storage_type id=\"t\" size=\"1GiB\"/>"))) ==
         "4: <storage_type> tag was removed in SimGrid v3.27. Please stop using it now.");
-  CHECK(error_in(platform_text("<config><prop id=\"nosuch\" value=\"1\"/></config>")) == "4: Bad config key: nosuch");
+  CHECK(error_in(platform_text("<config><prop id=\"nosuch\" value=\"1\"/></config>")) ==
+        "4: Bad config key: nosuch; SimGrid has no such setting: remove this <prop>");
   CHECK(error_in(platform_text("<cluster id=\"c\" prefix=\"c\" suffix=\"\" radical=\"x-y\" speed=\"1Gf\" bw=\"1MBps\" "
                                "lat=\"1ms\"/>")) == "4: x is not an int");
   CHECK(error_in(platform_text("<cluster id=\"c\" prefix=\"c\" suffix=\"\" radical=\"0-99999999999\" speed=\"1Gf\" "
                                "bw=\"1MBps\" lat=\"1ms\"/>")) == "4: expected a whole number of at most nine digits");
   CHECK(error_in(platform_text(kPair + kRoute + "</zone><actor host=\"a\" function=\"f\"/>")) ==
-        "8: Error while creating an actor from the XML file: Function 'f' not registered");
+        "8: <actor> belongs to a SimGrid deployment: remove it; the scenario places the nodes");
 }
 
 TEST_CASE("things of one name, and names of nothing, are refused with their line") {
@@ -137,7 +142,7 @@ TEST_CASE("a profile that is missing or wrong is refused with the line that name
 TEST_CASE("figures that SimGrid takes in silence though no run can use them are refused") {
   CHECK(error_in(platform_text(zone(host("speed=\"-1Gf\"")))) ==
         " host 'a': its speed must be above 0, found -1000000000");
-  CHECK(error_in(platform_text(zone(host("speed=\"0f\"")))) == " host 'a': its speed must be above 0, found 0");
+  CHECK(error_in(platform_text(zone(host("speed=\"0f\"")))) == " the platform has no host with a speed above 0");
   CHECK(error_in(platform_text(link("bandwidth=\"0Bps\" latency=\"1ms\""))) ==
         " link 'l': its bandwidth must be above 0, found 0");
   CHECK(error_in(platform_text(link("bandwidth=\"-5Bps\" latency=\"1ms\""))) ==
@@ -231,7 +236,7 @@ TEST_CASE("a path is told as it was given") {
     REQUIRE(chdir(folder.file("").c_str()) == 0);
     const auto probed = Platform::probe(from_file("p.xml"));
     REQUIRE(!probed);
-    REQUIRE(probed.error() == "p.xml:1: Unexpected character `h' in prolog.");
+    REQUIRE(probed.error() == "p.xml:1: Unexpected character `h' in prolog" + kNoPlatform);
   });
 }
 

@@ -1,0 +1,42 @@
+"""Every command refuses a scenario whose totals exceed a limit, and none cuts it short."""
+import unittest
+
+from input_case import QUEUE, InputCase, changed
+
+
+def groups(number, count):
+    return QUEUE + "".join(f"  g{i}: {{ kind: service, count: {count} }}\n" for i in range(number))
+
+
+def nemesis(rate, run_for="1h"):
+    return (changed(QUEUE, "run_for: 4s", f"run_for: {run_for}")
+            + f"nemesis: {{ of: server, during: 0s..1h, rate: {rate} }}\n")
+
+
+class Totals(InputCase):
+    def test_every_command_refuses(self):
+        zones = "network:\n  zones:\n" + "".join(f"    z{i}: {{ hosts: 100000 }}\n" for i in range(6))
+        for scenario, cause in [
+            (groups(100, 100000), "the scenario has 10000002 nodes in total; the limit is 200000"),
+            (groups(1999, 1), "2001 groups in total; the limit is 2000"),
+            (QUEUE + zones, "600000 hosts in total; the limit is 200000"),
+            (nemesis("1000/s"), "would draw about 3600000 faults (1000/s for 3600s); the limit is 100000"),
+            (changed(nemesis("10/s"), "workers: 2", "count: 1000"), "the limit is 10000 for 1000 target nodes"),
+            (QUEUE + "faults: [{ every: 1ns, for: 1ns, pause: server }]", "4000000000 times; the limit is 10000000"),
+        ]:
+            for command in ("validate", "describe", "run", "batch"):
+                with self.subTest(cause=cause, command=command):
+                    self.assert_refused(scenario, cause, command=command)
+
+    def test_an_override_counts(self):
+        self.assert_refused(groups(1, 100000), "--set: error: the scenario has 200001 nodes",
+                            "--set", "system.user.count=100000", command="run")
+
+    def test_only_the_time_of_the_run_counts(self):
+        done = self.orrery("describe", self.write("s.yaml", nemesis("1000/s", "1s")), "--seed", "1")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertAlmostEqual(done.stdout.count("  nemesis-"), 1000, delta=150)
+
+
+if __name__ == "__main__":
+    unittest.main()
