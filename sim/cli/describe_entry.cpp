@@ -149,7 +149,8 @@ void describe_run_file(const reference::Entry& entry) {
   print_heading(entry, "the SQLite database that `orrery run --trace FILE` writes for one run");
   print_paragraph(
       "The window, the commands `log`, `why`, `state`, `diff` and `export`, and any SQLite client (sqlite3 run.orrery) "
-      "can read the file, even while it is being written. Times are in nanoseconds since the start of the run unless a "
+      "can read the file, even while it is being written (on the same machine). Times are in nanoseconds since the "
+      "start of the run unless a "
       "column specifies another unit.");
   for (const run_file::Table& table : run_file::tables())
     print(fmt::format("\n{}: {}\n{}\n", table.name, table.help, table.columns));

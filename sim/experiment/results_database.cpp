@@ -131,9 +131,9 @@ void check_contents(Database& database, std::int64_t format) {
     if (database.number(fmt::format("SELECT 1 FROM {}", rows)) != 0) throw SqliteError::damage(problem);
 }
 
-void migrate_from_format_1(Database& database) {
+void migrate_from_format_1(Database& database, const fs::path& folder) {
   database.execute(fmt::format("BEGIN; PRAGMA user_version = {};{}", kVersion, kFormat2Schema));
-  infer_batch(database);
+  infer_batch(database, folder);
   database.execute("COMMIT");
 }
 
@@ -150,7 +150,7 @@ Database open_existing(const fs::path& results) {
 
 }  // namespace
 
-void prepare_results(Database& database) {
+void prepare_results(Database& database, const fs::path& folder) {
   if (database.number("PRAGMA application_id") == 0 && database.number("SELECT count(*) FROM sqlite_master") == 0) {
     database.execute(fmt::format("BEGIN; PRAGMA application_id = {}; PRAGMA user_version = {};{}{}COMMIT;",
                                  kApplicationId, kVersion, kFormat1Schema, kFormat2Schema));
@@ -158,7 +158,7 @@ void prepare_results(Database& database) {
   }
   const std::int64_t format = check_format(database);
   check_contents(database, format);
-  if (format == 1) migrate_from_format_1(database);
+  if (format == 1) migrate_from_format_1(database, folder);
 }
 
 ResultsReader::ResultsReader(const fs::path& results) : database(open_existing(results)) {
@@ -169,7 +169,7 @@ ResultsReader::ResultsReader(const fs::path& results) : database(open_existing(r
   if (!copy) throw SqliteError(copy.error(), 0);
   copy_database(database, *copy);
   database = Database(*copy, Database::Mode::create);
-  migrate_from_format_1(database);
+  migrate_from_format_1(database, results_file(results).parent_path());
 }
 
 void copy_database(const Database& from, const fs::path& to) {

@@ -19,7 +19,7 @@ inline constexpr std::int32_t kVersion = 2;
 inline constexpr std::string_view kResultsFile = "results.sqlite";
 
 // Creates the schema in an empty database; checks and migrates any other.
-void prepare_results(Database& database);
+void prepare_results(Database& database, const std::filesystem::path& folder);
 
 // A checked database in the current format. The file is not changed: an older format is migrated in a copy.
 struct ResultsReader {

@@ -97,6 +97,7 @@ class SlurmLauncher {
         array_.tell(fmt::format("note: Slurm's MaxArraySize allows {} in an array", count_text(limit, "task")));
       tasks_ = std::min(tasks_, limit);
     }
+    if (is_interrupted()) return {};
     const auto job = SlurmJob::create(work_, experiment_, runs);
     if (!job) return tl::unexpected(job.error());
     for (;;) {

@@ -51,7 +51,7 @@ struct ToolOutput {
 
 // `keeps_waiting` is asked with the output so far, ten times a second; the tool is killed when it returns false.
 ToolOutput run_tool(const std::vector<std::string>& words,
-                    const std::function<bool(const std::string&)>& keeps_waiting = {}) {
+                    const std::function<bool(const std::string&)>& keeps_waiting) {
   std::array<int, 2> pipe{};
   if (::pipe2(pipe.data(), O_CLOEXEC) != 0) return {fmt::format("cannot create a pipe: {}", std::strerror(errno))};
   const pid_t child = ::fork();
@@ -67,7 +67,7 @@ ToolOutput run_tool(const std::vector<std::string>& words,
       if (count > 0) output.text.append(block.data(), static_cast<std::size_t>(count));
       is_open = count > 0 || (count < 0 && errno == EINTR);
     }
-    if (keeps_waiting && !keeps_waiting(output.text) && is_open) {
+    if (!keeps_waiting(output.text) && is_open) {
       ::kill(-child, SIGKILL);
       break;
     }
@@ -78,6 +78,12 @@ ToolOutput run_tool(const std::vector<std::string>& words,
   }
   output.has_succeeded = status == 0;
   return output;
+}
+
+// Gives up after half a minute: the tools retry for long if the controller is down.
+ToolOutput run_briefly(const std::vector<std::string>& words) {
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(30);
+  return run_tool(words, [&](const std::string&) { return std::chrono::steady_clock::now() < deadline; });
 }
 
 // The lines "17" or "17;cluster" that are complete.
@@ -155,19 +161,19 @@ Submitted submit_array(const ArrayRequest& request, const std::function<void(con
 }
 
 std::vector<std::string> queued_jobs(const std::string& name) {
-  const ToolOutput output = run_tool({"squeue", "--noheader", "--name=" + name, "--format=%F"});
+  const ToolOutput output = run_briefly({"squeue", "--noheader", "--name=" + name, "--format=%F"});
   return output.has_succeeded ? job_ids(output.text) : std::vector<std::string>();
 }
 
 bool cancel_jobs(const std::vector<std::string>& ids) {
   std::vector<std::string> words{"scancel"};
   words.insert(words.end(), ids.begin(), ids.end());
-  return run_tool(words).has_succeeded;
+  return run_briefly(words).has_succeeded;
 }
 
 std::size_t max_array_tasks() {
   constexpr std::size_t kDefaultArraySize = 1001;
-  const std::string config = run_tool({"scontrol", "show", "config"}).text;
+  const std::string config = run_briefly({"scontrol", "show", "config"}).text;
   // The highest index is MaxArraySize - 1. If arrays are disabled, sbatch says so.
   const std::size_t size = std::max<std::size_t>(configured_number(config, "MaxArraySize").value_or(kDefaultArraySize), 2);
   return std::clamp<std::size_t>(configured_number(config, "max_array_tasks").value_or(size), 1, size - 1);

@@ -65,7 +65,7 @@ class Store::Impl {
         database_(std::in_place, path_, Database::Mode::create),
         invocation_(std::move(invocation)),
         keys_(level_keys(experiment)) {
-    prepare_results(database());
+    prepare_results(database(), folder);
     // A write-ahead log needs memory that all readers share, which machines of a cluster do not have.
     database().execute(
         fmt::format("PRAGMA journal_mode = {}; PRAGMA synchronous = NORMAL", is_on_network(folder) ? "DELETE" : "WAL"));

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "experiment/digest.h"
 #include "experiment/experiment_json.h"
 #include "experiment/stored_levels.h"
 
@@ -13,6 +14,7 @@ namespace orrery::experiment {
 
 namespace {
 
+// The latest first.
 std::vector<std::pair<std::int64_t, std::string>> level_names(const Database& database) {
   std::vector<std::pair<std::int64_t, std::string>> names;
   for (Statement rows(database, "SELECT level, name FROM levels ORDER BY level DESC"); rows.step();)
@@ -51,15 +53,26 @@ std::vector<Measure> stored_measures(const Database& database, std::int64_t leve
   return measures;
 }
 
-std::vector<SeedRange> stored_seeds(const Database& database) {
-  std::vector<SeedRange> seeds;
-  Statement rows(database, "SELECT DISTINCT seed FROM runs ORDER BY seed < 0, seed LIMIT ?");
-  rows.bind(1, static_cast<std::int64_t>(kMaxSeeds));
-  while (rows.step()) {
-    const auto seed = static_cast<std::uint64_t>(rows.number(0));
-    seeds.push_back({seed, seed});
+struct RunSet {
+  std::set<std::int64_t> levels;
+  std::set<std::uint64_t> seeds;
+};
+
+// The runs whose fingerprint is in the table; all runs if there are none.
+RunSet listed_runs(const Database& database, std::string_view table) {
+  constexpr std::size_t kFingerprintDigits = 32;
+  std::set<std::string_view> fields;
+  for (std::size_t begin = 0, end = 0; begin < table.size(); begin = end + 1) {
+    end = std::min(table.find_first_of(",\n", begin), table.size());
+    if (end - begin == kFingerprintDigits) fields.insert(table.substr(begin, kFingerprintDigits));
   }
-  return seeds;
+  RunSet listed, all;
+  for (Statement rows(database, "SELECT level, seed, fingerprint FROM runs"); rows.step();) {
+    RunSet& runs = fields.contains(rows.text(2)) ? listed : all;
+    runs.levels.insert(rows.number(0));
+    if (runs.seeds.size() < kMaxSeeds) runs.seeds.insert(static_cast<std::uint64_t>(rows.number(1)));
+  }
+  return listed.levels.empty() ? all : listed;
 }
 
 }  // namespace
@@ -99,18 +112,22 @@ std::optional<StoredBatch> read_batch(Database& database) {
   return batch;
 }
 
-void infer_batch(Database& database) {
-  rename_levels(database, {});
+void infer_batch(Database& database, const std::filesystem::path& folder) {
+  const RunSet runs = listed_runs(database, file_content(folder / "runs.csv").value_or(""));
   Experiment experiment;
   std::vector<std::int64_t> levels;
-  for (Statement rows(database, "SELECT level, name FROM levels ORDER BY level"); rows.step();) {
-    const std::string name(rows.text(1));
-    if (name.ends_with(suffixed_name("", rows.number(0)))) continue;
-    levels.push_back(rows.number(0));
+  std::set<std::string> names;
+  for (const auto& [level, name] : level_names(database)) {
+    if (!runs.levels.contains(level) || !names.insert(name).second) continue;
+    levels.push_back(level);
     experiment.levels.push_back({name, {name}, {}});
   }
-  const std::vector<SeedRange> seeds = stored_seeds(database);
-  if (levels.empty() || seeds.empty()) return;
+  if (levels.empty()) return;
+  std::ranges::reverse(levels);
+  std::ranges::reverse(experiment.levels);
+  std::vector<SeedRange> seeds;
+  seeds.reserve(runs.seeds.size());
+  for (const std::uint64_t seed : runs.seeds) seeds.push_back({seed, seed});
   experiment.seeds = Seeds(seeds);
   experiment.measures = stored_measures(database, levels.back());
   if (experiment.measures.empty()) throw SqliteError::damage("the runs have no measures");

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <filesystem>
 #include <optional>
 #include <string>
 #include <vector>
@@ -31,8 +32,9 @@ void write_batch(Database& database, const Experiment& experiment, const std::ve
                  const Invocation& invocation, bool is_reported);
 // Nothing if no batch was stored.
 std::optional<StoredBatch> read_batch(Database& database);
-// Format 1 has no record of a batch. Takes the latest level of each name, at every stored seed.
-void infer_batch(Database& database);
+// Format 1 has no record of a batch. Takes the levels and seeds of the runs in the folder's runs.csv or, without that,
+// of all runs; of two levels with one name, the later.
+void infer_batch(Database& database, const std::filesystem::path& folder);
 
 // The name of a level whose own name another level has.
 std::string suffixed_name(const std::string& name, std::int64_t level);

@@ -72,7 +72,6 @@ tl::expected<void, std::string> save_results(const fs::path& results, const fs::
   if (fs::exists(folder / kResultsFile, error))
     return tl::unexpected(fmt::format("{} already holds results; choose another folder", folder.string()));
   const Experiment& experiment = stored->experiment;
-  // A report without a command could not be recognised as Orrery's by its page alone.
   const std::string command =
       stored->command.empty() ? "orrery batch " + shell_word(experiment.levels.front().scenario.name) : stored->command;
   if (auto written = write_report(folder, experiment, summarise(experiment, stored->store), stored->store, command);

@@ -74,35 +74,6 @@ TEST_CASE("with --json a batch tells every run once, those of earlier batches to
                                          "75ms..150ms2", "75ms..150ms3"});
 }
 
-// The real one is tried by the target slurm_trial.
-TEST_CASE("what a task of Slurm's has lost is submitted again, and the results have the bytes of a batch without it") {
-  const TemporaryFolder directory;
-  const std::string here = directory.file("here"), there = directory.file("it's there"), bin = directory.file("bin");
-  std::filesystem::create_directory(bin);
-  std::ofstream(bin + "/sbatch") << R"(#!/bin/sh
-# Runs the tasks of an array one after the other, but for the second one of the first array.
-for word; do
-  case $word in --array=*) tasks=${word#*=} ;; esac
-  script=$word
-done
-echo 17
-for task in $(echo "$tasks" | tr , ' '); do
-  if [ "$task" = 2 ] && [ ! -e "$0.lost" ]; then touch "$0.lost"; continue; fi
-  SLURM_ARRAY_TASK_ID=$task sh "$script" >/dev/null
-done
-)";
-  std::filesystem::permissions(bin + "/sbatch", std::filesystem::perms::owner_all);
-  REQUIRE(elections(here, {"--seeds", "1..5", "--quiet"}).exit_code == 0);
-  const Outcome gathered = elections(there, {"--seeds", "1..5", "--quiet", "--launcher", "slurm", "--jobs", "3"},
-                                     {{"PATH", bin + ":" + std::getenv("PATH")}});
-  CHECK(gathered.exit_code == 0);
-  CHECK(gathered.err ==
-        "orrery batch: 10 runs in 3 tasks submitted to Slurm\n"
-        "orrery batch: 3 runs in 1 task submitted again\n");
-  CHECK(content_of(there + "/results.sqlite") == content_of(here + "/results.sqlite"));
-  CHECK_FALSE(std::filesystem::exists(there + "/parts"));
-}
-
 TEST_CASE("what a batch cannot do is said in a line") {
   const TemporaryFolder directory;
   const std::string out = directory.file("results");

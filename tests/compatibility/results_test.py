@@ -1,4 +1,4 @@
-"""A results database written by a released version can be resumed, merged and rerun."""
+"""A results database written by a released version is migrated whole, and its runs are not pooled with new ones."""
 import unittest
 
 from harness import ProgramTest
@@ -23,25 +23,44 @@ class Results(ProgramTest):
     def reworded(self):
         return self.text.replace("title: The leader crashes", "# Comment\ntitle: Failover\nterms: [quorum]")
 
-    def test_resuming_after_a_change_of_prose_runs_only_new_seeds(self):
-        self.assertNotEqual(self.reworded(), self.text)
-        self.assertIn("f0f4e28", self.batch(self.reworded(), "--seeds", "1..6", "--out", "old").stderr)
-        self.assertEqual(self.sql(OLD, "SELECT * FROM versions"), [(1, 6, self.version()), (2, 6, self.version())])
-        self.assertCountEqual(self.sql(OLD, "SELECT * FROM results WHERE seed < 6"), self.stored)
-        self.assertEqual(len(self.csv("old/runs.csv")), 12)
+    def released_rows(self):
+        return [self.sql(OLD, f"SELECT * FROM {rows}") for rows in (
+            "scenarios WHERE scenario = 1", "measures", "settings WHERE level < 3", "runs WHERE level < 3",
+            "figures WHERE level < 3")]
 
-    def test_merging_keeps_the_version_of_each_run(self):
+    def test_a_batch_migrates_the_database_and_repeats_the_runs_of_the_release(self):
+        before = self.released_rows()
+        self.assertRegex(self.batch(self.text, "--seeds", "1..2", "--out", "old").stderr, "not reused.*f0f4e28")
+        self.assertEqual(self.sql(OLD, "PRAGMA user_version"), [(2,)])
+        self.assertEqual(self.released_rows(), before)
+        self.assertCountEqual(self.sql(OLD, "SELECT * FROM results WHERE level LIKE '% (#_)'"),
+                              [(f"{level} (#{1 if level == '3' else 2})", *rest) for level, *rest in self.stored])
+        self.assertEqual(self.sql(OLD, "SELECT version FROM versions"), [(self.version(),)] * 4)
+        self.assertEqual(len(self.csv("old/runs.csv")), 4)
+        self.assertIn("0.1.0 (f0f4e28)", self.orrery("rerun", "old", "--level", "3 (#1)", codes=(1,)).stderr)
+
+    def test_merging_names_the_version_of_a_released_part_and_leaves_it_unchanged(self):
         before = (self.folder / OLD).read_bytes()
-        self.batch(self.reworded(), "--seeds", "6..6", "--out", "part")
-        self.batch(self.reworded(), "--seeds", "1..6", "--out", "new", "--merge", "old", "--merge", "part")
-        self.assertCountEqual(self.sql("new/results.sqlite", "SELECT * FROM results WHERE seed < 6"), self.stored)
-        self.assertEqual(self.sql("new/results.sqlite", "SELECT seed FROM versions"), [(6,), (6,)])
+        self.assertRegex(self.batch(self.text, "--seeds", "1..1", "--out", "new", "--merge", "old").stderr,
+                         "took 0 runs from old; 10 not usable.*f0f4e28")
         self.assertEqual((self.folder / OLD).read_bytes(), before)
 
-    def test_runs_are_not_reused_after_a_change_of_settings_or_expectations(self):
+    def test_runs_are_reused_after_a_change_of_prose_but_not_of_settings_or_expectations(self):
+        self.assertNotEqual(self.reworded(), self.text)
+        for text in (self.text, self.reworded()):
+            self.batch(text, "--seeds=1..1", "--out=old")
+        self.assertEqual(self.sql(OLD, "SELECT count(*) FROM runs"), [(12,)])
         for old, new in (("run_for: 10s", "run_for: 11s"), ("expect:\n", "expect:\n  - { invariants: all }\n")):
-            self.assertIn("not reused", self.batch(self.text.replace(old, new), "--seeds=1..1", "--out=old").stderr)
-        self.assertEqual(self.sql(OLD, "SELECT count(*) FROM runs"), [(14,)])
+            self.assertIn("have changed", self.batch(self.text.replace(old, new), "--seeds=1..1", "--out=old").stderr)
+        self.assertEqual(self.sql(OLD, "SELECT count(*) FROM runs"), [(16,)])
+
+    def test_rerun_takes_the_released_level_that_the_report_lists(self):
+        self.sql(OLD, "UPDATE levels SET name = 'same'")
+        for level, count in ((1, 3), (2, 5)):
+            (fingerprint,), = self.sql(OLD, f"SELECT fingerprint FROM runs WHERE level = {level} AND seed = 1")
+            self.write("old/runs.csv", f"level,seed,outcome,fingerprint\nsame,1,held,{fingerprint}\n")
+            self.assertIn(f"count={count}", self.orrery("rerun", "old", "-q", codes=(0, 1)).stdout)
+        self.assertEqual(self.sql(OLD, "PRAGMA user_version"), [(1,)])
 
     def test_rerun_of_a_released_run_reports_the_corrected_model(self):
         """The crashed leader resets its connections when it restarts; it did not in the release."""
@@ -58,8 +77,8 @@ class Results(ProgramTest):
         self.batch(self.text, "--seeds", "6..6", "--out", "old")
         self.sql(OLD, "UPDATE runs SET fingerprint = 'different'")
         self.sql(OLD, "UPDATE versions SET version = '0.1.5 (1234567)'")
-        for seed, version in ((1, "0.1.0 (f0f4e28)"), (6, "0.1.5 (1234567)")):
-            error = self.orrery("rerun", "old", "--level", 3, "--seed", seed, codes=(1,)).stderr
+        for level, seed, version in (("3 (#1)", 1, "0.1.0 (f0f4e28)"), (3, 6, "0.1.5 (1234567)")):
+            error = self.orrery("rerun", "old", "--level", level, "--seed", seed, codes=(1,)).stderr
             self.assertIn(version, error)
             self.assertIn(self.version(), error)
 
