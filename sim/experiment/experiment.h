@@ -84,6 +84,7 @@ struct Experiment {
   std::vector<Dimension> factors = {};
   std::vector<TimeSeries> series = {};
   std::vector<std::string> notes = {};  // what the user may not expect about this plan, one line each
+  std::string recorded_by = {};         // of reopened results: the version of Orrery that made their runs
 
   // Number of measures that are not windows of a time series.
   std::size_t scalar_measures() const { return series.empty() ? measures.size() : series.front().first; }

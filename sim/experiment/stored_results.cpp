@@ -37,6 +37,27 @@ std::vector<std::string> asked_figures(const std::vector<Measure>& measures) {
   return figures;
 }
 
+tl::expected<void, std::string> load_levels(const Database& database, StoredBatch& batch, ScratchFolder& copies) {
+  const std::vector<std::string> figures = asked_figures(batch.experiment.measures);
+  std::map<std::pair<std::string, std::string>, ParsedScenario> parsed;  // by name and text
+  InputContents contents;
+  for (std::size_t i = 0; i < batch.levels.size(); ++i) {
+    Level& level = batch.experiment.levels[i];
+    const Scenario& stored = level.scenario;
+    level.inputs = read_inputs(database, batch.levels[i], contents);
+    const auto paths = write_inputs(level.inputs, copies);
+    if (!paths) return tl::unexpected(paths.error());
+    const auto [text, is_new] =
+        parsed.try_emplace({stored.name, stored.source}, ScenarioText{stored.source, stored.name, stored.name, {}});
+    if (is_new) text->second.ask_for(figures);
+    const InputHook redirection = redirect_inputs(*paths);
+    auto scenario = text->second.load({stored.variant, stored.overrides});
+    if (!scenario) return tl::unexpected(scenario.error().str());
+    level.scenario = *std::move(scenario);
+  }
+  return {};
+}
+
 tl::expected<std::int64_t, std::string> find_stored_level(Database& database, const std::string& name) {
   const StoredBatch batch = required_batch(database);
   const std::vector<Level>& levels = batch.experiment.levels;
@@ -57,6 +78,13 @@ tl::expected<std::int64_t, std::string> find_stored_level(Database& database, co
 tl::expected<StoredResults, std::string> open_results(const fs::path& results) try {
   ResultsReader reader(results);
   StoredBatch batch = required_batch(reader.database);
+  // The figures can be shown even if this version cannot load the scenario; only hints about its settings are lost.
+  static_cast<void>(load_levels(reader.database, batch, reader.scratch));
+  Statement run(reader.database, "SELECT level, seed FROM batch_levels JOIN runs USING (level) LIMIT 1");
+  if (run.step())
+    batch.experiment.recorded_by =
+        recorded_version(reader.database, run.number(0), static_cast<std::uint64_t>(run.number(1)));
+  run.reset();
   Store store(std::move(reader), batch);
   return StoredResults{std::move(batch.experiment), std::move(store), std::move(batch.invocation.command)};
 } catch (const SqliteError& error) {
@@ -91,23 +119,7 @@ tl::expected<void, std::string> save_results(const fs::path& results, const fs::
 tl::expected<Experiment, std::string> load_stored_experiment(const fs::path& results, ScratchFolder& copies) try {
   ResultsReader reader(results);
   StoredBatch batch = required_batch(reader.database);
-  const std::vector<std::string> figures = asked_figures(batch.experiment.measures);
-  std::map<std::pair<std::string, std::string>, ParsedScenario> parsed;  // by name and text
-  InputContents contents;
-  for (std::size_t i = 0; i < batch.levels.size(); ++i) {
-    Level& level = batch.experiment.levels[i];
-    const Scenario& stored = level.scenario;
-    level.inputs = read_inputs(reader.database, batch.levels[i], contents);
-    const auto paths = write_inputs(level.inputs, copies);
-    if (!paths) return tl::unexpected(paths.error());
-    const auto [text, is_new] =
-        parsed.try_emplace({stored.name, stored.source}, ScenarioText{stored.source, stored.name, stored.name, {}});
-    if (is_new) text->second.ask_for(figures);
-    const InputHook redirection = redirect_inputs(*paths);
-    auto scenario = text->second.load({stored.variant, stored.overrides});
-    if (!scenario) return tl::unexpected(scenario.error().str());
-    level.scenario = *std::move(scenario);
-  }
+  if (auto loaded = load_levels(reader.database, batch, copies); !loaded) return tl::unexpected(loaded.error());
   return std::move(batch.experiment);
 } catch (const SqliteError& error) {
   return tl::unexpected(results_error(results, error));
