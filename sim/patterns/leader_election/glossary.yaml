@@ -374,10 +374,10 @@
 - term: etcd
   type: product
   definition: >-
-    The Raft-based key-value store used by Kubernetes. Orrery models its elections, replication and reads, but not its
-    watch, lock or transaction APIs.
+    The Raft-based key-value store used by Kubernetes. Orrery models its replication, revisions, transactions, leases,
+    watches and election service, but not its locks or authentication.
   synonyms: [etcdctl]
-  see: [raft, leader-election/leader-crash]
+  see: [raft, leader-election/leader-crash, leader-election/config-change-partition]
 - term: Consul
   type: product
   definition: A service discovery system whose servers replicate their state with Raft.
@@ -442,12 +442,12 @@
   synonyms: [Multi-Paxos, EPaxos]
   see: [raft]
 - term: ZooKeeper
-  type: not-modelled
+  type: product
   definition: >-
-    A coordination service built on the Zab broadcast protocol. Raft similarly replicates a leader's log; znodes and
-    watches have no equivalent here.
+    A coordination service with a tree of znodes, sessions and one-shot watches. Orrery replicates it with Raft; its own
+    broadcast protocol, ZAB, is not modelled.
   synonyms: [Zab, znode, coordination service]
-  see: [raft]
+  see: [zookeeper, leader-election/config-change-partition]
 - term: Viewstamped Replication
   type: not-modelled
   definition: >-
