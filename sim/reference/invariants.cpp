@@ -14,6 +14,7 @@ std::vector<std::string> probe_values(const Parameter& setting, const ParameterV
     const std::vector<std::string_view> words = choice_words(setting);
     return {words.begin(), words.end()};
   }
+  if (setting.path == "election.coordinator") return {"something"};
   if (setting.type == ParameterType::text && setting.default_text == "none") return {"something"};
   const std::string minimum(setting.range.substr(0, setting.range.find("..")));
   if (setting.type == ParameterType::integer && defaults.has(setting.path))

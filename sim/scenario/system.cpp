@@ -8,6 +8,7 @@
 #include "core/value_text.h"
 #include "patterns/registry.h"
 #include "scenario/check_links.h"
+#include "scenario/configured_kind.h"
 #include "scenario/read_calls.h"
 #include "scenario/replica_sets.h"
 
@@ -141,7 +142,7 @@ class GroupReader {
   void read() {
     const std::size_t errors_before = load_.reporter.error_count();
     check_name();
-    const NodeKind* kind = find_kind();
+    const NodeKind* kind = configured_kind(find_kind(), entry_.value);
     out_.known.push_back({entry_.key, kind, quiet_count(entry_.value)});
     if (!entry_.value.is_map()) return;
     ReadGroup read{Group{}, entry_.key_place, {}, {}};

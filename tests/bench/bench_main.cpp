@@ -63,6 +63,12 @@ void fan_out_of(benchmark::State& state, std::string_view what, bool is_mqtt) {
 void fan_out(benchmark::State& state) { fan_out_of(state, "a message of an MQTT topic", true); }
 void hand_out(benchmark::State& state) { fan_out_of(state, "a message that is handed out", false); }
 
+void candidates(benchmark::State& state, const std::string& recipe) {
+  run_contest(state, {"a Record of ten candidates against one of a thousand, recipe " + recipe,
+                      [=] { return candidates_per_record(10, recipe); },
+                      [=] { return candidates_per_record(1000, recipe); }, 0.5});
+}
+
 void memory(benchmark::State& state) {
   constexpr std::uint32_t kNodes = 100'000;
   double bytes = 0;
@@ -205,6 +211,9 @@ BENCHMARK(replication)->UseManualTime()->Iterations(kRounds);
 BENCHMARK(many_groups)->UseManualTime()->Iterations(kRounds);
 BENCHMARK(fan_out)->Arg(100)->Arg(1'000)->Arg(10'000)->UseManualTime()->Iterations(3);
 BENCHMARK(hand_out)->Arg(100)->Arg(1'000)->Arg(10'000)->UseManualTime()->Iterations(3);
+BENCHMARK_CAPTURE(candidates, etcd, "etcd")->UseManualTime()->Iterations(3);
+BENCHMARK_CAPTURE(candidates, zookeeper, "zookeeper")->UseManualTime()->Iterations(3);
+BENCHMARK_CAPTURE(candidates, kubernetes, "kubernetes")->UseManualTime()->Iterations(3);
 BENCHMARK(memory)->UseManualTime()->Iterations(1);
 BENCHMARK(warm_fork)->UseManualTime()->Iterations(kBriefRounds);
 BENCHMARK(three_tiers)->UseManualTime()->Iterations(kRounds);

@@ -166,4 +166,21 @@ double fan_out_per_message(std::size_t subscribers, Duration run_for, bool is_mq
   return seconds_per_message_later([=](Duration length) { return fan_out(subscribers, length, is_mqtt); }, run_for);
 }
 
+double candidates_per_record(std::size_t candidates, const std::string& recipe) {
+  const std::size_t seconds = 120'000 / candidates;
+  const std::string text = fmt::format(
+      "orrery: 1\ntitle: Candidates\nrun_for: {}s\nsystem:\n"
+      "  coordinator: {{ kind: {}, count: 3, heartbeat: 500ms, election_timeout: 1s..2s }}\n"
+      "  worker: {{ kind: scheduled-job, count: {}, every: 10s,\n"
+      "            election: {{ coordinator: coordinator, recipe: {}, lease_duration: 6s }} }}\n"
+      "faults: [{{ every: 20s, crash: leader of worker, for: 10s }}]\nexpect: [{{ invariants: all }}]\n",
+      seconds, recipe == "zookeeper" ? "zookeeper" : "etcd", candidates, recipe);
+  const auto scenario = load_scenario_text({text, "candidates.yaml", "candidates", "", "."});
+  ORRERY_CHECK(scenario.has_value(), "a scenario of the benchmarks to be valid");
+  RunResult result;
+  const double took = seconds_of([&] { result = result_of(*scenario); });
+  ORRERY_CHECK(verdict_of(result) == Verdict::held, "a benchmark's run to hold");
+  return took / static_cast<double>(result.records);
+}
+
 }  // namespace orrery::bench

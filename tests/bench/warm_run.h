@@ -26,6 +26,9 @@ double many_groups_per_message(std::size_t groups, Duration run_for);
 // The same of one topic with so many subscribers, each of which gets every message and acknowledges it: of an MQTT
 // broker, or of a topic that hands messages out.
 double fan_out_per_message(std::size_t subscribers, Duration run_for, bool is_mqtt);
+// Seconds per Record of a run in which so many candidates start, queue, renew their leases, and replace crashed
+// leaders. Runs of any size have about the same number of renewals.
+double candidates_per_record(std::size_t candidates, const std::string& recipe);
 
 // A million keys on a thousand shards, of which so many are added while clients read and write.
 struct Resharding {

@@ -60,6 +60,9 @@ const Example& example_of(const NodeKind& kind) {
        {.companions = {"@-broker: { kind: broker, count: 2, replication_factor: 2, heartbeat: 200ms, session: 1s, "
                        "calls: { @: { timeout: 200ms, balance: leader } } }"},
         .is_driven = true}},
+      {"bully", {.settings = "count: 3"}},
+      {"ring", {.settings = "count: 3"}},
+      {"scheduled-job", {.settings = "every: 20ms, service_time: 1ms", .default_target = "service"}},
       {"quorum-store", {.settings = "count: 3"}},
       {"shard", {.settings = "count: 2, directory: @-directory", .companions = {directory}}},
       {"replica-shard", {.settings = "count: 6, directory: @-directory", .companions = {directory}}},

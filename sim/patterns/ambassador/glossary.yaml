@@ -329,10 +329,10 @@
     a delay instead.
   see: [hedged request]
 - term: Kubernetes
-  type: not-modelled
+  type: product
   definition: >-
-    A container orchestrator. Orrery does not model scheduling, but does model sidecars, health checks and Raft, which
-    Kubernetes uses through etcd.
+    A container orchestrator. Orrery does not model scheduling, but does model sidecars, health checks, etcd and the
+    lease election of its controllers.
   synonyms: [k8s]
   see: [sidecar, health check, etcd]
 - term: Dapr

@@ -52,6 +52,8 @@ PathHealth::PathHealth(const EventPath& path, const ParameterValues& consumer, c
     failover_ = kFailover;
     timeout_ = std::max(timeout_, kAdapterTimeout);
   }
+  if (const GroupSpec* coordinator = path.system->linked(consumer, "election.coordinator"))
+    nodes_.insert(coordinator->nodes.begin(), coordinator->nodes.end());
   // The broker at the end of a relay's path, and its controller.
   if (const GroupSpec* broker = path.system->linked(consumer, "publishes_to")) {
     nodes_.insert(broker->nodes.begin(), broker->nodes.end());
@@ -65,6 +67,7 @@ void PathHealth::add_delays(const ParameterValues& values) {
   for (const std::string_view path : {"poll", "linger", "time", "feed.delay", "initial_delay", "service_time",
                                       "disk.sync", "election_timeout", "projection.time"})
     delay_ += length_of(values, path);
+  if (values.has("election")) delay_ += values.duration("election.lease_duration");
 }
 
 void PathHealth::add_timeouts(const ParameterValues& values) {

@@ -14,6 +14,7 @@
 #include "patterns/publish_subscribe/cloud_pubsub/handout_messages.h"
 #include "patterns/publish_subscribe/kafka/broker_messages.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_messages.h"
+#include "services/election/elected_node.h"
 #include "services/protocol/health_probe.h"
 
 namespace orrery {
@@ -68,19 +69,20 @@ const std::vector<NodeKind>& kinds() {
        .is_read_replica = true,
        .main_settings = {"follows", "subscribes_to", "projection.time", "projection.checkpoint", "projection.gaps",
                          "projection.repeated"}},
-      {.name = "relay",
-       .pattern = "cqrs",
-       .help = "Publishes a store's changes to a topic. It either polls a table of unsent messages (transactional "
-               "outbox) or reads the store's log (change data capture)",
-       .parameters = &Relay::parameters(),
-       .uses = {.service_time = true, .disk = true},
-       .events = Relay::events,
-       .messages = with_adapter_messages<TakeUnsent, MarkSent, ConfirmRead, pubsub::Produce>(),
-       .make = Relay::make,
-       .make_checkers = relay_checkers,
-       .contradiction = Relay::contradiction,
-       .misfit = Relay::misfit,
-       .main_settings = {"follows", "publishes_to", "reads", "shares", "poll", "save_every"}},
+      with_election(
+          {.name = "relay",
+           .pattern = "cqrs",
+           .help = "Publishes a store's changes to a topic. It either polls a table of unsent messages (transactional "
+                   "outbox) or reads the store's log (change data capture)",
+           .parameters = &Relay::parameters(),
+           .uses = {.service_time = true, .disk = true},
+           .events = Relay::events,
+           .messages = with_adapter_messages<TakeUnsent, MarkSent, ConfirmRead, pubsub::Produce>(),
+           .make = Relay::make,
+           .make_checkers = relay_checkers,
+           .contradiction = Relay::contradiction,
+           .misfit = Relay::misfit,
+           .main_settings = {"follows", "publishes_to", "reads", "shares", "poll", "save_every"}}),
       {.name = "query-router",
        .pattern = "cqrs",
        .help = "Sends commands (writes) to the write model and queries (reads) to read models. If a read model is out "

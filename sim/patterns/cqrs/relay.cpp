@@ -81,6 +81,8 @@ const std::vector<DomainEvent> Relay::events{kRelayBegan,      kRelayed,        
                                              client::kRetried, client::kGaveUp, pubsub::kMessageConfirmed};
 
 std::string Relay::contradiction(const ParameterValues& values) {
+  if (values.has("election") && values.has("confirm_every"))
+    return "confirm_every cannot be combined with election: the store could delete entries that the next leader needs";
   if (values.word("reads") == "capture" && values.word("shares") == "messages")
     return "shares: messages requires reads: outbox; with reads: capture, use entities or nothing";
   return {};
@@ -96,6 +98,11 @@ std::string Relay::misfit(const GroupSpec& group) {
     return "follows: the source group has no outbox to relay; set its `feed.outbox` to true";
   if (std::ranges::count(EventPath(values, group.nodes.size()).carriers, &group) > 0)
     return "publishes_to: the relay would read its own messages again; publish to another topic";
+  if (values.has("election") && is_set("shares"))
+    return "shares: with an election, one relay does all the work; remove the setting";
+  if (values.has("election") && !can_replay(source))
+    return fmt::format("election: '{}' delivers each message to one relay and cannot replay it to a successor",
+                       source.name);
   if (has_outbox_table(source)) return {};
   if (values.word("reads") == "outbox") return fmt::format("reads: '{}' has no outbox table; use capture", source.name);
   if (values.word("shares") == "messages")
@@ -117,7 +124,7 @@ Relay::Relay(const ParameterValues& values)
 void Relay::on_start(Context& ctx) {
   const std::size_t instances = ctx.peers().size();
   source_ = source_of_instance(values_, instances, ctx.position());
-  if (values_.word("shares") == "entities")
+  if (values_.word("shares") == "entities" && candidate() == nullptr)
     keys_ = {static_cast<std::int64_t>(instances), static_cast<std::int64_t>(ctx.position())};
   const std::size_t logs = has_independent_instances(*source_) ? source_->nodes.size() : 1;
   for (const NodeId node : std::span(source_->nodes).first(logs))
@@ -126,9 +133,29 @@ void Relay::on_start(Context& ctx) {
   path.record_origins(ctx);
   carries_messages_ = path.has_publishers;
   start_writer(ctx);
+  if (const auto* positions = ctx.storage().read<Positions>(kPositionCell)) saved_ = *positions;
+  if (is_active()) start_reading(ctx);
+}
+
+// A deposed leader drops what it has not published. Its successor reads that again.
+void Relay::on_leadership_changed(Context& ctx) {
+  if (reader_ || outbox_) {
+    reader_.reset();
+    outbox_.reset();
+    first_ticket_ += open_.size();
+    open_.clear();
+    published_ = 0;
+    for (TimerId* timer : {&working_, &delivery_due_, &save_due_, &confirm_due_})
+      ctx.cancel_timer(std::exchange(*timer, {}));
+    start_writer(ctx);
+  }
+  if (is_active()) start_reading(ctx);
+}
+
+void Relay::start_reading(Context& ctx) {
   if (polls_outbox(values_, *source_)) return outbox_.emplace(values_, source_->nodes, keys_).poll(ctx);
 
-  if (const auto* positions = ctx.storage().read<Positions>(kPositionCell)) relayed_ = saved_ = *positions;
+  relayed_ = saved_ = resume_from(saved_);
   reader_ = source_->kind->make_reader({.source = source_.get(),
                                         .topic = source_topic(values_),
                                         .batch = values_.integer("batch"),
@@ -192,6 +219,7 @@ void Relay::on_stop(Context& ctx) {
 }
 
 void Relay::on_unsent(Context& ctx, NodeId from, const Unsent& unsent) {
+  if (!outbox_) return;
   const std::optional<std::size_t> table = outbox_->accept(from, unsent);
   if (!table || unsent.events.empty() || ctx.is_stopping()) return;
   for (std::size_t i = 0; i < unsent.events.size(); ++i)
@@ -295,9 +323,10 @@ void Relay::save_positions(Context& ctx) {
   saving_.push_back({ctx.storage().sync(), relayed_});
 }
 
-void Relay::on_synced(Context&, SyncId) {
+void Relay::on_synced(Context& ctx, SyncId) {
   saved_ = std::move(saving_.front().positions);
   saving_.pop_front();
+  hand_down(ctx, saved_);
 }
 
 // Only stores whose instances are their partitions accept this.

@@ -6,7 +6,8 @@
 //   read --processing time--> published --acknowledged--> relayed
 //
 // Delivery is at least once: a crash causes duplicates, never a loss. Changes of one key stay in order, unless several
-// relays share the work by message.
+// relays share the work by message. With an election only the leader relays, and it also saves its position in the
+// coordinator.
 #pragma once
 
 #include <cstdint>
@@ -15,15 +16,15 @@
 #include <optional>
 #include <vector>
 
-#include "core/node.h"
 #include "core/parameters.h"
 #include "patterns/cqrs/outbox_poller.h"
+#include "services/election/leader_task.h"
 #include "services/events/event_reader.h"
 #include "services/events/topic_writer.h"
 
 namespace orrery {
 
-class Relay : public Node, private EventSink, private WriterOwner {
+class Relay : public LeaderTask, private EventSink, private WriterOwner {
  public:
   static const Parameters& parameters();
   static const std::vector<DomainEvent> events;
@@ -40,6 +41,7 @@ class Relay : public Node, private EventSink, private WriterOwner {
   void on_synced(Context& ctx, SyncId sync) override;
   void on_reset(Context& ctx, NodeId peer) override;
   void on_stop(Context& ctx) override;
+  void on_leadership_changed(Context& ctx) override;
   bool has_drained() const override { return open_.empty() && saving_.empty(); }
 
  protected:
@@ -66,6 +68,7 @@ class Relay : public Node, private EventSink, private WriterOwner {
   void on_written(Context& ctx, std::uint64_t ticket, Outcome outcome) override;
   void on_unsent(Context& ctx, NodeId from, const Unsent& unsent);
 
+  void start_reading(Context& ctx);
   void take(Context& ctx, const Change& change);
   void end_batch(std::size_t partition, std::int64_t next);
   void publish_next(Context& ctx);

@@ -1,6 +1,7 @@
 #include "patterns/event_sourcing/event_handler.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -123,6 +124,8 @@ std::string EventHandler::misfit(const GroupSpec& group) {
     if (differs_from_default(values, setting))
       return fmt::format("{} applies only to the subscriptions of an event-store, and '{}' is of kind {}; remove it",
                          setting, source.name, source.kind->name);
+  if (values.has("election") && !offers_past_events(source))
+    return fmt::format("election: '{}' keeps no messages for a handler that takes over later", source.name);
   if (values.duration("begins_at") > Duration() && values.word("start_from") == "earliest" &&
       !offers_past_events(source))
     return fmt::format(
@@ -138,7 +141,8 @@ std::vector<Name> EventHandler::sends(const ParameterValues& values, const Call&
 }
 
 EventHandler::EventHandler(const ParameterValues& values)
-    : values_(values),
+    : FencedTask(values),
+      values_(values),
       entities_(values.integer("entities")),
       poison_(values.has("poison_key") ? std::optional(values.integer("poison_key")) : std::nullopt),
       is_idempotent_(values.boolean("idempotent")),
@@ -171,11 +175,34 @@ void EventHandler::on_start(Context& ctx) {
 
 void EventHandler::deploy(Context& ctx) {
   is_deployed_ = true;
+  follow_election(ctx);
+}
+
+// Each leadership has an inbox of its own. It is replaced only between two events.
+void EventHandler::follow_election(Context& ctx) {
+  if (is_subscribed_ && is_work_stale()) {
+    inbox_->stop(ctx);
+    inbox_ = make_inbox(values_);
+    is_subscribed_ = false;
+  }
+  if (is_subscribed_ || !is_deployed_ || !is_active()) return;
+  is_subscribed_ = true;
+  begin_work();
+  inbox_->skip_to(resume_from({}));
   inbox_->start(ctx);
 }
 
+// Calls that are in flight cannot be recalled, but an event that has had no effect yet is left to the next leader.
+void EventHandler::on_leadership_changed(Context& ctx) {
+  if (handled_ != TimerId{}) {
+    ctx.cancel_timer(std::exchange(handled_, {}));
+    current_ = nullptr;
+  }
+  take_next(ctx);
+}
+
 void EventHandler::on_message(Context& ctx, const Envelope& envelope) {
-  if (!calls_.callers().on_message(ctx, envelope) && is_deployed_) inbox_->on_message(ctx, envelope);
+  if (!calls_.callers().on_message(ctx, envelope) && is_subscribed_) inbox_->on_message(ctx, envelope);
   take_next(ctx);
 }
 
@@ -190,13 +217,15 @@ void EventHandler::on_timer(Context& ctx, TimerId timer) {
 }
 
 void EventHandler::on_reset(Context& ctx, NodeId peer) {
-  if (is_deployed_) inbox_->on_reset(ctx, peer);
+  if (is_subscribed_) inbox_->on_reset(ctx, peer);
   calls_.callers().on_reset(ctx, peer);
   take_next(ctx);
 }
 
 void EventHandler::on_order(Context& ctx, const Order& order) {
-  if (order.what == kReplayParked)
+  if (order.what == kReplayParked && !is_active())
+    ctx.reject_order("it is not the leader");
+  else if (order.what == kReplayParked)
     inbox_->replay_parked(ctx);
   else if (calls_.empty())
     ctx.reject_order("it makes no calls");
@@ -207,7 +236,9 @@ void EventHandler::on_order(Context& ctx, const Order& order) {
 
 void EventHandler::take_next(Context& ctx) {
   if (current_ != nullptr) return;
+  follow_election(ctx);
   current_ = inbox_->take(ctx);
+  if (token() != 0 && is_subscribed_) hand_down(ctx, inbox_->finished_positions());
   if (current_ == nullptr) return;
   const bool is_poison = poison_ == current_->event.key && values_.has("poison_time");
   const Duration time = is_poison ? values_.duration("poison_time")
@@ -216,6 +247,7 @@ void EventHandler::take_next(Context& ctx) {
 }
 
 void EventHandler::on_handled(Context& ctx) {
+  handled_ = {};
   const StoredEvent& event = current_->event;
   if (poison_ == event.key) {
     ctx.record(service::kErrorAnswered, source_, event.origin.operation, 0, index(event.origin.client));
@@ -270,6 +302,10 @@ void EventHandler::act(Context& ctx) {
 
 // A call that failed may or may not have had its effect, so the event is processed again with the same keys.
 void EventHandler::on_calls_end(Context& ctx, std::uint64_t ticket, CallsOutcome outcome) {
+  if (outcome == CallsOutcome::failed && is_work_stale()) {
+    current_ = nullptr;
+    return;
+  }
   if (outcome == CallsOutcome::failed) return finish(ctx, Verdict::retry);
   const auto step = static_cast<Step>(ticket);
   if (step == Step::other_calls) {

@@ -6,7 +6,7 @@
 //   poison, or a call failed: the inbox retries, parks or skips the event
 //
 // A saga has no state but the events. After a crash the event is delivered again, and its commands have the same
-// idempotency keys as before, so they take effect once.
+// idempotency keys as before, so they take effect once. With an election only the leader subscribes.
 #pragma once
 
 #include <memory>
@@ -15,16 +15,15 @@
 #include <vector>
 
 #include "core/flat_table.h"
-#include "core/node.h"
 #include "core/parameters.h"
 #include "kit/system_graph.h"
 #include "patterns/event_sourcing/event_domain.h"
 #include "patterns/event_sourcing/event_inbox.h"
-#include "services/events/event_calls.h"
+#include "services/election/fenced_task.h"
 
 namespace orrery {
 
-class EventHandler : public Node, private EventCallsOwner {
+class EventHandler : public FencedTask {
  public:
   static const Parameters parameters;
   static const std::vector<Field> fields;
@@ -47,6 +46,7 @@ class EventHandler : public Node, private EventCallsOwner {
   void on_configure(Context& ctx, std::span<const ConfigurationChange> changes) override {
     calls_.callers().configure(ctx, changes);
   }
+  void on_leadership_changed(Context& ctx) override;
   bool has_drained() const override { return current_ == nullptr && inbox_->has_drained(); }
 
  private:
@@ -58,6 +58,7 @@ class EventHandler : public Node, private EventCallsOwner {
   };
 
   void deploy(Context& ctx);
+  void follow_election(Context& ctx);
   void take_next(Context& ctx);
   void on_handled(Context& ctx);
   void find_reaction();
@@ -73,11 +74,12 @@ class EventHandler : public Node, private EventCallsOwner {
   const std::optional<std::int64_t> poison_;
   const bool is_idempotent_;
   const NodeId source_;
-  const std::unique_ptr<event_sourcing::EventInbox> inbox_;
+  std::unique_ptr<event_sourcing::EventInbox> inbox_;
   EventCalls calls_;
   std::vector<Saga> sagas_;
   bool has_other_calls_ = false;
   bool is_deployed_ = false;
+  bool is_subscribed_ = false;                                  // the inbox is started
   NodeId subscription_ = kNoNode;                               // the first node of the group
   const event_sourcing::EventInbox::Entry* current_ = nullptr;  // being processed
   const Saga* saga_ = nullptr;                                  // that reacts to it

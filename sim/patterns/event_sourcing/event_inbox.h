@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <vector>
 
 #include "core/context.h"
 #include "patterns/event_sourcing/event_messages.h"
@@ -22,6 +23,11 @@ class EventInbox {
 
   // At the handler's deployment, and at each restart after that.
   virtual void start(Context& ctx) = 0;
+  // For an elected handler. Positions are by partition, and empty where the source tracks the progress itself.
+  virtual void skip_to(const std::vector<std::int64_t>& /*positions*/) {}  // before start()
+  virtual std::vector<std::int64_t> finished_positions() const { return {}; }
+  virtual void stop(Context&) {}  // it is not used afterwards
+
   // These return false if the message or timer is not this inbox's.
   virtual bool on_message(Context& ctx, const Envelope& envelope) = 0;
   virtual bool on_timer(Context& ctx, TimerId timer) = 0;

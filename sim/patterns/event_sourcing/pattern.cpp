@@ -10,6 +10,7 @@
 #include "patterns/event_sourcing/store_checkers.h"
 #include "patterns/event_sourcing/store_metrics.h"
 #include "patterns/event_sourcing/store_orders.h"
+#include "services/election/elected_node.h"
 #include "services/events/feed_source.h"
 #include "services/protocol/health_probe.h"
 
@@ -101,24 +102,26 @@ const std::vector<NodeKind>& kinds() {
            },
        .orders = CommandHandler::orders,
        .main_settings = {"store", "data", "expects", "conflicts", "event_ids", "snapshot_every"}},
-      {.name = "event-handler",
-       .pattern = "event-sourcing",
-       .help = "Reads the events of a store or broker and performs a side effect for each, or calls the groups under "
+      with_election(
+          {.name = "event-handler",
+           .pattern = "event-sourcing",
+           .help =
+               "Reads the events of a store or broker and performs a side effect for each, or calls the groups under "
                "`calls`. To a store of accounts or orders it sends the next command of a multi-step transaction (a "
                "saga), such as a money transfer",
-       .parameters = &EventHandler::parameters,
-       .uses = {.service_time = true, .disk = true},
-       .fields = EventHandler::fields,
-       .events = EventHandler::events,
-       .messages = message_types<event_sourcing::Subscribe, event_sourcing::EventAnswered, ServiceCall>(),
-       .make = EventHandler::make,
-       .make_checkers = checkers_of_event_handlers,
-       .contradiction = EventHandler::contradiction,
-       .misfit = EventHandler::misfit,
-       .calls = true,
-       .sends = EventHandler::sends,
-       .orders = EventHandler::orders,
-       .main_settings = {"follows", "start_from", "service_time", "max_in_flight", "idempotent", "compensates"}}};
+           .parameters = &EventHandler::parameters,
+           .uses = {.service_time = true, .disk = true},
+           .fields = EventHandler::fields,
+           .events = EventHandler::events,
+           .messages = message_types<event_sourcing::Subscribe, event_sourcing::EventAnswered, ServiceCall>(),
+           .make = EventHandler::make,
+           .make_checkers = checkers_of_event_handlers,
+           .contradiction = EventHandler::contradiction,
+           .misfit = EventHandler::misfit,
+           .calls = true,
+           .sends = EventHandler::sends,
+           .orders = EventHandler::orders,
+           .main_settings = {"follows", "start_from", "service_time", "max_in_flight", "idempotent", "compensates"}})};
   return kinds;
 }
 

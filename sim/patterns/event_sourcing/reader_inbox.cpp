@@ -22,6 +22,7 @@ class ReaderInbox final : public EventInbox, private EventSink {
   ReaderInbox(const ParameterValues& values, const GroupSpec& source)
       : source_(source.nodes.front()),
         starts_at_latest_(values.word("start_from") == "latest"),
+        is_elected_(values.has("election")),
         policy_(FailurePolicy::of(values)),
         reader_(source.kind->make_reader(
             {.source = &source,
@@ -30,13 +31,24 @@ class ReaderInbox final : public EventInbox, private EventSink {
             *this)) {}
 
   void start(Context& ctx) override {
-    keys_ = {static_cast<std::int64_t>(ctx.peers().size()), static_cast<std::int64_t>(ctx.position())};
-    if (const auto* saved = ctx.storage().read<Positions>(kPositionsCell))
-      read_to_ = done_to_ = *saved;
-    else
+    if (!is_elected_)
+      keys_ = {static_cast<std::int64_t>(ctx.peers().size()), static_cast<std::int64_t>(ctx.position())};
+    if (const auto* saved = ctx.storage().read<Positions>(kPositionsCell)) {
+      skip_to(*saved);
+    } else if (done_to_.empty()) {
       ctx.record(kHandlerSubscribed, source_);
+    }
+    read_to_ = done_to_;
     reader_->start(ctx, done_to_, FeedHoles({}));
   }
+
+  void skip_to(const Positions& positions) override {
+    for (std::size_t partition = 0; partition < positions.size(); ++partition) {
+      std::int64_t& position = position_in(done_to_, static_cast<std::int32_t>(partition));
+      position = std::max(position, positions[partition]);
+    }
+  }
+  Positions finished_positions() const override { return done_to_; }
 
   bool on_message(Context& ctx, const Envelope& envelope) override { return reader_->on_message(ctx, envelope); }
   bool on_timer(Context& ctx, TimerId timer) override {
@@ -159,7 +171,7 @@ class ReaderInbox final : public EventInbox, private EventSink {
   bool is_saving() const { return !disk_.is_durable(saving_); }
 
   const NodeId source_;
-  const bool starts_at_latest_;
+  const bool starts_at_latest_, is_elected_;
   const FailurePolicy policy_;
   const std::unique_ptr<EventReader> reader_;
   KeyShare keys_;

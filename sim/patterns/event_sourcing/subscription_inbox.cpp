@@ -22,6 +22,9 @@ class SubscriptionInbox final : public EventInbox {
     subscribe(ctx, true);
   }
 
+  // A new subscriber without room: the store takes its events back and sends no more.
+  void stop(Context& ctx) override { ctx.send(store_, Subscribe{subscription_, 0, starts_at_latest_, true}); }
+
   bool on_message(Context& ctx, const Envelope& envelope) override {
     const auto* handed = envelope.as<EventHandedOut>();
     if (handed == nullptr) return false;

@@ -169,8 +169,28 @@
   definition: >-
     A period in which no other leader can be elected, so the leader can serve reads locally. It is safe only if clock
     drift is bounded.
-  synonyms: [lease, lease read]
+  synonyms: [lease read]
   see: [raft.reads, raft.clock_drift_bound]
+- term: lease
+  definition: >-
+    A grant of leadership or of a lock that expires unless its holder renews it. A longer lease tolerates longer
+    outages of the coordinator, but delays failover.
+  synonyms: [lease duration, lease renewal]
+  see: [scheduled-job, leader-election/lease-failover]
+- term: renew deadline
+  definition: >-
+    The time after its last successful renewal at which a leader steps down by itself, before its lease can pass to
+    another candidate.
+  see: [leader-election/coordinator-outage]
+- term: herd effect
+  definition: >-
+    One change wakes every waiting candidate, although only one can proceed. ZooKeeper's recipe avoids it by having
+    each candidate watch only its predecessor.
+  see: [candidate_wakeups, thundering herd]
+- term: scheduled job
+  definition: A task that runs at fixed times. With several workers, an election ensures that only one of them runs it.
+  synonyms: [cron job, singleton task]
+  see: [scheduled-job]
 - term: Multi-Raft
   definition: A design in which each shard is replicated by its own Raft group.
   synonyms: [Raft group]
@@ -456,17 +476,17 @@
   synonyms: [VSR, view change]
   see: [raft]
 - term: bully algorithm
-  type: not-modelled
   definition: >-
     An election algorithm in which the running node with the highest id wins. Unlike Raft, it is unsafe during a
     partition.
-  synonyms: [bully]
-  see: [raft]
+  synonyms: [bully election]
+  see: [bully, leader-election/bully-partition]
 - term: ring election
-  type: not-modelled
-  definition: An election algorithm that passes candidate ids around a ring. Raft uses majority votes instead.
+  definition: >-
+    An election algorithm that passes candidate ids around a ring. In the version of Chang and Roberts, a node forwards
+    only ids above its own, and the node whose id returns has won.
   synonyms: [Chang-Roberts]
-  see: [raft]
+  see: [ring, leader-election/three-algorithms]
 - term: Byzantine fault
   type: not-modelled
   definition: >-
@@ -489,12 +509,11 @@
   definition: A read served by a Raft follower. In Orrery followers redirect clients to the leader.
   see: [raft.reads]
 - term: distributed lock
-  type: not-modelled
   definition: >-
-    A lock that clients acquire from a service such as etcd or Chubby. Orrery models the consensus beneath such a
-    service, but no lock API.
+    A lock that clients acquire from a service such as etcd or Chubby. It uses the same recipes as an election, which
+    Orrery models as a lock that the leader holds until it fails or shuts down.
   synonyms: [lock service, Chubby, mutual exclusion]
-  see: [raft, leader lease]
+  see: [lease, fencing token]
 - term: chain replication
   type: not-modelled
   definition: >-

@@ -33,6 +33,8 @@ class GroupHealth {
   // A majority is up and not paused, and no fault is active that may come between servers. False, so that nothing is
   // judged, once a group of more than 63 servers has others than all of them for members.
   bool is_able() const;
+  bool runs(std::size_t server) const { return servers_[server].is_able(); }
+  bool is_network_calm() const { return active_faults_.empty(); }
   // From when on streams are not held up any more by such a fault that is over. They retransmit ever more rarely, each
   // pause as long as all before it, and so may stay silent for as long again as the fault lasted.
   Instant calm_from() const { return calm_from_; }

@@ -5,6 +5,7 @@
 #include "core/check.h"
 #include "faults/selector.h"
 #include "kit/node_kind.h"
+#include "patterns/leader_election/classic/classic_events.h"
 #include "patterns/leader_election/election_events.h"
 
 namespace orrery {
@@ -38,6 +39,10 @@ constexpr Metric kOfLeaders[] = {
      .help = "Time from the loss of the last leader (by crashing or stepping down) until a new leader is elected. The "
              "first election is measured from the start of the run",
      .summary = "p50 max"},
+    {.name = "split_brain_time",
+     .unit = MetricUnit::duration,
+     .help = "Total time during which two or more nodes believe that they are leader. A partitioned or paused leader "
+             "counts until it steps down or crashes"},
 };
 
 }  // namespace
@@ -46,7 +51,7 @@ constinit const MetricFamily leadership_metrics{"the role leader", [](const Node
                                                 kOfLeaders, make_measure<LeadershipMeasure>};
 
 LeadershipMeasure::LeadershipMeasure(NodeSet nodes, Window window)
-    : Measure(std::move(nodes), window), leaders_(window, 0) {}
+    : Measure(std::move(nodes), window), leaders_(window, 0), unrivalled_(window, 1) {}
 
 std::span<const RecordKind> LeadershipMeasure::kinds() const {
   static constexpr RecordKind kKinds[] = {RecordKind::state, RecordKind::event, RecordKind::crashed};
@@ -71,20 +76,26 @@ void LeadershipMeasure::on_role(const Record& record) {
     ++elections_;
     if (leaders_.value() == 0) election_time_.add((record.time - lost_).nanoseconds());
   }
-  leaders_.set(record.time, leaders_.value() + 1);
+  count_leaders(record.time, 1);
+}
+
+void LeadershipMeasure::count_leaders(Instant when, std::int64_t change) {
+  leaders_.set(when, leaders_.value() + change);
+  unrivalled_.set(when, leaders_.value() < 2 ? 1 : 0);
 }
 
 void LeadershipMeasure::stop_leading(NodeId node, Instant when) {
   if (index(node) >= leads_.size() || !leads_[index(node)]) return;
   leads_[index(node)] = false;
-  leaders_.set(when, leaders_.value() - 1);
+  count_leaders(when, -1);
   if (leaders_.value() == 0) lost_ = when;
 }
 
 void LeadershipMeasure::on_event(const Record& record) {
   if (record.name == kBecameLeader.id()) latest_win_ = std::max(latest_win_, record.a);
+  constexpr CountedEvents kCandidacies{kCampaignStarted, kElectionCalled, kCandidateQueued, kTakeoverStarted};
+  if (kCandidacies.contains(record.name) && window().contains(record.time)) ++campaigns_;
   if (record.name != kCampaignStarted.id()) return;
-  if (window().contains(record.time)) ++campaigns_;
   if (record.a == latest_campaign_) ++candidates_;
   if (record.a <= latest_campaign_) return;
   const bool earlier_vote_was_split = candidates_ > 1 && latest_win_ < latest_campaign_;
@@ -93,10 +104,14 @@ void LeadershipMeasure::on_event(const Record& record) {
   candidates_ = 1;
 }
 
-void LeadershipMeasure::on_finish(Instant end) { leaders_.advance(end); }
+void LeadershipMeasure::on_finish(Instant end) {
+  leaders_.advance(end);
+  unrivalled_.advance(end);
+}
 
 std::optional<double> LeadershipMeasure::figure(std::string_view metric, std::string_view statistic) const {
   if (metric == "leaderless_time") return static_cast<double>(leaders_.time_at_zero().nanoseconds());
+  if (metric == "split_brain_time") return static_cast<double>(unrivalled_.time_at_zero().nanoseconds());
   if (metric == "elections") return static_cast<double>(elections_);
   if (metric == "campaigns") return static_cast<double>(campaigns_);
   if (metric == "split_votes") return static_cast<double>(split_votes_);

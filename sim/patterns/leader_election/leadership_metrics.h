@@ -1,7 +1,7 @@
 // Who led, for how long no one did, and what it took to elect the next.
 //
 // Read from what every elected kind shows: the field `role`, and the events `campaign_started` and `became_leader` with
-// the term in a.
+// the term in a. Elections without terms have their own events for a candidacy.
 #pragma once
 
 #include "kit/gauge.h"
@@ -22,9 +22,11 @@ class LeadershipMeasure final : public Measure {
   void on_role(const Record& record);
   void on_event(const Record& record);
   void stop_leading(NodeId node, Instant when);
+  void count_leaders(Instant when, std::int64_t change);
 
   std::vector<bool> leads_;  // by node, as far as one was needed
   Gauge leaders_;            // how many lead
+  Gauge unrivalled_;         // 0 while two or more lead
   Instant lost_;             // when the last leader was lost; the start of the run before the first
   std::int64_t elections_ = 0;
   std::int64_t campaigns_ = 0;

@@ -40,7 +40,8 @@ void LostCandidacy::follow(const Record& record, const RecentRecords& recent) {
   if (record.kind != RecordKind::state) return;
   std::int64_t& term = terms_[index(record.node)];
   if (record.name == kTerm.id()) term = record.a;
-  if (record.name != kRoleField.id() || !is(record.b, kCandidate) || !is(record.a, kFollower)) return;
+  // Only Raft has terms.
+  if (term == 0 || record.name != kRoleField.id() || !is(record.b, kCandidate) || !is(record.a, kFollower)) return;
   const Record* origin = recent.origin(record);
   const bool is_message = origin != nullptr && origin->kind == RecordKind::delivered;
   lost_ = Lost{record, is_message ? origin->peer : kNoNode, term};

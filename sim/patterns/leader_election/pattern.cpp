@@ -1,6 +1,7 @@
 // Leader election: servers of Raft, which elect a leader and replicate a log by it.
 #include "kit/pattern.h"
 #include "kit/linearizability.h"
+#include "patterns/leader_election/classic/classic_kinds.h"
 #include "patterns/leader_election/commit_liveness.h"
 #include "patterns/leader_election/config/config_checkers.h"
 #include "patterns/leader_election/config/config_metrics.h"
@@ -8,9 +9,13 @@
 #include "patterns/leader_election/coordination/coordination_kinds.h"
 #include "patterns/leader_election/election_liveness.h"
 #include "patterns/leader_election/election_safety.h"
+#include "patterns/leader_election/election_traffic.h"
 #include "patterns/leader_election/exactly_once.h"
 #include "patterns/leader_election/leader_completeness.h"
 #include "patterns/leader_election/leadership_metrics.h"
+#include "patterns/leader_election/lease/lease_checkers.h"
+#include "patterns/leader_election/lease/lease_metrics.h"
+#include "patterns/leader_election/lease/scheduled_job.h"
 #include "patterns/leader_election/log_matching.h"
 #include "patterns/leader_election/lost_candidacy.h"
 #include "patterns/leader_election/measured_raft.h"
@@ -81,9 +86,17 @@ const std::vector<NodeKind>& kinds() {
     measured.parameters = &MeasuredRaft::all_parameters();
     measured.main_settings = {"short_logs", "campaign_sync", "election_timeout", "heartbeat", "disk.sync"};
     measured.make = MeasuredRaft::make;
-    return std::vector{raft, measured, coordination::etcd_kind(raft), coordination::zookeeper_kind(raft)};
+    std::vector all{raft, measured, coordination::etcd_kind(raft), coordination::zookeeper_kind(raft)};
+    all.insert(all.end(), {ScheduledJob::kind(), bully_kind(), ring_kind()});
+    return all;
   }();
   return kinds;
+}
+
+std::vector<std::unique_ptr<Checker>> coordination_client_checkers(const CheckedGroup& group) {
+  std::vector<std::unique_ptr<Checker>> checkers = lease_checkers(group);
+  for (auto& checker : config::config_checkers(group)) checkers.push_back(std::move(checker));
+  return checkers;
 }
 
 constexpr FaultVerb kOrders[] = {
@@ -141,9 +154,10 @@ const Pattern& leader_election_pattern() {
                                  "Zab, and Chubby uses Paxos.",
                       .first = "leader-election/first-election"},
       .kinds = kinds(),
-      .metrics = {&leadership_metrics, &config::config_metrics},
+      .metrics = {&leadership_metrics, &election_traffic_metrics, &candidate_metrics, &job_metrics,
+                  &config::config_metrics},
       .orders = kOrders,
-      .make_checkers = config::config_checkers,
+      .make_checkers = coordination_client_checkers,
       .make_narrator = [](const RunInfo& info) -> std::unique_ptr<PatternNarrator> {
         return std::make_unique<LostCandidacy>(info);
       }};

@@ -14,7 +14,7 @@ namespace {
 bool holds_data(const GroupSpec& group) {
   const NodeKind& kind = *group.kind;
   const bool is_store = kind.make_reader != nullptr && kind.answers && !kind.answers(group.values).empty();
-  return is_store || kind.is_broker || can_lead(kind) ||
+  return is_store || kind.is_broker || (kind.serves && can_lead(kind)) ||
          std::ranges::count(kind.orders, sharding::kAddShard.text()) > 0;
 }
 

@@ -14,6 +14,7 @@
 #include "patterns/sharding/sharding_events.h"
 #include "patterns/sharding/sharding_metrics.h"
 #include "services/data/machines.h"
+#include "services/election/elected_node.h"
 #include "services/events/feed_source.h"
 #include "services/protocol/health_probe.h"
 
@@ -108,14 +109,14 @@ const std::vector<NodeKind>& kinds() {
        .contradiction = ShardDirectory::contradiction,
        .misfit = ShardDirectory::misfit,
        .main_settings = {"shards", "placement", "chunks", "members", "items", "value_size"}},
-      {.name = "shard-balancer",
-       .pattern = "sharding",
-       .help =
-           "Balancer that periodically asks the shard directory to move data from the fullest shards to the emptiest",
-       .parameters = &ShardBalancer::parameters,
-       .messages = message_types<AskBalance, AskMove>(),
-       .make = ShardBalancer::make,
-       .main_settings = {"directory", "every"}}};
+      with_election({.name = "shard-balancer",
+                     .pattern = "sharding",
+                     .help = "Balancer that periodically asks the shard directory to move data from the fullest shards "
+                             "to the emptiest",
+                     .parameters = &ShardBalancer::parameters,
+                     .messages = message_types<AskBalance, AskMove>(),
+                     .make = ShardBalancer::make,
+                     .main_settings = {"directory", "every"}})};
   return kinds;
 }
 

@@ -21,11 +21,12 @@ void ShardBalancer::on_start(Context& ctx) {
 }
 
 void ShardBalancer::on_timer(Context& ctx, TimerId) {
-  ctx.send(directory_, AskBalance{});
+  if (is_active()) ctx.send(directory_, AskBalance{});
   ctx.set_timer(kRound, every_);
 }
 
 void ShardBalancer::on_message(Context& ctx, const Envelope& envelope) {
+  if (!is_active()) return;
   match(envelope, [&](const BalanceTold& told) {
     const Balance& now = *told.balance;
     std::int64_t under_way = now.under_way;

@@ -6,12 +6,12 @@
 
 #include <memory>
 
-#include "core/node.h"
 #include "patterns/sharding/sharding_messages.h"
+#include "services/election/leader_task.h"
 
 namespace orrery {
 
-class ShardBalancer final : public Node {
+class ShardBalancer final : public LeaderTask {
  public:
   static const Parameters parameters;
   static std::unique_ptr<Node> make(const ParameterValues& values) { return std::make_unique<ShardBalancer>(values); }

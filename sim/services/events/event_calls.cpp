@@ -8,6 +8,7 @@
 #include "kit/store_operations.h"
 #include "services/calls/call_events.h"
 #include "services/protocol/digest.h"
+#include "services/protocol/fencing_token.h"
 
 namespace orrery {
 
@@ -84,6 +85,8 @@ void EventCalls::send(Context& ctx, std::uint32_t slot, std::size_t number, Oper
   const Origin origin{ctx.self(), ctx.invoke_on(targets_[number].node, operation.what, operation.key, operation.value),
                       kRedeliverable};
   jobs_[slot].operation = origin.operation;
+  jobs_[slot].target = targets_[number].node;
+  owner_.before_call(number, operation);
   callers_[number].call(ctx, {.origin = origin, .idempotency_key = key, .operation = std::move(operation)}, slot);
 }
 
@@ -97,10 +100,12 @@ void EventCalls::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& 
     if (!end.is_full) ctx.record(calls::kPartAnswered, kNoNode, job.operation, end.attempts, index(ctx.self()));
     ctx.complete(job.operation, Outcome::ok, end.result.value, end.result.version);
   }
+  owner_.after_call(ctx, job.target, end);
   if (end.is_ok && job.next_step < steps_.size()) return call_next(ctx, slot);
-  const CallsOutcome outcome = end.is_ok           ? CallsOutcome::done
-                               : end.is_conflict() ? CallsOutcome::refused
-                                                   : CallsOutcome::failed;
+  const bool is_refused = end.is_conflict() && !is_stale_token(end.result);
+  const CallsOutcome outcome = end.is_ok    ? CallsOutcome::done
+                               : is_refused ? CallsOutcome::refused
+                                            : CallsOutcome::failed;
   owner_.on_calls_end(ctx, jobs_.take(slot).ticket, outcome);
 }
 

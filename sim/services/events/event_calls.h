@@ -28,6 +28,9 @@ class EventCallsOwner {
  public:
   // Once for each ticket. It may come before EventCalls::call returns, and may begin further calls.
   virtual void on_calls_end(Context& ctx, std::uint64_t ticket, CallsOutcome outcome) = 0;
+  // Around each single call. `target` is the first node of the called group.
+  virtual void before_call(std::size_t /*number*/, Operation&) {}
+  virtual void after_call(Context&, NodeId /*target*/, const CallEnd&) {}
 
  protected:
   ~EventCallsOwner() = default;
@@ -68,6 +71,7 @@ class EventCalls final : private CallOwner {
     IdempotencyKey key = 0;
     std::size_t next_step = 0;
     OperationNumber operation = 0;  // in flight
+    NodeId target = kNoNode;        // of that operation
   };
 
   static Target target_of(const ParameterValues& values, const Call& call);

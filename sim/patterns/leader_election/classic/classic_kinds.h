@@ -1,0 +1,11 @@
+// The node kinds `bully` and `ring`.
+#pragma once
+
+#include "kit/node_kind.h"
+
+namespace orrery {
+
+NodeKind bully_kind();
+NodeKind ring_kind();
+
+}  // namespace orrery

@@ -1,0 +1,59 @@
+#include "patterns/leader_election/election_traffic.h"
+
+#include <algorithm>
+
+#include "kit/measure.h"
+#include "kit/node_kind.h"
+#include "patterns/leader_election/classic/classic_messages.h"
+#include "patterns/leader_election/raft_messages.h"
+
+namespace orrery {
+
+namespace {
+
+constexpr NameId kElectionMessages[] = {
+    raft::RequestVote::name.id(),          raft::RequestVoteReply::name.id(),  raft::PreVote::name.id(),
+    raft::PreVoteReply::name.id(),         election::BullyElection::name.id(), election::BullyAnswer::name.id(),
+    election::BullyCoordinator::name.id(), election::RingElection::name.id(),  election::RingElected::name.id()};
+
+bool is_election_message(NameId name) { return std::ranges::count(kElectionMessages, name) > 0; }
+
+bool sends_election_messages(const NodeKind& kind) {
+  return std::ranges::any_of(kind.messages,
+                             [](const MessageType* type) { return is_election_message(type->name.id()); });
+}
+
+class ElectionTraffic final : public Measure {
+ public:
+  using Measure::Measure;
+
+  std::span<const RecordKind> kinds() const override { return {}; }
+  void on_record(const Record&) override {}
+  bool reads_rows() const override { return true; }
+  void on_records(std::span<const Record> records) override {
+    messages_ += std::ranges::count_if(records, [&](const Record& record) {
+      const bool is_message = record.kind == RecordKind::delivered || record.kind == RecordKind::dropped;
+      return is_message && is_election_message(record.name) && counts(record);
+    });
+  }
+  std::optional<double> figure(std::string_view, std::string_view) const override {
+    return static_cast<double>(messages_);
+  }
+
+ private:
+  std::int64_t messages_ = 0;
+};
+
+constexpr Metric kOfElectionTraffic[] = {
+    {.name = "election_messages",
+     .unit = MetricUnit::count,
+     .help = "Number of election messages, counted at the receiver when they are delivered or dropped. Raft: vote and "
+             "pre-vote requests and their replies. Bully: Election, Answer and Coordinator. Ring: Election and "
+             "Elected. Heartbeats and the ring's acknowledgements are not counted"}};
+
+}  // namespace
+
+constinit const MetricFamily election_traffic_metrics{"an election among themselves", sends_election_messages,
+                                                      kOfElectionTraffic, make_measure<ElectionTraffic>};
+
+}  // namespace orrery

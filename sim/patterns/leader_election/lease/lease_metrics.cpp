@@ -1,0 +1,132 @@
+#include "patterns/leader_election/lease/lease_metrics.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "kit/measure_events.h"
+#include "patterns/leader_election/lease/scheduled_job.h"
+#include "patterns/leader_election/lease/stale_writes.h"
+#include "services/election/candidate_events.h"
+
+namespace orrery {
+
+using namespace election;
+
+namespace {
+
+class StaleWriteMeasure final : public EventMeasure {
+ public:
+  using EventMeasure::EventMeasure;
+
+  void on_system(const SystemGraph& system) override { system_ = &system; }
+  void on_event(const Record& record, bool is_counted) override {
+    if (record.name != kLeaderWrote.id()) return;
+    const GroupSpec* group = system_ == nullptr ? nullptr : system_->group_of(record.node);
+    if (writes_[group == nullptr ? kNoNode : group->nodes.front()].take(record) && is_counted) ++stale_;
+  }
+  std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
+    return metric == "stale_writes" ? static_cast<double>(stale_) : EventMeasure::figure(metric, statistic);
+  }
+
+ private:
+  const SystemGraph* system_ = nullptr;
+  std::map<NodeId, StaleWrites> writes_;  // by election
+  std::int64_t stale_ = 0;
+};
+
+class JobMeasure final : public EventMeasure {
+ public:
+  using EventMeasure::EventMeasure;
+
+  void on_system(const SystemGraph& system) override { system_ = &system; }
+  void on_event(const Record& record, bool is_counted) override {
+    if (record.name != kJobStarted.id() || system_ == nullptr) return;
+    const bool is_first = started_[system_->group_of(record.node)->name].insert(record.a).second;
+    if (!is_first && is_counted) ++duplicates_;
+  }
+  void on_finish(Instant end) override { end_ = end; }
+  std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
+    if (metric == "duplicate_job_runs") return static_cast<double>(duplicates_);
+    if (metric != "missed_job_runs") return EventMeasure::figure(metric, statistic);
+    if (system_ == nullptr) return std::nullopt;
+    std::int64_t missed = 0;
+    for (const GroupSpec& group : system_->groups())
+      if (group.kind->name == "scheduled-job" &&
+          std::ranges::any_of(group.nodes, [&](NodeId node) { return nodes().contains(node); }))
+        missed += missed_by(group);
+    return static_cast<double>(missed);
+  }
+
+ private:
+  std::int64_t missed_by(const GroupSpec& group) const {
+    const Duration every = group.values.duration("every");
+    const auto first_from = [&](Instant time) {
+      return std::max<std::int64_t>(1, (time.since_start() + every - Duration::nanoseconds(1)) / every);
+    };
+    const std::int64_t first = first_from(std::min(window().begin, end_));
+    const std::int64_t end = std::max(first, first_from(std::min(window().end, end_)));
+    const auto runs = started_.find(group.name);
+    if (runs == started_.end()) return end - first;
+    return end - first - std::distance(runs->second.lower_bound(first), runs->second.lower_bound(end));
+  }
+
+  const SystemGraph* system_ = nullptr;
+  std::map<std::string, std::set<std::int64_t>> started_;  // by group
+  std::int64_t duplicates_ = 0;
+  Instant end_;
+};
+
+constexpr Metric kOfCandidates[] = {
+    {.name = "candidate_wakeups",
+     .unit = MetricUnit::count,
+     .help = "Number of times that a watch notification made a waiting candidate check whether it leads",
+     .counts = {kCandidateWoken},
+     .summary = "figure"},
+    {.name = "stale_writes",
+     .unit = MetricUnit::count,
+     .help = "Number of acknowledged writes of a deposed leader that overwrote a later leader's write of the same key. "
+             "Both leaders must be among the selected nodes",
+     .summary = "figure"},
+    {.name = "fenced_writes",
+     .unit = MetricUnit::count,
+     .help = "Number of writes that a store rejected because it had seen a higher fencing token",
+     .counts = {kWriteFenced},
+     .summary = "figure"}};
+
+constexpr Metric kOfJobs[] = {
+    {.name = "job_runs",
+     .unit = MetricUnit::count,
+     .help = "Number of runs of a scheduled job that were completed, including their calls",
+     .counts = {kJobCompleted},
+     .summary = "figure"},
+    {.name = "failed_job_runs",
+     .unit = MetricUnit::count,
+     .help = "Number of runs of a scheduled job that were abandoned because a call failed or the worker stepped down",
+     .counts = {kJobFailed},
+     .summary = "figure"},
+    {.name = "missed_job_runs",
+     .unit = MetricUnit::count,
+     .help = "Number of scheduled times for which none of the selected workers of a group started a run",
+     .summary = "figure"},
+    {.name = "duplicate_job_runs",
+     .unit = MetricUnit::count,
+     .help =
+         "Number of runs that a worker started although another selected worker of its group had started the same run",
+     .summary = "figure"}};
+
+bool is_candidate_kind(const NodeKind& kind) {
+  return std::ranges::count(kind.fields, kFencingToken.id(), &Field::id) > 0;
+}
+
+bool is_job_kind(const NodeKind& kind) {
+  return std::ranges::count(kind.events, kJobStarted.id(), &DomainEvent::id) > 0;
+}
+
+}  // namespace
+
+constinit const MetricFamily candidate_metrics{"an `election`", is_candidate_kind, kOfCandidates,
+                                               make_measure<StaleWriteMeasure>};
+constinit const MetricFamily job_metrics{"a scheduled job", is_job_kind, kOfJobs, make_measure<JobMeasure>};
+
+}  // namespace orrery

@@ -1,0 +1,11 @@
+// The metrics of elections through a coordination service, and of scheduled jobs.
+#pragma once
+
+#include "kit/metric.h"
+
+namespace orrery {
+
+extern const MetricFamily candidate_metrics;
+extern const MetricFamily job_metrics;
+
+}  // namespace orrery

@@ -1,0 +1,39 @@
+// Leader election as an option of any node kind: the node runs a Candidate beside the kind's own LeaderTask.
+#pragma once
+
+#include <memory>
+
+#include "kit/node_kind.h"
+#include "services/election/candidate.h"
+#include "services/election/leader_task.h"
+
+namespace orrery {
+
+class ElectedNode : public Node {
+ public:
+  ElectedNode(std::unique_ptr<LeaderTask> task, std::unique_ptr<election::Candidate> candidate);
+
+  void on_start(Context& ctx) override;
+  void on_restart(Context& ctx) override;
+  void on_message(Context& ctx, const Envelope& envelope) override;
+  void on_timer(Context& ctx, TimerId timer) override;
+  void on_synced(Context& ctx, SyncId sync) override;
+  void on_work_done(Context& ctx, WorkId work, bool is_done) override;
+  void on_order(Context& ctx, const Order& order) override;
+  void on_configure(Context& ctx, std::span<const ConfigurationChange> changes) override;
+  void on_reset(Context& ctx, NodeId peer) override;
+  void on_stop(Context& ctx) override;
+  bool has_drained() const override { return candidate_->has_left(); }
+
+ private:
+  void end_handler(Context& ctx);
+
+  const std::unique_ptr<election::Candidate> candidate_;
+  const std::unique_ptr<LeaderTask> task_;
+  std::int64_t token_told_ = 0;
+};
+
+// The kind with the section `election`. It must make a LeaderTask, which must be a FencedTask if the kind makes calls.
+NodeKind with_election(NodeKind kind);
+
+}  // namespace orrery

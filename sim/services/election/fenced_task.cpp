@@ -1,0 +1,33 @@
+#include "services/election/fenced_task.h"
+
+#include "services/coordination/fencing_support.h"
+#include "services/election/candidate.h"
+#include "services/protocol/fencing_token.h"
+
+namespace orrery {
+
+FencedTask::FencedTask(const ParameterValues& values) {
+  if (!election::has_election(values)) return;
+  const bool is_wanted = !values.has("election.fencing") || values.boolean("election.fencing");
+  is_fenced_.reserve(values.calls().size());
+  for (const Call& call : values.calls())
+    is_fenced_.push_back(is_wanted && checks_fencing_tokens(system_of(values), call.target));
+}
+
+void FencedTask::before_call(std::size_t number, Operation& operation) {
+  is_writing_ = work_token_ != 0 && is_write(operation.what);
+  if (is_writing_ && is_fenced_[number]) operation.body = fencing_token(candidate()->name(), work_token_);
+}
+
+void FencedTask::after_call(Context& ctx, NodeId target, const CallEnd& end) {
+  if (!is_writing_) return;
+  if (end.is_ok && !end.result.is_duplicate && end.result.version > 0) {
+    ctx.record(election::kLeaderWrote, target, work_token_, end.key, end.result.version);
+    if (is_work_stale()) ctx.record(election::kLateWriteAccepted, target, work_token_, end.key);
+  }
+  if (!is_stale_token(end.result)) return;
+  ctx.record(election::kWriteFenced, target, work_token_, end.key, end.result.redirect.epoch);
+  if (!is_work_stale()) candidate()->on_fenced(ctx);
+}
+
+}  // namespace orrery

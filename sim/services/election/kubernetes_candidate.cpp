@@ -1,0 +1,78 @@
+#include "services/election/kubernetes_candidate.h"
+
+#include <utility>
+
+#include <fmt/format.h>
+
+namespace orrery::election {
+
+namespace {
+constexpr Name kLeaseRetry{"lease-retry"};  // a timer, and the random stream of its lengths
+}  // namespace
+
+void KubernetesCandidate::join(Context& ctx) {
+  identity_ = fmt::format("{}-{}_{}", name(), ctx.position() + 1, ctx.clock().nanoseconds());
+  send(ctx, Step::poll, etcd::Get{.range = {key()}});
+}
+
+// An empty holder frees the lease (ReleaseOnCancel).
+void KubernetesCandidate::leave(Context& ctx) {
+  ctx.cancel_timer(retry_timer_);
+  if (std::exchange(may_hold_, false)) write_if_holder(ctx, Step::other, "");
+}
+
+bool KubernetesCandidate::on_timer(Context& ctx, TimerId timer) {
+  if (timer != retry_timer_) return Candidate::on_timer(ctx, timer);
+  if (token() != 0)
+    write_if_holder(ctx, Step::renew, identity_);
+  else
+    send(ctx, Step::poll, etcd::Get{.range = {key()}});
+  return true;
+}
+
+void KubernetesCandidate::on_etcd_response(Context& ctx, std::uint64_t ticket, const etcd::Response& response) {
+  if (has_resigned()) return;
+  switch (static_cast<Step>(ticket)) {
+    case Step::poll: return on_polled(ctx, response.keys.empty() ? etcd::KeyValue() : response.keys.front());
+    case Step::acquire:
+      if (response.succeeded) {
+        load_checkpoint(response);
+        extend(ctx, sent_);
+        become_leader(ctx, response.revision);
+      }
+      if (token() == 0) ctx.expose(kCandidateRole, kFollower);
+      return wait(ctx);
+    case Step::renew:
+      if (!response.succeeded) step_down(ctx, StepDownReason::lease_lost);
+      if (token() != 0) extend(ctx, sent_);
+      return wait(ctx);
+    case Step::save: return on_saved(ctx);
+    default: return;
+  }
+}
+
+void KubernetesCandidate::on_polled(Context& ctx, const etcd::KeyValue& record) {
+  if (std::exchange(observed_, record.mod_revision) != record.mod_revision) observed_at_ = ctx.clock();
+  may_hold_ =
+      record.value.empty() || record.value == identity_ || ctx.clock() - observed_at_ >= settings().lease_duration;
+  ctx.expose(kCandidateRole, may_hold_ ? kCandidate : kFollower);
+  if (!may_hold_) return wait(ctx);
+  ctx.record(kTakeoverStarted, kNoNode);
+  sent_ = ctx.clock();
+  const etcd::Compare is_unchanged{.target = etcd::Target::mod, .range = {key()}, .number = observed_};
+  send(ctx, Step::acquire, etcd::Txn{{is_unchanged}, {etcd::Put{key(), identity_}, read_checkpoint()}, {}});
+}
+
+void KubernetesCandidate::write_if_holder(Context& ctx, Step step, const std::string& holder) {
+  sent_ = ctx.clock();
+  const etcd::Compare is_holder{.target = etcd::Target::value, .range = {key()}, .value = identity_};
+  send(ctx, step, etcd::Txn{{is_holder}, {etcd::Put{key(), holder}}, {}});
+}
+
+void KubernetesCandidate::wait(Context& ctx) {
+  const double jitter = token() != 0 ? 0 : kRetryJitter * ctx.random(kLeaseRetry).uniform();
+  const Duration period = settings().retry_period;
+  retry_timer_ = ctx.set_timer(kLeaseRetry, period + Duration::from_seconds(period.seconds() * jitter));
+}
+
+}  // namespace orrery::election
