@@ -15,32 +15,19 @@ namespace {
 
 using experiment::BrokenRun;
 using experiment::Experiment;
-using experiment::LevelFigures;
 using experiment::Summary;
+
+std::string terminal_table(experiment::TextTable table) {
+  for (std::vector<std::string>& row : table)
+    for (std::string& cell : row) std::ranges::replace(cell, '\n', ' ');
+  return table.empty() ? "" : table_text(table) + "\n";
+}
 
 std::string measure_table(const Experiment& experiment, const Summary& summary, std::size_t measure,
                           const Paint& paint) {
-  const auto& [asked, unit, is_quotient, name] = experiment.measures[measure];
-  const std::vector<LevelFigures>& levels = summary.figures[measure];
-  const bool compares = levels.size() > 1;
-  TableRows rows{{"", "mean", "95% interval", "median", "p90"}};
-  if (compares) rows.front().push_back("difference from " + experiment.levels.front().name);
-  for (std::size_t i = 0; i < levels.size(); ++i) {
-    const LevelFigures& level = levels[i];
-    std::vector<std::string>& row = rows.emplace_back(std::vector<std::string>{experiment.levels[i].label()});
-    if (level.runs == 0) {
-      row.push_back("-");
-      continue;
-    }
-    row.insert(row.end(),
-               {experiment::mean_text(unit, level.mean.value), experiment::interval_text(unit, level.mean.interval),
-                experiment::mean_text(unit, level.median.value), experiment::mean_text(unit, level.p90.value)});
-    if (!level.difference) continue;
-    row.push_back(fmt::format("{} ({}){}", experiment::mean_text(unit, level.difference->value, true),
-                              experiment::interval_text(unit, level.difference->interval, true),
-                              level.differs() ? "  significant" : ""));
-  }
-  return fmt::format("{}\n{}", paint.bold(name), table_text(rows));
+  return fmt::format("{}\n{}{}", paint.bold(experiment.measures[measure].name),
+                     terminal_table(experiment::level_table(experiment, summary, measure, false)),
+                     terminal_table(experiment::effect_table(experiment, summary, measure)));
 }
 
 std::string published_table(const Experiment& experiment, const Summary& summary, const Paint& paint) {
@@ -87,16 +74,16 @@ std::string batch_heading(const Experiment& experiment, const Paint& paint) {
 std::string batch_text(const Experiment& experiment, const Summary& summary, const std::filesystem::path& folder,
                        bool is_short, const Paint& paint) {
   std::string text;
-  for (std::size_t i = 0; i < experiment.measures.size(); ++i)
+  for (std::size_t i = 0; i < experiment.scalar_measures(); ++i)
     text += wrapped(experiment::answer_text(experiment, summary, i), page().width, "");
   if (!is_short) {
     text += "\n";
-    for (std::size_t i = 0; i < experiment.measures.size(); ++i)
-      text += measure_table(experiment, summary, i, paint) + "\n";
+    for (std::size_t i = 0; i < experiment.scalar_measures(); ++i) text += measure_table(experiment, summary, i, paint);
     text += published_table(experiment, summary, paint);
   }
-  return text + runs_text(experiment, summary, folder) +
-         fmt::format("Report       {}\n", (folder / experiment::kReportFile).string());
+  text += runs_text(experiment, summary, folder);
+  if (!experiment.series.empty()) text += fmt::format("Time series  {}\n", (folder / experiment::kSeriesFile).string());
+  return text + fmt::format("Report       {}\n", (folder / experiment::kReportFile).string());
 }
 
 }  // namespace orrery::cli

@@ -32,8 +32,12 @@ ExitCode describe_experiment(const std::string& name, const std::string& file) {
   print("\nLevels\n");
   for (const experiment::Level& level : planned->levels) print(fmt::format("  {}\n", level.name));
   print("\nMeasured in every run\n");
-  for (const experiment::Measure& measure : planned->measures)
+  for (const experiment::Measure& measure : std::span(planned->measures).first(planned->scalar_measures()))
     print(fmt::format("  {}{}\n", measure.text, measure.name == measure.text ? "" : ": " + measure.name));
+  for (const experiment::TimeSeries& series : planned->series)
+    print(
+        fmt::format("  {} over time, in {} windows\n", planned->measures[series.measure].name, series.windows.size()));
+  if (planned->baseline != 0) print(fmt::format("\nBaseline  {}\n", planned->levels[planned->baseline].name));
   if (!planned->source.empty())
     print(fmt::format("\nSource of the published figures\n{}", wrapped(planned->source, page().width, "  ")));
   return ExitCode::held;

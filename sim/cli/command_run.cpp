@@ -11,6 +11,7 @@
 #include "cli/loading.h"
 #include "cli/seed_runs.h"
 #include "core/value_text.h"
+#include "experiment/levels.h"
 #include "experiment/report.h"
 #include "run/comparisons.h"
 #include "run/launch.h"
@@ -212,13 +213,16 @@ ExitCode report_error(const RunError& error, const RunOptions& options, const Sc
 
 ExitCode run_every_seed(const RunOptions& options, const Plan& plan, const Paint& paint) {
   const Scenario& scenario = plan.scenarios.front();
+  const experiment::Seeds seeds = experiment::read_seeds(options.seeds).value_or(experiment::Seeds());
+  if (const auto allowed = experiment::check_totals(plan.scenarios.size(), seeds.count()); !allowed)
+    return cli::refuse("run", allowed.error());
   if (!options.json && (!options.quiet || options.metrics)) print(title_text(scenario, options, paint) + "\n");
   const auto replay = [&options](const Scenario& one, std::uint64_t seed) {
     return replay_command(options, one, seed);
   };
   const Outline outline = outline_of(plan.scenarios);
-  return run_seeds({*experiment::read_seeds(options.seeds), options.jobs, plan.scenarios, plan.request, outline,
-                    options.json, options.metrics, options.quiet, replay},
+  return run_seeds({seeds, options.jobs, plan.scenarios, plan.request, outline, options.json, options.metrics,
+                    options.quiet, replay},
                    paint);
 }
 

@@ -73,6 +73,9 @@ inline constexpr const char* kBatchExamples =
     "Examples:\n"
     "  orrery batch leader-election/leader-crash --vary system.server.election_timeout=75ms..150ms,150ms..300ms\n"
     "  orrery batch circuit-breaker/cascade --seeds 1..1000\n"
+    "  orrery batch circuit-breaker/cascade --measure 'success_rate of browser' --every 1s\n"
+    "  orrery batch circuit-breaker/first-trip --vary 'system.caller.calls.database.breaker.wait_open=500ms to 2s by "
+    "500ms' --baseline 1s\n"
     "\n"
     "A level is one combination of the varied values. All levels use the same seeds, so differences are paired. "
     "Finished runs are stored: repeating the command resumes the batch, and more seeds or levels extend it.";

@@ -1,10 +1,8 @@
-// Figures of an experiment as SVG, in the look that the window and the pages share: calm ground, few lines, and never
-// colour alone: what tells two levels apart is also their dashes, and their names in the order of the curves.
+// The charts of a report, as SVG. Values are in base units. A chart without anything to show is an empty string.
 #pragma once
 
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "experiment/statistics.h"
@@ -12,21 +10,16 @@
 
 namespace orrery::experiment {
 
-// Text as HTML and SVG have it.
-std::string escaped(std::string_view text);
-
-// A figure that was published, to be seen beside ours.
+// A published quantile: x is its value, y its share of the runs.
 struct PublishedMark {
   double x = 0, y = 0;
 };
 
-// Charts are empty where all figures are the same: a sentence says that better.
-
-// How the figures of one level are spread: the share of the runs whose figure is at most x.
+// The cumulative distribution of each level.
 struct SpreadCurve {
   std::string name;
-  std::vector<double> sorted;        // the figures, ascending, in base units
-  std::vector<PublishedMark> marks;  // x in base units, y a share
+  std::vector<double> sorted;  // ascending
+  std::vector<PublishedMark> marks;
 };
 struct SpreadChart {
   std::string title;  // of the x axis: "leaderless time of server"
@@ -35,20 +28,40 @@ struct SpreadChart {
 };
 std::string svg_of(const SpreadChart& chart);
 
-// The mean of each level with its interval, one below the other, or along a factor that is a number.
-struct LevelMean {
-  std::string name;
-  std::optional<double> at;  // the factor's value; of all levels or of none
-  Estimate mean;
-  std::optional<double> published;
+// A mean over seeds.
+struct ChartMean {
+  std::optional<Estimate> mean = {};  // nothing: no run has a finite value
+  bool is_partial = false;            // some runs have no finite value
+  std::string note = {};              // what became of those: "never", "35 without value"
+  std::optional<double> published = {};
+  std::optional<Interval> spread = {};  // of the single runs
 };
+
+struct ChartRow {
+  std::string name;
+  std::vector<ChartMean> means = {};
+};
+
+// One row for each level, with one mean.
 struct MeansChart {
-  std::string title;   // of the figures
-  std::string factor;  // what is varied: "system.server.count", in the unit `factor_unit`
-  std::string factor_unit;
+  std::string title;
   MetricUnit unit = MetricUnit::count;
-  std::vector<LevelMean> levels;
+  std::vector<ChartRow> rows = {};
 };
 std::string svg_of(const MeansChart& chart);
+
+// A mean for each row and column: a line for each row, or a heat map.
+struct GridChart {
+  std::string title;
+  MetricUnit unit = MetricUnit::count;
+  std::string column_title = {}, column_unit = {};
+  std::vector<std::string> columns = {};
+  std::vector<double> positions = {};  // of the columns, ascending; empty if they are not numbers
+  std::vector<ChartRow> rows = {};
+  bool is_time = false;
+};
+inline constexpr std::size_t kMaxBands = 7;  // more lines have no bands
+std::string line_chart(const GridChart& chart);
+std::string heat_map(const GridChart& chart);
 
 }  // namespace orrery::experiment

@@ -32,7 +32,10 @@ class QuestionReader {
     while (out_.story.ends_with('\n')) out_.story.pop_back();
     out_.source = text("source");
     while (out_.source.ends_with('\n')) out_.source.pop_back();
-    out_.scenario = beside(text("scenario"));
+    out_.scenario = scenario_beside(load_.directory, text("scenario"));
+    out_.file = file_;
+    out_.baseline = text("baseline");
+    if (const auto every = fields_.value<Duration>("every")) out_.every = duration_text(*every);
     out_.variant = text("variant");
     out_.precision = fields_.value<double>("precision");
     out_.is_judged = fields_.value<bool>("judged").value_or(true);
@@ -55,14 +58,10 @@ class QuestionReader {
           fmt::format("this file has format version {}; this program reads version {}", *version, language::kVersion));
   }
 
-  std::string beside(const std::string& scenario) const {
-    const fs::path path = fs::path(load_.directory) / scenario;
-    std::error_code error;
-    return fs::is_regular_file(path, error) ? path.lexically_normal().string() : scenario;
-  }
-
   void read_seeds_key() {
-    const std::string given = text("seeds");
+    std::string given;
+    for (const auto& [word, place] : fields_.words("seeds")) given += (given.empty() ? "" : ",") + word;
+    if (fields_.node("seeds") == nullptr) given = "1..100";
     if (const auto seeds = experiment::read_seeds(given))
       out_.seeds = *seeds;
     else
@@ -76,7 +75,9 @@ class QuestionReader {
       return load_.reporter.error(
           item.place,
           fmt::format("vary: expected a map such as {{ system.server.count: [3, 5, 7] }}, found {}", found_text(item)));
+    if (levels_ > kMaxLevels) return;  // already reported
     Factor factor;
+    factor.directory = load_.directory;
     for (const YamlEntry& entry : item.entries) {
       const std::vector<std::string> values = read_values(entry);
       if (values.empty()) return;
@@ -89,6 +90,8 @@ class QuestionReader {
       factor.paths.push_back(entry.key);
       for (std::size_t i = 0; i < values.size(); ++i) factor.rows[i].push_back(values[i]);
     }
+    levels_ *= factor.rows.size();
+    if (const auto allowed = check_totals(levels_, 1); !allowed) load_.reporter.error(item.place, allowed.error());
     out_.vary.push_back(std::move(factor));
   }
 
@@ -98,12 +101,10 @@ class QuestionReader {
     if (entry.value.is_text()) given.push_back(entry.value);
     std::vector<std::string> values;
     for (const YamlNode& one : given) {
-      const auto expanded = expand_values(one.is_text() ? one.text : flow_text(one));
-      if (!expanded) {
-        load_.reporter.error(one.place, expanded.error());
+      if (const auto added = append_values(values, one.is_text() ? one.text : flow_text(one)); !added) {
+        load_.reporter.error(one.place, added.error());
         return {};
       }
-      values.insert(values.end(), expanded->begin(), expanded->end());
     }
     if (values.empty())
       load_.reporter.error(entry.value.place, fmt::format("{}: expected a list of values such as [3, 5, 7], found {}",
@@ -127,6 +128,7 @@ class QuestionReader {
   const std::string file_;
   const Fields fields_;
   Question out_;
+  std::uint64_t levels_ = 1;
 };
 
 std::vector<fs::path> library_files() {
@@ -143,11 +145,22 @@ std::string name_in_library(const fs::path& file) {
   return name.substr(0, name.size() - kFileEnding.size());
 }
 
+bool has_experiment_key(const std::string& path) {
+  const auto text = read_text_file(path);
+  if (!text || text->find("experiment") == std::string::npos) return false;
+  Reporter reporter;
+  reporter.add_source(path, *text);
+  const auto root = parse_yaml(*text, reporter);
+  return root && root->is_map() && root->find("experiment") != nullptr && root->find("orrery") == nullptr;
+}
+
 }  // namespace
 
 std::string find_experiment(const std::string& path_or_name) {
   std::error_code error;
-  if (path_or_name.ends_with(kFileEnding) && fs::is_regular_file(path_or_name, error)) return path_or_name;
+  if (fs::is_regular_file(path_or_name, error) &&
+      (path_or_name.ends_with(kFileEnding) || has_experiment_key(path_or_name)))
+    return path_or_name;
   for (const fs::path& file : library_files())
     if (name_in_library(file) == declared_name(NameCategory::scenario, path_or_name)) return file.string();
   return {};
@@ -161,7 +174,11 @@ std::vector<std::string> experiment_names() {
 
 tl::expected<Question, std::string> read_experiment(const std::string& path) {
   const auto text = read_text_file(path);
-  if (!text) return tl::unexpected(fmt::format("{}: error: {}\n", path, text.error().text));
+  if (!text) {
+    const TextFault& fault = text.error();
+    return tl::unexpected(fmt::format(
+        "{}{}: error: {}\n", path, fault.line > 0 ? fmt::format(":{}:{}", fault.line, fault.column) : "", fault.text));
+  }
   Reporter reporter;
   reporter.add_source(path, *text);
   const auto root = parse_yaml(*text, reporter);
@@ -170,8 +187,8 @@ tl::expected<Question, std::string> read_experiment(const std::string& path) {
   LoadContext load{reporter, parent.empty() ? "." : parent.string()};
   Question question = QuestionReader(load, *root, path).read();
   if (reporter.has_errors()) return tl::unexpected(reporter.errors().str());
-  const std::string file = fs::path(path).filename().string();
-  question.name = file.substr(0, file.size() - kFileEnding.size());
+  const fs::path stem = fs::path(path).stem();
+  question.name = (stem.extension() == ".experiment" ? stem.stem() : stem).string();
   return question;
 }
 

@@ -11,7 +11,7 @@
 
 namespace orrery::experiment {
 
-// What the names of experiment files end in; any other YAML file is a scenario.
+// A file is an experiment if its name ends in this, or if it has the top-level key `experiment`.
 inline constexpr std::string_view kFileEnding = ".experiment.yaml";
 
 // The file that is meant: a path, or a name of the library such as `experiments/election-timeouts`. Empty where there

@@ -1,16 +1,16 @@
 #include "experiment/plan.h"
 
 #include <algorithm>
-#include <cmath>
+#include <filesystem>
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 
 #include <fmt/format.h>
 
-#include "core/decimal.h"
 #include "core/value_text.h"
-#include "patterns/registry.h"
+#include "experiment/measures.h"
 #include "run/outline.h"
 #include "scenario/loader.h"
 
@@ -18,86 +18,7 @@ namespace orrery::experiment {
 
 namespace {
 
-constexpr std::size_t kLevelsMost = 10'000;
 constexpr std::string_view kVariant = "variant", kScenario = "scenario";
-
-// "12.50" -> "12.5"
-std::string without_zeros(std::string text) {
-  if (text.find('.') == std::string::npos) return text;
-  text.erase(text.find_last_not_of('0') + 1);
-  if (text.ends_with('.')) text.pop_back();
-  return text;
-}
-
-// Splits at the commas that stand in no bracket.
-std::vector<std::string_view> split_values(std::string_view text) {
-  std::vector<std::string_view> parts;
-  int depth = 0;
-  std::size_t begin = 0;
-  for (std::size_t i = 0; i <= text.size(); ++i) {
-    if (i < text.size() && (text[i] == '{' || text[i] == '[')) ++depth;
-    if (i < text.size() && (text[i] == '}' || text[i] == ']')) --depth;
-    if (i < text.size() && (text[i] != ',' || depth > 0)) continue;
-    const std::size_t from = std::min(text.find_first_not_of(' ', begin), i);
-    parts.push_back(text.substr(from, text.substr(from, i - from).find_last_not_of(' ') + 1));
-    begin = i + 1;
-  }
-  return parts;
-}
-
-// Every combination, the last factor's values changing first.
-std::vector<std::vector<std::string>> combinations(const std::vector<Factor>& factors) {
-  std::vector<std::vector<std::string>> all{{}};
-  for (const Factor& factor : factors) {
-    std::vector<std::vector<std::string>> longer;
-    for (const std::vector<std::string>& start : all)
-      for (const std::vector<std::string>& row : factor.rows) {
-        longer.push_back(start);
-        longer.back().insert(longer.back().end(), row.begin(), row.end());
-      }
-    all = std::move(longer);
-  }
-  return all;
-}
-
-// The end of each path that no other has: "count", "a.timeout" beside "b.timeout".
-std::vector<std::string> short_names(const std::vector<std::string>& paths) {
-  std::vector<std::string> names;
-  for (const std::string& path : paths) {
-    std::size_t at = path.rfind('.');
-    const auto is_shared = [&] {
-      return std::any_of(paths.begin(), paths.end(), [&](const std::string& other) {
-        return &other != &path && other != path && other.ends_with(path.substr(at));
-      });
-    };
-    while (at != std::string::npos && at > 0 && is_shared()) at = path.rfind('.', at - 1);
-    names.push_back(at == std::string::npos ? path : path.substr(at + 1));
-  }
-  return names;
-}
-
-// By the first path of each factor: the others change with it.
-std::string level_name(const std::vector<Factor>& factors, const std::vector<std::string>& names,
-                       const std::vector<std::string>& values) {
-  if (factors.empty()) return std::string(kDefaultLevel);
-  if (factors.size() == 1) return values.front();
-  std::string text;
-  std::size_t at = 0;
-  for (const Factor& factor : factors) {
-    text += fmt::format("{}{} {}", at == 0 ? "" : ", ", names[at], values[at]);
-    at += factor.paths.size();
-  }
-  return text;
-}
-
-// As a sentence asks for it, whatever variant it was written for.
-std::string measure_text(const Expectation& figure) {
-  std::string text = figure.subject;
-  if (!figure.statistic.empty()) text = fmt::format("{} {}", figure.statistic, text);
-  if (figure.of) text += " of " + figure.of->text();
-  if (figure.during) text += fmt::format(" during {}..{}", figure.during->begin.text(), figure.during->end.text());
-  return text;
-}
 
 tl::expected<ScenarioText, std::string> text_of(const std::string& name) {
   return read_scenario_text(name).map_error([](const Diagnostics& errors) { return errors.str(); });
@@ -109,7 +30,7 @@ tl::expected<std::vector<std::string>, std::string> own_measures(const ScenarioT
   if (!scenarios) return tl::unexpected(scenarios.error().str());
   std::vector<std::string> measures;
   for (const Expectation& figure : outline_of(*scenarios).sentence.figures) {
-    std::string asked = measure_text(figure);
+    std::string asked = figure_request(figure);
     if (std::find(measures.begin(), measures.end(), asked) == measures.end()) measures.push_back(std::move(asked));
   }
   if (measures.empty())
@@ -120,82 +41,47 @@ tl::expected<std::vector<std::string>, std::string> own_measures(const ScenarioT
   return measures;
 }
 
-constexpr std::string_view kPer = " per ", kAs = " as ";
-
-// Takes the names off that people are to read: "p99 latency of client as delay".
-std::vector<std::string> take_names(std::vector<std::string>& measures) {
-  std::vector<std::string> names;
-  for (std::string& measure : measures) {
-    const std::size_t as = measure.find(kAs);
-    names.push_back(as == std::string::npos ? std::string() : measure.substr(as + kAs.size()));
-    measure.resize(std::min(as, measure.size()));
-  }
-  return names;
-}
-
-// What a scenario's sentence is asked for: of a quotient, both figures.
-std::vector<std::string> figures_of(const std::vector<std::string>& measures) {
-  std::vector<std::string> figures;
-  for (const std::string& measure : measures) {
-    const std::size_t per = measure.find(kPer);
-    figures.push_back(measure.substr(0, per));
-    if (per != std::string::npos) figures.push_back(measure.substr(per + kPer.size()));
-  }
-  return figures;
-}
-
-// "leaderless time of server"
-std::string in_words(std::string measure) {
-  std::replace(measure.begin(), measure.end(), '_', ' ');
-  return measure;
-}
-
-std::vector<Measure> measures_of(const std::vector<std::string>& asked, const std::vector<std::string>& names,
-                                 const std::vector<Expectation>& figures) {
-  std::vector<Measure> measures;
-  auto figure = figures.begin();
-  for (std::size_t i = 0; i < asked.size(); ++i) {
-    Measure& measure =
-        measures.emplace_back(Measure{measure_text(*figure), find_metric(figure->subject)->unit, false, {}});
-    ++figure;
-    if (asked[i].find(kPer) != std::string::npos)
-      measure = {fmt::format("{}{}{}", measure.text, kPer, measure_text(*figure++)), MetricUnit::ratio, true, {}};
-    measure.name = names[i].empty() ? in_words(measure.text) : names[i];
-  }
-  return measures;
-}
-
-// A level's scenario, from texts that are parsed once.
+// Loads the scenarios of levels from texts that are parsed once.
 class Loading {
  public:
-  Loading(const Question& question, std::vector<std::string> measures)
-      : question_(question), measures_(std::move(measures)) {}
+  Loading(const Question& question, const std::vector<Factor>& factors, const std::vector<AskedMeasure>& measures)
+      : question_(question), factors_(factors), requests_(figure_requests(measures)) {}
 
-  tl::expected<Scenario, std::string> load(const std::vector<std::string>& paths,
-                                           const std::vector<std::string>& values) {
+  tl::expected<Scenario, std::string> load(const Level& level) {
     std::string name = question_.scenario;
     LoadOptions options{question_.variant, question_.set};
-    for (std::size_t i = 0; i < paths.size(); ++i) {
-      if (paths[i] == kScenario)
-        name = values[i];
-      else if (paths[i] == kVariant)
-        options.variant = values[i];
-      else
-        options.overrides.emplace_back(paths[i], values[i]);
-    }
+    auto value = level.values.begin();
+    for (const Factor& factor : factors_)
+      for (const std::string& path : factor.paths) {
+        if (path == kScenario)
+          name = scenario_beside(factor.directory, *value);
+        else if (path == kVariant)
+          options.variant = *value;
+        else
+          add_override(options, path, *value);
+        ++value;
+      }
     auto parsed = parsed_.find(name);
     if (parsed == parsed_.end()) {
       const auto text = text_of(name);
       if (!text) return tl::unexpected(text.error());
       parsed = parsed_.emplace(name, ParsedScenario(*text)).first;
-      parsed->second.ask_for(measures_);
+      parsed->second.ask_for(requests_);
     }
     return parsed->second.load(options).map_error([](const Diagnostics& errors) { return errors.str(); });
   }
 
  private:
+  // A varied value goes before its varied parts, which it would otherwise overwrite.
+  void add_override(LoadOptions& options, const std::string& path, const std::string& value) const {
+    const auto part = std::find_if(options.overrides.begin() + std::ssize(question_.set), options.overrides.end(),
+                                   [&](const auto& earlier) { return earlier.first.starts_with(path + "."); });
+    options.overrides.emplace(part, path, value);
+  }
+
   const Question& question_;
-  const std::vector<std::string> measures_;
+  const std::vector<Factor>& factors_;
+  const std::vector<std::string> requests_;
   std::map<std::string, ParsedScenario> parsed_;
 };
 
@@ -247,12 +133,10 @@ Published::Relation take_relation(std::string& figure) {
 }
 
 tl::expected<Published, std::string> read_published(const PublishedText& text, const Experiment& experiment) {
-  const auto find_level = [&](const std::string& name) {
-    return find_named("level", name, experiment.levels, [](const Level& one) { return std::string_view(one.name); });
-  };
-  const auto level = find_level(text.level);
+  const auto level = text.level.empty() ? std::size_t{0} : find_level(experiment, text.level);
   if (!level) return tl::unexpected(level.error());
-  const auto measure = find_named("measure", in_words(text.measure), experiment.measures,
+  const auto measure = find_named("measure", measure_in_words(text.measure),
+                                  std::span(experiment.measures).first(experiment.scalar_measures()),
                                   [](const Measure& one) { return std::string_view(one.name); });
   if (!measure) return tl::unexpected(measure.error());
   Published published{*level, *measure, text.statistic, 0, 0, text.because};
@@ -260,7 +144,7 @@ tl::expected<Published, std::string> read_published(const PublishedText& text, c
   published.relation = take_relation(figure);
   constexpr std::string_view kTimes = " times ";
   if (const std::size_t times = figure.find(kTimes); times != std::string::npos) {
-    const auto baseline = find_level(figure.substr(times + kTimes.size()));
+    const auto baseline = find_level(experiment, figure.substr(times + kTimes.size()));
     if (!baseline) return tl::unexpected("is: " + baseline.error());
     published.baseline = *baseline;
     figure.resize(times);
@@ -290,47 +174,154 @@ std::string folder_name(const std::string& scenario) {
   return name;
 }
 
+class Planner {
+ public:
+  explicit Planner(const Question& question) : question_(question) {}
+
+  tl::expected<Experiment, std::string> run() {
+    const auto text = text_of(question_.scenario);
+    if (!text) return tl::unexpected(text.error());
+    const auto scenario = load_scenario_text(*text);
+    if (!scenario) return tl::unexpected(scenario.error().str());
+    out_.name = question_.name.empty() ? folder_name(scenario->name) : question_.name;
+    out_.title = question_.title.empty() ? scenario->title : question_.title;
+    out_.story = question_.story;
+    out_.source = question_.source;
+    out_.seeds = question_.seeds;
+    out_.precision = question_.precision;
+    out_.is_judged = question_.is_judged;
+    factors_ = factors_of(question_, *scenario);
+    return name_levels(*text)
+        .and_then([&] { return read_measures(*text); })
+        .and_then([&] { return plan_series(); })
+        .and_then([&] { return load_levels(); })
+        .and_then([&] { return read_published_values(); })
+        .map([&] {
+          add_notes(*scenario);
+          return std::move(out_);
+        });
+  }
+
+ private:
+  using Done = tl::expected<void, std::string>;
+
+  Done refuse(const std::string& phrase) const {
+    return tl::unexpected(question_.file.empty() ? fmt::format("orrery batch: {}\n", phrase)
+                                                 : fmt::format("{}: error: {}\n", question_.file, phrase));
+  }
+
+  Done name_levels(const ScenarioText& text) {
+    if (const Done added = add_levels(out_, factors_); !added) return refuse(added.error());
+    const ParsedScenario parsed(text);
+    std::set<std::string> varied;
+    for (const std::string& path : out_.paths)
+      if (!varied.insert(parsed.declared_path(path)).second) return refuse(path + " is varied twice");
+    if (factors_.empty() && !question_.variant.empty()) out_.levels.front().name = question_.variant;
+    if (question_.baseline.empty()) return {};
+    const auto baseline = find_level(out_, question_.baseline);
+    if (!baseline) return refuse("baseline: " + baseline.error());
+    out_.baseline = *baseline;
+    return {};
+  }
+
+  Done read_measures(const ScenarioText& text) {
+    const auto texts = question_.measures.empty() ? own_measures(text) : question_.measures;
+    if (!texts) return tl::unexpected(texts.error());
+    for (const std::string& one : *texts) {
+      auto measure = read_measure(one);
+      if (!measure) return refuse(measure.error());
+      asked_.push_back(*std::move(measure));
+    }
+    return {};
+  }
+
+  Done plan_series() {
+    if (question_.every.empty() && std::ranges::none_of(asked_, [](const auto& one) { return one.every.has_value(); }))
+      return {};
+    SeriesOptions options{.covers_whole_run = question_.measures.empty()};
+    if (!question_.every.empty()) {
+      const auto every = read_window_length(question_.every);
+      if (!every) return refuse(every.error());
+      options.every = *every;
+    }
+    const bool may_vary = std::ranges::any_of(
+        out_.paths, [](const std::string& path) { return path == "run_for" || path == kVariant || path == kScenario; });
+    Loading loading(question_, factors_, asked_);
+    std::vector<Expectation> figures;
+    for (const Level& level : std::span(out_.levels).first(may_vary ? out_.levels.size() : 1)) {
+      auto scenario = loading.load(level);
+      if (!scenario) return tl::unexpected(scenario.error());
+      options.run_for = std::max(options.run_for, scenario->run_for);
+      if (figures.empty()) figures = std::move(scenario->result.figures);
+    }
+    const Done added = add_series(out_, asked_, figures, options);
+    return added ? added : refuse(added.error());
+  }
+
+  Done load_levels() {
+    if (const Done allowed = check_totals(out_.levels.size(), out_.seeds.count(), asked_.size()); !allowed)
+      return refuse(allowed.error());
+    // Unless something can change the number of nodes, the first level tells the total.
+    const bool is_uniform = std::ranges::none_of(out_.paths, [](const std::string& path) {
+      return path == kVariant || path == kScenario || path.ends_with(".count") ||
+             (path.starts_with("system") && std::ranges::count(path, '.') < 2);
+    });
+    Loading loading(question_, factors_, asked_);
+    std::uint64_t nodes = 0;
+    InputRecorder recorder;
+    for (Level& level : out_.levels) {
+      auto scenario = loading.load(level);
+      if (!scenario) return tl::unexpected(scenario.error());
+      level.scenario = *std::move(scenario);
+      const std::size_t count = level.scenario.placements.size();
+      nodes = is_uniform ? count * out_.levels.size() : nodes + count;
+      if (const Done allowed = check_total_nodes(nodes); !allowed) return refuse(allowed.error());
+      auto inputs = recorder.take();
+      if (!inputs) return refuse(inputs.error());
+      level.inputs = *std::move(inputs);
+    }
+    out_.measures = measures_of(asked_, out_.levels.front().scenario.result.figures);
+    return {};
+  }
+
+  Done read_published_values() {
+    for (const PublishedText& one : question_.published) {
+      auto published = read_published(one, out_);
+      if (!published) return tl::unexpected(fmt::format("{}: error: {}\n", one.place, published.error()));
+      out_.published.push_back(*std::move(published));
+    }
+    return {};
+  }
+
+  void add_notes(const Scenario& scenario) {
+    const bool has_variant =
+        std::ranges::any_of(out_.levels, [](const Level& level) { return !level.scenario.variant.empty(); });
+    if (!scenario.variants.empty() && !has_variant && question_.file.empty()) {
+      std::vector<std::string_view> ids;
+      ids.reserve(scenario.variants.size());
+      for (const Variant& variant : scenario.variants) ids.push_back(variant.id);
+      out_.notes.push_back(
+          fmt::format("no variant of the scenario is applied; to run them, add --vary variant={} or "
+                      "choose one with --variant",
+                      fmt::join(ids, ",")));
+    }
+    if (out_.seeds.count() == 1 && out_.seeds[0] > 1)
+      out_.notes.push_back(fmt::format("{0} is a single seed; for {0} seeds, write 1..{0}", out_.seeds[0]));
+  }
+
+  const Question& question_;
+  std::vector<Factor> factors_;
+  std::vector<AskedMeasure> asked_;
+  Experiment out_;
+};
+
 }  // namespace
 
-std::optional<Quantity> read_quantity(std::string_view text) {
-  const std::size_t last_digit = text.find_last_of("0123456789");
-  if (last_digit == std::string_view::npos) return std::nullopt;
-  std::size_t begin = text.find_last_not_of("0123456789.", last_digit);
-  begin = text.find_first_of("0123456789", begin == std::string_view::npos ? 0 : begin + 1);
-  return Quantity{text.substr(0, begin), text.substr(begin, last_digit + 1 - begin), text.substr(last_digit + 1)};
-}
-
-tl::expected<std::vector<std::string>, std::string> expand_values(std::string_view text) {
-  constexpr std::string_view kTo = " to ";
-  const std::size_t to = text.find(kTo);
-  if (to == std::string_view::npos) return std::vector<std::string>{std::string(text)};
-  const std::string_view behind = text.substr(to + kTo.size());
-  const bool is_sum = behind.find(" by ") != std::string_view::npos;
-  const std::size_t step = is_sum ? behind.find(" by ") : behind.find(" times ");
-  const auto refuse = [&] {
-    return tl::unexpected(
-        fmt::format("expected a range such as '3 to 9 by 2' or '1ms to 8ms times 2', found {}", in_quotes(text)));
-  };
-  if (step == std::string_view::npos) return refuse();
-  const auto first = read_quantity(text.substr(0, to)), last = read_quantity(behind.substr(0, step));
-  const auto by = read_quantity(behind.substr(step + (is_sum ? 4 : 7)));
-  if (!first || !last || !by || first->unit != last->unit || by->unit != (is_sum ? first->unit : "") ||
-      !last->before.empty() || !by->before.empty())
-    return refuse();
-  // In millionths, so that sums are exact.
-  constexpr std::int64_t kScale = 1'000'000;
-  const auto low = scale_exactly(first->number, kScale, "millionths"), high = scale_exactly(last->number, kScale, "");
-  const auto change = scale_exactly(by->number, kScale, "millionths");
-  if (!low || !high || !change || *low > *high || *change <= (is_sum ? 0 : kScale) || (!is_sum && *low == 0))
-    return refuse();
-  std::vector<std::string> values;
-  for (std::int64_t at = *low; at <= *high && values.size() < kLevelsMost;) {
-    const std::string number = without_zeros(fmt::format("{}.{:06}", at / kScale, at % kScale));
-    values.push_back(fmt::format("{}{}{}", first->before, number, first->unit));
-    at = is_sum ? at + *change
-                : std::llround(static_cast<double>(at) * (static_cast<double>(*change) / static_cast<double>(kScale)));
-  }
-  return values;
+std::string scenario_beside(const std::string& directory, const std::string& scenario) {
+  const std::filesystem::path path = std::filesystem::path(directory) / scenario;
+  std::error_code error;
+  return !directory.empty() && std::filesystem::is_regular_file(path, error) ? path.lexically_normal().string()
+                                                                             : scenario;
 }
 
 tl::expected<Factor, std::string> read_factor(std::string_view text) {
@@ -338,70 +329,15 @@ tl::expected<Factor, std::string> read_factor(std::string_view text) {
   if (equals == std::string_view::npos || equals == 0 || equals + 1 == text.size())
     return tl::unexpected(
         fmt::format("expected PATH=VALUE,VALUE such as system.server.count=3,5,7, found {}", in_quotes(text)));
+  std::vector<std::string> values;
+  for (const std::string_view item : split_values(text.substr(equals + 1)))
+    if (const auto added = append_values(values, item); !added) return tl::unexpected(added.error());
   Factor factor{{std::string(text.substr(0, equals))}, {}};
-  for (const std::string_view part : split_values(text.substr(equals + 1))) {
-    const auto values = expand_values(part);
-    if (!values) return tl::unexpected(values.error());
-    for (const std::string& value : *values) factor.rows.push_back({value});
-  }
+  factor.rows.reserve(values.size());
+  for (std::string& value : values) factor.rows.push_back({std::move(value)});
   return factor;
 }
 
-tl::expected<Experiment, std::string> plan(const Question& question) {
-  const auto text = text_of(question.scenario);
-  if (!text) return tl::unexpected(text.error());
-  std::vector<std::string> measures = question.measures;
-  if (measures.empty()) {
-    auto own = own_measures(*text);
-    if (!own) return tl::unexpected(own.error());
-    measures = *std::move(own);
-  }
-  const std::vector<std::string> measure_names = take_names(measures);
-  const auto as_it_stands = load_scenario_text(*text);
-  if (!as_it_stands) return tl::unexpected(as_it_stands.error().str());
-
-  Experiment experiment;
-  experiment.name = question.name.empty() ? folder_name(as_it_stands->name) : question.name;
-  experiment.title = question.title.empty() ? as_it_stands->title : question.title;
-  experiment.story = question.story;
-  experiment.source = question.source;
-  experiment.seeds = question.seeds;
-  experiment.precision = question.precision;
-  experiment.is_judged = question.is_judged;
-  const std::vector<Factor> factors = factors_of(question, *as_it_stands);
-  const ParsedScenario parsed(*text);
-  std::set<std::string> varied;
-  std::size_t count = 1;
-  for (const Factor& factor : factors) {
-    for (const std::string& path : factor.paths) {
-      if (!varied.insert(parsed.declared_path(path)).second)
-        return tl::unexpected(fmt::format("orrery batch: {} is varied twice\n", path));
-      experiment.paths.push_back(path);
-    }
-    count *= factor.rows.size();
-    if (count > kLevelsMost)
-      return tl::unexpected(fmt::format("orrery batch: too many levels; the limit is {}\n", kLevelsMost));
-  }
-  const std::vector<std::string> names = short_names(experiment.paths);
-  Loading loading(question, figures_of(measures));
-  InputRecorder recorder;
-  for (std::vector<std::string>& values : combinations(factors)) {
-    auto scenario = loading.load(experiment.paths, values);
-    if (!scenario) return tl::unexpected(scenario.error());
-    std::string name =
-        factors.empty() && !question.variant.empty() ? question.variant : level_name(factors, names, values);
-    experiment.levels.push_back({std::move(name), std::move(values), *std::move(scenario)});
-    auto inputs = recorder.take();
-    if (!inputs) return tl::unexpected(fmt::format("orrery batch: {}\n", inputs.error()));
-    experiment.levels.back().inputs = *std::move(inputs);
-  }
-  experiment.measures = measures_of(measures, measure_names, experiment.levels.front().scenario.result.figures);
-  for (const PublishedText& one : question.published) {
-    auto published = read_published(one, experiment);
-    if (!published) return tl::unexpected(fmt::format("{}: error: {}\n", one.place, published.error()));
-    experiment.published.push_back(*std::move(published));
-  }
-  return experiment;
-}
+tl::expected<Experiment, std::string> plan(const Question& question) { return Planner(question).run(); }
 
 }  // namespace orrery::experiment

@@ -11,14 +11,9 @@
 #include <tl/expected.hpp>
 
 #include "experiment/experiment.h"
+#include "experiment/levels.h"
 
 namespace orrery::experiment {
-
-// What is varied together: the first values of all paths, then the second ones ...
-struct Factor {
-  std::vector<std::string> paths;  // settings of the scenario; `variant` and `scenario` stand for themselves
-  std::vector<std::vector<std::string>> rows;  // a value of each path
-};
 
 // A figure that was published, as a file has it.
 struct PublishedText {
@@ -42,23 +37,17 @@ struct Question {
   std::vector<PublishedText> published;
   std::string baseline = {};  // a level; empty: the first
   std::string every = {};     // a duration: every measure is also recorded in windows of this length
+  std::string file = {};      // the experiment file, for messages
 };
 
 // The error is the text to show, with its final newline.
 tl::expected<Experiment, std::string> plan(const Question& question);
 
+// The path of the scenario if the directory has such a file; otherwise the name unchanged.
+std::string scenario_beside(const std::string& directory, const std::string& scenario);
+
 // "PATH=VALUE,VALUE,..." as --vary takes it; a value may be several, as expand_values() has them. The error is a
 // phrase.
 tl::expected<Factor, std::string> read_factor(std::string_view text);
-
-// A number with what stands before and behind it: "poisson rate=" 5 "/s". Nothing where the text holds no digit.
-struct Quantity {
-  std::string_view before, number, unit;
-};
-std::optional<Quantity> read_quantity(std::string_view text);
-
-// "3 to 9 by 2" is 3, 5, 7, 9 and "1ms to 8ms times 2" is 1ms, 2ms, 4ms, 8ms; what stands before the first number
-// stands before all of them: "poisson rate=5/s to 15/s by 5/s". Any other text is one value. The error is a phrase.
-tl::expected<std::vector<std::string>, std::string> expand_values(std::string_view text);
 
 }  // namespace orrery::experiment

@@ -41,6 +41,9 @@ Estimate mean_of(std::span<const double> sample, double confidence) {
   const auto count = static_cast<double>(sample.size());
   const double mean = std::accumulate(sample.begin(), sample.end(), 0.0) / count;
   if (!std::isfinite(mean) || sample.size() < 2) return {mean, std::nullopt};
+  // Summing equal values leaves a rounding error, which is not variance.
+  if (const auto [low, high] = std::ranges::minmax(sample); high - low <= 1e-12 * std::fabs(high))
+    return {low, Interval{low, low}};
   double squares = 0;
   for (const double value : sample) squares += (value - mean) * (value - mean);
   const boost::math::students_t t(count - 1);
@@ -70,6 +73,11 @@ Estimate share_of(std::size_t successes, std::size_t trials, double confidence) 
   using boost::math::binomial;
   return {some / all, Interval{binomial::find_lower_bound_on_p(all, some, doubt),
                                binomial::find_upper_bound_on_p(all, some, doubt)}};
+}
+
+double sign_test(std::size_t positive, std::size_t negative) {
+  const boost::math::binomial fair(static_cast<double>(positive + negative), 0.5);
+  return std::min(1.0, 2 * boost::math::cdf(fair, static_cast<double>(std::min(positive, negative))));
 }
 
 std::vector<std::size_t> outliers_of(std::span<const double> sample) {

@@ -32,6 +32,9 @@ Estimate quantile_of(std::span<const double> sorted, double q, double confidence
 // The share of trials that succeeded, with the interval of Clopper and Pearson. `trials` is at least 1.
 Estimate share_of(std::size_t successes, std::size_t trials, double confidence = kConfidence);
 
+// The two-sided p-value of the exact sign test, for so many positive and negative differences.
+double sign_test(std::size_t positive, std::size_t negative);
+
 // The positions of the values that are further from the middle half of the sample than three times its width (Tukey's
 // "far out"), the furthest first. None of fewer than eight values.
 std::vector<std::size_t> outliers_of(std::span<const double> sample);

@@ -4,8 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "core/check.h"
-#include "core/time.h"
 #include "experiment/summary.h"
 #include "run/metrics.h"
 #include "run/text_table.h"
@@ -14,29 +12,44 @@ namespace orrery::experiment {
 
 namespace {
 
-// Three significant digits, without an exponent.
-std::string three_digits(double value) {
-  const double size = std::fabs(value);
-  const int whole = size < 1 ? 0 : static_cast<int>(std::floor(std::log10(size))) + 1;
-  const int leading = size > 0 && size < 1 ? static_cast<int>(-std::floor(std::log10(size))) - 1 : 0;
-  return fmt::format("{:.{}f}", value, std::max(0, size < 1 ? std::min(3 + leading, 9) : 3 - whole));
+// "40", or "5 of 40" and what became of the others.
+std::string runs_cell(const LevelFigures& level) {
+  if (level.finite == level.total()) return fmt::format("{}", level.finite);
+  std::vector<std::string> others;
+  for (const auto& [count, what] :
+       {std::pair{level.never, "never"}, {level.missing, "no value"}, {level.aborted, "aborted"}})
+    if (count > 0) others.push_back(fmt::format("{} {}", count, what));
+  return fmt::format("{} of {}\n({})", level.finite, level.total(), fmt::join(others, ", "));
 }
 
-std::string size_text(MetricUnit unit, double size) {
-  switch (unit) {
-    case MetricUnit::count:
-    case MetricUnit::ratio: return size == 0 ? "0" : three_digits(size);
-    case MetricUnit::percent: return size == 0 ? "0%" : three_digits(100 * size) + "%";
-    case MetricUnit::rate: return (size == 0 ? "0" : three_digits(size)) + "/s";
-    case MetricUnit::duration:
-    case MetricUnit::bytes: return figure_text(unit, size);
+// The mean and its interval.
+void add_mean_cells(std::vector<std::string>& row, MetricUnit unit, const LevelFigures& level) {
+  row.push_back(level.finite > 0  ? estimate_text(unit, level.finite_mean)
+                : level.never > 0 ? std::string(kNever)
+                                  : "-");
+  row.push_back(level.is_constant ? "same at every seed" : interval_text(unit, level.finite_mean));
+}
+
+// The difference and the result of the tests.
+void add_comparison_cells(std::vector<std::string>& row, MetricUnit unit, const LevelComparison& comparison) {
+  std::string difference = "-";
+  if (comparison.difference) {
+    const NumberFormat format(unit, *comparison.difference);
+    difference = format.difference(comparison.difference->value);
+    if (format.has_interval()) difference += fmt::format("\n({})", interval_text(unit, *comparison.difference, true));
   }
-  check_failed("a unit of metrics", __FILE__, __LINE__);
+  row.push_back(std::move(difference));
+  row.emplace_back(result_text(comparison.result));
+  if (comparison.result == LevelComparison::Result::significant && !comparison.mean_differs)
+    row.back() += comparison.never_differs ? "\n(count of never)" : "\n(count of no value)";
 }
 
-// What a greater figure of the unit is called.
-std::string_view greater_word(MetricUnit unit) { return unit == MetricUnit::duration ? "longer" : "higher"; }
-std::string_view less_word(MetricUnit unit) { return unit == MetricUnit::duration ? "shorter" : "lower"; }
+void add_difference_cells(std::vector<std::string>& row, MetricUnit unit, const LevelFigures& level, bool is_baseline) {
+  if (is_baseline)
+    row.insert(row.end(), {"", "baseline"});
+  else
+    add_comparison_cells(row, unit, level.comparisons.front());
+}
 
 std::string published_text(const Experiment& experiment, const Published& published) {
   constexpr std::pair<std::string_view, std::string_view> kWords[] = {{"p50", "median"},
@@ -53,20 +66,6 @@ std::string published_text(const Experiment& experiment, const Published& publis
 
 }  // namespace
 
-std::string mean_text(MetricUnit unit, double mean, bool is_signed) {
-  if (!std::isfinite(mean)) return std::string(kNever);
-  const std::string_view sign = mean < 0 ? "-" : is_signed && mean > 0 ? "+" : "";
-  std::string text = fmt::format("{}{}", sign, size_text(unit, std::fabs(mean)));
-  // A difference of shares is in points: 2% more of 50% would be 51%.
-  if (is_signed && unit == MetricUnit::percent) text.replace(text.size() - 1, 1, " points");
-  return text;
-}
-
-std::string interval_text(MetricUnit unit, const std::optional<Interval>& interval, bool is_signed) {
-  if (!interval) return "-";
-  return fmt::format("{} to {}", mean_text(unit, interval->low, is_signed), mean_text(unit, interval->high, is_signed));
-}
-
 ComparedText compared_text(const Experiment& experiment, const Compared& compared) {
   const Published& published = *compared.published;
   const auto text = [&](double value) {
@@ -74,11 +73,14 @@ ComparedText compared_text(const Experiment& experiment, const Compared& compare
     return fmt::format("{} times {}", mean_text(MetricUnit::ratio, value),
                        experiment.levels[*published.baseline].label());
   };
+  const bool is_points = !published.baseline && experiment.measures[published.measure].unit == MetricUnit::percent;
+  std::string tolerance = text(published.tolerance);
+  if (is_points) tolerance.replace(tolerance.size() - 1, 1, " points");
   return {.level = experiment.levels[published.level].label(),
           .statistic = published_text(experiment, published),
           .published = fmt::format("{}{}", relation_prefix(published.relation), text(published.value)),
           .simulated = compared.ours ? text(*compared.ours) : "-",
-          .tolerance = published.relation == Published::Relation::equal ? text(published.tolerance) : "-",
+          .tolerance = published.relation == Published::Relation::equal ? tolerance : "-",
           .result = compared.holds() ? "met" : "missed"};
 }
 
@@ -93,32 +95,68 @@ std::string comparison_table(const Experiment& experiment, const Summary& summar
   return table_text(rows);
 }
 
-std::string answer_text(const Experiment& experiment, const Summary& summary, std::size_t measure) {
-  const std::vector<LevelFigures>& levels = summary.figures[measure];
-  const auto& [asked, unit, is_quotient, name] = experiment.measures[measure];
-  if (std::any_of(levels.begin(), levels.end(), [](const LevelFigures& level) { return level.runs == 0; }))
-    return fmt::format("The {} could not be measured at one or more levels.", name);
-  if (levels.size() == 1)
-    return fmt::format("The {} is {} on average{}.", name, mean_text(unit, levels[0].mean.value),
-                       levels[0].mean.interval
-                           ? fmt::format(" (95% interval: {})", interval_text(unit, levels[0].mean.interval))
-                           : "");
-  const auto by_mean = [](const LevelFigures& a, const LevelFigures& b) { return a.mean.value < b.mean.value; };
-  const auto [least, most] = std::minmax_element(levels.begin(), levels.end(), by_mean);
-  const auto name_of = [&](auto level) {
-    return experiment.levels[static_cast<std::size_t>(level - levels.begin())].name;
-  };
-  if (std::none_of(levels.begin(), levels.end(), [](const LevelFigures& level) { return level.differs(); }))
-    return fmt::format("The {} does not differ significantly from the first level (seeds {}).", name,
-                       seeds_text(experiment.seeds));
-  if (levels.size() == 2) {
-    const Estimate& by = *levels[1].difference;
-    return fmt::format("The {} is {} {} with {} than with {} (95% interval: {}).", name,
-                       mean_text(unit, std::fabs(by.value)), by.value > 0 ? greater_word(unit) : less_word(unit),
-                       experiment.levels[1].name, experiment.levels[0].name, interval_text(unit, by.interval, true));
+std::string_view result_text(LevelComparison::Result result) {
+  switch (result) {
+    case LevelComparison::Result::too_few_runs: return "too few runs";
+    case LevelComparison::Result::not_detected: return "not detected";
+    case LevelComparison::Result::identical: return "identical";
+    case LevelComparison::Result::constant: return "constant";
+    case LevelComparison::Result::significant: return "significant";
   }
-  return fmt::format("The {} is lowest with {} ({}) and highest with {} ({}).", name, name_of(least),
-                     mean_text(unit, least->mean.value), name_of(most), mean_text(unit, most->mean.value));
+  return "?";
+}
+
+TextTable level_table(const Experiment& experiment, const Summary& summary, std::size_t measure, bool has_p99) {
+  const MetricUnit unit = experiment.measures[measure].unit;
+  const std::vector<LevelFigures>& levels = summary.figures[measure];
+  TextTable table{{"", "mean", "95% interval", "median", "p90"}};
+  if (has_p99) table.front().emplace_back("p99");
+  table.front().emplace_back("runs");
+  if (levels.size() > 1)
+    table.front().insert(table.front().end(),
+                         {"difference from " + experiment.levels[experiment.baseline].label(), ""});
+  for (std::size_t i = 0; i < levels.size(); ++i) {
+    const LevelFigures& level = levels[i];
+    std::vector<std::string>& row = table.emplace_back(1, experiment.levels[i].label());
+    add_mean_cells(row, unit, level);
+    const auto add_quantile = [&](const Estimate& quantile) {
+      // A quantile is a single run's value, so it gets the digits of the mean unless it is far smaller.
+      const bool is_like_mean = quantile.value >= 0.1 * level.finite_mean.value;
+      row.push_back(level.runs == 0 ? "-"
+                    : is_like_mean  ? NumberFormat(unit, level.finite_mean).value(quantile.value)
+                                    : mean_text(unit, quantile.value));
+    };
+    add_quantile(level.median);
+    add_quantile(level.p90);
+    if (has_p99) add_quantile(level.p99);
+    row.push_back(runs_cell(level));
+    if (levels.size() > 1) add_difference_cells(row, unit, level, i == experiment.baseline);
+  }
+  return table;
+}
+
+TextTable pair_table(const Experiment& experiment, const Summary& summary, std::size_t measure) {
+  TextTable table{{"level", "compared with", "difference", ""}};
+  for (std::size_t level = 0; level < experiment.levels.size(); ++level)
+    for (const LevelComparison& comparison : summary.figures[measure][level].comparisons) {
+      table.push_back({experiment.levels[level].label(), experiment.levels[comparison.other].label()});
+      add_comparison_cells(table.back(), experiment.measures[measure].unit, comparison);
+    }
+  return table;
+}
+
+TextTable effect_table(const Experiment& experiment, const Summary& summary, std::size_t measure) {
+  if (measure >= summary.effects.size() || summary.effects[measure].empty()) return {};
+  const MetricUnit unit = experiment.measures[measure].unit;
+  TextTable table{{"averaged over the other factors", "mean", "95% interval", "main effect", ""}};
+  for (const FactorEffect& effect : summary.effects[measure])
+    for (std::size_t i = 0; i < effect.values.size(); ++i) {
+      const Dimension& factor = experiment.factors[effect.factor];
+      std::vector<std::string>& row = table.emplace_back(1, fmt::format("{} {}", factor.name, factor.values[i]));
+      add_mean_cells(row, unit, effect.values[i]);
+      add_difference_cells(row, unit, effect.values[i], i == effect.baseline);
+    }
+  return table;
 }
 
 }  // namespace orrery::experiment

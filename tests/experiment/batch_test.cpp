@@ -166,7 +166,7 @@ TEST_CASE("levels are compared seed by seed, and a difference is told from chanc
   const Summary summary = run_all(experiment, folder.path());
   const LevelFigures& longer = summary.figures[0][1];
   REQUIRE(longer.difference.has_value());
-  CHECK(longer.differs());
+  CHECK(longer.comparisons.front().differs());
   CHECK(longer.difference->value == Approx(longer.mean.value - summary.figures[0][0].mean.value));
   CHECK_THAT(answer_text(experiment, summary, 0), Catch::Contains("longer with 150ms..300ms than with 75ms..150ms"));
 }

@@ -48,7 +48,7 @@ TEST_CASE("a range of values is written out, by steps or by a factor") {
         Texts{"poisson rate=5/s", "poisson rate=10/s", "poisson rate=15/s"});
   CHECK(expand_values("75ms..150ms").value() == Texts{"75ms..150ms"});
   for (const char* wrong :
-       {"3 to 9", "9 to 3 by 1", "1ms to 5s by 1ms", "3 to 9 by 0", "3 to 9 times 1", "a to b by 1"})
+       {"3 to 9", "9 to 3 by 1", "1ms to 5MB by 1ms", "3 to 9 by 0", "3 to 9 times 1", "a to b by 1"})
     CHECK_FALSE(expand_values(wrong).has_value());
 }
 

@@ -1,6 +1,7 @@
 // Keeps the files in results/ consistent with the program and the experiment files.
 #include <algorithm>
 #include <filesystem>
+#include <regex>
 #include <sstream>
 
 #include <fmt/format.h>
@@ -35,6 +36,11 @@ std::vector<std::string> read_csv_row(std::istream& input) {
   return fields;
 }
 
+// The report names the commit that wrote it.
+std::string without_version(const std::string& text) {
+  return std::regex_replace(text, std::regex(", Orrery [^<]*</p>"), "</p>");
+}
+
 }  // namespace
 
 // This also pins the known misses of election-timeouts, which no tolerance guards.
@@ -46,7 +52,7 @@ TEST_CASE("rerunning a committed result gives the same files") {
     // The report's rerun commands contain the output folder.
     const std::string text =
         boost::replace_all_copy(test::file_text(folder.file(file)), folder.path().string(), "results/" + name);
-    CHECK(text == test::file_text(kResults / name / file));
+    CHECK(without_version(text) == without_version(test::file_text(kResults / name / file)));
   }
 }
 

@@ -1,0 +1,273 @@
+// The sentences that state the result of a batch.
+#include <algorithm>
+#include <cmath>
+#include <span>
+#include <tuple>
+
+#include <fmt/format.h>
+
+#include "experiment/summary.h"
+
+namespace orrery::experiment {
+
+namespace {
+
+using ComparisonResult = LevelComparison::Result;
+
+// Three digits at most, and never 100 unless it is.
+std::string relative_change(double difference, double reference) {
+  if (reference <= 0) return {};
+  const double share = std::fabs(difference) / reference;
+  if (share >= 9) return fmt::format("{:.0f} times as much", 1 + share);
+  const double percent = 100 * share;
+  const bool needs_decimals = percent < 9.5 || (percent > 99 && percent < 100);
+  return fmt::format("a relative change of {}{}", difference < 0 ? "-" : "+",
+                     needs_decimals ? mean_text(MetricUnit::percent, share) : fmt::format("{:.0f}%", percent));
+}
+
+class Conclusion {
+ public:
+  Conclusion(const Experiment& experiment, std::span<const LevelFigures> levels, const Measure& measure)
+      : experiment_(experiment), levels_(levels), measure_(measure) {
+    for (std::size_t level = 0; level < levels.size(); ++level)
+      for (const LevelComparison& comparison : levels[level].comparisons) pairs_.push_back({level, &comparison});
+  }
+
+  std::string text() {
+    if (count_levels([](const LevelFigures& level) { return level.runs > 0; }) == 0) {
+      say(fmt::format("No run gave a value for the {}.", measure_.name));
+      add_counts("Aborted", &LevelFigures::aborted);
+      return text_;
+    }
+    if (levels_.size() == 1)
+      describe_only_level();
+    else if (std::ranges::none_of(pairs_, [](const Pair& pair) { return pair.comparison->differs(); }))
+      describe_no_difference();
+    else if (levels_.size() == 2)
+      describe_difference(pairs_.front());
+    else
+      describe_many_levels();
+    add_counts("Never (the awaited event did not occur)", &LevelFigures::never);
+    add_counts("No value", &LevelFigures::missing);
+    add_counts("Aborted", &LevelFigures::aborted);
+    if (count_levels([](const LevelFigures& level) { return level.finite > 0 && level.finite < level.total(); }) > 0)
+      say("Means leave those runs out.");
+    describe_constant_levels();
+    return text_;
+  }
+
+ private:
+  struct Pair {
+    std::size_t level;
+    const LevelComparison* comparison;
+  };
+  static constexpr std::size_t kListed = 4;  // levels that one sentence names
+
+  void say(const std::string& sentence) { text_ += (text_.empty() ? "" : " ") + sentence; }
+  std::string name(std::size_t level) const { return experiment_.levels[level].label(); }
+  template <class Test>
+  std::size_t count_levels(const Test& test) const {
+    return static_cast<std::size_t>(std::ranges::count_if(levels_, test));
+  }
+  template <class Test>
+  std::size_t count_pairs(const Test& test) const {
+    return static_cast<std::size_t>(std::ranges::count_if(pairs_, [&](Pair pair) { return test(*pair.comparison); }));
+  }
+  std::string_view direction(bool is_greater) const {
+    if (measure_.unit == MetricUnit::duration) return is_greater ? "longer" : "shorter";
+    return is_greater ? "higher" : "lower";
+  }
+  std::string value_of(std::size_t index) const {
+    const LevelFigures& level = levels_[index];
+    if (level.never > 0) return fmt::format("never in {} of {} runs", level.never, level.total());
+    return level.finite > 0 ? estimate_text(measure_.unit, level.finite_mean) : "no value";
+  }
+  std::string interval_of(const LevelComparison& comparison, const Estimate& difference) const {
+    return fmt::format("{}95% interval: {}{}", comparison.confidence > kConfidence + 1e-9 ? "corrected " : "",
+                       interval_text(measure_.unit, difference, true),
+                       comparison.finite_seeds < comparison.seeds
+                           ? fmt::format(", from the {} seeds with a finite value at both", comparison.finite_seeds)
+                           : "");
+  }
+
+  void describe_only_level() {
+    const LevelFigures& level = levels_.front();
+    const std::string mean = estimate_text(measure_.unit, level.finite_mean);
+    if (level.finite == 0)
+      say(fmt::format("The {} has no finite value in any run.", measure_.name));
+    else if (level.finite == 1)
+      say(fmt::format("The {} is {} in one run, which is too few for an interval.", measure_.name, mean));
+    else if (level.is_constant)
+      say(fmt::format("The {} is {}.", measure_.name, mean));
+    else
+      say(fmt::format("The {} is {} on average (95% interval: {}).", measure_.name, mean,
+                      interval_text(measure_.unit, level.finite_mean)));
+  }
+
+  void describe_no_difference() {
+    const auto has = [&](ComparisonResult result) {
+      return count_pairs([&](const LevelComparison& one) { return one.result == result; });
+    };
+    const std::string levels =
+        levels_.size() == 2 ? fmt::format("{} and {}", name(0), name(1)) : fmt::format("the {} levels", levels_.size());
+    std::size_t seeds = 0;
+    for (const Pair& pair : pairs_) seeds = std::max(seeds, pair.comparison->seeds);
+    const std::string basis = fmt::format("{} seed{}", seeds, seeds == 1 ? "" : "s");
+    if (has(ComparisonResult::identical) == pairs_.size())
+      return say(fmt::format("The {} is identical for {} at each of {}.", measure_.name, levels, basis));
+    if (has(ComparisonResult::too_few_runs) > 0)
+      say(fmt::format("Too few runs to tell whether the {} differs between {} ({}); add seeds.", measure_.name, levels,
+                      basis));
+    else
+      say(fmt::format("No difference in the {} was detected between {} ({}).", measure_.name, levels, basis));
+    describe_remaining_doubt();
+    describe_coverage();
+  }
+
+  // How large a difference the data still allow.
+  void describe_remaining_doubt() {
+    double bound = 0;
+    for (const Pair& pair : pairs_) {
+      const std::optional<Estimate>& difference = pair.comparison->difference;
+      if (!difference || !difference->interval || is_same_value(difference->interval->low, difference->interval->high))
+        continue;
+      bound = std::max({bound, -difference->interval->low, difference->interval->high});
+      if (levels_.size() == 2)
+        return say(fmt::format("The estimated difference is {} ({}).",
+                               NumberFormat(measure_.unit, *difference).difference(difference->value),
+                               interval_of(*pair.comparison, *difference)));
+    }
+    if (bound > 0)
+      say(fmt::format("The intervals allow differences of up to {}.",
+                      NumberFormat(measure_.unit, {bound, std::nullopt}).distance(bound)));
+    else if (levels_.size() == 2)
+      say(fmt::format("Observed: {} with {}, {} with {}.", value_of(0), name(0), value_of(1), name(1)));
+  }
+
+  void describe_difference(const Pair& pair) {
+    const LevelComparison& comparison = *pair.comparison;
+    const std::size_t other = comparison.other;
+    const auto frequency = [&](std::string_view what, std::size_t LevelFigures::* count) {
+      const bool is_more = share(levels_[pair.level], count) > share(levels_[other], count);
+      say(fmt::format("The {} {} significantly more often with {} than with {}.", measure_.name, what,
+                      name(is_more ? pair.level : other), name(is_more ? other : pair.level)));
+    };
+    if (comparison.never_differs) frequency("is \"never\"", &LevelFigures::never);
+    if (comparison.missing_differs) frequency("has no value", &LevelFigures::missing);
+    if (!comparison.difference || !(comparison.mean_differs || comparison.result == ComparisonResult::constant)) {
+      for (const std::size_t level : {other, pair.level})
+        if (levels_[level].finite > 0)
+          say(fmt::format("With {} it is {} on average.", name(level),
+                          estimate_text(measure_.unit, levels_[level].finite_mean)));
+      return;
+    }
+    const Estimate& difference = *comparison.difference;
+    const NumberFormat format(measure_.unit, difference);
+    std::string details = relative_change(difference.value, comparison.other_mean);
+    if (!details.empty()) details = ", " + details;
+    if (format.has_interval()) details += fmt::format(" ({})", interval_of(comparison, difference));
+    if (!format.has_interval() && comparison.result != ComparisonResult::constant)
+      details += fmt::format(" (the same difference at all {} seeds)", comparison.finite_seeds);
+    say(fmt::format("The {} is {} {} with {} than with {}{}.", measure_.name, format.distance(difference.value),
+                    direction(difference.value > 0), name(pair.level), name(other), details));
+  }
+
+  void describe_many_levels() {
+    const std::vector<std::size_t> ranked = ranked_levels(levels_);
+    const auto is_extreme = [&](const Pair& pair) {
+      return pair.comparison->differs() &&
+             std::minmax(pair.level, pair.comparison->other) == std::minmax(ranked.front(), ranked.back());
+    };
+    // Without a difference between the extremes, their order could be chance.
+    if (std::ranges::any_of(pairs_, is_extreme))
+      say(fmt::format("The {} is lowest with {} ({}) and highest with {} ({}).", measure_.name, name(ranked.front()),
+                      value_of(ranked.front()), name(ranked.back()), value_of(ranked.back())));
+    else
+      describe_difference(*std::ranges::max_element(pairs_, {}, [](const Pair& pair) {
+        const LevelComparison& one = *pair.comparison;
+        return std::tuple(one.differs(), one.never_differs, std::fabs(one.difference.value_or(Estimate()).value));
+      }));
+    const auto has = [&](ComparisonResult result) {
+      return count_pairs([&](const LevelComparison& one) { return one.result == result; });
+    };
+    std::vector<std::string> counts;
+    for (const auto& [result, words] : {std::pair{ComparisonResult::significant, "significant difference"},
+                                        {ComparisonResult::constant, "constant difference"},
+                                        {ComparisonResult::identical, "identical values"},
+                                        {ComparisonResult::not_detected, "no difference detected"},
+                                        {ComparisonResult::too_few_runs, "too few runs"}})
+      if (has(result) > 0) counts.push_back(fmt::format("{} in {}", words, has(result)));
+    say(fmt::format("Of {} pairs of levels: {}.", pairs_.size(), fmt::join(counts, ", ")));
+    describe_coverage();
+  }
+
+  void describe_coverage() {
+    if (levels_.size() > kMaxLevelsForAllPairs)
+      say(
+          fmt::format("With more than {} levels, each is compared only with the baseline, the lowest, the highest and "
+                      "its neighbours in rank.",
+                      kMaxLevelsForAllPairs));
+  }
+
+  static double share(const LevelFigures& level, std::size_t LevelFigures::* count) {
+    return static_cast<double>(level.*count) / static_cast<double>(std::max<std::size_t>(level.total(), 1));
+  }
+
+  void add_counts(std::string_view what, std::size_t LevelFigures::* count) {
+    const std::size_t affected = count_levels([&](const LevelFigures& level) { return level.*count > 0; });
+    if (affected == 0) return;
+    std::vector<std::string> parts;
+    std::size_t sum = 0, total = 0;
+    for (std::size_t i = 0; i < levels_.size(); ++i) {
+      sum += levels_[i].*count;
+      total += levels_[i].total();
+      if (affected <= kListed && (levels_[i].*count > 0 || levels_.size() == 2))
+        parts.push_back(fmt::format("{} of {} runs{}", levels_[i].*count, levels_[i].total(),
+                                    levels_.size() == 1 ? "" : " with " + name(i)));
+    }
+    if (parts.empty()) parts.push_back(fmt::format("{} of {} runs, at {} levels", sum, total, affected));
+    say(fmt::format("{}: {}.", what, fmt::join(parts, "; ")));
+  }
+
+  void describe_constant_levels() {
+    std::vector<std::string> names;
+    for (std::size_t i = 0; i < levels_.size(); ++i)
+      if (levels_[i].is_constant) names.push_back(name(i));
+    if (names.empty()) return;
+    const bool is_all = names.size() == levels_.size();
+    const std::string where = is_all                    ? (levels_.size() == 1 ? "" : " at each level")
+                              : names.size() <= kListed ? fmt::format(" with {}", fmt::join(names, " and with "))
+                                                        : fmt::format(" at {} of the levels", names.size());
+    say(fmt::format("Every seed gave the same value{}{}.", where,
+                    is_all ? ", so there is no interval and no test of significance" : ""));
+    if (is_all) suggest_seeded_setting();
+  }
+
+  // A choice with the word `seeded` makes a part of the model follow the seed.
+  void suggest_seeded_setting() {
+    const bool names_group = measure_.text.find(" of ") != std::string::npos;
+    for (const Level& level : experiment_.levels)
+      for (const Group& group : level.scenario.groups) {
+        if (names_group && measure_.text.find(" of " + group.name) == std::string::npos) continue;
+        for (const Parameter& parameter : group.values.declared())
+          if (parameter.type == ParameterType::choice && std::ranges::count(choice_words(parameter), "seeded") > 0 &&
+              group.values.word(parameter.path) != "seeded")
+            return say(fmt::format("The {1} of {0} is fixed; --set system.{0}.{1}=seeded draws it from the seed.",
+                                   group.name, parameter.path));
+      }
+  }
+
+  const Experiment& experiment_;
+  const std::span<const LevelFigures> levels_;
+  const Measure& measure_;
+  std::vector<Pair> pairs_;
+  std::string text_;
+};
+
+}  // namespace
+
+std::string answer_text(const Experiment& experiment, const Summary& summary, std::size_t measure) {
+  return Conclusion(experiment, summary.figures[measure], experiment.measures[measure]).text();
+}
+
+}  // namespace orrery::experiment
