@@ -33,6 +33,9 @@ constexpr std::string_view kBandwidth = ORRERY_NUMBER "(([kMG]?B|[KMG]iB|[kKMGT]
 constexpr std::string_view kPercent = ORRERY_NUMBER "%";
 constexpr std::string_view kName = "[a-z]([a-z0-9]|-(?![0-9]+$))*";
 #undef ORRERY_NUMBER
+// Text settings that are usually written as lists.
+constexpr std::string_view kListSettings[] = {"topics", "zones.shards", "zones.ranges", "authorization.principals",
+                                              "attributes"};
 // Of what has no instances: hosts and faults.
 constexpr std::string_view kNumberedName = "[a-z][a-z0-9-]*";
 // A shape alone: a constant, or a word and its arguments.
@@ -112,7 +115,7 @@ Json value_schema(const Parameter& parameter) {
     case ParameterType::name: return pattern(kName);
     case ParameterType::group_name: return pattern(std::string(kName) + "(/.+)?");
     case ParameterType::text:
-      if (parameter.path == "topics") return {{"type", {"string", "array"}}};
+      if (std::ranges::count(kListSettings, parameter.path) > 0) return {{"type", {"string", "array"}}};
       return {{"type", {"string", "number", "boolean"}}};
     case ParameterType::trace: return {{"type", "string"}};
     case ParameterType::distribution: return distribution_schema();

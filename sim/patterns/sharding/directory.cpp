@@ -36,6 +36,15 @@ const Parameters ShardDirectory::parameters{
     {"load_max", ParameterType::number, "none", "1..100",
      "Maximum number of chunks (groups of keys) per shard, as a multiple of the mean: 1.25 allows 25% more than the "
      "mean (bounded loads). Applies when `placement` is ring or rendezvous. If unset, there is no limit"},
+    {"zones", ParameterType::section, "none", "",
+     "Zone sharding: stores ranges of keys only on the shards of a zone, for example to keep data in its users' "
+     "region. Requires `placement: ranges`"},
+    {"zones.shards", ParameterType::text, "", "",
+     "Zone of each shard in order, such as [us, eu]. The list repeats if there are more shards, as `on` does. us+eu "
+     "puts a shard in two zones, and `none` in no zone (MongoDB: sh.addShardToZone)"},
+    {"zones.ranges", ParameterType::text, "", "",
+     "Key ranges and their zones, such as [us=1..5000, eu=5001..10000]; both ends are included. Other keys can be "
+     "stored on any shard (MongoDB: sh.updateZoneKeyRange)"},
     {"members", ParameterType::integer, "none", "1..1000000",
      "Number of shards that own data when the run starts. The others join when an add-shard command names them. If "
      "unset, all shards start with data"},
@@ -83,7 +92,10 @@ std::string ShardDirectory::contradiction(const ParameterValues& values) {
     return "hash: seeded has no effect with placement ranges, which does not hash keys";
   if (values.has("range_max") && placement != "ranges")
     return fmt::format("range_max requires placement ranges, found {}", placement);
-  return {};
+  if (values.has("zones") && placement != "ranges")
+    return fmt::format("zones requires placement ranges, found {}", placement);
+  const auto zones = ShardZones::read(values);
+  return zones ? std::string() : zones.error().text;
 }
 
 ShardDirectory::ShardDirectory(const ParameterValues& values)
@@ -92,6 +104,7 @@ ShardDirectory::ShardDirectory(const ParameterValues& values)
       is_followed_(is_followed(system_of(values), system_of(values).find(group_))),
       placement_(values.form("placement"), values.has("load_max") ? values.number("load_max") : 0),
       is_hash_seeded_(values.word("hash") == "seeded"),
+      zones_(ShardZones::read(values).value()),
       initial_members_(values.has("members") ? values.integer("members") : 0),
       moves_max_(values.has("moves.max_concurrent") ? values.integer("moves.max_concurrent") : 0),
       pause_(values.duration("moves.pause")),
@@ -149,6 +162,7 @@ void ShardDirectory::on_restart(Context& ctx) {
 void ShardDirectory::find_shards(Context& ctx) {
   keyspace_.replicas = kept_.replicas;
   keyspace_.salt = kept_.salt;
+  zones_.split_chunks(keyspace_);
   const auto nodes = ctx.group(group_);
   for (std::size_t i = 0; i < nodes.size(); i += static_cast<std::size_t>(keyspace_.replicas))
     shards_.push_back(nodes[i]);
@@ -269,8 +283,8 @@ void ShardDirectory::place() {
   for (const Entry& entry : kept_.map.entries())
     if (kept_.map.epoch() > 0 && begins_piece(entry))
       now.push_back(shard_of(entry.next != kNoNode && is_member(shard_of(entry.next)) ? entry.next : entry.owner));
-  kept_.wanted = std::make_shared<const std::vector<std::int32_t>>(
-      placement_.place(keyspace_.pieces, kept_.members, now, kept_.salt));
+  kept_.wanted =
+      std::make_shared<const std::vector<std::int32_t>>(zones_.place(placement_, keyspace_, kept_.members, now));
   is_list_old_ = true;
 }
 
@@ -310,6 +324,9 @@ std::shared_ptr<Balance> ShardDirectory::weigh() const {
   auto balance = std::make_shared<Balance>();
   balance->shards.assign(shards_.size(), {.is_draining = true});
   for (const std::int32_t member : kept_.members) balance->shards[static_cast<std::size_t>(member)].is_draining = false;
+  balance->zones = zones_.active(kept_.members);
+  for (std::size_t shard = 0; shard < shards_.size(); ++shard)
+    balance->shards[shard].zones = zones_.zones_of(static_cast<std::int32_t>(shard));
   for (const Entry& entry : kept_.map.entries()) {
     const auto owner = static_cast<std::size_t>(shard_of(entry.owner));
     const auto grown = grown_.find(entry.range.from);
@@ -327,7 +344,7 @@ void ShardDirectory::balance(Context& ctx) {
   const std::shared_ptr<const Balance> now = weigh();
   if (balances_) {
     std::int64_t under_way = now->under_way;
-    for (const PlannedMove& move : plan_moves(now->shards, now->ranges, {}, keyspace_.range_max))
+    for (const PlannedMove& move : plan_moves(now->shards, now->ranges, now->zones, keyspace_.range_max))
       if (under_way++ < moves_at_once()) order_move(ctx, now->entries[move.range], shards_[move.to]);
   }
   const bool is_left_empty = std::none_of(now->ranges.begin(), now->ranges.end(), [&](const BalancedRange& range) {
@@ -348,7 +365,7 @@ void ShardDirectory::on_move_asked(Context& ctx, NodeId from, const AskMove& ask
 // No shard takes part in two moves.
 bool ShardDirectory::may_move(const Entry& entry, std::int32_t to) const {
   const NodeId target = node_of(to);
-  if (entry.owner == target || !is_member(to)) return false;
+  if (entry.owner == target || !is_member(to) || !zones_.allows(entry.range, to, kept_.members)) return false;
   return std::none_of(moving_.begin(), moving_.end(), [&](const auto& under_way) {
     const Entry& other = under_way.second;
     return other.owner == entry.owner || other.owner == target || other.next == entry.owner || other.next == target;

@@ -23,6 +23,7 @@
 #include "core/node.h"
 #include "kit/system_graph.h"
 #include "patterns/sharding/placement.h"
+#include "patterns/sharding/shard_zones.h"
 #include "patterns/sharding/sharding_events.h"
 #include "patterns/sharding/sharding_messages.h"
 #include "services/data/feed.h"
@@ -54,7 +55,7 @@ class ShardDirectory final : public Node {
 
  private:
   using Entry = ShardMap::Entry;
-  // What is on the disk.
+  // What is on the disk. Its sizeof is the size of a write, and so affects fingerprints.
   struct Kept {
     ShardMap map;
     std::vector<std::int32_t> members;  // the numbers of the shards that are to have data, rising
@@ -62,10 +63,10 @@ class ShardDirectory final : public Node {
     std::shared_ptr<const std::vector<std::int32_t>> wanted;  // the shard that each piece is to have
     std::int64_t moved = 0;                                   // pieces, since shards came or went last
     bool is_moving = false;
+    std::uint32_t salt = 0;     // of the hash functions; 0 with `hash: fixed`
     std::int64_t replicas = 1;  // as the shards say
     bool splits = true;         // false of hash slots, which move key by key: such a move cannot be cancelled either
     std::map<NodeId, std::int64_t> orders;  // the number of the latest that each node has passed on
-    std::uint32_t salt = 0;                 // of the hash functions; 0 with `hash: fixed`
   };
   struct Telling {
     SyncedDisk::Write write;
@@ -122,6 +123,7 @@ class ShardDirectory final : public Node {
   const bool is_followed_;   // consumers read the group's change feed
   const sharding::Placement placement_;
   const bool is_hash_seeded_;
+  const sharding::ShardZones zones_;
   const std::int64_t initial_members_;  // 0: all
   const std::int64_t moves_max_;        // 0: half of the shards
   const Duration pause_;

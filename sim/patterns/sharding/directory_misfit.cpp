@@ -39,8 +39,10 @@ std::string misfit_of_shards(const GroupSpec& group) {
 std::string ShardDirectory::misfit(const GroupSpec& group) {
   const SystemGraph& system = system_of(group.values);
   const GroupSpec& shards = *system.linked(group.values, "shards");
+  const auto zones = sharding::ShardZones::read(group.values).value();
   if (stores_shards(&shards)) {
-    if (shards.values.word("directory") == group.name) return {};
+    const auto replicas = static_cast<std::size_t>(shards.values.integer("replication_factor"));
+    if (shards.values.word("directory") == group.name) return zones.misfit(shards.nodes.size() / replicas);
     return fmt::format("shards: '{}' uses the directory '{}': a group of shards has only one", shards.name,
                        shards.values.word("directory"));
   }
@@ -59,7 +61,7 @@ std::string ShardDirectory::misfit(const GroupSpec& group) {
   for (const GroupSpec& other : system.groups())
     if (other.kind->name == "shard-balancer" && other.values.word("directory") == group.name)
       return moves_nothing(fmt::format("the shard-balancer '{}'", other.name));
-  return {};
+  return zones.misfit(shards.nodes.size());
 }
 
 }  // namespace orrery

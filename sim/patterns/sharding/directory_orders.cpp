@@ -42,6 +42,8 @@ void ShardDirectory::on_shard_order(Context& ctx, const ShardOrder& order) {
     if (kept_.members.size() == 1) return refuse(ctx, order, Refused::is_the_last);
     if (placement_.loses_last_only() && shard != kept_.members.back())
       return refuse(ctx, order, Refused::only_the_last_can_go);
+    if (order.what == kRemoveShard && zones_.is_last_of_a_zone(shard, kept_.members))
+      return refuse(ctx, order, Refused::is_last_of_zone);
     kept_.members.erase(place_of);
     if (order.what == kGiveUpShard) {
       give_up(ctx, node_of(shard));
@@ -113,6 +115,7 @@ void ShardDirectory::on_move_order(Context& ctx, const ShardOrder& order) {
   const std::int32_t to = shard_of(order.shard);
   if (!placement_.keeps_moved()) return refuse(ctx, order, Refused::is_computed);
   if (!is_member(to)) return refuse(ctx, order, Refused::has_none);
+  if (!zones_.allows(entry.range, to, kept_.members)) return refuse(ctx, order, Refused::is_outside_zone);
   const std::int64_t piece = keyspace_.piece_of(entry.range.from);
   if ((keyspace_.range_max > 0 ? entry.owner : wanted(piece)) == node_of(to))
     return refuse(ctx, order, Refused::has_the_key);

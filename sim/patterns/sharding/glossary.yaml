@@ -20,6 +20,10 @@
     Assigning contiguous key ranges to shards. It suits range queries, but sequential keys all reach one shard.
   synonyms: [range partitioning, key-range partitioning, range-based sharding, ranged sharding]
   see: [shard-directory.placement]
+- term: zone sharding
+  definition: Pinning key ranges to the shards of a zone, such as a region, to keep data near its users.
+  synonyms: [geo-sharding, geo-partitioning, data locality]
+  see: [shard-directory.zones]
 - term: hash sharding
   definition: "Assigning keys to shards by their hash, which spreads adjacent keys evenly."
   synonyms: [hash partitioning, hashed sharding, hash-based sharding, hashing]
@@ -295,6 +299,14 @@
   type: product-setting
   definition: "Redis: replicas per master, one less than Orrery's replication factor."
   see: [shard.replication_factor]
+- term: addShardToZone
+  type: product-setting
+  definition: "MongoDB: the command that assigns a shard to a zone."
+  see: [shard-directory.zones.shards]
+- term: updateZoneKeyRange
+  type: product-setting
+  definition: "MongoDB: the command that assigns a range of keys to a zone."
+  see: [shard-directory.zones.ranges]
 - term: chunksize
   type: product-setting
   definition: "MongoDB: the target size of a chunk."
@@ -373,11 +385,10 @@
   definition: "An atomic update of keys on several shards. In Orrery each write affects one key."
   synonyms: [multi-shard transaction]
   see: [scatter-gather]
-- term: zone sharding
+- term: rack awareness
   type: not-modelled
-  definition: "Pinning key ranges to shards in particular regions. Orrery's placements ignore location."
-  synonyms: [geo-sharding, geo-partitioning, rack awareness]
-  see: [shard-directory.placement]
+  definition: Placing the replicas of a key in different racks automatically. In Orrery, `on` places instances explicitly.
+  see: [shard-directory.zones]
 - term: key salting
   type: not-modelled
   definition: >-

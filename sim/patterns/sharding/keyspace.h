@@ -3,6 +3,8 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <memory>
+#include <vector>
 
 #include "core/message.h"
 #include "patterns/sharding/key_text.h"
@@ -27,11 +29,19 @@ struct Keyspace {
   Bytes range_max = 0;        // of a range that is not to be split; 0: none is
   std::int64_t replicas = 1;  // nodes that make up a shard: those of one follow one another in their group
   std::uint32_t salt = 0;     // selects the hash function; 0: CRC-16, as in Redis Cluster
+  // If the chunks differ in length: the first position of each, followed by end().
+  std::shared_ptr<const std::vector<std::int64_t>> bounds = {};
 
   std::int64_t end() const { return is_ordered ? std::max(span, pieces) : pieces; }
   // The n-th of the pieces that are placed and moved.
-  ShardMap::Range piece(std::int64_t n) const { return {end() * n / pieces, end() * (n + 1) / pieces}; }
-  std::int64_t piece_of(std::int64_t position) const { return ((position + 1) * pieces - 1) / end(); }
+  ShardMap::Range piece(std::int64_t n) const {
+    if (bounds) return {(*bounds)[static_cast<std::size_t>(n)], (*bounds)[static_cast<std::size_t>(n) + 1]};
+    return {end() * n / pieces, end() * (n + 1) / pieces};
+  }
+  std::int64_t piece_of(std::int64_t position) const {
+    if (bounds) return std::ranges::upper_bound(*bounds, position) - bounds->begin() - 1;
+    return ((position + 1) * pieces - 1) / end();
+  }
   // Keys above the last one lie with it.
   std::int64_t position(std::int64_t key) const {
     if (is_ordered) return std::clamp<std::int64_t>(key - 1, 0, end() - 1);

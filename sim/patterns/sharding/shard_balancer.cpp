@@ -30,7 +30,7 @@ void ShardBalancer::on_message(Context& ctx, const Envelope& envelope) {
   match(envelope, [&](const BalanceTold& told) {
     const Balance& now = *told.balance;
     std::int64_t under_way = now.under_way;
-    for (const PlannedMove& move : plan_moves(now.shards, now.ranges, {}, told.range_max))
+    for (const PlannedMove& move : plan_moves(now.shards, now.ranges, now.zones, told.range_max))
       if (under_way++ < told.moves_max) ctx.send(directory_, AskMove{now.entries[move.range], move.to});
   });
 }

@@ -51,7 +51,9 @@ enum class Refused : std::int64_t {
   is_moving,
   is_computed,
   cuts_no_ranges,
-  is_no_cut
+  is_no_cut,
+  is_last_of_zone,
+  is_outside_zone
 };
 inline constexpr DomainEvent kOrderRefused{
     "shard_order_refused", Tone::failing, Weight::story,
@@ -59,7 +61,8 @@ inline constexpr DomainEvent kOrderRefused{
     "member|the shard is not a member; use add-shard first|the last remaining shard cannot be removed|the shard "
     "already owns the key or is receiving it|the source or target is busy with another migration|manual moves require "
     "placement ranges or slots|splitting requires range_max and is not possible on Redis|a range already starts "
-    "at that key, or the range is migrating}"};
+    "at that key, or the range is migrating|the last shard of a zone cannot be removed|the shard is not in the "
+    "key's zone}"};
 
 // A shard: c is the epoch, of `released` the time for which the range was paused.
 inline constexpr DomainEvent kTookOver{"range_taken_over", Tone::in_charge, Weight::detail,

@@ -135,6 +135,7 @@ struct Balance {
   std::vector<BalancedRange> ranges;
   std::vector<ShardMap::Entry> entries;  // one for each range
   std::int64_t under_way = 0;            // moves
+  Zones zones;
 };
 struct BalanceTold {
   static constexpr Name name{"Balance"};

@@ -10,6 +10,9 @@ namespace orrery {
 namespace {
 
 constexpr Parameter kItems{"items", ParameterType::integer, "", "1..1000000000000", "Number of distinct keys"};
+constexpr Parameter kFirstKey{
+    "first", ParameterType::integer, "1", "1..1000000000000",
+    "Lowest key. All keys are shifted to start here, so that groups can use different ranges"};
 
 }  // namespace
 
@@ -18,26 +21,30 @@ const Forms key_forms{
     "Distribution of the keys that operations access; keys are numbered from 1",
     "zipf items=1000 exponent=0.99",
     {
-        {"uniform", "Every key is equally likely", {kItems}},
+        {"uniform", "Every key is equally likely", {kItems, kFirstKey}},
         {"zipf",
          "Zipf distribution: key k has a probability proportional to k^-exponent, so key 1 is the most popular",
          {kItems,
           {"exponent", ParameterType::number, "", "0..20",
            "How strongly operations favour the most popular keys: 0 makes all keys equally likely, and the YCSB "
-           "database benchmark uses 0.99"}}},
+           "database benchmark uses 0.99"},
+          kFirstKey}},
         {"hot-spot",
          "A small set of hot keys (the lowest-numbered) receives a fixed percentage of the operations",
          {kItems,
           {"hot", ParameterType::percent, "", "",
            "Percentage of the keys that are hot (heavily used); at least one key is hot"},
           {"load", ParameterType::percent, "", "",
-           "Percentage of the operations that access the hot (heavily used) keys"}}},
+           "Percentage of the operations that access the hot (heavily used) keys"},
+          kFirstKey}},
         {"increasing",
          "Monotonically increasing keys, like timestamps or auto-increment ids; clients never share a key",
-         {{"uses", ParameterType::integer, "1", "1..1000000", "Number of consecutive operations that use each key"}}},
+         {{"uses", ParameterType::integer, "1", "1..1000000", "Number of consecutive operations that use each key"},
+          kFirstKey}},
     }};
 
-Keys::Keys(const FormValue& keys, std::int64_t position, std::int64_t clients) : of_(Increasing{position, clients}) {
+Keys::Keys(const FormValue& keys, std::int64_t position, std::int64_t clients)
+    : of_(Increasing{position, clients}), offset_(keys.arguments->integer("first") - 1) {
   ORRERY_CHECK(position >= 0 && position < clients, "a client among its clients");
   const ParameterValues& given = *keys.arguments;
   if (keys.name == "uniform") {
@@ -54,7 +61,13 @@ Keys::Keys(const FormValue& keys, std::int64_t position, std::int64_t clients) :
   }
 }
 
+// Unsigned, because increasing keys may wrap.
 std::int64_t Keys::next(RandomStream& random, std::int64_t serial) const {
+  return static_cast<std::int64_t>(static_cast<std::uint64_t>(next_from_one(random, serial)) +
+                                   static_cast<std::uint64_t>(offset_));
+}
+
+std::int64_t Keys::next_from_one(RandomStream& random, std::int64_t serial) const {
   if (const auto* uniform = std::get_if<Uniform>(&of_)) return random.between(1, uniform->items);
   if (const auto* zipf = std::get_if<Zipf>(&of_)) return zipf->sample(random);
   if (const auto* spot = std::get_if<HotSpot>(&of_)) {

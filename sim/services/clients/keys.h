@@ -31,7 +31,10 @@ class Keys {
     std::int64_t position, clients;
     std::int64_t uses = 1;
   };
+  std::int64_t next_from_one(RandomStream& random, std::int64_t serial) const;
+
   std::variant<Uniform, Zipf, HotSpot, Increasing> of_;
+  std::int64_t offset_;  // added to every key
 };
 
 }  // namespace orrery
