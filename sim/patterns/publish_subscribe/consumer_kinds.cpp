@@ -1,6 +1,7 @@
 #include "patterns/publish_subscribe/kinds.h"
 
 #include "patterns/publish_subscribe/cloud_pubsub/subscriber.h"
+#include "patterns/publish_subscribe/cloud_pubsub/subscription_filter.h"
 #include "patterns/publish_subscribe/cloud_pubsub/subscription_reader.h"
 #include "patterns/publish_subscribe/delivery_checkers.h"
 #include "patterns/publish_subscribe/kafka/consumer.h"
@@ -51,6 +52,11 @@ std::vector<std::unique_ptr<Checker>> subscriber_checkers(const CheckedGroup& gr
   return checkers;
 }
 
+std::string subscriber_misfit(const GroupSpec& group) {
+  const std::string clash = topic_clash(group);
+  return clash.empty() ? misfit_of_filter(group) : clash;
+}
+
 }  // namespace
 
 NodeKind consumer_kind() {
@@ -90,12 +96,12 @@ NodeKind subscriber_kind() {
           .make = Subscriber::make,
           .make_checkers = subscriber_checkers,
           .contradiction = Subscriber::contradiction,
-          .misfit = topic_clash,
+          .misfit = subscriber_misfit,
           .calls = true,
           .sends = EventCalls::sends,
           .orders = Subscriber::orders,
           .main_settings = {"subscribes_to", "service_time", "max_outstanding", "ack_deadline", "max_attempts",
-                            "dead_letters_to", "ordering"}};
+                            "dead_letters_to", "ordering", "filter"}};
 }
 
 NodeKind with_kafka_reader(NodeKind broker) {

@@ -36,6 +36,7 @@ void DeliveryAccount::on_record(const Record& record) {
         if (at.log == truncated) {
           for (std::int64_t* offset : {&at.first, &at.start, &at.begun_to, &at.committed_to})
             *offset = std::min(*offset, logs_.truncated_to());
+          at.filtered.erase(std::ranges::lower_bound(at.filtered, logs_.truncated_to()), at.filtered.end());
           if (!group.has_offsets) at.first = kUnknown;  // the topic has lost its subscriptions with its disk
         }
   if (record.kind == RecordKind::event)
@@ -106,6 +107,8 @@ void DeliveryAccount::on_event_about(Member& member, const Record& event) {
     // The group starts with its first subscription.
     Progress& at = progress(group, event.node, 0);
     if (at.first == kUnknown) at.first = at.start = event.a;
+  } else if (event.name == kMessageFiltered.id()) {
+    on_filtered(group, event);
   } else if (event.name == kSought.id()) {
     Progress& at = progress(group, event.node, 0);
     at.start = at.log->end() - event.a;
@@ -133,6 +136,14 @@ void DeliveryAccount::on_event_about(Member& member, const Record& event) {
   } else if (event.name == kCommitRefused.id()) {
     member.published.clear();
   }
+}
+
+// A restart, a seek or another subscription of the group can filter the same message again.
+void DeliveryAccount::on_filtered(Group& group, const Record& filtered) {
+  Progress& at = progress(group, filtered.node, 0);
+  if (at.filtered.empty() || at.filtered.back() < filtered.c) at.filtered.push_back(filtered.c);
+  const auto* entry = at.log->find(filtered.c, filtered.a);
+  if (entry != nullptr && !std::exchange(group.fate(*entry->message).is_filtered, true)) ++filtered_;
 }
 
 void DeliveryAccount::on_taken(Group& group, const Record& taken) {
@@ -199,7 +210,9 @@ DeliveryAccount::Lag DeliveryAccount::lag_at(const Record& begun) const {
   if (at == partitions.end()) return {};
   const TopicLogs::Log& log = *at->second.log;
   const auto* entry = log.find(offset_in(begun.b), begun.a);
-  return {std::max<std::int64_t>(0, log.end() - offset_in(begun.b) - 1),
+  const std::vector<std::int64_t>& filtered = at->second.filtered;
+  const std::int64_t filtered_behind = filtered.end() - std::ranges::upper_bound(filtered, offset_in(begun.b));
+  return {std::max<std::int64_t>(0, log.end() - offset_in(begun.b) - 1 - filtered_behind),
           entry == nullptr ? std::nullopt : std::optional(entry->stored)};
 }
 
@@ -254,7 +267,8 @@ void DeliveryAccount::add_lost(const Group& group, std::vector<const Message*>& 
       received[message.producer] = std::max(received[message.producer], message.sequence);
   const auto is_lost = [&](const Message& message) {
     const Fate fate = group.fate(message);
-    if (fate.is_done || is_coming[message.number] || (fate.is_given_up && !fate.is_dropped)) return false;
+    if (fate.is_done || fate.is_filtered || is_coming[message.number] || (fate.is_given_up && !fate.is_dropped))
+      return false;
     if (group.broker == kNoNode && fate.is_dropped) return true;
     const bool is_on_route =
         group.broker == kNoNode ? message.broker == kNoNode || message.broker == group.mqtt_broker : !message.is_stored;
@@ -271,8 +285,9 @@ std::optional<Instant> DeliveryAccount::oldest_waiting() const {
     for (const auto& [partition, at] : group.partitions) {
       const auto& entries = at.log->entries;
       const std::int64_t next = std::min(at.log->end(), std::max({at.log->deleted_to, at.begun_to, at.first}));
-      const auto entry =
-          std::find_if(entries.begin() + next, entries.end(), [](const auto& one) { return one.message != nullptr; });
+      const auto entry = std::find_if(entries.begin() + next, entries.end(), [&reader = group](const auto& one) {
+        return one.message != nullptr && !reader.fate(*one.message).is_filtered;
+      });
       if (entry != entries.end()) oldest = std::min(oldest.value_or(Instant::max()), entry->stored);
     }
   return oldest;

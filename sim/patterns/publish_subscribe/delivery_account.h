@@ -52,6 +52,8 @@ class DeliveryAccount {
 
   // Acknowledged messages that a group will never process, once for each such group.
   std::vector<const Message*> lost() const;
+  // Messages that do not match a group's filter, once for each such group.
+  std::int64_t filtered() const { return filtered_; }
   // Of the messages that nobody has begun, when the oldest was stored.
   std::optional<Instant> oldest_waiting() const;
 
@@ -67,10 +69,12 @@ class DeliveryAccount {
     std::int64_t committed_to = 0;  // the latest commit that was ahead of the processing
     bool is_start_open = false;     // it starts at the latest message; the first one that it begins says where
     bool is_first_open = false;
+    std::vector<std::int64_t> filtered;  // offsets that do not match the group's filter, rising
   };
   struct Fate {
     bool is_begun = false, is_done = false;
     bool is_dropped = false;   // expired, deleted unread, or discarded after its last attempt
+    bool is_filtered = false;
     bool is_given_up = false;  // after its last attempt, with or without a dead-letter topic
   };
   struct Group {
@@ -109,6 +113,7 @@ class DeliveryAccount {
   Progress& progress(Group& group, NodeId broker, std::int32_t partition);
   void on_event_by(Member& member, const Record& event);
   void on_event_about(Member& member, const Record& event);
+  void on_filtered(Group& group, const Record& filtered);
   void on_taken(Group& group, const Record& taken);
   void on_begun(Member& member, const Record& begun);
   void on_crash(Member& member, NodeId node);
@@ -124,6 +129,7 @@ class DeliveryAccount {
   std::map<NodeId, Group> groups_;  // by first node
   std::vector<Member> members_;     // by node
   std::vector<Done> done_;
+  std::int64_t filtered_ = 0;
 };
 
 }  // namespace orrery::pubsub

@@ -238,7 +238,7 @@ void NoneLeftOut::on_batch(const RecordBatch& batch) {
     const auto subscriber = record.kind == RecordKind::event ? subscribers_.position(record.peer) : std::nullopt;
     if (!subscriber) continue;
     Subscription& subscription = subscriptions_[has_own_ ? *subscriber : 0];
-    if (record.name == kExpired.id()) subscription.expired.insert(record.c);
+    if (record.name == kExpired.id() || record.name == kMessageFiltered.id()) subscription.excused.insert(record.c);
     if (record.name == kSought.id()) subscription.next.reset();
     if (record.name == kHandedOut.id()) hand_out(record, subscription);
   }
@@ -249,7 +249,7 @@ void NoneLeftOut::hand_out(const Record& handed_out, Subscription& subscription)
   if (offset < next) return;
   exercise();
   for (std::int64_t passed = next; passed < offset; ++passed)
-    if (!subscription.expired.contains(passed))
+    if (!subscription.excused.contains(passed))
       violate(handed_out, fmt::format("message {} at offset {} is delivered to {}, but offset {} was skipped",
                                       handed_out.a, offset, subscribers_.name(handed_out.peer), passed));
   subscription.next = offset + 1;

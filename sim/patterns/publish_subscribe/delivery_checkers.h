@@ -160,7 +160,8 @@ class NoneLeftOut final : public Checker {
   NoneLeftOut(std::vector<NodeId> subscribers, NodeId topic, bool has_own);
   std::string name() const override { return "none-left-out"; }
   std::string claim() const override {
-    return "A subscription receives every message published after it was created, except messages that expire";
+    return "A subscription receives every message published after it was created, except messages that expire or do "
+           "not match its filter";
   }
   std::string counts() const override { return "first deliveries"; }
   void on_start(const RunInfo& info) override { subscribers_.on_start(info); }
@@ -169,7 +170,7 @@ class NoneLeftOut final : public Checker {
  private:
   struct Subscription {
     std::optional<std::int64_t> next;  // offset; none before the first hand-out, and after a seek
-    std::set<std::int64_t> expired;    // offsets
+    std::set<std::int64_t> excused;    // offsets that expired or were filtered out
   };
   void hand_out(const Record& handed_out, Subscription& subscription);
 

@@ -25,6 +25,14 @@
     A registration that receives a copy of every message of a topic and stores it until a subscriber acknowledges it.
   synonyms: [durable subscription, durable subscriber]
   see: [subscriber.subscription]
+- term: subscription filter
+  definition: A condition on message attributes. The topic delivers only matching messages to the subscription.
+  synonyms: [message filter, filter policy]
+  see: [subscriber.filter, filtered_messages]
+- term: message attribute
+  definition: A key-value pair that a publisher attaches to a message, apart from its payload.
+  synonyms: [message header]
+  see: [publisher.attributes]
 - term: fan-out
   definition: "Delivery of each message to several independent subscriptions or consumer groups."
   synonyms: [fanout, fanout exchange, broadcast]
@@ -622,9 +630,10 @@
 - term: content-based routing
   type: not-modelled
   definition: >-
-    Selecting messages by their attributes or content. Orrery filters only by MQTT topic name.
-  synonyms: [subscription filter, message filter, routing key, topic exchange, exchange]
-  see: [mqtt-client.filter]
+    Selecting messages by their payload, or routing them through exchanges. Orrery filters by message attributes and by
+    MQTT topic name.
+  synonyms: [routing key, topic exchange, exchange]
+  see: [subscriber.filter, mqtt-client.filter]
 - term: retry topic
   type: not-modelled
   definition: >-

@@ -40,6 +40,11 @@ inline constexpr DomainEvent kMessageDiscarded{"message_discarded", Tone::failin
 inline constexpr DomainEvent kSubscriptionCreated{"subscription_created", Tone::plain, Weight::detail,
                                                   "creates a subscription for {peer} at offset {a}"};
 
+// The message does not match the subscription's filter, and is never delivered to it. peer: as above, a: the client's
+// operation, c: the offset.
+inline constexpr DomainEvent kMessageFiltered{"message_filtered", Tone::plain, Weight::detail,
+                                              "skips message {a} for {peer}: it does not match the filter"};
+
 // Of a topic: another one has a message that this one put aside. peer: that topic, a: the client's operation, c: the
 // client.
 inline constexpr DomainEvent kDeadLetterKept{"dead_letter_kept", Tone::undecided, Weight::detail,

@@ -19,6 +19,7 @@ using namespace pubsub;
 namespace {
 
 constexpr Name kTransactionOver{"transaction-over"};
+constexpr Name kAttributeDraws{"attributes"};
 
 std::vector<Parameter> with_producer(std::vector<Parameter> own) {
   own.insert(own.end(), Producer::parameters().begin(), Producer::parameters().end());
@@ -34,6 +35,10 @@ const Parameters Publisher::parameters{with_producer({
      "Arrival process that determines when messages are published", &arrival_forms},
     {"keys", ParameterType::form, "uniform items=1000", "",
      "Distribution of message keys; messages with the same key go to the same partition", &key_forms},
+    {"attributes", ParameterType::text, "none", "",
+     "Attributes of each message, for subscription filters: [region=eu|us, type=order:90%|refund:10%]. Each message "
+     "gets a random value of each; values without a percentage share the remainder. If the percentages sum to less "
+     "than 100%, the other messages lack the attribute (Cloud Pub/Sub: attributes)"},
     {"transaction", ParameterType::duration, "0ms", "0ms..1h",
      "Length of each transaction: all messages published during this time are committed together or not at all. 0ms "
      "disables transactions. Transactions require `publishes_to` to name a broker group"},
@@ -53,7 +58,8 @@ std::string Publisher::contradiction(const ParameterValues& values) {
   const bool is_idempotent = !values.has("idempotent") || values.boolean("idempotent");
   if (values.duration("transaction") > Duration() && (values.word("acks") != "all" || !is_idempotent))
     return "transaction requires acks: all and idempotent: true";
-  return {};
+  const auto attributes = AttributeMix::read(values.word("attributes"));
+  return attributes ? std::string() : "attributes: " + attributes.error().text;
 }
 
 // The MQTT broker checks the settings that all producers have.
@@ -74,7 +80,8 @@ std::string Publisher::misfit(const GroupSpec& group) {
 Publisher::Publisher(const ParameterValues& values)
     : values_(values),
       arrivals_(make_arrivals(values.form("arrivals"))),
-      transaction_(values.duration("transaction")) {}
+      transaction_(values.duration("transaction")),
+      attributes_(AttributeMix::read(values.word("attributes")).value()) {}
 
 void Publisher::on_start(Context& ctx) {
   keys_.emplace(values_.form("keys"), static_cast<std::int64_t>(ctx.position()),
@@ -144,6 +151,7 @@ void Publisher::publish(Context& ctx, Instant intended) {
     ctx.record(client::kStartedLate, kNoNode, number, late.nanoseconds());
   message.origin = {ctx.self(), number, 0};
   message.effect = idempotency_key(message.origin);
+  if (!attributes_.is_empty()) message.body = attributes_.draw(ctx.random(kAttributeDraws));
   ++open_;
   if (writer_) return writer_->publish(ctx, message, static_cast<std::uint64_t>(number));
   together_.push_back(number);

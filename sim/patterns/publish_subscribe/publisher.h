@@ -16,6 +16,7 @@
 
 #include "core/flat_table.h"
 #include "core/node.h"
+#include "patterns/publish_subscribe/attributes.h"
 #include "patterns/publish_subscribe/kafka/producer.h"
 #include "services/clients/arrivals.h"
 #include "services/clients/keys.h"
@@ -65,6 +66,7 @@ class Publisher final : public Node, private WriterOwner, private pubsub::Produc
   std::int64_t serial_ = 0;      // of the message published last
 
   const Duration transaction_;              // 0: none
+  const pubsub::AttributeMix attributes_;
   std::vector<OperationNumber> together_;   // of the transaction that is open
   std::vector<OperationNumber> committed_;  // of the one that is being committed
   TimerId transaction_over_;

@@ -42,8 +42,12 @@ constexpr Metric kOfSubscriptions[] = {
          "run. A message is lost if the group starts reading behind it (`start_from: latest`, a late subscription, "
          "a seek), skips it after retention deleted it, commits its offset and then fails, or gives up on it without "
          "a dead-letter topic, or if the broker loses it. Messages that are waiting, in progress or in a dead-letter "
-         "topic are not lost",
+         "topic are not lost, nor are those that its filter excludes",
      .summary = "figure",
+     .is_final = true},
+    {.name = "filtered_messages",
+     .unit = MetricUnit::count,
+     .help = "Messages in the topic that do not match the `filter` of a group of subscribers, over the whole run",
      .is_final = true},
     {.name = "delivery_time",
      .unit = MetricUnit::duration,
@@ -131,6 +135,7 @@ class SubscriptionMeasure final : public Measure {
     if (metric == "handled_again") return static_cast<double>(handled_again_);
     if (metric == "out_of_order") return static_cast<double>(out_of_order_);
     if (metric == "lost_messages") return static_cast<double>(account_.lost().size());
+    if (metric == "filtered_messages") return static_cast<double>(account_.filtered());
     if (metric == "unowned_time") return static_cast<double>(unowned_.nanoseconds());
     if (metric == "delivery_time") return statistic_of(delivery_time_, statistic);
     if (metric == "abandoned_time") return statistic_of(abandoned_time_, statistic);

@@ -10,6 +10,8 @@
 
 namespace orrery::pubsub {
 
+struct SubscriptionFilter;
+
 // Opens or renews the stream of one subscriber; the first of a group makes the subscription.
 struct Subscribe {
   static constexpr Name name{"Subscribe"};
@@ -21,6 +23,7 @@ struct Subscribe {
   NodeId dead_letters_to = kNoNode;  // the topic for what has failed too often; kNoNode: it is put aside
   bool is_pushed = false;            // the topic decides how much it sends at a time
   bool is_new = false;               // it has begun anew: what it had is lost
+  std::shared_ptr<const SubscriptionFilter> filter = {};  // nullptr: every message
   void describe(Description& out) const { out.add("outstanding_max", outstanding_max); }
 };
 

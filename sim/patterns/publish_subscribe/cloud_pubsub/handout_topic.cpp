@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "patterns/publish_subscribe/broker_events.h"
+#include "patterns/publish_subscribe/cloud_pubsub/subscription_filter.h"
 #include "patterns/publish_subscribe/handout_events.h"
 #include "patterns/publish_subscribe/publishing.h"
 #include "services/clients/client_events.h"
@@ -22,6 +23,7 @@ constexpr Name kDeadLetters{"dead-letters"};
 constexpr Name kHandoutsDue{"hand-outs-due"};
 
 constexpr std::int64_t kPushedFirst = 3;  // messages on their way to an endpoint of which nothing is known yet
+constexpr Bytes kSubscriptionSize = 72;   // on disk
 constexpr Duration kBetweenDrops = Duration::seconds(1);
 
 }  // namespace
@@ -52,6 +54,7 @@ const std::vector<DomainEvent> HandoutTopic::events{kMessageStored,
                                                     kMessageConfirmed,
                                                     kMessageDiscarded,
                                                     kSubscriptionCreated,
+                                                    kMessageFiltered,
                                                     service::kErrorAnswered};
 
 std::unique_ptr<Node> HandoutTopic::make(const ParameterValues& values) {
@@ -222,7 +225,7 @@ void HandoutTopic::on_synced(Context& ctx, SyncId) {
 void HandoutTopic::offer(Context& ctx, NodeId group, Subscription& subscription, Offset from,
                          const std::set<Offset>& acknowledged) {
   for (auto offset = from; offset < static_cast<Offset>(messages_.size()); ++offset) {
-    if (acknowledged.contains(offset) || passes_by(offset)) continue;
+    if (acknowledged.contains(offset) || passes_by(offset) || filters_out(ctx, group, subscription, offset)) continue;
     const StoredEvent& message = message_at(offset).event;
     if (subscription.settings.rules.keeps_order)
       ctx.record(kLinedUp, group, message.origin.operation, message.key, offset);
@@ -230,16 +233,29 @@ void HandoutTopic::offer(Context& ctx, NodeId group, Subscription& subscription,
   }
 }
 
+bool HandoutTopic::filters_out(Context& ctx, NodeId group, Subscription& subscription, Offset offset) const {
+  const StoredEvent& message = message_at(offset).event;
+  if (!subscription.settings.filter || subscription.settings.filter->matches(message)) return false;
+  ctx.record(kMessageFiltered, group, message.origin.operation, 0, offset);
+  subscription.filtered_to = offset + 1;
+  return true;
+}
+
 // A new subscription has what is published from now on.
 void HandoutTopic::on_subscribe(Context& ctx, NodeId subscriber, const Subscribe& subscribe) {
-  const Settings settings{subscribe.rules, subscribe.retention, subscribe.dead_letters_to, subscribe.is_pushed};
+  const Settings settings{subscribe.rules, subscribe.retention, subscribe.dead_letters_to, subscribe.is_pushed,
+                          subscribe.filter};
   const auto [found, is_first] =
       subscriptions_.try_emplace(subscribe.group, settings, static_cast<Offset>(messages_.size()), ctx.clock());
   Subscription& subscription = found->second;
   if (is_first) {
     ctx.record(kSubscriptionCreated, subscribe.group, subscription.begin);
+    // Of the earlier messages, the subscription has missed only those that match.
+    for (Offset offset = 0; subscribe.filter && offset < subscription.begin; ++offset)
+      filters_out(ctx, subscribe.group, subscription, offset);
     backlogs_.insert(0);
-    ctx.storage().append(kNewSubscriptions, NewSubscription{subscribe.group, {settings, subscription.begin}});
+    ctx.storage().append(kNewSubscriptions, NewSubscription{subscribe.group, {settings, subscription.begin}},
+                         kSubscriptionSize);
   }
   touch(subscribe.group);
   if (subscribe.is_new)

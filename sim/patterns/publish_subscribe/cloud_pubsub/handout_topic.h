@@ -66,15 +66,19 @@ class HandoutTopic : public Node {
     Duration retention;
     NodeId dead_letters_to = kNoNode;
     bool is_pushed = false;
+    std::shared_ptr<const pubsub::SubscriptionFilter> filter = {};
   };
   struct Subscription {
     Subscription(const Settings& its_settings, pubsub::Offset from, Instant now)
         : delivery(its_settings.rules, now.nanoseconds()), settings(its_settings), begin(from) {}
-    // Everything before it is done, put aside or dropped.
-    pubsub::Offset settled_to() const { return std::max(begin, delivery.settled_to()); }
+    // Everything before it is done, put aside, dropped or filtered out.
+    pubsub::Offset settled_to() const {
+      return std::max({begin, delivery.settled_to(), delivery.backlog() == 0 ? filtered_to : 0});
+    }
     Delivery delivery;
     Settings settings;
     pubsub::Offset begin;
+    pubsub::Offset filtered_to = 0;             // behind the last message that did not match the filter
     std::map<NodeId, std::int64_t> capacities;  // of its subscribers
     // As dues_ and backlogs_ have it.
     Instant due = Instant::max();
@@ -122,6 +126,8 @@ class HandoutTopic : public Node {
               bool was_silent);
   void offer(Context& ctx, NodeId group, Subscription& subscription, pubsub::Offset from,
              const std::set<pubsub::Offset>& acknowledged = {});
+  // True if the message does not match the subscription's filter, which it records.
+  bool filters_out(Context& ctx, NodeId group, Subscription& subscription, pubsub::Offset offset) const;
   void hand_out(Context& ctx, Subscription& subscription);
   void drop_old(Context& ctx, NodeId group, Subscription& subscription);
   Instant due_of(Context& ctx, const Subscription& subscription) const;

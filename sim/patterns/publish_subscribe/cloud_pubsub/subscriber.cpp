@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "patterns/publish_subscribe/broker_events.h"
+#include "patterns/publish_subscribe/cloud_pubsub/subscription_filter.h"
 #include "patterns/publish_subscribe/handout_events.h"
 #include "patterns/publish_subscribe/kafka/consumer_names.h"
 #include "patterns/publish_subscribe/poison.h"
@@ -29,6 +30,10 @@ const Parameters Subscriber::parameters{
     {"subscription", ParameterType::choice, "shared", "shared|own",
      "How the subscriber's instances divide the messages. shared: each message goes to one instance; own: each has its "
      "own subscription and receives every message"},
+    {"filter", ParameterType::text, "none", "",
+     "Condition on message attributes, such as attributes.type = \"order\" AND NOT attributes:test. The topic delivers "
+     "only matching messages; the others are not lost messages. Also !=, OR and hasPrefix(attributes.NAME, \"TEXT\") "
+     "(Cloud Pub/Sub: filter; SNS: filter policy)"},
     {"delivery", ParameterType::choice, "pull", "pull|push",
      "Delivery mode. pull: the subscriber limits deliveries with max_outstanding; push: the topic sets the pace, "
      "sending more after successes and fewer after failures"},
@@ -120,13 +125,17 @@ SubscriptionClient::Settings Subscriber::settings(Context& ctx) const {
                             failure_policy_.keeps_event() ? 0 : failure_policy_.attempts_max, keeps_order_,
                             values_.boolean("exactly_once")};
   const bool learns = values_.word("extension") == "learned";
+  std::shared_ptr<const SubscriptionFilter> filter;
+  if (const std::string& text = values_.word("filter"); text != "none")
+    filter = std::make_shared<const SubscriptionFilter>(SubscriptionFilter::read(text).value());
   return {.topic = node_of("subscribes_to"),
           .subscription = {.group = values_.word("subscription") == "own" ? ctx.self() : ctx.peers().front(),
                            .rules = rules,
                            .outstanding_max = values_.integer("max_outstanding"),
                            .retention = values_.duration("retention"),
                            .dead_letters_to = node_of("dead_letters_to"),
-                           .is_pushed = values_.word("delivery") == "push"},
+                           .is_pushed = values_.word("delivery") == "push",
+                           .filter = filter},
           .lease_max = values_.duration("max_lease"),
           .learned_extension_max = learns ? std::optional(values_.duration("extension_max")) : std::nullopt,
           .shares_connection = values_.has("connection_of")};
