@@ -112,6 +112,8 @@ void BreakerFollower::apply(const Record& record, const Step& step) {
 
 void BreakerFollower::follow(const Record& record) {
   const Attempt attempt(record.node, record.c, record.a, record.b);
+  if (record.name == kBulkheadRefused.id() || record.name == kGaveUp.id())
+    is_bulkhead_refusing_ = record.name == kBulkheadRefused.id();
   if (record.name == kQueued.id()) {
     waiting_.insert(attempt);
   } else if (record.name == ambassador::kEndpointAdded.id() || record.name == ambassador::kEndpointRemoved.id()) {
@@ -137,6 +139,8 @@ void BreakerFollower::forget_own(NodeId node, NodeId endpoint) {
 
 void BreakerFollower::hear(const Record& record, Breaker& breaker) {
   ++breaker.heard;
+  // Hystrix counts an attempt that its bulkhead rejects, although it was not sent.
+  if (is_bulkhead_refusing_ && !breaker.settings->judges_calls) ++breaker.sent;
   breaker.was_paused = false;
   if (breaker.state == State::forced_open || breaker.state == State::disabled) return;
   const CheckedBreaker& settings = *breaker.settings;

@@ -127,7 +127,10 @@ void Caller::refuse(Context& ctx, std::uint32_t slot, Name refusal, Failure fail
   ctx.record(refusal, refusal == kBreakerRefused ? peer() : kNoNode, call.request.origin.operation, call.attempt,
              index(call.request.origin.client));
   const std::size_t outside = stack_->gates.outside_retry;
-  if (call.gates_passed > outside) leave_gates(ctx, call, outside, std::nullopt);
+  // Hystrix counts a rejection by its semaphore or thread pool as an error.
+  const bool is_error = refusal == kBulkheadRefused && stack_->breaker && stack_->breaker->like == BreakerLike::hystrix;
+  if (call.gates_passed > outside)
+    leave_gates(ctx, call, outside, is_error ? std::optional(AttemptOutcome::rejected) : std::nullopt);
   end_retry(call);
   after_failure(ctx, slot, failure);
 }
