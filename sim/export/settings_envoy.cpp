@@ -138,6 +138,33 @@ Json health_check(const ParameterValues& own, SettingsNotes& notes) {
           {"http_health_check", {{"path", "/"}, {"retriable_statuses", Json::array({errors})}}}};
 }
 
+// The connection pool and TLS of a proxy. Other callers do not declare these settings, and so have none of them.
+void connections(const ParameterValues& own, Json& cluster, SettingsNotes& notes) {
+  if (!own.has("connection_pool") && !own.has("tls")) return;
+  cluster["connect_timeout"] =
+      envoy_duration("connect_timeout", own.duration("connection_pool.connect_timeout"), notes);
+  Json common{{"idle_timeout", envoy_duration("idle_timeout", own.duration("connection_pool.idle_timeout"), notes)}};
+  if (const std::int64_t most = own.integer("connection_pool.max_requests_per_connection"); most > 0)
+    common["max_requests_per_connection"] = most;
+  cluster["typed_extension_protocol_options"]["envoy.extensions.upstreams.http.v3.HttpProtocolOptions"] = {
+      {"@type", "type.googleapis.com/envoy.extensions.upstreams.http.v3.HttpProtocolOptions"},
+      {"common_http_protocol_options", common},
+      {"explicit_http_config", {{"http_protocol_options", Json::object()}}}};
+  if (!own.has("tls")) return;
+  const char* version = own.word("tls.version") == "1.2" ? "TLSv1_2" : "TLSv1_3";
+  Json tls{{"tls_params", {{"tls_minimum_protocol_version", version}, {"tls_maximum_protocol_version", version}}}};
+  tls["validation_context"]["trusted_ca"]["filename"] = "ca.pem";
+  if (own.word("tls.mode") == "mutual")
+    tls["tls_certificates"] = Json::array(
+        {{{"certificate_chain", {{"filename", "certificate.pem"}}}, {"private_key", {{"filename", "key.pem"}}}}});
+  cluster["transport_socket"] = {
+      {"name", "envoy.transport_sockets.tls"},
+      {"typed_config",
+       {{"@type", "type.googleapis.com/envoy.extensions.transport_sockets.tls.v3.UpstreamTlsContext"},
+        {"common_tls_context", tls}}}};
+  notes.add("replace the .pem files with your own, and add match_typed_subject_alt_names for the backend");
+}
+
 Json endpoint(const std::string& address, int port) {
   return {{"endpoint", {{"address", {{"socket_address", {{"address", address}, {"port_value", port}}}}}}}};
 }
@@ -161,6 +188,7 @@ Json cluster(const ExportedCall& call, SettingsNotes& notes) {
     cluster["circuit_breakers"]["thresholds"] = Json::array({thresholds(call, notes)});
   if (policies.has("outlier_detection")) cluster["outlier_detection"] = outlier_detection(policies, notes);
   if (has_health_check(call)) cluster["health_checks"] = Json::array({health_check(*call.own, notes)});
+  if (call.own != nullptr) connections(*call.own, cluster, notes);
   cluster["common_lb_config"]["healthy_panic_threshold"]["value"] = policies.number("panic_threshold") * kPercent;
   cluster["load_assignment"] = {{"cluster_name", call.target},
                                 {"endpoints", Json::array({{{"lb_endpoints", endpoints(call)}}})}};
@@ -271,6 +299,13 @@ constexpr MissingSetting kMissing[] = {
     {"bulkhead.max_wait", "Envoy has no separate timeout for pending requests"},
     {"order", "Envoy applies policies in a fixed order"},
 };
+constexpr MissingSetting kMissingAtListener[] = {
+    {"tls.handshake_time", "it is a cost, not a setting"},
+    {"certificate", "the issuer of a certificate sets its lifetime"},
+    {"peer_authentication", "add a DownstreamTlsContext with require_client_certificate to the listener"},
+    {"authorization", "use Envoy's RBAC filter with the principals of your certificates"},
+    {"upstream_log", "add an upstream_log with your log sink to the router filter"},
+};
 
 }  // namespace
 
@@ -280,6 +315,7 @@ std::string envoy_settings(const ExportedCall& call) {
   resources["listeners"] = Json::array({listener(call, notes)});
   resources["clusters"] = Json::array({cluster(call, notes)});
   notes.add_missing(*call.policies, kMissing);
+  if (call.own != nullptr) notes.add_missing(*call.own, kMissingAtListener);
   return notes.above(call, yaml_text({{"static_resources", resources}}));
 }
 

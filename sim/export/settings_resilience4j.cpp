@@ -162,9 +162,19 @@ constexpr MissingSetting kMissingOfCall[] = {
     {"outlier_detection", kNoHosts},
     {"order", "the order is application-wide: see retryAspectOrder and related properties"},
 };
+constexpr std::string_view kOfHttpStack = "configure it in your HTTP client or server";
 constexpr MissingSetting kMissingOfProxy[] = {
-    {"limits.connections", kNoConnections}, {"limits.pending", kNoConnections}, {"limits.requests", kNoConnections},
-    {"limits.retries", kNoConnections},     {"health_check", kNoHosts},
+    {"connection_pool", kOfHttpStack},
+    {"tls", kOfHttpStack},
+    {"certificate", kOfHttpStack},
+    {"peer_authentication", kOfHttpStack},
+    {"authorization", kOfHttpStack},
+    {"upstream_log", kOfHttpStack},
+    {"limits.connections", kNoConnections},
+    {"limits.pending", kNoConnections},
+    {"limits.requests", kNoConnections},
+    {"limits.retries", kNoConnections},
+    {"health_check", kNoHosts},
 };
 
 }  // namespace

@@ -35,6 +35,7 @@ const std::map<std::string, std::string, std::less<>> kTexts{
     {"topic", "orders"},
     {"retry.on", "reset"},
     {"weights", "3 1"},
+    {"authorization.principals", "shop-proxy"},
     {"order", "breaker retry adaptive_throttle rate_limit bulkhead"}};
 
 // Values of a row other than its default.
@@ -46,6 +47,7 @@ std::vector<std::string> other_values(const Parameter& row) {
     case ParameterType::number: return {"1.7"};
     case ParameterType::percent: return {"37%"};
     case ParameterType::rate: return {"37/s"};
+    case ParameterType::distribution:
     case ParameterType::duration: return {"37s"};
     case ParameterType::duration_range: return {"37s..41s"};
     case ParameterType::text: return {kTexts.at(std::string(row.path))};
@@ -144,13 +146,13 @@ TEST_CASE("every policy of a call that is set is exported, or said to be left ou
   for (const Parameter& row : call_policies) check_row(table, row);
 }
 
-TEST_CASE("every limit and health check of a proxy that is set is exported, or said to be left out") {
+TEST_CASE("every limit, health check and connection setting of a proxy that is set is exported, or said to be left out") {
   const Table table{Ambassador::parameters, false};
   int rows = 0;
   for (const Parameter& row : Ambassador::parameters) {
-    if (!row.path.starts_with("limits.") && !row.path.starts_with("health_check")) continue;
+    if (row.path == "overhead" || row.path == "work" || row.path == "answer_size") continue;
     check_row(table, row);
     ++rows;
   }
-  CHECK(rows == 9);
+  CHECK(rows >= 23);
 }

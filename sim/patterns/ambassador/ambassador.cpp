@@ -34,6 +34,10 @@ constexpr Parameter kRows[] = {
     {"limits.retries", ParameterType::integer, "3", "1..1000000",
      "Maximum number of retries in progress at the proxy, including those waiting to be sent. A retry_budget under "
      "`calls` replaces this limit (Envoy: max_retries)"},
+    {"upstream_log", ParameterType::boolean, "false", "",
+     "Whether the proxy logs every attempt with its backend, outcome and duration, as the events upstream_succeeded "
+     "and "
+     "upstream_failed. The metrics endpoint_error_rate and endpoint_latency need it (Envoy: upstream_log)"},
     {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},
 };
 constexpr double kFlopInMflop = 1e6;
@@ -52,7 +56,7 @@ RequestEnd end_of(const CallEnd& call) {
 
 }  // namespace
 
-const Parameters Ambassador::parameters = joined({kRows, health_check_rows});
+const Parameters Ambassador::parameters = joined({kRows, health_check_rows, connection_rows});
 const std::vector<Field> Ambassador::fields{kActive,
                                             kOk,
                                             kFailed,
@@ -65,10 +69,14 @@ const std::vector<Field> Ambassador::fields{kActive,
                                             calls::kProbesDone,
                                             calls::kProbesFailed};
 const std::vector<DomainEvent> Ambassador::events =
-    calls::events_with({kAccepted, kForwarded, kAnswered, kProxyFailed, kProxyTimedOut, kProxyOverflowed, kCheckFailed,
-                        kCheckPassed, kEndpointAdded, kEndpointRemoved, kEndpointWeighed, service::kErrorAnswered});
+    calls::events_with({kAccepted,           kForwarded,         kAnswered,        kProxyFailed,
+                        kProxyTimedOut,      kProxyOverflowed,   kCheckFailed,     kCheckPassed,
+                        kEndpointAdded,      kEndpointRemoved,   kEndpointWeighed, service::kErrorAnswered,
+                        kConnectionOpened,   kConnectionClosed,  kConnectFailed,   kCertificateIssued,
+                        kCertificateExpired, kPeerAuthenticated, kRequestDenied,   kUpstreamSucceeded,
+                        kUpstreamFailed});
 const std::vector<std::string_view> Ambassador::orders =
-    calls::orders_with({kAddEndpoint, kRemoveEndpoint, kWeighEndpoint});
+    calls::orders_with({kAddEndpoint, kRemoveEndpoint, kWeighEndpoint, kRotateCertificate});
 
 std::unique_ptr<Node> Ambassador::make(const ParameterValues& values) { return std::make_unique<Ambassador>(values); }
 
@@ -90,7 +98,12 @@ Ambassador::Ambassador(const ParameterValues& values)
     : values_(values),
       overhead_(values.distribution("overhead")),
       work_(values.number("work") * kFlopInMflop),
+      logs_upstream_(values.boolean("upstream_log")),
       server_(values.size("answer_size")),
+      security_(values),
+      pool_(values.has("connection_pool") || values.has("tls")
+                ? std::make_unique<ConnectionPool>(values, security_.certificate())
+                : nullptr),
       endpoints_([this](Context& ctx, const Endpoint& changed) { route_.on_change(ctx, changed); }),
       checker_(values),
       route_(
@@ -99,6 +112,7 @@ Ambassador::Ambassador(const ParameterValues& values)
           values.integer("limits.retries"), *this, endpoints_) {}
 
 void Ambassador::on_start(Context& ctx) {
+  security_.start(ctx);
   endpoints_.start(ctx, route_.target());
   route_.start(ctx);
   checker_.start(ctx, endpoints_);
@@ -106,6 +120,7 @@ void Ambassador::on_start(Context& ctx) {
 }
 
 void Ambassador::on_message(Context& ctx, const Envelope& envelope) {
+  if (const auto* handshake = envelope.as<Handshake>()) return on_handshake(ctx, envelope.from(), *handshake);
   const auto log_refusal = [&](const ServiceCall& call) {
     log_arrival(ctx, envelope.from(), call);
     log(ctx, {RequestEnd::failed, call.origin, kNoNode, 0, Duration()});
@@ -113,7 +128,12 @@ void Ambassador::on_message(Context& ctx, const Envelope& envelope) {
   if (!server_.on_message(
           ctx, envelope, [&](const ServiceCall& call) { on_call(ctx, envelope.from(), call); }, log_refusal))
     match(
-        envelope, [&](const ServiceAnswer&) { route_.on_message(ctx, envelope); },
+        envelope,
+        [&](const ServiceAnswer& answer) {
+          if (pool_) pool_->release(ctx, answer.to);
+          route_.on_message(ctx, envelope);
+        },
+        [&](const HandshakeReply& reply) { route_.on_connect_failure(ctx, pool_->on_reply(ctx, reply)); },
         [&](const HealthReport& report) { checker_.on_report(ctx, envelope.from(), report, endpoints_); });
   log_.show(ctx);
 }
@@ -121,19 +141,23 @@ void Ambassador::on_message(Context& ctx, const Envelope& envelope) {
 void Ambassador::on_timer(Context& ctx, TimerId timer) {
   if (const auto slot = timers_.take(table_key(timer))) {
     on_wait_over(ctx, *slot);
-  } else if (!checker_.on_timer(ctx, timer, endpoints_)) {
+  } else if (const auto unsent = pool_ ? pool_->on_timer(ctx, timer) : std::nullopt) {
+    route_.on_connect_failure(ctx, *unsent);
+  } else if (!security_.on_timer(ctx, timer) && !checker_.on_timer(ctx, timer, endpoints_)) {
     route_.on_timer(ctx, timer);
   }
   log_.show(ctx);
 }
 
 void Ambassador::on_reset(Context& ctx, NodeId peer) {
+  if (pool_) pool_->on_reset(ctx, peer);
   checker_.on_reset(ctx, peer, endpoints_);
   route_.on_reset(ctx, peer);
   log_.show(ctx);
 }
 
 void Ambassador::on_order(Context& ctx, const Order& order) {
+  if (order.what == kRotateCertificate) return security_.rotate(ctx);
   const bool names_endpoint =
       order.what == kAddEndpoint || order.what == kRemoveEndpoint || order.what == kWeighEndpoint;
   if (!names_endpoint) return route_.on_order(ctx, order);
@@ -169,6 +193,7 @@ void Ambassador::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
   request.arrived = ctx.clock();
   request.deadline = deadline_of(ctx, call);
   log_arrival(ctx, from, call);
+  if (const auto denial = deny(ctx, from, call)) return end(ctx, slot, RequestEnd::failed, {.result = *denial});
   spend_overhead(ctx, slot);
 }
 
@@ -227,13 +252,29 @@ void Ambassador::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& 
   end(ctx, static_cast<std::uint32_t>(ticket), end_of(call), call);
 }
 
+void Ambassador::send_upstream(Context& ctx, NodeId instance, const ServiceCall& call) {
+  if (pool_) return pool_->send(ctx, instance, call);
+  ctx.send(instance, call);
+}
+
+void Ambassador::on_upstream_end(Context& ctx, const TryEnd& end) {
+  if (logs_upstream_ && end.outcome)
+    ctx.record(*end.outcome == AttemptOutcome::ok ? kUpstreamSucceeded : kUpstreamFailed, end.instance, end.operation,
+               static_cast<std::int64_t>(*end.outcome), end.took / Duration::microseconds(1));
+  if (pool_) pool_->cancel(ctx, end.instance, end.address);
+}
+
 void Ambassador::end(Context& ctx, std::uint32_t slot, RequestEnd how, const CallEnd& call) {
   const Request& request = requests_[slot];
   log(ctx, {how, request.origin, call.answered_by, call.attempts, ctx.clock() - request.arrived});
   const bool is_overloaded = how == RequestEnd::overflowed;
+  // A denial, its own or that of the next proxy, reaches the caller unchanged.
+  const bool is_denied = call.result.status == AnswerStatus::rejected;
   answer(ctx, request,
          {.to = request.to,
-          .result = is_overloaded ? AnswerStatus::rejected : forwarded_result(call),
+          .result = is_overloaded ? AnswerStatus::rejected
+                    : is_denied   ? call.result
+                                  : forwarded_result(call),
           .is_full = call.is_full || !call.is_ok,
           .has_effect = call.may_have_effect,
           .is_overloaded = is_overloaded});

@@ -22,8 +22,10 @@
 #include "core/parameters.h"
 #include "core/slab.h"
 #include "patterns/ambassador/access_log.h"
+#include "patterns/ambassador/connection_pool.h"
 #include "patterns/ambassador/endpoints.h"
 #include "patterns/ambassador/health_checker.h"
+#include "patterns/ambassador/peer_security.h"
 #include "patterns/ambassador/route.h"
 #include "services/server/server.h"
 
@@ -69,11 +71,19 @@ class Ambassador : public Node, private CallOwner {
   virtual void answer(Context& ctx, const Request& request, const ServiceAnswer& answer);
   virtual Instant deadline_of(Context& ctx, const ServiceCall& call) const;
   virtual void log(Context& ctx, const ambassador::AccessLine& line) { log_.on_end(ctx, line); }
+  virtual void on_handshake(Context& ctx, NodeId caller, const Handshake& handshake) {
+    security_.on_handshake(ctx, caller, handshake);
+  }
+  virtual std::optional<Result> deny(Context& ctx, NodeId caller, const ServiceCall& call) const {
+    return security_.deny(ctx, caller, call);
+  }
 
  private:
   void on_call(Context& ctx, NodeId from, const ServiceCall& call);
   void log_arrival(Context& ctx, NodeId from, const ServiceCall& call);
   void on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) override;
+  void send_upstream(Context& ctx, NodeId instance, const ServiceCall& call) override;
+  void on_upstream_end(Context& ctx, const TryEnd& end) override;
 
   void spend_overhead(Context& ctx, std::uint32_t slot);
   void on_wait_over(Context& ctx, std::uint32_t slot);
@@ -87,8 +97,11 @@ class Ambassador : public Node, private CallOwner {
   const ParameterValues values_;
   const Distribution overhead_;
   const double work_;  // flop
+  const bool logs_upstream_;
 
   Server server_;
+  ambassador::PeerSecurity security_;
+  std::unique_ptr<ambassador::ConnectionPool> pool_;  // null if connections cost nothing
   ambassador::Endpoints endpoints_;
   ambassador::HealthChecker checker_;
   ambassador::Route route_;

@@ -126,11 +126,36 @@
 - term: connection limit
   definition: >-
     The maximum number of connections from a proxy to a service. Further requests wait in a bounded queue.
-  synonyms: [upstream overflow, connection pool]
+  synonyms: [upstream overflow]
   see: [ambassador.limits.connections, proxy_overflows]
 - term: access log
   definition: A proxy's record of each request and its outcome.
-  see: [access-log-totals]
+  see: [access-log-totals, ambassador.upstream_log, endpoint_error_rate]
+- term: connection pool
+  definition: A set of open connections that requests reuse, so that few of them pay for a handshake.
+  synonyms: [connection reuse, connection pooling]
+  see: [ambassador.connection_pool, connections_opened]
+- term: idle timeout
+  definition: The time after which a connection pool closes a connection that no request has used.
+  see: [ambassador.connection_pool.idle_timeout]
+- term: handshake
+  definition: The round trips that open a connection before it can carry a request, one for TCP and one or two for TLS.
+  synonyms: [TLS handshake]
+  see: [ambassador.tls.version, connect_time]
+- term: mutual TLS
+  definition: >-
+    An encrypted connection on which both ends prove their identity with a certificate. Orrery models its round trips,
+    delay and checks, but no cryptography.
+  synonyms: [mTLS, TLS, TLS termination]
+  see: [ambassador.tls, ambassador.peer_authentication]
+- term: certificate expiry
+  definition: The end of a certificate's validity. Handshakes then fail until the certificate is rotated (replaced).
+  synonyms: [expired certificate, certificate rotation]
+  see: [ambassador.certificate.ttl, rotate-certificate]
+- term: authorization policy
+  definition: A rule that lists the authenticated callers (principals) that may use a service.
+  synonyms: [access control, RBAC]
+  see: [ambassador.authorization.principals, authorized-callers]
 - term: single point of failure
   definition: A component without redundancy whose failure stops everything that depends on it.
   synonyms: [SPOF]
@@ -170,6 +195,15 @@
   definition: "Envoy: the maximum number of connections to an upstream cluster."
   synonyms: [maxConnections]
   see: [ambassador.limits.connections]
+- term: connect_timeout
+  type: product-setting
+  definition: "Envoy: the time allowed for establishing a connection."
+  synonyms: [proxy_connect_timeout]
+  see: [ambassador.connection_pool.connect_timeout]
+- term: PeerAuthentication
+  type: product-setting
+  definition: "Istio: whether a workload accepts only mutual TLS (STRICT) or also plain text (PERMISSIVE)."
+  see: [ambassador.peer_authentication]
 - term: max_pending_requests
   type: product-setting
   definition: "Envoy: the maximum number of requests waiting for a connection."
@@ -300,11 +334,6 @@
     endpoints.
   synonyms: [service registry, xDS, DNS]
   see: [add-endpoint, remove-endpoint]
-- term: mutual TLS
-  type: not-modelled
-  definition: Encryption and authentication between proxies. Only its cost can be represented, as proxy overhead.
-  synonyms: [mTLS, TLS, TLS termination]
-  see: [ambassador.overhead]
 - term: locality-aware routing
   type: not-modelled
   definition: Load balancing that prefers nearby endpoints. Static weights are the nearest equivalent.
@@ -345,9 +374,3 @@
   definition: >-
     An RPC library with client-side load balancing and retry budgets. Orrery's call policies provide similar mechanisms.
   see: [call.balance, call.retry_budget]
-- term: connect_timeout
-  type: not-modelled
-  definition: >-
-    Envoy: the time allowed for establishing a connection. Orrery has one timeout for the whole attempt.
-  synonyms: [proxy_connect_timeout]
-  see: [call.timeout]

@@ -4,8 +4,10 @@
 #include "kit/pattern.h"
 #include "patterns/ambassador/access_log_totals.h"
 #include "patterns/ambassador/ambassador.h"
+#include "patterns/ambassador/authorized_callers.h"
 #include "patterns/ambassador/concurrent_retries.h"
 #include "patterns/ambassador/eligible_endpoints.h"
+#include "patterns/ambassador/endpoint_metrics.h"
 #include "patterns/ambassador/endpoint_orders.h"
 #include "patterns/ambassador/moved_keys_metric.h"
 #include "patterns/ambassador/one_response.h"
@@ -42,7 +44,14 @@ std::vector<std::unique_ptr<Checker>> ambassador_checkers(const CheckedGroup& gr
   checkers.push_back(std::make_unique<OneResponse>(group.nodes, group.clients));
   checkers.push_back(std::make_unique<EligibleEndpoints>(group.nodes));
   checkers.push_back(std::make_unique<AccessLogTotals>(group.nodes));
+  if (group.values->word("peer_authentication") == "strict" || group.values->has("authorization"))
+    checkers.push_back(std::make_unique<AuthorizedCallers>(group.nodes, ambassador::authorized_nodes(*group.values)));
   return checkers;
+}
+
+FaultUndo strike_rotate_certificate(FaultEffects& effects, const FaultHit& hit, const ParameterValues&) {
+  for (const NodeId node : hit.nodes) effects.world().order(node, {ambassador::kRotateCertificate});
+  return {};
 }
 
 const std::vector<NodeKind>& kinds() {
@@ -55,14 +64,16 @@ const std::vector<NodeKind>& kinds() {
        .uses = {.service_time = true},
        .fields = Ambassador::fields,
        .events = Ambassador::events,
-       .messages = message_types<ServiceCall, ServiceAnswer, HealthProbe, HealthReport>(),
+       .messages = message_types<ServiceCall, ServiceAnswer, HealthProbe, HealthReport, Handshake, HandshakeReply>(),
        .make = Ambassador::make,
        .make_checkers = ambassador_checkers,
        .contradiction = Ambassador::contradiction,
+       .misfit = ambassador::misfit_of_security,
        .serves = true,
        .calls = true,
        .orders = Ambassador::orders,
-       .main_settings = {"overhead", "health_check", "limits.connections", "limits.pending", "limits.retries"}}};
+       .main_settings = {"overhead", "health_check", "limits.connections", "limits.pending", "limits.retries",
+                         "connection_pool", "tls"}}};
   return kinds;
 }
 
@@ -96,6 +107,15 @@ constexpr FaultVerb kOrders[] = {
               .strike = strike_weigh_endpoint,
               .may_draw = runs,
               .order = ambassador::kWeighEndpoint,
+              .example = "ambassador"},
+    FaultVerb{.name = ambassador::kRotateCertificate,
+              .target = FaultTarget::nodes,
+              .lasting = false,
+              .options = &kNoOptions,
+              .help = "Gives ambassadors (sidecar proxies) a new certificate, valid for their `certificate.ttl`",
+              .strike = strike_rotate_certificate,
+              .may_draw = runs,
+              .order = ambassador::kRotateCertificate,
               .example = "ambassador"}};
 
 }  // namespace
@@ -108,7 +128,7 @@ const Pattern& ambassador_pattern() {
                                   "redials when the line is busy and tries another contact if there is no reply.",
                       .does = "A sidecar proxy runs on the application's host. The application calls the proxy as if "
                               "it were the remote service. The proxy handles load balancing, timeouts, retries, hedged "
-                              "requests and health checks.",
+                              "requests, health checks, connection pooling, mutual TLS and logging.",
                       .good_for = "Applying the same network policies to applications in any language, and updating "
                                   "those policies without changing or restarting the applications.",
                       .costs = "Every request takes an extra hop. If the proxy crashes, its application cannot reach "
@@ -117,7 +137,7 @@ const Pattern& ambassador_pattern() {
                           "Envoy (the sidecar of Istio), Linkerd's proxy, and HAProxy or nginx deployed as a sidecar.",
                       .first = "ambassador/slow-replica"},
       .kinds = kinds(),
-      .metrics = {&proxy_metrics, &moved_keys_metrics},
+      .metrics = {&proxy_metrics, &moved_keys_metrics, &endpoint_metrics},
       .orders = kOrders};
   return pattern;
 }

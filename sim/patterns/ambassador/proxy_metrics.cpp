@@ -3,6 +3,7 @@
 #include "kit/measure_events.h"
 #include "kit/node_kind.h"
 #include "patterns/ambassador/ambassador_events.h"
+#include "patterns/ambassador/connection_events.h"
 #include "services/calls/call_events.h"
 
 namespace orrery {
@@ -56,6 +57,24 @@ constexpr Metric kOfProxies[] = {
          "Time from a request's arrival at an ambassador until it is forwarded, excluding any wait for a connection",
      .samples = {kForwarded, &Record::b},
      .summary = "p50 p99"},
+    {.name = "connections_opened",
+     .unit = MetricUnit::count,
+     .help = "Number of connections to backends that an ambassador with `connection_pool` or `tls` established",
+     .counts = {kConnectionOpened}},
+    {.name = "connect_time",
+     .unit = MetricUnit::duration,
+     .form = MetricForm::histogram,
+     .help = "Time that an ambassador took to establish a connection, including the TLS handshake",
+     .samples = {kConnectionOpened, &Record::a}},
+    {.name = "connect_failures",
+     .unit = MetricUnit::count,
+     .help = "Number of connections that an ambassador could not establish because of a timeout, a refusal or an "
+             "expired certificate",
+     .counts = {kConnectFailed}},
+    {.name = "requests_denied",
+     .unit = MetricUnit::count,
+     .help = "Number of requests that an ambassador denied because the caller used no mutual TLS or was not authorized",
+     .counts = {kRequestDenied}},
 };
 
 class ProxiesMeasure final : public EventMeasure {

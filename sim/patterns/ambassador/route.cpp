@@ -39,6 +39,11 @@ void Route::on_reset(Context& ctx, NodeId peer) {
   settle(ctx);
 }
 
+void Route::on_connect_failure(Context& ctx, std::span<const ReturnAddress> unsent) {
+  for (const ReturnAddress& address : unsent) callers()[address.caller]->on_connect_failure(ctx, address);
+  settle(ctx);
+}
+
 void Route::settle(Context& ctx) {
   while (const auto next = limits_.next()) callers()[next->caller]->let_in(ctx, next->slot);
 }

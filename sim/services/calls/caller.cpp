@@ -11,6 +11,7 @@
 #include "services/data/accounts.h"
 #include "services/data/orders.h"
 #include "services/protocol/fence.h"
+#include "services/protocol/handshake.h"
 #include "services/protocol/timer_key.h"
 
 namespace orrery {
@@ -19,8 +20,9 @@ using namespace calls;
 
 namespace {
 
-AttemptOutcome outcome_of(AnswerStatus status) {
-  switch (status) {
+AttemptOutcome outcome_of(const Result& result) {
+  if (is_forbidden(result)) return AttemptOutcome::ok;
+  switch (result.status) {
     case AnswerStatus::ok:
     case AnswerStatus::conflict: return AttemptOutcome::ok;
     case AnswerStatus::failed: return AttemptOutcome::failed;
@@ -192,7 +194,7 @@ void Caller::on_answer(Context& ctx, const ServiceAnswer& answer) {
   const Result& result = answer.result;
   if (result.status == AnswerStatus::redirected) {
     follow_redirect(ctx, slot, n, result.redirect);
-  } else if (const AttemptOutcome outcome = outcome_of(result.status); outcome != AttemptOutcome::ok) {
+  } else if (const AttemptOutcome outcome = outcome_of(result); outcome != AttemptOutcome::ok) {
     const bool is_overloaded = limits_ != nullptr && answer.is_overloaded;
     fail_try(ctx, slot, n, outcome, is_overloaded ? Failure::overloaded : failure_of(outcome), answer.has_effect);
   } else {

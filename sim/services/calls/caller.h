@@ -75,6 +75,15 @@ bool is_write(Name operation);  // it changes a store: no cache answers it
 
 Failure failure_of(AttemptOutcome outcome);  // of one that is not ok
 
+// One request of a proxy to an instance.
+struct TryEnd {
+  NodeId instance = kNoNode;
+  ReturnAddress address;
+  OperationNumber operation = 0;
+  std::optional<AttemptOutcome> outcome;  // nothing: it was redirected, or another try ended the attempt
+  Duration took;
+};
+
 // The node that holds callers. All breakers of its calls are here.
 class CallOwner {
  public:
@@ -96,6 +105,10 @@ class CallOwner {
   // The target applies each of its requests at most once, as Raft does for a client session. A late success of an
   // earlier attempt then ends the call, and calls that one reset interrupts are retried in their original order.
   virtual bool has_session() const { return false; }
+
+  // Only for a proxy (Caller::act_as_proxy), which may first need a connection.
+  virtual void send_upstream(Context& ctx, NodeId instance, const ServiceCall& call) { ctx.send(instance, call); }
+  virtual void on_upstream_end(Context&, const TryEnd&) {}
 
   virtual BreakerBoard& breakers() { return breakers_; }
 
@@ -128,6 +141,8 @@ class Caller {
   // False where the timer is none of its own, nor of its node's breakers.
   bool on_timer(Context& ctx, TimerId timer);
   void on_reset(Context& ctx, NodeId peer);
+  // The owner could not send the try. Does nothing if the try has ended.
+  void on_connect_failure(Context& ctx, const ReturnAddress& address);
   // An operator's order to the breakers of the calls to its peer's group, where that is the target.
   void on_order(Context& ctx, const Order& order);
   // Somebody who checks knows how an instance is: calls keep away from it while it is not healthy.

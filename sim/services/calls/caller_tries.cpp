@@ -60,14 +60,18 @@ void Caller::send_try(Context& ctx, std::uint32_t slot, HostId host, Instant sin
   note_if_retired(ctx, call);
   owner_.on_try(ctx, event, request, node, call.attempt);
   const Instant until = has_session_ ? call.deadline : call.attempt_until;
-  ctx.send(node, ServiceCall{{last_number_, slot, number_},
-                             request.origin,
-                             request.idempotency_key,
-                             request.operation,
-                             until == Instant::max() ? Duration::max() : until - ctx.clock(),
-                             call.attempt,
-                             request.size,
-                             redirect != nullptr && !redirect->is_lasting});
+  const ServiceCall message{{last_number_, slot, number_},
+                            request.origin,
+                            request.idempotency_key,
+                            request.operation,
+                            until == Instant::max() ? Duration::max() : until - ctx.clock(),
+                            call.attempt,
+                            request.size,
+                            redirect != nullptr && !redirect->is_lasting};
+  if (limits_ != nullptr)
+    owner_.send_upstream(ctx, node, message);
+  else
+    ctx.send(node, message);
   plan_hedge(ctx, slot);
 }
 
@@ -124,7 +128,14 @@ void Caller::drop_try(Context& ctx, Open& call, std::size_t n, std::optional<Att
   call.tries.pop_back();
   hosts_->on_call_end(over.host);
   --tries_under_way_;
-  if (limits_ != nullptr) limits_->leave();
+  if (limits_ != nullptr) {
+    limits_->leave();
+    owner_.on_upstream_end(ctx, {node_of(over.host),
+                                 {over.number, 0, number_},
+                                 call.request.origin.operation,
+                                 outcome,
+                                 ctx.clock() - over.since});
+  }
   if (has_own_breakers()) end_at_host(ctx, over.host, outcome, ctx.clock() - over.since);
   if (outliers_ && outcome) on_host_result(ctx, over.host, *outcome);
   if (outcome && *outcome != AttemptOutcome::ok) owner_.on_failed_try(ctx, call.request, node_of(over.host));
@@ -139,6 +150,16 @@ void Caller::fail_try(Context& ctx, std::uint32_t slot, std::size_t n, AttemptOu
   drop_try(ctx, call, n, outcome);
   if (!call.tries.empty()) return;
   fail_attempt(ctx, slot, outcome, failure);
+}
+
+void Caller::on_connect_failure(Context& ctx, const ReturnAddress& address) {
+  Open& call = open_[address.slot];
+  const auto failed = std::ranges::find(call.tries, address.number, &Try::number);
+  if (failed == call.tries.end()) return;
+  call.answered_by = kNoNode;
+  fail_try(ctx, address.slot, static_cast<std::size_t>(failed - call.tries.begin()), AttemptOutcome::reset,
+           Failure::connect_failure, false);
+  let_ready_go_on(ctx);
 }
 
 void Caller::on_host_result(Context& ctx, HostId host, AttemptOutcome outcome) {

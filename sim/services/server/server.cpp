@@ -1,11 +1,16 @@
 #include "services/server/server.h"
 
+#include "services/protocol/handshake.h"
 #include "services/protocol/health_probe.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery {
 
 bool Server::on_probe(Context& ctx, const Envelope& envelope) {
+  if (const auto* handshake = envelope.as<Handshake>()) {
+    ctx.send(envelope.from(), reply_to(*handshake, ctx.clock()));
+    return true;
+  }
   const auto* probe = envelope.as<HealthProbe>();
   if (probe == nullptr) return false;
   const bool fails = ctx.random(service::kHealthDraws).chance(ctx.outage());

@@ -1,0 +1,48 @@
+#include "patterns/ambassador/authorized_callers.h"
+
+#include <fmt/format.h>
+
+#include "patterns/ambassador/ambassador_events.h"
+#include "patterns/ambassador/connection_events.h"
+
+namespace orrery {
+
+using namespace ambassador;
+
+AuthorizedCallers::AuthorizedCallers(std::vector<NodeId> proxies, std::optional<std::set<NodeId>> authorized)
+    : proxies_(std::move(proxies)), authorized_(std::move(authorized)), authenticated_(proxies_.size()) {}
+
+std::string AuthorizedCallers::claim() const {
+  return "An ambassador with strict peer authentication or an authorization policy accepts no expired certificate, "
+         "and forwards only requests of callers that are authenticated and authorized";
+}
+
+void AuthorizedCallers::on_batch(const RecordBatch& batch) {
+  for (const Record& record : batch.records) {
+    if (record.kind == RecordKind::event && record.name == kCertificateIssued.id()) expiries_[record.node] = record.a;
+    if (const auto position = proxies_.position(record.node)) read(record, *position);
+  }
+}
+
+void AuthorizedCallers::read(const Record& record, std::size_t position) {
+  std::set<NodeId>& authenticated = authenticated_[position];
+  if (record.kind == RecordKind::crashed) authenticated.clear();
+  if (record.kind != RecordKind::event) return;
+  const auto report = [&](std::string_view action, std::string_view problem) {
+    violate(record, fmt::format("{} {} {}, {}", proxies_.name(position), action, proxies_.name(record.peer), problem));
+  };
+  if (record.name == kAccepted.id()) {
+    exercise();
+  } else if (record.name == kPeerAuthenticated.id()) {
+    authenticated.insert(record.peer);
+    if (const auto expiry = expiries_.find(record.peer); expiry != expiries_.end() && expiry->second <= record.a)
+      report("accepts the certificate of", "which has expired");
+  } else if (record.name == kForwarded.id()) {
+    if (!authenticated.contains(record.peer))
+      report("forwards a request of", "which has presented no certificate");
+    else if (authorized_ && !authorized_->contains(record.peer))
+      report("forwards a request of", "which is not authorized");
+  }
+}
+
+}  // namespace orrery

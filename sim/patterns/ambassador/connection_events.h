@@ -1,0 +1,45 @@
+// An ambassador's events about connections, certificates, authorization and its upstream log.
+#pragma once
+
+#include "core/observed.h"
+
+namespace orrery::ambassador {
+
+// peer: the endpoint. a: time since the first packet, in nanoseconds; b: 0 plain text, 1 TLS, 2 mutual TLS.
+inline constexpr DomainEvent kConnectionOpened{"connection_opened", Tone::plain, Weight::detail,
+                                               "opens a {b|plain-text|TLS|mutual TLS} connection to {peer}"};
+enum class CloseReason : std::uint8_t { idle, request_limit, abandoned, reset };
+// b: a CloseReason.
+inline constexpr DomainEvent kConnectionClosed{
+    "connection_closed", Tone::plain, Weight::detail,
+    "closes a connection to {peer}: {b|idle timeout|request limit reached|its request was cancelled|connection reset}"};
+enum class ConnectError : std::uint8_t { timeout, reset, client_certificate, server_certificate };
+// b: a ConnectError.
+inline constexpr DomainEvent kConnectFailed{
+    "connect_failed", Tone::failing, Weight::detail,
+    "cannot connect to {peer}: {b|connect timeout|connection refused or reset|its own certificate has expired|the "
+    "server's certificate has expired}"};
+
+inline constexpr Name kRotateCertificate{"rotate-certificate"};  // an admin command
+// a: the expiry time on the proxy's clock, in nanoseconds; b: 1 if it replaces a certificate.
+inline constexpr DomainEvent kCertificateIssued{"certificate_issued", Tone::serving, Weight::story,
+                                                "{b|obtains|rotates} its certificate"};
+inline constexpr DomainEvent kCertificateExpired{"certificate_expired", Tone::failing, Weight::story,
+                                                 "now has an expired certificate"};
+// peer: the caller, a: the time on the proxy's clock, in nanoseconds.
+inline constexpr DomainEvent kPeerAuthenticated{"peer_authenticated", Tone::plain, Weight::detail,
+                                                "verifies the certificate of {peer}"};
+// peer: the caller, a: the client's operation, b: 0 under peer_authentication, 1 under authorization.
+inline constexpr DomainEvent kRequestDenied{
+    "request_denied", Tone::failing, Weight::detail,
+    "denies {peer}'s request for operation {a}: {b|mutual TLS is required|the caller is not authorized}"};
+
+// The upstream log: one of these for each request to an endpoint, unless it was redirected or lost to a hedged request.
+// peer: the endpoint, a: the client's operation, b: the AttemptOutcome, c: the duration in microseconds.
+inline constexpr DomainEvent kUpstreamSucceeded{"upstream_succeeded", Tone::plain, Weight::detail,
+                                                "logs operation {a} to {peer}: ok after {c} us"};
+inline constexpr DomainEvent kUpstreamFailed{
+    "upstream_failed", Tone::failing, Weight::detail,
+    "logs operation {a} to {peer}: {b||error|rejected|deadline expired|timeout|connection failure} after {c} us"};
+
+}  // namespace orrery::ambassador
