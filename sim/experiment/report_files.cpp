@@ -22,8 +22,8 @@ using Manifest = std::set<std::pair<std::string, std::string>>;  // file name, d
 
 fs::path staged_path(const fs::path& folder, const std::string& name) { return folder / (".orrery-new-" + name); }
 
-// Reports of version 0.1.0 have no manifest: recognise the page by its command, the charts by their copy on the page,
-// and the tables by their header.
+// Reports of version 0.1.0, and copies without hidden files, have no manifest: recognise the page by its command, the
+// charts by their copy on the page, and the tables by their header.
 Manifest recognise_report(const fs::path& folder) {
   const std::string html = file_content(folder / kReportFile).value_or("");
   if (html.find(kCommandOnPage) == std::string::npos) return {};
@@ -34,11 +34,13 @@ Manifest recognise_report(const fs::path& folder) {
     if (!name.starts_with("figure-") || !name.ends_with(".svg")) continue;
     const std::string chart = file_content(entry.path()).value_or("");
     const bool is_numbered = name.find_first_not_of("0123456789", name.find('-') + 1) == name.rfind('.');
-    if (is_numbered && !chart.empty() && html.find(chart) != std::string::npos)
+    if (is_numbered && chart.starts_with("<svg xmlns=") && html.find(chart) != std::string::npos)
       manifest.emplace(name, digest_of(chart));
   }
   for (const auto& [name, columns] : {std::pair{"summary.csv", "measure,unit,level,"},
                                       {"published.csv", "level,figure,published,here,"},
+                                      {"comparisons.csv", "measure,unit,level,other,"},
+                                      {kSeriesFile, ",begin_ns,end_ns,finite,"},
                                       {"runs.csv", ",seed,outcome,fingerprint"}}) {
     const std::string table = file_content(folder / name).value_or("");
     if (table.find(columns) < table.find('\n')) manifest.emplace(name, digest_of(table));

@@ -45,16 +45,6 @@ void for_each_row(Statement& rows, const Seeds& seeds, const Visit& visit) {
   }
 }
 
-struct RunInserts {
-  explicit RunInserts(const Database& database)
-      : run(database, "INSERT OR REPLACE INTO runs VALUES (?,?,?,?,?,?)"),
-        version(database, "INSERT OR REPLACE INTO versions VALUES (?,?,?)"),
-        figure(database, "INSERT OR REPLACE INTO figures VALUES (?,?,?,?)"),
-        no_figure(database, "DELETE FROM figures WHERE measure = ? AND level = ? AND seed = ?") {}
-
-  Statement run, version, figure, no_figure;
-};
-
 }  // namespace
 
 class Store::Impl {
@@ -187,6 +177,16 @@ class Store::Impl {
   }
 
  private:
+  struct RunInserts {
+    explicit RunInserts(const Database& database)
+        : run(database, "INSERT OR REPLACE INTO runs VALUES (?,?,?,?,?,?)"),
+          version(database, "INSERT OR REPLACE INTO versions VALUES (?,?,?)"),
+          figure(database, "INSERT OR REPLACE INTO figures VALUES (?,?,?,?)"),
+          no_figure(database, "DELETE FROM figures WHERE measure = ? AND level = ? AND seed = ?") {}
+
+    Statement run, version, figure, no_figure;
+  };
+
   // A level of a part, by the part's own numbers.
   struct PartLevel {
     const Database& database;
