@@ -15,7 +15,7 @@ enum class YamlPart {
   text,    // any other plain value
   string,  // in quotes, or in a block
   comment,
-  anchor,  // &name, *name, !tag: the scenario language has none
+  anchor,  // &name, *name, !tag
   mark,    // { } [ ] , - | >
 };
 

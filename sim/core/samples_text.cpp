@@ -11,6 +11,7 @@
 #include "core/table.h"
 #include "core/table_file.h"
 #include "core/table_values.h"
+#include "core/timestamp_text.h"
 
 namespace orrery {
 namespace {
@@ -29,6 +30,12 @@ bool names_durations(const ColumnHeading& heading) {
 bool names_index(const ColumnHeading& heading) {
   constexpr std::array<std::string_view, 8> kNames = {"", "index", "unnamed0", "id", "i", "n", "row", "run"};
   return heading.unit.empty() && std::ranges::count(kNames, heading.name()) > 0;
+}
+
+bool names_weights(const ColumnHeading& heading) {
+  constexpr std::array<std::string_view, 7> kNames = {"count",      "frequency", "weight", "probability",
+                                                      "percentile", "quantile",  "cdf"};
+  return std::ranges::count(kNames, heading.name()) > 0;
 }
 
 bool is_named(const ColumnHeading& heading, std::string_view column) {
@@ -57,12 +64,18 @@ Read<std::size_t> find_samples_column(const Table& table, std::string_view colum
         fmt::format("there is {} column {}; {}", found.empty() ? "no" : "more than one", in_quotes(column), columns));
   }
   if (headings.size() == 1) return 0;
+  if (const auto weights = std::ranges::find_if(headings, names_weights); weights != headings.end())
+    return table.error(table.header_line(),
+                       fmt::format("the column {} suggests a histogram, but each row counts as one sample: "
+                                   "list the samples themselves, or add column=NAME to ignore it",
+                                   in_quotes(weights->text)));
   auto found = matching([&](std::size_t i) { return names_durations(headings[i]); });
   if (found.empty())
     found = matching([&](std::size_t i) {
       const std::vector<std::string>& cells = table.first_row().cells;
       const bool is_index = table.has_header() && names_index(headings[i]);
-      return !is_index && i < cells.size() && (begins_with_number(cells[i]) || is_missing_value(cells[i]));
+      return !is_index && i < cells.size() && !looks_like_timestamp(cells[i]) &&
+             (begins_with_number(cells[i]) || is_missing_value(cells[i]));
     });
   if (found.size() == 1) return found.front();
   const bool may_be_numbers = !table.has_header() && table.separator() == ',' && headings.size() == 2;

@@ -254,6 +254,18 @@ std::string why_not_text(std::string_view bytes) {
   return {};
 }
 
+// "latencyms" becomes "latency ms".
+std::string with_unit_apart(std::string_view heading) {
+  const std::string small = ascii::lower(heading);
+  for (const std::string_view stem : {"latency", "duration", "elapsed", "delay", "rtt", "stamp", "time", "lat"}) {
+    const std::size_t at = small.rfind(stem);
+    if (at == std::string::npos) continue;
+    const std::string_view rest = heading.substr(at + stem.size());
+    if (rest.size() > 1 && find_time_unit(rest)) return fmt::format("{} {}", heading.substr(0, at + stem.size()), rest);
+  }
+  return std::string(heading);
+}
+
 bool is_summary_label(const std::string& cell) {
   constexpr std::array<std::string_view, 7> kLabels = {"total", "totals",  "grand total", "sum",
                                                        "mean",  "average", "median"};
@@ -271,7 +283,7 @@ ColumnHeading::ColumnHeading(std::string_view heading) : text(heading) {
     heading = heading.substr(0, open);
   }
   std::vector<std::string> parts(1);
-  for (const char c : heading) {
+  for (const char c : with_unit_apart(heading)) {
     const bool is_in_word = ascii::is_letter(c) || ascii::is_digit(c) || !ascii::is_ascii(c);
     const std::string& part = parts.back();
     // "sizeKiB" has two words, "kB" and "KiB" are one.

@@ -139,7 +139,8 @@ class TraceReader {
   Done refuse_misspelling(std::string_view name) const {
     for (const ColumnHeading& heading : table_.headings()) {
       const std::string given = heading.name();
-      const bool is_other_word = given.size() == 4 && !std::ranges::is_permutation(given, name);
+      const bool is_other_word =
+          given == "operator" || (given.size() == 4 && !std::ranges::is_permutation(given, name));
       if (name != "date" && !is_other_word && given.starts_with(name[0]) && !nearest_name(given, {name}).empty())
         return table_.error(table_.header_line(),
                             fmt::format("unknown column {} (did you mean '{}'?)", in_quotes(heading.text), name));

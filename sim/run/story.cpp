@@ -63,6 +63,7 @@ Story::Story(Weight least, Listener listener)
 
 void Story::on_start(const RunInfo& info) {
   info_ = &info;
+  for (const RunInfo::FaultInfo& fault : info.faults) faults_.emplace(name_id(fault.id), &fault);
   for (const Pattern* pattern : patterns())
     if (pattern->make_narrator != nullptr) narrators_.push_back(pattern->make_narrator(info));
   leads_.assign(info.nodes.size(), false);
@@ -162,10 +163,8 @@ void Story::tell_start(const Record& record) {
 
 void Story::tell_fault(const Record& record, const Description* whom) {
   const std::string_view verb = name(as_name(record.a));
-  const auto& faults = info_->faults;
-  const auto known = std::find_if(faults.begin(), faults.end(),
-                                  [&](const RunInfo::FaultInfo& fault) { return name_id(fault.id) == record.name; });
-  const RunInfo::FaultInfo fault = known == faults.end() ? RunInfo::FaultInfo() : *known;
+  const auto known = faults_.find(record.name);
+  const RunInfo::FaultInfo fault = known == faults_.end() ? RunInfo::FaultInfo() : *known->second;
   // A name that nobody gave it, or that says no more than the verb, is left out.
   const std::string_view id = name(record.name);
   const bool is_named = id != verb && !id.starts_with("fault-") && !id.starts_with("break-");

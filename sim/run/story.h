@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -102,6 +103,7 @@ class Story final : public Sink {
   Listener listener_;
   StoryClock clock_;
   const RunInfo* info_ = nullptr;
+  std::map<NameId, const RunInfo::FaultInfo*> faults_;
   std::vector<std::uint32_t> group_of_;  // by node: position in leadership_
   std::vector<Leadership> leadership_;
   std::vector<bool> leads_;  // by node

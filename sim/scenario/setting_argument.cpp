@@ -7,7 +7,7 @@
 
 #include "core/form.h"
 #include "core/value_text.h"
-#include "core/words.h"
+#include "core/value_words.h"
 #include "scenario/diagnostics.h"
 
 namespace orrery {
@@ -16,8 +16,7 @@ namespace {
 
 // Empty for a word that is not `key=value`.
 std::string_view argument_key(std::string_view word) {
-  const std::size_t equals = word.find('=');
-  return word.substr(0, equals == std::string_view::npos ? 0 : equals);
+  return word.find('=') == std::string_view::npos ? std::string_view() : split_argument(word).key;
 }
 
 const Form* form_named(const Parameter& parameter, std::string_view name) {
@@ -30,16 +29,18 @@ const Form* form_named(const Parameter& parameter, std::string_view name) {
 
 tl::expected<std::string, std::string> with_argument(const Parameter& parameter, std::string_view text,
                                                      std::string_view argument, std::string_view value) {
-  const std::vector<std::string_view> parts = words(text);
+  const std::vector<std::string_view> parts = value_words(text);
   const std::string_view key = argument.substr(0, argument.find('.'));
   const Form* form = parts.empty() ? nullptr : form_named(parameter, parts.front());
   std::vector<std::string_view> known;
   if (form != nullptr) {
     for (const Parameter& declared : form->arguments) known.push_back(declared.path);
   } else if (!text.starts_with('{')) {
-    // A distribution has no optional arguments, so its text names all of them.
+    // Only `empirical` has optional arguments; the text of another distribution names all of them.
+    if (text.starts_with("empirical ")) known = {"file", "column", "unit"};
     for (const std::string_view word : parts)
-      if (!argument_key(word).empty()) known.push_back(argument_key(word));
+      if (!argument_key(word).empty() && std::ranges::count(known, argument_key(word)) == 0)
+        known.push_back(argument_key(word));
   }
   const auto is_argument = [&](std::string_view name) { return std::ranges::count(known, name) > 0; };
   if (!is_argument(key))
@@ -57,8 +58,9 @@ tl::expected<std::string, std::string> with_argument(const Parameter& parameter,
     if (inner == nullptr || !has_arguments(*inner))
       return tl::unexpected(fmt::format("{} is a single value and has no key {}", in_quotes(key),
                                         in_quotes(argument.substr(key.size() + 1))));
-    const std::string current = begin == end ? std::string(inner->default_text)
-                                             : fmt::format("{}", fmt::join(begin, end, " ")).substr(key.size() + 1);
+    const std::string current =
+        begin == end ? std::string(inner->default_text)
+                     : std::string(split_argument(std::string_view(begin->begin(), (end - 1)->end())).value);
     auto changed = with_argument(*inner, current, argument.substr(key.size() + 1), value);
     if (!changed) return changed;
     replacement = *std::move(changed);

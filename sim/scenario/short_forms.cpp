@@ -102,7 +102,7 @@ constexpr ShortForm kSizes[] = {
 };
 
 constexpr ShortForm kBandwidths[] = {
-    {"10Gbit/s", "10^10 bits per second", ""},
+    {"10Gbit/s", "10^10 bits per second; 10Gbps and 10Gb/s are the same", ""},
     {"500MB/s", "500 million bytes per second", ""},
 };
 

@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::int64_t kNodesMax = 200'000;
 constexpr std::int64_t kHostsMax = 200'000;
-constexpr std::int64_t kGroupsMax = 2'000;
+constexpr std::int64_t kGroupsMax = 1'000;
 constexpr std::int64_t kZonesMax = 500;  // a route is kept for each pair
 // The nemesis draws its faults before the run, and a partition lists the nodes that it cuts off.
 constexpr double kDrawnFaultsMax = 100'000;

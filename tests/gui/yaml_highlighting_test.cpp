@@ -55,7 +55,7 @@ TEST_CASE("a block text goes on while its lines are indented further than its ke
   CHECK(highlightYaml(u"run_for: 10s", inside.state).state == 0);
 }
 
-TEST_CASE("anchors, aliases and tags stand out: the scenario language has none") {
+TEST_CASE("anchors, aliases and tags stand out") {
   CHECK(told("a: &base 1") == "key<a> anchor<&base> figure<1>");
   CHECK(told("b: *base") == "key<b> anchor<*base>");
   CHECK(told("c: !int 5") == "key<c> anchor<!int> figure<5>");

@@ -62,6 +62,10 @@ class Forms(InputCase):
         self.assertEqual(self.fingerprint(scenario("1 ms .. 3 ms", "1e+3 ms + .5 s")),
                          self.fingerprint(scenario("1ms..3ms", "1.5s")))
 
+    def test_one_argument_of_a_value_with_spaces_can_be_set(self):
+        self.assertEqual(self.fingerprint(changed(QUEUE, "mean=2ms", "mean = 9 ms"),
+                                          "--set", "system.server.service_time.mean=2 ms"), self.fingerprint(QUEUE))
+
     def test_ambiguous_text_is_refused_with_its_cause(self):
         for text, cause in [
             (changed(QUEUE, "4s", "1.5m"), "'m' is ambiguous: write 'min' for minutes"),

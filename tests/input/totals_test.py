@@ -18,7 +18,7 @@ class Totals(InputCase):
         zones = "network:\n  zones:\n" + "".join(f"    z{i}: {{ hosts: 100000 }}\n" for i in range(6))
         for scenario, cause in [
             (groups(100, 100000), "the scenario has 10000002 nodes in total; the limit is 200000"),
-            (groups(1999, 1), "2001 groups in total; the limit is 2000"),
+            (groups(999, 1), "1001 groups in total; the limit is 1000"),
             (QUEUE + zones, "600000 hosts in total; the limit is 200000"),
             (nemesis("1000/s"), "would draw about 3600000 faults (1000/s for 3600s); the limit is 100000"),
             (changed(nemesis("10/s"), "workers: 2", "count: 1000"), "the limit is 10000 for 1000 target nodes"),

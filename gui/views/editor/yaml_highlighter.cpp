@@ -24,7 +24,7 @@ QTextCharFormat formatOf(YamlPart part) {
       format.setFontItalic(true);
       break;
     case YamlPart::anchor:
-      format.setForeground(look.of(Tone::failing));
+      format.setForeground(look.quietInk());
       format.setFontUnderline(true);
       break;
     case YamlPart::mark: format.setForeground(look.quietInk()); break;
