@@ -11,8 +11,9 @@ namespace orrery {
 namespace {
 
 bool is_for_another_tool(std::string_view key) {
-  constexpr std::array<std::string_view, 12> kTools = {"smpi",   "model-check", "tracing", "viva",   "triva",  "ns3",
-                                                       "gtnets", "msg",         "sthread", "batsim", "wrench", "bmf"};
+  constexpr std::array<std::string_view, 13> kTools = {"smpi",   "model-check", "tracing",  "viva",    "triva",
+                                                       "ns3",    "gtnets",      "msg",      "sthread", "batsim",
+                                                       "wrench", "bmf",         "precision"};
   return std::ranges::count(kTools, key.substr(0, key.find('/'))) > 0;
 }
 
@@ -31,6 +32,9 @@ PlatformText prepare_platform_text(std::string bytes) {
   XmlTags tags(xml);
   if (!tags.next() || tags.name() != "platform") return out;
   const auto root = static_cast<std::size_t>(tags.text().data() - xml.data());
+  // SimGrid's parser knows neither this attribute of the declaration nor what to say about it.
+  if (const std::size_t end = xml.find("?>"); end < root && xml.rfind("standalone", end) != std::string::npos)
+    blank_out(xml, std::string_view(xml).substr(0, end + 2));
   for (bool in_config = false; tags.next();) {
     if (tags.name() == "config" || tags.name() == "/config")
       in_config = !tags.text().ends_with("/>") && tags.name() == "config";

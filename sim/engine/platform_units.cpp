@@ -53,6 +53,10 @@ std::string check(const XmlTags& tags, const XmlAttribute& attribute) {
     while (!one.empty() && is_blank(one.front())) one.remove_prefix(1);
     while (!one.empty() && is_blank(one.back())) one.remove_suffix(1);
     if (!is_bare(one)) continue;
+    if (!left.empty() && left[0] >= '0' && left[0] <= '9')
+      return fmt::format(
+          "{}: in {}=\"{}\" the comma separates two values: use a decimal point, and no thousands separators",
+          tags.line_of(attribute.value), attribute.name, attribute.value);
     return fmt::format("{}: {}=\"{}\" has no unit: write {}{}, for example", tags.line_of(attribute.value),
                        attribute.name, attribute.value, one, figure->example);
   }

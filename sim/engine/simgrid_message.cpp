@@ -74,6 +74,12 @@ constexpr std::array kRewordings{
               "a link with several bandwidths is a Wi-Fi link, which Orrery does not support"},
     Rewording{"input in flex scanner failed", "the file cannot be read"},
     Rewording{"EOF in prolog", "the file has no <platform> element"},
+    Rewording{"Spurious `&'", "write & as &amp;"},
+    Rewording{"Syntax error on character", "expected <platform version=\"4.1\"> as the outermost tag"},
+    Rewording{"Multiple definition of attribute", "this tag has an attribute twice"},
+    Rewording{"cannot parse number", "a speed, bandwidth or latency in this tag is not a number with a unit"},
+    Rewording{"invalid integer", "the value of this setting must be a whole number"},
+    Rewording{"invalid double", "the value of this setting must be a number"},
     Rewording{"Premature EOF", "the file ends before its tags are closed"},
     Rewording{"EOF in comment", "a comment is never closed: --> is missing"},
     Rewording{"EOF in ", "the file ends inside a tag: a quote or > is missing"},
@@ -141,9 +147,13 @@ std::string hint_of(std::string_view text, std::string_view said) {
     return "a speed is written as 1Gf, a bandwidth as 125MBps (bytes) or 1Gbps (bits), a latency as 50us, without "
            "spaces";
   if (!starts_with(text, "Bad attribute")) return {};
-  for (const Element& element : kElements)
-    if (text.find(fmt::format("in `{}' element", element.name)) != std::string_view::npos)
-      return fmt::format("a {} has the attributes {}", element.name, element.attributes);
+  for (const Element& element : kElements) {
+    if (text.find(fmt::format("in `{}' element", element.name)) == std::string_view::npos) continue;
+    for (const std::string_view name : words(element.attributes))
+      if (starts_with(text, fmt::format("Bad attribute `{}'", name.substr(0, name.find(',')))))
+        return "its value is not allowed, or is not in straight quotes";
+    return fmt::format("a {} has the attributes {}", element.name, element.attributes);
+  }
   return "an attribute is misspelt, or its value is not allowed or not in straight quotes";
 }
 
@@ -166,7 +176,7 @@ std::string platform_file_error(std::string_view file, std::string_view loaded, 
   const auto rewording =
       std::ranges::find_if(kRewordings, [&](const Rewording& known) { return starts_with(text, known.beginning); });
   if (rewording != kRewordings.end()) what = rewording->meaning;
-  if (const std::string hint = hint_of(text, said); !hint.empty()) {
+  if (const std::string hint = hint_of(text, said); !hint.empty() && rewording == kRewordings.end()) {
     if (what.ends_with('.')) what.pop_back();
     what += fmt::format("; {}", hint);
   }

@@ -196,6 +196,10 @@ tl::expected<std::vector<std::string>, std::string> probe_names(const std::strin
   if (has_crashed || (told + ending.last_words).find("Flex returned an error code") != std::string::npos)
     if (std::string mistake = found_in(path, unnamed_mistake); !mistake.empty())
       return tl::unexpected(std::move(mistake));
+  // SimGrid takes bandwidth="1,5MBps" for the two bandwidths of a Wi-Fi link.
+  if ((told + ending.last_words).find("only 1 bandwidth") != std::string::npos)
+    if (std::string mistake = found_in(path, unitless_figure); !mistake.empty())
+      return tl::unexpected(std::move(mistake));
   const std::size_t line_end = told.find('\n');
   if (told.size() < 3 || line_end == std::string::npos || told.back() != '.') {
     const std::string said = has_crashed ? "Segmentation fault" : ending.last_words;

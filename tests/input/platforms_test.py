@@ -34,6 +34,7 @@ class Platforms(InputCase):
         plain = self.fingerprint(self.scenario(PLATFORM))
         for platform in [IDLE, changed(PLATFORM, '"1Gf"', '"1Gf, 0f"'), changed(PLATFORM, DOCTYPE, ""),
                          configured("smpi/coll-selector", "model-check/max-depth", "tracing/smpi"),
+                         changed(PLATFORM, "?>", " standalone='no'?>"),
                          "\ufeff" + PLATFORM, PLATFORM.replace("\n", "\r"), PLATFORM.encode("utf-16"),
                          PLATFORM.replace("  ", "\u00a0\u00a0")]:
             with self.subTest(platform):
@@ -56,6 +57,8 @@ class Platforms(InputCase):
             (configured("nosuch"), "remove this <prop>"),
             (changed(PLATFORM, DOCTYPE, "").replace('id="b"', 'idd="b"'), "p.xml:5: Bad attribute `idd'"),
             (changed(PLATFORM, '"1Gf"', '"0f"'), "no host with a speed above 0"),
+            (changed(PLATFORM, "1GBps", "1,5GBps"), "the comma separates two values"),
+            (changed(PLATFORM, 'id="b"', "id=b"), "is not in straight quotes"),
             (changed(PLATFORM, "1GBps", "1 GB/s"), "125MBps (bytes) or 1Gbps (bits)"),
         ]:
             with self.subTest(platform):

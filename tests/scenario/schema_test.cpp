@@ -51,6 +51,7 @@ Json as_json(const YamlNode& node) {
 }
 
 bool is_of_type(const Json& value, const std::string& type) {
+  if (type == "null") return value.is_null();
   if (type == "object") return value.is_object();
   if (type == "array") return value.is_array();
   if (type == "string") return value.is_string();
@@ -81,6 +82,7 @@ const std::set<std::string> kKeywords = {"$schema",
                                          "minimum",
                                          "maximum",
                                          "propertyNames",
+                                         "patternProperties",
                                          "uniqueItems",
                                          "allOf",
                                          "dependentSchemas"};
@@ -128,7 +130,10 @@ bool is_valid(const Json& value, const Json& rule) {
     if (rule.contains("dependentSchemas") && !is_valid(value, rule["dependentSchemas"].value(key, Json(true))))
       return false;
     if (rule.contains("propertyNames") && !is_valid(key, rule["propertyNames"])) return false;
-    if (rule.contains("properties") && rule["properties"].contains(key)) {
+    const Json patterns = rule.value("patternProperties", Json::object());
+    if (!patterns.empty() && std::regex_search(key, std::regex(patterns.begin().key()))) {
+      if (!is_valid(item, patterns.front())) return false;
+    } else if (rule.contains("properties") && rule["properties"].contains(key)) {
       if (!is_valid(item, rule["properties"][key])) return false;
     } else if (rule.contains("additionalProperties")) {
       const Json& more = rule["additionalProperties"];
@@ -212,6 +217,11 @@ TEST_CASE("the schema refuses what an editor should underline") {
 TEST_CASE("the schema takes a list of topics and a link to one of them") {
   CHECK(is_valid_text(kHead + "system:\n  news: { kind: broker, topics: [orders, mails] }\n"
                               "  mailer: { kind: consumer, subscribes_to: news/mails }\n"));
+}
+
+TEST_CASE("the schema takes empty lists, keys for anchors, and spaces and exponents in values") {
+  CHECK(is_valid_text(kHead + "$schema: orrery.json\nx-time: &time 5e1 ms\nfaults:\nnetwork: { bandwidth: 10Gbps }\n"
+                              "system: { server: { kind: raft, heartbeat: *time, election_timeout: 1 s .. 2 s } }\n"));
 }
 
 TEST_CASE("the schema takes every form of the language") {
