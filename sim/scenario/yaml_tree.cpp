@@ -72,7 +72,11 @@ class TreeBuilder final : public YAML::EventHandler {
   Place place(int line, int column) const { return {source_, line, column + (line == 1 ? column_ - 1 : 0)}; }
   std::optional<YamlNode> take() { return std::move(root_); }
 
-  void OnDocumentStart(const YAML::Mark& mark) override { document_place_ = place(mark); }
+  void OnDocumentStart(const YAML::Mark& mark) override {
+    // yaml-cpp reports empty documents without end at a stray comma.
+    if (place(mark) == document_place_) refuse(document_place_, "not valid YAML: remove this character");
+    document_place_ = place(mark);
+  }
   void OnDocumentEnd() override {}
 
   void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
