@@ -17,10 +17,26 @@ using experiment::BrokenRun;
 using experiment::Experiment;
 using experiment::Summary;
 
-std::string terminal_table(experiment::TextTable table) {
-  for (std::vector<std::string>& row : table)
+// The second parts of cells get a line of their own if the table is wider than the page.
+std::string terminal_table(const experiment::TextTable& table) {
+  if (table.empty()) return {};
+  TableRows wide = table;
+  for (std::vector<std::string>& row : wide)
     for (std::string& cell : row) std::ranges::replace(cell, '\n', ' ');
-  return table.empty() ? "" : table_text(table) + "\n";
+  if (table_width(wide) <= page().width) return table_text(wide) + "\n";
+  TableRows narrow;
+  for (std::vector<std::string> row : table) {
+    std::vector<std::string> below;
+    for (std::size_t i = 0; i < row.size(); ++i)
+      if (const std::size_t split = row[i].find('\n'); split != std::string::npos) {
+        below.resize(i);
+        below.push_back(row[i].substr(split + 1));
+        row[i].resize(split);
+      }
+    narrow.push_back(std::move(row));
+    if (!below.empty()) narrow.push_back(std::move(below));
+  }
+  return table_text(narrow) + "\n";
 }
 
 std::string measure_table(const Experiment& experiment, const Summary& summary, std::size_t measure,

@@ -14,7 +14,6 @@ namespace {
 
 using ComparisonResult = LevelComparison::Result;
 
-// Three digits at most, and never 100 unless it is.
 std::string relative_change(double difference, double reference) {
   if (reference <= 0) return {};
   const double share = std::fabs(difference) / reference;
@@ -27,10 +26,11 @@ std::string relative_change(double difference, double reference) {
 
 class Conclusion {
  public:
-  Conclusion(const Experiment& experiment, std::span<const LevelFigures> levels, const Measure& measure)
-      : experiment_(experiment), levels_(levels), measure_(measure) {
-    for (std::size_t level = 0; level < levels.size(); ++level)
-      for (const LevelComparison& comparison : levels[level].comparisons) pairs_.push_back({level, &comparison});
+  Conclusion(const Experiment& experiment, const Summary& summary, std::size_t measure)
+      : experiment_(experiment), levels_(summary.figures[measure]), measure_(experiment.measures[measure]) {
+    if (measure < summary.effects.size()) effects_ = summary.effects[measure];
+    for (std::size_t level = 0; level < levels_.size(); ++level)
+      for (const LevelComparison& comparison : levels_[level].comparisons) pairs_.push_back({level, &comparison});
   }
 
   std::string text() {
@@ -47,6 +47,7 @@ class Conclusion {
       describe_difference(pairs_.front());
     else
       describe_many_levels();
+    describe_effects();
     add_counts("Never (the awaited event did not occur)", &LevelFigures::never);
     add_counts("No value", &LevelFigures::missing);
     add_counts("Aborted", &LevelFigures::aborted);
@@ -69,9 +70,9 @@ class Conclusion {
   std::size_t count_levels(const Test& test) const {
     return static_cast<std::size_t>(std::ranges::count_if(levels_, test));
   }
-  template <class Test>
-  std::size_t count_pairs(const Test& test) const {
-    return static_cast<std::size_t>(std::ranges::count_if(pairs_, [&](Pair pair) { return test(*pair.comparison); }));
+  std::size_t count_pairs(ComparisonResult result) const {
+    return static_cast<std::size_t>(
+        std::ranges::count(pairs_, result, [](Pair pair) { return pair.comparison->result; }));
   }
   std::string_view direction(bool is_greater) const {
     if (measure_.unit == MetricUnit::duration) return is_greater ? "longer" : "shorter";
@@ -105,21 +106,19 @@ class Conclusion {
   }
 
   void describe_no_difference() {
-    const auto has = [&](ComparisonResult result) {
-      return count_pairs([&](const LevelComparison& one) { return one.result == result; });
-    };
     const std::string levels =
         levels_.size() == 2 ? fmt::format("{} and {}", name(0), name(1)) : fmt::format("the {} levels", levels_.size());
     std::size_t seeds = 0;
     for (const Pair& pair : pairs_) seeds = std::max(seeds, pair.comparison->seeds);
     const std::string basis = fmt::format("{} seed{}", seeds, seeds == 1 ? "" : "s");
-    if (has(ComparisonResult::identical) == pairs_.size())
+    if (count_pairs(ComparisonResult::identical) == pairs_.size())
       return say(fmt::format("The {} is identical for {} at each of {}.", measure_.name, levels, basis));
-    if (has(ComparisonResult::too_few_runs) > 0)
+    if (count_pairs(ComparisonResult::too_few_runs) > 0)
       say(fmt::format("Too few runs to tell whether the {} differs between {} ({}); add seeds.", measure_.name, levels,
                       basis));
     else
       say(fmt::format("No difference in the {} was detected between {} ({}).", measure_.name, levels, basis));
+    if (levels_.size() > 2) describe_range();
     describe_remaining_doubt();
     describe_coverage();
   }
@@ -149,8 +148,8 @@ class Conclusion {
     const std::size_t other = comparison.other;
     const auto frequency = [&](std::string_view what, std::size_t LevelFigures::* count) {
       const bool is_more = share(levels_[pair.level], count) > share(levels_[other], count);
-      say(fmt::format("The {} {} significantly more often with {} than with {}.", measure_.name, what,
-                      name(is_more ? pair.level : other), name(is_more ? other : pair.level)));
+      say(fmt::format("Runs in which the {} {} are significantly more frequent with {} than with {}.", measure_.name,
+                      what, name(is_more ? pair.level : other), name(is_more ? other : pair.level)));
     };
     if (comparison.never_differs) frequency("is \"never\"", &LevelFigures::never);
     if (comparison.missing_differs) frequency("has no value", &LevelFigures::missing);
@@ -163,11 +162,12 @@ class Conclusion {
     }
     const Estimate& difference = *comparison.difference;
     const NumberFormat format(measure_.unit, difference);
-    std::string details = relative_change(difference.value, comparison.other_mean);
-    if (!details.empty()) details = ", " + details;
+    std::string details;
     if (format.has_interval()) details += fmt::format(" ({})", interval_of(comparison, difference));
     if (!format.has_interval() && comparison.result != ComparisonResult::constant)
       details += fmt::format(" (the same difference at all {} seeds)", comparison.finite_seeds);
+    if (const std::string change = relative_change(difference.value, comparison.other_mean); !change.empty())
+      details += ", " + change;
     say(fmt::format("The {} is {} {} with {} than with {}{}.", measure_.name, format.distance(difference.value),
                     direction(difference.value > 0), name(pair.level), name(other), details));
   }
@@ -179,7 +179,8 @@ class Conclusion {
              std::minmax(pair.level, pair.comparison->other) == std::minmax(ranked.front(), ranked.back());
     };
     // Without a difference between the extremes, their order could be chance.
-    if (std::ranges::any_of(pairs_, is_extreme))
+    const bool extremes_differ = std::ranges::any_of(pairs_, is_extreme);
+    if (extremes_differ)
       say(fmt::format("The {} is lowest with {} ({}) and highest with {} ({}).", measure_.name, name(ranked.front()),
                       value_of(ranked.front()), name(ranked.back()), value_of(ranked.back())));
     else
@@ -187,18 +188,33 @@ class Conclusion {
         const LevelComparison& one = *pair.comparison;
         return std::tuple(one.differs(), one.never_differs, std::fabs(one.difference.value_or(Estimate()).value));
       }));
-    const auto has = [&](ComparisonResult result) {
-      return count_pairs([&](const LevelComparison& one) { return one.result == result; });
-    };
+    if (!extremes_differ) describe_range();
     std::vector<std::string> counts;
     for (const auto& [result, words] : {std::pair{ComparisonResult::significant, "significant difference"},
                                         {ComparisonResult::constant, "constant difference"},
                                         {ComparisonResult::identical, "identical values"},
                                         {ComparisonResult::not_detected, "no difference detected"},
                                         {ComparisonResult::too_few_runs, "too few runs"}})
-      if (has(result) > 0) counts.push_back(fmt::format("{} in {}", words, has(result)));
+      if (count_pairs(result) > 0) counts.push_back(fmt::format("{} in {}", words, count_pairs(result)));
     say(fmt::format("Of {} pairs of levels: {}.", pairs_.size(), fmt::join(counts, ", ")));
     describe_coverage();
+  }
+
+  void describe_range() {
+    const std::vector<std::size_t> ranked = ranked_levels(levels_);
+    if (ranked.size() > 1)
+      say(fmt::format("The observed means range from {} ({}) to {} ({}).", value_of(ranked.front()),
+                      name(ranked.front()), value_of(ranked.back()), name(ranked.back())));
+  }
+
+  void describe_effects() {
+    std::vector<std::string> names;
+    const auto has_significant = [](const LevelFigures& value) {
+      return std::ranges::count(value.comparisons, ComparisonResult::significant, &LevelComparison::result) > 0;
+    };
+    for (const FactorEffect& effect : effects_)
+      if (std::ranges::any_of(effect.values, has_significant)) names.push_back(experiment_.factors[effect.factor].name);
+    if (!names.empty()) say(fmt::format("Factors with a significant main effect: {}.", fmt::join(names, ", ")));
   }
 
   void describe_coverage() {
@@ -260,6 +276,7 @@ class Conclusion {
   const Experiment& experiment_;
   const std::span<const LevelFigures> levels_;
   const Measure& measure_;
+  std::span<const FactorEffect> effects_;
   std::vector<Pair> pairs_;
   std::string text_;
 };
@@ -267,7 +284,7 @@ class Conclusion {
 }  // namespace
 
 std::string answer_text(const Experiment& experiment, const Summary& summary, std::size_t measure) {
-  return Conclusion(experiment, summary.figures[measure], experiment.measures[measure]).text();
+  return Conclusion(experiment, summary, measure).text();
 }
 
 }  // namespace orrery::experiment

@@ -50,6 +50,7 @@ NumberFormat::NumberFormat(MetricUnit unit, const Estimate& estimate) : unit_(un
   if (estimate.interval)
     margin = std::max(estimate.interval->high - estimate.value, estimate.value - estimate.interval->low);
   has_interval_ = std::isfinite(margin) && margin > 0;
+  is_exact_ = estimate.interval && margin == 0;
   display_ = display_unit(unit, has_interval_ ? std::max(size, margin) : size);
   decimals_ = decimals_for(size / display_.divisor, 3);
   if (has_interval_) {
@@ -60,10 +61,9 @@ NumberFormat::NumberFormat(MetricUnit unit, const Estimate& estimate) : unit_(un
   decimals_ = std::clamp(decimals_, 0, kMaxDecimals);
 }
 
-std::string NumberFormat::number(double value) const {
+std::string NumberFormat::number(double value, int decimals) const {
   if (value == 0) return "0";
   const double shown = value / display_.divisor;
-  int decimals = decimals_;
   const auto keep_apart_from = [&](double limit) {
     const double gap = std::fabs(std::fabs(shown) - limit);
     if (gap > 1e-11 && gap < 0.51 * std::pow(10, -decimals)) decimals = std::min(decimals_for(gap, 1), kMaxDecimals);
@@ -74,15 +74,23 @@ std::string NumberFormat::number(double value) const {
 }
 
 std::string NumberFormat::value(double value) const {
-  return std::isfinite(value) ? with_symbol(number(value), display_.symbol) : std::string(kNever);
+  if (!std::isfinite(value)) return std::string(kNever);
+  int decimals = decimals_;
+  if (is_exact_) {
+    decimals = std::clamp(decimals_for(std::fabs(value) / display_.divisor, 5), decimals_, kMaxDecimals);
+    while (decimals > decimals_ && number(value, decimals).ends_with('0')) --decimals;
+  }
+  return with_symbol(number(value, decimals), display_.symbol);
 }
 
 std::string NumberFormat::difference(double value) const {
-  return (value > 0 ? "+" : "") + with_symbol(number(value), unit_ == MetricUnit::percent ? "points" : display_.symbol);
+  return (value > 0 ? "+" : "") +
+         with_symbol(number(value, decimals_), unit_ == MetricUnit::percent ? "points" : display_.symbol);
 }
 
 std::string NumberFormat::distance(double value) const {
-  return with_symbol(number(std::fabs(value)), unit_ == MetricUnit::percent ? "percentage points" : display_.symbol);
+  return with_symbol(number(std::fabs(value), decimals_),
+                     unit_ == MetricUnit::percent ? "percentage points" : display_.symbol);
 }
 
 std::string estimate_text(MetricUnit unit, const Estimate& estimate) {

@@ -19,7 +19,8 @@ struct DisplayUnit {
 DisplayUnit display_unit(MetricUnit unit, double magnitude);
 
 // Rounds to the second significant digit of the interval's half-width, or to three significant digits if there is no
-// interval. Adds digits where a value would otherwise read as 0 or as 100%.
+// interval. A value that is the same at every seed gets up to five.
+// Adds digits where a value would otherwise read as 0 or as 100%.
 class NumberFormat {
  public:
   NumberFormat(MetricUnit unit, const Estimate& estimate);
@@ -32,11 +33,12 @@ class NumberFormat {
   std::string distance(double value) const;
 
  private:
-  std::string number(double value) const;
+  std::string number(double value, int decimals) const;
 
   MetricUnit unit_;
   DisplayUnit display_;
   bool has_interval_ = false;  // with a width above 0
+  bool is_exact_ = false;      // the interval has no width
   int decimals_ = 0;
 };
 

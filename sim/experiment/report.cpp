@@ -22,13 +22,13 @@ main { max-width:900px; overflow-wrap:anywhere; margin:0 auto; padding:40px 20px
 h1 { font-size:26px; line-height:1.25; margin:0 0 4px; font-weight:650; letter-spacing:-0.01em; }
 h2 { font-size:16px; margin:40px 0 6px; font-weight:650; }
 p { margin:8px 0; } .quiet, figcaption, th { color:#6B7280; } .lead { font-size:17px; line-height:1.5; margin:18px 0 6px; }
-figure { margin:14px 0 18px; } figure svg { display:block; width:100%; max-width:820px; height:auto; border:1px solid #E3E5E8; border-radius:6px; }
+figure { margin:14px 0 18px; } figure svg { display:block; width:100%; height:auto; border:1px solid #E3E5E8; border-radius:6px; }
 figcaption { font-size:13px; margin-top:8px; }
 table { border-collapse:collapse; width:100%; font-size:13.5px; font-variant-numeric:tabular-nums; margin:10px 0; }
 th { font-weight:500; overflow-wrap:break-word; vertical-align:bottom; text-align:right; padding:4px 0 4px 14px; border-bottom:1px solid #1F2430; }
 td small { display:block; color:#6B7280; }
 td { text-align:right; vertical-align:top; white-space:nowrap; padding:4px 0 4px 14px; border-bottom:1px solid #E3E5E8; }
-th:first-child, td:first-child { text-align:left; padding-left:0; white-space:normal; min-width:7em; } td.words { text-align:left; white-space:normal; }
+th:first-child, td:first-child { text-align:left; padding-left:0; white-space:normal; min-width:10em; } td.words { text-align:left; white-space:normal; }
 code { font:12.5px/1.5 "JetBrains Mono", ui-monospace, monospace; } pre { background:#FFFFFF; border:1px solid #E3E5E8;
   border-radius:6px; padding:10px 12px; white-space:pre-wrap; margin:8px 0; } .off { color:#A84A00; font-weight:600; }
 details { border-bottom:1px solid #E3E5E8; padding:5px 0; font-size:13.5px; } summary { cursor:pointer; }

@@ -114,7 +114,7 @@ TextTable level_table(const Experiment& experiment, const Summary& summary, std:
   table.front().emplace_back("runs");
   if (levels.size() > 1)
     table.front().insert(table.front().end(),
-                         {"difference from " + experiment.levels[experiment.baseline].label(), ""});
+                         {"difference from\n" + experiment.levels[experiment.baseline].label(), ""});
   for (std::size_t i = 0; i < levels.size(); ++i) {
     const LevelFigures& level = levels[i];
     std::vector<std::string>& row = table.emplace_back(1, experiment.levels[i].label());

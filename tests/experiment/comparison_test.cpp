@@ -62,7 +62,7 @@ TEST_CASE("never counts as a difference once there are enough seeds") {
     return conclusion_of({std::vector<double>(seeds, INFINITY), std::vector<double>(seeds, 113)});
   };
   CHECK_THAT(at(8),
-             Catch::Contains("significantly more often with A") && Catch::Contains("8 of 8 runs with A; 0 of 8"));
+             Catch::Contains("significantly more frequent with A") && Catch::Contains("8 of 8 runs with A; 0 of 8"));
   CHECK_THAT(at(3), Catch::StartsWith("Too few runs") && Catch::Contains("3 of 3 runs with A"));
 }
 

@@ -15,6 +15,7 @@ system:
   server: { kind: service, workers: 4, service_time: exponential mean=10ms }
 """
 SHARDS = """orrery: 1
+title: Shards
 result: "{moved_share of directory}"
 run_for: 2s
 system:
@@ -52,7 +53,7 @@ class Conclusions(ReportTest):
         answer = self.answer("--vary", "system.user.arrivals.rate=40/s,0.3/s", seeds="1..20")
         missing = self.column("runs.csv", "mean latency of user").count("")
         self.assertTrue(10 <= missing < 20)
-        self.assertIn("has no value significantly more often with 0.3/s", answer)
+        self.assertIn("has no value are significantly more frequent with 0.3/s", answer)
         self.assertIn(f"{missing} of 20 runs with 0.3/s", answer)
         self.assertEqual(self.column("summary.csv", "missing"), ["0", str(missing)])
 
@@ -92,7 +93,7 @@ class Conclusions(ReportTest):
 class Factors(ReportTest):
     def test_an_argument_gives_the_same_run_as_the_whole_value(self):
         def fingerprint(setting):
-            return self.json("run", "q.yaml", "--set", setting)["fingerprint"]
+            return self.json("run", "q.yaml", "--set", setting)["runs"][0]["fingerprint"]
         for argument, whole in [("user.arrivals.rate=9/s", "user.arrivals=poisson rate=9/s"),
                                 ("server.service_time.mean=3ms", "server.service_time=exponential mean=3ms"),
                                 ("user.keys.items=7", "user.keys=uniform items=7")]:
