@@ -71,7 +71,8 @@ class Conclusions(ReportTest):
         self.assertEqual(self.column("comparisons.csv", "result")[:2], ["too few runs"] * 2)
 
     def test_the_baseline_is_chosen_by_value(self):
-        self.batch("--vary", "run_for=500ms to 1.5s by 500ms", "--baseline", "1000ms", "--measure", "operations of user")
+        self.batch("--vary", "run_for=500ms to 1.5s by 500ms", "--baseline", "1000ms",
+                   "--measure", "operations of user")
         rows = self.csv("r/summary.csv")
         self.assertEqual([row["level"] for row in rows], ["500ms", "1s", "1.5s"])
         self.assertEqual(rows[1]["comparison"], "baseline")
@@ -152,7 +153,8 @@ class Files(ReportTest):
         self.assertIn("simulated time (s)", self.figure_texts(3))
 
     def test_text_stays_text(self):
-        self.batch(what=self.experiment('title: "<script>\\e[2J"\nmeasures: ["mean latency of user as \\e[1m</text>&"]\n'
+        self.batch(what=self.experiment('title: "<script>\\e[2J"\n'
+                                        'measures: ["mean latency of user as \\e[1m</text>&"]\n'
                                         'published: [{ is: 5s, because: "=1/(a-b)" }]'))
         self.assertTrue(any("</text>&" in (text or "") for text in self.figure_texts(1)))
         for name in self.names("r"):
