@@ -193,10 +193,26 @@ std::map<std::string, int> callsTo(const std::set<std::string>& targets, const L
   return calls;
 }
 
+// Several clusters and nothing else, such as two election algorithms under the same faults.
+bool areSeparateClusters(const LayoutInput& input, const Groups& groups) {
+  return groups.names.size() > 1 && waysOf(input, groups).empty() &&
+         std::all_of(groups.names.begin(), groups.names.end(),
+                     [&](const std::string& group) { return isPeerGroup(input, group); });
+}
+
+void placeClusters(const LayoutInput& input, const Groups& groups, StageLayout& layout) {
+  const double width = input.aspect / static_cast<double>(groups.names.size());
+  const double radius = std::min(0.27 * width, 0.5 - 1.15 * kMargin);
+  for (std::size_t i = 0; i < groups.names.size(); ++i)
+    placeOnRing(groups.members.at(groups.names[i]), {(static_cast<double>(i) + 0.5) * width, 0.5}, {radius, radius},
+                layout);
+}
+
 // Those that speak with one another on a ring, or, where none do, those that call nobody. Who calls them stands in
 // columns at their left, whom they call at the right.
 void placeRing(const LayoutInput& input, const Groups& groups, const std::map<std::string, int>& depth,
                StageLayout& layout) {
+  if (areSeparateClusters(input, groups)) return placeClusters(input, groups, layout);
   std::set<std::string> onRing;
   for (const std::string& group : groups.names)
     if (isPeerGroup(input, group)) onRing.insert(group);
@@ -345,7 +361,7 @@ std::string chooseKind(const LayoutInput& input, const Groups& groups, bool hasT
   if (zonesOf(input).size() > 1) return "map";
   const auto peers = std::count_if(groups.names.begin(), groups.names.end(),
                                    [&](const std::string& group) { return isPeerGroup(input, group); });
-  if (peers == 1 || groups.names.size() == 1) return "ring";
+  if (peers == 1 || groups.names.size() == 1 || areSeparateClusters(input, groups)) return "ring";
   return hasTiers && groups.names.size() > 1 ? "layers" : "force";
 }
 

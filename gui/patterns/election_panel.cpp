@@ -6,6 +6,7 @@
 
 #include "models/label_place.h"
 #include "models/qt_text.h"
+#include "patterns/candidate_marks.h"
 #include "patterns/leader_election/election_events.h"
 #include "run/state_text.h"
 #include "run_file/sqlite.h"
@@ -28,21 +29,33 @@ ElectionPanel::ElectionPanel(RunSession& session, QWidget* parent)
     : TimeView(session, tr("Election"), parent),
       roles_(session.file(), election::kRole.id()),
       terms_(session.file(), election::kTerm.id()),
-      outages_(session.file()) {
-  const auto findNodes = [this] {
-    nodes_.clear();
-    for (std::uint32_t i = 0; i < this->session().file().info().nodes.size(); ++i)
-      if (!terms_.of(NodeId{i}).empty()) nodes_.push_back(NodeId{i});
-    updateScrollRange();
-  };
+      outages_(session.file()),
+      candidacies_(session.file(), roles_, outages_),
+      status_(new ElectionStatus(this)) {
   findNodes();
-  readOnGrowth([this, findNodes] {
+  readOnGrowth([this] {
     roles_.update();
     terms_.update();
     outages_.update();
+    candidacies_.update();
     votesOf_ = {};
     findNodes();
   });
+  for (const auto changed : {&RunSession::moved, &RunSession::selectionChanged})
+    connect(&session, changed, this, &ElectionPanel::showStatus);
+  connect(&Look::instance(), &Look::changed, this, &ElectionPanel::showStatus);
+}
+
+void ElectionPanel::findNodes() {
+  nodes_.clear();
+  servers_.clear();
+  for (const Contest& contest : candidacies_.contests())
+    nodes_.insert(nodes_.end(), contest.nodes.begin(), contest.nodes.end());
+  for (std::uint32_t i = 0; i < session().file().info().nodes.size(); ++i)
+    if (!terms_.of(NodeId{i}).empty()) servers_.push_back(NodeId{i});
+  nodes_.insert(nodes_.end(), servers_.begin(), servers_.end());
+  showStatus();
+  updateScrollRange();
 }
 
 double ElectionPanel::ribbonHeight() const { return 38 * scale(); }
@@ -50,13 +63,19 @@ double ElectionPanel::cellHeight() const { return 20 * scale(); }
 double ElectionPanel::logTop() const { return ribbonHeight() * static_cast<double>(nodes_.size()) + 26 * scale(); }
 
 int ElectionPanel::contentHeight() const {
-  return static_cast<int>(logTop() + cellHeight() * static_cast<double>(nodes_.size()) + 8 * scale());
+  if (servers_.empty()) return static_cast<int>(axisBottom());
+  return static_cast<int>(logTop() + cellHeight() * static_cast<double>(servers_.size()) + 8 * scale());
 }
 
 std::optional<std::size_t> ElectionPanel::rowOf(NodeId node) const {
   const auto found = std::find(nodes_.begin(), nodes_.end(), node);
   if (found == nodes_.end()) return std::nullopt;
   return static_cast<std::size_t>(found - nodes_.begin());
+}
+
+std::pair<std::size_t, std::size_t> ElectionPanel::rowsIn(const QRect& visible) const {
+  const auto rowAt = [this](int y) { return static_cast<std::size_t>(std::max(0, y) / ribbonHeight()); };
+  return {rowAt(visible.top()), std::min(nodes_.size(), rowAt(visible.bottom()) + 1)};
 }
 
 QRectF ElectionPanel::roleArea(const RibbonPiece& piece, const TimelineAxis& axis, double top) const {
@@ -68,8 +87,9 @@ QRectF ElectionPanel::termArea(const RibbonPiece& piece, const TimelineAxis& axi
   return stretchOf(piece.from, piece.to, axis, 1, top + ribbonHeight() - 15 * scale(), 12 * scale());
 }
 
-QRectF ElectionPanel::outageArea(const Outage& outage, const TimelineAxis& axis, double top) const {
-  return stretchOf(outage.from, outage.to, axis, 1, top + 3 * scale(), ribbonHeight() - 5 * scale());
+QRectF ElectionPanel::outageArea(const Outage& outage, const TimelineAxis& axis, double top, bool isCandidate) const {
+  // A candidate's lease runs on below it.
+  return stretchOf(outage.from, outage.to, axis, 1, top + 3 * scale(), ribbonHeight() - (isCandidate ? 20 : 5) * scale());
 }
 
 std::string ElectionPanel::roleOf(const RibbonPiece& piece) const {
@@ -86,9 +106,17 @@ void ElectionPanel::paintRibbon(QPainter& painter, const TimelineAxis& axis, Nod
   }
   for (const RibbonPiece& piece : piecesBetween(terms_.of(node), axis.span().from, axis.span().to()))
     painter.fillRect(termArea(piece, axis, top), look.ofTerm(piece.value));
-  for (const Outage& outage : outages_.of(node))
-    if (!(outage.to < axis.span().from || axis.span().to() < outage.from))
-      drawOutage(painter, outageArea(outage, axis, top), outage.kind);
+  const Contest* contest = contestOf(node);
+  for (const Outage& outage : outages_.of(node)) {
+    if (outage.to < axis.span().from || axis.span().to() < outage.from) continue;
+    const QRectF area = outageArea(outage, axis, top, contest != nullptr);
+    // A paused candidate keeps its role, which must stay visible.
+    if (contest != nullptr && outage.kind == Outage::Kind::paused)
+      painter.fillRect(area, QBrush(look.ink(), Qt::FDiagPattern));
+    else
+      drawOutage(painter, area, outage.kind);
+  }
+  if (contest != nullptr) paintCandidate(painter, axis, *contest, node, top);
 }
 
 // What is in their way moves with the playhead.
@@ -110,10 +138,14 @@ void ElectionPanel::paintWords(QPainter& painter, const TimelineAxis& axis, Node
     if (!isClear({left, left + wide}, taken)) return std::nullopt;
     return QRectF(left, where.top(), wide + 1, where.height());
   };
+  const bool isCandidate = contestOf(node) != nullptr;
+  if (isCandidate)
+    for (const Outage& outage : outages_.of(node)) marks.push_back({axis.xOf(outage.from), axis.xOf(outage.to)});
   painter.setFont(look.words(11));
   for (const RibbonPiece& piece : piecesBetween(roles_.of(node), axis.span().from, axis.span().to())) {
-    const QString role = qt(roleOf(piece));
-    const auto label = placed(roleArea(piece, axis, top), role, marks);
+    QString role = isCandidate ? candidacies_.roleText(node, piece.from) : qt(roleOf(piece));
+    auto label = placed(roleArea(piece, axis, top), role, marks);
+    if (!label) label = placed(roleArea(piece, axis, top), role = qt(roleOf(piece)), marks);
     if (!label) continue;
     const Standing standing = piece.standing;
     painter.setPen(standing == Standing::serving ? look.ink() : inkOn(look.of(standing)));
@@ -122,18 +154,20 @@ void ElectionPanel::paintWords(QPainter& painter, const TimelineAxis& axis, Node
   for (const Outage& outage : outages_.of(node)) {
     if (outage.to < axis.span().from || axis.span().to() < outage.from) continue;
     const QString text = outage.kind == Outage::Kind::down ? tr("down") : tr("paused");
-    const auto label = placed(outageArea(outage, axis, top), text, line);
+    const auto label = placed(outageArea(outage, axis, top, isCandidate), text, line);
     if (!label) continue;
     painter.fillRect(label->adjusted(-3 * s, 4 * s, 3 * s, -4 * s), look.panel());
     painter.setPen(look.quietInk());
     painter.drawText(*label, Qt::AlignVCenter | Qt::AlignLeft, text);
   }
   painter.setFont(look.figures(10));
-  for (const RibbonPiece& piece : piecesBetween(terms_.of(node), axis.span().from, axis.span().to())) {
-    const QString text = tr("term %1").arg(piece.value);
+  const Ribbons& strips = isCandidate ? candidacies_.knownLeaders() : terms_;
+  for (const RibbonPiece& piece : piecesBetween(strips.of(node), axis.span().from, axis.span().to())) {
+    if (isCandidate && !namesNode(piece)) continue;
+    const QString text = isCandidate ? knownLeaderText(piece) : tr("term %1").arg(piece.value);
     const auto label = placed(termArea(piece, axis, top), text, line);
     if (!label) continue;
-    painter.setPen(inkOn(look.ofTerm(piece.value)));
+    painter.setPen(isCandidate ? look.ink() : inkOn(look.ofTerm(piece.value)));
     painter.drawText(*label, Qt::AlignVCenter | Qt::AlignLeft, text);
   }
 }
@@ -158,6 +192,7 @@ std::vector<Stretch> ElectionPanel::marksOn(NodeId node, const TimelineAxis& axi
   const double half = 7 * scale();
   const auto row = rowOf(node);
   std::vector<Stretch> all;
+  if (contestOf(node) != nullptr) return all;
   for (const Vote& vote : votes_) {
     const auto voter = rowOf(vote.voter), candidate = rowOf(vote.candidate);
     if (!row || !voter || !candidate) continue;
@@ -187,11 +222,8 @@ void ElectionPanel::paintVotes(QPainter& painter, const TimelineAxis& axis) {
 
 void ElectionPanel::paintContent(QPainter& painter, const TimelineAxis& axis, const QRect& visible) {
   readVotes(axis);
-  for (std::size_t row = 0; row < nodes_.size(); ++row) {
-    const double top = static_cast<double>(row) * ribbonHeight();
-    if (top + ribbonHeight() < visible.top() || top > visible.bottom()) continue;
-    paintRibbon(painter, axis, nodes_[row], top);
-  }
+  for (auto [row, end] = rowsIn(visible); row < end; ++row)
+    paintRibbon(painter, axis, nodes_[row], static_cast<double>(row) * ribbonHeight());
   paintVotes(painter, axis);
 }
 
@@ -199,15 +231,13 @@ void ElectionPanel::paintMoment(QPainter& painter, const TimelineAxis& axis, con
   const Look& look = Look::instance();
   const double s = scale();
   const double wide = 34 * s;
-  for (std::size_t row = 0; row < nodes_.size(); ++row)
-    if (const double top = static_cast<double>(row) * ribbonHeight();
-        top + ribbonHeight() >= visible.top() && top <= visible.bottom())
-      paintWords(painter, axis, nodes_[row], top);
-  if (logTop() > visible.bottom()) return;
+  for (auto [row, end] = rowsIn(visible); row < end; ++row)
+    paintWords(painter, axis, nodes_[row], static_cast<double>(row) * ribbonHeight());
+  if (servers_.empty() || logTop() > visible.bottom()) return;
   const auto columns = static_cast<std::size_t>(std::clamp((axis.width() - 140 * s) / wide, 1.0, 60.0));
   LogGrid grid;
   try {
-    grid = logGridAt(session().file(), session().event(), nodes_, columns);
+    grid = logGridAt(session().file(), session().event(), servers_, columns);
   } catch (const SqliteError&) {
     return;
   }
@@ -247,16 +277,19 @@ void ElectionPanel::paintGutter(QPainter& painter, const QRect& visible) {
   painter.fillRect(visible, look.panel());
   painter.setFont(look.figures(12));
   const double s = scale();
-  for (std::size_t row = 0; row < nodes_.size(); ++row) {
-    const QString name = qt(session().file().node_name(nodes_[row]));
-    const QRectF ribbon(0, static_cast<double>(row) * ribbonHeight(), visible.width(), ribbonHeight());
-    const QRectF log(0, logTop() + static_cast<double>(row) * cellHeight(), visible.width(), cellHeight());
-    if (session().selectedNode() == nodes_[row])
-      for (const QRectF& where : {ribbon, log}) painter.fillRect(where, palette().color(QPalette::Highlight));
+  const auto paintName = [&](NodeId node, const QRectF& row, double below) {
+    if (session().selectedNode() == node) painter.fillRect(row, palette().color(QPalette::Highlight));
     painter.setPen(look.ink());
-    for (const QRectF& where : {ribbon, log})
-      painter.drawText(where.adjusted(10 * s, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, name);
-  }
+    const QRectF where = row.adjusted(10 * s, 0, 0, -below);
+    painter.drawText(where, Qt::AlignVCenter | Qt::AlignLeft,
+                     painter.fontMetrics().elidedText(qt(session().file().node_name(node)), Qt::ElideMiddle,
+                                                      static_cast<int>(where.width())));
+  };
+  for (auto [row, end] = rowsIn(visible); row < end; ++row)
+    paintName(nodes_[row], QRectF(0, static_cast<double>(row) * ribbonHeight(), visible.width(), ribbonHeight()),
+              contestOf(nodes_[row]) != nullptr ? 15 * s : 0);
+  for (std::size_t row = 0; row < servers_.size(); ++row)
+    paintName(servers_[row], QRectF(0, logTop() + static_cast<double>(row) * cellHeight(), visible.width(), cellHeight()), 0);
 }
 
 TimeView::Hit ElectionPanel::hitAt(const QPointF& at) {
@@ -275,6 +308,13 @@ TimeView::Hit ElectionPanel::hitAt(const QPointF& at) {
   const Instant time = shown.timeAt(at.x());
   const RibbonPiece* role = pieceAt(roles_.of(nodes_[row]), time);
   const RibbonPiece* term = pieceAt(terms_.of(nodes_[row]), time);
+  if (contestOf(nodes_[row]) != nullptr) {
+    const LeaseRenewal* renewal = candidacies_.renewalAt(nodes_[row], time);
+    const bool isOnLease = renewal != nullptr && at.y() > termArea({}, shown, static_cast<double>(row) * ribbonHeight()).top();
+    Hit hit{{}, nodes_[row], candidateText(nodes_[row], time)};
+    if (isOnLease || role != nullptr) hit.event = isOnLease ? renewal->event : role->event;
+    return hit;
+  }
   if (role == nullptr || term == nullptr) return {{}, nodes_[row], tr("down")};
   return {role->event, nodes_[row],
           tr("%1 in term %2 since %3")
@@ -285,11 +325,17 @@ TimeView::Hit ElectionPanel::hitAt(const QPointF& at) {
 
 QString ElectionPanel::textEquivalent() const {
   QString said;
-  const LogGrid grid = logGridAt(session().file(), session().event(), nodes_, 1);
-  for (std::size_t i = 0; i < nodes_.size(); ++i) {
-    const RibbonPiece* role = pieceAt(roles_.of(nodes_[i]), session().time());
-    const RibbonPiece* term = pieceAt(terms_.of(nodes_[i]), session().time());
-    said += qt(session().file().node_name(nodes_[i])) + ": ";
+  for (const Contest& contest : candidacies_.contests()) {
+    said += candidacies_.leadersText(contest, session().time()) + "\n";
+    if (const QString queue = candidacies_.queueText(contest, session().time()); !queue.isEmpty()) said += queue + "\n";
+    for (const NodeId node : contest.nodes)
+      said += qt(session().file().node_name(node)) + ": " + candidateText(node, session().time()) + "\n";
+  }
+  const LogGrid grid = logGridAt(session().file(), session().event(), servers_, 1);
+  for (std::size_t i = 0; i < servers_.size(); ++i) {
+    const RibbonPiece* role = pieceAt(roles_.of(servers_[i]), session().time());
+    const RibbonPiece* term = pieceAt(terms_.of(servers_[i]), session().time());
+    said += qt(session().file().node_name(servers_[i])) + ": ";
     said +=
         role == nullptr || term == nullptr
             ? tr("down")

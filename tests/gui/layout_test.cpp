@@ -50,6 +50,18 @@ TEST_CASE("peers stand on a ring, each as far from the middle and from its neigh
   CHECK(layout.outward[2].y() > 0);
 }
 
+TEST_CASE("clusters that have no links to each other stand on rings side by side") {
+  LayoutInput input;
+  for (const char* group : {"bully", "raft"}) {
+    add(input, nodesOf(group, 5));
+    input.links.push_back({group, group, LayoutLink::What::peers});
+  }
+  const StageLayout layout = layOut(input);
+  checkInside(layout);
+  for (std::size_t i = 0; i < 10; ++i) CHECK((layout.at[i].x() < layout.aspect / 2) == (i < 5));
+  CHECK(layout.room() > 0.1);
+}
+
 TEST_CASE("a ring of many takes the width of a flat stage, with neighbours equally far apart") {
   LayoutInput input;
   add(input, nodesOf("shard", 12));

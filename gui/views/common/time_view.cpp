@@ -306,6 +306,11 @@ void TimeView::paintEvent(QPaintEvent*) {
   painter.translate(gutterWidth(), rulerHeight() - scrolled);
   guarded([&] { paintMoment(painter, shown, visible); });
   painter.restore();
+  painter.save();
+  painter.setClipRect(0, rulerHeight(), gutterWidth(), visible.height());
+  painter.translate(0, rulerHeight() - scrolled);
+  paintGutterMoment(painter, QRect(0, scrolled, gutterWidth(), visible.height()));
+  painter.restore();
   if (session_.isCovered()) paintCover(painter, shown);
   paintPlayhead(painter, shown);
   if (hasFocus()) {

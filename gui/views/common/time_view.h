@@ -43,6 +43,8 @@ class TimeView : public QAbstractScrollArea, public TextEquivalent {
   virtual double axisBottom() const { return 1e9; }
   // What changes with the moment shown, over the kept picture; same origin as paintContent.
   virtual void paintMoment(QPainter&, const TimelineAxis&, const QRect&) {}
+  // The same among the names; same origin as paintGutter.
+  virtual void paintGutterMoment(QPainter&, const QRect&) {}
   // In the coordinates of paintContent; x < 0 is among the names.
   virtual Hit hitAt(const QPointF& at) = 0;
   // By default selects what was hit, and goes there on a double click.

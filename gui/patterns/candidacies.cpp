@@ -1,0 +1,211 @@
+#include "patterns/candidacies.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <QObject>
+#include <QStringList>
+
+#include "models/qt_text.h"
+#include "patterns/leader_election/classic/classic_events.h"
+#include "run/state_text.h"
+#include "services/election/candidate_events.h"
+
+namespace orrery::gui {
+
+namespace {
+
+constexpr std::size_t kMostLeaseEvents = 2'000'000;
+constexpr std::size_t kMostNamed = 5;
+
+std::vector<Contest::Overlap> splitBrainsOf(const std::vector<NodeId>& nodes, const Ribbons& roles) {
+  // At one instant a leader that steps down comes before one that takes over.
+  std::vector<std::pair<Instant, int>> steps;
+  for (const NodeId node : nodes)
+    for (const RibbonPiece& piece : roles.of(node))
+      if (piece.standing == Standing::in_charge && piece.from < piece.to)
+        steps.insert(steps.end(), {{piece.from, 1}, {piece.to, -1}});
+  std::sort(steps.begin(), steps.end());
+  std::vector<Contest::Overlap> overlaps;
+  int leaders = 0;
+  for (const auto& [time, step] : steps) {
+    leaders += step;
+    if (step > 0 && leaders == 2) overlaps.push_back({time, Instant::max()});
+    if (step < 0 && leaders == 1) overlaps.back().to = time;
+  }
+  return overlaps;
+}
+
+template <class Text>
+QString namedList(const std::vector<NodeId>& nodes, const Text& textOf) {
+  QStringList names;
+  for (std::size_t i = 0; i < std::min(nodes.size(), kMostNamed); ++i) names << textOf(nodes[i]);
+  if (nodes.size() > kMostNamed) names << QObject::tr("%1 more").arg(nodes.size() - kMostNamed);
+  return names.join(QStringLiteral(", "));
+}
+
+}  // namespace
+
+const LeaseRenewal* CandidateLease::renewalAt(Instant time) const {
+  const auto later =
+      std::partition_point(renewals.begin(), renewals.end(), [&](const LeaseRenewal& one) { return one.time <= time; });
+  return later == renewals.begin() || ended <= time ? nullptr : &*std::prev(later);
+}
+
+Candidacies::Candidacies(const run_file::RunFile& file, const Ribbons& roles, const Outages& outages)
+    : file_(file),
+      roles_(roles),
+      outages_(outages),
+      tokens_(file, election::kFencingToken.id()),
+      knownLeaders_(file, election::kKnownLeader.id()) {
+  update();
+}
+
+void Candidacies::update() {
+  tokens_.update();
+  knownLeaders_.update();
+  readLeases();
+  findContests();
+}
+
+void Candidacies::readLeases() {
+  granted_.resize(file_.info().nodes.size());
+  ownLeases_.resize(granted_.size());
+  const RecordId last = file_.last();
+  // `owner` is the member of the record that names the candidate.
+  const auto read = [&](const DomainEvent& event, NodeId Record::*owner, const auto& take) {
+    for (const run_file::Event& one : file_.events_of(RecordKind::event, event.id(), next(read_), kMostLeaseEvents))
+      if (one.record.id <= last && index(one.record.*owner) < granted_.size())
+        take(one.record, index(one.record.*owner));
+  };
+  const auto renewal = [](const Record& record, std::int64_t left) {
+    const std::int64_t most = Instant::max().nanoseconds() - record.time.nanoseconds();
+    return LeaseRenewal{record.time, record.time + Duration::nanoseconds(std::clamp<std::int64_t>(left, 0, most)),
+                        record.id};
+  };
+  read(election::kLeaseRenewed, &Record::node,
+       [&](const Record& record, std::size_t owner) { ownLeases_[owner].renewals.push_back(renewal(record, record.a)); });
+  read(election::kLeaseExtended, &Record::peer, [&](const Record& record, std::size_t owner) {
+    granted_[owner][record.a].renewals.push_back(renewal(record, record.b));
+  });
+  read(election::kLeaseEnded, &Record::peer, [&](const Record& record, std::size_t owner) {
+    CandidateLease& lease = granted_[owner][record.a];
+    lease.ended = std::min(lease.ended, record.time);
+    lease.hasExpired = record.b != 0;
+  });
+  read(election::kCandidateQueued, &Record::node, [&](const Record& record, std::size_t owner) {
+    CandidateLease& lease = granted_[owner][record.b];
+    lease.queued = std::min(lease.queued, record.time);
+    lease.position = record.a;
+  });
+  read_ = last;
+}
+
+void Candidacies::findContests() {
+  contests_.clear();
+  for (std::uint32_t i = 0; i < file_.info().nodes.size(); ++i) {
+    const NodeId node{i};
+    if (tokens_.of(node).empty() && knownLeaders_.of(node).empty()) continue;
+    const std::string& group = file_.info().nodes[i].group;
+    auto contest = std::find_if(contests_.begin(), contests_.end(), [&](const Contest& one) { return one.name == group; });
+    if (contest == contests_.end()) contest = contests_.insert(contest, {group, {}, {}});
+    contest->nodes.push_back(node);
+  }
+  for (Contest& contest : contests_) contest.splitBrains = splitBrainsOf(contest.nodes, roles_);
+}
+
+std::vector<const CandidateLease*> Candidacies::leasesOf(NodeId node) const {
+  std::vector<const CandidateLease*> leases;
+  // The node may hold other leases, which have nothing to do with the election.
+  for (const auto& [id, lease] : granted_[index(node)])
+    if (lease.queued != Instant::max() && !lease.renewals.empty()) leases.push_back(&lease);
+  std::sort(leases.begin(), leases.end(), [](const auto* a, const auto* b) { return a->queued < b->queued; });
+  if (leases.empty() && !ownLeases_[index(node)].renewals.empty()) leases.push_back(&ownLeases_[index(node)]);
+  return leases;
+}
+
+const LeaseRenewal* Candidacies::renewalAt(NodeId node, Instant time) const {
+  const LeaseRenewal* newest = nullptr;
+  for (const CandidateLease* lease : leasesOf(node))
+    if (const LeaseRenewal* renewal = lease->renewalAt(time)) newest = renewal;
+  return newest;
+}
+
+std::vector<NodeId> Candidacies::leadersAt(const Contest& contest, Instant time) const {
+  std::vector<NodeId> leaders;
+  for (const NodeId node : contest.nodes)
+    if (const RibbonPiece* role = pieceAt(roles_.of(node), time); role != nullptr && role->standing == Standing::in_charge)
+      leaders.push_back(node);
+  return leaders;
+}
+
+std::vector<NodeId> Candidacies::queueAt(const Contest& contest, Instant time) const {
+  std::multimap<std::int64_t, NodeId> byPosition;
+  for (const NodeId node : contest.nodes)
+    for (const auto& [id, lease] : granted_[index(node)])
+      if (lease.queued <= time && time < lease.ended) byPosition.emplace(lease.position, node);
+  std::vector<NodeId> queue;
+  queue.reserve(byPosition.size());
+  for (const auto& [position, node] : byPosition) queue.push_back(node);
+  return queue;
+}
+
+bool Candidacies::isPaused(NodeId node, Instant time) const {
+  const std::vector<Outage>& outages = outages_.of(node);
+  return std::any_of(outages.begin(), outages.end(), [&](const Outage& one) {
+    return one.kind == Outage::Kind::paused && one.from <= time && time < one.to;
+  });
+}
+
+QString Candidacies::roleText(NodeId node, Instant time) const {
+  const RibbonPiece* role = pieceAt(roles_.of(node), time);
+  if (role == nullptr) return QObject::tr("down");
+  QString text = qt(state_text(file_.info(), role->value, role->type));
+  if (const RibbonPiece* token = pieceAt(tokens_.of(node), time); token != nullptr && token->value > 0)
+    text += QObject::tr(", token %1").arg(token->value);
+  return text;
+}
+
+QString Candidacies::leaseText(NodeId node, Instant time) const {
+  if (const LeaseRenewal* renewal = renewalAt(node, time)) {
+    const double left = static_cast<double>((renewal->expires - time).nanoseconds()) / 1e9;
+    if (left > 0) return QObject::tr("%1 s left").arg(left, 0, 'f', left < 10 ? 2 : 1);
+    // Only a coordinator that has a quorum can end a lease.
+    return granted_[index(node)].empty() ? QObject::tr("expired") : QObject::tr("overdue");
+  }
+  QString text;
+  for (const CandidateLease* lease : leasesOf(node))
+    if (lease->ended <= time) text = lease->hasExpired ? QObject::tr("expired") : QObject::tr("released");
+  return text;
+}
+
+QString Candidacies::leadersText(const Contest& contest, Instant time) const {
+  const std::vector<NodeId> leaders = leadersAt(contest, time);
+  if (leaders.empty()) return QObject::tr("No node of %1 believes that it leads").arg(qt(contest.name));
+  const QString names = namedList(leaders, [&](NodeId node) {
+    QStringList facts;
+    if (const RibbonPiece* token = pieceAt(tokens_.of(node), time)) facts << QObject::tr("token %1").arg(token->value);
+    if (const QString lease = leaseText(node, time); !lease.isEmpty()) facts << QObject::tr("lease %1").arg(lease);
+    if (isPaused(node, time)) facts << QObject::tr("paused");
+    const QString name = qt(file_.node_name(node));
+    return facts.isEmpty() ? name : QStringLiteral("%1 (%2)").arg(name, facts.join(QStringLiteral(", ")));
+  });
+  return leaders.size() == 1 ? QObject::tr("Leader: %1").arg(names)
+                             : QObject::tr("Split brain, %1 leaders: %2").arg(leaders.size()).arg(names);
+}
+
+QString Candidacies::queueText(const Contest& contest, Instant time) const {
+  const bool hasQueue = std::any_of(contest.nodes.begin(), contest.nodes.end(),
+                                    [this](NodeId node) { return !granted_[index(node)].empty(); });
+  if (!hasQueue) return {};
+  const std::vector<NodeId> queue = queueAt(contest, time);
+  if (queue.empty()) return QObject::tr("Queue: empty");
+  int place = 0;
+  return QObject::tr("Queue: %1").arg(namedList(queue, [&](NodeId node) {
+    return QStringLiteral("#%1 %2%3")
+        .arg(++place)
+        .arg(qt(file_.node_name(node)), pieceAt(roles_.of(node), time) == nullptr ? QObject::tr(" (down)") : QString());
+  }));
+}
+
+}  // namespace orrery::gui
