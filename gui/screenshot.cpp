@@ -9,6 +9,7 @@
 #include "models/run_scenario.h"
 #include "presenters/passage.h"
 #include "presenters/run_session.h"
+#include "views/compare/batch_room.h"
 #include "views/compare/compare_room.h"
 #include "views/compare/compared_chart.h"
 #include "views/panels/charts.h"
@@ -142,6 +143,12 @@ void takeScreenshot(MainWindow& window, const WindowCommand& command, std::funct
   if (!window.failure().isEmpty()) return refuse(window.failure());
   QObject::connect(&window, &MainWindow::failed, &window, refuse);
   if (command.subject.isEmpty()) return finish();
+  if (BatchRoom* room = window.batchRoom()) {
+    if (!room->batch().isRunning()) return finish();
+    QObject::connect(&room->batch(), &SeedBatch::ended, &window,
+                     [finish, refuse](const QString& why) { why.isEmpty() ? finish() : refuse(why); });
+    return;
+  }
   const auto whenComplete = [&window, command, finish, refuse] {
     if (CompareRoom* two = window.compareRoom()) {
       const auto& sides = two->comparison().sides();

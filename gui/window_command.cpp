@@ -1,7 +1,6 @@
 #include "window_command.h"
 
 #include <charconv>
-#include <fstream>
 #include <limits>
 #include <tuple>
 
@@ -12,6 +11,9 @@
 #include "cli/loading.h"
 #include "cli/usage_error.h"
 #include "core/value_text.h"
+#include "experiment/experiment_file.h"
+#include "models/batch_results.h"
+#include "models/file_kind.h"
 #include "patterns/aliases.h"
 #include "run_file/run_file.h"
 #include "views/panels/panel.h"
@@ -20,13 +22,15 @@ namespace orrery::gui {
 
 namespace {
 
-constexpr const char* kAbout = "Opens the scenario gallery, a scenario or a recorded run file in the window.";
+constexpr const char* kAbout = "Opens the scenario gallery, a scenario, a run file, an experiment or its results in the window.";
 constexpr const char* kExamples =
     "Examples:\n"
     "  orrery gui                                       choose a scenario\n"
     "  orrery gui leader-election/leader-crash          run it and watch\n"
     "  orrery gui crash.orrery --seek 2s                a run recorded with `orrery run --trace`\n"
     "  orrery gui crash.orrery --compare calm.orrery    two runs side by side, and where they diverge\n"
+    "  orrery gui results/leader-crash                  the results of a batch; click a point to watch its run\n"
+    "  orrery gui timeouts.experiment.yaml              run an experiment and show its results\n"
     "  orrery gui crash.orrery --seek 2.16s --screenshot election.png --size 1920x1080\n"
     "  orrery gui crash.orrery --seek 1.9s --until 2.4s --gif crash.gif --view stage --size 640x400";
 
@@ -53,15 +57,6 @@ QSize readSize(const std::string& text) {
   return {static_cast<int>(width), static_cast<int>(height)};
 }
 
-// By its name, or else by what every SQLite database begins with.
-bool isRunFile(const std::string& name) {
-  constexpr std::string_view kMagic = "SQLite format 3";
-  if (name.ends_with(".orrery")) return true;
-  std::ifstream file(name, std::ios::binary);
-  std::string head(kMagic.size(), ' ');
-  return file.read(head.data(), static_cast<std::streamsize>(head.size())) && head == kMagic;
-}
-
 std::vector<std::string_view> viewNames(std::vector<std::string>& storage) {
   storage = {"stage", "gallery", "editor"};
   for (const Panel& panel : panels()) storage.push_back(panel.id.toStdString());
@@ -74,7 +69,7 @@ struct Texts {
 };
 
 void declare(CLI::App& app, Texts& texts, WindowCommand& command) {
-  app.add_option("subject", texts.subject, "A scenario id, a scenario file or a run file (default: the gallery)");
+  app.add_option("subject", texts.subject, "A scenario, a run file, an experiment, or a results folder (default: the gallery)");
   app.add_option("--seed", texts.seed, "Random seed of the scenario (default 1)")->type_name("N");
   app.add_option("--variant", texts.variant, "Variant of the scenario to run (default: the first)")->type_name("ID");
   app.add_option("--set", texts.set, "Change a value of the scenario first; may be repeated")
@@ -118,6 +113,16 @@ std::string findSubjectError(const WindowCommand& command, const Texts& texts) {
   return isToBeMended ? "" : scenario.error();
 }
 
+// What is wrong with an experiment or results; empty where nothing is. The batch itself checks an experiment's levels.
+std::string findBatchError(FileKind kind, const std::string& subject) {
+  if (kind == FileKind::experiment) {
+    const auto question = experiment::read_experiment(experiment::find_experiment(subject));
+    return question ? "" : question.error();
+  }
+  const auto results = readResults(subject);
+  return results ? "" : fmt::format("orrery gui: {}\n", results.error());
+}
+
 // What is wrong with what is said of a film; empty where nothing is.
 std::string findFilmError(const WindowCommand& command, const Texts& texts) {
   if (texts.gif.empty()) return texts.until.empty() ? "" : "--until requires --gif";
@@ -154,7 +159,12 @@ tl::expected<WindowCommand, CommandError> readCommand(const std::vector<std::str
   if (const std::string empty = cli::find_empty_value(app); !empty.empty()) return refusal(empty);
 
   command.subject = QString::fromStdString(texts.subject);
-  command.isRunFile = isRunFile(texts.subject);
+  const FileKind kind = texts.subject.empty() ? FileKind::scenario : kindOf(texts.subject);
+  command.isRunFile = kind == FileKind::runFile;
+  command.isBatch = kind == FileKind::results || kind == FileKind::experiment;
+  for (const char* option : {"--seed", "--variant", "--set", "--compare", "--seek", "--view", "--gif", "--until"})
+    if (command.isBatch && app.count(option) > 0)
+      return refusal(fmt::format("{} applies to one run, but {} is a batch", option, in_quotes(texts.subject)));
   command.compare = QString::fromStdString(texts.compare);
   command.variant = QString::fromStdString(texts.variant);
   for (const std::string& change : texts.set) command.set << QString::fromStdString(change);
@@ -196,7 +206,7 @@ tl::expected<WindowCommand, CommandError> readCommand(const std::vector<std::str
   for (const char* option : {"--seed", "--variant", "--set"})
     if (app.count(option) > 0 && (command.isRunFile || texts.subject.empty()))
       return refusal(fmt::format("{} requires a scenario: a run file is already recorded", option));
-  if (const std::string wrong = findSubjectError(command, texts); !wrong.empty())
+  if (const std::string wrong = command.isBatch ? findBatchError(kind, texts.subject) : findSubjectError(command, texts); !wrong.empty())
     return tl::unexpected(CommandError{wrong, kBadInput});
   return command;
 }

@@ -18,8 +18,9 @@
 namespace orrery::gui {
 
 struct WindowCommand {
-  QString subject;         // a scenario or a run file; empty: the gallery
+  QString subject;         // a scenario, a run file, an experiment or results; empty: the gallery
   bool isRunFile = false;  // of the subject
+  bool isBatch = false;  // the subject is an experiment or results
   std::uint64_t seed = 1;
   QString variant;
   QStringList set;  // "path=value"

@@ -9,6 +9,9 @@ namespace orrery::gui {
 
 inline QString qt(std::string_view text) { return QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size())); }
 
+// For a button, a menu or the label of a field, where Qt takes & for the mark of a shortcut.
+inline QString withoutMnemonic(QString text) { return text.replace(u'&', QLatin1String("&&")); }
+
 // A line of the story as one sentence. That of a fault says by itself what it is.
 inline QString sentenceOf(std::string_view who, std::string_view text) {
   return who.empty() || who == "fault" ? qt(text) : qt(who) + u' ' + qt(text);

@@ -15,6 +15,7 @@ Branches::~Branches() = default;
 int Branches::run(const RunOrder& order) {
   auto trunk = std::make_unique<Branch>();
   trunk->name = order.variant.isEmpty() ? tr("original run") : tr("variant %1").arg(order.variant);
+  if (!order.results.isEmpty()) trunk->name = tr("%1, seed %2").arg(order.level, QString::number(order.seed));
   trunk->order = order;
   const int number = add(std::move(trunk));
   start(number);

@@ -49,8 +49,9 @@ QString ChildRun::path() const { return folder_.filePath(QStringLiteral("run.orr
 
 void ChildRun::start() {
   const bool isDraft = !order_.draft.isEmpty();
-  QStringList arguments{QStringLiteral("run"),
-                        isDraft ? QStringLiteral("-") : order_.scenario,
+  const bool isStored = !order_.results.isEmpty();
+  QStringList arguments{isStored ? QStringLiteral("rerun") : QStringLiteral("run"),
+                        isStored ? order_.results : isDraft ? QStringLiteral("-") : order_.scenario,
                         QStringLiteral("--seed"),
                         QString::number(order_.seed),
                         QStringLiteral("--quiet"),
@@ -58,6 +59,7 @@ void ChildRun::start() {
                         QStringLiteral("never"),
                         QStringLiteral("--trace"),
                         path()};
+  if (isStored) arguments << QStringLiteral("--level=") + order_.level;
   if (!order_.variant.isEmpty()) arguments << QStringLiteral("--variant") << order_.variant;
   for (const QString& change : order_.set) arguments << QStringLiteral("--set") << change;
   if (isDraft) arguments << QStringLiteral("--as") << order_.scenario;

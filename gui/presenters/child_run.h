@@ -26,6 +26,8 @@ struct RunOrder {
   QString variant;     // empty: the scenario as it stands, which has none
   QStringList set;     // "path=value"
   QString draft = {};  // the text to run as if `scenario` held it; empty: what it holds
+  // If set, `orrery rerun` repeats the run of this level and seed from these stored results, and the rest is ignored.
+  QString results = {}, level = {};
   friend bool operator==(const RunOrder&, const RunOrder&) = default;
 };
 

@@ -1,13 +1,15 @@
 #include "presenters/seed_batch.h"
 
-#include <algorithm>
 #include <limits>
 
 #include <QFile>
+#include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
+#include "cli/exit_code.h"
+#include "experiment/stored_results.h"
 #include "models/qt_text.h"
 
 namespace orrery::gui {
@@ -23,21 +25,12 @@ MetricUnit unitOf(const QString& text) {
 
 }  // namespace
 
-SeedBatch::SeedBatch(QString program, RunOrder order, QObject* parent)
-    : QObject(parent), program_(std::move(program)), order_(std::move(order)) {
+SeedBatch::SeedBatch(QString program, QObject* parent) : QObject(parent), program_(std::move(program)) {
   connect(&process_, &QProcess::readyReadStandardOutput, this, &SeedBatch::read);
   connect(&process_, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
     if (error == QProcess::FailedToStart) emit ended(tr("%1 cannot be started").arg(program_));
   });
-  connect(&process_, &QProcess::finished, this, [this](int exitCode) {
-    read();
-    const QString why = QString::fromUtf8(process_.readAllStandardError()).trimmed();
-    const bool isWhole = total_ > 0 && done_ == total_;
-    emit ended(isWhole         ? QString()
-               : isCancelled_  ? tr("The batch was cancelled.")
-               : why.isEmpty() ? tr("The batch exited with code %1 and no error message.").arg(exitCode)
-                               : why);
-  });
+  connect(&process_, &QProcess::finished, this, &SeedBatch::end);
 }
 
 SeedBatch::~SeedBatch() {
@@ -45,33 +38,45 @@ SeedBatch::~SeedBatch() {
   cancel();
 }
 
-void SeedBatch::start(const QString& path, const QString& values, int seeds) {
-  path_ = path;
-  done_ = total_ = broken_ = 0;
-  experiment_ = {};
-  experiment_.seeds = {1, static_cast<std::uint64_t>(seeds)};
-  figures_.clear();
-  isCancelled_ = false;
-  QString scenario = order_.scenario;
-  if (!order_.draft.isEmpty()) {
-    scenario = folder_.filePath(QStringLiteral("draft.yaml"));
+void SeedBatch::vary(const RunOrder& order, const QString& path, const QString& values, int seeds) {
+  asked_ = Varied{order, path};
+  asked_->order.set.removeIf([&](const QString& change) { return change.startsWith(path + QLatin1Char('=')); });
+  QString scenario = order.scenario;
+  if (!order.draft.isEmpty()) {
+    scenario = folder_.filePath(QFileInfo(scenario).completeBaseName() + QStringLiteral(".yaml"));
     QFile file(scenario);
-    const QByteArray text = order_.draft.toUtf8();
+    const QByteArray text = order.draft.toUtf8();
     if (!file.open(QIODevice::WriteOnly) || file.write(text) != text.size()) {
       emit ended(tr("%1 cannot be written: %2").arg(scenario, file.errorString()));
       return;
     }
   }
-  QStringList arguments{QStringLiteral("batch"),   scenario,
-                        QStringLiteral("--vary"),  path + QLatin1Char('=') + values,
-                        QStringLiteral("--seeds"), QStringLiteral("1..%1").arg(seeds),
-                        QStringLiteral("--out"),   folder_.filePath(QStringLiteral("results")),
-                        QStringLiteral("--json")};
-  if (!order_.variant.isEmpty()) arguments << QStringLiteral("--variant") << order_.variant;
-  for (const QString& change : order_.set)
-    if (!change.startsWith(path + QLatin1Char('='))) arguments << QStringLiteral("--set") << change;
-  process_.start(program_, arguments);
+  QStringList arguments{scenario, QStringLiteral("--vary"), path + QLatin1Char('=') + values, QStringLiteral("--seeds"),
+                        QStringLiteral("1..%1").arg(seeds)};
+  if (!order.variant.isEmpty()) arguments << QStringLiteral("--variant") << order.variant;
+  for (const QString& change : asked_->order.set) arguments << QStringLiteral("--set") << change;
+  start(arguments);
+}
+
+void SeedBatch::runExperiment(const QString& file) {
+  asked_.reset();
+  start({file});
+}
+
+void SeedBatch::start(QStringList arguments) {
+  isCancelled_ = hasBegun_ = false;
+  path_ = folder_.filePath(QStringLiteral("results"));
+  arguments.prepend(QStringLiteral("batch"));
+  process_.start(program_, arguments << QStringLiteral("--out") << path_ << QStringLiteral("--json"));
   process_.closeWriteChannel();
+}
+
+QString SeedBatch::open(const QString& path) {
+  auto results = readResults(path.toStdString());
+  if (!results) return qt(results.error());
+  path_ = QFileInfo(path).absoluteFilePath();
+  results_ = *std::move(results);
+  return {};
 }
 
 void SeedBatch::cancel() {
@@ -81,56 +86,85 @@ void SeedBatch::cancel() {
   process_.waitForFinished();
 }
 
-RunOrder SeedBatch::orderOf(std::size_t level, std::uint64_t seed) const {
-  RunOrder order = order_;
-  order.seed = seed;
-  order.set.removeIf([&](const QString& change) { return change.startsWith(path_ + QLatin1Char('=')); });
-  order.set << path_ + QLatin1Char('=') + qt(experiment_.levels[level].name);
-  return order;
+QString SeedBatch::save(const QString& folder) {
+  cancel();
+  const auto saved = experiment::save_results(path_.toStdString(), folder.toStdString());
+  if (!saved) return qt(saved.error());
+  isUnsaved_ = false;
+  return {};
 }
 
-// The first line names levels and measures; every other is a run.
+RunOrder SeedBatch::orderOf(std::size_t level, std::uint64_t seed) const {
+  const QString name = qt(results_.experiment.levels[level].name);
+  // A run of a draft stays with its editor.
+  if (varied_ && !varied_->order.draft.isEmpty()) {
+    RunOrder order = varied_->order;
+    order.seed = seed;
+    order.set << varied_->path + QLatin1Char('=') + name;
+    return order;
+  }
+  return {{}, seed, {}, {}, {}, path_, name};
+}
+
+// The first line names levels and measures; those with a seed are runs.
 void SeedBatch::read() {
-  const int before = done_;
   while (process_.canReadLine()) {
     const QJsonObject line = QJsonDocument::fromJson(process_.readLine()).object();
-    if (line.contains(QStringLiteral("levels")))
+    if (!hasBegun_ && line.contains(QStringLiteral("levels")))
       begin(line);
-    else if (!figures_.empty())
+    else if (hasBegun_ && line.contains(QStringLiteral("seed")))
       add(line);
   }
-  if (done_ > before || !experiment_.levels.empty()) emit grew();
+  if (hasBegun_) emit grew();
 }
 
 void SeedBatch::begin(const QJsonObject& head) {
-  total_ = head[QStringLiteral("runs")].toInt();
-  for (const QJsonValue& name : head[QStringLiteral("levels")].toArray())
-    experiment_.levels.push_back({name.toString().toStdString(), {}, {}});
-  for (const QJsonValue& measure : head[QStringLiteral("measures")].toArray()) {
-    const std::string name = measure[QStringLiteral("name")].toString().toStdString();
-    experiment_.measures.push_back({name, unitOf(measure[QStringLiteral("unit")].toString()), false, name});
+  hasBegun_ = true;
+  varied_ = asked_;
+  results_ = {};
+  levels_.clear();
+  done_ = 0;
+  total_ = static_cast<std::uint64_t>(head[QStringLiteral("runs")].toInteger());
+  for (const QJsonValue& name : head[QStringLiteral("levels")].toArray()) {
+    levels_.emplace(name.toString(), results_.experiment.levels.size());
+    results_.experiment.levels.emplace_back().name = name.toString().toStdString();
   }
-  figures_.assign(experiment_.measures.size(), {});
-  for (auto& levels : figures_) levels.resize(experiment_.levels.size());
+  for (const QJsonValue& one : head[QStringLiteral("measures")].toArray()) {
+    experiment::Measure& measure = results_.experiment.measures.emplace_back();
+    measure.name = one[QStringLiteral("name")].toString().toStdString();
+    measure.unit = unitOf(one[QStringLiteral("unit")].toString());
+  }
+  // The other measures are the windows of time series.
+  results_.runs.resize(static_cast<std::size_t>(head[QStringLiteral("scalar_measures")].toInteger()));
+  for (auto& levels : results_.runs) levels.resize(results_.experiment.levels.size());
 }
 
 void SeedBatch::add(const QJsonObject& run) {
+  const auto level = levels_.find(run[QStringLiteral("level")].toString());
+  if (level == levels_.end()) return;
   ++done_;
+  isUnsaved_ = true;
   const QJsonArray figures = run[QStringLiteral("figures")].toArray();
-  if (figures.isEmpty()) ++broken_;
-  const std::string name = run[QStringLiteral("level")].toString().toStdString();
-  const auto level = std::find_if(experiment_.levels.begin(), experiment_.levels.end(),
-                                  [&](const experiment::Level& one) { return one.name == name; });
-  if (level == experiment_.levels.end()) return;
-  const auto seed = static_cast<std::uint64_t>(run[QStringLiteral("seed")].toInteger());
-  for (qsizetype i = 0; i < figures.size(); ++i) {
-    if (figures[i].isNull()) continue;
+  const auto seed = run[QStringLiteral("seed")].toVariant().toULongLong();
+  for (std::size_t measure = 0; measure < results_.runs.size(); ++measure) {
+    const QJsonValue figure = figures.at(static_cast<qsizetype>(measure));
     // A word says that what was waited for never came.
-    const double figure = figures[i].isDouble() ? figures[i].toDouble() : std::numeric_limits<double>::infinity();
-    auto& sample = figures_[static_cast<std::size_t>(i)][static_cast<std::size_t>(level - experiment_.levels.begin())];
-    const auto at = std::find_if(sample.rbegin(), sample.rend(), [&](const auto& one) { return one.seed < seed; });
-    sample.insert(at.base(), {seed, figure});
+    results_.runs[measure][level->second].push_back(
+        {seed, figure.isString() ? std::numeric_limits<double>::infinity() : figure.toDouble(kNoValue)});
   }
+}
+
+void SeedBatch::end(int exitCode, QProcess::ExitStatus status) {
+  read();
+  const QString unread = hasBegun_ ? open(path_) : QString();
+  // Failed expectations and aborted runs change the exit code too, and are part of the results.
+  const bool isWhole =
+      hasBegun_ && status == QProcess::NormalExit && exitCode != static_cast<int>(cli::ExitCode::bad_input);
+  const QString why = QString::fromUtf8(process_.readAllStandardError()).trimmed();
+  emit ended(isWhole         ? unread
+             : isCancelled_  ? tr("The batch was cancelled.")
+             : why.isEmpty() ? tr("The batch exited with code %1 and no error message.").arg(exitCode)
+                             : why);
 }
 
 }  // namespace orrery::gui

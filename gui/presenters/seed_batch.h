@@ -1,15 +1,16 @@
-// A setting of a scenario at several values, each run at the same seeds: the command `orrery batch`, which tells every
-// run as soon as it is over.
+// A batch in the window: stored results, or the command `orrery batch` while it runs. Its runs arrive one by one; its
+// conclusions are read from the results database when it ends, so they are those of the command line.
 #pragma once
 
 #include <cstdint>
-#include <vector>
+#include <map>
+#include <optional>
 
 #include <QObject>
 #include <QProcess>
 #include <QTemporaryDir>
 
-#include "experiment/summary.h"
+#include "models/batch_results.h"
 #include "presenters/child_run.h"
 
 class QJsonObject;
@@ -19,45 +20,55 @@ namespace orrery::gui {
 class SeedBatch final : public QObject {
   Q_OBJECT
  public:
-  // `program` is the command orrery; `order` is the run whose scenario is asked, with what was set there.
-  SeedBatch(QString program, RunOrder order, QObject* parent = nullptr);
+  // `program` is the command orrery.
+  explicit SeedBatch(QString program, QObject* parent = nullptr);
   ~SeedBatch() override;
 
-  // `values` as --vary takes them: "3, 5, 7" or "3 to 9 by 2". What an earlier start of this batch has finished counts.
-  void start(const QString& path, const QString& values, int seeds);
+  // Runs the scenario of `order` with `values` as --vary takes them: "3, 5, 7" or "3 to 9 by 2". Runs that an earlier
+  // start has finished are reused. If the command refuses, the earlier results stay.
+  void vary(const RunOrder& order, const QString& path, const QString& values, int seeds);
+  void runExperiment(const QString& file);
+  // Shows stored results and does not write to them. Returns the error, or nothing.
+  QString open(const QString& path);
   // Ends the runs. What was finished stays.
   void cancel();
-  bool isRunning() const { return process_.state() != QProcess::NotRunning; }
+  // Into a folder without results, with the report. Returns the error, or nothing.
+  QString save(const QString& folder);
 
-  int done() const { return done_; }
-  int total() const { return total_; }    // 0: not known yet
-  int broken() const { return broken_; }  // of those done: they have no figures
-  // Its levels and measures by name; no levels before there is anything to tell.
-  const experiment::Experiment& experiment() const { return experiment_; }
-  // Of each level, in the order of the seeds.
-  const std::vector<std::vector<experiment::SeedFigure>>& figures(std::size_t measure) const {
-    return figures_[measure];
-  }
+  bool isRunning() const { return process_.state() != QProcess::NotRunning; }
+  // It has runs that exist only in a temporary folder.
+  bool isUnsaved() const { return isUnsaved_; }
+  std::uint64_t done() const { return done_; }
+  std::uint64_t total() const { return total_; }  // 0: not known yet
+  // No levels before there is anything to show.
+  const BatchResults& results() const { return results_; }
   // One run of the batch, to be watched.
   RunOrder orderOf(std::size_t level, std::uint64_t seed) const;
 
  signals:
   void grew();
   void ended(const QString& why);  // why not all runs are there; empty: they are
+
  private:
+  struct Varied {
+    RunOrder order;
+    QString path;
+  };
+  void start(QStringList arguments);
   void read();
   void begin(const QJsonObject& head);
   void add(const QJsonObject& run);
+  void end(int exitCode, QProcess::ExitStatus status);
 
   const QString program_;
-  const RunOrder order_;
   QTemporaryDir folder_;
+  QString path_;  // of the results
   QProcess process_;
-  bool isCancelled_ = false;
-  QString path_;
-  int done_ = 0, total_ = 0, broken_ = 0;
-  experiment::Experiment experiment_;
-  std::vector<std::vector<std::vector<experiment::SeedFigure>>> figures_;  // by measure, then by level
+  bool isCancelled_ = false, isUnsaved_ = false, hasBegun_ = false;
+  std::optional<Varied> asked_, varied_;  // of the latest start, and of the results
+  std::uint64_t done_ = 0, total_ = 0;
+  std::map<QString, std::size_t> levels_;  // by name
+  BatchResults results_;
 };
 
 }  // namespace orrery::gui

@@ -19,7 +19,6 @@
 #include "views/common/look.h"
 #include "views/common/timeline.h"
 #include "views/compare/compare_room.h"
-#include "views/compare/vary_dialog.h"
 #include "views/panels/chapters.h"
 #include "views/panels/story_panel.h"
 #include "views/stage/stage.h"
@@ -52,31 +51,6 @@ TEST_CASE("at its end a run says what came of it") {
   CHECK(told().contains("becomes leader of term 1"));
   room.session().seek(room.session().reached());
   CHECK(told().contains("The cluster had no leader for 169 ms."));
-}
-
-TEST_CASE("what varies a setting steps aside while two of its runs are compared") {
-  GalleryWindow one;
-  QSignalSpy compared(&one.window, &MainWindow::compareOpened);
-  const test::MadeRun run("leader-election/first-election");
-  one.window.openRunFile(QString::fromStdString(run.path()));
-  const RunOrder median = one.window.room()->order();
-  emit one.window.room()->variationWanted(median, {});
-  auto* dialog = one.window.findChild<VaryDialog*>();
-  REQUIRE(dialog != nullptr);
-  CHECK(dialog->isVisible());
-  RunOrder other = median;
-  other.seed = 2;
-  emit dialog->pairWanted(median, other);
-  REQUIRE(test::comes(compared));
-  CHECK_FALSE(dialog->isVisible());
-  // The two are shown where they part.
-  const Comparison& both = one.window.compareRoom()->comparison();
-  REQUIRE(QTest::qWaitFor([&] { return both.found().has_value(); }, test::kPatienceMs));
-  CHECK(both.found()->partsAt > Instant::start());
-  CHECK(both.sides()[0].session->time() == both.found()->partsAt);
-  emit one.window.compareRoom()->left();
-  REQUIRE(QTest::qWaitFor([&] { return one.window.compareRoom() == nullptr; }, test::kPatienceMs));
-  CHECK(dialog->isVisible());
 }
 
 TEST_CASE("a scenario that fails to run leaves the window as it was, with the reason above it") {

@@ -87,7 +87,7 @@ void KnobForm::setKnobs(const std::vector<KnobValue>& knobs) {
     rows_[i].value = qt(knob.value);
     rows_[i].show(knob);
     const QString label = qt(knob.knob.label);
-    rows_[i].label->setText(knob.missing.empty() ? label : tr("%1 (no %2)").arg(label, qt(knob.missing)));
+    rows_[i].label->setText(withoutMnemonic(knob.missing.empty() ? label : tr("%1 (no %2)").arg(label, qt(knob.missing))));
     rows_[i].label->setToolTip(hint(knob));
     rows_[i].field->setEnabled(knob.missing.empty());
   }

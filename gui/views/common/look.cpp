@@ -1,8 +1,9 @@
 #include "views/common/look.h"
 
 #include <QApplication>
+#include <QLabel>
 #include <QPalette>
-#include <QStyleFactory>
+#include <QProxyStyle>
 
 namespace orrery::gui {
 
@@ -15,6 +16,20 @@ const QColor kOrange("#E69F00"), kSkyBlue("#56B4E9"), kGreen("#009E73"), kYellow
 // Darker where they stand as text on a light ground, so that contrast stays at 4.5 to 1.
 QColor readable(const QColor& hue, bool dark) { return dark ? hue.lighter(115) : hue.darker(150); }
 
+// Qt takes any text that looks like HTML for markup. Labels, tool tips and message boxes show titles and file names, so
+// they are plain text unless they ask for Qt::RichText and escape what they insert.
+class PlainTextStyle final : public QProxyStyle {
+ public:
+  PlainTextStyle() : QProxyStyle(QStringLiteral("Fusion")) {}
+
+  using QProxyStyle::polish;
+  void polish(QWidget* widget) override {
+    QProxyStyle::polish(widget);
+    auto* label = qobject_cast<QLabel*>(widget);
+    if (label != nullptr && label->textFormat() == Qt::AutoText) label->setTextFormat(Qt::PlainText);
+  }
+};
+
 }  // namespace
 
 Look& Look::instance() {
@@ -24,7 +39,7 @@ Look& Look::instance() {
 
 void Look::applyTo(QApplication& application) {
   application_ = &application;
-  application.setStyle(QStyleFactory::create("Fusion"));
+  application.setStyle(new PlainTextStyle);
   restyle();
 }
 

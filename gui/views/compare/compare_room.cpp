@@ -35,6 +35,7 @@ CompareRoom::CompareRoom(std::unique_ptr<Comparison> comparison, const QString& 
   auto* column = new QVBoxLayout(this);
   column->setContentsMargins(0, 0, 0, 0);
   column->setSpacing(0);
+  summary_->setTextFormat(Qt::RichText);
   summary_->setWordWrap(true);
   summary_->setMargin(10);
   summary_->setAccessibleName(tr("Summary of differences"));
@@ -79,7 +80,7 @@ CompareRoom::CompareRoom(std::unique_ptr<Comparison> comparison, const QString& 
     column->addWidget(sides_[i].timeline);
   }
   connect(comparison_.get(), &Comparison::compared, this, &CompareRoom::showFound);
-  connect(comparison_.get(), &Comparison::failed, this, [this](const QString& why) { summary_->setText(why); });
+  connect(comparison_.get(), &Comparison::failed, this, [this](const QString& why) { summary_->setText(why.toHtmlEscaped()); });
   connect(&Look::instance(), &Look::changed, this, &CompareRoom::restyle);
   restyle();
   showFound();
@@ -100,6 +101,7 @@ QWidget* CompareRoom::makeSide(std::size_t at, const QString& name) {
   views.head = new QLabel(name, box);
   views.head->setMargin(8);
   views.sentence = new QLabel(box);
+  views.sentence->setTextFormat(Qt::RichText);
   views.sentence->setMargin(8);
   views.sentence->setWordWrap(true);
   views.sentence->setAlignment(Qt::AlignLeft | Qt::AlignTop);
@@ -207,7 +209,7 @@ QString CompareRoom::verdict() const {
       std::find_if(metrics.begin(), metrics.end(), [](const auto& one) { return one.isBetter.has_value(); });
   if (felt == metrics.end()) return {};
   return tr(" <b>%1: %2 on the left, %3 on the right, which is %4.</b>")
-      .arg(qt(felt->name).replace(QLatin1Char('_'), QLatin1Char(' ')), qt(felt->a), qt(felt->b),
+      .arg(qt(felt->name).replace(QLatin1Char('_'), QLatin1Char(' ')).toHtmlEscaped(), qt(felt->a).toHtmlEscaped(), qt(felt->b).toHtmlEscaped(),
            *felt->isBetter ? tr("better") : tr("worse"));
 }
 

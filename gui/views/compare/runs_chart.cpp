@@ -18,10 +18,7 @@ namespace orrery::gui {
 namespace {
 
 constexpr double kDot = 3.2, kClickReach = 9;  // a dot's radius, and how far beside it a click counts
-
-QString meanText(MetricUnit unit, const experiment::LevelFigures& figures) {
-  return qt(experiment::mean_text(unit, figures.mean.value));
-}
+constexpr double kLeastRow = 30, kColumn = 70;
 
 // Runs of one figure lie above one another: each seed has a height of its own, by the golden section.
 double heightOf(std::uint64_t seed) {
@@ -35,7 +32,8 @@ RunsChart::RunsChart(QWidget* parent) : QWidget(parent) {
   setAccessibleName(tr("Results of all runs"));
   setMinimumSize(420, 160);
   setMouseTracking(true);
-  connect(&Look::instance(), &Look::changed, this, qOverload<>(&QWidget::update));
+  setFocusPolicy(Qt::StrongFocus);
+  connect(&Look::instance(), &Look::changed, this, &RunsChart::measureTexts);
 }
 
 void RunsChart::show(MetricUnit unit, std::vector<Level> levels) {
@@ -43,35 +41,49 @@ void RunsChart::show(MetricUnit unit, std::vector<Level> levels) {
   levels_ = std::move(levels);
   low_ = std::numeric_limits<double>::infinity();
   high_ = -low_;
+  hasNever_ = hasMissing_ = false;
+  pointed_.reset();
   for (const Level& level : levels_)
-    for (const experiment::SeedFigure& run : level.runs)
+    for (const experiment::SeedFigure& run : level.runs) {
       if (std::isfinite(run.figure)) low_ = std::min(low_, run.figure), high_ = std::max(high_, run.figure);
+      hasNever_ |= std::isinf(run.figure);
+      hasMissing_ |= std::isnan(run.figure);
+    }
   if (!(low_ <= high_)) low_ = 0, high_ = 1;
   if (low_ > 0 && low_ < 0.4 * high_) low_ = 0;
-  if (low_ == high_) high_ += std::max(std::fabs(high_) * 0.1, 1e-9);
+  if (high_ - low_ <= 1e-9 * std::fabs(high_)) high_ += high_ == 0 ? 1 : std::fabs(high_) * 0.1;
+  measureTexts();
+}
+
+void RunsChart::measureTexts() {
+  const double s = Look::instance().scale();
+  const QFontMetricsF words(Look::instance().words(12));
+  namesWidth_ = 60 * s, textsWidth_ = 90 * s;
+  for (const Level& level : levels_) {
+    namesWidth_ = std::max(namesWidth_, words.horizontalAdvance(level.name));
+    textsWidth_ = std::max(textsWidth_, words.horizontalAdvance(level.text));
+  }
+  setMinimumHeight(qRound(std::max(160.0, 34 + kLeastRow * static_cast<double>(levels_.size())) * s));
   update();
 }
 
+double RunsChart::columnsWidth() const { return (int{hasNever_} + int{hasMissing_}) * kColumn * Look::instance().scale(); }
+
 QRectF RunsChart::plot() const {
   const double s = Look::instance().scale();
-  const QFontMetricsF words(Look::instance().words(12));
-  double names = 60 * s, means = 70 * s;
-  for (const Level& level : levels_) {
-    names = std::max(names, words.horizontalAdvance(level.name));
-    means = std::max(means, words.horizontalAdvance(meanText(unit_, level.figures)));
-  }
-  return QRectF(rect()).adjusted(std::min(names, 0.3 * width()) + 24 * s, 8 * s, -means - 28 * s, -26 * s);
+  return QRectF(rect()).adjusted(std::min(namesWidth_, 0.3 * width()) + 24 * s, 8 * s,
+                                 -textsWidth_ - columnsWidth() - 44 * s, -26 * s);
 }
 
 double RunsChart::rowHeight() const {
   return plot().height() / static_cast<double>(std::max<std::size_t>(1, levels_.size()));
 }
 
-// What never came lies at the right edge, behind all figures.
 double RunsChart::xOf(double figure) const {
   const QRectF area = plot();
-  const double share = std::isfinite(figure) ? (figure - low_) / (high_ - low_) : 1.03;
-  return area.left() + share * area.width();
+  if (std::isfinite(figure)) return area.left() + (figure - low_) / (high_ - low_) * area.width();
+  const double column = kColumn * Look::instance().scale();
+  return area.right() + (std::isinf(figure) ? column : columnsWidth()) - 0.1 * column;
 }
 
 QPointF RunsChart::placeOf(std::size_t level, const experiment::SeedFigure& run) const {
@@ -99,9 +111,8 @@ void RunsChart::paintLevel(QPainter& painter, std::size_t number) const {
   const double margin = 8 * s;
   painter.drawText(QRectF(margin, top, area.left() - 2 * margin, row), Qt::AlignVCenter | Qt::AlignRight,
                    painter.fontMetrics().elidedText(level.name, Qt::ElideMiddle, int(area.left() - 2 * margin)));
-  if (level.runs.empty()) return;
-  painter.drawText(QRectF(area.right() + 20 * s, top, width() - area.right(), row), Qt::AlignVCenter | Qt::AlignLeft,
-                   meanText(unit_, level.figures));
+  painter.drawText(QRectF(area.right() + columnsWidth() + 32 * s, top, textsWidth_ + margin, row),
+                   Qt::AlignVCenter | Qt::AlignLeft, level.text);
 
   const QColor colour = look.ofOwner(static_cast<std::int64_t>(number));
   QColor pale = colour;
@@ -109,14 +120,16 @@ void RunsChart::paintLevel(QPainter& painter, std::size_t number) const {
   painter.setPen(Qt::NoPen);
   painter.setBrush(pale);
   for (const experiment::SeedFigure& run : level.runs) painter.drawEllipse(placeOf(number, run), kDot * s, kDot * s);
+  if (!level.figures || level.figures->runs == 0) return;
+  const experiment::LevelFigures& figures = *level.figures;
   // Not by colour alone: what is far from all others has a ring.
   painter.setBrush(Qt::NoBrush);
   painter.setPen(QPen(look.ink(), 1.4 * s));
-  for (const experiment::Outlier& far : level.figures.outliers)
+  for (const experiment::Outlier& far : figures.outliers)
     painter.drawEllipse(placeOf(number, {far.seed, far.figure}), 2 * kDot * s, 2 * kDot * s);
-  if (!std::isfinite(level.figures.mean.value)) return;
-  const double y = top + 0.82 * row, x = xOf(level.figures.mean.value);
-  if (const auto& interval = level.figures.mean.interval) {
+  if (!std::isfinite(figures.mean.value)) return;
+  const double y = top + 0.82 * row, x = xOf(figures.mean.value);
+  if (const auto& interval = figures.mean.interval) {
     painter.setPen(QPen(colour, 4 * s, Qt::SolidLine, Qt::FlatCap));
     painter.drawLine(QPointF(std::max(xOf(interval->low), area.left()), y),
                      QPointF(std::min(xOf(interval->high), area.right()), y));
@@ -125,52 +138,96 @@ void RunsChart::paintLevel(QPainter& painter, std::size_t number) const {
   painter.drawLine(QPointF(x, y - 6 * s), QPointF(x, y + 6 * s));
 }
 
-void RunsChart::paintEvent(QPaintEvent*) {
+// At the bottom of what is visible, so that it stays while many levels scroll.
+void RunsChart::paintAxis(QPainter& painter) const {
+  const Look& look = Look::instance();
+  const double s = look.scale();
+  const QRect visible = visibleRegion().boundingRect();
+  const double top = (visible.isEmpty() ? height() : visible.bottom() + 1) - 24 * s;
+  painter.fillRect(QRectF(0, top, width(), 24 * s), look.panel());
+  painter.setPen(look.quietInk());
+  const auto label = [&](double figure, const QString& text) {
+    painter.drawText(QRectF(xOf(figure) - 70 * s, top + 2 * s, 140 * s, 20 * s), Qt::AlignHCenter | Qt::AlignTop, text);
+  };
+  for (const double tick : ticks()) label(tick, qt(experiment::mean_text(unit_, tick)));
+  if (hasNever_) label(std::numeric_limits<double>::infinity(), qt(kNever));
+  if (hasMissing_) label(std::numeric_limits<double>::quiet_NaN(), tr("no value"));
+}
+
+void RunsChart::paintEvent(QPaintEvent* event) {
   const Look& look = Look::instance();
   const double s = look.scale();
   QPainter painter(this);
   painter.setRenderHint(QPainter::Antialiasing);
-  painter.fillRect(rect(), look.panel());
+  painter.fillRect(event->rect(), look.panel());
   painter.setFont(look.words(12));
   if (levels_.empty()) return;
   const QRectF area = plot();
-  for (const double tick : ticks()) {
-    const double x = xOf(tick);
-    painter.setPen(look.hairline());
-    painter.drawLine(QPointF(x, area.top()), QPointF(x, area.bottom()));
-    painter.setPen(look.quietInk());
-    painter.drawText(QRectF(x - 50 * s, area.bottom() + 4 * s, 100 * s, 20 * s), Qt::AlignHCenter | Qt::AlignTop,
-                     qt(experiment::mean_text(unit_, tick)));
+  painter.setPen(look.hairline());
+  for (const double tick : ticks())
+    painter.drawLine(QPointF(xOf(tick), event->rect().top()), QPointF(xOf(tick), event->rect().bottom()));
+  for (std::size_t level = 0; level < levels_.size(); ++level)
+    if (const double top = area.top() + rowHeight() * static_cast<double>(level);
+        top <= event->rect().bottom() && top + rowHeight() >= event->rect().top())
+      paintLevel(painter, level);
+  if (pointed_) {
+    painter.setPen(QPen(look.ink(), 2 * s));
+    painter.setBrush(look.ofOwner(static_cast<std::int64_t>(pointed_->level)));
+    painter.drawEllipse(placeOf(pointed_->level, pointed_->run), 1.6 * kDot * s, 1.6 * kDot * s);
   }
-  for (std::size_t level = 0; level < levels_.size(); ++level) paintLevel(painter, level);
-  if (!pointed_) return;
-  painter.setPen(QPen(look.ink(), 2 * s));
-  painter.setBrush(look.ofOwner(static_cast<std::int64_t>(pointed_->level)));
-  painter.drawEllipse(placeOf(pointed_->level, pointed_->run), 1.6 * kDot * s, 1.6 * kDot * s);
+  paintAxis(painter);
 }
 
 std::optional<RunsChart::Dot> RunsChart::dotAt(QPointF place) const {
+  const double row = std::floor((place.y() - plot().top()) / rowHeight());
+  if (row < 0 || row >= static_cast<double>(levels_.size())) return std::nullopt;
+  const auto level = static_cast<std::size_t>(row);
   std::optional<Dot> nearest;
   double least = kClickReach * Look::instance().scale();
-  for (std::size_t level = 0; level < levels_.size(); ++level)
-    for (const experiment::SeedFigure& run : levels_[level].runs) {
-      const QPointF way = placeOf(level, run) - place;
-      const double distance = std::hypot(way.x(), way.y());
-      if (distance >= least) continue;
-      least = distance;
-      nearest = Dot{level, run};
-    }
+  for (const experiment::SeedFigure& run : levels_[level].runs) {
+    const QPointF way = placeOf(level, run) - place;
+    const double distance = std::hypot(way.x(), way.y());
+    if (distance >= least) continue;
+    least = distance;
+    nearest = Dot{level, run};
+  }
   return nearest;
+}
+
+QString RunsChart::dotText(const Dot& dot) const {
+  const double figure = dot.run.figure;
+  return tr("%1, seed %2: %3")
+      .arg(levels_[dot.level].name, QString::number(dot.run.seed),
+           std::isnan(figure) ? tr("no value") : std::isinf(figure) ? qt(kNever) : qt(figure_text(unit_, figure)));
+}
+
+// Up and Down change the level; Left and Right go through its runs in the order of their figures.
+void RunsChart::keyPressEvent(QKeyEvent* event) {
+  const int key = event->key();
+  if (pointed_ && (key == Qt::Key_Return || key == Qt::Key_Enter))
+    return emit chosen(pointed_->level, pointed_->run.seed, event->modifiers().testFlag(Qt::ShiftModifier));
+  const int down = (key == Qt::Key_Down) - (key == Qt::Key_Up), right = (key == Qt::Key_Right) - (key == Qt::Key_Left);
+  if (down == 0 && right == 0) return QWidget::keyPressEvent(event);
+  std::size_t level = pointed_ ? pointed_->level + static_cast<std::size_t>(down) : 0;
+  while (level < levels_.size() && levels_[level].runs.empty()) level += static_cast<std::size_t>(down < 0 ? -1 : 1);
+  if (level >= levels_.size()) return;
+  std::vector<experiment::SeedFigure> runs = levels_[level].runs;
+  std::stable_sort(runs.begin(), runs.end(), [this](const auto& a, const auto& b) { return xOf(a.figure) < xOf(b.figure); });
+  const auto same = std::find_if(runs.begin(), runs.end(), [&](const auto& run) { return pointed_ && run.seed == pointed_->run.seed; });
+  const std::ptrdiff_t place = same == runs.end() ? 0 : same - runs.begin() + right;
+  const Dot dot{level, runs[static_cast<std::size_t>(std::clamp<std::ptrdiff_t>(place, 0, std::ssize(runs) - 1))]};
+  pointed_ = dot;
+  const QPoint at = placeOf(level, dot.run).toPoint();
+  emit reached(at);
+  QToolTip::showText(mapToGlobal(at), dotText(dot), this);
+  update();
 }
 
 bool RunsChart::event(QEvent* event) {
   if (event->type() != QEvent::ToolTip) return QWidget::event(event);
   const auto* help = static_cast<QHelpEvent*>(event);
   if (const auto dot = dotAt(help->pos()))
-    QToolTip::showText(help->globalPos(),
-                       tr("Seed %1: %2\nClick to compare with the median run")
-                           .arg(dot->run.seed)
-                           .arg(std::isfinite(dot->run.figure) ? qt(figure_text(unit_, dot->run.figure)) : qt(kNever)));
+    QToolTip::showText(help->globalPos(), dotText(*dot), this);
   else
     QToolTip::hideText();
   return true;
@@ -185,16 +242,14 @@ void RunsChart::mouseMoveEvent(QMouseEvent* event) {
 }
 
 void RunsChart::mousePressEvent(QMouseEvent* event) {
-  if (const auto dot = dotAt(event->position())) emit chosen(dot->level, dot->run.seed);
+  if (event->button() != Qt::LeftButton) return;
+  if (const auto dot = dotAt(event->position())) emit chosen(dot->level, dot->run.seed, event->modifiers().testFlag(Qt::ShiftModifier));
 }
 
 QString RunsChart::textEquivalent() const {
   QStringList rows;
   for (const Level& level : levels_)
-    rows << (level.runs.empty() ? tr("%1: no results yet").arg(level.name)
-                                : tr("%1: mean %2 over %3 runs")
-                                      .arg(level.name, meanText(unit_, level.figures))
-                                      .arg(level.runs.size()));
+    rows << tr("%1: %2 runs, %3").arg(level.name, QString::number(level.runs.size()), level.text);
   return rows.join(QStringLiteral("; "));
 }
 

@@ -258,7 +258,7 @@ TimeView::Hit ChartsView::hitAt(const QPointF& at) {
     const QString help = metric == nullptr
                              ? QString()
                              : QString::fromUtf8(metric->help.data(), static_cast<qsizetype>(metric->help.size()));
-    return {{}, {}, "<p>" + nameOf(series) + ": " + help.toHtmlEscaped() + "</p>"};
+    return {{}, {}, nameOf(series) + ":\n" + help};
   }
   const std::size_t bucket = table_->bucketAt(axis().timeAt(at.x()));
   const QString figure = figureOf(series, series.values[bucket]), until = timeText(table_->startOf(bucket + 1));

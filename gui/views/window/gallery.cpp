@@ -186,6 +186,7 @@ QWidget* Gallery::makeCards() {
   texts->setSpacing(28);
   for (QLabel** label : {&told_, &weighed_}) {
     *label = new QLabel(box);
+    (*label)->setTextFormat(Qt::RichText);
     (*label)->setWordWrap(true);
     (*label)->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     (*label)->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -239,7 +240,7 @@ void Gallery::showShelf() {
 void Gallery::explain(const GalleryShelf& shelf) {
   title_->setText(shelf.title);
   weighed_->setVisible(shelf.explanation != nullptr);
-  if (shelf.explanation == nullptr) return told_->setText(shelf.about);
+  if (shelf.explanation == nullptr) return told_->setText(shelf.about.toHtmlEscaped());
   const Explanation& told = *shelf.explanation;
   told_->setText(QStringLiteral("<p style='margin:0'>%1</p><p style='margin:6px 0 0 0'>%2</p>")
                      .arg(qt(told.everyday).toHtmlEscaped(), qt(told.does).toHtmlEscaped()));

@@ -166,6 +166,7 @@ std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, co
   row->setContentsMargins(12, 0, 12, 12);
   row->setSpacing(28);
   auto* label = new QLabel(keyTable(sections), page);
+  label->setTextFormat(Qt::RichText);
   label->setFont(Look::instance().words());
   label->setWordWrap(true);
   label->setAlignment(Qt::AlignTop);

@@ -13,6 +13,7 @@
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
+#include "models/file_kind.h"
 #include "models/text_scale.h"
 #include "presenters/branches.h"
 #include "run_file/run_file.h"
@@ -21,6 +22,7 @@
 #include "views/common/actions.h"
 #include "views/common/failure_note.h"
 #include "views/common/look.h"
+#include "views/compare/batch_room.h"
 #include "views/compare/compare_room.h"
 #include "views/editor/scenario_editor.h"
 #include "views/panels/story_panel.h"
@@ -103,11 +105,23 @@ void MainWindow::makeMenus() {
         // Unsaved edits may have been kept.
         if (room_ == nullptr) gallery_->focusSearch();
       });
-  add(file, tr("Open a file…"), tr("Open a run file or a scenario file"), {QKeySequence::Open}, [this] {
-    const QString path = QFileDialog::getOpenFileName(this, tr("Open"), {}, tr("Runs and scenarios (*.orrery *.yaml)"));
-    if (path.endsWith(QLatin1String(".orrery"))) return openRunFile(path);
-    if (!path.isEmpty()) runScenario({path, 1, {}, {}});
-  });
+  add(file, tr("Open a file…"), tr("Open a scenario, a run file, an experiment file or the results of a batch"),
+      {QKeySequence::Open}, [this] {
+        open(QFileDialog::getOpenFileName(
+            this, tr("Open"), {},
+            tr("Scenarios, runs, experiments and results (*.yaml *.yml *.json *.orrery *.sqlite);;All files (*)")));
+      });
+  add(file, tr("Open a results folder…"), tr("Open the folder that a batch has written"),
+      {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O)},
+      [this] { open(QFileDialog::getExistingDirectory(this, tr("Open a results folder"))); });
+  ofBatch_ << add(file, tr("Batch results"), tr("Show the results of the latest batch"),
+                  {QKeySequence(Qt::CTRL | Qt::Key_R)}, [this] { showBatch(); });
+  ofBatch_ << add(file, tr("Save the batch…"), tr("Save the results of the batch and their report in a folder"),
+                  {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_B)}, [this] {
+                    showBatch();
+                    batchRoom_->save();
+                  });
+  for (QAction* action : ofBatch_) action->setEnabled(false);
   cancel_ = add(file, tr("Cancel the run"), tr("Stop the simulation in progress"),
                 {QKeySequence(Qt::CTRL | Qt::Key_Period)}, [this] { cancelRuns(); });
   // While the menu is closed the key does what it can.
@@ -149,8 +163,8 @@ void MainWindow::makeMenus() {
   addScale(tr("Smaller text"), tr("Decrease the text size"), {QKeySequence(Qt::CTRL | Qt::Key_Minus)}, smallerText);
   addScale(tr("Default text size"), tr("Reset the text size"), {QKeySequence(Qt::CTRL | Qt::Key_0)},
            [](double) { return 1.0; });
-  makeAction(*this, tr("Exit mode"), tr("Exit presentation mode, or close the comparison"),
-             {QKeySequence(Qt::Key_Escape)}, [this] { isPresenting_ ? setPresenting(false) : leaveComparison(); });
+  makeAction(*this, tr("Exit mode"), tr("Exit presentation mode, close the comparison, or switch between a batch and its run"),
+             {QKeySequence(Qt::Key_Escape)}, [this] { escape(); });
   QMenu& help = *menuBar()->addMenu(tr("&Help"));
   add(help, tr("Shortcuts, symbols and glossary"),
       tr("Show the keyboard shortcuts, the stage's symbols and the glossary"),
@@ -239,6 +253,14 @@ void MainWindow::showGallery() {
   setWindowTitle(tr("Orrery"));
 }
 
+void MainWindow::open(const QString& subject) {
+  if (subject.isEmpty()) return;
+  const FileKind kind = kindOf(subject.toStdString());
+  if (kind == FileKind::runFile) return openRunFile(subject);
+  if (kind == FileKind::scenario) return runScenario({subject, 1, {}, {}});
+  openBatch(subject, kind == FileKind::experiment);
+}
+
 void MainWindow::openRunFile(const QString& path) {
   if (!desk_->mayLeave()) return;
   if (draftPage_ != nullptr) showGallery();
@@ -281,7 +303,9 @@ void MainWindow::runScenario(const RunOrder& order) {
 void MainWindow::showFailure(const QString& why, std::optional<RunOrder> of) {
   failed_ = std::move(of);
   failure_ = why;
-  if (room_ != nullptr) {
+  if (showsBatch()) {
+    showBanner(why);
+  } else if (room_ != nullptr) {
     room_->showFailure(why);
   } else {
     showBanner(why);
@@ -319,6 +343,7 @@ void MainWindow::carryOut(const WindowCommand& command) {
         this, &MainWindow::roomOpened, this, [this, at = *command.seek] { tellIfBeyond(at); },
         Qt::SingleShotConnection);
   if (command.subject.isEmpty()) return showGallery();
+  if (command.isBatch) return open(command.subject);
   if (command.isRunFile) {
     openRunFile(command.subject);
     if (!command.compare.isEmpty() && room_ != nullptr) compareWith(command.compare);
@@ -345,7 +370,7 @@ void MainWindow::showKeys() {
   if (here != nullptr && here == gallery_)
     sections << KeySection{tr("Gallery"), Gallery::keys()};
   else if (here != nullptr)
-    sections << KeySection{tr("This run"), keysOf(*here)};
+    sections << KeySection{showsBatch() ? tr("Batch results") : tr("This run"), keysOf(*here)};
   sections << KeySection{tr("Global"), keysOf(*this, here == gallery_ ? SingleLetters::typed : SingleLetters::told)};
   if (here != nullptr && here != gallery_)
     for (const KeySection& one : keysWithin(*here))
@@ -357,7 +382,7 @@ void MainWindow::showKeys() {
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
-  if (!desk_->mayLeave()) return event->ignore();
+  if (!mayDiscardBatch() || !desk_->mayLeave()) return event->ignore();
   if (!isPresenting_) QSettings().setValue(QStringLiteral("window/geometry"), saveGeometry());
   leaveRoom();
   coming_.reset();
@@ -370,9 +395,7 @@ void MainWindow::dragEnterEvent(QDragEnterEvent* event) {
 
 void MainWindow::dropEvent(QDropEvent* event) {
   const QList<QUrl> urls = event->mimeData()->urls();
-  if (urls.isEmpty()) return;
-  const QString path = urls.first().toLocalFile();
-  path.endsWith(QLatin1String(".orrery")) ? openRunFile(path) : runScenario({path, 1, {}, {}});
+  if (!urls.isEmpty()) open(urls.first().toLocalFile());
 }
 
 }  // namespace orrery::gui

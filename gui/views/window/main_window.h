@@ -18,13 +18,13 @@ class QStackedWidget;
 
 namespace orrery::gui {
 
+class BatchRoom;
 class Branches;
 class CompareRoom;
 class EditorDesk;
 class FailureNote;
 class Gallery;
 class RunRoom;
-class VaryDialog;
 
 class MainWindow final : public QMainWindow {
   Q_OBJECT
@@ -34,6 +34,8 @@ class MainWindow final : public QMainWindow {
   ~MainWindow() override;
 
   void showGallery();
+  // A scenario, a run file, an experiment file, or the results of a batch.
+  void open(const QString& subject);
   void openRunFile(const QString& path);
   // Runs it in a child; what is shown stays until there is something to see of the new run.
   void runScenario(const RunOrder& order);
@@ -50,6 +52,9 @@ class MainWindow final : public QMainWindow {
   const QString& failure() const { return failure_; }
   // nullptr where no two runs are compared.
   CompareRoom* compareRoom() { return compareRoom_; }
+  // nullptr until a batch is opened. It stays, behind other pages, until another batch replaces it.
+  BatchRoom* batchRoom() { return batchRoom_; }
+  bool showsBatch() const;
   EditorDesk& desk() { return *desk_; }
 
  signals:
@@ -82,9 +87,18 @@ class MainWindow final : public QMainWindow {
   void tellIfBeyond(Instant asked);
   void branchOff(const RunOrder& order, const QString& name, std::optional<Instant> at);
   void compare(int a, int b);
-  // A setting over many seeds, beside the window.
+  // Brings the room back from behind a comparison or the batch.
+  void showRoom();
+  // A setting over many seeds.
   void vary(const RunOrder& order, const std::vector<Knob>& knobs);
-  // Runs both as branches of the run shown, and compares them once they have ended.
+  void openBatch(const QString& subject, bool isExperiment);
+  void takeBatch(std::unique_ptr<BatchRoom> room);
+  bool mayDiscardBatch();
+  void showBatch();
+  void leaveBatch();
+  void escape();
+  void watchRun(const RunOrder& order);
+  // Runs both, and compares them once they have ended.
   void runPair(const RunOrder& a, const RunOrder& b);
   int branchFor(const RunOrder& order);
   void compareWith(const QString& path);
@@ -121,7 +135,10 @@ class MainWindow final : public QMainWindow {
   QAction* cancel_ = nullptr;
   EditorDesk* desk_ = nullptr;
   CompareRoom* compareRoom_ = nullptr;
-  QPointer<VaryDialog> variation_;      // stands aside while two of its runs are compared
+  bool isPairOfBatch_ = false;  // of compareRoom_
+  BatchRoom* batchRoom_ = nullptr;
+  QList<QAction*> ofBatch_;
+  QPointer<Branches> batchTree_;  // takes the runs that are chosen in batchRoom_
   std::unique_ptr<Branches> branches_;  // of the room
   std::unique_ptr<Branches> coming_;    // whose trunk cannot be opened yet
   std::optional<Instant> seekTo_;       // in the run that is to come

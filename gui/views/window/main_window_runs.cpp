@@ -1,7 +1,4 @@
 // The runs that the window has: how a branch begins, is entered, compared with another and saved.
-#include <algorithm>
-#include <array>
-
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QMenu>
@@ -16,7 +13,6 @@
 #include "scenario/loader.h"
 #include "views/common/look.h"
 #include "views/compare/compare_room.h"
-#include "views/compare/vary_dialog.h"
 #include "views/editor/scenario_editor.h"
 #include "views/stage/stage.h"
 #include "views/window/editor_desk.h"
@@ -55,6 +51,9 @@ void MainWindow::enter(Branches& branches, int branch) {
   starting_->setVisible(branches.isAnyStarting());
   auto room = RunRoom::open(branches, branch);
   if (!room) return showFailure(room.error());
+  // The runs of a batch can be of another scenario than the one that is being edited.
+  if (&branches == batchTree_ && !desk_->mayRun((*room)->order())) return;
+  const bool isFromBatch = showsBatch();
   banner_->hide();
   failure_.clear();
   const std::optional<RunRoom::Sight> sight = room_ != nullptr ? std::optional(room_->sight()) : std::nullopt;
@@ -71,13 +70,15 @@ void MainWindow::enter(Branches& branches, int branch) {
   fillRoomMenus();
   if (sight) room_->restore(*sight);
   // What was recorded before, and what goes on from a moment that was seen, lies open.
-  if ((isFirst || (!seekTo_ && variation_ == nullptr)) && room_->child() != nullptr) room_->session().setCovered(true);
+  if ((isFirst || !seekTo_) && &branches != batchTree_ && room_->child() != nullptr) room_->session().setCovered(true);
   room_->setPresenting(isPresenting_);
   tellRoom();
   seekWhenThere();
   setWindowTitle(tr("%1[*] · Orrery").arg(room_->title()));
   room_->stage().setFocus();
   desk_->attach(*room_);
+  if (isFromBatch && &branches == batchTree_)
+    room_->showDone(tr("%1. Escape returns to the batch results.").arg(branches.name(branch)));
   emit roomOpened();
 }
 
@@ -205,55 +206,8 @@ void MainWindow::compare(int a, int b) {
   play_->menuAction()->setEnabled(true);
   compareRoom_->comparison().sides()[0].session->seek(time);
   compareRoom_->stage(0).setFocus();
-  if (variation_ != nullptr) variation_->hide();
+  isPairOfBatch_ = false;
   emit compareOpened();
-}
-
-void MainWindow::vary(const RunOrder& order, const std::vector<Knob>& knobs) {
-  auto* dialog = new VaryDialog(program_, order, knobs, this);
-  dialog->setAttribute(Qt::WA_DeleteOnClose);
-  variation_ = dialog;
-  // Its runs are branches of this tree.
-  connect(branches_.get(), &QObject::destroyed, dialog, &QDialog::close);
-  connect(dialog, &VaryDialog::pairWanted, this, &MainWindow::runPair);
-  dialog->show();
-}
-
-// The branch that was run like this already, or a new one.
-int MainWindow::branchFor(const RunOrder& order) {
-  for (int branch = 0; branch < branches_->count(); ++branch)
-    if (branches_->order(branch) == order && branches_->progress(branch) != Branches::Progress::failed) return branch;
-  starting_->show();
-  const QString change = Branches::changeText(room_->order(), order, room_->textAsRun());
-  return branches_->branchOff(room_->branch(), order, room_->withLabels(change), std::nullopt);
-}
-
-void MainWindow::runPair(const RunOrder& a, const RunOrder& b) {
-  if (room_ == nullptr) return;
-  leaveComparison();
-  if (a == b) {
-    const int only = branchFor(a);
-    if (!branches_->path(only).isEmpty()) enter(*branches_, only);
-    return;
-  }
-  const std::array<int, 2> pair{branchFor(a), branchFor(b)};
-  const auto areAll = [this, pair](Branches::Progress progress) {
-    return std::all_of(pair.begin(), pair.end(), [&](int branch) { return branches_->progress(branch) == progress; });
-  };
-  const auto show = [this, pair] {
-    compare(pair[0], pair[1]);
-    if (compareRoom_ != nullptr) compareRoom_->goToParting();
-  };
-  if (areAll(Branches::Progress::ended)) return show();
-  auto* waiting = new QObject(branches_.get());
-  // Later: a branch that has just begun is entered first.
-  const auto look = [waiting, show, areAll, isOver = false]() mutable {
-    if (isOver || !areAll(Branches::Progress::ended)) return;
-    isOver = true;
-    waiting->deleteLater();
-    show();
-  };
-  connect(branches_.get(), &Branches::dataChanged, waiting, look, Qt::QueuedConnection);
 }
 
 // A run that did not come of the one shown stands beside it as a trunk of its own.
@@ -270,12 +224,16 @@ void MainWindow::leaveComparison() {
   delete compareRoom_;
   compareRoom_ = nullptr;
   if (room_ == nullptr) return;
+  showRoom();
+  room_->session().seek(time);
+}
+
+void MainWindow::showRoom() {
   resetRoomMenus();
   fillRoomMenus();
   rooms_->setCurrentWidget(room_);
-  room_->session().seek(time);
   room_->stage().setFocus();
-  if (variation_ != nullptr) variation_->show();
+  setWindowTitle(tr("%1[*] · Orrery").arg(room_->title()));
 }
 
 void MainWindow::saveBranch(int branch) {

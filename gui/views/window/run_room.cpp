@@ -13,6 +13,7 @@
 
 #include "models/branch_scenario.h"
 #include "models/run_scenario.h"
+#include "models/qt_text.h"
 #include "presenters/branches.h"
 #include "presenters/shared_axis.h"
 #include "run_file/sqlite.h"
@@ -247,6 +248,7 @@ QWidget* RunRoom::makeStageBox() {
   column->setContentsMargins(0, 0, 0, 0);
   column->setSpacing(0);
   sentence_ = new QLabel(box);
+  sentence_->setTextFormat(Qt::RichText);
   sentence_->setWordWrap(true);
   sentence_->setMargin(5);
   sentence_->installEventFilter(this);
@@ -296,7 +298,8 @@ void RunRoom::breakIt(const Break& what, Instant at) {
 
 RunOrder RunRoom::order() const {
   RunOrder order = story_->order();
-  order.draft = branches_.order(branch_).draft;
+  // A stored run branches from its stored text: the scenario file may have changed or be gone.
+  order.draft = branches_.order(branch_).results.isEmpty() ? branches_.order(branch_).draft : scenarioText();
   return order;
 }
 
@@ -389,7 +392,7 @@ void RunRoom::setNext(const RunOrder& order, const QString& title) {
   nextOrder_ = order;
   // Beside it stands what came of the run.
   constexpr int kRoomForBoth = 1500;
-  next_->setText(width() >= kRoomForBoth * Look::instance().scale() ? tr("Next: %1").arg(title)
+  next_->setText(width() >= kRoomForBoth * Look::instance().scale() ? tr("Next: %1").arg(withoutMnemonic(title))
                  : order.variant.isEmpty()                          ? tr("Next scenario")
                                                                     : tr("Next variant"));
   next_->setToolTip(title + QLatin1Char('\n') + actions_->next->toolTip());

@@ -1,0 +1,43 @@
+#include "models/batch_results.h"
+
+#include <fmt/format.h>
+
+#include "experiment/stored_results.h"
+
+namespace orrery::gui {
+
+namespace {
+
+// Both are in the same order of seeds.
+std::vector<experiment::SeedFigure> withMissing(const std::vector<experiment::KeptRun>& runs,
+                                                const std::vector<experiment::SeedFigure>& figures) {
+  std::vector<experiment::SeedFigure> all;
+  all.reserve(runs.size());
+  auto figure = figures.begin();
+  for (const experiment::KeptRun& run : runs) {
+    const bool hasFigure = figure != figures.end() && figure->seed == run.seed;
+    all.push_back(hasFigure ? *figure++ : experiment::SeedFigure{run.seed, kNoValue});
+  }
+  return all;
+}
+
+}  // namespace
+
+tl::expected<BatchResults, std::string> readResults(const std::filesystem::path& path) try {
+  auto stored = experiment::open_results(path);
+  if (!stored) return tl::unexpected(stored.error());
+  BatchResults results{std::move(stored->experiment), {}, {}};
+  const experiment::Experiment& experiment = results.experiment;
+  results.summary = experiment::summarise(experiment, stored->store);
+  results.runs.resize(experiment.scalar_measures());
+  for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
+    const std::vector<experiment::KeptRun> runs = stored->store.runs(level, experiment.seeds);
+    for (std::size_t measure = 0; measure < results.runs.size(); ++measure)
+      results.runs[measure].push_back(withMissing(runs, stored->store.figures(level, measure, experiment.seeds)));
+  }
+  return results;
+} catch (const SqliteError& error) {
+  return tl::unexpected(fmt::format("{}: {}", path.string(), error.what()));
+}
+
+}  // namespace orrery::gui

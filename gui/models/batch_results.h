@@ -1,0 +1,28 @@
+// What the window shows of a batch.
+#pragma once
+
+#include <filesystem>
+#include <limits>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <tl/expected.hpp>
+
+#include "experiment/summary.h"
+
+namespace orrery::gui {
+
+// In place of the figure of a run that measured nothing or was aborted.
+inline constexpr double kNoValue = std::numeric_limits<double>::quiet_NaN();
+
+struct BatchResults {
+  experiment::Experiment experiment;
+  std::vector<std::vector<std::vector<experiment::SeedFigure>>> runs;  // by measure, then by level
+  std::optional<experiment::Summary> summary;                          // none while the batch runs
+};
+
+// From a results folder or its database, which stays unchanged. The error is one line.
+tl::expected<BatchResults, std::string> readResults(const std::filesystem::path& path);
+
+}  // namespace orrery::gui

@@ -1,0 +1,317 @@
+#include "views/compare/batch_room.h"
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+
+#include <QComboBox>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QLabel>
+#include <QLineEdit>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QSpinBox>
+#include <QVBoxLayout>
+
+#include "models/qt_text.h"
+#include "views/common/actions.h"
+#include "views/common/elided_label.h"
+#include "views/common/failure_note.h"
+#include "views/common/look.h"
+#include "views/compare/runs_chart.h"
+
+namespace orrery::gui {
+
+namespace {
+
+constexpr int kRedrawMs = 200;
+
+QString offered(const Knob& knob) {
+  QStringList values;
+  for (const std::string& value : knob.values) values << qt(value);
+  if (values.isEmpty()) values << qt(knob.low) << qt(knob.high);
+  return values.join(QStringLiteral(", "));
+}
+
+QLabel* makeSentence(const QString& name, QWidget* parent) {
+  auto* label = new QLabel(parent);
+  label->setWordWrap(true);
+  label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+  label->setAccessibleName(name);
+  // No text decides how wide the window is.
+  label->setMinimumWidth(1);
+  return label;
+}
+
+QString outcomesText(const experiment::Experiment& experiment, const experiment::Summary& summary) {
+  QStringList parts;
+  if (const std::uint64_t planned = experiment.levels.size() * experiment.seeds.count(); summary.runs < planned)
+    parts << QObject::tr("Incomplete: %1 of %2 runs have finished.").arg(summary.runs).arg(planned);
+  if (!summary.broken.empty())
+    parts << QObject::tr("%1 of %2 runs were aborted and have no measurements.").arg(summary.broken.size()).arg(summary.runs);
+  if (experiment.is_judged)
+    parts << QObject::tr("%1 of %2 runs met all expectations and invariants.")
+                 .arg(std::accumulate(summary.held.begin(), summary.held.end(), std::size_t{0}))
+                 .arg(summary.runs);
+  if (const auto published = experiment::compare(experiment, summary); !published.empty())
+    parts << QObject::tr("%1 of %2 published values are met.")
+                 .arg(std::count_if(published.begin(), published.end(), [](const auto& one) { return one.holds(); }))
+                 .arg(published.size());
+  return parts.join(QLatin1Char(' '));
+}
+
+QString rowText(const BatchResults& results, std::size_t measure, std::size_t level) {
+  const auto& runs = results.runs[measure][level];
+  const auto count = [&](bool (*is)(double)) {
+    return std::count_if(runs.begin(), runs.end(), [&](const auto& run) { return is(run.figure); });
+  };
+  const auto never = count([](double figure) { return std::isinf(figure); });
+  const auto missing = count([](double figure) { return std::isnan(figure); });
+  QStringList parts;
+  if (results.summary && never + missing < std::ssize(runs))
+    parts << QObject::tr("mean %1").arg(qt(experiment::mean_text(results.experiment.measures[measure].unit, results.summary->figures[measure][level].mean.value)));
+  if (never > 0) parts << QObject::tr("%1 never").arg(never);
+  if (missing > 0) parts << QObject::tr("%1 without a value").arg(missing);
+  return parts.join(QStringLiteral(", "));
+}
+
+}  // namespace
+
+BatchRoom::BatchRoom(QString program, QWidget* parent)
+    : QWidget(parent),
+      batch_(std::move(program)),
+      title_(new ElidedLabel(this)),
+      about_(new ElidedLabel(this)),
+      form_(new QWidget(this)),
+      go_(new QPushButton(tr("Run"), this)),
+      save_(new QPushButton(tr("Save…"), this)),
+      progress_(new QProgressBar(this)),
+      note_(new FailureNote(this)),
+      measure_(new QComboBox(this)),
+      answer_(makeSentence(tr("Summary of results"), this)),
+      outcomes_(makeSentence(tr("Outcomes of the runs"), this)),
+      chart_(new RunsChart(this)) {
+  setAccessibleName(tr("Batch results"));
+  questions_.folder = [this](const QString& suggested) {
+    return QFileDialog::getSaveFileName(this, tr("Save the batch in a new folder"), suggested);
+  };
+  questions_.unsaved = [this] {
+    return QMessageBox::warning(this, tr("Unsaved results"), tr("The results of \"%1\" are not saved.").arg(title()),
+                                QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, QMessageBox::Save);
+  };
+  go_->setObjectName(QStringLiteral("run"));
+  save_->setToolTip(tr("Save the results and their report in a folder"));
+  auto* back = new QPushButton(tr("Back"), this);
+  back->setToolTip(tr("Show the run or the gallery. The results stay open"));
+  measure_->setAccessibleName(tr("Measure"));
+  measure_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+  measure_->setMinimumContentsLength(40);
+  progress_->setFormat(tr("%v of %m runs"));
+  auto* hint = new ElidedLabel(this);
+  hint->setText(tr("Click a point to watch its run. Shift+click compares it with the median run."));
+  for (QLabel* quiet : {static_cast<QLabel*>(about_), static_cast<QLabel*>(hint), outcomes_})
+    quiet->setForegroundRole(QPalette::PlaceholderText);
+  auto* scroll = new QScrollArea(this);
+  scroll->setWidgetResizable(true);
+  scroll->setFrameShape(QFrame::NoFrame);
+  scroll->setFocusPolicy(Qt::NoFocus);
+  scroll->setWidget(chart_);
+  setFocusProxy(chart_);
+  form_->hide();
+
+  auto* head = new QHBoxLayout;
+  head->addWidget(title_, 1);
+  for (QPushButton* button : {go_, save_, back}) head->addWidget(button);
+  auto* choice = new QHBoxLayout;
+  choice->addWidget(measure_);
+  choice->addWidget(hint, 1);
+  auto* column = new QVBoxLayout(this);
+  column->setContentsMargins(16, 12, 16, 12);
+  column->addLayout(head);
+  for (QWidget* part : std::initializer_list<QWidget*>{about_, form_, progress_, note_, answer_, outcomes_})
+    column->addWidget(part);
+  column->addLayout(choice);
+  column->addWidget(scroll, 1);
+
+  makeAction(*this, tr("Dismiss message"), tr("Dismiss the error or status message"),
+             {QKeySequence(Qt::CTRL | Qt::Key_D)}, [this] { note_->hide(); });
+  redraw_.setSingleShot(true);
+  connect(go_, &QPushButton::clicked, this, &BatchRoom::startOrCancel);
+  connect(save_, &QPushButton::clicked, this, &BatchRoom::save);
+  connect(back, &QPushButton::clicked, this, &BatchRoom::left);
+  connect(measure_, &QComboBox::currentIndexChanged, this, &BatchRoom::showChart);
+  connect(&redraw_, &QTimer::timeout, this, &BatchRoom::showResults);
+  connect(&batch_, &SeedBatch::grew, this, [this] {
+    if (!redraw_.isActive()) redraw_.start(kRedrawMs);
+  });
+  connect(&batch_, &SeedBatch::ended, this, [this](const QString& why) {
+    redraw_.stop();
+    showResults();
+    if (!why.isEmpty()) note_->tell(why, {}, tr("✗ The batch did not finish"));
+  });
+  connect(chart_, &RunsChart::chosen, this, &BatchRoom::choose);
+  connect(chart_, &RunsChart::reached, scroll, [scroll](QPoint at) { scroll->ensureVisible(at.x(), at.y()); });
+  connect(&Look::instance(), &Look::changed, this, &BatchRoom::restyle);
+  restyle();
+}
+
+void BatchRoom::restyle() {
+  QFont large = Look::instance().words(18);
+  large.setWeight(QFont::DemiBold);
+  title_->setFont(large);
+  answer_->setFont(Look::instance().words(15));
+}
+
+void BatchRoom::offerVariation(const RunOrder& order, const std::vector<Knob>& knobs) {
+  origin_ = order;
+  subject_ = order.scenario;
+  auto* knob = new QComboBox(form_);
+  knob->setEditable(true);  // any setting will do, by its path
+  knob->setInsertPolicy(QComboBox::NoInsert);
+  knob->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+  for (const Knob& one : knobs) {
+    knob->addItem(qt(one.label), qt(one.path));
+    knob->setItemData(knob->count() - 1, offered(one), Qt::UserRole + 1);
+    knob->setItemData(knob->count() - 1, qt(one.path), Qt::ToolTipRole);
+  }
+  knob->setToolTip(tr("A knob of the scenario, or the path of any setting, such as system.server.count"));
+  auto* values = new QLineEdit(form_);
+  values->setObjectName(QStringLiteral("values"));
+  values->setToolTip(tr("Comma-separated values, or a range such as 3 to 9 by 2"));
+  auto* seeds = new QSpinBox(form_);
+  seeds->setRange(2, 10'000);
+  seeds->setValue(50);
+  seeds->setToolTip(tr("Number of seeds. All values use the same seeds, so the comparison is paired"));
+  auto* line = new QHBoxLayout(form_);
+  line->setContentsMargins(0, 0, 0, 0);
+  const auto add = [&](const QString& name, QWidget* field, int stretch) {
+    auto* label = new QLabel(name, form_);
+    label->setBuddy(field);
+    line->addWidget(label);
+    line->addWidget(field, stretch);
+  };
+  add(tr("&Setting"), knob, 2);
+  add(tr("V&alues"), values, 3);
+  add(tr("See&ds"), seeds, 0);
+  const auto offer = [knob, values] {
+    if (const QVariant usual = knob->currentData(Qt::UserRole + 1); usual.isValid()) values->setText(usual.toString());
+  };
+  offer();
+  connect(knob, &QComboBox::currentIndexChanged, this, offer);
+  start_ = [this, order, knob, values, seeds] {
+    const int known = knob->findText(knob->currentText());
+    batch_.vary(order, known < 0 ? knob->currentText().trimmed() : knob->itemData(known).toString(), values->text(),
+                seeds->value());
+  };
+  for (const QLineEdit* field : form_->findChildren<QLineEdit*>())
+    connect(field, &QLineEdit::returnPressed, this, [this] {
+      if (!batch_.isRunning()) startOrCancel();
+    });
+  form_->show();
+  setFocusProxy(values);
+  showResults();
+}
+
+void BatchRoom::runExperiment(const QString& file) {
+  subject_ = file;
+  start_ = [this, file] { batch_.runExperiment(file); };
+  startOrCancel();
+}
+
+QString BatchRoom::openResults(const QString& path) {
+  subject_ = path;
+  QString error = batch_.open(path);
+  showResults();
+  return error;
+}
+
+QString BatchRoom::title() const {
+  const std::string& title = batch_.results().experiment.title;
+  return !title.empty() ? qt(title) : origin_ ? tr("Vary a setting over seeds") : subject_;
+}
+
+void BatchRoom::startOrCancel() {
+  if (batch_.isRunning()) return batch_.cancel();
+  note_->hide();
+  start_();
+  showResults();
+}
+
+bool BatchRoom::save() {
+  if (batch_.results().runs.empty()) {
+    note_->tell(tr("There are no results to save yet"));
+    return false;
+  }
+  const QString name = QFileInfo(subject_).baseName();
+  const QString folder = questions_.folder(name.isEmpty() ? tr("results") : tr("%1-results").arg(name));
+  if (folder.isEmpty()) return false;
+  const QString error = batch_.save(folder);
+  error.isEmpty() ? note_->tellDone(tr("Saved the results and their report in %1").arg(folder)) : note_->tell(error);
+  return error.isEmpty();
+}
+
+bool BatchRoom::mayDiscard() {
+  if (!batch_.isUnsaved()) return true;
+  const QMessageBox::StandardButton answer = questions_.unsaved();
+  return answer == QMessageBox::Discard || (answer == QMessageBox::Save && save());
+}
+
+std::size_t BatchRoom::measure() const { return static_cast<std::size_t>(std::max(0, measure_->currentIndex())); }
+
+void BatchRoom::showResults() {
+  const BatchResults& results = batch_.results();
+  const experiment::Experiment& experiment = results.experiment;
+  const bool isRunning = batch_.isRunning();
+  title_->setText(title());
+  about_->setText(results.summary ? tr("%1, seeds %2").arg(subject_, qt(experiment::seeds_text(experiment.seeds))) : subject_);
+  go_->setText(isRunning ? tr("Cancel") : tr("Run"));
+  go_->setVisible(start_ != nullptr);
+  save_->setEnabled(!isRunning && results.summary.has_value());
+  progress_->setVisible(isRunning);
+  progress_->setRange(0, results.summary ? 0 : static_cast<int>(batch_.total()));
+  progress_->setValue(static_cast<int>(batch_.done()));
+  outcomes_->setText(results.summary ? outcomesText(experiment, *results.summary) : QString());
+  QStringList names, shown;
+  for (std::size_t i = 0; i < results.runs.size(); ++i) names << qt(experiment.measures[i].name);
+  for (int i = 0; i < measure_->count(); ++i) shown << measure_->itemText(i);
+  if (names != shown) {
+    const QSignalBlocker quiet(measure_);
+    const QString chosen = measure_->currentText();
+    measure_->clear();
+    measure_->addItems(names);
+    measure_->setCurrentIndex(std::max(0, measure_->findText(chosen)));
+  }
+  measure_->setVisible(!names.isEmpty());
+  showChart();
+}
+
+// No conclusion is shown while runs arrive: stopping as soon as one looks significant would make it false.
+void BatchRoom::showChart() {
+  const BatchResults& results = batch_.results();
+  answer_->setText(results.summary      ? qt(experiment::answer_text(results.experiment, *results.summary, measure()))
+                   : batch_.isRunning() ? tr("The conclusion follows when the runs have finished.")
+                                        : tr("Every value runs with the same seeds. Each point is one run."));
+  if (results.runs.empty()) return;
+  std::vector<RunsChart::Level> levels(results.experiment.levels.size());
+  for (std::size_t i = 0; i < levels.size(); ++i) {
+    levels[i].name = qt(results.experiment.levels[i].label());
+    levels[i].text = rowText(results, measure(), i);
+    levels[i].runs = results.runs[measure()][i];
+    if (results.summary) levels[i].figures = results.summary->figures[measure()][i];
+  }
+  chart_->show(results.experiment.measures[measure()].unit, std::move(levels));
+}
+
+void BatchRoom::choose(std::size_t level, std::uint64_t seed, bool isCompared) {
+  const BatchResults& results = batch_.results();
+  // The chart can be a moment behind a batch that has just been started again.
+  if (level >= results.experiment.levels.size()) return;
+  if (isCompared && results.summary)
+    if (const auto& figures = results.summary->figures[measure()][level]; figures.runs > 0 && figures.median_seed != seed)
+      return emit pairWanted(batch_.orderOf(level, figures.median_seed), batch_.orderOf(level, seed));
+  emit runWanted(batch_.orderOf(level, seed));
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,88 @@
+// The page of a batch: its conclusions, and each run as a point that can be clicked to watch it. It shows a setting
+// varied over seeds, an experiment file, or stored results.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include <QMessageBox>
+#include <QTimer>
+#include <QWidget>
+
+#include "presenters/seed_batch.h"
+#include "scenario/scenario.h"
+
+class QComboBox;
+class QLabel;
+class QProgressBar;
+class QPushButton;
+
+namespace orrery::gui {
+
+class ElidedLabel;
+class FailureNote;
+class RunsChart;
+
+class BatchRoom final : public QWidget {
+  Q_OBJECT
+ public:
+  // What the user is asked; tests answer in the user's place.
+  struct Questions {
+    std::function<QString(const QString& suggested)> folder;  // empty: cancelled
+    std::function<QMessageBox::StandardButton()> unsaved;     // Save, Discard or Cancel
+  };
+
+  BatchRoom(QString program, QWidget* parent);
+
+  // A room does one of these three. `order` is the run that is shown, `knobs` are those of its scenario.
+  void offerVariation(const RunOrder& order, const std::vector<Knob>& knobs);
+  void runExperiment(const QString& file);
+  // Returns the error, or nothing.
+  QString openResults(const QString& path);
+
+  bool varies(const RunOrder& order) const { return origin_ == order; }
+  QString title() const;
+  // Asks for a folder. False if nothing was saved.
+  bool save();
+  // Offers to save unsaved results. False if the user wants to keep the room.
+  bool mayDiscard();
+
+  SeedBatch& batch() { return batch_; }
+  RunsChart& chart() { return *chart_; }
+  Questions& questions() { return questions_; }
+
+ signals:
+  void runWanted(const orrery::gui::RunOrder& run);
+  // One run of the batch, and the one in the middle of its level.
+  void pairWanted(const orrery::gui::RunOrder& median, const orrery::gui::RunOrder& run);
+  void left();
+
+ private:
+  void startOrCancel();
+  void showResults();
+  void showChart();
+  void restyle();
+  void choose(std::size_t level, std::uint64_t seed, bool isCompared);
+  std::size_t measure() const;
+
+  SeedBatch batch_;
+  Questions questions_;
+  std::optional<RunOrder> origin_;
+  std::function<void()> start_;  // none for stored results
+  QString subject_;              // the scenario, the experiment file or the results
+  QTimer redraw_;
+  ElidedLabel* title_;
+  ElidedLabel* about_;
+  QWidget* form_;
+  QPushButton* go_;
+  QPushButton* save_;
+  QProgressBar* progress_;
+  FailureNote* note_;
+  QComboBox* measure_;
+  QLabel* answer_;
+  QLabel* outcomes_;
+  RunsChart* chart_;
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,136 @@
+// The window's batch: its page, and the runs that are chosen there.
+#include <algorithm>
+#include <array>
+
+#include <QProgressBar>
+#include <QStackedWidget>
+
+#include "presenters/branches.h"
+#include "views/common/failure_note.h"
+#include "views/compare/batch_room.h"
+#include "views/compare/compare_room.h"
+#include "views/window/editor_desk.h"
+#include "views/window/main_window.h"
+#include "views/window/run_room.h"
+
+namespace orrery::gui {
+
+bool MainWindow::showsBatch() const { return batchRoom_ != nullptr && rooms_->currentWidget() == batchRoom_; }
+
+bool MainWindow::mayDiscardBatch() {
+  if (batchRoom_ == nullptr || !batchRoom_->batch().isUnsaved()) return true;
+  showBatch();
+  return batchRoom_->mayDiscard();
+}
+
+void MainWindow::takeBatch(std::unique_ptr<BatchRoom> room) {
+  delete batchRoom_;
+  batchRoom_ = room.release();
+  rooms_->addWidget(batchRoom_);
+  connect(batchRoom_, &BatchRoom::runWanted, this, &MainWindow::watchRun);
+  connect(batchRoom_, &BatchRoom::pairWanted, this, &MainWindow::runPair);
+  connect(batchRoom_, &BatchRoom::left, this, &MainWindow::leaveBatch);
+  connect(&batchRoom_->batch(), &SeedBatch::ended, this, [this] {
+    if (showsBatch()) setWindowTitle(tr("%1[*] · Orrery").arg(batchRoom_->title()));
+  });
+  for (QAction* action : ofBatch_) action->setEnabled(true);
+  banner_->hide();
+  failure_.clear();
+  showBatch();
+}
+
+void MainWindow::vary(const RunOrder& order, const std::vector<Knob>& knobs) {
+  if (batchRoom_ != nullptr && batchRoom_->varies(order)) return showBatch();
+  if (!mayDiscardBatch()) return;
+  auto room = std::make_unique<BatchRoom>(program_, this);
+  room->offerVariation(order, knobs);
+  takeBatch(std::move(room));
+  batchTree_ = branches_.get();
+}
+
+void MainWindow::openBatch(const QString& subject, bool isExperiment) {
+  auto room = std::make_unique<BatchRoom>(program_, this);
+  if (const QString error = isExperiment ? QString() : room->openResults(subject); !error.isEmpty())
+    return showFailure(error);
+  if (!mayDiscardBatch()) return;
+  if (isExperiment) room->runExperiment(subject);
+  takeBatch(std::move(room));
+  batchTree_ = nullptr;
+}
+
+void MainWindow::showBatch() {
+  leaveComparison();
+  if (room_ != nullptr) room_->playback().pause();
+  resetRoomMenus();
+  rooms_->setCurrentWidget(batchRoom_);
+  batchRoom_->setFocus();
+  setWindowTitle(tr("%1[*] · Orrery").arg(batchRoom_->title()));
+}
+
+void MainWindow::leaveBatch() {
+  if (room_ != nullptr) return showRoom();
+  if (draftPage_ != nullptr) return rooms_->setCurrentWidget(draftPage_);
+  showGallery();
+}
+
+// Nothing here discards results: it only changes the page.
+void MainWindow::escape() {
+  if (isPresenting_) return setPresenting(false);
+  if (showsBatch()) {
+    if (room_ != nullptr) showRoom();
+    return;
+  }
+  const bool isOfBatch = batchTree_ != nullptr && batchTree_ == branches_.get();
+  if (isOfBatch && (compareRoom_ == nullptr || isPairOfBatch_)) return showBatch();
+  leaveComparison();
+}
+
+// The branch that was run like this already, or a new one, in a tree that has only runs of the batch's scenario.
+int MainWindow::branchFor(const RunOrder& order) {
+  if (batchTree_ == nullptr) {
+    coming_ = std::make_unique<Branches>(program_);
+    watch(*coming_);
+    batchTree_ = coming_.get();
+  }
+  for (int branch = 0; branch < batchTree_->count(); ++branch)
+    if (batchTree_->order(branch) == order && batchTree_->progress(branch) != Branches::Progress::failed) return branch;
+  starting_->show();
+  if (!order.results.isEmpty() || batchTree_ != branches_.get()) return batchTree_->run(order);
+  const QString change = Branches::changeText(room_->order(), order, room_->textAsRun());
+  return branches_->branchOff(room_->branch(), order, room_->withLabels(change), std::nullopt);
+}
+
+void MainWindow::watchRun(const RunOrder& order) {
+  if (order.results.isEmpty() && !desk_->mayRun(order)) return;
+  const int branch = branchFor(order);
+  if (batchTree_ != nullptr && !batchTree_->path(branch).isEmpty()) enter(*batchTree_, branch);
+}
+
+void MainWindow::runPair(const RunOrder& a, const RunOrder& b) {
+  if (a.results.isEmpty() && !desk_->mayRun(a)) return;
+  const std::array<int, 2> pair{branchFor(a), branchFor(b)};
+  Branches* const tree = batchTree_;
+  if (tree == nullptr) return;
+  const auto haveEnded = [tree, pair] {
+    return std::all_of(pair.begin(), pair.end(),
+                       [&](int branch) { return tree->progress(branch) == Branches::Progress::ended; });
+  };
+  const auto show = [this, tree, pair] {
+    if (tree != branches_.get()) return;
+    compare(pair[0], pair[1]);
+    isPairOfBatch_ = true;
+    if (compareRoom_ != nullptr) compareRoom_->goToParting();
+  };
+  if (haveEnded()) return show();
+  auto* waiting = new QObject(tree);
+  // Later: a branch that has just begun is entered first.
+  const auto look = [waiting, show, haveEnded, isOver = false]() mutable {
+    if (isOver || !haveEnded()) return;
+    isOver = true;
+    waiting->deleteLater();
+    show();
+  };
+  connect(tree, &Branches::dataChanged, waiting, look, Qt::QueuedConnection);
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,217 @@
+// Batches in the window, with real runs.
+#include "views/compare/batch_room.h"
+
+#include <algorithm>
+
+#include <QDir>
+#include <QFile>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QSpinBox>
+#include <QToolTip>
+
+#include "gui/gallery_window.h"
+#include "gui/patience.h"
+#include "gui/run_files.h"
+#include "views/compare/compare_room.h"
+#include "views/compare/runs_chart.h"
+#include "views/window/run_room.h"
+
+namespace orrery::gui {
+namespace {
+
+struct BatchWindow : GalleryWindow {
+  BatchRoom& page() { return *window.batchRoom(); }
+  QString label(const QString& name) {
+    for (const QLabel* one : page().findChildren<QLabel*>())
+      if (one->accessibleName() == name && !one->isHidden()) return one->text();
+    return {};
+  }
+  QString answer() { return label("Summary of results"); }
+  void offerVariation() {
+    window.runScenario({"leader-election/first-election", 1, {}, {"run_for=1s"}});
+    REQUIRE(test::comes(opened));
+    emit window.room()->variationWanted(window.room()->order(),
+                                        {{"system.server.election_timeout", "Election timeout", {}, "1s", "2s"}});
+    REQUIRE(window.showsBatch());
+  }
+  void pressRun() { QTest::mouseClick(page().findChild<QPushButton*>("run"), Qt::LeftButton); }
+  void vary(const QString& values, int seeds) {
+    page().findChild<QLineEdit*>("values")->setText(values);
+    page().findChild<QSpinBox*>()->setValue(seeds);
+    pressRun();
+  }
+  void finish() {
+    REQUIRE(QTest::qWaitFor([&] { return !page().batch().isRunning(); }, test::kPatienceMs));
+  }
+  void click(std::size_t level, const experiment::SeedFigure& run, Qt::KeyboardModifiers modifiers = {}) {
+    QTest::mouseClick(&page().chart(), Qt::LeftButton, modifiers, page().chart().placeOf(level, run).toPoint());
+  }
+  // The file of the run behind a point, once that has ended.
+  const run_file::RunFile& watch(std::size_t level, const experiment::SeedFigure& run) {
+    opened.clear();
+    click(level, run);
+    REQUIRE(test::comes(opened));
+    REQUIRE(QTest::qWaitFor([&] { return !window.room()->session().isRecording(); }, test::kPatienceMs));
+    return window.room()->session().file();
+  }
+  void escape() {
+    window.activateWindow();
+    REQUIRE(QTest::qWaitForWindowActive(&window, test::kPatienceMs));
+    press(Qt::Key_Escape);
+  }
+  QString write(const QString& name, const QByteArray& text) {
+    QFile file(folder.filePath(name));
+    REQUIRE(file.open(QIODevice::WriteOnly));
+    file.write(text);
+    return file.fileName();
+  }
+
+  QTemporaryDir folder;
+};
+
+QByteArray bytesOfFile(const QString& path) {
+  QFile file(path);
+  REQUIRE(file.open(QIODevice::ReadOnly));
+  return file.readAll();
+}
+
+TEST_CASE("a varied setting: a click shows that run, Escape keeps the results, and a saved batch opens again") {
+  BatchWindow one;
+  one.offerVariation();
+  one.vary("75ms..150ms, 300ms..600ms", 6);
+  one.finish();
+  const QString answer = one.answer();
+  CHECK(answer.contains("longer with 300ms..600ms than with 75ms..150ms"));
+  const auto runs = one.page().batch().results().runs[0][1];
+  REQUIRE(runs.size() == 6);
+  const auto longest =
+      *std::max_element(runs.begin(), runs.end(), [](const auto& a, const auto& b) { return a.figure < b.figure; });
+
+  const run_file::Head& head = one.watch(1, longest).head();
+  CHECK_FALSE(one.window.showsBatch());
+  CHECK(head.seed == longest.seed);
+  CHECK(head.overrides.back().second == "300ms..600ms");
+  for (const bool showsBatch : {true, false, true}) {
+    one.escape();
+    CHECK(one.window.showsBatch() == showsBatch);
+  }
+  CHECK(one.answer() == answer);
+
+  QSignalSpy compared(&one.window, &MainWindow::compareOpened);
+  one.click(1, longest, Qt::ShiftModifier);
+  REQUIRE(test::comes(compared));
+  const Comparison& both = one.window.compareRoom()->comparison();
+  CHECK(both.sides()[0].session->file().head().seed == one.page().batch().results().summary->figures[0][1].median_seed);
+  REQUIRE(QTest::qWaitFor([&] { return both.found().has_value(); }, test::kPatienceMs));
+  CHECK(both.sides()[0].session->time() == both.found()->partsAt);
+  one.escape();
+  CHECK(one.window.showsBatch());
+
+  // A mistyped value costs no results.
+  one.vary("soon", 2);
+  one.finish();
+  CHECK(one.label("Error details").contains("soon"));
+  CHECK(one.answer() == answer);
+
+  one.page().questions().unsaved = [] { return QMessageBox::Cancel; };
+  CHECK_FALSE(one.window.close());
+  const QString saved = one.folder.filePath("saved");
+  one.page().questions().unsaved = [] { return QMessageBox::Save; };
+  one.page().questions().folder = [&](const QString&) { return saved; };
+  REQUIRE(one.page().mayDiscard());
+  CHECK(QFile::exists(saved + "/report.html"));
+  CHECK_FALSE(one.page().save());  // the folder holds results now
+  one.window.open(saved);
+  CHECK_FALSE(one.page().batch().isUnsaved());
+  CHECK(one.answer() == answer);
+}
+
+TEST_CASE("a cancelled batch keeps its finished runs and says that it is incomplete") {
+  BatchWindow one;
+  one.offerVariation();
+  SeedBatch& batch = one.page().batch();
+  one.vary("75ms..150ms, 150ms..300ms", 2000);
+  REQUIRE(QTest::qWaitFor([&] { return batch.done() >= 3; }, test::kPatienceMs));
+  one.pressRun();
+  REQUIRE(batch.results().summary);
+  CHECK(batch.results().summary->runs >= 3);
+  CHECK(one.label("Outcomes of the runs").startsWith("Incomplete"));
+  CHECK(one.label("Error details").contains("cancelled"));
+  CHECK(batch.save(one.folder.filePath("part")) == QString());
+}
+
+TEST_CASE("an experiment file and its results show the command's sentence, and titles stay text") {
+  BatchWindow one;
+  const QString scenario = one.write("mine.yaml", R"(orrery: 1
+title: <b>Bold</b> & <img src=x>
+run_for: 1s
+system:
+  server: { kind: raft, count: 3 }
+)");
+  const QString experiment = one.write("mine.experiment.yaml", R"(experiment: 1
+title: <h1>Sizes</h1>
+scenario: mine.yaml
+vary:
+  - system.server.count: [3, 5]
+measures: [leaderless_time of server]
+seeds: 1..3
+)");
+  const QString results = one.folder.filePath("out");
+  const auto command =
+      test::run_command(ORRERY_PROGRAM, {"batch", experiment.toStdString(), "--out", results.toStdString()});
+  INFO(command.err);
+  REQUIRE(command.exit_code == 0);
+  const QString printed = QString::fromStdString(command.out).simplified();
+
+  one.window.open(experiment);
+  REQUIRE(one.window.showsBatch());
+  one.finish();
+  const QString answer = one.answer();
+  CHECK(answer.contains("leaderless"));
+  CHECK(printed.contains(answer));
+
+  one.page().questions().unsaved = [] { return QMessageBox::Discard; };
+  REQUIRE(QFile::remove(scenario));
+  one.window.open(results + "/results.sqlite");
+  CHECK(one.answer() == answer);
+  CHECK(one.page().title() == "<h1>Sizes</h1>");
+  CHECK(one.watch(1, one.page().batch().results().runs[0][1][2]).info().nodes.size() == 5);
+  CHECK(one.window.room()->order().draft.contains("kind: raft"));
+
+  QToolTip::showText({}, "<b>tip</b>", &one.window);
+  int shown = 0;
+  for (QWidget* widget : QApplication::allWidgets())
+    if (auto* label = qobject_cast<QLabel*>(widget);
+        label != nullptr && label->isVisible() &&
+        (label->text().contains("<b>Bold") || label->text() == "<b>tip</b>")) {
+      ++shown;
+      CHECK(label->textFormat() == Qt::PlainText);
+    }
+  CHECK(shown >= 2);
+}
+
+TEST_CASE("results of format 1 open unchanged, and their runs can be watched") {
+  BatchWindow one;
+  const auto packed =
+      test::run_command("/bin/gzip", {"-dc", ORRERY_SOURCE_DIR "/tests/compatibility/released/results.v1.sqlite.gz"});
+  const QString path = one.write("old.db", QByteArray::fromStdString(packed.out));
+  const auto command = readCommand({path.toStdString()});
+  REQUIRE(command);
+  one.window.carryOut(*command);
+  REQUIRE(one.window.showsBatch());
+  const experiment::SeedFigure run = one.page().batch().results().runs[0][0].at(0);
+  CHECK(one.watch(0, run).head().seed == run.seed);
+  CHECK(bytesOfFile(path).toStdString() == packed.out);
+  CHECK(QDir(one.folder.path()).entryList(QDir::Files) == QStringList{"old.db"});
+
+  CHECK_FALSE(readCommand({path.toStdString(), "--seed", "2"}));
+  CHECK_FALSE(readCommand({one.folder.path().toStdString()}));
+  one.window.open(one.write("results.sqlite", "damaged"));
+  CHECK(one.window.failure().contains("results.sqlite"));
+  CHECK(one.page().batch().results().runs[0][0].at(0).seed == run.seed);
+}
+
+}  // namespace
+}  // namespace orrery::gui
