@@ -64,10 +64,12 @@ void SeedBatch::runExperiment(const QString& file) {
 }
 
 void SeedBatch::start(QStringList arguments) {
+  // A folder holds one batch, so that a level's name stands for the same runs as long as the folder is in use.
+  if (!isCancelled_ || arguments != arguments_) out_ = folder_.filePath(QStringLiteral("results-%1").arg(++folders_));
+  arguments_ = arguments;
   isCancelled_ = hasBegun_ = false;
-  path_ = folder_.filePath(QStringLiteral("results"));
   arguments.prepend(QStringLiteral("batch"));
-  process_.start(program_, arguments << QStringLiteral("--out") << path_ << QStringLiteral("--json"));
+  process_.start(program_, arguments << QStringLiteral("--out") << out_ << QStringLiteral("--json"));
   process_.closeWriteChannel();
 }
 
@@ -120,6 +122,7 @@ void SeedBatch::read() {
 
 void SeedBatch::begin(const QJsonObject& head) {
   hasBegun_ = true;
+  path_ = out_;
   varied_ = asked_;
   results_ = {};
   levels_.clear();

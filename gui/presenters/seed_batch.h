@@ -24,8 +24,8 @@ class SeedBatch final : public QObject {
   explicit SeedBatch(QString program, QObject* parent = nullptr);
   ~SeedBatch() override;
 
-  // Runs the scenario of `order` with `values` as --vary takes them: "3, 5, 7" or "3 to 9 by 2". Runs that an earlier
-  // start has finished are reused. If the command refuses, the earlier results stay.
+  // Runs the scenario of `order` with `values` as --vary takes them: "3, 5, 7" or "3 to 9 by 2". A cancelled batch
+  // resumes if it is started again. If the command refuses, the earlier results stay.
   void vary(const RunOrder& order, const QString& path, const QString& values, int seeds);
   void runExperiment(const QString& file);
   // Shows stored results and does not write to them. Returns the error, or nothing.
@@ -62,7 +62,10 @@ class SeedBatch final : public QObject {
 
   const QString program_;
   QTemporaryDir folder_;
-  QString path_;  // of the results
+  int folders_ = 0;
+  QStringList arguments_;  // of the latest start
+  QString out_;            // where that writes
+  QString path_;           // of the results that are shown
   QProcess process_;
   bool isCancelled_ = false, isUnsaved_ = false, hasBegun_ = false;
   std::optional<Varied> asked_, varied_;  // of the latest start, and of the results

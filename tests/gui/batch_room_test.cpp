@@ -132,6 +132,8 @@ TEST_CASE("a cancelled batch keeps its finished runs and says that it is incompl
   BatchWindow one;
   one.offerVariation();
   SeedBatch& batch = one.page().batch();
+  one.vary("100ms..200ms", 2);
+  one.finish();
   one.vary("75ms..150ms, 150ms..300ms", 2000);
   REQUIRE(QTest::qWaitFor([&] { return batch.done() >= 3; }, test::kPatienceMs));
   one.pressRun();

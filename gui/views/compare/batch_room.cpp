@@ -1,7 +1,6 @@
 #include "views/compare/batch_room.h"
 
 #include <algorithm>
-#include <cmath>
 #include <numeric>
 
 #include <QComboBox>
@@ -62,18 +61,14 @@ QString outcomesText(const experiment::Experiment& experiment, const experiment:
   return parts.join(QLatin1Char(' '));
 }
 
-QString rowText(const BatchResults& results, std::size_t measure, std::size_t level) {
-  const auto& runs = results.runs[measure][level];
-  const auto count = [&](bool (*is)(double)) {
-    return std::count_if(runs.begin(), runs.end(), [&](const auto& run) { return is(run.figure); });
-  };
-  const auto never = count([](double figure) { return std::isinf(figure); });
-  const auto missing = count([](double figure) { return std::isnan(figure); });
+QString rowText(MetricUnit unit, const experiment::LevelFigures& figures) {
   QStringList parts;
-  if (results.summary && never + missing < std::ssize(runs))
-    parts << QObject::tr("mean %1").arg(qt(experiment::mean_text(results.experiment.measures[measure].unit, results.summary->figures[measure][level].mean.value)));
-  if (never > 0) parts << QObject::tr("%1 never").arg(never);
-  if (missing > 0) parts << QObject::tr("%1 without a value").arg(missing);
+  if (figures.never > 0) parts << QObject::tr("%1 never").arg(figures.never);
+  if (figures.finite > 0)
+    parts << (figures.never > 0 ? QObject::tr("otherwise mean %1") : QObject::tr("mean %1"))
+                 .arg(qt(experiment::estimate_text(unit, figures.finite_mean)));
+  if (figures.missing > 0) parts << QObject::tr("%1 without a value").arg(figures.missing);
+  if (figures.aborted > 0) parts << QObject::tr("%1 aborted").arg(figures.aborted);
   return parts.join(QStringLiteral(", "));
 }
 
@@ -294,14 +289,16 @@ void BatchRoom::showChart() {
                    : batch_.isRunning() ? tr("The conclusion follows when the runs have finished.")
                                         : tr("Every value runs with the same seeds. Each point is one run."));
   if (results.runs.empty()) return;
+  const MetricUnit unit = results.experiment.measures[measure()].unit;
   std::vector<RunsChart::Level> levels(results.experiment.levels.size());
   for (std::size_t i = 0; i < levels.size(); ++i) {
     levels[i].name = qt(results.experiment.levels[i].label());
-    levels[i].text = rowText(results, measure(), i);
     levels[i].runs = results.runs[measure()][i];
-    if (results.summary) levels[i].figures = results.summary->figures[measure()][i];
+    if (!results.summary) continue;
+    levels[i].figures = results.summary->figures[measure()][i];
+    levels[i].text = rowText(unit, results.summary->figures[measure()][i]);
   }
-  chart_->show(results.experiment.measures[measure()].unit, std::move(levels));
+  chart_->show(unit, std::move(levels));
 }
 
 void BatchRoom::choose(std::size_t level, std::uint64_t seed, bool isCompared) {

@@ -51,7 +51,7 @@ void RunsChart::show(MetricUnit unit, std::vector<Level> levels) {
     }
   if (!(low_ <= high_)) low_ = 0, high_ = 1;
   if (low_ > 0 && low_ < 0.4 * high_) low_ = 0;
-  if (high_ - low_ <= 1e-9 * std::fabs(high_)) high_ += high_ == 0 ? 1 : std::fabs(high_) * 0.1;
+  if (high_ - low_ <= 1e-9 * std::fabs(high_)) low_ = std::min(low_, 0.0), high_ = high_ > 0 ? high_ : 1;
   measureTexts();
 }
 
@@ -95,7 +95,7 @@ std::vector<double> RunsChart::ticks() const {
   const double rough = (high_ - low_) / 5, power = std::pow(10, std::floor(std::log10(rough))), share = rough / power;
   const double step = power * (share < 1.5 ? 1 : share < 3.5 ? 2 : share < 7.5 ? 5 : 10);
   std::vector<double> ticks;
-  for (double tick = std::ceil(low_ / step) * step; tick <= high_ + step * 1e-9; tick += step) ticks.push_back(tick);
+  for (double tick = std::ceil(low_ / step); tick * step <= high_ + step * 1e-9; ++tick) ticks.push_back(tick * step);
   return ticks;
 }
 
@@ -127,9 +127,9 @@ void RunsChart::paintLevel(QPainter& painter, std::size_t number) const {
   painter.setPen(QPen(look.ink(), 1.4 * s));
   for (const experiment::Outlier& far : figures.outliers)
     painter.drawEllipse(placeOf(number, {far.seed, far.figure}), 2 * kDot * s, 2 * kDot * s);
-  if (!std::isfinite(figures.mean.value)) return;
-  const double y = top + 0.82 * row, x = xOf(figures.mean.value);
-  if (const auto& interval = figures.mean.interval) {
+  if (figures.finite == 0) return;
+  const double y = top + 0.82 * row, x = xOf(figures.finite_mean.value);
+  if (const auto& interval = figures.finite_mean.interval) {
     painter.setPen(QPen(colour, 4 * s, Qt::SolidLine, Qt::FlatCap));
     painter.drawLine(QPointF(std::max(xOf(interval->low), area.left()), y),
                      QPointF(std::min(xOf(interval->high), area.right()), y));
@@ -149,7 +149,9 @@ void RunsChart::paintAxis(QPainter& painter) const {
   const auto label = [&](double figure, const QString& text) {
     painter.drawText(QRectF(xOf(figure) - 70 * s, top + 2 * s, 140 * s, 20 * s), Qt::AlignHCenter | Qt::AlignTop, text);
   };
-  for (const double tick : ticks()) label(tick, qt(experiment::mean_text(unit_, tick)));
+  // With the digits that tell neighbouring ticks apart.
+  const experiment::NumberFormat format(unit_, {high_, experiment::Interval{low_, high_ + (high_ - low_)}});
+  for (const double tick : ticks()) label(tick, qt(format.value(tick)));
   if (hasNever_) label(std::numeric_limits<double>::infinity(), qt(kNever));
   if (hasMissing_) label(std::numeric_limits<double>::quiet_NaN(), tr("no value"));
 }
