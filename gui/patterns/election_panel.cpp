@@ -22,7 +22,12 @@ constexpr std::size_t kVotes = 4000;
 
 bool ElectionPanel::isOffered(const RunSession& session) {
   const auto& patterns = session.file().head().patterns;
-  return std::find(patterns.begin(), patterns.end(), "leader-election") != patterns.end();
+  if (std::find(patterns.begin(), patterns.end(), "leader-election") != patterns.end()) return true;
+  // A scenario of another pattern can hold an election too, such as that of a relay.
+  const auto& nodes = session.file().info().nodes;
+  return std::any_of(nodes.begin(), nodes.end(), [](const RunInfo::NodeInfo& node) {
+    return node.kind == "etcd" || node.kind == "zookeeper" || node.kind == "bully" || node.kind == "ring";
+  });
 }
 
 ElectionPanel::ElectionPanel(RunSession& session, QWidget* parent)

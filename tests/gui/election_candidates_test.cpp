@@ -67,6 +67,12 @@ TEST_CASE("the election panel shows split brain while a paused leader's lease ha
   CHECK(one.contest().splitBrains[0].to >= Instant::at(9200_ms));
 }
 
+TEST_CASE("the election panel shows the election of a relay in a scenario of another pattern") {
+  ElectionRun one(ORRERY_SOURCE_DIR "/tests/patterns/leader_election/cases/elected-relay.yaml",
+                  {"--variant", "outbox", "--until", "1s"});
+  CHECK(one.headingAt(1_s).startsWith("Leader: relay-"));
+}
+
 TEST_CASE("the election panel shows the two leaders of a partitioned Bully election, and who follows which") {
   ElectionRun one("leader-election/bully-partition", {"--until", "4s"});
   CHECK(one.headingAt(1_s) == "Leader: server-5");
