@@ -21,9 +21,9 @@ struct Trace {
   std::vector<Arrival> arrivals;
 };
 
-// A CSV file. Its first line names the columns, in any order: `time`, and `size` and `operation` where they were
-// recorded. A time is a duration such as 150ms or a number of seconds, a size 2KiB or a number of bytes, an operation a
-// name; an empty size or operation was not recorded. Blank lines count for nothing. Errors say file and line.
+// A table with the column `time`, and `size` and `operation` where they were recorded; docs/input-files.md lists the
+// accepted forms. Timestamps become times since the earliest one. An empty size or operation was not recorded.
+// Errors say file and line.
 Read<std::shared_ptr<const Trace>> read_trace(std::string_view file, std::string_view directory);
 
 }  // namespace orrery

@@ -19,9 +19,9 @@ namespace orrery {
 template <class T>
 using Read = tl::expected<T, ValueError>;
 
-Read<bool> read_boolean(std::string_view text);                  // true | false
-Read<std::int64_t> read_integer(std::string_view text);          // [-]digits
-Read<double> read_number(std::string_view text);                 // [-]digits[.digits]
+Read<bool> read_boolean(std::string_view text);                  // true | false, also True and TRUE
+Read<std::int64_t> read_integer(std::string_view text);          // a number that is whole
+Read<double> read_number(std::string_view text);                 // as in decimal.h
 Read<double> read_percent(std::string_view text);                // number% with 0..100; gives the fraction
 Read<Duration> read_duration(std::string_view text);             // number and ns us ms s min h, whole nanoseconds
 Read<DurationRange> read_duration_range(std::string_view text);  // X..X, low <= high
@@ -30,8 +30,8 @@ Read<std::int64_t> read_size(std::string_view text);             // number and B
 Read<double> read_bandwidth(std::string_view text);  // size/s, or number and kbit Mbit Gbit /s; bytes per second
 Read<std::string> read_name(std::string_view text);  // [a-z][a-z0-9-]*, never ending in -digits
 // Of durations (in seconds): a duration, `uniform X..X`, `exponential mean=`, `normal mean= deviation=`,
-// `lognormal median= sigma=`, `pareto scale= shape=`, `empirical file=` (CSV, one duration a line or one number in
-// seconds).
+// `lognormal median= sigma=`, `pareto scale= shape=`, `empirical file=` (a table, with optional column= and
+// unit=).
 Read<Distribution> read_distribution(std::string_view text, std::string_view directory = ".");
 
 // One part of `{ mixture: [ { weight: 90%, of: exponential mean=5ms } ... ] }`, as its texts.
