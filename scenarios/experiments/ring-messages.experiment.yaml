@@ -13,9 +13,9 @@ source: >
   Chang and Roberts, Communications of the ACM 22(5), 1979: 2n - 1 messages in the best case, n (1 + 1/2 + ... + 1/n) on
   average and n (n + 1) / 2 in the worst case, plus n here for the announcement
 published:
-  - { level: "ascending, 8", is: 23, within: 0 }
-  - { level: "ascending, 32", is: 95, within: 0 }
-  - { level: "random, 8", is: 29.743, within: 3% }
-  - { level: "random, 32", is: 161.872, within: 3% }
-  - { level: "descending, 8", is: 44, within: 0 }
-  - { level: "descending, 32", is: 560, within: 0 }
+  - { level: "ids ascending, count 8", is: 23, within: 0 }
+  - { level: "ids ascending, count 32", is: 95, within: 0 }
+  - { level: "ids random, count 8", is: 29.743, within: 3% }
+  - { level: "ids random, count 32", is: 161.872, within: 3% }
+  - { level: "ids descending, count 8", is: 44, within: 0 }
+  - { level: "ids descending, count 32", is: 560, within: 0 }

@@ -34,14 +34,14 @@ void Bully::start_election(Context& ctx) {
   const auto higher = ctx.peers().subspan(ctx.position() + 1);
   if (higher.empty()) return win(ctx, Victory::highest_id);
   const Context::Parcel election = ctx.pack(BullyElection{});
-  for (const NodeId peer : higher) ctx.send(peer, election, kTransport);
+  for (const NodeId peer : higher) ctx.send(peer, election, transport());
   awaits_ = Awaits::answer;
   ctx.reset_timer(answer_timer_, kAnswerDue, answer_timeout());
 }
 
 void Bully::on_election(Context& ctx, NodeId from) {
-  ctx.send(from, BullyAnswer{}, kTransport);
-  if (is_leader()) return ctx.send(from, BullyCoordinator{self().id}, kTransport);
+  ctx.send(from, BullyAnswer{}, transport());
+  if (is_leader()) return ctx.send(from, BullyCoordinator{self().id}, transport());
   if (awaits_ == Awaits::nothing && ctx.clock() >= settled_until_) start_election(ctx);
 }
 
@@ -63,7 +63,7 @@ void Bully::win(Context& ctx, Victory victory) {
   awaits_ = Awaits::nothing;
   become_leader(ctx, victory);
   const Context::Parcel coordinator = ctx.pack(BullyCoordinator{self().id});
-  for (const NodeId peer : ctx.peers().first(ctx.position())) ctx.send(peer, coordinator, kTransport);
+  for (const NodeId peer : ctx.peers().first(ctx.position())) ctx.send(peer, coordinator, transport());
 }
 
 }  // namespace orrery

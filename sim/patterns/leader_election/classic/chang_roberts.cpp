@@ -1,6 +1,7 @@
 #include "patterns/leader_election/classic/chang_roberts.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace orrery {
 
@@ -35,12 +36,12 @@ void ChangRoberts::on_message(Context& ctx, const Envelope& envelope) {
   const bool is_handled = match(
       envelope,
       [&](const RingElection& message) {
-        ctx.send(envelope.from(), RingAck{message.number}, kTransport);
-        on_election(ctx, message.highest);
+        ctx.send(envelope.from(), RingAck{message.number}, transport());
+        if (is_new(message.highest)) on_election(ctx, message.highest);
       },
       [&](const RingElected& message) {
-        ctx.send(envelope.from(), RingAck{message.number}, kTransport);
-        on_elected(ctx, message.leader);
+        ctx.send(envelope.from(), RingAck{message.number}, transport());
+        if (is_new(message.leader)) on_elected(ctx, message.leader);
       },
       [&](const RingAck& ack) { on_ack(ctx, ack.number); });
   if (!is_handled) RankedNode::on_message(ctx, envelope);
@@ -56,7 +57,7 @@ void ChangRoberts::on_timer(Context& ctx, TimerId timer) {
 
 void ChangRoberts::start_election(Context& ctx) {
   become_candidate(ctx);
-  take_part(ctx, self());
+  take_part(ctx, next_lap(ctx));
 }
 
 void ChangRoberts::on_election(Context& ctx, Contender highest) {
@@ -64,7 +65,7 @@ void ChangRoberts::on_election(Context& ctx, Contender highest) {
     if (!is_participant_ || !is_own_id_highest_) return;
     is_participant_ = false;
     become_leader(ctx, Victory::round_trip);
-    send_hop(ctx, {self(), true});
+    send_hop(ctx, {next_lap(ctx), true});
   } else if (highest.id > self().id && highest.node != self().node) {
     defer_to(ctx, highest.node);
     take_part(ctx, highest);
@@ -79,6 +80,16 @@ void ChangRoberts::on_elected(Context& ctx, Contender leader) {
   if (leader.id < self().id) return start_election(ctx);
   follow(ctx, leader);
   send_hop(ctx, {leader, true});
+}
+
+bool ChangRoberts::is_new(Contender named) {
+  std::int64_t& seen = laps_seen_[named.node];
+  return std::exchange(seen, std::max(seen, named.lap)) < named.lap;
+}
+
+Contender ChangRoberts::next_lap(Context& ctx) {
+  last_lap_ = std::max(last_lap_, ctx.clock().nanoseconds()) + 1;
+  return {self().node, self().id, last_lap_};
 }
 
 void ChangRoberts::on_ack(Context& ctx, std::int64_t number) {
@@ -111,16 +122,16 @@ void ChangRoberts::send_hop(Context& ctx, Hop hop) {
   hop.timer = ctx.set_timer(kAckDue, answer_timeout());
   hops_.push_back(hop);
   if (hop.is_announcement)
-    ctx.send(receiver, RingElected{hop.named, hop.number}, kTransport);
+    ctx.send(receiver, RingElected{hop.named, hop.number}, transport());
   else
-    ctx.send(receiver, RingElection{hop.named, hop.number}, kTransport);
+    ctx.send(receiver, RingElection{hop.named, hop.number}, transport());
 }
 
 void ChangRoberts::skip_receiver(Context& ctx, Hop hop) {
   const NodeId silent = ring_neighbour(ctx, hop.distance++);
   ctx.record(kSuccessorSkipped, silent);
   if (silent != hop.named.node) return send_hop(ctx, hop);
-  if (!hop.is_announcement && is_participant_) start_election(ctx);
+  if (!hop.is_announcement && is_participant_ && !is_own_id_highest_) start_election(ctx);
 }
 
 }  // namespace orrery

@@ -4,9 +4,11 @@
 // The node whose id returns has won, and sends Elected around the ring.
 //
 // The paper assumes that nothing fails. Here each hop is acknowledged, and a successor that does not acknowledge is
-// skipped. A message that would skip the node that it names is dropped, or it would circulate forever.
+// skipped. A message that would skip the node that it names is dropped, or it would circulate forever. A node
+// ignores copies of a message, which arise when a skipped node was only slow and would otherwise multiply at each hop.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <vector>
 
@@ -41,6 +43,8 @@ class ChangRoberts : public RankedNode {
   void start_election(Context& ctx) override;
   void follow(Context& ctx, election::Contender leader) override;
   void on_elected(Context& ctx, election::Contender leader);
+  bool is_new(election::Contender named);
+  election::Contender next_lap(Context& ctx);
   void on_ack(Context& ctx, std::int64_t number);
   void take_part(Context& ctx, election::Contender highest);
   void send_hop(Context& ctx, Hop hop);
@@ -51,6 +55,8 @@ class ChangRoberts : public RankedNode {
   bool is_own_id_highest_ = false;  // of those that it has sent in this election
   std::vector<Hop> hops_;
   std::int64_t last_number_ = 0;
+  std::int64_t last_lap_ = 0;
+  std::map<NodeId, std::int64_t> laps_seen_;  // the latest, by the node that it names
 };
 
 }  // namespace orrery

@@ -9,6 +9,7 @@ namespace orrery::election {
 struct Contender {
   NodeId node = kNoNode;
   std::int64_t id = 0;
+  std::int64_t lap = 0;  // in a ring: rises with each message that the node originates, also across a crash
 };
 
 struct LeaderHeartbeat {

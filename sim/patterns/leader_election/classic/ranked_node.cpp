@@ -25,6 +25,9 @@ Parameters RankedNode::parameters_with(std::initializer_list<Parameter> own) {
       {"answer_timeout", ParameterType::duration, "50ms", "100us..1h",
        "Time that a node waits for the answer to an election message before it treats the receiver as failed. The "
        "algorithm assumes that no round trip takes longer"},
+      {"transport", ParameterType::choice, "datagram", "stream|datagram",
+       "Transport between the nodes: datagram can lose, duplicate and reorder messages, like UDP; stream retransmits, "
+       "like TCP, so a message can arrive long after its timeout"},
       {"initiators", ParameterType::integer, "none", "0..1000000",
        "Number of nodes, counted from the first, that start an election when they first start. The others wait for "
        "`election_timeout`. If unset, all nodes start one"}};
@@ -43,7 +46,8 @@ RankedNode::RankedNode(const ParameterValues& values)
       heartbeat_(values.duration("heartbeat")),
       answer_timeout_(values.duration("answer_timeout")),
       initiators_(values.has("initiators") ? static_cast<std::size_t>(values.integer("initiators"))
-                                           : std::numeric_limits<std::size_t>::max()) {}
+                                           : std::numeric_limits<std::size_t>::max()),
+      transport_(values.word("transport") == "stream" ? Transport::stream : Transport::datagram) {}
 
 void RankedNode::on_start(Context& ctx) { boot(ctx, ctx.position() < initiators_); }
 
@@ -119,7 +123,7 @@ void RankedNode::set_leader(Context& ctx, Contender leader) {
 void RankedNode::send_heartbeats(Context& ctx) {
   const Context::Parcel heartbeat = ctx.pack(LeaderHeartbeat{self_.id});
   for (const NodeId peer : ctx.peers())
-    if (peer != self_.node) ctx.send(peer, heartbeat, kTransport);
+    if (peer != self_.node) ctx.send(peer, heartbeat, transport());
   heartbeat_timer_ = ctx.set_timer(kLeaderBeat, heartbeat_);
 }
 

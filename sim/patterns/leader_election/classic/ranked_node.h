@@ -27,9 +27,6 @@ class RankedNode : public Node {
   void on_timer(Context& ctx, TimerId timer) override;
 
  protected:
-  // On a stream, a message would wait behind retransmissions to a failed node and outlive its timeout.
-  static constexpr Transport kTransport = Transport::datagram;
-
   explicit RankedNode(const ParameterValues& values);
 
   virtual std::int64_t choose_id(Context& ctx) { return static_cast<std::int64_t>(ctx.position()) + 1; }
@@ -46,6 +43,7 @@ class RankedNode : public Node {
 
   election::Contender self() const { return self_; }
   bool is_leader() const { return leader_.node == self_.node; }
+  Transport transport() const { return transport_; }
   Duration answer_timeout() const { return answer_timeout_; }
 
  private:
@@ -56,6 +54,7 @@ class RankedNode : public Node {
   const DurationRange election_timeout_;
   const Duration heartbeat_, answer_timeout_;
   const std::size_t initiators_;
+  const Transport transport_;
   election::Contender self_, leader_;
   TimerId election_timer_, heartbeat_timer_;
 };
