@@ -321,7 +321,8 @@ StageScene::Sprite StageScene::spriteOf(const NodePicture& picture, double pixel
 
 void StageScene::paintGroupNames(QPainter& painter) const {
   constexpr std::size_t kMost = 60;
-  if ((layout_.kind != "layers" && layout_.kind != "ring") || shown_.size() > kMost) return;
+  const std::string& shape = layout_.kind;
+  if ((shape != "layers" && shape != "ring") || shown_.size() > kMost) return;
   painter.setFont(Look::instance().figures(12));
   painter.setPen(Look::instance().ink());
   const auto areaOf = [&](NodeId node) {
