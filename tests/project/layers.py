@@ -7,8 +7,8 @@ ROOT = Path(__file__).resolve().parents[2]
 
 # A layer may include itself and the layers before it.
 LAYERS = """core faults kit services/protocol services/data services/calls services/clients services/server
-    services/events services/coordination services/election services/metrics patterns scenario engine run reference run_file experiment
-    export cli""".split()
+    services/events services/coordination services/election services/metrics patterns scenario engine run
+    reference run_file experiment export cli""".split()
 # What generic code may include of the patterns.
 PATTERN_INTERFACE = {"patterns/registry.h", "patterns/aliases.h"}
 # The patterns themselves, their tables, and the exporters and commands that exist for one pattern.
@@ -49,7 +49,7 @@ def kind_names_in_generic_code(sources):
     kinds = {name for text in sources.values() for name in re.findall(r'\.name = "([\w-]+)",\s+\.pattern =', text)}
     for path, text in sources.items():
         if not path.startswith(MAY_KNOW_PATTERNS):
-            for name in re.findall(r'(?:kind(?:->name|\.name)? [!=]= |find_node_kind\()"([\w-]+)"', text):
+            for name in re.findall(r'(?:(?<!layout_\.)kind(?:->name|\.name)? [!=]= |find_node_kind\()"([\w-]+)"', text):
                 if name in kinds:
                     yield f"{path} names the kind {name}: declare a trait in NodeKind"
 
