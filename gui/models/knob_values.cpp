@@ -20,8 +20,8 @@ YamlNode plainText(const std::string& text) {
 }
 
 // With the variant's settings where they belong. They keep their places in the text, so that a value is found where it
-// is said.
-std::optional<YamlNode> treeOf(const std::string& text, const std::string& variant) {
+// is said. That includes a `none` for the path `edited`, which would otherwise remove the setting from the tree.
+std::optional<YamlNode> treeOf(const std::string& text, const std::string& variant, std::string_view edited = {}) {
   Reporter quiet;
   quiet.add_source("", text);
   std::optional<YamlNode> root = parse_yaml(text, quiet);
@@ -34,7 +34,10 @@ std::optional<YamlNode> treeOf(const std::string& text, const std::string& varia
     const YamlEntry* set = item.find("set");
     if (id == nullptr || set == nullptr || id->value.text != variant) continue;
     for (const YamlEntry& change : set->value.entries)
-      if (const auto setting = find_setting(*root, change.key)) apply_setting(*root, *setting, change.value);
+      if (auto setting = find_setting(*root, change.key)) {
+        if (change.key == edited) setting->is_optional = false;
+        apply_setting(*root, *setting, change.value);
+      }
   }
   return root;
 }
@@ -179,7 +182,7 @@ std::optional<std::vector<KnobValue>> knobValues(const std::string& text, const 
 
 tl::expected<TextEdit, std::string> settingEdit(const std::string& text, const std::string& variant,
                                                 std::string_view path, const std::string& given) {
-  const std::optional<YamlNode> root = treeOf(text, variant);
+  const std::optional<YamlNode> root = treeOf(text, variant, path);
   if (!root) return tl::unexpected(std::string("the text is not valid YAML: fix its errors first"));
   const auto setting = find_setting(*root, path);
   if (!setting) return tl::unexpected(setting.error().text);
