@@ -2,6 +2,7 @@
 # run.sh [SECONDS [READER...]]: fuzzes each reader (scenario, table, run-file, results) for SECONDS, by default 600.
 # Needs clang-19 and libclang-rt-19-dev. Everything is written to ORRERY_FUZZ_BUILD, by default build/fuzz, where the
 # corpus stays for the next run. Exits with 1 if an input crashes a reader, and prints the command that repeats it.
+# CXXFLAGS=-O0 builds faster and fuzzes more slowly.
 set -euo pipefail
 
 root=$(cd "$(dirname "$0")/../.." && pwd)
@@ -17,7 +18,7 @@ if [[ ! $seconds =~ ^[1-9][0-9]*$ || ! " ${readers[*]}" =~ ^(\ (scenario|table|r
 fi
 
 record() {
-  "$orrery" run "$1" --until "$2" --quiet --trace "originals/${1#*/}.orrery" >/dev/null || (($? == 1 || $? == 4))
+  "$orrery" run "$@" --quiet --trace "originals/${1#*/}.orrery" >/dev/null || (($? == 1 || $? == 4))
 }
 
 # Fills the current directory for a reader, and sets the longest input.
@@ -27,7 +28,7 @@ prepare() {
   cp "$seeds"/*/* .
   case $1 in
     scenario)
-      cp "$seeds"/scenario/* "$root"/scenarios/*/*.yaml --backup=numbered -t originals
+      cp --backup=numbered "$seeds"/scenario/* "$root"/scenarios/*/*.yaml originals
       max_length=8192
       ;;
     table)
@@ -36,11 +37,8 @@ prepare() {
       ;;
     run-file)
       gzip -dc "$released/first-election.v1.orrery.gz" >originals/v1.orrery
-      record leader-election/first-election 400ms
-      record event-sourcing/refused-transfer 3s
-      record circuit-breaker/first-trip 8s
-      record publish-subscribe/last-will 60s
-      record sharding/add-a-shard 10ms
+      for scenario in raft.yaml shards.yaml ledger.yaml publish-subscribe/last-will; do record "$scenario"; done
+      record circuit-breaker/first-trip --until 4s
       max_length=55
       ;;
     results)
@@ -53,7 +51,7 @@ prepare() {
   esac
 }
 
-(cd "$root" && cmake --preset fuzz -B "$build" >/dev/null)
+(cd "$root" && cmake --preset fuzz -B "$build" -DCMAKE_CXX_FLAGS="${CXXFLAGS:--O1}" >/dev/null)
 cmake --build "$build" --target orrery orrery_fuzz --parallel "$(nproc)"
 
 failed=0
@@ -62,7 +60,12 @@ for reader in "${readers[@]}"; do
   cd "$build/work/$reader"
   prepare "$reader"
   corpora=(corpus)
-  [[ $reader != scenario && $reader != table ]] || corpora+=(originals)
+  if [[ $reader == scenario || $reader == table ]]; then
+    corpora+=(originals)
+  else
+    # Any bytes are edits of a database.
+    for seed in {1..40}; do head -c 29 /dev/urandom >"corpus/seed-$seed"; done
+  fi
   echo "== $reader"
   if "$fuzzer" --reader="$reader" -max_total_time="$seconds" -max_len="$max_length" -len_control=0 -timeout=60 \
     -close_fd_mask=3 "${corpora[@]}" 2>log; then

@@ -50,12 +50,12 @@ void fuzz_run_file(std::string_view input) {
   const std::uint64_t argument = take(input, 1);
   damage(kRun, input);
   const bool json = argument % 2 == 1;
-  const std::string time = argument < 128 ? "" : std::to_string((argument - 128) * 20) + "ms";
+  const std::string time = argument < 128 ? "" : std::to_string((argument - 128) * 4) + "ms";
   const std::vector<std::string_view> formats = cli::run_format_names();
   const std::string format(formats[command / 8 % formats.size()]);
   switch (command % 8) {
     case 0: cli::log({.run = kRun, .from = time, .all = command % 16 == 0, .json = json}); break;
-    case 1: cli::why({.run = kRun, .event = json ? "started" : std::to_string(argument * 4)}); break;
+    case 1: cli::why({.run = kRun, .event = json ? "started" : std::to_string(argument)}); break;
     case 2: cli::state({.run = kRun, .at = time, .json = json}); break;
     case 3: cli::replay({.run = kRun, .stream = command % 16 == 3 ? "" : "1", .at = time, .json = json}); break;
     case 4: cli::diff({.a = kRun, .b = original}); break;
