@@ -2,16 +2,23 @@
 
 #include "cli/commands.h"
 #include "damage.h"
+#include "experiment/stored_results.h"
 #include "harnesses.h"
 
 namespace orrery::fuzz {
 
 void fuzz_results(std::string_view input) {
-  for (const char* folder : {"damaged", "merged"}) std::filesystem::remove_all(folder);
+  for (const char* folder : {"damaged", "merged", "saved"}) std::filesystem::remove_all(folder);
   std::filesystem::create_directory("damaged");
   copy_original(input, "damaged/results.sqlite");
-  const std::uint64_t command = take(input, 1) % 4;
+  const std::uint64_t command = take(input, 1) % 6;
   damage("damaged/results.sqlite", input);
+  if (command >= 3) {  // as the window does
+    experiment::ScratchFolder copies;
+    static_cast<void>(experiment::save_results("damaged", "saved"));
+    static_cast<void>(experiment::load_stored_experiment("damaged", copies));
+    return;
+  }
   cli::BatchOptions batch{.experiment = "queue.experiment.yaml", .out = "damaged", .jobs = 1};
   if (command == 1) {
     batch.out = "merged";
