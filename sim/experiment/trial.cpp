@@ -15,6 +15,15 @@ namespace orrery::experiment {
 
 namespace {
 
+// AddressSanitizer reserves terabytes of address space, so it cannot run under a limit on that.
+#if defined(__SANITIZE_ADDRESS__)
+constexpr bool kCanLimitMemory = false;
+#elif defined(__has_feature)
+constexpr bool kCanLimitMemory = !__has_feature(address_sanitizer);
+#else
+constexpr bool kCanLimitMemory = true;
+#endif
+
 void apply(const Limits& limits) {
   const rlimit no_core{0, 0};
   ::setrlimit(RLIMIT_CORE, &no_core);
@@ -24,7 +33,7 @@ void apply(const Limits& limits) {
     ::setrlimit(static_cast<__rlimit_resource_t>(resource), &both);
   };
   limit(RLIMIT_CPU, limits.processor_seconds, 1);
-  limit(RLIMIT_AS, limits.memory, 0);
+  if (kCanLimitMemory) limit(RLIMIT_AS, limits.memory, 0);
 }
 
 // What an experiment does not keep need not be handed over.
