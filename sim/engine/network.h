@@ -101,7 +101,7 @@ class Network {
   void on_start(NodeId node);
   // Of a stream: it arrived on a connection that its addressee does not have.
   bool is_stale(const Letter& letter) const { return connections_[letter.connection].state >= State::reset; }
-  // The arrival finds no process, or is stale: the sender is told, if there is a machine to tell it.
+  // The message finds no process, or is stale: the sender gets a reset if the machine is up.
   void bounce(const Letter& letter);
   // Closes the connection that a notice is about, if it is still broken. Returns the state that it had.
   State accept_notice(const Letter& notice);

@@ -26,7 +26,7 @@ inline ParameterValues client_values(Texts workload, Texts policies) {
 inline constexpr NodeId kS1{0}, kS2{1}, kS3{2}, kClient{3};
 
 // Remembers where the response to each attempt goes.
-struct CallingNode : FakeNode {
+struct ClientNode : FakeNode {
   using FakeNode::FakeNode;
   void fire(Name timer) {
     FakeNode::fire(timer);
@@ -80,7 +80,7 @@ struct ClientFixture {
   }
 
   FakeRun run;
-  CallingNode node;
+  ClientNode node;
 };
 
 }  // namespace orrery::test

@@ -20,6 +20,8 @@ using ResponseBody = decltype(Response::body);
 // What requests and expiries cause besides their responses. It is sent before the response.
 struct Output {
   struct Notification {
+    template <class Body>
+    Notification(ClientId to, Body content) : client(to), body(std::move(content)) {}
     ClientId client;
     std::variant<etcd::WatchEvents, etcd::Elected, zookeeper::WatchEvent> body;
   };

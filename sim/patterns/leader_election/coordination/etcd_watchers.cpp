@@ -19,7 +19,7 @@ void Watchers::watch(ClientId client, Watch watch, const KeySpace& keys, Notific
   WatchEvents missed{watch.id};
   for (auto event = keys.history_from(watch.from); event != keys.history().end(); ++event)
     if (watch.range.contains(event->current.key)) add_if_wanted(watch, *event, missed.events);
-  if (!missed.events.empty()) out.push_back({client, std::move(missed)});
+  if (!missed.events.empty()) out.emplace_back(client, std::move(missed));
   const Handle handle{client, watch.id};
   if (watch.range.end.empty())
     on_keys_.add(watch.range.key, handle);
@@ -72,11 +72,11 @@ void Watchers::on_revision(const KeySpace& keys, Notifications& out) {
     for (const Handle& handle : on_predecessors_.take(key)) {
       const AwaitElection campaign = campaigns_.at(handle);
       if (await(handle.first, campaign, keys))
-        out.push_back({handle.first, Elected{campaign.election, campaign.lease, campaign.create_revision}});
+        out.emplace_back(handle.first, Elected{campaign.election, campaign.lease, campaign.create_revision});
     }
   }
   for (auto& [handle, events] : batches)
-    if (!events.empty()) out.push_back({handle.first, WatchEvents{handle.second, std::move(events)}});
+    if (!events.empty()) out.emplace_back(handle.first, WatchEvents{handle.second, std::move(events)});
 }
 
 }  // namespace orrery::etcd
