@@ -11,8 +11,8 @@ using namespace literals;
 namespace {
 
 // Three servers with a bound of one second, started at 0; n1 leads and has committed its first entry.
-struct Group {
-  Group() {
+struct ServerGroup {
+  ServerGroup() {
     stream.starts(1).starts(2).starts(3);
     stream.becomes(2, "follower", 1).becomes(3, "follower", 1).becomes(1, "leader", 1);
     stream.appends(1, 1, 1).appends(2, 1, 1).commits(1, 1, 1);
@@ -28,7 +28,7 @@ struct Group {
 }  // namespace
 
 TEST_CASE("an entry that is committed within the bound keeps commit liveness") {
-  Group group;
+  ServerGroup group;
   group.at(2_s).appends(1, 2, 1);
   group.at(2900_ms).commits(1, 2, 1);
   group.at(10_s).ends();
@@ -37,7 +37,7 @@ TEST_CASE("an entry that is committed within the bound keeps commit liveness") {
 }
 
 TEST_CASE("an entry that is not committed within the bound breaks commit liveness, once") {
-  Group group;
+  ServerGroup group;
   group.at(2_s).appends(1, 2, 1);
   group.at(2500_ms).appends(1, 3, 1);
   group.at(10_s).appends(1, 4, 1).ends();
@@ -48,13 +48,13 @@ TEST_CASE("an entry that is not committed within the bound breaks commit livenes
 }
 
 TEST_CASE("where nothing waits nothing has to be committed") {
-  Group group;
+  ServerGroup group;
   group.at(10_s).ends();
   CHECK(group.checker.violations().empty());
 }
 
 TEST_CASE("every advance begins the bound anew while something waits") {
-  Group group;
+  ServerGroup group;
   group.at(2_s).appends(1, 2, 1).appends(1, 3, 1);
   group.at(2800_ms).commits(1, 2, 1);
   group.at(3700_ms);
@@ -65,7 +65,7 @@ TEST_CASE("every advance begins the bound anew while something waits") {
 }
 
 TEST_CASE("leaders that follow one another without committing anything break commit liveness") {
-  Group group;
+  ServerGroup group;
   for (std::int64_t term = 2; term <= 20; ++term) {
     const int leader = 1 + static_cast<int>(term % 3);
     group.at(term * 200_ms).truncates(leader, 1).appends(leader, 2, term).becomes(leader, "leader", term);
@@ -75,7 +75,7 @@ TEST_CASE("leaders that follow one another without committing anything break com
 }
 
 TEST_CASE("without a majority that is up nothing has to be committed, and the bound begins when it is up again") {
-  Group group;
+  ServerGroup group;
   group.at(2_s).appends(1, 2, 1);
   group.stream.happens(RecordKind::crashed, 2).happens(RecordKind::crashed, 3);
   group.at(8_s).happens(RecordKind::restarted, 2, Name(), 1);
@@ -86,7 +86,7 @@ TEST_CASE("without a majority that is up nothing has to be committed, and the bo
 }
 
 TEST_CASE("while a fault may come between the servers nothing has to be committed") {
-  Group group;
+  ServerGroup group;
   group.at(2_s).fault(RecordKind::fault_began, "f", "partition");
   group.stream.appends(1, 2, 1);
   group.at(8_s).fault(RecordKind::fault_ended, "f", "partition");
@@ -97,7 +97,7 @@ TEST_CASE("while a fault may come between the servers nothing has to be committe
 }
 
 TEST_CASE("a snapshot that brings a server up begins the bound anew") {
-  Group group;
+  ServerGroup group;
   group.at(2_s).appends(1, 2, 1);
   group.at(2900_ms).installs_snapshot(3, 1, 1);
   group.at(3800_ms).commits(1, 2, 1);
