@@ -19,7 +19,8 @@ std::vector<std::string> readersOf(const run_file::RunFile& file) {
   for (const Group& group : scenario->groups) {
     const bool canRead = std::ranges::any_of(group.kind->events,
                                              [](const DomainEvent& event) { return event.id() == kMessageBegun.id(); });
-    if (canRead && (group.values.declared().find("filter") == nullptr || group.values.word("filter") != "none"))
+    // An MQTT client without a topic filter only publishes.
+    if (canRead && (group.kind->name != "mqtt-client" || group.values.word("filter") != "none"))
       readers.push_back(group.name);
   }
   return readers;

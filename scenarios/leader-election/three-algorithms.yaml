@@ -24,7 +24,6 @@ faults:
   - { id: crash, at: 2s, crash: [leader of raft, leader of bully, leader of ring], for: 2s }
 
 knobs:
-  - { path: system.bully.count, label: Bully nodes, values: [3, 7, 15] }
   - { path: system.bully.answer_timeout, label: Bully answer timeout, values: [10ms, 50ms, 200ms] }
   - { path: system.ring.ids, label: Order of ids in the ring, values: [ascending, descending, random] }
 

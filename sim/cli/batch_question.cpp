@@ -22,7 +22,7 @@ tl::expected<experiment::Question, std::string> question_of(const BatchOptions& 
   if (!options.baseline.empty() || !options.vary.empty()) question.baseline = options.baseline;
   if (!options.every.empty()) question.every = options.every;
   if (!options.measures.empty()) question.measures = options.measures;
-  if (!options.seeds.empty()) question.seeds = *experiment::read_seeds(options.seeds);
+  if (auto seeds = experiment::read_seeds(options.seeds)) question.seeds = *std::move(seeds);
   // What was published is for the levels that the file has.
   if (!options.measures.empty() || !options.vary.empty()) question.published.clear();
   if (!options.vary.empty()) question.vary.clear();

@@ -65,7 +65,7 @@ bool is_unsigned_quantity(std::string_view text) {
   if (text.starts_with('-')) return false;
   double ignored = 0;
   const char* end = text.data() + text.size();
-  const char* unit = std::from_chars(text.data(), end, ignored).ptr;
+  const char* unit = std::from_chars(text.data(), text.data() + text.size(), ignored).ptr;
   return unit != text.data() && std::all_of(unit, end, [](char c) {
            return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == ' ' || c == '%' || c == '/';
          });

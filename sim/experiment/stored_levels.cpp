@@ -43,7 +43,7 @@ Overrides read_overrides(const Database& database, std::int64_t level) {
 
 const std::string& program_identity() {
   static const std::string identity = [] {
-    const std::string version(program_version());
+    std::string version(program_version());
     if (!version.ends_with("-dirty)") && !version.ends_with("(unknown commit)")) return version;
     return fmt::format("{} build {}", version, file_digest("/proc/self/exe").value_or("unknown").substr(0, 12));
   }();

@@ -79,7 +79,11 @@ Json distribution_schema() {
 
 Json choice_schema(const Parameter& parameter) {
   Json words = Json::array();
-  for (const std::string_view word : choice_words(parameter)) words.push_back(word);
+  for (const std::string_view word : choice_words(parameter)) {
+    words.push_back(word);
+    // YAML editors read an unquoted 1.3 as a number.
+    if (Json number = Json::parse(word, nullptr, false); number.is_number()) words.push_back(std::move(number));
+  }
   return {{"enum", std::move(words)}};
 }
 

@@ -28,7 +28,7 @@ TEST_CASE("bad usage names the nearest thing that is known, on standard error al
       {{"run", "leader-election/first-election", "--sed=3"}, "unknown option '--sed' (did you mean '--seed'?)"},
       {{"run", "leader-election/first-electoin"}, "leader-election/first-election"},
       {{"run", "no/such/file.yaml"}, "no/such/file.yaml"},
-      {{"run", "leader-election/nope"}, "this pattern has leader-election/clock-drift, "},
+      {{"run", "leader-election/nope"}, "this pattern has leader-election/bully-partition, "},
       {{"run"}, "orrery run: the scenario is missing: a scenario id"},
       {{"run", ""}, "orrery run: the scenario is missing: a scenario id"},
       {{"describe"}, "orrery describe: the name is missing"},

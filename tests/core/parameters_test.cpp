@@ -117,7 +117,7 @@ TEST_CASE("a parameter that was not declared is refused, with the nearest that w
 
 TEST_CASE("the declared type decides how a text is read") {
   CHECK(error_of("count", "5ms") == "expected a whole number such as 5, found '5ms' ('ms' follows the number)");
-  CHECK(error_of("pre_vote", "yes") == "expected true or false, found 'yes'");
+  CHECK(error_of("pre_vote", "yes") == "expected true or false, found 'yes' (did you mean 'true'?)");
   CHECK(error_of("note", "5ms") == "no error");
 }
 

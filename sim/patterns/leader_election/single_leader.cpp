@@ -10,8 +10,8 @@ SingleLeader::SingleLeader(const std::vector<NodeId>& nodes, Duration tolerance)
     : nodes_(nodes), tolerance_(tolerance), believes_(nodes.size()) {}
 
 std::string SingleLeader::claim() const {
-  return fmt::format("Two running nodes never both believe that they lead{}. A paused node counts once it resumes",
-                     tolerance_ == Duration() ? "" : " for longer than " + to_text(tolerance_));
+  return "Two running nodes never both believe that they lead. A paused node counts once it resumes. In Bully and ring "
+         "elections, an overlap may last for as long as the new leader needs to announce itself";
 }
 
 void SingleLeader::on_batch(const RecordBatch& batch) {
