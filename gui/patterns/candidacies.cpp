@@ -73,7 +73,7 @@ void Candidacies::readLeases() {
   ownLeases_.resize(granted_.size());
   const RecordId last = file_.last();
   // `owner` is the member of the record that names the candidate.
-  const auto read = [&](const DomainEvent& event, NodeId Record::*owner, const auto& take) {
+  const auto read = [&](const DomainEvent& event, NodeId Record::* owner, const auto& take) {
     for (const run_file::Event& one : file_.events_of(RecordKind::event, event.id(), next(read_), kMostLeaseEvents))
       if (one.record.id <= last && index(one.record.*owner) < granted_.size())
         take(one.record, index(one.record.*owner));
@@ -83,8 +83,9 @@ void Candidacies::readLeases() {
     return LeaseRenewal{record.time, record.time + Duration::nanoseconds(std::clamp<std::int64_t>(left, 0, most)),
                         record.id};
   };
-  read(election::kLeaseRenewed, &Record::node,
-       [&](const Record& record, std::size_t owner) { ownLeases_[owner].renewals.push_back(renewal(record, record.a)); });
+  read(election::kLeaseRenewed, &Record::node, [&](const Record& record, std::size_t owner) {
+    ownLeases_[owner].renewals.push_back(renewal(record, record.a));
+  });
   read(election::kLeaseExtended, &Record::peer, [&](const Record& record, std::size_t owner) {
     granted_[owner][record.a].renewals.push_back(renewal(record, record.b));
   });
@@ -107,7 +108,8 @@ void Candidacies::findContests() {
     const NodeId node{i};
     if (tokens_.of(node).empty() && knownLeaders_.of(node).empty()) continue;
     const std::string& group = file_.info().nodes[i].group;
-    auto contest = std::find_if(contests_.begin(), contests_.end(), [&](const Contest& one) { return one.name == group; });
+    auto contest =
+        std::find_if(contests_.begin(), contests_.end(), [&](const Contest& one) { return one.name == group; });
     if (contest == contests_.end()) contest = contests_.insert(contest, {group, {}, {}});
     contest->nodes.push_back(node);
   }
@@ -134,7 +136,8 @@ const LeaseRenewal* Candidacies::renewalAt(NodeId node, Instant time) const {
 std::vector<NodeId> Candidacies::leadersAt(const Contest& contest, Instant time) const {
   std::vector<NodeId> leaders;
   for (const NodeId node : contest.nodes)
-    if (const RibbonPiece* role = pieceAt(roles_.of(node), time); role != nullptr && role->standing == Standing::in_charge)
+    if (const RibbonPiece* role = pieceAt(roles_.of(node), time);
+        role != nullptr && role->standing == Standing::in_charge)
       leaders.push_back(node);
   return leaders;
 }

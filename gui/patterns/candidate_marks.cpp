@@ -21,7 +21,8 @@ QColor leaseFill() {
 }  // namespace
 
 void drawLease(QPainter& painter, const CandidateLease& lease, const TimelineAxis& axis, const QRectF& strip) {
-  const Instant first = axis.timeAt(std::max(0.0, strip.left())), last = std::min(lease.ended, axis.timeAt(strip.right()));
+  const Instant first = axis.timeAt(std::max(0.0, strip.left())),
+                last = std::min(lease.ended, axis.timeAt(strip.right()));
   QPolygonF outline;
   for (std::size_t i = 0; i < lease.renewals.size(); ++i) {
     const LeaseRenewal& renewal = lease.renewals[i];

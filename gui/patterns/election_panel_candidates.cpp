@@ -71,7 +71,8 @@ void ElectionPanel::paintCandidate(QPainter& painter, const TimelineAxis& axis, 
   for (const Contest::Overlap& split : contest.splitBrains)
     for (const RibbonPiece& piece :
          piecesBetween(roles_.of(node), std::max(split.from, span.from), std::min(split.to, span.to()))) {
-      const Instant from = std::max({split.from, piece.from, span.from}), to = std::min({split.to, piece.to, span.to()});
+      const Instant from = std::max({split.from, piece.from, span.from}),
+                    to = std::min({split.to, piece.to, span.to()});
       if (piece.standing == Standing::in_charge && from < to)
         drawSplitBrain(painter, stretchOf(from, to, axis, 1, top + 1.5 * s, ribbonHeight() - 3 * s));
     }

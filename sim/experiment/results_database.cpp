@@ -104,8 +104,8 @@ std::int64_t check_format(Database& database) {
     throw SqliteError("not a results database; the file was not changed", 0);
   const std::int64_t format = database.number("PRAGMA user_version");
   if (format < 1 || format > kVersion)
-    throw SqliteError(fmt::format("the results have format {}; this version of Orrery reads up to {}", format, kVersion),
-                      0);
+    throw SqliteError(
+        fmt::format("the results have format {}; this version of Orrery reads up to {}", format, kVersion), 0);
   return format;
 }
 
@@ -199,7 +199,8 @@ std::string results_error(const fs::path& results, const SqliteError& error) {
   const fs::path file = results_file(results);
   if (std::error_code ignored; !fs::exists(file, ignored) && std::string_view(error.what()) == "no such file")
     return fmt::format("there are no results in {}", results.string());
-  if (error.is_damage()) return fmt::format("{} is damaged or is not a results database: {}", file.string(), error.what());
+  if (error.is_damage())
+    return fmt::format("{} is damaged or is not a results database: {}", file.string(), error.what());
   return fmt::format("{}: {}", file.string(), error.what());
 }
 

@@ -37,12 +37,14 @@ std::string first_shell_word(std::string_view command) {
 }
 
 // Whether the folder's results are those of the subject; nothing if it has none. A report may come without a database.
-std::optional<bool> holds_subject(const fs::path& folder, const Experiment& experiment, const std::string& subject) try {
+std::optional<bool> holds_subject(const fs::path& folder, const Experiment& experiment,
+                                  const std::string& subject) try {
   if (const std::string arguments = reported_arguments(folder); !arguments.empty())
     return subject_of(first_shell_word(arguments)) == subject;
   if (std::error_code ignored; !fs::is_regular_file(folder / kResultsFile, ignored)) return std::nullopt;
   Database database(folder / kResultsFile, Database::Mode::read);
-  const std::string stored = database.number("PRAGMA user_version") > 1 ? database.text("SELECT subject FROM batch") : "";
+  const std::string stored =
+      database.number("PRAGMA user_version") > 1 ? database.text("SELECT subject FROM batch") : "";
   if (!stored.empty()) return stored == subject;
   return subject_of(database.text("SELECT name FROM scenarios")) == subject_of(experiment.levels.front().scenario.name);
 } catch (const SqliteError&) {
@@ -107,8 +109,9 @@ FolderLock::~FolderLock() {
 
 bool is_on_network(const fs::path& folder) {
   // statfs(2) types of NFS, SMB, CIFS, SMB2, Lustre, GPFS, Ceph, BeeGFS, PanFS, AFS, GFS2, OCFS2 and FUSE.
-  constexpr std::uint32_t kShared[] = {0x6969,     0x517b,     0xff534d42, 0xfe534d42, 0x0bd00bd0, 0x47504653, 0x00c36400,
-                                       0x19830326, 0xaad7aaea, 0x5346414f, 0x01161970, 0x7461636f, 0x65735546};
+  constexpr std::uint32_t kShared[] = {0x6969,     0x517b,     0xff534d42, 0xfe534d42, 0x0bd00bd0,
+                                       0x47504653, 0x00c36400, 0x19830326, 0xaad7aaea, 0x5346414f,
+                                       0x01161970, 0x7461636f, 0x65735546};
   struct statfs status = {};
   return ::statfs(folder.c_str(), &status) == 0 &&
          std::ranges::count(kShared, static_cast<std::uint32_t>(status.f_type)) > 0;

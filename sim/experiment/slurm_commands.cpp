@@ -175,7 +175,8 @@ std::size_t max_array_tasks() {
   constexpr std::size_t kDefaultArraySize = 1001;
   const std::string config = run_briefly({"scontrol", "show", "config"}).text;
   // The highest index is MaxArraySize - 1. If arrays are disabled, sbatch says so.
-  const std::size_t size = std::max<std::size_t>(configured_number(config, "MaxArraySize").value_or(kDefaultArraySize), 2);
+  const std::size_t size =
+      std::max<std::size_t>(configured_number(config, "MaxArraySize").value_or(kDefaultArraySize), 2);
   return std::clamp<std::size_t>(configured_number(config, "max_array_tasks").value_or(size), 1, size - 1);
 }
 

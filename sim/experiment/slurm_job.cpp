@@ -51,8 +51,8 @@ tl::expected<std::vector<PendingRun>, std::string> read_share(const fs::path& li
   std::string program;
   std::size_t count = 0;
   if (std::getline(file, program) && program != program_identity())
-    return tl::unexpected(fmt::format("the job was submitted by Orrery '{}', but the program is now Orrery '{}'", program,
-                                      program_identity()));
+    return tl::unexpected(fmt::format("the job was submitted by Orrery '{}', but the program is now Orrery '{}'",
+                                      program, program_identity()));
   file >> count;
   const std::size_t begin = count * part.number / part.count, end = count * (part.number + 1) / part.count;
   std::vector<PendingRun> runs;

@@ -29,7 +29,7 @@ void rename_levels(const Database& database, const std::map<std::int64_t, std::s
   Statement rename(database, "UPDATE levels SET name = ? WHERE level = ?");
   for (const auto& [level, name] : level_names(database)) {
     const auto own = of_batch.find(level);
-    const std::string renamed = own != of_batch.end()        ? own->second
+    const std::string renamed = own != of_batch.end()       ? own->second
                                 : taken.insert(name).second ? name
                                                             : suffixed_name(name, level);
     if (renamed != name) rename.bind(1, renamed).bind(2, level).run();

@@ -21,7 +21,8 @@ struct Invocation {
 };
 
 struct StoredBatch {
-  // Its levels are not loaded: their scenarios have only a name, source, variant and overrides, and they have no inputs.
+  // Its levels are not loaded: their scenarios have only a name, source, variant and overrides, and they have no
+  // inputs.
   Experiment experiment;
   std::vector<std::int64_t> levels;  // their numbers in the database
   Invocation invocation;

@@ -82,8 +82,9 @@ StoredLevels::StoredLevels(Database& database) : database_(database) {
     const std::string program = rows.is_null(4)
                                     ? recorded_version(database, number, static_cast<std::uint64_t>(rows.number(8)))
                                     : std::string(rows.text(6));
-    by_settings_.emplace(settings_digest(rows.text(2), read_overrides(database, number)),
-                         Row{number, std::string(rows.text(3)), std::string(rows.text(5)), program, rows.number(7) != 0});
+    by_settings_.emplace(
+        settings_digest(rows.text(2), read_overrides(database, number)),
+        Row{number, std::string(rows.text(3)), std::string(rows.text(5)), program, rows.number(7) != 0});
   }
 }
 
@@ -96,7 +97,8 @@ std::string StoredLevels::mismatch(const Level& level, const LevelKey& key) cons
   const auto file_name = [](const std::string& name) { return std::filesystem::path(name).filename(); };
   const auto [begin, end] = by_settings_.equal_range(key.settings);
   const auto found = std::find_if(begin, end, [&](const auto& entry) {
-    return entry.second.definition == key.definition || file_name(entry.second.scenario) == file_name(level.scenario.name);
+    return entry.second.definition == key.definition ||
+           file_name(entry.second.scenario) == file_name(level.scenario.name);
   });
   if (found == end) return {};
   const Row& row = found->second;

@@ -52,7 +52,7 @@ TEST_CASE("bad usage names the nearest thing that is known, on standard error al
       {{"run", "leader-election/first-election", "--set", "system.server.cuont=3"}, "count"},
       {{"run", "leader-election/first-election", "--set", "nonsense"}, "nonsense"},
       {{"run", "leader-election/first-election", "extra"}, "unexpected argument 'extra'"},
-      {{"run", "leader-election"}, "this pattern has leader-election/clock-drift, "},
+      {{"run", "leader-election"}, "this pattern has leader-election/bully-partition, "},
       {{"describe", "composed"}, "'composed' is a folder with the scenarios"},
       {{"describe", "leader-crash"}, "(did you mean 'leader-election/leader-crash'?)"},
       {{"run", "leader-election/first-election", "--seeds", "3..1"}, "--seeds needs FIRST..LAST such as 1..300"},

@@ -5,6 +5,8 @@
 
 extern "C" int flock(int descriptor, int operation) noexcept {
   struct flock whole = {};
-  whole.l_type = static_cast<short>((operation & LOCK_EX) != 0 ? F_WRLCK : (operation & LOCK_SH) != 0 ? F_RDLCK : F_UNLCK);
+  whole.l_type = static_cast<short>((operation & LOCK_EX) != 0   ? F_WRLCK
+                                    : (operation & LOCK_SH) != 0 ? F_RDLCK
+                                                                 : F_UNLCK);
   return ::fcntl(descriptor, (operation & LOCK_NB) != 0 ? F_OFD_SETLK : F_OFD_SETLKW, &whole);
 }

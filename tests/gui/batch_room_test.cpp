@@ -103,9 +103,11 @@ TEST_CASE("a varied setting: a click shows that run, Escape keeps the results, a
   one.click(1, longest, Qt::ShiftModifier);
   REQUIRE(test::comes(compared));
   const Comparison& both = one.window.compareRoom()->comparison();
-  CHECK(both.sides()[0].session->file().head().seed == one.page().batch().results().summary->figures[0][1].median_seed);
+  const auto& medians = one.page().batch().results().summary;
+  CHECK((medians && both.sides()[0].session->file().head().seed == medians->figures[0][1].median_seed));
   REQUIRE(QTest::qWaitFor([&] { return both.found().has_value(); }, test::kPatienceMs));
-  CHECK(both.sides()[0].session->time() == both.found()->partsAt);
+  const auto& found = both.found();
+  CHECK((found && both.sides()[0].session->time() == found->partsAt));
   one.escape();
   CHECK(one.window.showsBatch());
 
@@ -117,7 +119,7 @@ TEST_CASE("a varied setting: a click shows that run, Escape keeps the results, a
 
   one.page().questions().unsaved = [] { return QMessageBox::Cancel; };
   CHECK_FALSE(one.window.close());
-  const QString saved = one.folder.filePath("saved");
+  QString saved = one.folder.filePath("saved");
   one.page().questions().unsaved = [] { return QMessageBox::Save; };
   one.page().questions().folder = [&](const QString&) { return saved; };
   REQUIRE(one.page().mayDiscard());
@@ -137,8 +139,8 @@ TEST_CASE("a cancelled batch keeps its finished runs and says that it is incompl
   one.vary("75ms..150ms, 150ms..300ms", 2000);
   REQUIRE(QTest::qWaitFor([&] { return batch.done() >= 3; }, test::kPatienceMs));
   one.pressRun();
-  REQUIRE(batch.results().summary);
-  CHECK(batch.results().summary->runs >= 3);
+  const auto& partial = batch.results().summary;
+  CHECK((partial && partial->runs >= 3));
   CHECK(one.label("Outcomes of the runs").startsWith("Incomplete"));
   CHECK(one.label("Error details").contains("cancelled"));
   CHECK(batch.save(one.folder.filePath("part")) == QString());

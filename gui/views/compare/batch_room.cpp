@@ -49,7 +49,9 @@ QString outcomesText(const experiment::Experiment& experiment, const experiment:
   if (const std::uint64_t planned = experiment.levels.size() * experiment.seeds.count(); summary.runs < planned)
     parts << QObject::tr("Incomplete: %1 of %2 runs have finished.").arg(summary.runs).arg(planned);
   if (!summary.broken.empty())
-    parts << QObject::tr("%1 of %2 runs were aborted and have no measurements.").arg(summary.broken.size()).arg(summary.runs);
+    parts << QObject::tr("%1 of %2 runs were aborted and have no measurements.")
+                 .arg(summary.broken.size())
+                 .arg(summary.runs);
   if (experiment.is_judged)
     parts << QObject::tr("%1 of %2 runs met all expectations and invariants.")
                  .arg(std::accumulate(summary.held.begin(), summary.held.end(), std::size_t{0}))
@@ -260,7 +262,8 @@ void BatchRoom::showResults() {
   const experiment::Experiment& experiment = results.experiment;
   const bool isRunning = batch_.isRunning();
   title_->setText(title());
-  about_->setText(results.summary ? tr("%1, seeds %2").arg(subject_, qt(experiment::seeds_text(experiment.seeds))) : subject_);
+  about_->setText(results.summary ? tr("%1, seeds %2").arg(subject_, qt(experiment::seeds_text(experiment.seeds)))
+                                  : subject_);
   go_->setText(isRunning ? tr("Cancel") : tr("Run"));
   go_->setVisible(start_ != nullptr);
   save_->setEnabled(!isRunning && results.summary.has_value());
@@ -306,7 +309,8 @@ void BatchRoom::choose(std::size_t level, std::uint64_t seed, bool isCompared) {
   // The chart can be a moment behind a batch that has just been started again.
   if (level >= results.experiment.levels.size()) return;
   if (isCompared && results.summary)
-    if (const auto& figures = results.summary->figures[measure()][level]; figures.runs > 0 && figures.median_seed != seed)
+    if (const auto& figures = results.summary->figures[measure()][level];
+        figures.runs > 0 && figures.median_seed != seed)
       return emit pairWanted(batch_.orderOf(level, figures.median_seed), batch_.orderOf(level, seed));
   emit runWanted(batch_.orderOf(level, seed));
 }

@@ -250,6 +250,9 @@ TEST_CASE("every shortcut is heard") {
           return QApplication::activePopupWidget() == nullptr && QApplication::activeModalWidget() == nullptr;
         }));
         if (desk.window.isPresenting()) desk.window.setPresenting(false);
+        // A batch has a page of its own, which Escape leaves.
+        if (!desk.room().isVisible()) pressKey("Escape");
+        REQUIRE(waitUntil([&] { return desk.room().isVisible(); }));
       }
   INFO(deaf.join("\n").toStdString());
   CHECK(deaf.isEmpty());
