@@ -305,7 +305,8 @@ class ZooKeeperReplay {
     const zookeeper::Response node = observe(zookeeper::GetData{path});
     nodes.push_back({path, node.data, stat_of(node.stat)});
     const auto children = observe(zookeeper::GetChildren{path}).children;
-    for (const std::string& child : *children) add_subtree((path == "/" ? path : path + '/') + child, nodes);
+    const std::string prefix = path == "/" ? path : path + '/';
+    for (const std::string& child : *children) add_subtree(prefix + child, nodes);
   }
 
   ZooKeeperBackend backend_{2_s};
