@@ -75,12 +75,14 @@ function(orrery_library name)
   orrery_unite_folders(orrery_${name})
 endfunction()
 
-foreach(folder core engine faults kit services patterns scenario run reference run_file presentation experiment export cli)
+foreach(folder core engine faults kit services patterns scenario run reference run_file presentation lesson experiment
+               export cli)
   add_subdirectory(sim/${folder})
 endforeach()
 
 # These run before or after a simulation, never in its loop. Less optimisation shortens a user's first build.
-foreach(target orrery_scenario orrery_reference orrery_presentation orrery_experiment orrery_export orrery_cli)
+foreach(target orrery_scenario orrery_reference orrery_presentation orrery_lesson orrery_experiment orrery_export
+               orrery_cli)
   target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
 endforeach()
 

@@ -16,6 +16,6 @@ file(GLOB player_files ${player}/*)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${player_files})
 
 orrery_library(export
-  LINKS orrery_core orrery_presentation nlohmann_json::nlohmann_json
+  LINKS orrery_core orrery_lesson orrery_presentation nlohmann_json::nlohmann_json
   PRIVATE_LINKS orrery_services yaml-cpp)
 target_include_directories(orrery_export PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated)

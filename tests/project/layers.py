@@ -8,7 +8,7 @@ ROOT = Path(__file__).resolve().parents[2]
 # A layer may include itself and the layers before it.
 LAYERS = """core faults kit services/protocol services/data services/calls services/clients services/server
     services/events services/coordination services/election services/metrics patterns scenario engine run
-    reference run_file presentation experiment export cli""".split()
+    reference run_file presentation lesson experiment fuzz exercise export cli""".split()
 # What generic code may include of the patterns.
 PATTERN_INTERFACE = {"patterns/registry.h", "patterns/aliases.h"}
 # The patterns themselves, their tables, and the exporters and commands that exist for one pattern.

@@ -1,0 +1,1 @@
+orrery_library(lesson LINKS orrery_presentation PRIVATE_LINKS orrery_reference)

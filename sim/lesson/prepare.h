@@ -1,0 +1,19 @@
+// Reads a lesson file, records its runs and takes every stop, text and answer from them.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include <tl/expected.hpp>
+
+#include "lesson/catalog.h"
+#include "lesson/lesson.h"
+#include "scenario/diagnostics.h"
+
+namespace orrery::lesson {
+
+// Writes the run files into `folder`, which must exist. Runs in child processes, so it is not for the window. All
+// mistakes are reported at once, with their lines.
+tl::expected<Lesson, Diagnostics> prepare(const Entry& entry, std::uint64_t seed, const std::string& folder);
+
+}  // namespace orrery::lesson
