@@ -15,6 +15,7 @@
 #include "services/metrics/service_metrics.h"
 #include "services/metrics/session_guarantees.h"
 #include "services/metrics/staleness_metrics.h"
+#include "services/metrics/stored_keys.h"
 #include "services/protocol/health_probe.h"
 #include "services/server/service.h"
 
@@ -99,10 +100,11 @@ const std::vector<NodeKind>& kinds() {
 }  // namespace
 
 const Pattern& services_pattern() {
-  static const Pattern pattern{.name = "services",
-                               .kinds = kinds(),
-                               .metrics = {&operation_metrics, &recovery_metrics, &staleness_metrics, &call_metrics,
-                                           &arrival_metrics, &request_metrics, &queue_metrics, &quorum_metrics}};
+  static const Pattern pattern{
+      .name = "services",
+      .kinds = kinds(),
+      .metrics = {&operation_metrics, &recovery_metrics, &staleness_metrics, &call_metrics, &arrival_metrics,
+                  &request_metrics, &queue_metrics, &quorum_metrics, &stored_key_metrics}};
   return pattern;
 }
 

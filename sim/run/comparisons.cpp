@@ -59,7 +59,9 @@ std::vector<ExpectationFinding> find_comparisons(std::span<const Scenario> scena
       found[expectation.line] = {
           fmt::format("{}, {} against {}", claim_text(expectation), expectation.variant, expectation.than),
           expectation.line,
-          judge(expectation, find_variant(results, expectation.variant), find_variant(results, expectation.than))};
+          with_hint(
+              judge(expectation, find_variant(results, expectation.variant), find_variant(results, expectation.than)),
+              expectation)};
     }
   std::vector<ExpectationFinding> findings;
   for (auto& [line, finding] : found) findings.push_back(std::move(finding));

@@ -80,6 +80,12 @@ std::string bounds_text(const Expectation& expectation) {
   return text;
 }
 
+Finding with_hint(Finding finding, const Expectation& expectation) {
+  if (finding.verdict != Verdict::held && !expectation.hint.empty())
+    finding.figure += fmt::format(". Hint: {}", expectation.hint);
+  return finding;
+}
+
 bool is_at_least(double figure, double bound) {
   return std::isinf(figure) ? figure > 0 : figure >= bound - std::fabs(bound) * 1e-12;
 }

@@ -7,6 +7,7 @@
 #include "core/record.h"
 #include "kit/metric.h"
 #include "run/metrics.h"
+#include "run/verdict.h"
 #include "run/watch.h"
 #include "scenario/scenario.h"
 
@@ -16,6 +17,8 @@ namespace orrery {
 std::string claim_text(const Expectation& expectation);
 // "at most 700 ms"; empty where there is no bound.
 std::string bounds_text(const Expectation& expectation);
+// Adds the expectation's hint to a finding that did not hold.
+Finding with_hint(Finding finding, const Expectation& expectation);
 
 // Whether a figure is within a bound: that reading `99.9%` and dividing 999 by 1000 may differ in the last bit counts
 // for nothing.

@@ -206,6 +206,7 @@ std::vector<ExpectationFinding> Expectations::findings(const Metrics& metrics, s
     } else {
       found.finding = find_invariants(expectation, invariants);
     }
+    found.finding = with_hint(std::move(found.finding), expectation);
     findings.push_back(std::move(found));
   }
   return findings;

@@ -168,6 +168,7 @@ constexpr Key kExpectation[] = {
            "Upper bound; for a metric, `0.5 times VARIANT` means half its value in that variant"),
     shaped("is", Shape::bound, "Exact value required"),
     value("variant", name, "", "", "Check the expectation only in this variant"),
+    value("hint", text, "", "", "Explanation that is shown with the result unless the expectation holds"),
 };
 
 constexpr Key kShow[] = {

@@ -62,6 +62,7 @@ class ExpectationReader {
   std::optional<Expectation> read() {
     const std::size_t errors_before = load_.reporter.error_count();
     out_.variant = fields_.value<std::string>("variant").value_or("");
+    out_.hint = fields_.value<std::string>("hint").value_or("");
     if (!fields_.exactly_one_of({"invariants", "metric", "event", "state"})) return std::nullopt;
     if (fields_.has("invariants")) read_invariants();
     if (fields_.has("metric")) read_metric();

@@ -63,7 +63,8 @@ struct Expectation {
   // The other variant whose figure at_least and at_most are multiples of; empty: they are figures. Such an expectation
   // is found in both variants.
   std::string than;
-  int line = 0;  // in the file
+  int line = 0;           // in the file
+  std::string hint = {};  // shown after the figure unless the expectation holds
 };
 
 // What came of a run in a sentence with figures: texts[0] figures[0] texts[1] ... texts[n].

@@ -34,8 +34,8 @@ constexpr std::string_view kPercent = ORRERY_NUMBER "%";
 constexpr std::string_view kName = "[a-z]([a-z0-9]|-(?![0-9]+$))*";
 #undef ORRERY_NUMBER
 // Text settings that are usually written as lists.
-constexpr std::string_view kListSettings[] = {"replication",  "topology_refresh.triggers", "topics",    "zones.shards",
-                                              "zones.ranges", "authorization.principals",  "attributes"};
+constexpr std::string_view kListSettings[] = {"replication",  "topology_refresh.triggers", "topics",     "zones.shards",
+                                              "zones.ranges", "authorization.principals",  "attributes", "checks"};
 // Of what has no instances: hosts and faults.
 constexpr std::string_view kNumberedName = "[a-z][a-z0-9-]*";
 // A shape alone: a constant, or a word and its arguments.

@@ -10,6 +10,7 @@
 #include "services/protocol/fence.h"
 #include "services/protocol/service_events.h"
 #include "services/protocol/store_events.h"
+#include "services/server/data_audit.h"
 #include "services/server/write_events.h"
 
 namespace orrery {
@@ -61,6 +62,9 @@ const Parameters Service::parameters{
     {"data_size", ParameterType::size, "none", "1B..1GiB",
      "Amount of data that the service holds when the run starts. More data takes longer to copy to another service in "
      "a migration. Applies only when `data` is set. If unset, the store starts empty"},
+    {"data_audit", ParameterType::boolean, "false", "",
+     "Record the key, version and value of each write as the event `value_stored`. Some checks of a `program` group "
+     "need this. Requires `data: key-value`"},
     {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min",
      "Time to flush writes to disk (fsync) on a node that stores data"},
     {"feed.numbers", ParameterType::choice, "at-commit", "at-commit|at-begin",
@@ -79,7 +83,7 @@ const std::vector<Field> Service::fields{
     calls::kProbesDone, calls::kProbesFailed};
 const std::vector<DomainEvent> Service::events =
     calls::events_with({kQueueFull, kCodelDropped, kRequestExpired, kErrorAnswered, kEffectApplied, kEffectKnown,
-                        store::kStored, store::kRecalled, store::kPartCopied});
+                        store::kStored, store::kRecalled, store::kPartCopied, kValueStored});
 
 namespace {
 
@@ -97,6 +101,7 @@ std::vector<Name> Service::answers(const ParameterValues& values) {
 std::unique_ptr<Node> Service::make(const ParameterValues& values) { return std::make_unique<Service>(values); }
 
 std::string Service::contradiction(const ParameterValues& values) {
+  if (is_audited(values) && values.word("data") != "key-value") return "data_audit requires data: key-value";
   if (values.word("calling") == "by-key") {
     if (values.has("publishes_to")) return "calling: by-key makes one call per request: remove 'publishes_to'";
     for (const Call& call : values.calls()) {
@@ -116,6 +121,7 @@ Service::Service(const ParameterValues& values)
       holds_worker_(values.boolean("hold_worker")),
       has_effects_(values.boolean("effects")),
       is_idempotent_(values.boolean("idempotent")),
+      is_audited_(is_audited(values)),
       plan_(values),
       server_(values.size("answer_size")),
       pool_(values),
@@ -319,6 +325,9 @@ void Service::serve(Context& ctx, std::uint32_t slot) {
   }
   request.result = store_->carry_out(ctx, request.origin, request.idempotency_key, request.operation, request.position);
   copy_->on_written(store_->written());
+  if (is_audited_)
+    for (const StoredEvent& event : store_->written())
+      ctx.record(kValueStored, request.from, event.key, event.version, event.value);
   if (plan_.before_commit < plan_.steps.size() && !store_->written().empty())
     request.event = StoredValue::of(store_->written().back());
   const bool is_write = !store_->machine().is_read(request.operation.what);

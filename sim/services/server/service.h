@@ -135,6 +135,7 @@ class Service : public Node, private CallOwner {
   const bool holds_worker_;
   const bool has_effects_;
   const bool is_idempotent_;
+  const bool is_audited_;
   const CallPlan plan_;
 
   Server server_;
