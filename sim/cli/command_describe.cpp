@@ -6,6 +6,7 @@
 #include "cli/commands.h"
 #include "cli/describe_entry.h"
 #include "cli/describe_scenario.h"
+#include "cli/lesson_commands.h"
 #include "cli/loading.h"
 #include "core/value_text.h"
 #include "experiment/experiment_file.h"
@@ -102,6 +103,7 @@ void print_meanings(const reference::Entries& meanings) {
 
 // A name may mean more than one thing: all of them are described.
 ExitCode describe(const std::string& what, std::optional<std::uint64_t> seed) {
+  if (names_lessons(what)) return describe_lesson(what, seed.value_or(1));
   if (const std::string file = experiment::find_experiment(what); !file.empty()) return describe_experiment(what, file);
   if (is_scenario_name(what)) return describe_scenario_file(what, seed);
   const reference::Entries meanings = reference::lookup(what);

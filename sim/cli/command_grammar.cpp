@@ -8,6 +8,7 @@
 
 #include "cli/help_footers.h"
 #include "cli/help_formatter.h"
+#include "cli/lesson_commands.h"
 #include "core/installation.h"
 #include "core/words.h"
 
@@ -237,44 +238,55 @@ void CommandGrammar::add_describe() {
   command.add_option("name", asked_.words, "A term, a name that `orrery list` shows, or a scenario file")->required();
   command
       .add_option("--seed", asked_.drawn_seed_text,
-                  "For a scenario, also list the random faults that this seed generates")
+                  "For a scenario, also list the random faults that this seed generates; for a lesson, its seed")
       ->type_name("N");
 }
 
 void CommandGrammar::add_validate() {
-  CLI::App& command = add(kWriting, "validate", "Check scenario files and report every error",
-                          [this] { return validate(asked_.words); });
-  command.add_option("file", asked_.words, "One or more files or scenario ids")->required();
+  CLI::App& command = add(kWriting, "validate", "Check scenario, experiment and lesson files and report every error",
+                          [this] { return validate(asked_.words, asked_.run.seeds); });
+  command.add_option("file", asked_.words, "One or more files or ids, or a folder of lessons")->required();
+  command.add_option("--seeds", asked_.run.seeds, "Run lessons at these seeds, such as 1..20 (default 1)")
+      ->type_name("A..B");
 }
 
 void CommandGrammar::add_schema() {
   CLI::App& command =
-      add(kWriting, "schema", "Print the JSON Schema of scenario files, or of experiment files, for editors",
+      add(kWriting, "schema", "Print the JSON Schema of scenario, experiment or lesson files, for editors",
           [this] { return schema(asked_.word); });
-  command.add_option("of", asked_.word, "scenario (default) or experiment");
+  command.add_option("of", asked_.word, "scenario (default), experiment or lesson");
 }
 
 void CommandGrammar::add_export() {
   CLI::App& command = add(kReading, "export", "Export a run, or the policies of a call, for another tool", [this] {
+    if (names_lessons(asked_.exported.scenario)) return export_lessons(asked_.exported, asked_.run.seeds);
+    if (!asked_.run.seeds.empty()) return refuse("export", "--seed and --seeds apply only to lessons");
     if (asked_.exported.to != "html" && (!asked_.exported.more_runs.empty() || asked_.exported.all_variants))
       return refuse("export", "several runs and --all-variants need --to html");
     return asks_for_settings(asked_.exported) ? export_settings(asked_.exported) : export_run(asked_.exported);
   });
   command
-      .add_option("what", asked_.exported.scenario,
-                  "A run file; with --call or --to html also a scenario's name or file")
+      .add_option(
+          "what", asked_.exported.scenario,
+          "A run file, a lesson or a folder of lessons; with --call or --to html also a scenario's name or file")
       ->required();
   command.add_option("runs", asked_.exported.more_runs, "With --to html: further run files for the same page");
   command.add_flag("--all-variants", asked_.exported.all_variants,
                    "With --to html: also run the other variants of the run's scenario");
   command
-      .add_option("--to", asked_.exported.to,
-                  fmt::format("Output format. For a run: {}. For a call: resilience4j, envoy, nginx",
-                              fmt::join(run_format_names(), ", ")))
+      .add_option(
+          "--to", asked_.exported.to,
+          fmt::format(
+              "Output format. For a run: {}. For a lesson: html, gift, runs. For a call: resilience4j, envoy, nginx",
+              fmt::join(run_format_names(), ", ")))
       ->type_name("FORMAT")
       ->required();
   command.add_option("-o,--output", asked_.exported.output, "Output file (default: standard output)")
       ->type_name("FILE");
+  command
+      .add_option("--seed,--seeds", asked_.run.seeds,
+                  "The seed of a lesson (default 1); for gift, a range such as 1..10")
+      ->type_name("N");
   command.add_option("--since", asked_.exported.since, "Export the run from this time, such as 2s")->type_name("TIME");
   command.add_option("--until", asked_.exported.until, "Export the run up to this time")->type_name("TIME");
   command

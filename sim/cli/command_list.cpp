@@ -5,6 +5,7 @@
 
 #include "cli/catalog.h"
 #include "cli/commands.h"
+#include "cli/lesson_commands.h"
 #include "core/value_text.h"
 #include "reference/search.h"
 
@@ -55,6 +56,9 @@ std::string listing_text(const reference::Entries& entries) {
 
 void list_overview() {
   std::vector<std::string_view> omitted;
+  print("Lessons (orrery gui NAME)\n");
+  list_lessons({});
+  print("\n");
   for (const Topic& topic : kTopics) {
     if (topic.is_in_overview)
       print(fmt::format("{}\n{}\n", topic.heading, listing_text(listed(topic.category))));
@@ -101,10 +105,12 @@ std::vector<std::string> list_topics() {
     names.emplace_back(topic.name);
     if (!topic.other_name.empty()) names.emplace_back(topic.other_name);
   }
+  names.emplace_back("lessons");
   return names;
 }
 
 ExitCode list(const std::string& topic, const std::string& search) {
+  if (topic == "lessons") return list_lessons(search);
   const Topic* chosen = nullptr;
   for (const Topic& one : kTopics)
     if (!topic.empty() && (topic == one.name || topic == one.other_name)) chosen = &one;

@@ -1,10 +1,14 @@
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "cli/commands.h"
 #include "cli/console.h"
+#include "cli/lesson_commands.h"
 #include "cli/loading.h"
 #include "experiment/experiment_file.h"
 #include "experiment/plan.h"
+#include "lesson/format.h"
 #include "reference/check_terms.h"
 #include "run/launch.h"
 #include "run/run.h"
@@ -36,9 +40,15 @@ ExitCode validate_experiment(const std::string& name, const std::string& file) {
 
 }  // namespace
 
-ExitCode validate(const std::vector<std::string>& files) {
+ExitCode validate(const std::vector<std::string>& files, const std::string& lesson_seeds) {
+  if (!lesson_seeds.empty() && !std::ranges::all_of(files, names_lessons))
+    return refuse("validate", "--seeds applies only to lessons; for a scenario use `orrery run --seeds`");
   ExitCode code = ExitCode::held;
   for (const std::string& file : files) {
+    if (names_lessons(file)) {
+      code = worse(code, validate_lessons(file, lesson_seeds));
+      continue;
+    }
     if (const std::string found = experiment::find_experiment(file); !found.empty()) {
       code = worse(code, validate_experiment(file, found));
       continue;
@@ -70,7 +80,7 @@ ExitCode validate(const std::vector<std::string>& files) {
 }
 
 ExitCode schema(const std::string& of) {
-  print(of == "experiment" ? experiment_schema_text() : schema_text());
+  print(of == "lesson" ? lesson::schema_text() : of == "experiment" ? experiment_schema_text() : schema_text());
   return ExitCode::held;
 }
 

@@ -70,8 +70,8 @@ std::vector<std::string> list_topics();
 
 // `seed`: also what a scenario's nemesis draws for it.
 ExitCode describe(const std::string& what, std::optional<std::uint64_t> seed);
-ExitCode validate(const std::vector<std::string>& files);
-ExitCode schema(const std::string& of);  // scenario or experiment
+ExitCode validate(const std::vector<std::string>& files, const std::string& lesson_seeds = {});
+ExitCode schema(const std::string& of);  // scenario, experiment or lesson
 
 struct ExportOptions {
   std::string scenario;

@@ -95,11 +95,13 @@ std::string check_values(CommandGrammar& grammar) {
   if (std::string empty = find_empty_value(*command); !empty.empty()) return empty;
   if (command->get_name() == "completion") return check_word("expected", asked.word, {"bash", "zsh", "fish"});
   if (command->get_name() == "schema" && !asked.word.empty())
-    return check_word("expected", asked.word, {"scenario", "experiment"});
+    return check_word("expected", asked.word, {"scenario", "experiment", "lesson"});
   if (command->get_name() == "describe" && !asked.drawn_seed_text.empty())
     return read_seed(asked.drawn_seed_text, asked.drawn_seed.emplace());
   if (std::string wrong = check_word("--color needs", asked.color_text, {"auto", "always", "never"}); !wrong.empty())
     return wrong;
+  if ((command->get_name() == "validate" || command->get_name() == "export") && !asked.run.seeds.empty())
+    return check_range(asked.run.seeds);
   if (command->get_name() == "log") return read_limit(asked.limit_text, asked.log.limit);
   if (command->get_name() == "batch") return check_batch(asked);
   if (command->get_name() == "rerun") return read_seed(asked.seed_text, asked.rerun.run.seed);

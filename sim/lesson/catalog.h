@@ -20,6 +20,7 @@ struct Entry {
 // The lessons that the argument names, in course order: one for a lesson file or `lessons/NAME`, and all of a folder or
 // of `lessons`. Empty for anything else, such as a scenario.
 std::vector<Entry> find_lessons(std::string_view path_or_name);
+std::vector<Entry> shipped_lessons();
 // Whether the argument names a folder of lessons rather than one lesson.
 bool is_course(std::string_view path_or_name);
 

@@ -115,27 +115,12 @@ std::string short_number(double number, int decimals) {
   return text;
 }
 
-// As one says it: in two digits or so, and never all or nothing where that is not the whole truth.
-std::string spoken(MetricUnit unit, double figure) {
-  switch (unit) {
-    case MetricUnit::percent: {
-      const double percent = 100 * figure;
-      if (percent > 0 && percent < 0.01) return "less than 0.01%";
-      if (percent > 99) return short_number(std::floor(percent * 10 + 1e-9) / 10, 1) + "%";
-      return short_number(percent, percent < 1 ? 2 : percent < 10 ? 1 : 0) + "%";
-    }
-    case MetricUnit::rate: return short_number(figure, figure < 10 ? 1 : 0) + " per second";
-    case MetricUnit::ratio: return short_number(figure, 2);
-    default: return figure_text(unit, figure);
-  }
-}
-
 std::string told_figure(const MetricFinding& metric, std::string_view text_after) {
   const MetricUnit unit = unit_of(metric);
   const bool is_share = unit == MetricUnit::percent && text_after.starts_with(" of ");
   if (is_share && *metric.figure == 1) return "all";
   if (is_share && *metric.figure == 0) return "none";
-  return std::isinf(*metric.figure) ? std::string(kNever) : spoken(unit, *metric.figure);
+  return std::isinf(*metric.figure) ? std::string(kNever) : spoken_figure(unit, *metric.figure);
 }
 
 // "success rate of browser"
@@ -164,6 +149,20 @@ std::string completed(const Sentence& sentence, std::span<const RunResult> resul
 }
 
 }  // namespace
+
+std::string spoken_figure(MetricUnit unit, double figure) {
+  switch (unit) {
+    case MetricUnit::percent: {
+      const double percent = 100 * figure;
+      if (percent > 0 && percent < 0.01) return "less than 0.01%";
+      if (percent > 99) return short_number(std::floor(percent * 10 + 1e-9) / 10, 1) + "%";
+      return short_number(percent, percent < 1 ? 2 : percent < 10 ? 1 : 0) + "%";
+    }
+    case MetricUnit::rate: return short_number(figure, figure < 10 ? 1 : 0) + " per second";
+    case MetricUnit::ratio: return short_number(figure, 2);
+    default: return figure_text(unit, figure);
+  }
+}
 
 Outline outline_of(std::span<const Scenario> scenarios) {
   ORRERY_CHECK(!scenarios.empty(), "a scenario to be told of");

@@ -19,6 +19,9 @@ struct Outline {
   std::vector<Expectation> topics;  // metrics, each once, those of the sentence first; their windows count for nothing
 };
 
+// A figure for prose, in about two digits. A percentage is never rounded to 0% or 100%.
+std::string spoken_figure(MetricUnit unit, double figure);
+
 // Of variants that are run together, or of one scenario alone.
 Outline outline_of(std::span<const Scenario> scenarios);
 
