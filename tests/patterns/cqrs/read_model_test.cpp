@@ -2,6 +2,7 @@
 #include "patterns/cqrs/read_model.h"
 
 #include "patterns/cqrs/relay.h"
+#include "patterns/cqrs/read_model_mutants.h"
 #include "support/measured_run.h"
 #include "support/mutant_run.h"
 
@@ -54,19 +55,6 @@ class GoesOnBehindHoles final : public ReadModel {
   }
 };
 
-template <Projector::Checkpoint kWhen>
-class WritesItsPositionApart final : public ReadModel {
- public:
-  using ReadModel::ReadModel;
-
- protected:
-  Projector::Rules rules(Context& ctx) const override {
-    Projector::Rules rules = ReadModel::rules(ctx);
-    rules.checkpoint = kWhen;
-    return rules;
-  }
-};
-
 // Gets the changes of each answer in the wrong order.
 class ReadsBackwards final : public ReadModel {
  public:
@@ -90,14 +78,6 @@ class FallsAsleep final : public ReadModel {
   }
 };
 
-class ServesAnUnfinishedView final : public ReadModel {
- public:
-  using ReadModel::ReadModel;
-
- protected:
-  bool has_caught_up(const Projector& rebuilt, const Projector&) const override { return rebuilt.position() > 0; }
-};
-
 // Counts how often somebody has looked, in the row that he looks at.
 class CountsVisitors final : public Service {
  public:
@@ -108,14 +88,6 @@ class CountsVisitors final : public Service {
     if (request(slot).operation.what == client_history::kGet) request(slot).operation.what = client_history::kAdd;
     Service::serve(ctx, slot);
   }
-};
-
-class AnswersWhateverItHas final : public ReadModel {
- public:
-  using ReadModel::ReadModel;
-
- protected:
-  bool is_recent_enough(const View::Row&, const Operation&) const override { return true; }
 };
 
 }  // namespace

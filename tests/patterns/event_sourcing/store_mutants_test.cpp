@@ -5,6 +5,7 @@
 #include "patterns/event_sourcing/event_handler.h"
 #include "patterns/event_sourcing/event_store.h"
 #include "services/data/accounts.h"
+#include "patterns/event_sourcing/store_mutants.h"
 #include "support/mutant_run.h"
 
 namespace orrery::test {
@@ -12,6 +13,7 @@ namespace orrery::test {
 namespace {
 
 using namespace event_sourcing;
+using namespace store_mutants;
 using Broken = std::vector<std::string>;
 
 constexpr std::string_view kBankThatCrashes = R"(orrery: 1
@@ -69,27 +71,6 @@ faults:
   - { at: 2s, crash: clerk, for: 100ms }
 )";
 
-constexpr Name kEventsOnDisk{"stream-events"};
-using Batch = EventLog::Batch;
-
-std::vector<std::shared_ptr<const Batch>> batches_on(Storage& disk) {
-  std::vector<std::shared_ptr<const Batch>> batches;
-  for (std::size_t n = 0; n < disk.length(kEventsOnDisk); ++n)
-    batches.push_back(disk.shared_entry<Batch>(kEventsOnDisk, n));
-  return batches;
-}
-
-// When it comes back it takes its latest events for lost, and writes them once more.
-class RepeatsItsLatestEvents final : public EventStore {
- public:
-  using EventStore::EventStore;
-  void on_restart(Context& ctx) override {
-    const auto batches = batches_on(ctx.storage());
-    if (!batches.empty()) ctx.storage().append_shared(kEventsOnDisk, batches.back(), kEventSize);
-    EventStore::on_restart(ctx);
-  }
-};
-
 class ForgetsItsLatestEvents final : public EventStore {
  public:
   using EventStore::EventStore;
@@ -113,18 +94,6 @@ class RewritesItsPast final : public EventStore {
       ctx.storage().append(kEventsOnDisk, std::move(written), kEventSize);
     }
     EventStore::on_restart(ctx);
-  }
-};
-
-class IgnoresVersions final : public EventStore {
- public:
-  using EventStore::EventStore;
-  void on_message(Context& ctx, const Envelope& envelope) override {
-    const auto* asked = envelope.as<AppendEvents>();
-    if (asked == nullptr) return EventStore::on_message(ctx, envelope);
-    AppendEvents append = *asked;
-    append.expected = kAnyVersion;
-    EventStore::on_message(ctx, Envelope(envelope.from(), message_type<AppendEvents>, &append));
   }
 };
 
@@ -176,12 +145,6 @@ class StoresNothing final : public EventStore {
     if (append == nullptr) return EventStore::on_message(ctx, envelope);
     ctx.send(envelope.from(), EventsAppended{append->ticket, {}});
   }
-};
-
-class DrawsFreshIds final : public CommandHandler {
- public:
-  explicit DrawsFreshIds(ParameterValues values)
-      : CommandHandler((static_cast<void>(values.set("event_ids", "fresh")), values)) {}
 };
 
 // After a restart it reads its source from the start, and takes the events for new ones.

@@ -9,6 +9,7 @@
 #include "services/election/kubernetes_candidate.h"
 #include "services/election/zookeeper_candidate.h"
 #include "services/server/service.h"
+#include "patterns/leader_election/lease_mutants.h"
 #include "support/mutant_run.h"
 
 namespace orrery::test::election_mutants {
@@ -55,22 +56,6 @@ std::string leased(std::string_view recipe, std::string_view fault) {
       "faults: [{{ at: 2.2s, {} }}]\nexpect: [{{ invariants: all }}]\n",
       recipe == "zookeeper" ? "zookeeper, tick_time: 500ms" : "etcd", recipe, fault);
 }
-
-template <class Recipe>
-struct Worker final : ElectedNode {
-  explicit Worker(const ParameterValues& values)
-      : ElectedNode(std::make_unique<ScheduledJob>(values), std::make_unique<Recipe>(values)) {}
-};
-
-// It leads until the coordinator says otherwise, which a partition prevents.
-struct NoRenewDeadline final : EtcdCandidate {
-  using EtcdCandidate::EtcdCandidate;
-  void on_etcd_response(Context& ctx, std::uint64_t ticket, const etcd::Response& response) override {
-    EtcdCandidate::on_etcd_response(ctx, ticket, response);
-    if (token() != 0) extend(ctx, ctx.clock() + Duration::seconds(3600));
-  }
-  void on_session_renewed(Context& ctx, Instant) override { extend(ctx, ctx.clock() + Duration::seconds(3600)); }
-};
 
 struct ConstantToken final : KubernetesCandidate {
   using KubernetesCandidate::KubernetesCandidate;

@@ -10,6 +10,7 @@
 #include "patterns/publish_subscribe/kafka/consumer.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_broker.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_client.h"
+#include "patterns/publish_subscribe/delivery_mutants.h"
 #include "support/mutant_run.h"
 
 namespace orrery::test {
@@ -198,28 +199,6 @@ bool is_caught(std::string_view checker, std::string_view group, const std::stri
   return false;
 }
 
-// Counts as committed what it alone has.
-class CommitsAlone final : public Broker {
- public:
-  using Broker::Broker;
-
- protected:
-  bool advance(pubsub::Replica& replica) const override {
-    const Offset before = replica.log().high_watermark();
-    replica.log().raise_high_watermark(replica.log().end());
-    return replica.log().high_watermark() > before;
-  }
-};
-
-// Takes positions from whoever says that it is a member.
-class FencesNobody final : public Broker {
- public:
-  using Broker::Broker;
-
- protected:
-  bool may_commit(pubsub::GroupCoordinator::Answer) const override { return true; }
-};
-
 // Gives each partition to everybody.
 class GivesAllToAll final : public Broker {
  public:
@@ -233,15 +212,6 @@ class GivesAllToAll final : public Broker {
     for (auto& [member, partitions] : shared) partitions = all;
     return shared;
   }
-};
-
-// Commits in the other order than its promise asks for.
-class CommitsTheOtherWay final : public Consumer {
- public:
-  using Consumer::Consumer;
-
- protected:
-  bool commits_first() const override { return !Consumer::commits_first(); }
 };
 
 // Takes the second of a batch before the first.
@@ -323,15 +293,6 @@ class CommitsApart final : public Consumer {
 
  protected:
   bool commits_with_results() const override { return false; }
-};
-
-// Takes what is sent again for something new.
-class ForgetsPacketIds final : public MqttClient {
- public:
-  using MqttClient::MqttClient;
-
- protected:
-  bool is_new(pubsub::PacketId) override { return true; }
 };
 
 }  // namespace

@@ -19,6 +19,7 @@
 #include "services/calls/call_events.h"
 #include "services/protocol/service_events.h"
 #include "services/server/server.h"
+#include "patterns/sharding/shard_mutants.h"
 #include "support/fake_context.h"
 #include "support/mutant_run.h"
 
@@ -97,24 +98,6 @@ class ServesAll final : public Shard {
 
  private:
   bool serves(std::int64_t) const override { return true; }
-};
-
-// Goes on writing while the last changes are on their way to the new owner.
-class NeverPauses final : public Shard {
- public:
-  using Shard::Shard;
-
- private:
-  bool is_held(std::int64_t) const override { return false; }
-};
-
-// Carries out again what was carried out before.
-class ForgetsEffects final : public Shard {
- public:
-  using Shard::Shard;
-
- private:
-  bool has_done(const ServiceCall&) const override { return false; }
 };
 
 // A router that responds as soon as one key is read.

@@ -5,6 +5,7 @@
 
 #include "patterns/strangler_fig/change_capture.h"
 #include "patterns/strangler_fig/facade.h"
+#include "patterns/strangler_fig/mutants.h"
 #include "support/mutant_run.h"
 
 namespace orrery::strangler {
@@ -164,24 +165,6 @@ class CopiesWrites final : public Facade {
 
  protected:
   bool may_copy(const Operation&) const override { return true; }
-};
-
-// Asks the old system for users who are on their way to the new one.
-class LetsMoversThrough final : public Facade {
- public:
-  using Facade::Facade;
-
- protected:
-  bool must_wait(const Route&, std::uint32_t) const override { return false; }
-};
-
-// Says that all is on the other side when it has only been read.
-class CopiesTooLate final : public ChangeCapture {
- public:
-  using ChangeCapture::ChangeCapture;
-
- protected:
-  bool waits_for_writes() const override { return false; }
 };
 
 using Names = std::vector<std::string>;

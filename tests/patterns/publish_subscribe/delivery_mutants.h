@@ -1,0 +1,50 @@
+// Brokers and consumers with one rule broken each, shared with tests/planted.
+#pragma once
+
+#include "patterns/publish_subscribe/kafka/broker.h"
+#include "patterns/publish_subscribe/kafka/consumer.h"
+#include "patterns/publish_subscribe/mqtt/mqtt_client.h"
+
+namespace orrery::test {
+
+// Counts as committed what it alone has.
+class CommitsAlone final : public Broker {
+ public:
+  using Broker::Broker;
+
+ protected:
+  bool advance(pubsub::Replica& replica) const override {
+    const Offset before = replica.log().high_watermark();
+    replica.log().raise_high_watermark(replica.log().end());
+    return replica.log().high_watermark() > before;
+  }
+};
+
+// Takes positions from whoever says that it is a member.
+class FencesNobody final : public Broker {
+ public:
+  using Broker::Broker;
+
+ protected:
+  bool may_commit(pubsub::GroupCoordinator::Answer) const override { return true; }
+};
+
+// Commits in the other order than its promise asks for.
+class CommitsTheOtherWay final : public Consumer {
+ public:
+  using Consumer::Consumer;
+
+ protected:
+  bool commits_first() const override { return !Consumer::commits_first(); }
+};
+
+// Takes what is sent again for something new.
+class ForgetsPacketIds final : public MqttClient {
+ public:
+  using MqttClient::MqttClient;
+
+ protected:
+  bool is_new(pubsub::PacketId) override { return true; }
+};
+
+}  // namespace orrery::test
