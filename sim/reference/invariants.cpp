@@ -15,6 +15,7 @@ std::vector<std::string> probe_values(const Parameter& setting, const ParameterV
     return {words.begin(), words.end()};
   }
   if (setting.path == "election.coordinator") return {"something"};
+  if (setting.path == "checks") return {std::string(setting.help)};  // the help names every check
   if (setting.type == ParameterType::text && setting.default_text == "none") return {"something"};
   const std::string minimum(setting.range.substr(0, setting.range.find("..")));
   if (setting.type == ParameterType::integer && defaults.has(setting.path))
