@@ -9,6 +9,7 @@
 #include "cli/loading.h"
 #include "core/form.h"
 #include "experiment/experiment_file.h"
+#include "lesson/catalog.h"
 #include "reference/words.h"
 #include "scenario/library.h"
 
@@ -130,7 +131,7 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
       return list;
     });
   if (command == "export" && before == "--to") {
-    std::vector<std::string> formats = {"resilience4j", "envoy", "nginx"};
+    std::vector<std::string> formats = {"resilience4j", "envoy", "nginx", "gift", "runs"};
     for (const std::string_view name : run_format_names()) formats.emplace_back(name);
     return formats;
   }
@@ -145,13 +146,14 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
     return {"--seed",  "--variant", "--set",  "--seek", "--view",    "--screenshot", "--gif",
             "--until", "--compare", "--size", "--dark", "--present", "--help"};
   if (last.starts_with("-")) return option_names(command);
-  if (command == "run" || command == "gui") return scenario_names();
-  if (command == "batch" || command == "validate") {
-    std::vector<std::string> both = scenario_names();
-    append(both, experiment::experiment_names());
-    return both;
+  if (command == "run" || command == "gui" || command == "batch" || command == "validate") {
+    std::vector<std::string> names = scenario_names();
+    if (command == "batch" || command == "validate") append(names, experiment::experiment_names());
+    if (command == "gui" || command == "validate")
+      for (const lesson::Entry& entry : lesson::shipped_lessons()) names.push_back(entry.name);
+    return names;
   }
-  if (command == "schema") return {"scenario", "experiment"};
+  if (command == "schema") return {"scenario", "experiment", "lesson"};
   if (command == "list") return list_topics();
   if (command == "completion") return {"bash", "zsh", "fish"};
   if (command == "help") return command_names();

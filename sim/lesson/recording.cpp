@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "core/value_text.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "run_file/writer.h"
@@ -33,26 +34,18 @@ void report_load(Reporter& reporter, Place place, const Diagnostics& errors) {
   }
 }
 
-// The scenario reader parses the metrics, as the placeholders of a `result`.
-tl::expected<Scenario, Diagnostics> load_with_result(const ParsedScenario& parsed, LoadOptions options,
-                                                     const std::string& sentence) {
-  options.overrides.emplace_back("result", nlohmann::json(sentence).dump());
-  return parsed.load(options);
-}
-
-std::optional<std::vector<Expectation>> read_metrics(const ParsedScenario& parsed, const RunPlan& plan,
-                                                     Reporter& reporter) {
-  std::string sentence;
-  for (const auto& [gap, place] : plan.metrics) sentence += fmt::format("{{{}}}", gap);
-  if (sentence.empty()) return std::vector<Expectation>{};
-  const auto all = load_with_result(parsed, plan.options, sentence);
-  if (all && all->result.figures.size() == plan.metrics.size()) return all->result.figures;
+std::optional<std::vector<Expectation>> read_metrics(ParsedScenario& parsed, const LoadOptions& options,
+                                                     const RunPlan& plan, Reporter& reporter) {
+  if (plan.metrics.empty()) return std::vector<Expectation>{};
+  std::vector<std::string> gaps;
+  gaps.reserve(plan.metrics.size());
+  for (const auto& [gap, place] : plan.metrics) gaps.push_back(gap);
+  parsed.ask_for(gaps);
+  if (const auto all = parsed.load(options)) return all->result.figures;
   for (const auto& [gap, place] : plan.metrics) {
-    const auto alone = load_with_result(parsed, plan.options, fmt::format("{{{}}}", gap));
-    if (!alone)
+    parsed.ask_for({gap});
+    if (const auto alone = parsed.load(options); !alone)
       reporter.error(place, fmt::format("{{{}}}: {}", gap, alone.error().front().text), alone.error().front().note);
-    else if (alone->result.figures.size() != 1)
-      reporter.error(place, fmt::format("{{{}}} is not a metric of this run", gap));
   }
   return std::nullopt;
 }
@@ -66,7 +59,7 @@ std::optional<LoadedRun> load_run(const RunPlan& plan, const std::string& direct
     report_load(reporter, plan.place, source.error());
     return std::nullopt;
   }
-  const ParsedScenario parsed(*source);
+  ParsedScenario parsed(*source);
   auto scenario = parsed.load(plan.options);
   if (!scenario) {
     report_load(reporter, plan.place, scenario.error());
@@ -79,7 +72,10 @@ std::optional<LoadedRun> load_run(const RunPlan& plan, const std::string& direct
     reporter.error(plan.place, fmt::format("this run needs a variant: {}", one_of(ids)));
     return std::nullopt;
   }
-  const auto metrics = read_metrics(parsed, plan, reporter);
+  // Overrides make the reader check only the chosen variant, whose groups the metrics name.
+  LoadOptions options = plan.options;
+  options.overrides.emplace_back("run_for", duration_text(scenario->run_for));
+  const auto metrics = read_metrics(parsed, options, plan, reporter);
   if (!metrics) return std::nullopt;
   LoadedRun run{*std::move(scenario), {}, 0};
   run.outline = outline_of({&run.scenario, 1});
