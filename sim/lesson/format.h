@@ -2,23 +2,16 @@
 #pragma once
 
 #include <string>
-#include <string_view>
-#include <vector>
 
-#include "scenario/diagnostics.h"
-#include "scenario/yaml_tree.h"
+#include "scenario/key_table.h"
 
 namespace orrery::lesson {
 
-// Reports unknown and missing keys, and values of the wrong form. Code that reads the tree afterwards relies on it.
+using key_table::child;
+using key_table::items_at;
+using key_table::text_at;
+
 void check_format(const YamlNode& root, Reporter& reporter);
 std::string schema_text();
-
-// The value of a key; nullptr if it is absent.
-const YamlNode* child(const YamlNode& map, std::string_view key);
-// The text of a key; empty if it is absent.
-std::string text_at(const YamlNode& map, std::string_view key);
-// The items of a list, or a single value as a list of one.
-std::vector<const YamlNode*> items_at(const YamlNode& map, std::string_view key);
 
 }  // namespace orrery::lesson

@@ -29,6 +29,8 @@ Gap parse_term(std::string_view inside, const std::string& run) {
     split(Gap::Kind::literal, std::string_view::npos, 0);
   else if (skip("count "))
     split(Gap::Kind::count, std::string_view::npos, 0);
+  else if (skip("setting "))
+    split(Gap::Kind::setting, std::string_view::npos, 0);
   else if (skip("all "))
     split(Gap::Kind::all, inside.rfind('.'), 1);
   else if (skip("time from "))

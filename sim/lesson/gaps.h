@@ -12,10 +12,10 @@ namespace orrery::lesson {
 
 // One term of a gap.
 struct Gap {
-  enum class Kind : std::uint8_t { property, count, all, interval, metric, literal };
+  enum class Kind : std::uint8_t { property, count, all, interval, metric, setting, literal };
   Kind kind = Kind::metric;
   std::string run;      // empty: the step's
-  std::string subject;  // the moment, or the whole text of a metric
+  std::string subject;  // the moment, the path of a setting, or the whole text of a metric or literal
   std::string detail;   // the property, or the second moment of an interval
   std::string op;       // joins it to the terms before it in the same braces; empty for the first
 };

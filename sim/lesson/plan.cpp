@@ -29,9 +29,10 @@ class Planner {
   Planner(std::uint64_t seed, Reporter& reporter) : seed_(seed), reporter_(reporter) {}
 
   LessonPlan plan(const YamlNode& root) {
+    const std::size_t errors = reporter_.error_count();
     if (const YamlNode* runs = child(root, "runs"))
       for (const YamlEntry& entry : runs->entries) guarded([&] { plan_.names[entry.key] = run_of(entry.value); });
-    if (reporter_.has_errors()) return {};
+    if (reporter_.error_count() > errors) return {};
     for (const YamlNode* step : items_at(root, "steps")) {
       plan_.steps.emplace_back();
       guarded([&] { plan_step(*step, plan_.steps.back()); });

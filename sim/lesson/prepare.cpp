@@ -42,7 +42,8 @@ std::vector<std::string> texts_at(const YamlNode& map, std::string_view key) {
 
 class StepReader {
  public:
-  StepReader(const Material& material, Reporter& reporter) : material_(material), reporter_(reporter) {}
+  StepReader(const Material& material, Reporter& reporter, std::string title)
+      : material_(material), reporter_(reporter), title_(std::move(title)) {}
 
   Step read(const YamlNode& node, const StepPlan& plan) {
     Step step;
@@ -193,7 +194,7 @@ tl::expected<Lesson, Diagnostics> prepare(const Entry& entry, std::uint64_t seed
       {},         {}};
   for (std::size_t i = 0; i < plan.runs.size(); ++i) lesson.runs.push_back({plan.runs[i].title, run_file_name(i)});
   lesson.steps.push_back(card(lesson.title, lesson.summary, lesson.goals));
-  StepReader reader(material, reporter);
+  StepReader reader(material, reporter, lesson.title);
   const std::vector<const YamlNode*> steps = items_at(*root, "steps");
   for (std::size_t i = 0; i < steps.size(); ++i) lesson.steps.push_back(reader.read(*steps[i], plan.steps[i]));
   if (const std::string exercise = text_at(*root, "exercise"); !exercise.empty())

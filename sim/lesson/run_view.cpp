@@ -6,6 +6,7 @@
 
 #include "core/value_text.h"
 #include "lesson/format.h"
+#include "lesson/setting_value.h"
 #include "run/state_text.h"
 #include "run/text_table.h"
 #include "run_file/event_text.h"
@@ -105,6 +106,7 @@ Value RunView::gap_value(const Gap& gap, Place place) const {
       for (const Moment& match : matches(subject)) found.push_back(property(match, gap.detail, place));
       return list_value(std::move(found));
     }
+    case Gap::Kind::setting: return setting_value(recorded(place).file.head(), gap.subject, place);
     case Gap::Kind::literal: return literal_value(gap.subject);
     case Gap::Kind::metric: break;
   }
