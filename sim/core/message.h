@@ -133,11 +133,16 @@ class Payload {
   template <class M>
   requires Message<std::remove_cvref_t<M>>
   static Payload make(PayloadPool& pool, M&& message) {
+    return make(pool, std::forward<M>(message), message_type<std::remove_cvref_t<M>>);
+  }
+  // `type` is the message's own, or a copy of it under another name that outlives the payload.
+  template <class M>
+  static Payload make(PayloadPool& pool, M&& message, const MessageType& type) {
     using Stored = std::remove_cvref_t<M>;
     static_assert(alignof(Stored) <= alignof(std::max_align_t));
     std::uint32_t size_class = 0;
     void* block = pool.allocate(sizeof(Header) + sizeof(Stored), size_class);
-    auto* header = new (block) Header{&message_type<Stored>, &pool, 1, size_class};
+    auto* header = new (block) Header{&type, &pool, 1, size_class};
     new (header + 1) Stored(std::forward<M>(message));
     return Payload(header);
   }
@@ -181,6 +186,11 @@ class Envelope {
   template <Message M>
   const M* as() const {
     return type_->name.id() == M::name.id() ? static_cast<const M*>(data_) : nullptr;
+  }
+  // The same for a message that was sent under a name chosen at run time.
+  template <Message M>
+  const M* as_renamed() const {
+    return type_->describe == message_type<M>.describe ? static_cast<const M*>(data_) : nullptr;
   }
   void describe(Description& out) const { type_->describe(data_, out); }
 

@@ -48,6 +48,11 @@ class NameTable {
     return intern_slowly(name);
   }
   Name intern_text(std::string_view text);
+  // Whether a different text has this name's id.
+  bool collides(Name name) const {
+    const Name& known = slots_[find(name.id())].name;
+    return known.id() != kNoName && known.text() != name.text();
+  }
   // "?" and the id in hexadecimal where the name was never used.
   std::string_view text(NameId id) const;
 

@@ -67,6 +67,9 @@ struct Parameter {
   const Forms* forms = nullptr;  // of ParameterType::form
 };
 
+// As the range of a text: it is a map with keys of the user's choice. Its value has one line "key=value" for each.
+inline constexpr std::string_view kAnyKeys = "any keys";
+
 // True where the default is `none`: nothing is set unless it is given, and `none` unsets it. Not of choices, names and
 // texts, where `none` is a word like any other.
 bool is_optional(const Parameter& parameter);

@@ -48,6 +48,15 @@ struct TimerChange {
   std::optional<std::uint64_t> replaces;  // the timer that was set anew
 };
 
+// A line that a user's program wrote while it handled an event. It is no Record, so it changes no fingerprint.
+struct Print {
+  RecordId event;  // may be the last Record of the previous batch
+  Instant time;
+  NodeId node = kNoNode;
+  std::string text;
+  bool is_error = false;  // a line of the report of the program's failure
+};
+
 // Records in order, with the descriptions that some sink asked for and those of faults, in order of the Records they
 // belong to; a sink that is spared Records may find their descriptions here all the same.
 struct RecordBatch {
@@ -58,6 +67,7 @@ struct RecordBatch {
   std::span<const Record> records;
   std::span<const Described> descriptions;
   std::span<const TimerChange> timers = {};  // in order; only where some sink wants them
+  std::span<const Print> prints = {};        // in order
 };
 
 class Sink {

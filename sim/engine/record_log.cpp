@@ -13,13 +13,13 @@ void RecordLog::start(const RunInfo& info) {
 }
 
 void RecordLog::flush() {
-  const RecordBatch all{recent_.from(RecordId{flushed_ + 1}, count_ - flushed_), descriptions_, timers_};
+  const RecordBatch all{recent_.from(RecordId{flushed_ + 1}, count_ - flushed_), descriptions_, timers_, prints_};
   for (const RecordId id : apart_ids_) apart_from_traffic_.push_back(*recent_.find(id));
-  const RecordBatch apart{apart_from_traffic_, descriptions_, timers_};
+  const RecordBatch apart{apart_from_traffic_, descriptions_, timers_, prints_};
   for (Sink* sink : sinks_) {
     if (sink->reads_traffic())
       sink->on_batch(all);
-    else if (!apart.records.empty())
+    else if (!apart.records.empty() || !prints_.empty())
       sink->on_batch(apart);
   }
   flushed_ = count_;
@@ -27,10 +27,11 @@ void RecordLog::flush() {
   apart_from_traffic_.clear();
   descriptions_.clear();
   timers_.clear();
+  prints_.clear();
 }
 
 void RecordLog::finish(Instant end) {
-  if (flushed_ < count_) flush();
+  if (flushed_ < count_ || !prints_.empty()) flush();
   for (Sink* sink : sinks_) sink->on_finish(end);
 }
 

@@ -37,6 +37,7 @@ class RecordLog {
   // True where a sink asks what becomes of timers: then change_timer() is to be called for whatever handlers do to them.
   bool is_following_timers() const { return following_timers_; }
   void change_timer(const TimerChange& change) { timers_.push_back(change); }
+  void print(Print line) { prints_.push_back(std::move(line)); }
   void finish(Instant end);
 
  private:
@@ -49,6 +50,7 @@ class RecordLog {
   std::vector<Record> apart_from_traffic_;
   std::vector<RecordBatch::Described> descriptions_;
   std::vector<TimerChange> timers_;
+  std::vector<Print> prints_;
   std::uint64_t count_ = 0;
   std::uint64_t flushed_ = 0;
   bool describing_ = false;

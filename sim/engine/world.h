@@ -12,8 +12,8 @@
 
 #include "core/network_spec.h"
 #include "core/node.h"
+#include "core/program_world.h"
 #include "core/sink.h"
-#include "core/world_control.h"
 
 namespace orrery {
 
@@ -49,7 +49,7 @@ struct RunEnd {
   NodeId node = kNoNode;  // that the error is about
 };
 
-class World : public WorldControl {
+class World : public ProgramWorld {
  public:
   // Throws nothing. A platform that SimGrid refuses gives its message; call it before anything else of the engine.
   static tl::expected<std::unique_ptr<World>, std::string> create(WorldConfig config);
@@ -58,8 +58,6 @@ class World : public WorldControl {
   virtual void add_sink(Sink& sink) = 0;
   // Runs to the end: events at the instant `run_for` are included. Call once.
   virtual RunEnd run() = 0;
-  // Ends the run at the instant that is reached, after the event at hand. For sinks of the interactive kind.
-  virtual void stop() = 0;
 };
 
 }  // namespace orrery

@@ -36,6 +36,17 @@ class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformList
     platform_->stop();
   }
 
+  // ProgramWorld
+  RecordId current_event() const override { return cause_; }
+  void print(NodeId node, std::string text, bool is_error) override {
+    log_.print({cause_, now(), node, std::move(text), is_error});
+  }
+  bool add_name(Name name) override {
+    if (names_.collides(name)) return false;
+    names_.intern_text(name.text());
+    return true;
+  }
+
   // WorldControl
   Instant now() const override { return fabric_.now(); }
   Instant end() const override { return info_.end; }

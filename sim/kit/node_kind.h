@@ -26,6 +26,9 @@ class TopicWriter;
 class WriterOwner;
 struct ReaderSettings;
 struct WriterSettings;
+// kit/program_host.h and program_binding.h
+class ProgramHost;
+struct BoundProgram;
 
 // What the nodes of a kind use of their machine, and therefore which faults affect them. A group with `data: none` and
 // no event source uses neither disk nor wall clock.
@@ -113,6 +116,8 @@ struct NodeKind {
   std::string (*placement_misfit)(const ParameterValues& values, std::span<const std::string_view> zones) = nullptr;
   // Whether calls to it can name a consistency level.
   bool (*has_consistency_levels)(const ParameterValues& values) = nullptr;
+  // Of a kind whose handlers run in a user's program. `make` then gives idle nodes, for validation.
+  std::unique_ptr<ProgramHost> (*make_host)(const GroupSpec& group, const BoundProgram& program) = nullptr;
 };
 
 template <Message... Ms>

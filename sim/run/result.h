@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <tl/expected.hpp>
 
+#include "kit/program_report.h"
 #include "run/expectations.h"
 #include "run/story.h"
 
@@ -60,6 +61,9 @@ struct RunResult {
   std::vector<ComparedFigure> compared;  // to be held against those of other variants
   std::vector<InvariantFinding> invariants;
   std::vector<StoryLine> story;  // the first lines of it; see kStoryLimit
+
+  std::vector<ProgramUse> programs = {};
+  std::optional<ProgramFailure> program_failure = {};  // also in `invariants`, as kProgramInvariant
 };
 
 // Lines of the story that a result keeps.

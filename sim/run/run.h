@@ -21,6 +21,9 @@ struct RunRequest {
   std::vector<Sink*> sinks;          // further sinks, for the time of the run
   const Outline* outline = nullptr;  // what else is measured, for the end; nullptr: nothing
   bool measures = true;              // false: no metrics, expectations, checkers and story, only the fingerprint
+  bool starts_programs = true;       // false: idle nodes stand in for groups of `kind: program`
+  // Programs are checked for nondeterminism and shared state after a run that fails. True: after any run.
+  bool replays_programs = false;
 };
 
 // What is wrong with the scenario's platform file as SimGrid sees it, or with the hosts that nodes are to live on, as

@@ -1,6 +1,7 @@
 #include "run/story.h"
 
 #include <algorithm>
+#include <limits>
 #include <map>
 #include <string_view>
 
@@ -89,7 +90,9 @@ void Story::on_start(const RunInfo& info) {
 
 void Story::on_batch(const RecordBatch& batch) {
   auto described = batch.descriptions.begin();
+  std::span<const Print> prints = batch.prints;
   for (const Record& record : batch.records) {
+    tell_prints(prints, record.id);
     // Who leads is told when an instant is over: a leader that hands over at once leaves no gap.
     if (leadership_changed_ && record.time != now_) tell_leadership(now_);
     if (record.time != now_) hand_on_last();
@@ -107,6 +110,17 @@ void Story::on_batch(const RecordBatch& batch) {
     for (const auto& narrator : narrators_) narrator->follow(record, *info_->recent);
     if (index(record.node) < is_consumer_.size() && is_consumer_[index(record.node)]) continue;
     if (const auto told = outages_->follow(record)) tell_outage(*told);
+  }
+  tell_prints(prints, RecordId{std::numeric_limits<std::uint64_t>::max()});
+}
+
+void Story::tell_prints(std::span<const Print>& prints, RecordId next) {
+  for (; !prints.empty() && prints.front().event < next; prints = prints.subspan(1)) {
+    const Print& print = prints.front();
+    if (leadership_changed_ && print.time != now_) tell_leadership(now_);
+    hand_on_last();
+    listener_({print.time, node_name(print.node), print.is_error ? Tone::failing : Tone::plain, Weight::story,
+               fmt::format("{}{}", print.is_error ? kProgramError : kPrinted, print.text), print.event});
   }
 }
 

@@ -6,7 +6,9 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/observed.h"
@@ -29,6 +31,12 @@ struct StoryLine {
   RecordId told_at{};  // the latest Record when it was told: the one it is about, where it is about one
   bool is_warning = false;  // an admin command did not take effect when it was given: shown even without the story
 };
+
+// How the lines begin that tell what a user's program printed, and how it failed.
+inline constexpr std::string_view kPrinted = "prints: ", kProgramError = "error: ";
+inline bool is_program_output(std::string_view line) {
+  return line.starts_with(kPrinted) || line.starts_with(kProgramError);
+}
 
 class Story final : public Sink {
  public:
@@ -63,6 +71,8 @@ class Story final : public Sink {
 
   void tell(const Record& record, const Description* description);
   void tell_start(const Record& record);
+  // Those that belong to Records before `next`.
+  void tell_prints(std::span<const Print>& prints, RecordId next);
   void tell_fault(const Record& record, const Description* whom);
   // "server-2, the leader"; "{server-2 (leader), server-3} <-> {server-1, server-4}". Empty where nobody is named.
   std::string whom_text(const Description& whom) const;
