@@ -177,7 +177,8 @@ constexpr Key kShow[] = {
     shaped("slow_motion", Shape::words, "Events at which playback slows down"),
     value("picture", choice, "",
           "nodes|ambassador|cqrs|event-sourcing|publish-subscribe|sharding|strangler-fig|ambassador-panel|cqrs-panel|"
-          "sharding-panel|breaker|election|events|migration|topics|spacetime|states|charts",
+          "sharding-panel|breaker|election|events|migration|topics|spacetime|states|charts|circuit-breaker|"
+          "leader-election",
           "Pattern diagram or panel that the window and a presentation open with; `nodes` shows no diagram"),
 };
 

@@ -7,6 +7,7 @@
 
 #include "core/value_text.h"
 #include "patterns/aliases.h"
+#include "services/calls/breaker/counting_breaker.h"
 
 namespace orrery {
 namespace {
@@ -155,6 +156,11 @@ std::string missing_for_picture(std::string_view picture, const std::vector<Grou
       return fmt::format("a node kind of the {} pattern", row.second);
   if (picture == "breaker" && !has([](const Group& group) { return !group.values.calls().empty(); }))
     return "a group that makes calls";
+  if (picture == "circuit-breaker" &&
+      !has([&](const Group& group) { return std::ranges::any_of(group.values.calls(), has_counting_breaker); }))
+    return "a resilience4j breaker with `per: target` and a window of calls";
+  if (picture == "leader-election" && !has([](const Group& group) { return group.kind->name == "raft"; }))
+    return "a group of kind raft";
   if (picture == "election" && !has([](const Group& group) { return can_lead(*group.kind); }))
     return "a group that elects a leader";
   return {};

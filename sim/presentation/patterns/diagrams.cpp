@@ -13,6 +13,7 @@ namespace {
 struct DiagramKind {
   std::string_view id, title;
   std::vector<diagrams::NamedDiagram> (*make)(const diagrams::DiagramInput& input);
+  bool is_opt_in = false;  // the nodes show the same, so it is offered only if `show.picture` names it
 };
 
 constexpr DiagramKind kDiagramKinds[] = {
@@ -22,6 +23,8 @@ constexpr DiagramKind kDiagramKinds[] = {
     {"event-sourcing", "Event log", diagrams::event_sourcing_diagrams},
     {"publish-subscribe", "Topic", diagrams::publish_subscribe_diagrams},
     {"ambassador", "Sidecar", diagrams::ambassador_diagrams},
+    {"circuit-breaker", "Breaker", diagrams::breaker_diagrams, true},
+    {"leader-election", "Servers", diagrams::raft_diagrams, true},
 };
 
 }  // namespace
@@ -35,6 +38,7 @@ std::vector<Offered<DiagramSource>> diagrams_of(const run_file::RunFile& file) {
 
   std::vector<Offered<DiagramSource>> offered;
   for (const DiagramKind& kind : kDiagramKinds) {
+    if (kind.is_opt_in && scenario->show.picture != kind.id) continue;
     std::vector<diagrams::NamedDiagram> made = kind.make(input);
     for (diagrams::NamedDiagram& one : made)
       offered.push_back({&one == made.data() ? std::string(kind.id) : fmt::format("{}:{}", kind.id, one.name),

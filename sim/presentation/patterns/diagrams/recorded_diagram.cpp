@@ -159,6 +159,7 @@ Diagram RecordedDiagram::at(const run_file::Frame& frame) {
   if (frame.event > read_) refresh();
   Canvas canvas;
   draw(canvas, frame.event);
+  draw_nodes(canvas, frame);
   draw_fault(canvas, frame.event);
   return canvas.finish();
 }

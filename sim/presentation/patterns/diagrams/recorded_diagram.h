@@ -26,9 +26,11 @@ struct NamedDiagram {
   std::unique_ptr<DiagramSource> source;
 };
 std::vector<NamedDiagram> ambassador_diagrams(const DiagramInput& input);
+std::vector<NamedDiagram> breaker_diagrams(const DiagramInput& input);
 std::vector<NamedDiagram> cqrs_diagrams(const DiagramInput& input);
 std::vector<NamedDiagram> event_sourcing_diagrams(const DiagramInput& input);
 std::vector<NamedDiagram> publish_subscribe_diagrams(const DiagramInput& input);
+std::vector<NamedDiagram> raft_diagrams(const DiagramInput& input);
 std::vector<NamedDiagram> sharding_diagrams(const DiagramInput& input);
 std::vector<NamedDiagram> strangler_diagrams(const DiagramInput& input);
 
@@ -57,6 +59,8 @@ class RecordedDiagram : public DiagramSource {
   virtual bool follow(const Record& record) = 0;
   // Draws the state after the event.
   virtual void draw(Canvas& canvas, RecordId now) const = 0;
+  // Adds what needs the nodes' fields or timers. `follow` must report the records that change them.
+  virtual void draw_nodes(Canvas& /*canvas*/, const run_file::Frame& /*frame*/) const {}
 
   const run_file::RunFile& file() const { return input_.file; }
   const SystemGraph& system() const { return *input_.system; }

@@ -1,0 +1,203 @@
+// One circuit breaker: its three states with the rules between them, its sliding window, and the latest calls.
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+
+#include "presentation/patterns/diagrams/recorded_diagram.h"
+#include "services/calls/breaker/breaker_state.h"
+#include "services/calls/breaker/counting_breaker.h"
+#include "services/calls/call_events.h"
+
+namespace orrery::picture::diagrams {
+
+namespace {
+
+struct BreakerTransition {
+  Name event;
+  BreakerState to;
+};
+constexpr BreakerTransition kBreakerTransitions[] = {
+    {calls::kBreakerOpened, BreakerState::open},       {calls::kBreakerProbing, BreakerState::half_open},
+    {calls::kBreakerReopened, BreakerState::open},     {calls::kBreakerOverdue, BreakerState::open},
+    {calls::kBreakerClosed, BreakerState::closed},     {calls::kBreakerForcedOpen, BreakerState::forced_open},
+    {calls::kBreakerDisabled, BreakerState::disabled}, {calls::kBreakerMetricsOnly, BreakerState::metrics_only},
+    {calls::kBreakerReset, BreakerState::closed}};
+constexpr std::size_t kCallCellsMax = 20;
+
+std::vector<Name> breaker_events() {
+  std::vector<Name> events{calls::kBreakerHeard, calls::kBreakerRefused};
+  for (const BreakerTransition& transition : kBreakerTransitions) events.push_back(transition.event);
+  return events;
+}
+
+class BreakerDiagram final : public RecordedDiagram {
+ public:
+  BreakerDiagram(const DiagramInput& input, NodeId caller, const GroupSpec& target, const BreakerSettings& settings)
+      : RecordedDiagram(input, breaker_events()), caller_(caller), target_(target), settings_(settings) {}
+
+ private:
+  enum class Outcome : std::uint8_t { succeeded, slow, failed, rejected };
+  struct Phase {
+    BreakerState state = BreakerState::closed;
+    Instant since = {};
+    RecordId window_began{};
+    bool counts_probes = false;  // the window is that of the latest half-open period
+  };
+
+  bool follow(const Record& record) override;
+  void draw(Canvas& canvas, RecordId now) const override;
+  void draw_path(Canvas& canvas, const Phase& phase, RecordId now) const;
+  void draw_states(Canvas& canvas, const Phase& phase) const;
+  void draw_window(Canvas& canvas, const Phase& phase, RecordId now) const;
+  static void draw_calls(Canvas& canvas, double y, std::span<const Timeline<Outcome>::Entry> calls, std::size_t slots);
+
+  const NodeId caller_;
+  const GroupSpec& target_;
+  const BreakerSettings settings_;
+  Timeline<Phase> phase_;
+  Timeline<Outcome> recorded_;  // the calls that the breaker let through
+  Timeline<Outcome> calls_;     // those and the rejected ones
+  Tally failures_, rejections_;
+};
+
+bool BreakerDiagram::follow(const Record& record) {
+  if (record.node != caller_) return false;
+  if (record.kind != RecordKind::event) {  // a crash or restart loses the breaker's state
+    phase_.set(record.id, {BreakerState::closed, record.time, record.id});
+    return true;
+  }
+  if (!contains(target_, record.peer)) return false;
+  if (record.name == calls::kBreakerRefused.id()) {
+    calls_.set(record.id, Outcome::rejected);
+    rejections_.add(record.id);
+  } else if (record.name == calls::kBreakerHeard.id()) {
+    const bool is_slow = Duration::nanoseconds(record.b) > settings_.slow_call;
+    const Outcome outcome = record.a != 0 ? Outcome::failed : is_slow ? Outcome::slow : Outcome::succeeded;
+    recorded_.set(record.id, outcome);
+    calls_.set(record.id, outcome);
+    if (outcome == Outcome::failed) failures_.add(record.id);
+  }
+  for (const BreakerTransition& transition : kBreakerTransitions) {
+    if (transition.event.id() != record.name) continue;
+    Phase& phase = phase_.change(record.id);
+    phase.state = transition.to;
+    phase.since = record.time;
+    if (transition.to == BreakerState::open) break;  // it keeps the window that opened it
+    phase.window_began = record.id;
+    phase.counts_probes = transition.to == BreakerState::half_open;
+  }
+  return true;
+}
+
+void BreakerDiagram::draw(Canvas& canvas, RecordId now) const {
+  const Phase phase = phase_.at(now);
+  canvas.title(fmt::format("The circuit breaker of {} is {}{}", name_of(caller_), breaker_state_text(phase.state),
+                           phase.since == Instant{} ? "" : " since " + time_text(phase.since)));
+  draw_path(canvas, phase, now);
+  draw_states(canvas, phase);
+  draw_window(canvas, phase, now);
+  canvas.text({0, 286, kWidth}, "Latest calls, oldest first (✓ succeeded, × failed, – rejected without being sent)",
+              Ink::quiet);
+  draw_calls(canvas, 307, calls_.last(kCallCellsMax, now), 0);
+}
+
+void BreakerDiagram::draw_path(Canvas& canvas, const Phase& phase, RecordId now) const {
+  constexpr Box kCaller{1, kTop, 210, 62}, kTarget{kWidth - 211, kTop, 210, 62};
+  const std::int64_t sent = std::ssize(recorded_.until(now));
+  canvas.card(kCaller, {.title = name_of(caller_),
+                        .condition = condition_of({&caller_, 1}, now),
+                        .lines = {{counted(rejections_.at(now), "call") + " rejected"}},
+                        .subject = {.node = caller_}});
+  canvas.card(kTarget, {.title = target_.name,
+                        .condition = condition_of(target_.nodes, now),
+                        .lines = {{fmt::format("{}, {} failed", counted(sent, "call"), failures_.at(now))}},
+                        .subject = {.node = target_.nodes.front()}});
+  // A switch, as in a circuit diagram: current flows while it is closed.
+  const bool is_open = phase.state == BreakerState::open || phase.state == BreakerState::forced_open;
+  const bool is_probing = phase.state == BreakerState::half_open;
+  const double y = kCaller.centre().y + 8;
+  const Point hinge{290, y}, contact{350, y};
+  const Colour colour{is_open ? Ink::refusing : is_probing ? Ink::undecided : Ink::serving};
+  canvas.line({{kCaller.right(), y}, hinge}, {Ink::serving}, 3);
+  canvas.line({hinge, is_open ? Point{340, y - 33} : is_probing ? Point{349, y - 12} : contact}, colour, 4);
+  canvas.arrow({contact, {kTarget.x, y}}, is_open ? Colour{Ink::hairline} : colour, 3).is_dashed = is_probing;
+  for (const Point end : {hinge, contact}) canvas.marker(end, Symbol::disc, 5, {Ink::text});
+}
+
+void BreakerDiagram::draw_states(Canvas& canvas, const Phase& phase) const {
+  constexpr Box kClosed{1, 128, 124, 48}, kOpen{258, 128, 124, 48}, kHalfOpen{515, 128, 124, 48};
+  const auto state = [&](const Box& box, BreakerState drawn, Ink ink, std::string meaning) {
+    const bool is_current = phase.state == drawn;
+    canvas.cell(box, is_current ? Colour{ink, 0, 0.3} : Colour{}, {is_current ? ink : Ink::hairline}).stroke_width =
+        is_current ? 3 : 1.5;
+    const Ink text = is_current ? Ink::text : Ink::quiet;
+    canvas.text(box.line(0), std::string(breaker_state_text(drawn)), text, Align::centre).is_bold = true;
+    canvas.text(box.line(1), std::move(meaning), text, Align::centre);
+  };
+  state(kClosed, BreakerState::closed, Ink::serving, "calls pass");
+  state(kOpen, BreakerState::open, Ink::refusing, "calls rejected");
+  state(kHalfOpen, BreakerState::half_open, Ink::undecided, counted(settings_.half_open_calls, "probe call"));
+
+  const auto rule = [&](std::vector<Point> points, const Box& label, std::string text) {
+    canvas.arrow(std::move(points), {Ink::quiet}, 1.5);
+    canvas.text(label, std::move(text), Ink::text, Align::centre);
+  };
+  const double percent = std::round(settings_.failure_rate * 1000) / 10;
+  rule({kClosed.right_middle(), kOpen.left_middle()}, {kClosed.right(), 130, 133}, fmt::format("≥ {}% fail", percent));
+  rule({{kOpen.right(), 140}, {kHalfOpen.x, 140}}, {kOpen.right(), 118, 133},
+       settings_.wait_open_factor > 1 ? "after a wait" : "after " + time_text(Instant::at(settings_.wait_open)));
+  rule({{kHalfOpen.x, 164}, {kOpen.right(), 164}}, {kOpen.right(), 167, 133}, fmt::format("≥ {}% fail", percent));
+  const double left = kClosed.centre().x, right = kHalfOpen.centre().x;
+  rule({{right, kHalfOpen.bottom()}, {right, 206}, {left, 206}, {left, kClosed.bottom()}}, {left, 185, 200},
+       fmt::format("< {}% of the probes fail", percent));
+}
+
+void BreakerDiagram::draw_window(Canvas& canvas, const Phase& phase, RecordId now) const {
+  const auto size = static_cast<std::size_t>(phase.counts_probes ? settings_.half_open_calls : settings_.window_calls);
+  const std::size_t known = recorded_.until(now).size() - recorded_.until(phase.window_began).size();
+  const auto window = recorded_.last(std::min(size, known), now);
+  const auto count = [&](Outcome outcome) {
+    return std::ranges::count(window, outcome, &Timeline<Outcome>::Entry::value);
+  };
+  const std::int64_t slow = count(Outcome::slow);
+  canvas.statement(
+      {0, 224, kWidth},
+      fmt::format("{}: {} of {} failed{}",
+                  phase.counts_probes ? "Probe calls" : fmt::format("Sliding window of {} calls, oldest first", size),
+                  count(Outcome::failed), window.size(), slow > 0 ? fmt::format(", {} more were slow", slow) : ""));
+  draw_calls(canvas, 246, window.last(std::min(window.size(), kCallCellsMax)), std::min(size, kCallCellsMax));
+}
+
+// Vacant cells fill the row up to `slots`.
+void BreakerDiagram::draw_calls(Canvas& canvas, double y, std::span<const Timeline<Outcome>::Entry> calls,
+                                std::size_t slots) {
+  constexpr std::pair<Ink, const char*> kLooks[] = {
+      {Ink::serving, "✓"}, {Ink::slow, "✓"}, {Ink::refusing, "×"}, {Ink::down, "–"}};  // by Outcome
+  for (std::size_t n = 0; n < std::max(slots, calls.size()); ++n) {
+    const Box box{1 + 32 * static_cast<double>(n), y, 29, 26};
+    if (n >= calls.size()) {
+      canvas.cell(box, {}, {Ink::quiet}).is_dashed = true;
+      continue;
+    }
+    const auto& [ink, sign] = kLooks[static_cast<std::size_t>(calls[n].value)];
+    canvas.cell(box, {ink, 0, 0.5}, {}, sign).event = calls[n].since;
+  }
+}
+
+}  // namespace
+
+std::vector<NamedDiagram> breaker_diagrams(const DiagramInput& input) {
+  std::vector<NamedDiagram> made;
+  for (const GroupSpec& group : input.system->groups())
+    for (const Call& call : group.values.calls()) {
+      if (!has_counting_breaker(call) || group.nodes.empty()) continue;
+      const BreakerSettings settings(call.policies);
+      made.push_back(
+          {fmt::format("{}.{}", group.name, call.target),
+           std::make_unique<BreakerDiagram>(input, group.nodes.front(), *input.system->find(call.target), settings)});
+    }
+  return made;
+}
+
+}  // namespace orrery::picture::diagrams
