@@ -1,0 +1,277 @@
+lesson: 1
+title: Publish-subscribe
+pattern: publish-subscribe
+order: 4
+minutes: 19
+exercise: publish-subscribe
+summary: A service announces what happened, and any number of others read it at their own pace.
+goals:
+  - Explain how a topic separates a publisher from its consumers.
+  - Predict where a consumer resumes after a crash, and what it processes twice.
+  - Use partitions to share work and keep order.
+terms: [message broker, topic, offset, consumer group, fan-out, consumer lag, offset commit, at-least-once, partition]
+
+runs:
+  direct:
+    scenario: systems/direct-calls.yaml
+    title: Direct calls
+    faults: [{ id: crash, at: 4500ms, crash: shipping, for: 4s }]
+  topic:
+    scenario: systems/topic.yaml
+    title: Through a topic
+    faults: [{ id: crash, at: 4500ms, crash: shipping, for: 4s }]
+  rare-commits:
+    scenario: systems/topic.yaml
+    title: A commit every few seconds
+    set: { system.shipping.commit_every: 4s, system.shipping.service_time: 10ms, run_for: 13s }
+    faults: [{ id: crash, at: 7500ms, crash: shipping, for: 3s }]
+  partitions:
+    scenario: systems/topic.yaml
+    title: Two partitions
+    set: { system.broker.partitions: 2, system.shipping.count: 2, system.shop.arrivals: constant rate=2/s }
+
+moments:
+  order: { response: any }
+  outage-order: { request: any, after: crash, before: { at: crash.end, minus: 400ms } }
+  outage-success:
+    { response: any, after: outage-order, before: crash.end, where: { outcome: ok, number: ">= {outage-order.number}" } }
+  failed-order: { response: any, where: { outcome: "!= ok" } }
+  stored: { event: message_stored }
+  third: { event: message_stored, nth: 3 }
+  third-done: { event: effect_applied, where: { a: 3 } }
+  third-last: { event: effect_applied, where: { a: 3 }, nth: last }
+  backlog: { event: message_stored, before: crash.end }
+  shipped: { event: effect_applied, of: shipping, before: crash }
+  resumed: { message: FetchMessages, where: { peer: shipping-1 }, after: crash.end }
+  shipped-again: { event: effect_applied, of: shipping, after: crash.end, where: { a: "<= {count shipped}" } }
+  caught-up: { event: effect_applied, of: shipping, after: crash.end, where: { a: "{count backlog}" } }
+  earlier: { request: publish, nth: 4 }
+  earlier-sent: { message: Produce, after: earlier }
+  earlier-done: { event: effect_applied, of: shipping, where: { a: "{earlier.number}" } }
+  later: { request: publish, after: earlier-done, where: { key: "{earlier.key}" } }
+  later-done: { event: effect_applied, of: shipping, where: { a: "{later.number}" } }
+
+steps:
+  - title: Newspaper delivery
+    say: A publisher prints each issue once, without knowing its readers. Every subscriber gets a copy and reads it when there is time.
+    table:
+      - [With a newspaper, In a system]
+      - [An issue, "A message, such as \"order placed\""]
+      - [The newspaper's title, "A topic: a named sequence of messages"]
+      - [The delivery service, "The broker: a server that stores the topic"]
+      - [A subscriber, A consumer]
+      - [You notice if you have read an issue before, "Not so here: a consumer can process a message twice"]
+    notes: Our broker works like Kafka. Consumers fetch their messages, and reading one does not remove it.
+
+  - title: Calling everyone directly
+    run: direct
+    view: stage
+    from: start
+    stop: crash
+    highlight: { nodes: shipping }
+    say: >-
+      For each order, the shop calls billing and then shipping, and waits for both. Now shipping is down for
+      {time from crash to crash.end}.
+    ask:
+      question: What happens to the orders in that time?
+      context: >-
+        For each order, a shop calls billing and then shipping, and confirms the order when both have responded.
+        Shipping is down for {time from crash to crash.end}.
+      choices:
+        - text: They succeed, and are shipped later
+          when: "{count outage-success} > 0"
+          feedback: Nothing stores the order for later. The call simply times out.
+        - { text: They all fail, when: "{count outage-success} == 0" }
+      reveal: { at: crash.end, minus: 1ms }
+      explanation: >-
+        The shop works only while every service that it calls works. No parcel had to leave in those seconds, yet the
+        customers were turned away.
+    notes: Worse, billing has already charged for the failed orders. And each new interested service means a change to the shop.
+
+  - title: Publish to a topic
+    run: topic
+    from: start
+    stop: order
+    say: >-
+      Now the shop publishes one message for each order. It is finished as soon as the broker has stored it, after
+      {order.latency}.
+    notes: The shop does not know who will read the message. Ignore the word partition for now.
+
+  - title: Offsets
+    stop: { at: third, minus: 10ms }
+    say: >-
+      The broker numbers the messages from 0, and this number is the offset. Billing and shipping each keep their own
+      position: the triangle marks the next message to read.
+    notes: A service that reads a topic is called a consumer group. So far each group has one member.
+
+  - title: Fan-out
+    stop: third
+    highlight: { labels: "2" }
+    say: The message at offset 2 has just arrived. Billing is the faster of the two groups.
+    ask:
+      question: Who processes this message?
+      context: The consumer groups billing and shipping subscribe to one topic. Billing is faster. A new message arrives.
+      choices:
+        - text: Only billing, which takes it first
+          when: "{all third-done.node} == billing-1"
+          feedback: That is how a work queue behaves. Reading a topic removes nothing.
+        - text: One of the two, in turn
+          when: "{all third-done.node} == shipping-1"
+          feedback: That is load balancing. Here every order must be both billed and shipped.
+        - { text: Both, when: "{count third-done} == 2" }
+      reveal: third-last
+      explanation: Every group gets every message, which is called fan-out. A third group would need no change to the shop.
+    notes: Ask what else might subscribe, such as emails, statistics or fraud detection.
+
+  - title: Shipping crashes again
+    stop: { at: crash.end, minus: 1ms }
+    highlight: { nodes: shipping }
+    say: >-
+      Shipping is down, but the shop and billing carry on. Its unread messages wait in the topic, and their number is
+      its consumer lag.
+    check: "{success_rate of shop} == 100%"
+    notes: Lag is the figure to monitor. Nothing else in the system shows that shipping is in trouble.
+
+  - title: Where to resume?
+    say: >-
+      After each message, shipping saved its position at the broker, which is called committing the offset. It has
+      finished offsets 0 to {count shipped - 1}, and now restarts with an empty memory.
+    ask:
+      question: At which offset does it resume?
+      context: >-
+        A consumer commits its offset after each message. It finished offsets 0 to {count shipped - 1} and crashed. When
+        it restarts, the topic holds offsets 0 to {count backlog - 1}.
+      choices:
+        - { text: 0, feedback: "Its memory is empty, but the broker has its committed offset." }
+        - { text: "{count shipped - 1}", feedback: That message is finished. The committed offset names the next one. }
+        - "{count shipped}"
+        - { text: "{count backlog}", feedback: That would skip the orders that arrived during the crash. }
+      answer: "{resumed.from}"
+      reveal: caught-up
+      explanation: >-
+        It resumes at its committed offset, {resumed.from}, and works through the {count backlog - resumed.from}
+        messages that it missed. The crash has delayed them and lost none.
+    check: "{lost_messages of shipping} == 0"
+    notes: It catches up only because it is faster than the shop.
+
+  - title: Calls or messages?
+    compare: [direct, topic]
+    view: stage
+    from: crash
+    stop: end
+    figures: { Orders failed: "{count failed-order}", Wait for a confirmation: "{order.latency}" }
+    say: >-
+      The same crash fails {direct: count failed-order} orders with direct calls, and none with a topic. But a
+      confirmation now means "recorded", and no longer "done".
+    check: ["{topic: count failed-order} == 0", "{direct: count failed-order} > 0"]
+    notes: If billing later finds that the card is invalid, the customer has already left. Someone must design for that.
+
+  - title: A crash before the commit
+    run: rare-commits
+    from: start
+    stop: crash
+    say: >-
+      To save work, shipping now commits only every {setting system.shipping.commit_every}. It crashes after finishing
+      offset {count shipped - 1}, and its last commit said "resume at {resumed.from}".
+    ask:
+      question: How many orders are shipped twice?
+      context: >-
+        A consumer ships one order for each message. It has finished offsets 0 to {count shipped - 1}, but its committed
+        offset is {resumed.from}. It crashes and restarts.
+      choices:
+        - { text: 0, feedback: "The broker knows only the committed offset, not what was finished." }
+        - { text: "{count shipped - resumed.from + 1}", feedback: Count from the committed offset to the last one finished. }
+        - "{count shipped - resumed.from}"
+        - { text: "{count shipped}", feedback: The messages before the committed offset are not read again. }
+      answer: "{count shipped-again}"
+      reveal: end
+      explanation: >-
+        It resumes at offset {resumed.from} and repeats everything up to offset {count shipped - 1}. This guarantee is
+        called at-least-once delivery.
+    check: "{count shipped-again} > 0"
+    notes: Committing after every message narrows the gap, but cannot close it. A crash can always fall between the two steps.
+
+  - title: Lose it or repeat it
+    say: Processing and committing are two steps, and a crash can fall between them.
+    table:
+      - [Order of the steps, After a crash between them, Name]
+      - ["Commit, then process", The message is lost, At-most-once]
+      - ["Process, then commit", The message is repeated, At-least-once]
+      - ["Process unless its id is known, then commit", The repetition has no effect, An idempotent consumer]
+    notes: Most systems choose the last row. The consumer must store the id and the result in one transaction.
+
+  - title: Partitions share the work
+    run: partitions
+    from: start
+    stop: earlier-done
+    say: >-
+      A topic can be split into partitions, each with its own offsets. Shipping now has two consumers, and each
+      partition is read by exactly one of them.
+    notes: Between groups, messages are copied. Within a group, they are divided.
+
+  - title: Keys keep the order
+    stop: { at: later, minus: 1ms }
+    say: >-
+      A message's key, here the customer, selects its partition. An earlier order of customer {earlier.key} went to
+      partition {earlier-sent.partition}, and {earlier-done.node} processed it.
+    ask:
+      question: Customer {later.key} orders again. Who ships this order?
+      context: >-
+        A topic has two partitions, and a hash of the customer selects the partition. A group has two consumers, shipping-1
+        and shipping-2, and its members do not change. {earlier-done.node} processed an earlier order of customer
+        {earlier.key}.
+      choices:
+        - { text: shipping-1, feedback: "The same key means the same partition, and so the same consumer." }
+        - { text: shipping-2, feedback: "The same key means the same partition, and so the same consumer." }
+        - { text: Whichever is idle, feedback: "A consumer reads only its own partitions, however idle it is." }
+      answer: "{later-done.node}"
+      reveal: later-done
+      figures: { Shipped by: "{later-done.node}" }
+      explanation: >-
+        The key leads to partition {earlier-sent.partition} again, and so to {later-done.node}. One customer's messages
+        stay in order, but there is no order between partitions.
+    check: "{later-done.node} == {earlier-done.node}"
+    notes: Ask what could happen if "order cancelled" overtook "order placed".
+
+  - title: Keep up with a sale
+    run:
+      scenario: systems/topic.yaml
+      set:
+        system.shop.arrivals: constant rate=2/s
+        system.shop.keys: increasing
+        system.shipping.service_time: 900ms
+        run_for: 11900ms
+    say: Orders now arrive almost twice as fast as one consumer ships them. Leave at most five unshipped at the end.
+    figures: { Published: "{count stored}", Shipped: "{handled of shipping}" }
+    try:
+      goal: "{count stored - handled of shipping} <= 5"
+      knobs:
+        - { path: system.shipping.count, label: Shipping consumers, values: [1, 3] }
+        - { path: system.broker.partitions, label: Partitions, values: [1, 3] }
+      hint: A partition is read by only one consumer of a group.
+      explanation: Consumers beyond the number of partitions are idle. Only both changes together add capacity.
+    notes: Try more consumers first, as most people would. A topic absorbs a burst, but not a lasting overload.
+
+  - title: The cost, and when not to use it
+    say: Publish facts that others may act on later. If you need the answer now, make a call.
+    points:
+      - The publisher does not learn whether the work was done.
+      - Consumers must cope with late and repeated messages.
+      - The broker is one more system to run, and everything depends on it.
+      - Messages are kept for a limited time. A consumer that lags too far loses them.
+    notes: Checking a password is a call. Sending the welcome email is a message.
+
+  - title: Real systems
+    table:
+      - [System, How it works]
+      - [Apache Kafka, "Partitions, offsets and consumer groups, as here; it keeps messages for seven days by default"]
+      - [Google Cloud Pub/Sub, "Each message is acknowledged, and redelivered if that takes too long"]
+      - [RabbitMQ, An exchange copies each message into the queues that are bound to it]
+      - [MQTT, "A protocol for small devices, with three levels of delivery guarantee"]
+    notes: For more, run publish-subscribe/commit-before-or-after, publish-subscribe/hot-key and publish-subscribe/poison-message.
+
+  - title: What to remember
+    points:
+      - Every consumer group gets every message, at its own pace.
+      - After a crash, a consumer resumes at its committed offset, so expect duplicates.
+      - Partitions set the limit of parallel work, and order holds only within one.
