@@ -2,6 +2,7 @@
 # other and the scenarios by relative paths (sim/core/installation.h).
 install(TARGETS orrery DESTINATION bin COMPONENT cli)
 install(DIRECTORY scenarios DESTINATION share/orrery COMPONENT cli)
+install(FILES sim/patterns/program/orrery.py DESTINATION share/orrery/python COMPONENT cli)
 install(DIRECTORY docs DESTINATION share/orrery COMPONENT cli)
 install(FILES LICENSE DESTINATION share/doc/orrery RENAME copyright COMPONENT cli)
 
@@ -34,6 +35,7 @@ set(CPACK_DEBIAN_PACKAGE_RELEASE 1~${system})
 
 set(CPACK_DEBIAN_CLI_PACKAGE_NAME orrery)
 set(CPACK_DEBIAN_CLI_DESCRIPTION "The command line, the scenarios and the manual. Needs neither Qt nor a display.")
+set(CPACK_DEBIAN_CLI_PACKAGE_RECOMMENDS "python3 (>= 3.8)")  # for nodes that users write
 set(CPACK_DEBIAN_CLI_PACKAGE_SUGGESTS orrery-gui)
 set(CPACK_DEBIAN_GUI_PACKAGE_NAME orrery-gui)
 set(CPACK_DEBIAN_GUI_DESCRIPTION "The window, which plays, compares and edits scenarios.")

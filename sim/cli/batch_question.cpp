@@ -4,6 +4,7 @@
 
 #include "experiment/experiment_file.h"
 #include "experiment/report.h"
+#include "kit/program_binding.h"
 #include "scenario/loader.h"
 
 namespace orrery::cli {
@@ -51,7 +52,7 @@ std::string arguments_text(const BatchOptions& options) {
   add("--every", options.every);
   add("--baseline", options.baseline);
   add("--seeds", options.seeds);
-  return text;
+  return text + binding_options();
 }
 
 }  // namespace orrery::cli

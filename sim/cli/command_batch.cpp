@@ -18,6 +18,7 @@
 #include "cli/option_values.h"
 #include "experiment/batch.h"
 #include "experiment/plan.h"
+#include "experiment/program_inputs.h"
 #include "experiment/report.h"
 #include "experiment/report_files.h"
 #include "experiment/results_folder.h"
@@ -220,8 +221,9 @@ ExitCode batch(const BatchOptions& options) {
   if (experiment::is_slurm_job(options.experiment)) return run_array_task(options);
   auto question = question_of(options);
   auto experiment = question ? experiment::plan(*question) : tl::unexpected(question.error());
-  if (!experiment) {
-    complain_text(experiment.error());
+  const auto bound = experiment ? experiment::add_program_inputs(*experiment) : tl::unexpected(experiment.error());
+  if (!bound) {
+    complain_text(bound.error());
     return ExitCode::bad_input;
   }
   const ExitCode code = run_experiment(options, *experiment);

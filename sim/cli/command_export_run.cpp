@@ -9,6 +9,7 @@
 #include "cli/variant_runs.h"
 #include "core/value_text.h"
 #include "export/run_html.h"
+#include "kit/program_binding.h"
 #include "scenario/diagnostics.h"
 #include "scenario/loader.h"
 
@@ -33,6 +34,9 @@ RecordedRuns runs_to_export(const ExportOptions& options, bool is_page, experime
     if (!options.variant.empty() || !options.set.empty())
       complain("note: --variant and --set apply to a scenario, and do not change a run file", "export");
   }
+  if (!is_scenario && !options.all_variants && !bound_programs().empty())
+    return tl::unexpected(
+        refuse("export", "--node needs a scenario or --all-variants: a run file is already recorded"));
   if (is_scenario || options.all_variants) {
     auto recorded = is_scenario ? record_variants(options, folder) : record_other_variants(runs.front(), folder);
     if (!recorded) return recorded;

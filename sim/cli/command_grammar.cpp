@@ -1,5 +1,6 @@
 #include "cli/command_grammar.h"
 
+#include <algorithm>
 #include <memory>
 #include <sstream>
 #include <utility>
@@ -89,6 +90,7 @@ CommandGrammar::CommandGrammar() : app_(kAbout, "orrery") {
   add_script_commands();
   add_completion();
   add_help();
+  add_node_options();
 }
 
 ColorChoice CommandGrammar::color() const {
@@ -263,6 +265,8 @@ void CommandGrammar::add_export() {
     if (!asked_.run.seeds.empty()) return refuse("export", "--seed and --seeds apply only to lessons");
     if (asked_.exported.to != "html" && (!asked_.exported.more_runs.empty() || asked_.exported.all_variants))
       return refuse("export", "several runs and --all-variants need --to html");
+    if (asks_for_settings(asked_.exported) && !asked_.nodes.empty())
+      return refuse("export", "--node needs --to html: the policies of a call are exported without a run");
     return asks_for_settings(asked_.exported) ? export_settings(asked_.exported) : export_run(asked_.exported);
   });
   command
@@ -389,6 +393,21 @@ void CommandGrammar::add_script_commands() {
     command.footer(one.arguments);
     command.prefix_command();
   }
+}
+
+// For every command that runs a scenario.
+void CommandGrammar::add_node_options() {
+  constexpr std::string_view kCommands[] = {"run", "batch", "rerun", "fuzz", "shrink", "export"};
+  for (CLI::App* command : app_.get_subcommands({}))
+    if (std::ranges::count(kCommands, command->get_name()) > 0)
+      command
+          ->add_option(
+              "--node", asked_.nodes,
+              "Run your program, a Python file or an executable, as the nodes of a group of kind program, such "
+              "as server=mine.py; may be repeated")
+          ->type_name("GROUP=FILE")
+          ->expected(1)
+          ->take_all();
 }
 
 void CommandGrammar::add_completion() {

@@ -42,6 +42,7 @@ struct Asked {
   std::string limit_text;       // of log
   std::optional<std::uint64_t> drawn_seed;
   std::vector<std::string> words;
+  std::vector<std::string> nodes;  // "server=mine.py"
 };
 
 // The parser with what it fills in. Commands are carried out after parsing, so that usage is wrong before anything is
@@ -72,6 +73,7 @@ class CommandGrammar {
   void add_script_commands();
   void add_completion();
   void add_help();
+  void add_node_options();
   // `group`: the heading that the help shows it under.
   CLI::App& add(const char* group, const std::string& name, const std::string& about, std::function<ExitCode()> action);
   ColorChoice color() const;

@@ -10,6 +10,7 @@
 #include "cli/option_values.h"
 #include "cli/usage_error.h"
 #include "core/value_text.h"
+#include "kit/program_binding.h"
 #include "patterns/aliases.h"
 
 namespace orrery::cli {
@@ -68,6 +69,8 @@ ExitCode carry_out(int argc, char** argv) {
     return ExitCode::bad_input;
   }
   if (const std::string wrong = check_values(grammar); !wrong.empty()) return refuse(grammar, wrong);
+  if (const auto bound = read_bindings(grammar.asked().nodes).and_then(bind_programs); !bound)
+    return refuse(grammar, bound.error());
   return grammar.action()();
 }
 

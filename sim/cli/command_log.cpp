@@ -6,6 +6,7 @@
 #include "cli/run_queries.h"
 #include "core/value_text.h"
 #include "export/run_formats.h"
+#include "run/programs.h"
 #include "run_file/format.h"
 #include "scenario/diagnostics.h"
 
@@ -114,6 +115,10 @@ ExitCode log(const LogOptions& options) {
     const Paint paint(!options.json && wants_color(options.color));
     const std::size_t told =
         filter->all ? tell_all(*run, *filter, options, paint) : tell_story(*run, *filter, options, paint);
+    if (const auto result = run->result(); result && result->program_failure && !options.json && !filter->all &&
+                                           options.search.empty() && options.node.empty() &&
+                                           filter->last == run->last())
+      print("\n" + program_failure_text(*result));
     if (told == options.limit)
       complain(fmt::format("note: output stopped after {} events; raise --limit to see more", told), "log");
     if (told == 0) complain("note: no events match", "log");

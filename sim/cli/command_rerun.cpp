@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include "cli/commands.h"
+#include "experiment/program_inputs.h"
 #include "experiment/stored_results.h"
 
 namespace orrery::cli {
@@ -8,6 +9,8 @@ namespace orrery::cli {
 ExitCode rerun(const RerunOptions& options) {
   const auto recorded = experiment::find_recorded(options.results, options.level, options.run.seed);
   if (!recorded) return refuse("rerun", recorded.error());
+  if (const std::string changed = experiment::changed_program_error(recorded->inputs); !changed.empty())
+    return refuse("rerun", changed + ", so the run cannot be reproduced; `orrery run` takes the new version");
   experiment::ScratchFolder copies;
   const auto inputs = experiment::write_inputs(recorded->inputs, copies);
   if (!inputs) return refuse("rerun", inputs.error());

@@ -13,9 +13,11 @@
 #include "core/value_text.h"
 #include "experiment/levels.h"
 #include "experiment/report.h"
+#include "kit/program_binding.h"
 #include "run/comparisons.h"
 #include "run/launch.h"
 #include "run/narrator.h"
+#include "run/programs.h"
 #include "run/report.h"
 #include "run/report_end.h"
 #include "run/run.h"
@@ -55,6 +57,7 @@ bool note_late_end(const Plan& plan) {
 std::optional<Plan> make_plan(const RunOptions& options) {
   Plan plan;
   plan.request.seed = options.seed;
+  plan.request.replays_programs = true;
   if (!options.until.empty()) {
     const auto until = read_duration(options.until);
     if (!until || *until < Duration()) {
@@ -79,6 +82,10 @@ std::optional<Plan> make_plan(const RunOptions& options) {
     return std::nullopt;
   }
   complain_text(scenarios->front().warnings.str());
+  if (const std::string error = binding_error(*scenarios); !error.empty()) {
+    complain_text(error);
+    return std::nullopt;
+  }
   plan.scenarios = *std::move(scenarios);
   return plan;
 }
@@ -184,7 +191,7 @@ std::string quoted_argument(const std::string& text) {
 }
 
 std::string replay_command(const RunOptions& options, const Scenario& scenario, std::uint64_t seed) {
-  std::string command = "orrery run " + experiment::shell_word(options.scenario);
+  std::string command = "orrery run " + experiment::shell_word(options.scenario) + binding_options();
   if (!options.as.empty()) command += " --as " + quoted_argument(options.as);
   command += fmt::format(" --seed {}", seed);
   if (!scenario.variant.empty()) command += " --variant " + scenario.variant;
@@ -209,6 +216,17 @@ ExitCode report_error(const RunError& error, const RunOptions& options, const Sc
       return ExitCode::bug;
   }
   return ExitCode::bug;
+}
+
+// On standard error, like other diagnostics, so that it also accompanies --json.
+void report_programs(const RunResult& result, const RunOptions& options, const Scenario& scenario) {
+  if (result.programs.empty()) return;
+  std::fflush(stdout);
+  complain_text(program_warnings_text(result));
+  if (!result.program_failure) return;
+  complain_text("\n" + program_failure_text(result));
+  if (options.text.empty())  // a rerun has no scenario file to name
+    complain_text(fmt::format("\nTo see it again: {}\n", replay_command(options, scenario, options.seed)));
 }
 
 ExitCode run_every_seed(const RunOptions& options, const Plan& plan, const Paint& paint) {
@@ -279,6 +297,7 @@ ExitCode run(const RunOptions& asked) {
     const std::string trace = trace_path(options, scenario, several);
     auto result = run_in_child(scenario, request, options, trace, heading, paint);
     if (!result) return report_error(result.error(), options, scenario);
+    report_programs(*result, options, scenario);
     if (!options.json && options.metrics) print(report_text(*result, paint, page()));
     code = worse(code, exit_code(verdict_of(*result)));
     if (!result->run_file_error.empty())
@@ -294,7 +313,8 @@ ExitCode run(const RunOptions& asked) {
     print_json(options, *plan, outline, results, comparisons);
   else if (options.metrics)
     print((several ? comparison_text(results, comparisons, paint, page()) : "") + run_files);
-  else if (options.quiet)
+  else if (options.quiet ||
+           std::ranges::any_of(results, [](const RunResult& one) { return one.program_failure.has_value(); }))
     print(short_end_text(results, comparisons, paint, page()) + run_files);
   else
     print(end_text(outline, results, comparisons, paint, page()) + run_files);

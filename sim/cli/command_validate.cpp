@@ -24,6 +24,7 @@ tl::expected<RunResult, RunError> begin_run(const Scenario& scenario) {
   RunRequest request;
   request.until = Instant::start();
   request.measures = false;
+  request.starts_programs = false;
   return launch([&] { return run_scenario(scenario, request); });
 }
 

@@ -81,8 +81,9 @@ inline constexpr const char* kBatchExamples =
     "Finished runs are stored: repeating the command resumes the batch, and more seeds or levels extend it.";
 
 inline constexpr const char* kGuiArguments =
-    "Arguments: a scenario or a run file (default: the gallery), --seed N, --variant ID, --set PATH=VALUE, --seek "
-    "TIME, --view NAME, --size WxH, --dark, --present, --compare RUN (a second run file, side by side). --screenshot "
+    "Arguments: a scenario or a run file (default: the gallery), --seed N, --variant ID, --set PATH=VALUE, "
+    "--node GROUP=FILE, --seek TIME, --view NAME, --size WxH, --dark, --present, --compare RUN (a second run file, "
+    "side by side). --screenshot "
     "FILE and --gif FILE --until TIME write an image or an animation and exit; they need no display.\n"
     "\n"
     "F1 lists the keys and explains the symbols and the terms under the pointer. Space plays and pauses, . and , step "

@@ -1,6 +1,7 @@
 #include "cli/seed_runs.h"
 
 #include <algorithm>
+#include <cstdio>
 #include <optional>
 #include <set>
 #include <thread>
@@ -10,6 +11,7 @@
 #include "run/comparisons.h"
 #include "run/fingerprint.h"
 #include "run/launch.h"
+#include "run/programs.h"
 #include "run/report_end.h"
 
 namespace orrery::cli {
@@ -43,7 +45,10 @@ class Tally {
     const bool is_explained =
         std::any_of(result.expectations.begin(), result.expectations.end(),
                     [&](const ExpectationFinding& found) { return found.finding.verdict == verdict; });
-    if (verdict != Verdict::held && !is_explained)
+    if (const std::optional<ProgramFailure>& failure = result.program_failure)
+      add(kBrokenOff, "the program makes no error", seed,
+          failure->is_undecided() ? Verdict::undecided : Verdict::failed, failure->summary);
+    else if (verdict != Verdict::held && !is_explained)
       add(result.expectations.size(), "every invariant", seed, verdict, "");
     if (verdict != Verdict::held) looked_at_.push_back(seed);
     if (std::any_of(result.story.begin(), result.story.end(), [](const StoryLine& line) { return line.is_warning; }))
@@ -122,8 +127,8 @@ class Tally {
 std::vector<Tally::RowText> Tally::row_texts(const Paint& paint, const std::string& variant) const {
   std::vector<RowText> texts;
   for (const Row& row : rows_) {
-    const std::uint64_t held =
-        row.order < kBrokenOff ? row.judged - row.failed.size() - row.undecided.size() : runs_ - row.failed.size();
+    const std::uint64_t held = row.order < kBrokenOff ? row.judged - row.failed.size() - row.undecided.size()
+                                                      : runs_ - row.failed.size() - row.undecided.size();
     const Verdict verdict = !row.failed.empty()      ? Verdict::failed
                             : !row.undecided.empty() ? Verdict::undecided
                                                      : Verdict::held;
@@ -296,6 +301,7 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
   Tally between(every_variant);
   std::vector<RunResult> of_seed;  // the variants of the seed at hand that ran to their end
   std::vector<Medians> medians(variants);
+  std::string program_failure, program_warnings;  // of the first seed that has any
 
   launch_all(
       count, runs.jobs == 0 ? std::max(1u, std::thread::hardware_concurrency()) : runs.jobs,
@@ -304,6 +310,7 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
           RunRequest request = runs.request;
           request.seed = runs.seeds[number / variants];
           request.outline = &runs.outline;
+          request.replays_programs = number < variants;
           auto result = run_scenario(runs.scenarios[number % variants], request);
           if (result) std::erase_if(result->story, [](const StoryLine& line) { return !line.is_warning; });
           return result;
@@ -315,7 +322,11 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
         if (number % variants == 0) of_seed.clear();
         if (result) {
           tally.add(seed, *result);
-          medians[number % variants].add(*result);
+          if (!result->program_failure) medians[number % variants].add(*result);
+          if (program_failure.empty() && result->program_failure)
+            program_failure = fmt::format("{}\nTo see it again: {}\n\n", program_failure_text(*result),
+                                          runs.replay(runs.scenarios[number % variants], seed));
+          if (program_warnings.empty()) program_warnings = program_warnings_text(*result);
           if (runs.json) print_line(to_json(*result));
           of_seed.push_back(*result);
         } else {
@@ -330,6 +341,8 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
         return true;
       });
 
+  std::fflush(stdout);
+  complain_text(program_warnings + program_failure);
   ExitCode code = between.code();
   for (const Tally& tally : tallies) code = worse(code, tally.code());
   if (runs.json) return code;

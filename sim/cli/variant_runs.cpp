@@ -4,6 +4,7 @@
 
 #include "cli/loading.h"
 #include "run/launch.h"
+#include "run/programs.h"
 #include "run/run.h"
 #include "run_file/writer.h"
 
@@ -27,6 +28,11 @@ RecordedRuns record_each(const tl::expected<std::vector<Scenario>, std::string>&
     complain_text(variants.error());
     return tl::unexpected(ExitCode::bad_input);
   }
+  if (const std::string error = binding_error(*variants); !error.empty()) {
+    complain_text(error);
+    return tl::unexpected(ExitCode::bad_input);
+  }
+  request.replays_programs = true;
   const Outline outline = outline_of(*variants);
   request.outline = &outline;
   std::vector<run_file::RunFile> files;
@@ -34,11 +40,13 @@ RecordedRuns record_each(const tl::expected<std::vector<Scenario>, std::string>&
     if (recorded != nullptr && scenario.variant == recorded->head().variant) continue;
     const auto path = folder.file(fmt::format("{}.orrery", files.size()));
     if (!path) return tl::unexpected(cli::refuse("export", path.error()));
-    if (const auto result = launch([&] { return record_run(scenario, request, path->string()); }); !result) {
+    const auto result = launch([&] { return record_run(scenario, request, path->string()); });
+    if (!result) {
       const RunError& error = result.error();
       error.kind == RunError::Kind::input ? complain_text(error.text) : complain(error.text, "export");
       return tl::unexpected(error.kind == RunError::Kind::died ? ExitCode::bug : ExitCode::bad_input);
     }
+    complain_text(program_failure_text(*result));
     auto file = run_file::RunFile::open(path->string());
     if (!file) return tl::unexpected(cli::refuse("export", file.error()));
     files.push_back(*std::move(file));

@@ -88,10 +88,13 @@ void WorldContext::expose(const Field& field, std::int64_t value) {
   };
   for (auto& known : exposed) {
     if (known.field != field.name.id()) continue;
-    if (known.value != value) show(std::exchange(known.value, value));
+    // A program may change the type of a field. The old value then has no meaning in the new type.
+    const bool keeps_type = std::exchange(known.type, field.type) == field.type;
+    const std::int64_t old = std::exchange(known.value, value);
+    if (old != value || !keeps_type) show(keeps_type ? old : 0);
     return;
   }
-  exposed.push_back({field.name.id(), value});
+  exposed.push_back({field.name.id(), value, field.type});
   show(0);
 }
 

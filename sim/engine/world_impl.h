@@ -101,6 +101,7 @@ class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformList
     struct Exposed {
       NameId field;
       std::int64_t value;
+      ValueType type;
     };
     NodeClock clock;
     bool is_suspended = false;  // its clock has stood still during the current pause

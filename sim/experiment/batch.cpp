@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "experiment/program_inputs.h"
 #include "experiment/statistics.h"
 #include "run/launch.h"
 
@@ -29,14 +30,14 @@ bool is_worth_another_try(const Trial& trial, const tl::expected<RunResult, RunE
   return !result && trial.outcome == Trial::Outcome::stopped && result.error().signal != SIGXCPU;
 }
 
-// Tables are read once, when the level loads; every run reads the platform file and its profiles again.
+// Tables are read once, when the level loads; every run reads the platform file, its profiles and programs again.
 std::string changed_input_error(const Level& level, bool is_platform_only) {
   for (const InputFile& input : level.inputs) {
     const bool is_of_platform = !input.platform.empty() || input.path == level.scenario.platform.file;
     if ((is_of_platform || !is_platform_only) && input.has_changed())
       return fmt::format("{} changed during the batch", input.path.string());
   }
-  return {};
+  return changed_program_error(level.inputs);
 }
 
 bool is_precise(const Experiment& experiment, const Store& store, const Seeds& seeds) {

@@ -9,6 +9,7 @@
 #include "core/safe_text.h"
 #include "experiment/report_charts.h"
 #include "experiment/report_csv.h"
+#include "kit/program_binding.h"
 
 namespace orrery::experiment {
 
@@ -176,17 +177,9 @@ std::string page(const fs::path& folder, const Experiment& experiment, const Sum
 
 }  // namespace
 
-std::string shell_word(const std::string& word) {
-  constexpr std::string_view kPlain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_./=,:%+-";
-  if (!word.empty() && word.find_first_not_of(kPlain) == std::string::npos) return word;
-  std::string quoted = "'";
-  for (const char c : word) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return quoted + "'";
-}
-
 std::string rerun_command(const fs::path& folder, const Experiment& experiment, std::size_t level, std::uint64_t seed) {
   return fmt::format(
-      "orrery rerun {} --seed {}{}", shell_word(folder.string()), seed,
+      "orrery rerun {}{} --seed {}{}", shell_word(folder.string()), binding_options(), seed,
       experiment.levels.size() == 1 ? "" : fmt::format(" --level {}", shell_word(experiment.levels[level].name)));
 }
 

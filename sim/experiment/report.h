@@ -7,6 +7,7 @@
 
 #include <tl/expected.hpp>
 
+#include "core/shell_word.h"
 #include "experiment/experiment.h"
 #include "experiment/store.h"
 #include "experiment/summary.h"
@@ -22,7 +23,7 @@ tl::expected<void, std::string> write_report(const std::filesystem::path& folder
                                              const Summary& summary, const Store& store, const std::string& command);
 
 // A word as a shell takes it for one.
-std::string shell_word(const std::string& word);
+using orrery::shell_word;
 
 // The command that repeats one run from what is kept.
 std::string rerun_command(const std::filesystem::path& folder, const Experiment& experiment, std::size_t level,

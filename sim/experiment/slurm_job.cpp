@@ -9,6 +9,7 @@
 #include "experiment/report.h"
 #include "experiment/stored_levels.h"
 #include "experiment/stored_results.h"
+#include "kit/program_binding.h"
 
 namespace orrery::experiment {
 
@@ -95,11 +96,15 @@ std::vector<SlurmJob> SlurmJob::find_all(const fs::path& work) {
 
 tl::expected<void, std::string> SlurmJob::write_script(std::size_t tasks) const {
   std::error_code ignored;
+  std::string programs;
+  for (const BoundProgram& program : bound_programs())
+    programs +=
+        fmt::format(" --node {}", shell_word(fmt::format("{}={}", program.group, program.files.front().string())));
   std::ofstream file(script());
   file << fmt::format(
-      "#!/bin/sh\nexec {0} batch {1}/{2} --part \"$SLURM_ARRAY_TASK_ID/{3}\" --out {1}/\"$SLURM_ARRAY_TASK_ID\" "
+      "#!/bin/sh\nexec {0} batch {1}/{2}{4} --part \"$SLURM_ARRAY_TASK_ID/{3}\" --out {1}/\"$SLURM_ARRAY_TASK_ID\" "
       "--jobs \"${{SLURM_CPUS_PER_TASK:-1}}\" 2>>{1}/\"$SLURM_ARRAY_TASK_ID\".log\n",
-      shell_word(fs::read_symlink("/proc/self/exe", ignored)), shell_word(folder_), kRunList, tasks);
+      shell_word(fs::read_symlink("/proc/self/exe", ignored)), shell_word(folder_), kRunList, tasks, programs);
   return close_written(file, script());
 }
 

@@ -83,20 +83,16 @@ Trial::Outcome outcome_of(const RunError& error) {
   return error.kind == RunError::Kind::input && !lacks_memory ? Trial::Outcome::refused : Trial::Outcome::stopped;
 }
 
-tl::expected<RunResult, std::string> run_judged(const Scenario& scenario, const Outline& outline, std::uint64_t seed) {
-  RunRequest request;
-  request.seed = seed;
+tl::expected<RunResult, std::string> run_judged(const Scenario& scenario, const Outline& outline, RunRequest request) {
   request.outline = &outline;
   return run_scenario(scenario, request);
 }
 
 // Nothing but the figures that are asked for.
 tl::expected<RunResult, std::string> run_measured(const Scenario& scenario, const Outline& outline,
-                                                  std::uint64_t seed) {
-  RunRequest request;
-  request.seed = seed;
+                                                  RunRequest request) {
   request.measures = false;
-  const auto plan = plan_faults(scenario, seed);
+  const auto plan = plan_faults(scenario, request.seed);
   if (!plan) return run_scenario(scenario, request);  // which says what is wrong
   const OutlineQueries queries(scenario, outline, plan->times);
   Metrics metrics(scenario.placements.size(), queries.queries());
@@ -113,7 +109,10 @@ RunBody trial_body(const Experiment& experiment, std::size_t level, std::uint64_
     apply(limits);
     const Scenario& scenario = experiment.levels[level].scenario;
     const Outline outline{scenario.result, {}};
-    auto result = (experiment.is_judged ? run_judged : run_measured)(scenario, outline, seed);
+    RunRequest request;
+    request.seed = seed;
+    request.replays_programs = seed == experiment.seeds[0];
+    auto result = (experiment.is_judged ? run_judged : run_measured)(scenario, outline, request);
     if (result) shorten(*result);
     return result;
   };
@@ -137,6 +136,7 @@ Trial trial_of(const Experiment& experiment, std::size_t level, std::uint64_t se
   auto told = result->told.begin();
   for (const Measure& measure : experiment.measures) {
     std::optional<double> figure = (told++)->figure;
+    if (result->program_failure) figure.reset();  // it would describe only the beginning of the run
     if (measure.is_quotient) figure = quotient(figure, (told++)->figure);
     trial.figures.push_back(figure);
   }

@@ -12,6 +12,7 @@ std::string_view example_value(ParameterType type) {
     case ParameterType::size: return "1KiB";
     case ParameterType::duration:
     case ParameterType::distribution: return "20ms";
+    case ParameterType::name: return "example";
     default: return "10";
   }
 }

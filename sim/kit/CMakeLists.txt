@@ -1,2 +1,3 @@
 orrery_library(kit
-  LINKS orrery_core orrery_faults)
+  LINKS orrery_core orrery_faults
+  PRIVATE_LINKS PkgConfig::xxhash)

@@ -13,6 +13,7 @@ const Pattern& optimistic_locking_pattern();
 const Pattern& publish_subscribe_pattern();
 const Pattern& sharding_pattern();
 const Pattern& strangler_fig_pattern();
+const Pattern& program_pattern();
 
 std::span<const Pattern* const> patterns() {
   static const Pattern* const kPatterns[] = {
@@ -26,6 +27,7 @@ std::span<const Pattern* const> patterns() {
       &publish_subscribe_pattern(),   //
       &sharding_pattern(),            //
       &strangler_fig_pattern(),       //
+      &program_pattern(),             //
   };
   return kPatterns;
 }

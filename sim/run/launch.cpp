@@ -1,5 +1,6 @@
 #include "run/launch.h"
 
+#include <fcntl.h>
 #include <poll.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
@@ -107,7 +108,7 @@ struct Running {
 tl::expected<Running, RunError> start(const RunBody& body) {
   std::fflush(nullptr);
   int pipe[2];
-  if (::pipe(pipe) != 0)
+  if (::pipe2(pipe, O_CLOEXEC) != 0)
     return tl::unexpected(stopped(fmt::format("cannot create a pipe for the run: {}", std::strerror(errno))));
   const pid_t child = ::fork();
   if (child < 0) {

@@ -164,6 +164,41 @@ StoryLine line_from(const Json& json) {
           json.value("warning", false)};
 }
 
+Json program_json(const ProgramUse& program) {
+  return Json{{"group", program.group},
+              {"digest", program.digest},
+              {"runtime", program.runtime},
+              {"steps", program.steps},
+              {"warnings", program.warnings}};
+}
+
+ProgramUse program_from(const Json& json) {
+  return {json.at("group"), json.at("digest"), json.at("runtime"), json.at("steps"),
+          json.at("warnings").get<std::vector<std::string>>()};
+}
+
+Json failure_json(const ProgramFailure& failure) {
+  return Json{{"kind", failure.kind},
+              {"node", failure.node},
+              {"time_ns", failure.time.nanoseconds()},
+              {"record", number(failure.event)},
+              {"step", failure.step},
+              {"handling", failure.handling},
+              {"summary", failure.summary},
+              {"details", failure.details}};
+}
+
+ProgramFailure failure_from(const Json& json) {
+  return {json.at("kind"),
+          json.at("node"),
+          Instant::nanoseconds(json.at("time_ns")),
+          RecordId{json.at("record").get<std::uint64_t>()},
+          json.at("step"),
+          json.at("handling"),
+          json.at("summary"),
+          json.at("details")};
+}
+
 }  // namespace
 
 Verdict verdict_of(const RunResult& result) {
@@ -211,6 +246,8 @@ Json to_json(const RunResult& result) {
       {"invariants", list_json(result.invariants, invariant_json)},
       {"story", list_json(result.story, line_json)}};
   if (!result.run_file_error.empty()) json["run_file_error"] = result.run_file_error;
+  if (!result.programs.empty()) json["programs"] = list_json(result.programs, program_json);
+  if (result.program_failure) json["program_failure"] = failure_json(*result.program_failure);
   return json;
 }
 
@@ -236,6 +273,8 @@ tl::expected<RunResult, std::string> result_from_json(const Json& json) {
     result.compared = list_from<ComparedFigure>(json.at("compared"), compared_from);
     result.invariants = list_from<InvariantFinding>(json.at("invariants"), invariant_from);
     result.story = list_from<StoryLine>(json.at("story"), line_from);
+    result.programs = list_from<ProgramUse>(json.value("programs", Json::array()), program_from);
+    if (json.contains("program_failure")) result.program_failure = failure_from(json.at("program_failure"));
     return result;
   } catch (const std::exception& wrong) {
     return tl::unexpected(std::string(wrong.what()));

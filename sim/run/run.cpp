@@ -20,6 +20,7 @@
 #include "run/metrics.h"
 #include "run/monitor.h"
 #include "run/phases.h"
+#include "run/programs.h"
 #include "run/story.h"
 #include "run/summary_queries.h"
 #include "scenario/fault_plan.h"
@@ -72,7 +73,7 @@ RunInfo::FaultInfo info_of(const Fault& fault) {
 }
 
 WorldConfig world_config(const Scenario& scenario, const RunRequest& request, std::span<const Fault> faults,
-                         const std::vector<std::string>& hosts, const Monitor& monitor) {
+                         const std::vector<std::string>& hosts, const Monitor& monitor, const ProgramHosts& programs) {
   WorldConfig config;
   config.seed = request.seed;
   config.run_for = scenario.run_for;
@@ -89,8 +90,8 @@ WorldConfig world_config(const Scenario& scenario, const RunRequest& request, st
     node.kind = group.kind->name;
     node.host = hosts[config.nodes.size() - 1];
     node.has_service_time = group.kind->uses.service_time;
-    node.make = [&group, guards = monitor.guards_of(group.name)] {
-      std::unique_ptr<Node> made = group.kind->make(group.values);
+    node.make = [&group, guards = monitor.guards_of(group.name), program = programs.of(group.name)] {
+      std::unique_ptr<Node> made = program != nullptr ? program->make_node() : group.kind->make(group.values);
       if (guards != nullptr) dynamic_cast<MetricGuardUser&>(*made).use_guards(*guards);
       return made;
     };
@@ -238,9 +239,13 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
   const auto hosts = hosts_of(scenario);
   if (!hosts) return tl::unexpected(error_in(scenario, hosts.error(), {}, place_of_network(scenario)));
   Monitor monitor(system_of(scenario.groups.empty() ? ParameterValues() : scenario.groups.front().values));
-  auto created = World::create(world_config(scenario, request, plan->faults, *hosts, monitor));
+  if (std::string error = request.starts_programs ? unbound_group_error(scenario) : ""; !error.empty())
+    return tl::unexpected(std::move(error));
+  const ProgramHosts programs = request.starts_programs ? ProgramHosts(scenario) : ProgramHosts();
+  auto created = World::create(world_config(scenario, request, plan->faults, *hosts, monitor, programs));
   if (!created) return tl::unexpected(error_in(scenario, created.error(), {}, place_of_network(scenario)));
   World& world = **created;
+  programs.attach(world);
 
   Fingerprint fingerprint;
   RecordCount records;
@@ -280,6 +285,7 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
   result.records = records.count();
   result.fingerprint = fingerprint.text();
   if (judgement) judgement->report(result);
+  programs.report(result, request.replays_programs);
   return result;
 } catch (const std::bad_alloc&) {
   return tl::unexpected(error_in(

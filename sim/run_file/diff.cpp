@@ -3,11 +3,17 @@
 #include <algorithm>
 #include <cstring>
 
+#include "patterns/registry.h"
+
 namespace orrery::run_file {
 
 namespace {
 
-bool same(const Record& a, const Record& b) { return std::memcmp(&a, &b, sizeof(Record)) == 0; }
+// The body of a program's message is part of the run. Other details only describe, and their wording may change.
+bool same(const Event& a, const Event& b) {
+  if (std::memcmp(&a.record, &b.record, sizeof(Record)) != 0) return false;
+  return a.details == b.details || !is_traffic(a.record.kind) || find_message(a.record.name) != nullptr;
+}
 
 bool same_metric(const MetricFinding& a, const MetricFinding& b) {
   return a.name == b.name && a.statistic == b.statistic && a.of == b.of;
@@ -22,7 +28,7 @@ std::optional<Divergence> find_divergence(const RunFile& a, const RunFile& b, co
     const std::vector<Event> of_b = b.events(first, kBlock);
     const std::size_t both = std::min(of_a.size(), of_b.size());
     for (std::size_t i = 0; i < both; ++i)
-      if (!same(of_a[i].record, of_b[i].record)) return Divergence{of_a[i].record.id, of_a[i], of_b[i]};
+      if (!same(of_a[i], of_b[i])) return Divergence{of_a[i].record.id, of_a[i], of_b[i]};
     if (of_a.size() > both) return Divergence{of_a[both].record.id, of_a[both], std::nullopt};
     if (of_b.size() > both) return Divergence{of_b[both].record.id, std::nullopt, of_b[both]};
     if (both == 0 || (progress && !progress(of_a.back().record.id))) return std::nullopt;

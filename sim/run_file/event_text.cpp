@@ -1,8 +1,32 @@
 #include "run_file/event_text.h"
 
+#include <utility>
+
+#include "patterns/registry.h"
 #include "run_file/damage.h"
 
 namespace orrery::run_file {
+
+namespace {
+
+// Adds what the node's program printed while it handled the event.
+EventText with_output(EventText told, const RunFile& file, const Record& record) {
+  const NodeKind* kind = record.node == kNoNode ? nullptr : find_node_kind(file.info().nodes[index(record.node)].kind);
+  if (kind == nullptr || kind->make_host == nullptr) return told;
+  constexpr std::size_t kMaxLines = 20;
+  std::size_t lines = 0;
+  for (const Note& note : file.notes(record.id, record.id)) {
+    if (!is_program_output(note.text)) continue;
+    if (note.tone == Tone::failing) told.tone = note.tone;
+    if (++lines <= kMaxLines || note.tone == Tone::failing)
+      told.text.append("; ").append(note.text);
+    else if (lines == kMaxLines + 1)
+      told.text += "; ...";
+  }
+  return told;
+}
+
+}  // namespace
 
 EventTeller::EventTeller(const RunFile& file) : file_(file), info_(file.info()) { info_.recent = &recent_; }
 
@@ -26,8 +50,8 @@ EventText EventTeller::tell(const Event& event) {
   // The story knew who led when it told this.
   if (!is_traffic(record.kind))
     for (const Note& note : file_.notes(record.id, record.id))
-      if (note.who == file_.node_name(record.node) || record.node == kNoNode)
-        return {note.who, note.tone, Weight::story, note.text};
+      if (!is_program_output(note.text) && (note.who == file_.node_name(record.node) || record.node == kNoNode))
+        return with_output({note.who, note.tone, Weight::story, note.text}, file_, record);
 
   recent_.place(record.id) = record;
   recall(record);
@@ -40,7 +64,7 @@ EventText EventTeller::tell(const Event& event) {
   std::vector<RecordBatch::Described> described;
   if (!event.details.empty()) described.push_back({record.id, event.description()});
   interpreting([&] { story.on_batch({std::span(&record, 1), described, {}}); });
-  return told;
+  return with_output(std::move(told), file_, record);
 }
 
 }  // namespace orrery::run_file

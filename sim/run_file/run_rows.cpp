@@ -30,7 +30,7 @@ void write_platform(Database& database, const Scenario& scenario) {
         link(group.name, group.values.word(parameter.path), parameter.path);
     if (const std::int64_t replicas = replica_set_size(group.values); replicas > 1)
       link(group.name, group.name, fmt::format("peers of {}", replicas));
-    else if (!roles_of(*group.kind).empty() && group.count > 1)
+    else if ((!roles_of(*group.kind).empty() || group.kind->make_host != nullptr) && group.count > 1)
       link(group.name, group.name, "peers");
   }
 }

@@ -63,7 +63,7 @@ class OperationTrace {
   OperationTrace(const SystemGraph& system, Name operation) : system_(system), operation_(operation) {}
 
   const GroupSpec* refusing(const GroupSpec& group) {
-    if (!visited_.insert(&group).second) return nullptr;
+    if (!visited_.insert(&group).second || group.kind->make_host != nullptr) return nullptr;
     const bool is_read = operation_ == client_history::kGet;
     if (group.kind->is_broker) return is_read ? &group : nullptr;
     const std::vector<Name> supported = supported_by(group);

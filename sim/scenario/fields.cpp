@@ -95,11 +95,33 @@ std::optional<std::string> read_scalar(LoadContext& load, const YamlNode& node, 
   return std::nullopt;
 }
 
+namespace {
+
+std::optional<ParameterValue> read_any_keys(LoadContext& load, const Parameter& parameter, const YamlNode& node) {
+  const auto refuse = [&](const YamlNode& wrong, std::string_view expected) {
+    load.reporter.error(wrong.place,
+                        fmt::format("{}: expected {}, found {}", parameter.path, expected, found_text(wrong)));
+    return std::nullopt;
+  };
+  if (!node.is_map() && !node.is_none()) return refuse(node, "a map such as { threshold: 5 }");
+  std::string lines;
+  for (const YamlEntry& entry : node.entries) {
+    if (!entry.value.is_text() || entry.key.find_first_of("=\n") != std::string::npos ||
+        entry.value.text.find('\n') != std::string::npos)
+      return refuse(entry.value, "a plain key with one value on one line");
+    lines += fmt::format("{}={}\n", entry.key, entry.value.text);
+  }
+  return lines;
+}
+
+}  // namespace
+
 std::optional<ParameterValue> read_value(LoadContext& load, const Parameter& parameter, const YamlNode& node) {
   if (parameter.type == ParameterType::distribution && node.is_map() && node.entries.size() == 1 &&
       node.entries.front().key == "mixture")
     return read_mixture_node(load, node);
   if (parameter.type == ParameterType::shares && node.is_map()) return read_shares_node(load, parameter, node);
+  if (parameter.range == kAnyKeys) return read_any_keys(load, parameter, node);
   const std::optional<std::string> text = read_scalar(load, node, expected_text(parameter), parameter.path);
   if (!text) return std::nullopt;
   tl::expected<ParameterValue, ValueError> value = read_parameter(parameter, *text, load.directory);

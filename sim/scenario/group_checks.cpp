@@ -62,6 +62,7 @@ GroupChecks checks_of(const SystemGraph& system, const GroupSpec& group) {
   const Ways ways = group.kind->serves ? ways_to(system, group) : Ways();
   GroupChecks checks{checked_group(system, group, ways), ways.observers, {}, {}};
   checks.checkers = make_checkers(*group.kind, checks.group);
+  if (group.kind->make_host != nullptr) return checks;  // the scenario chooses its invariants
 
   const Linearizability strongest({});
   const bool is_store = system.stores_behind(group.name) == SystemGraph::Groups{&group};

@@ -188,7 +188,9 @@ class PathWalk {
     std::vector<std::string_view> known;
     for (const Parameter& parameter : parameters) {
       if (parameter.path.starts_with(rest) && parameter.path[rest.size()] == '.') return setting_;
-      if (has_arguments(parameter) && rest.starts_with(parameter.path) && rest[parameter.path.size()] == '.')
+      const bool is_below = rest.starts_with(parameter.path) && rest[parameter.path.size()] == '.';
+      if (is_below && parameter.range == kAnyKeys) return setting_;
+      if (is_below && has_arguments(parameter))
         return found_argument(parameter, rest.substr(parameter.path.size() + 1));
       known.push_back(parameter.path);
     }

@@ -49,7 +49,7 @@ class ParameterReader {
  private:
   void read_one(const Parameter& parameter, const YamlNode& node) {
     // A text of several words may be written as a list: `topics: [orders, mails]`.
-    if (parameter.type == ParameterType::text && node.is_list() && !node.items.empty() &&
+    if (parameter.type == ParameterType::text && parameter.range != kAnyKeys && node.is_list() && !node.items.empty() &&
         std::ranges::all_of(node.items, &YamlNode::is_text)) {
       YamlNode joined = node.items.front();
       for (std::size_t i = 1; i < node.items.size(); ++i) joined.text += " " + node.items[i].text;

@@ -59,6 +59,12 @@ class WaySearch {
     // A broker's own calls are not made on behalf of its callers.
     Reach reach = called.kind->is_broker && !known_.contains(&called) ? Reach() : from(called);
     if (!reach.reaches) return {};
+    // What a program makes of a result is unknown.
+    if (group.kind->make_host != nullptr) {
+      Reach opaque = hidden(group, call);
+      opaque.ways.hidden_reads.clear();
+      return opaque;
+    }
     if (!returns_result(group, call)) return hidden(group, call);
     if (divides_keys(group))
       for (auto& path : reach.paths)
@@ -139,7 +145,8 @@ Ways ways_to(const SystemGraph& system, const GroupSpec& target) {
                                     !reach.ways.stale_reads.empty()});
     }
   }
-  if (target.kind->chooses && target.kind->serves) add_ways_behind(system, target, all);
+  if (target.kind->chooses && target.kind->serves && target.kind->make_host == nullptr)
+    add_ways_behind(system, target, all);
   return all.ways;
 }
 
