@@ -10,6 +10,7 @@
 #include "bench/event_log.h"
 #include "bench/memory.h"
 #include "bench/phold.h"
+#include "bench/program_node.h"
 #include "bench/raft.h"
 #include "bench/run_file.h"
 #include "bench/side_by_side.h"
@@ -45,6 +46,11 @@ void replication(benchmark::State& state) {
   run_contest(state, {"five servers, a command a millisecond, all checkers on, against SimGrid actors and mailboxes",
                       [] { return raft_on_actors(kActorsRun, Duration::milliseconds(1)); },
                       [] { return warm_run_per_message("command-a-millisecond.yaml"); }, 10});
+}
+
+void python_node(benchmark::State& state) {
+  run_contest(
+      state, {"steps of a Python node against bare round trips through pipes", bare_round_trip, python_node_step, 0.5});
 }
 
 // A message of 1,000 groups of five on one platform.
@@ -214,6 +220,7 @@ BENCHMARK(hand_out)->Arg(100)->Arg(1'000)->Arg(10'000)->UseManualTime()->Iterati
 BENCHMARK_CAPTURE(candidates, etcd, "etcd")->UseManualTime()->Iterations(3);
 BENCHMARK_CAPTURE(candidates, zookeeper, "zookeeper")->UseManualTime()->Iterations(3);
 BENCHMARK_CAPTURE(candidates, kubernetes, "kubernetes")->UseManualTime()->Iterations(3);
+BENCHMARK(python_node)->UseManualTime()->Iterations(kRounds);
 BENCHMARK(memory)->UseManualTime()->Iterations(1);
 BENCHMARK(warm_fork)->UseManualTime()->Iterations(kBriefRounds);
 BENCHMARK(three_tiers)->UseManualTime()->Iterations(kRounds);

@@ -51,6 +51,7 @@ const Example& example_of(const NodeKind& kind) {
         .calls = "TARGET: { timeout: 200ms, retry: { max_attempts: 50, backoff: 150ms..150ms, jitter: none } }",
         .default_target = "versioned-row"}},
       {"service", {.settings = "workers: 8, service_time: 1ms"}},
+      {"program", {.settings = "settings: { target: 'TARGET' }", .calls = "TARGET: { timeout: 200ms }"}},
       {"ambassador", {.default_target = "service"}},
       {"raft", {.settings = "count: 3"}},
       {"measured-raft", {.settings = "count: 3"}},

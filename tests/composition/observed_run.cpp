@@ -4,7 +4,9 @@
 
 #include <catch2/catch.hpp>
 
+#include "kit/program_binding.h"
 #include "run/launch.h"
+#include "run/programs.h"
 #include "run/run.h"
 #include "scenario/loader.h"
 #include "services/protocol/digest.h"
@@ -80,6 +82,10 @@ ObservedRun observe(const std::string& text, const std::string& from, const std:
     return run;
   }
   run.warnings = scenario->warnings.str();
+  std::vector<ProgramBinding> bindings;
+  for (const std::string& group : program_groups(*scenario))
+    bindings.push_back({group, ORRERY_SOURCE_DIR "/tests/composition/relay.py"});
+  CHECK(bind_programs(bindings));
   // The run is a child process.
   static auto* const shared = static_cast<Observation*>(
       mmap(nullptr, sizeof(Observation), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0));
