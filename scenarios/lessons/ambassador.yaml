@@ -269,6 +269,7 @@ steps:
 
   - title: When the sidecar crashes
     run: crash
+    view: stage
     from: third
     stop: crash
     say: All backends are healthy, but the sidecar is down for {time from crash to crash.end}.
@@ -283,6 +284,7 @@ steps:
         - { text: "{count outage-request}", feedback: The application knows only the sidecar's address. }
       answer: "{count outage-success}"
       reveal: { at: crash.end, minus: 1ms }
+      figures: { Succeeded: "{count outage-success} of {count outage-request}" }
       explanation: Every call goes through the sidecar, so its crash cuts this application off from all backends.
     notes: Each application has its own sidecar, so the others carry on. A shared proxy would cut them all off.
 

@@ -146,8 +146,8 @@ steps:
         call fails.
       choices:
         - { text: 1, feedback: One more failure is still below the threshold. }
-        - { text: 3, feedback: Check whether both earlier failures are still in the window by then. }
-        - { text: 4, feedback: "Slide the window one call at a time, and count the failures in it." }
+        - { text: 3, feedback: Three are enough only if both earlier failures are still in the window. }
+        - { text: 4, feedback: It takes four if one of the earlier failures slides out meanwhile. }
         - { text: 5, feedback: Earlier failures count for as long as they are in the window. }
         - { text: 10, feedback: "The threshold is a share of the window, not all of it." }
       answer: "{count fatal-failure}"
@@ -205,7 +205,7 @@ steps:
           feedback: The number of probes is fixed. After the last one, the breaker decides.
       reveal: verdict
       explanation: >-
-        {count failed-probe} of the three probes failed. Two or more reach the threshold and reopen the breaker, and
+        Of the three probes, {count failed-probe} failed. Two or more reach the threshold and reopen the breaker, and
         fewer close it, so it is now {verdict.value}.
     notes: These are the rules of resilience4j. Some libraries send one probe, and reopen if it fails.
 

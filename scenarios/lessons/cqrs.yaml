@@ -132,8 +132,8 @@ steps:
         it is written. The write model confirms v{write-2.version}. A query reaches the read model
         {time from write-2 to asked} later.
       choices:
-        - { text: "v{write-1.version}", feedback: Compare the query's arrival with the projection lag. }
-        - { text: "v{write-2.version}", feedback: Compare the query's arrival with the projection lag. }
+        - { text: "v{write-1.version}", feedback: It depends on whether the query or the projection comes first. }
+        - { text: "v{write-2.version}", feedback: It depends on whether the query or the projection comes first. }
         - { text: An error, feedback: The read model does not know that it is behind. It answers with what it has. }
       answer: "v{answered.version}"
       reveal: answered
@@ -222,16 +222,16 @@ steps:
   - title: The read model restarts
     stop: crash.end
     say: >-
-      The read model restarts with v{kept.b} on its disk. The write model is at v{count newest}, and each change takes
+      The read model restarts with v{kept.c} on its disk. The write model is at v{count newest}, and each change takes
       {setting system.read-model.projection.time} to apply.
     ask:
       question: A query arrives {time from crash.end to first-back} later. Which version does it get?
       context: >-
-        A read model restarts with v{kept.b} on its disk, while the write model is at v{count newest}. It serves queries
+        A read model restarts with v{kept.c} on its disk, while the write model is at v{count newest}. It serves queries
         at once, and needs {setting system.read-model.projection.time} for each missed change.
       choices:
         - { text: Nothing, feedback: The read model's copy is on its disk and survives the crash. }
-        - "v{kept.b}"
+        - "v{kept.c}"
         - { text: "v{count newest}", feedback: It must first apply the changes that it missed. }
       answer: "v{first-back.version}"
       reveal: first-back

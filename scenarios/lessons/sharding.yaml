@@ -79,8 +79,8 @@ steps:
     from: start
     highlight: { nodes: shard }
     say: >-
-      One server holds all the data and needs {setting system.shard.service_time} for each request. The client sends
-      one every {time from first-request to second-request}.
+      One server holds all the data and needs {setting system.shard.service_time} for each request, and rejects
+      requests when its short queue is full. The client sends one every {time from first-request to second-request}.
     ask:
       question: About how many of the requests will succeed?
       context: >-
@@ -118,7 +118,7 @@ steps:
     highlight: { nodes: "{second-write.node}" }
     say: >-
       The simplest rule is modulo hashing: divide the chunk number by the number of shards, and let the remainder choose.
-      Chunk {second-write.b} leaves {second-write.b mod 2}, so it is on {second-write.node}.
+      Here {second-write.b} mod 2 = {second-write.b mod 2}, which selects {second-write.node}.
     notes: Remainder 0 means the first shard. Let the class work out another row of the table.
 
   - title: Who knows the way?
@@ -178,9 +178,13 @@ steps:
         {second-arc.b - 1}. {join.node} joins with a point just after chunk {last-move.a}.
       multiple: true
       choices:
-        - { text: Chunk 1, when: ["{move.a} <= 1", "{last-move.a} >= 1"] }
+        - text: Chunk 1
+          when: ["{move.a} <= 1", "{last-move.a} >= 1"]
+          feedback: Going clockwise from it, you still meet the point of {first-arc.peer} first.
         - { text: Chunk 3, when: ["{move.a} <= 3", "{last-move.a} >= 3"] }
-        - { text: Chunk 5, when: ["{move.a} <= 5", "{last-move.a} >= 5"] }
+        - text: Chunk 5
+          when: ["{move.a} <= 5", "{last-move.a} >= 5"]
+          feedback: Going clockwise from it, you still meet the point of {second-arc.peer} first.
         - { text: Chunk 7, when: ["{move.a} <= 7", "{last-move.a} >= 7"] }
         - { text: Chunk 9, when: ["{move.a} <= 9", "{last-move.a} >= 9"] }
         - text: Chunk 11
@@ -222,7 +226,7 @@ steps:
       Modulo hashing moved {modulo: count move} chunks, and the ring moved {ring: count move}. On a ring, data moves
       only to the new shard.
     check: ["{ring: count move} < {modulo: count move}", "{ring: all move.peer} == {ring: join.node}"]
-    notes: Outlined chunks have moved. Ask which side is better balanced. That is the weakness of one point per shard.
+    notes: Outlined chunks have moved. On the ring, one old shard gave everything and the other nothing. The next step fixes that.
 
   - title: Virtual nodes
     run: points

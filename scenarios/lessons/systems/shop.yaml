@@ -47,7 +47,7 @@ system:
     kind: shard-router
     directory: directory
     calls:
-      shard: { deadline: 450ms, timeout: 150ms, retry: { max_attempts: 3, backoff: 10ms..20ms } }
+      shard: { deadline: 160ms, timeout: 50ms, retry: { max_attempts: 3, backoff: 10ms..20ms } }
   directory: { kind: shard-directory, shards: shard, placement: modulo, chunks: 6, items: 0 }
   shard:
     kind: replica-shard

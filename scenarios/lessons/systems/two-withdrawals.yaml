@@ -3,7 +3,7 @@ title: "Optimistic concurrency: two withdrawals at the same time"
 patterns: [event-sourcing]
 story: >
   An account holds 50 coins. Two shoppers withdraw 40 each at the same time, through different command handlers.
-run_for: 4900ms
+run_for: 5150ms
 network: { preset: lan }
 
 system:

@@ -163,9 +163,11 @@ void BreakerDiagram::draw_window(Canvas& canvas, const Phase& phase, RecordId no
   const std::int64_t slow = count(Outcome::slow);
   canvas.statement(
       {0, 224, kWidth},
-      fmt::format("{}: {} of {} failed{}",
-                  phase.counts_probes ? "Probe calls" : fmt::format("Sliding window of {} calls, oldest first", size),
-                  count(Outcome::failed), window.size(), slow > 0 ? fmt::format(", {} more were slow", slow) : ""));
+      fmt::format(
+          "{}: {}{}",
+          phase.counts_probes ? "Probe calls" : fmt::format("Sliding window of {} calls, oldest first", size),
+          window.empty() ? "no result yet" : fmt::format("{} of {} failed", count(Outcome::failed), window.size()),
+          slow > 0 ? fmt::format(", {} more were slow", slow) : ""));
   draw_calls(canvas, 246, window.last(std::min(window.size(), kCallCellsMax)), std::min(size, kCallCellsMax));
 }
 

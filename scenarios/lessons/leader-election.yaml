@@ -1,0 +1,294 @@
+lesson: 1
+title: Leader election
+pattern: leader-election
+order: 8
+minutes: 20
+exercise: leader-election
+summary: Several servers agree on one leader by majority vote, and replace it when it fails.
+goals:
+  - Predict which server wins a Raft election.
+  - Explain why a leader without a majority can do no harm.
+  - Choose the number of servers for the failures that you must survive.
+terms: [leader, follower, candidate, election timeout, term, heartbeat, quorum, split brain, split vote, Raft]
+
+runs:
+  alone:
+    scenario: systems/replicated-writes.yaml
+    title: One server
+    set: { system.server.count: 1 }
+    faults: [{ id: crash, at: 3s, crash: server }]
+  takeover:
+    scenario: systems/no-majority.yaml
+    title: Taking over without a vote
+    faults: [{ id: cut, at: 2500ms, partition: leader of server <-> others of server }]
+  three:
+    scenario: systems/election.yaml
+    title: Random timeouts
+    faults: [{ id: crash, at: 2500ms, crash: leader of server, for: 2s }]
+  # No message arrives in these two runs, so every timeout expires and can be quoted.
+  silent:
+    scenario: systems/election.yaml
+    set: { run_for: 1s }
+    faults: [{ at: 1ms, isolate: server }]
+  silent-later:
+    scenario: systems/election.yaml
+    set: { run_for: 4s }
+    faults: [{ id: crash, at: 2500ms, crash: leader of server }, { at: 2501ms, isolate: server }]
+  equal:
+    scenario: systems/election.yaml
+    title: Equal timeouts
+    set: { system.server.election_timeout: 500ms..500ms, run_for: 2400ms }
+  writes:
+    scenario: systems/replicated-writes.yaml
+    title: The leader is cut off
+    faults: [{ id: cut, at: 3400ms, partition: leader of server <-> others of server, for: 3s }]
+
+moments:
+  timeout-1: { timer: election-timeout, of: server-1 }
+  timeout-2: { timer: election-timeout, of: server-2 }
+  timeout-3: { timer: election-timeout, of: server-3 }
+  campaign: { event: campaign_started }
+  winner: { event: became_leader }
+  beat-b: { message: AppendEntries, before: crash, nth: last }
+  beat-a: { message: AppendEntries, before: beat-b, nth: last }
+  timeout-a: { timer: election-timeout, of: "{beat-a.node}", after: crash }
+  timeout-b: { timer: election-timeout, of: "{beat-b.node}", after: crash }
+  successor: { event: became_leader, after: crash }
+  rejoined: { message: AppendEntries, of: "{crash.node}", after: crash.end }
+  late-role: { state: role, of: "{crash.node}", nth: last }
+  late-success: { response: any, after: crash, where: { outcome: ok } }
+  first-write: { response: put }
+  old-leader: { state: role, where: { value: leader }, before: cut, nth: last }
+  rival: { event: became_leader, after: cut }
+  usurper: { state: role, where: { value: leader }, after: cut }
+  resignation: { state: role, of: "{old-leader.node}", after: cut }
+  stranded: { event: entry_appended, of: "{old-leader.node}", after: cut }
+  stranded-commit: { event: entries_committed, of: "{old-leader.node}", after: cut }
+  repaired: { event: log_truncated, of: "{old-leader.node}" }
+
+steps:
+  - title: The class representative
+    say: A class elects one student to speak for it. If that student leaves, it votes again.
+    table:
+      - [In class, In a cluster]
+      - [The representative, "The leader: the one server that decides the order of all writes"]
+      - [The other students, "The followers, which keep copies of the data"]
+      - [More than half of all hands, "A majority, also called a quorum"]
+      - [The school year, "The term: a number that grows with each election"]
+      - [Everyone can see who is absent, "Not so here: a crashed server and a broken cable look the same"]
+    notes: The last row is the whole difficulty. Also, servers have no opinions, and vote for the first suitable candidate.
+
+  - title: One server is fragile
+    run: alone
+    view: stage
+    from: start
+    stop: end
+    say: >-
+      One server orders all writes with ease, until it crashes at {crash.time}. After that, {count late-success} writes
+      succeed.
+    check: "{count late-success} == 0"
+    notes: So we keep copies on several servers. They must apply writes in the same order, and a leader decides that order.
+
+  - title: Why not just take over?
+    run: takeover
+    view: stage
+    from: { at: cut, minus: 500ms }
+    stop: { at: usurper, plus: 300ms }
+    highlight: { nodes: ["{old-leader.node}", "{usurper.node}"] }
+    say: >-
+      Here a server takes over whenever the leader falls silent. But {old-leader.node} was only cut off from the others,
+      so now there are two leaders: split brain.
+    check: ["{count resignation} == 0", "{usurper.node} != {old-leader.node}"]
+    notes: A cut in the network is called a partition. If both leaders accept writes, the copies diverge.
+
+  - title: Everyone waits
+    run: three
+    from: start
+    stop: { at: start, plus: 250ms }
+    say: >-
+      In the Raft algorithm, every server starts as a follower and waits for a random time, its election timeout. If it
+      hears from no leader by then, it asks the others for their votes.
+    notes: Each bar is one timeout. The triangle below it shows how long the server has waited.
+
+  - title: The first election
+    say: Each server has one vote, and gives it to the first server that asks.
+    ask:
+      question: Which server becomes the leader?
+      context: >-
+        Three Raft servers start together with empty logs. The election timeouts of server-1, server-2 and server-3 are
+        {silent: timeout-1.time}, {silent: timeout-2.time} and {silent: timeout-3.time}. Messages take under a
+        millisecond.
+      choices:
+        - { text: server-1, feedback: "Its timeout is {silent: timeout-1.time}. A server's number plays no part." }
+        - { text: server-2, feedback: "Its timeout is {silent: timeout-2.time}. A server's number plays no part." }
+        - { text: server-3, feedback: "Its timeout is {silent: timeout-3.time}. A server's number plays no part." }
+      answer: "{winner.node}"
+      reveal: { at: winner, plus: 5ms }
+      highlight: { nodes: "{winner.node}" }
+      explanation: >-
+        {winner.node} has the shortest timeout, {campaign.time}. It asks first, while the others still have their votes
+        to give.
+    check: ["{winner.node} == {campaign.node}", "{silent: campaign.time} == {campaign.time}"]
+    notes: Another seed draws other timeouts.
+
+  - title: A candidate and a term
+    from: { at: campaign, minus: 100ms }
+    stop: campaign
+    highlight: { nodes: "{campaign.node}" }
+    say: >-
+      Look again at the instant of the timeout. {campaign.node} becomes a candidate: it starts term {campaign.a}, votes
+      for itself and asks the others.
+    notes: Terms number the elections. Every message carries one, so that news from an old term can be recognised.
+
+  - title: A majority decides
+    stop: { at: winner, plus: 5ms }
+    say: >-
+      {winner.b} votes of three are a majority. A server votes only once in a term, so no two candidates can both have a
+      majority.
+    notes: >-
+      Any two majorities share a server. That is why a term has at most one leader. A server writes its vote to disk,
+      so that a restart cannot make it vote twice.
+
+  - title: Heartbeats
+    stop: { at: crash, minus: 1ms }
+    say: >-
+      The leader sends a short message, a heartbeat, every {setting system.server.heartbeat}. Each one restarts the
+      followers' timeouts, so they never expire.
+    notes: Watch the triangles jump back. A follower draws a new random timeout each time.
+
+  - title: The leader crashes
+    stop: crash
+    say: "{crash.node} has crashed. Nobody tells the followers, but the heartbeats stop."
+    ask:
+      question: Which server leads next?
+      context: >-
+        {crash.node}, the leader of three Raft servers, crashes. At its last heartbeat, {beat-a.node} drew an election
+        timeout of {silent-later: time from beat-a to timeout-a}, and {beat-b.node} one of
+        {silent-later: time from beat-b to timeout-b}. Their logs are equal.
+      choices:
+        - { text: "{beat-a.node}", feedback: "Its timeout is {silent-later: time from beat-a to timeout-a}." }
+        - { text: "{beat-b.node}", feedback: "Its timeout is {silent-later: time from beat-b to timeout-b}." }
+        - text: Nobody, until {crash.node} is back
+          feedback: A candidate needs a majority, not every vote. Two of three are enough.
+      answer: "{successor.node}"
+      reveal: { at: successor, plus: 5ms }
+      highlight: { nodes: "{successor.node}" }
+      explanation: >-
+        {successor.node} times out first and wins term {successor.a} with the other survivor's vote. The cluster had no
+        leader for {time from crash to successor}.
+    check: "{successor.a} == {winner.a + 1}"
+    notes: A shorter timeout shortens this gap, but mistakes a slow leader for a dead one more often.
+
+  - title: The old leader returns
+    stop: { at: crash.end, minus: 1ms }
+    say: "{crash.node} is about to restart. It led term {winner.a}, and {successor.node} leads term {successor.a}."
+    ask:
+      question: What does {crash.node} become?
+      context: >-
+        {crash.node} led term {winner.a} of a Raft cluster and crashed. {successor.node} now leads term {successor.a}
+        and sends heartbeats. {crash.node} restarts.
+      choices:
+        - { text: The leader again, when: "{late-role.value} == leader", feedback: Its votes were for a term that is over. }
+        - text: A candidate in a new election
+          when: "{late-role.value} == candidate"
+          feedback: A heartbeat arrives before its election timeout expires.
+        - { text: A follower, when: "{late-role.value} == follower" }
+      reveal: { at: rejoined, plus: 300ms }
+      explanation: >-
+        The next heartbeat carries term {rejoined.term}. A server that sees a higher term than its own adopts it and
+        follows.
+    notes: Raft has no favourite server. Changing the leader without need would only cost time.
+
+  - title: Why the timeouts are random
+    compare: [equal, three]
+    from: start
+    stop: { at: start, plus: 2300ms }
+    say: >-
+      With equal timeouts, all three become candidates at once and vote for themselves: a split vote, in every term.
+      Random timeouts let one server ask first.
+    check: ["{equal: count winner} == 0", "{equal: count campaign} > 9"]
+    notes: Compare the terms. Real clocks are never exactly equal, but a narrow range still causes many split votes.
+
+  - title: What the leader is for
+    run: writes
+    from: winner
+    stop: { at: cut, minus: 1ms }
+    say: >-
+      The leader appends each write to its log, a numbered list, and copies it to the followers. Once a majority has
+      stored an entry, it is committed and the client gets its response.
+    notes: >-
+      A new leader begins with an empty entry of its own. A server refuses its vote to a candidate whose log is less up
+      to date, so every new leader has all committed entries.
+
+  - title: The leader is cut off
+    stop: stranded
+    highlight: { nodes: "{old-leader.node}" }
+    say: >-
+      A partition separates {old-leader.node} from the other servers, but not from the client. It still believes that it
+      leads, and appends the client's write.
+    ask:
+      question: Does {old-leader.node} commit this write?
+      context: >-
+        {old-leader.node} leads three Raft servers. A partition separates it from both followers for
+        {time from cut to cut.end}. A client can still reach it and sends a write, which it appends to its log.
+      choices:
+        - text: Yes, at once, because it is the leader
+          when: ["{count stranded-commit} > 0", "{stranded-commit.time} < {cut.end.time}"]
+          feedback: Being the leader is not enough. How many servers have stored the entry?
+        - text: Yes, when the partition ends
+          when: ["{count stranded-commit} > 0", "{stranded-commit.time} >= {cut.end.time}"]
+          feedback: The other two hear no heartbeats. What will they have done by then?
+        - { text: "No, never", when: "{count stranded-commit} == 0" }
+      reveal: { at: cut.end, minus: 1ms }
+      explanation: >-
+        One server of three is no majority, so the entry stays uncommitted. The other two elect {rival.node}, which can
+        commit.
+    notes: >-
+      Two servers now call themselves leader, as at the start of the lesson. But only one has a majority. The client
+      times out and repeats its write there.
+
+  - title: The partition ends
+    stop: { at: repaired, plus: 400ms }
+    highlight: { nodes: "{old-leader.node}" }
+    say: >-
+      {old-leader.node} sees term {rival.a}, steps down and replaces its uncommitted entries with the new leader's. It
+      had confirmed none of them, so no client was misled.
+    notes: The logs are equal again. Raft does not prevent two servers from believing that they lead. It makes that harmless.
+
+  - title: Survive two crashes
+    run:
+      scenario: systems/election.yaml
+      faults: [{ id: crash, at: 2500ms, crash: leader of server and any follower of server }]
+    say: The leader and one follower crash together. Find the smallest cluster that elects a new leader.
+    figures: { New leader: "{successor.node}" }
+    try:
+      goal: "{count successor} > 0"
+      knobs: [{ path: system.server.count, label: Servers, values: [2, 3, 4, 5] }]
+      hint: A majority is more than half of all servers, including those that are down.
+      explanation: >-
+        Three survivors of five are a majority, and two of four are not. To survive f crashes you need 2f + 1 servers.
+    notes: Ask for a vote on four before you try it. Four servers survive no more crashes than three.
+
+  - title: The cost, and when not to use it
+    say: Elect a leader when there must be one order of writes, or exactly one server in charge.
+    points:
+      - No write commits during an election, or without a majority.
+      - Every write waits for a majority, which is slow across continents.
+      - All writes pass through one server. More followers add safety, and no write capacity.
+      - If the work is safe to do twice, or can be divided by key, you may need no leader at all.
+    notes: Applications rarely implement Raft. They hold a lease in a system that does, such as etcd.
+
+  - title: Real systems
+    table:
+      - [System, How it elects]
+      - [etcd, "Raft; by default a heartbeat every 100 ms and an election timeout from 1 s"]
+      - [Kubernetes, "Stores its state in etcd; its controllers compete for a lease"]
+      - [Apache Kafka, Its controllers elect a leader with a variant of Raft]
+      - [Apache ZooKeeper, "Zab, another protocol with a leader and majorities"]
+    notes: For more, run leader-election/split-votes, leader-election/lease-failover and leader-election/fencing-token.
+
+  - title: What to remember
+    points:
+      - The first server to time out asks for votes, and a majority makes it the leader of one term.
+      - A higher term always wins.
+      - A leader without a majority commits nothing.

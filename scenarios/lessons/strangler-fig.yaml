@@ -1,0 +1,300 @@
+lesson: 1
+title: Strangler fig
+pattern: strangler-fig
+order: 3
+minutes: 18
+exercise: strangler-fig
+summary: Replace an old system one route at a time, while it stays in service and every step can be undone.
+goals:
+  - Name the stages by which a route leaves a monolith.
+  - Predict who is affected by a bug at each stage.
+  - Decide from a canary's results whether to roll back.
+terms: [monolith, big-bang migration, facade, route, shadow traffic, canary, rollback, strangler fig]
+
+runs:
+  big-bang:
+    scenario: systems/routes.yaml
+    title: Everything at once
+    set: { system.migration.plan: retired, system.migration.max_concurrent: 3, system.catalog.error_rate: 100% }
+  smooth: { scenario: systems/routes.yaml, title: Route by route }
+  canary:
+    scenario: systems/routes.yaml
+    title: A long canary stage
+    set: { system.migration.plan: 50%, system.client.keys: uniform items=12 }
+  shadow-bug:
+    scenario: systems/routes.yaml
+    title: A broken service in the shadow
+    set: { system.catalog.error_rate: 100%, run_for: 6s }
+  canary-bug:
+    scenario: systems/routes.yaml
+    title: A canary first
+    set: { system.migration.plan: "50%, primary, retired", system.catalog.error_rate: 100% }
+  doubtful:
+    scenario: systems/routes.yaml
+    title: A service that sometimes fails
+    set:
+      system.migration.plan: 50%, primary
+      system.migration.interval: 3s
+      system.migration.guards.errors: 30%
+      system.migration.guards.requests: 2
+      system.catalog.error_rate: 30%
+      system.client.arrivals: constant rate=14/s
+  facade-down:
+    scenario: systems/routes.yaml
+    title: The facade crashes
+    set: { system.migration.plan: 50%, run_for: 8s }
+    faults: [{ id: crash, at: 3050ms, crash: facade }]
+
+moments:
+  shadow: { event: route_shadowed }
+  split: { event: route_split }
+  switched: { event: route_switched }
+  retired: { event: route_retired }
+  rollback: { event: route_rolled_back }
+  failure: { response: any, where: { outcome: "!= ok" } }
+  late-failure: { response: any, where: { outcome: "!= ok" }, after: { at: rollback, plus: 100ms } }
+  service-error: { event: error_answered, of: catalog }
+  to-new: { event: passed_to_new, where: { peer: catalog-1 } }
+  early-user: { event: passed_to_old, where: { peer: catalog-1 } }
+  visit: { message: Call, after: { at: split, plus: 50ms }, where: { key: "{early-user.b}", peer: facade-1 } }
+  return: { message: Call, after: visit, where: { key: "{visit.key}", peer: facade-1 } }
+  check: { event: step_judged, where: { a: "!= 0" } }
+  counted-error: { event: error_answered, of: catalog, before: { at: check, minus: 3s } }
+  late-success: { response: any, after: { request: any, after: crash }, where: { outcome: ok } }
+
+steps:
+  - title: The strangler fig tree
+    say: A strangler fig grows around a living tree, root by root. When the old tree dies, the fig stands by itself.
+    table:
+      - [In the forest, In a system]
+      - [The old tree, "The monolith: one large program that does everything"]
+      - [One root of the fig, A new service that takes over one function]
+      - [The tree lives on meanwhile, The monolith keeps serving users]
+      - [A fig cannot grow backwards, "Not so here: every step but the last can be undone"]
+    notes: Martin Fowler named the pattern after the figs that he saw in Australia. Unlike a fig, a migration can also stall.
+
+  - title: The big bang
+    run: big-bang
+    from: start
+    stop: end
+    figures: { Requests failed: "{count failure} of {operations of client}" }
+    say: >-
+      A team rewrites the whole shop, switches over in one night and removes the old code. The new catalog has a bug,
+      and there is no way back.
+    check: ["{count failure} > 15", "{count rollback} == 0"]
+    notes: This is a big-bang migration. All the risk falls on one day, and nothing is learned before it.
+
+  - title: First, a facade
+    run: smooth
+    from: start
+    stop: { at: shadow, minus: 1ms }
+    highlight: { labels: facade }
+    say: >-
+      Start again, and put a proxy in front of the monolith: the facade. It sorts requests by route, such as /catalog,
+      and for now sends them all to the monolith.
+    notes: Users notice nothing. From now on, moving a route is a change of configuration, and no client needs an update.
+
+  - title: Shadow traffic
+    stop: { at: split, minus: 1ms }
+    highlight: { labels: shadow copies }
+    say: >-
+      The facade also sends copies of the /catalog requests to the new service, and compares the two responses. This is
+      shadow traffic.
+    notes: Real requests find cases that no test has. Copy only reads, or the customer would be charged twice.
+
+  - title: A bug in the shadow
+    run: shadow-bug
+    from: start
+    stop: { at: shadow, plus: 10ms }
+    highlight: { nodes: catalog }
+    say: Suppose that the new catalog service fails every request that it gets. Shadow traffic has just begun.
+    ask:
+      question: Which users see an error?
+      context: >-
+        A facade sends each /catalog request to a monolith, and a copy to a new service as shadow traffic. The new
+        service fails every request.
+      choices:
+        - text: All users of /catalog
+          when: "{count failure} >= {count service-error}"
+          feedback: The new service gets only copies. Whose response goes back to the user?
+        - text: About half of them
+          when: ["{count failure} > 0", "{count failure} < {count service-error}"]
+          feedback: The facade does not choose between the responses. It always returns the same side's.
+        - { text: None, when: "{count failure} == 0" }
+      reveal: end
+      figures: { Errors of the new service: "{count service-error}", Errors that users saw: "{count failure}" }
+      explanation: >-
+        Users get the monolith's response. The new service failed {count service-error} times, and only the team knows.
+    check: "{count service-error} > 0"
+    notes: This is the cheapest place to find a bug.
+
+  - title: The canary
+    run: smooth
+    stop: { at: switched, minus: 1ms }
+    highlight: { nodes: catalog }
+    say: >-
+      With a correct service the responses match, so {split.a}% of the route's users now get their response from it.
+      This trial is called a canary.
+    notes: Miners took a canary along to warn them of gas. A real rollout starts nearer 1%, but we have few users.
+
+  - title: Who gets the canary?
+    run: canary
+    from: split
+    stop: { at: return, minus: 1ms }
+    say: >-
+      The facade chooses the side from a hash of the user's id. The last /catalog request of user {visit.key} was served
+      by {visit.node}.
+    ask:
+      question: User {visit.key} sends another. Who serves it?
+      context: >-
+        A facade sends {split.a}% of the users of /catalog to catalog-1 and the rest to monolith-1, by a hash of the
+        user's id. The last request of user {visit.key} was served by {visit.node}, and the percentage has not changed.
+      choices:
+        - { text: monolith-1, feedback: The same id has the same hash. }
+        - { text: catalog-1, feedback: The same id has the same hash. }
+        - { text: "Either, with equal chances", feedback: "The facade divides the users, not the single requests." }
+      answer: "{return.node}"
+      reveal: return
+      highlight: { nodes: "{return.node}" }
+      explanation: >-
+        The hash is the same, so {return.node} serves this user again. Nobody flips between the old and the new
+        behaviour, and a bug reaches only a fixed group.
+    check: "{return.node} == {visit.node}"
+    notes: Ask what a shopper would see if every click went to a random side.
+
+  - title: Cutover
+    run: smooth
+    stop: { at: retired, minus: 1ms }
+    highlight: { labels: /catalog }
+    say: >-
+      The canary is healthy, so all users of the route move: the cutover. The old code stays on standby, in case they
+      must return.
+    notes: Some bugs appear only under the full load, or at the end of the month.
+
+  - title: Retire, and repeat
+    stop: { event: route_shadowed, nth: 2, plus: 500ms }
+    say: >-
+      The old /catalog code is removed, and the next route begins. No request has failed, and the monolith is smaller.
+    check: "{count failure} == 0"
+    notes: Retiring is the one step that cannot be undone. Start with a route that is easy to separate.
+
+  - title: Judging a canary
+    run: doubtful
+    from: split
+    stop: { at: check, minus: 1ms }
+    say: >-
+      A controller checks each canary, and returns the users to the monolith if more than
+      {setting system.migration.guards.errors} of its responses fail: a rollback. Its latest report lists {check.c}
+      responses, of which {count counted-error} failed.
+    ask:
+      question: What does the controller do?
+      context: >-
+        A controller rolls a canary back if more than {setting system.migration.guards.errors} of its responses fail,
+        and otherwise advances it. Its report lists {check.c} responses, of which {count counted-error} failed.
+      choices:
+        - { text: It moves all users to the new service, when: "{check.a} == 1", feedback: The share of failures decides. }
+        - { text: It rolls the route back, when: "{check.a} == 2", feedback: The share of failures decides. }
+        - { text: It rolls all three routes back, feedback: Each route is judged and moved on its own. }
+      reveal: { at: check, plus: 100ms }
+      explanation: >-
+        {count counted-error} of {check.c} is {100% * count counted-error / check.c}, against a limit of
+        {setting system.migration.guards.errors}. With so few responses the verdict is largely luck, so a real canary
+        runs much longer.
+    notes: The service's true error rate equals the limit. Other seeds give the other verdict.
+
+  - title: A broken canary
+    run: canary-bug
+    from: start
+    stop: { at: split, plus: 10ms }
+    say: This team has skipped the shadow stage. Its canary gets {split.a}% of the users of /catalog, and fails every request.
+    ask:
+      question: Which requests fail?
+      context: >-
+        A shop has three routes. A new service gets {split.a}% of the users of /catalog as a canary, and fails every
+        request. A controller checks its error rate every {setting system.migration.interval} and can roll it back.
+      choices:
+        - text: Those of the canary's users, until the rollback
+          when: ["{count failure} == {count to-new}", "{count late-failure} == 0"]
+        - text: Those of the canary's users, until the bug is fixed
+          when: "{count late-failure} > 0"
+          feedback: The monolith still has the route, so the users need not wait for a fix.
+        - text: All requests for /catalog, until the rollback
+          when: "{count failure} > {count to-new}"
+          feedback: The other users of the route never left the monolith.
+      reveal: { at: rollback, plus: 500ms }
+      figures: { Requests failed: "{count failure}" }
+      explanation: >-
+        Only the canary's users are affected, and only for the {time from split to rollback} until the rollback. A
+        canary limits both who is hurt and for how long.
+    notes: The extent of the damage is often called the blast radius.
+
+  - title: The same bug, two migrations
+    compare: [big-bang, canary-bug]
+    from: start
+    stop: end
+    figures: { Requests failed: "{count failure} of {operations of client}" }
+    say: >-
+      The bug fails {big-bang: count failure} requests after the big bang, and more every second. With a canary and a
+      way back, it fails {canary-bug: count failure}.
+    check: "{canary-bug: count failure} < {big-bang: count failure}"
+    notes: The pattern does not prevent bugs. It makes them cheap.
+
+  - title: Plan the rollout
+    run: { scenario: systems/routes.yaml, set: { system.catalog.error_rate: 100%, run_for: 8s } }
+    say: The new catalog service is still broken. Choose the stages so that no user sees an error.
+    figures: { Requests failed: "{count failure}" }
+    try:
+      goal: "{count failure} == 0"
+      knobs:
+        - path: system.migration.plan
+          label: Stages
+          values: [retired, "primary, retired", "50%, primary, retired", "shadow, 50%, primary, retired"]
+      hint: Primary means that all users move while the monolith is on standby. In which stage does no user move?
+      explanation: >-
+        Standby limits how long a bug hurts, and a canary limits whom. Only shadow traffic finds it before any user does.
+    notes: Go through the plans in order, and watch the failures fall.
+
+  - title: The facade crashes
+    run: facade-down
+    from: split
+    stop: crash
+    say: The monolith and all new services are healthy, but the only facade has crashed.
+    ask:
+      question: Which routes still work?
+      context: >-
+        Clients reach a shop through one facade. /catalog is partly served by a new service, and two other routes by the
+        monolith alone. The facade crashes.
+      choices:
+        - text: Those that are still in the monolith
+          when: "{count late-success} > 0"
+          feedback: Their requests go through the facade too.
+        - { text: All of them, feedback: The clients know only the facade's address. }
+        - { text: None, when: "{count late-success} == 0" }
+      reveal: end
+      figures: { Requests failed: "{count failure}" }
+      explanation: Every request passes through the facade, so it is a single point of failure. Run several instances of it.
+    notes: The migration has added a risk to routes that it has not even touched.
+
+  - title: The cost, and when not to use it
+    say: Use it for a large system that must stay in service. A small one is cheaper to rewrite and switch at once.
+    points:
+      - You run and pay for two systems, often for years.
+      - Data is the hard part. A rollback works only if the monolith has the new service's writes.
+      - It needs requests that a facade can intercept and sort.
+      - A migration that stops halfway leaves you with both systems for good.
+    notes: Our services had no data. strangler-fig/way-back shows a rollback that loses writes.
+
+  - title: Real systems
+    table:
+      - [Tool, Its part]
+      - [nginx, "A facade; split_clients divides users by a hash, and mirror sends shadow traffic"]
+      - [Envoy, A facade with weighted routes and request mirroring]
+      - [Flagger, A controller for Kubernetes that advances or rolls back a canary by its metrics]
+      - [Scientist, GitHub's library that runs old and new code and compares the results]
+    notes: For more, run strangler-fig/whole-shop, strangler-fig/found-by-shadow and strangler-fig/half-written.
+
+  - title: What to remember
+    points:
+      - A facade lets you move one route at a time.
+      - The stages are shadow, canary, cutover and retirement. Each risks more than the one before.
+      - Keep the way back open until the new service has proved itself.
