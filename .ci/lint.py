@@ -79,11 +79,15 @@ def tidy_commands(files: list[Path], build: Path, scratch: Path) -> list[Command
 def commands_for(files: list[Path], build: Path, scratch: Path) -> list[Command]:
     sources = [path for path in files if not path.resolve().is_relative_to(Path.cwd() / "tests")]
     commands = tidy_commands([path for path in files if language_of(path) == "c++"], build, scratch)
+    mypy = ["mypy", "--strict", "--scripts-are-modules", f"--cache-dir={build}/mypy"]
+    # The exercises' skeletons all have one module name, so mypy takes them one at a time.
+    commands += [[*mypy, str(path), "sim/patterns/program/orrery.py"] for path in sources if path.name == "skeleton.py"]
+    sources = [path for path in sources if path.name != "skeleton.py"]
     for language, candidates, tool in [
         ("c++", files, ["clang-format-19", f"--style=file:{ROOT}/.clang-format", "--dry-run", "--Werror"]),
         ("sh", files, ["shellcheck"]),
         ("python", files, ["flake8", "--max-line-length=120"]),
-        ("python", sources, ["mypy", "--strict", "--scripts-are-modules", f"--cache-dir={build}/mypy"]),
+        ("python", sources, mypy),
         ("node", files, ESLINT),
         ("node", sources, TSC),
     ]:

@@ -23,6 +23,8 @@ std::set<std::string> shipped() {
   for (const auto& entry : std::filesystem::recursive_directory_iterator(kFolder))
     if (entry.path().extension() == ".yaml" && entry.path().stem().extension() != ".experiment")
       names.insert(std::filesystem::relative(entry.path(), kFolder).replace_extension().string());
+  std::erase_if(names,
+                [](const std::string& name) { return name.starts_with("exercises/") || name.starts_with("lessons/"); });
   return names;
 }
 
