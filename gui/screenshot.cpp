@@ -6,6 +6,8 @@
 #include <QTimer>
 
 #include "cli/console.h"
+#include "lesson/catalog.h"
+#include "lesson_options.h"
 #include "presentation/run_scenario.h"
 #include "presenters/passage.h"
 #include "presenters/run_session.h"
@@ -153,6 +155,13 @@ void takeScreenshot(MainWindow& window, const WindowCommand& command, std::funct
   if (!window.failure().isEmpty()) return refuse(window.failure());
   QObject::connect(&window, &MainWindow::failed, &window, refuse);
   if (command.subject.isEmpty()) return finish();
+  if (command.isLesson) {
+    if (lesson::is_course(command.subject.toStdString())) return finish();
+    QObject::connect(
+        &window, &MainWindow::lessonOpened, &window, [&window, command, done] { takeLessonScreenshots(window, command, done); },
+        Qt::QueuedConnection);
+    return;
+  }
   if (BatchRoom* room = window.batchRoom()) {
     if (!room->batch().isRunning()) return finish();
     QObject::connect(&room->batch(), &SeedBatch::ended, &window,

@@ -12,6 +12,7 @@
 #include "cli/usage_error.h"
 #include "core/value_text.h"
 #include "experiment/experiment_file.h"
+#include "lesson/catalog.h"
 #include "models/batch_results.h"
 #include "models/file_kind.h"
 #include "patterns/aliases.h"
@@ -22,10 +23,11 @@ namespace orrery::gui {
 
 namespace {
 
-constexpr const char* kAbout = "Opens the scenario gallery, a scenario, a run file, an experiment or its results in the window.";
+constexpr const char* kAbout = "Opens the gallery, a lesson, a scenario, a run file, an experiment or its results in the window.";
 constexpr const char* kExamples =
     "Examples:\n"
     "  orrery gui                                       choose a scenario\n"
+    "  orrery gui lessons/sharding                      give a lesson with Page Down\n"
     "  orrery gui leader-election/leader-crash          run it and watch\n"
     "  orrery gui crash.orrery --seek 2s                a run recorded with `orrery run --trace`\n"
     "  orrery gui crash.orrery --compare calm.orrery    two runs side by side, and where they diverge\n"
@@ -64,13 +66,13 @@ std::vector<std::string_view> viewNames(std::vector<std::string>& storage) {
 }
 
 struct Texts {
-  std::string subject, compare, seed = "1", variant, seek, until, view, screenshot, gif, size, diagram, follow;
+  std::string subject, compare, seed = "1", variant, seek, until, view, screenshot, gif, size, diagram, follow, step;
   std::vector<std::string> set;
 };
 
 void declare(CLI::App& app, Texts& texts, WindowCommand& command) {
-  app.add_option("subject", texts.subject, "A scenario, a run file, an experiment, or a results folder (default: the gallery)");
-  app.add_option("--seed", texts.seed, "Random seed of the scenario (default 1)")->type_name("N");
+  app.add_option("subject", texts.subject, "A lesson, a scenario, a run file, an experiment, or a results folder (default: the gallery)");
+  app.add_option("--seed", texts.seed, "Random seed of the scenario or lesson (default 1)")->type_name("N");
   app.add_option("--variant", texts.variant, "Variant of the scenario to run (default: the first)")->type_name("ID");
   app.add_option("--set", texts.set, "Change a value of the scenario first; may be repeated")
       ->type_name("PATH=VALUE")
@@ -91,6 +93,10 @@ void declare(CLI::App& app, Texts& texts, WindowCommand& command) {
   app.add_flag("--diagram-only", command.isDiagramOnly, "Give the diagram the whole stage");
   app.add_option("--follow", texts.follow, "Follow this node's latest request at --seek")->type_name("NODE");
   app.add_flag("--no-narration", command.isNarrationHidden, "Hide the narration, the story and the side panels");
+  app.add_option("--step", texts.step, "Open a lesson at this step; `all` with --screenshot writes FILE-01.png and so on")
+      ->type_name("N");
+  app.add_flag("--answer", command.showsAnswer, "Show the answer or a solution of the lesson's --step");
+  app.add_flag("--notes", command.showsNotes, "Open the lesson's speaker notes; --screenshot then shows those");
   app.add_flag("--dark", command.dark, "Use the dark theme");
   app.add_flag("--present", command.present, "Start in presentation mode: larger text and fewer panels");
   app.footer(kExamples);
@@ -105,7 +111,7 @@ std::string findRunFileError(const std::string& path) {
 
 // What is wrong with the subject; empty where nothing is.
 std::string findSubjectError(const WindowCommand& command, const Texts& texts) {
-  if (texts.subject.empty()) return {};
+  if (texts.subject.empty() || command.isLesson) return {};
   if (command.isRunFile) {
     const std::string wrong = findRunFileError(texts.subject);
     return wrong.empty() && !texts.compare.empty() ? findRunFileError(texts.compare) : wrong;
@@ -140,6 +146,26 @@ std::string findFilmError(const WindowCommand& command, const Texts& texts) {
   return {};
 }
 
+// Reads --step. Returns what is wrong with the options of a lesson; empty where nothing is.
+std::string readLessonOptions(const CLI::App& app, const Texts& texts, WindowCommand& command) {
+  const bool isOneLesson = command.isLesson && !lesson::is_course(texts.subject);
+  for (const char* option : {"--step", "--answer", "--notes"})
+    if (!isOneLesson && app.count(option) > 0) return fmt::format("{} requires one lesson", option);
+  if (!command.isLesson) return {};
+  if (!isOneLesson && app.count("--seed") > 0) return "--seed requires one lesson";
+  for (const char* option : {"--variant", "--set", "--compare", "--seek", "--view", "--gif", "--until", "--diagram",
+                             "--diagram-only", "--follow", "--no-narration"})
+    if (app.count(option) > 0)
+      return fmt::format("{} applies to one run, but {} is a lesson", option, in_quotes(texts.subject));
+  if (texts.screenshot.ends_with(".svg")) return "--screenshot of a lesson needs a file that ends with .png";
+  command.showsAllSteps = texts.step == "all";
+  if (command.showsAllSteps && texts.screenshot.empty()) return "--step all requires --screenshot";
+  if (command.showsAllSteps) return command.showsAnswer ? "--step all includes the answers: omit --answer" : "";
+  if (!texts.step.empty() && (!readWhole(texts.step, command.step) || command.step == 0))
+    return fmt::format("--step needs a step's number from 1, or `all`, found {}", in_quotes(texts.step));
+  return {};
+}
+
 }  // namespace
 
 tl::expected<WindowCommand, CommandError> readCommand(const std::vector<std::string>& arguments) {
@@ -167,6 +193,8 @@ tl::expected<WindowCommand, CommandError> readCommand(const std::vector<std::str
   const FileKind kind = texts.subject.empty() ? FileKind::scenario : kindOf(texts.subject);
   command.isRunFile = kind == FileKind::runFile;
   command.isBatch = kind == FileKind::results || kind == FileKind::experiment;
+  command.isLesson = kind == FileKind::lesson;
+  if (const std::string wrong = readLessonOptions(app, texts, command); !wrong.empty()) return refusal(wrong);
   for (const char* option : {"--seed", "--variant", "--set", "--compare", "--seek", "--view", "--gif", "--until"})
     if (command.isBatch && app.count(option) > 0)
       return refusal(fmt::format("{} applies to one run, but {} is a batch", option, in_quotes(texts.subject)));

@@ -21,6 +21,9 @@ struct WindowCommand {
   QString subject;         // a scenario, a run file, an experiment or results; empty: the gallery
   bool isRunFile = false;  // of the subject
   bool isBatch = false;  // the subject is an experiment or results
+  bool isLesson = false;  // the subject is a lesson, or a folder of lessons
+  std::uint64_t step = 1;  // of a lesson, from 1
+  bool showsAllSteps = false, showsAnswer = false, showsNotes = false;
   std::uint64_t seed = 1;
   QString variant;
   QStringList set;  // "path=value"

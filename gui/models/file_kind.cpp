@@ -6,6 +6,7 @@
 
 #include "experiment/experiment_file.h"
 #include "experiment/store.h"
+#include "lesson/catalog.h"
 #include "models/qt_text.h"
 #include "scenario/loader.h"
 
@@ -16,6 +17,8 @@ FileKind kindOf(const std::string& name) {
   const QFileInfo info(qt(name));
   if (info.fileName() == qt(experiment::kResultsFile)) return FileKind::results;
   if (!info.isFile()) {
+    if (!lesson::find_lessons(name).empty() && !QFileInfo::exists(qt(name) + u'/' + qt(experiment::kResultsFile)))
+      return FileKind::lesson;
     // A scenario of the library comes first.
     if (read_scenario_text(name)) return FileKind::scenario;
     if (info.isDir()) return FileKind::results;
@@ -26,6 +29,7 @@ FileKind kindOf(const std::string& name) {
       return qFromBigEndian<std::int32_t>(head.constData() + kApplicationIdAt) == experiment::kApplicationId
                  ? FileKind::results
                  : FileKind::runFile;
+    if (!lesson::find_lessons(name).empty()) return FileKind::lesson;
   }
   return experiment::find_experiment(name).empty() ? FileKind::scenario : FileKind::experiment;
 }

@@ -7,7 +7,7 @@
 
 namespace orrery::gui {
 
-enum class FileKind : std::uint8_t { scenario, runFile, results, experiment };
+enum class FileKind : std::uint8_t { scenario, runFile, results, experiment, lesson };
 
 // By the content where possible. Whatever is unknown counts as a scenario, whose loader explains what is wrong.
 FileKind kindOf(const std::string& name);

@@ -2,37 +2,71 @@
 
 #include <algorithm>
 
+#include <QDir>
 #include <QFileInfo>
 
 #include "models/qt_text.h"
+#include "models/yaml_edit.h"
 #include "presentation/run_scenario.h"
 #include "reference/catalog.h"
 #include "reference/search.h"
 #include "reference/starters.h"
 #include "scenario/loader.h"
+#include "scenario/text_file.h"
 
 namespace orrery::gui {
 
 namespace {
 
 constexpr double kPictureAspect = 1.8;
-constexpr QLatin1String kYours("yours");
+constexpr QLatin1String kYours("yours"), kLessons("lessons");
+
+// The scenario of the lesson's first run, for its picture; empty if there is none.
+std::string firstScenarioOf(const std::string& lessonPath) {
+  const std::optional<YamlNode> root = yamlRootOf(read_text_file(lessonPath).value_or(""));
+  if (!root) return {};
+  const YamlNode* runs = yamlAt(*root, {"runs"});
+  const YamlNode* name = runs != nullptr && !runs->entries.empty() ? yamlAt(runs->entries.front().value, {"scenario"})
+                                                                   : yamlAt(*root, {"steps", "0", "run", "scenario"});
+  if (name == nullptr) return {};
+  const QFileInfo beside(QFileInfo(qt(lessonPath)).dir(), qt(name->text));
+  return beside.isFile() ? beside.filePath().toStdString() : name->text;
+}
 
 }  // namespace
 
-GalleryModel::GalleryModel(const std::string& directory, const QStringList& recent, QObject* parent)
-    : QAbstractListModel(parent) {
+GalleryModel::GalleryModel(const std::string& directory, const QStringList& recent, const QString& course) {
   const QString library = QFileInfo(QString::fromStdString(directory)).canonicalFilePath() + QLatin1Char('/');
   for (const QString& path : recent) {
     const QString whole = QFileInfo(path).canonicalFilePath();  // empty where it is gone
     if (path.endsWith(QLatin1String(".orrery")))
       takeRunFile(path);
-    else if (!whole.isEmpty() && !whole.startsWith(library))
+    else if (whole.isEmpty() || whole.startsWith(library))
+      continue;
+    else if (const auto lessons = lesson::find_lessons(path.toStdString()); !lessons.empty())
+      takeLesson(lessons.front(), kYours);
+    else
       take(read_library_entry(path.toStdString()), kYours);
   }
   for (const LibraryEntry& one : library_entries(directory))
     take(one, QString::fromStdString(one.name).section(QLatin1Char('/'), 0, 0));
+  for (const lesson::Entry& one : course.isEmpty() ? lesson::shipped_lessons() : lesson::find_lessons(course.toStdString()))
+    takeLesson(one, kLessons);
   fillShelves();
+}
+
+void GalleryModel::takeLesson(const lesson::Entry& one, const QString& heading) {
+  GalleryEntry entry;
+  entry.subject = qt(one.name);
+  entry.title = qt(one.title);
+  entry.heading = heading;
+  entry.story = qt(one.summary).simplified();
+  entry.isLesson = true;
+  entry.minutes = one.minutes;
+  entry.path = one.path;
+  searchable_.push_back(
+      {.category = reference::Category::scenario, .name = one.name, .summary = one.title, .details = one.summary});
+  entries_.push_back(std::move(entry));
 }
 
 void GalleryModel::takeRunFile(const QString& path) {
@@ -77,8 +111,15 @@ void GalleryModel::fillShelves() {
       {}};
   GalleryShelf yours{kYours, tr("Yours"), tr("Your recently opened or saved scenarios and runs."), nullptr, {}};
   std::vector<GalleryShelf> others;
+  GalleryShelf lessons{kLessons,
+                       tr("Lessons"),
+                       tr("Step-by-step lessons for a class or for yourself. Page Down goes on; predict what happens "
+                          "before you see it."),
+                       nullptr,
+                       {}};
   for (int row = 0; row < rowCount(); ++row)
-    if (entry(row).heading == yours.id) yours.rows.push_back(row);
+    for (GalleryShelf* shelf : {&yours, &lessons})
+      if (entry(row).heading == shelf->id) shelf->rows.push_back(row);
   const auto fill = [this](GalleryShelf& shelf, const QString& first) {
     for (int row = 0; row < rowCount(); ++row)
       if (entry(row).heading == shelf.id || (entry(row).patterns.contains(shelf.id) && entry(row).heading != kYours))
@@ -90,7 +131,7 @@ void GalleryModel::fillShelves() {
     };
     std::sort(shelf.rows.begin(), shelf.rows.end(), [&](int a, int b) { return place(a) < place(b); });
   };
-  QStringList known{yours.id};
+  QStringList known{yours.id, lessons.id};
   for (const Pattern* pattern : patterns()) {
     const Explanation& told = pattern->explanation;
     if (told.title.empty()) continue;
@@ -115,6 +156,7 @@ void GalleryModel::fillShelves() {
   for (const std::string_view name : reference::starters())
     if (const auto found = std::ranges::find(entries_, qt(name), &GalleryEntry::subject); found != entries_.end())
       start.rows.push_back(static_cast<int>(found - entries_.begin()));
+  if (!lessons.rows.empty()) shelves_.push_back(std::move(lessons));
   if (!start.rows.empty()) shelves_.push_back(std::move(start));
   if (!yours.rows.empty()) shelves_.push_back(std::move(yours));
   std::move(others.begin(), others.end(), std::back_inserter(shelves_));
@@ -148,6 +190,9 @@ std::vector<int> GalleryModel::find(const QString& text, QString* understood) co
   if (understood != nullptr) *understood = QString::fromStdString(result.corrected);
   std::vector<int> rows;
   std::ranges::transform(result.hits, std::back_inserter(rows), rowOf);
+  // Return runs the first result, and a search is for a scenario unless only lessons match.
+  const auto scenario = std::ranges::find_if(rows, [this](int row) { return !entry(row).isLesson; });
+  if (scenario != rows.end()) std::rotate(rows.begin(), scenario, std::next(scenario));
   return rows;
 }
 
@@ -165,15 +210,17 @@ const GalleryEntry* GalleryModel::after(const QString& subject) const {
 }
 
 bool GalleryModel::readNext() {
-  while (nextToRead_ < entries_.size() && entries_[nextToRead_].isRead) ++nextToRead_;
-  if (nextToRead_ == entries_.size()) return false;
-  GalleryEntry& entry = entries_[nextToRead_];
+  // Lessons first, as they are shown first.
+  auto next = std::ranges::find_if(entries_, [](const GalleryEntry& one) { return one.isLesson && !one.isRead; });
+  if (next == entries_.end()) next = std::ranges::find(entries_, false, &GalleryEntry::isRead);
+  if (next == entries_.end()) return false;
+  GalleryEntry& entry = *next;
   entry.isRead = true;
-  if (const auto scenario = load_scenario(entry.subject.toStdString()))
+  if (const auto scenario = load_scenario(entry.isLesson ? firstScenarioOf(entry.path) : entry.subject.toStdString()))
     entry.picture = layOut(layoutInputOf(*scenario, kPictureAspect));
-  else
+  else if (!entry.isLesson)
     entry.story = tr("This file has errors. Open it to see them in the editor.");
-  const QModelIndex changed = index(static_cast<int>(nextToRead_));
+  const QModelIndex changed = index(static_cast<int>(next - entries_.begin()));
   emit dataChanged(changed, changed);
   return true;
 }

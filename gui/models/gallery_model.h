@@ -7,6 +7,7 @@
 #include <QAbstractListModel>
 #include <QSortFilterProxyModel>
 
+#include "lesson/catalog.h"
 #include "presentation/layout.h"
 #include "patterns/registry.h"
 #include "reference/entry.h"
@@ -23,11 +24,14 @@ struct GalleryEntry {
   std::size_t length = 0;  // of its text
   StageLayout picture;     // its topology; empty until it was read
   bool isRunFile = false;
+  bool isLesson = false;
+  std::int64_t minutes = 0;  // of a lesson
+  std::string path;          // of a lesson
   bool isRead = false;
 };
 
 struct GalleryShelf {
-  QString id;  // a pattern's name, a folder of the library, "start" or "yours"
+  QString id;  // a pattern's name, a folder of the library, "lessons", "start" or "yours"
   QString title;
   QString about;                             // where no pattern explains it
   const Explanation* explanation = nullptr;  // of a pattern
@@ -40,13 +44,14 @@ class GalleryModel final : public QAbstractListModel {
   enum Role { SubjectRole = Qt::UserRole + 1, HeadingRole, StoryRole };
 
   // `directory` as library_directory() gives it; `recent` are run files and scenarios, the latest first.
-  GalleryModel(const std::string& directory, const QStringList& recent, QObject* parent = nullptr);
+  // `course` is a folder of lessons; empty: the shipped ones.
+  GalleryModel(const std::string& directory, const QStringList& recent, const QString& course = {});
 
   int rowCount(const QModelIndex& parent = {}) const override;
   QVariant data(const QModelIndex& index, int role) const override;
   const GalleryEntry& entry(int row) const { return entries_[static_cast<std::size_t>(row)]; }
 
-  // Where to start, one's own, then a shelf for each pattern that has scenarios, and for what is none.
+  // Lessons, where to start, one's own, then a shelf for each pattern that has scenarios, and for what is none.
   const std::vector<GalleryShelf>& shelves() const { return shelves_; }
   // The rows that reference::search() finds, best first. `understood` receives the correction of a misspelt query.
   std::vector<int> find(const QString& words, QString* understood = nullptr) const;
@@ -61,12 +66,12 @@ class GalleryModel final : public QAbstractListModel {
  private:
   void takeRunFile(const QString& path);
   void take(const LibraryEntry& one, const QString& heading);
+  void takeLesson(const lesson::Entry& one, const QString& heading);
   void fillShelves();
 
   std::vector<GalleryEntry> entries_;
   std::vector<reference::Entry> searchable_;  // by row
   std::vector<GalleryShelf> shelves_;
-  std::size_t nextToRead_ = 0;
 };
 
 // Some rows of the gallery, in an order of their own.

@@ -144,7 +144,8 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
     return {};
   if (last.starts_with("-") && command == "gui")
     return {"--seed", "--variant", "--set",     "--node", "--seek", "--view",    "--screenshot",
-            "--gif",  "--until",   "--compare", "--size", "--dark", "--present", "--help"};
+            "--gif",  "--until",   "--compare", "--size", "--dark", "--present", "--help",
+            "--step", "--answer", "--notes"};
   if (last.starts_with("-")) return option_names(command);
   if (command == "run" || command == "gui" || command == "batch" || command == "validate") {
     std::vector<std::string> names = scenario_names();

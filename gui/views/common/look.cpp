@@ -51,6 +51,7 @@ void Look::setDark(bool dark) {
 }
 
 void Look::setRoomScale(double scale) { rescale(roomScale_, scale); }
+void Look::setPictureScale(double scale) { rescale(pictureScale_, scale); }
 void Look::setTextScale(double scale) { rescale(textScale_, scale); }
 
 void Look::rescale(double& scale, double to) {
@@ -136,7 +137,7 @@ void Look::restyle() {
   for (const QPalette::ColorRole role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText})
     palette.setColor(QPalette::Disabled, role, quietInk());
   application_->setPalette(palette);
-  application_->setFont(words());
+  application_->setFont(words(13 / pictureScale_));
 }
 
 }  // namespace orrery::gui

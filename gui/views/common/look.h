@@ -21,7 +21,9 @@ class Look final : public QObject {
   bool isDark() const { return dark_; }
   void setDark(bool dark);
   // Of all type and lines: 1 at a desk, 1.6 when presenting, times what whoever sits there wishes.
-  double scale() const { return roomScale_ * textScale_; }
+  double scale() const { return roomScale_ * textScale_ * pictureScale_; }
+  // Enlarges what is painted, but not menus and ordinary widgets.
+  void setPictureScale(double scale);
   void setRoomScale(double scale);
   double textScale() const { return textScale_; }
   void setTextScale(double scale);
@@ -57,7 +59,7 @@ class Look final : public QObject {
 
   QApplication* application_ = nullptr;
   bool dark_ = false;
-  double roomScale_ = 1, textScale_ = 1;
+  double roomScale_ = 1, textScale_ = 1, pictureScale_ = 1;
 };
 
 }  // namespace orrery::gui

@@ -47,6 +47,14 @@ TimeView::TimeView(RunSession& session, const QString& name, QWidget* parent)
   addCommands();
 }
 
+void TimeView::makePassive() {
+  isPassive_ = true;
+  for (QAction* action : actions()) removeAction(action);
+  setFocusPolicy(Qt::NoFocus);
+  setContextMenuPolicy(Qt::NoContextMenu);
+  setVerticalScrollBarPolicy(Qt::ScrollBarAsNeeded);
+}
+
 double TimeView::scale() const { return Look::instance().scale(); }
 int TimeView::gutterWidth() const { return qRound(112 * scale()); }
 int TimeView::rulerHeight() const { return qRound(22 * scale()); }
@@ -248,6 +256,7 @@ void TimeView::paintCover(QPainter& painter, const TimelineAxis& shown) {
   const Look& look = Look::instance();
   painter.fillRect(area, look.panel());
   painter.fillRect(area, QBrush(look.hairline(), Qt::BDiagPattern));
+  if (isPassive_) return;
   painter.setFont(look.words(12));
   painter.setPen(look.quietInk());
   const QString text = tr("Not played yet. Press Space to play or U to reveal.");
@@ -415,6 +424,10 @@ bool TimeView::showHint(const QPoint& at, const QPoint& global) {
 }
 
 bool TimeView::viewportEvent(QEvent* event) {
+  if (isPassive_ && event->isPointerEvent()) {
+    if (event->type() == QEvent::Wheel) QAbstractScrollArea::wheelEvent(static_cast<QWheelEvent*>(event));
+    return true;
+  }
   if (event->type() == QEvent::ToolTip) {
     const auto* help = static_cast<QHelpEvent*>(event);
     return showHint(help->pos(), help->globalPos());

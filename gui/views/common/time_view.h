@@ -25,8 +25,12 @@ class TimeView : public QAbstractScrollArea, public TextEquivalent {
   int rulerHeight() const;
   // All that the file holds so far has been read.
   bool isReady() const { return !reading_.isActive(); }
+  // For a lesson: it follows its session and scrolls, but takes no other input and offers no commands.
+  void makePassive();
 
  protected:
+  bool isPassive() const { return isPassive_; }
+
   // What is under the mouse.
   struct Hit {
     std::optional<RecordId> event;
@@ -102,6 +106,7 @@ class TimeView : public QAbstractScrollArea, public TextEquivalent {
   QTimer reading_;   // runs while there is more to read
   QPointF pressedAt_;
   TimeSpan pressedSpan_;
+  bool isPassive_ = false;
   bool isPressed_ = false, isPanning_ = false, isScrubbing_ = false;
 };
 

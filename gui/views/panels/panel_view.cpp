@@ -166,6 +166,7 @@ void PanelView::pressButton(QToolButton& button) {
 }
 
 void PanelView::showButtons() {
+  if (isPassive()) return;
   const std::vector<picture::PanelAction> all = currentActions();
   std::set<std::string> shown;
   for (const picture::PanelAction& action : all) {

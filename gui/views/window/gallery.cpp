@@ -96,7 +96,8 @@ class CardPainter final : public QStyledItemDelegate {
                         metrics.elidedText(text, Qt::ElideRight, area.width()));
       area.setTop(area.top() + metrics.height());
     };
-    line(entry.isRunFile ? QObject::tr("run file") : entry.subject, look.words(11), look.of(Tone::serving));
+    const QString length = entry.minutes > 0 ? QObject::tr(" · %1 minutes").arg(entry.minutes) : QString();
+    line(entry.isRunFile ? QObject::tr("run file") : entry.subject + length, look.words(11), look.of(Tone::serving));
     QFont title = look.words(14);
     title.setWeight(QFont::DemiBold);
     const QSizeF twoLines(area.width(), 2 * QFontMetricsF(title).lineSpacing() + 1);
@@ -120,8 +121,8 @@ class CardPainter final : public QStyledItemDelegate {
 
 }  // namespace
 
-Gallery::Gallery(const QStringList& recent, QWidget* parent, const QString& shelf)
-    : QWidget(parent), model_(library_directory(), recent) {
+Gallery::Gallery(const QStringList& recent, QWidget* parent, const QString& shelf, const QString& course)
+    : QWidget(parent), model_(library_directory(), recent, course) {
   shown_.setSourceModel(&model_);
   auto* columns = new QHBoxLayout(this);
   columns->setContentsMargins(20, 16, 12, 8);
@@ -273,7 +274,7 @@ QList<KeyHelp> Gallery::keys() {
           {text(Qt::Key_Escape), tr("Clear the search")},
           {tr("arrows"), tr("Select a scenario or a run")},
           {text(Qt::Key_Tab), tr("Move to the list of categories")},
-          {text(Qt::Key_Return), tr("Run the selected scenario, or open the selected run")},
+          {text(Qt::Key_Return), tr("Run the selected scenario, or open the selected lesson or run")},
           {QKeySequence(Qt::CTRL | Qt::Key_E).toString(QKeySequence::NativeText),
            tr("Run the selected scenario and open it in the editor")}};
 }
@@ -327,7 +328,7 @@ void Gallery::editCurrent() {
   const QModelIndex index = list_->currentIndex();
   if (!index.isValid()) return;
   const GalleryEntry& entry = model_.entry(shown_.mapToSource(index).row());
-  entry.isRunFile ? emit opened(entry.subject, true) : emit editWanted(entry.subject);
+  entry.isRunFile || entry.isLesson ? emit opened(entry.subject, entry.isRunFile) : emit editWanted(entry.subject);
 }
 
 void Gallery::open(const QModelIndex& index) {

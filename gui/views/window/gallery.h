@@ -18,8 +18,9 @@ namespace orrery::gui {
 class Gallery final : public QWidget {
   Q_OBJECT
  public:
-  // `shelf` is the one to begin with, as shelf() gave it; the first where there is none such.
-  explicit Gallery(const QStringList& recent, QWidget* parent = nullptr, const QString& shelf = {});
+  // `shelf` is the one to begin with, as shelf() gave it; the first where there is none such. `course` is a
+  // folder of lessons; empty: the shipped ones.
+  explicit Gallery(const QStringList& recent, QWidget* parent = nullptr, const QString& shelf = {}, const QString& course = {});
   QString shelf() const;
   // Reads all that is read while one looks, at once.
   void readAll();

@@ -13,9 +13,11 @@
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
+#include "lesson_options.h"
 #include "models/file_kind.h"
 #include "models/text_scale.h"
 #include "presenters/branches.h"
+#include "presenters/lesson_export.h"
 #include "run_file/run_file.h"
 #include "run_file/sqlite.h"
 #include "scenario/loader.h"
@@ -25,6 +27,7 @@
 #include "views/compare/batch_room.h"
 #include "views/compare/compare_room.h"
 #include "views/editor/scenario_editor.h"
+#include "views/lesson/lesson_room.h"
 #include "views/panels/story_panel.h"
 #include "views/stage/stage.h"
 #include "views/window/editor_desk.h"
@@ -37,7 +40,6 @@ namespace orrery::gui {
 
 namespace {
 
-constexpr double kPresentingScale = 1.6;
 constexpr int kMostRecent = 8;
 
 }  // namespace
@@ -61,6 +63,7 @@ MainWindow::MainWindow(QString program)
   starting_->setAccessibleName(tr("Starting a run"));
   starting_->hide();
   column->addWidget(starting_);
+  column->addWidget(makeLessonBar());
   column->addWidget(rooms_, 1);
   setCentralWidget(centre);
   makeMenus();
@@ -70,7 +73,10 @@ MainWindow::MainWindow(QString program)
   if (settings.value(QStringLiteral("window/dark")).toBool()) dark_->trigger();
 }
 
-MainWindow::~MainWindow() = default;
+MainWindow::~MainWindow() {
+  disconnect(rooms_, nullptr, this, nullptr);
+  Look::instance().setPictureScale(1);
+}
 
 // At its first start.
 void MainWindow::fitScreen() {
@@ -92,7 +98,7 @@ void MainWindow::makeMenus() {
     return action;
   };
   QMenu& file = *menuBar()->addMenu(tr("&File"));
-  add(file, tr("Gallery"), tr("Show the scenarios and recent run files"), {QKeySequence(Qt::CTRL | Qt::Key_G)},
+  add(file, tr("Gallery"), tr("Show the lessons, scenarios and recent run files"), {QKeySequence(Qt::CTRL | Qt::Key_G)},
       [this] { showGallery(); });
   // The log and other views with a search of their own take the key while they have the focus.
   add(file, tr("Search"), tr("Search the editor's text if the editor is open, otherwise the gallery"),
@@ -102,11 +108,11 @@ void MainWindow::makeMenus() {
         // Unsaved edits may have been kept.
         if (room_ == nullptr) gallery_->focusSearch();
       });
-  add(file, tr("Open a file…"), tr("Open a scenario, a run file, an experiment file or the results of a batch"),
+  add(file, tr("Open a file…"), tr("Open a scenario, a lesson, a run file, an experiment file or the results of a batch"),
       {QKeySequence::Open}, [this] {
         open(QFileDialog::getOpenFileName(
             this, tr("Open"), {},
-            tr("Scenarios, runs, experiments and results (*.yaml *.yml *.json *.orrery *.sqlite);;All files (*)")));
+            tr("Scenarios, lessons, runs, experiments and results (*.yaml *.yml *.json *.orrery *.sqlite);;All files (*)")));
       });
   add(file, tr("Open a results folder…"), tr("Open the folder that a batch has written"),
       {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O)},
@@ -135,6 +141,8 @@ void MainWindow::makeMenus() {
         if (room_ == nullptr) return tell(tr("There is no run to export: choose a scenario first"), false);
         handOut(*this, program_, room_->session().file(), branches_.get(), tell);
       });
+  add(file, tr("Add this moment to a lesson…"), tr("Append the run, time, view and selection to a lesson file as a step"),
+      {QKeySequence(Qt::CTRL | Qt::Key_L)}, [this] { addMoment(); });
   add(file, tr("Quit"), tr("Close the window"), {QKeySequence(Qt::CTRL | Qt::Key_Q)}, [this] { close(); });
   QMenu& edit = *menuBar()->addMenu(tr("&Edit"));
   play_ = menuBar()->addMenu(tr("&Play"));
@@ -160,7 +168,7 @@ void MainWindow::makeMenus() {
   addScale(tr("Smaller text"), tr("Decrease the text size"), {QKeySequence(Qt::CTRL | Qt::Key_Minus)}, smallerText);
   addScale(tr("Default text size"), tr("Reset the text size"), {QKeySequence(Qt::CTRL | Qt::Key_0)},
            [](double) { return 1.0; });
-  makeAction(*this, tr("Exit mode"), tr("Exit presentation mode, close the comparison, or switch between a batch and its run"),
+  makeAction(*this, tr("Exit mode"), tr("Return to the lesson, exit presentation mode, close the comparison, or switch between a batch and its run"),
              {QKeySequence(Qt::Key_Escape)}, [this] { escape(); });
   QMenu& help = *menuBar()->addMenu(tr("&Help"));
   add(help, tr("Shortcuts, symbols and glossary"),
@@ -172,7 +180,7 @@ void MainWindow::makeMenus() {
   connect(desk_, &EditorDesk::choiceWanted, this, [this] {
     if (draftPage_ != nullptr)
       showGallery();
-    else if (gallery_ != nullptr)
+    else if (gallery_ != nullptr && !showsLesson())
       gallery_->editCurrent();
   });
   connect(desk_, &EditorDesk::failed, this, [this](const QString& why) { showFailure(why); });
@@ -226,19 +234,20 @@ void MainWindow::leaveRoom() {
   room_ = nullptr;
 }
 
-void MainWindow::showGallery() {
+void MainWindow::showGallery(const QString& course) {
   if (!mayDropBranches() || !desk_->mayLeave()) return;
   leaveRoom();
   leaveDraft();
   branches_.reset();
-  const QString shelf = gallery_ != nullptr ? gallery_->shelf() : QString();
+  closeLesson();
+  const QString shelf = gallery_ != nullptr && course.isEmpty() ? gallery_->shelf() : QString();
   if (gallery_ != nullptr) {
     rooms_->removeWidget(gallery_);
     gallery_->deleteLater();
   }
-  gallery_ = new Gallery(recent(), this, shelf);
+  gallery_ = new Gallery(recent(), this, shelf, course);
   connect(gallery_, &Gallery::opened, this, [this](const QString& subject, bool isRunFile) {
-    isRunFile ? openRunFile(subject) : runScenario({subject, 1, {}, {}});
+    isRunFile ? openRunFile(subject) : open(subject);
   });
   connect(gallery_, &Gallery::editWanted, this, [this](const QString& subject) {
     desk_->open();
@@ -254,6 +263,7 @@ void MainWindow::open(const QString& subject) {
   if (subject.isEmpty()) return;
   const FileKind kind = kindOf(subject.toStdString());
   if (kind == FileKind::runFile) return openRunFile(subject);
+  if (kind == FileKind::lesson) return openLesson(subject);
   if (kind == FileKind::scenario) return runScenario({subject, 1, {}, {}});
   openBatch(subject, kind == FileKind::experiment);
 }
@@ -300,7 +310,7 @@ void MainWindow::runScenario(const RunOrder& order) {
 void MainWindow::showFailure(const QString& why, std::optional<RunOrder> of) {
   failed_ = std::move(of);
   failure_ = why;
-  if (showsBatch()) {
+  if (showsBatch() || showsLesson()) {
     showBanner(why);
   } else if (room_ != nullptr) {
     room_->showFailure(why);
@@ -315,7 +325,7 @@ void MainWindow::setPresenting(bool presenting) {
   if (presenting == isPresenting_) return;
   isPresenting_ = presenting;
   present_->setChecked(presenting);
-  Look::instance().setRoomScale(presenting ? kPresentingScale : 1);
+  fitToLesson();
   menuBar()->setVisible(!presenting);
   if (room_ != nullptr) room_->setPresenting(presenting);
   // What the window was besides, such as maximised, it is again afterwards.
@@ -341,6 +351,10 @@ void MainWindow::carryOut(const WindowCommand& command) {
         Qt::SingleShotConnection);
   if (command.subject.isEmpty()) return showGallery();
   if (command.isBatch) return open(command.subject);
+  if (command.isLesson) {
+    openLesson(command.subject, command.seed);
+    return applyLessonOptionsLater(*this, command);
+  }
   if (command.isRunFile) {
     openRunFile(command.subject);
     if (!command.compare.isEmpty() && room_ != nullptr) compareWith(command.compare);
@@ -367,7 +381,7 @@ void MainWindow::showKeys() {
   if (here != nullptr && here == gallery_)
     sections << KeySection{tr("Gallery"), Gallery::keys()};
   else if (here != nullptr)
-    sections << KeySection{showsBatch() ? tr("Batch results") : tr("This run"), keysOf(*here)};
+    sections << KeySection{showsLesson() ? tr("Lesson") : showsBatch() ? tr("Batch results") : tr("This run"), keysOf(*here)};
   sections << KeySection{tr("Global"), keysOf(*this, here == gallery_ ? SingleLetters::typed : SingleLetters::told)};
   if (here != nullptr && here != gallery_)
     for (const KeySection& one : keysWithin(*here))
@@ -383,6 +397,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
   if (!isPresenting_) QSettings().setValue(QStringLiteral("window/geometry"), saveGeometry());
   leaveRoom();
   coming_.reset();
+  closeLesson();
   QMainWindow::closeEvent(event);
 }
 

@@ -12,6 +12,7 @@
 #include "scenario/scenario.h"
 #include "window_command.h"
 
+class QLabel;
 class QMenu;
 class QProgressBar;
 class QStackedWidget;
@@ -24,6 +25,8 @@ class CompareRoom;
 class EditorDesk;
 class FailureNote;
 class Gallery;
+class LessonExport;
+class LessonRoom;
 class RunRoom;
 
 class MainWindow final : public QMainWindow {
@@ -33,10 +36,13 @@ class MainWindow final : public QMainWindow {
   explicit MainWindow(QString program);
   ~MainWindow() override;
 
-  void showGallery();
-  // A scenario, a run file, an experiment file, or the results of a batch.
+  // `course`: a folder of lessons to show in place of the shipped ones.
+  void showGallery(const QString& course = {});
+  // A scenario, a lesson, a run file, an experiment file, or the results of a batch.
   void open(const QString& subject);
   void openRunFile(const QString& path);
+  // Prepares it in a child; what is shown stays until then. `step` counts from 0.
+  void openLesson(const QString& subject, std::uint64_t seed = 1, std::size_t step = 0);
   // Runs it in a child; what is shown stays until there is something to see of the new run.
   void runScenario(const RunOrder& order);
   // The same, seen from the moment that is shown now.
@@ -57,11 +63,15 @@ class MainWindow final : public QMainWindow {
   // nullptr until a batch is opened. It stays, behind other pages, until another batch replaces it.
   BatchRoom* batchRoom() { return batchRoom_; }
   bool showsBatch() const;
+  // nullptr until a lesson is opened. It stays, behind other pages, until the gallery or another lesson replaces it.
+  LessonRoom* lesson() { return lesson_; }
+  bool showsLesson() const;
   EditorDesk& desk() { return *desk_; }
 
  signals:
   void roomOpened();
   void compareOpened();
+  void lessonOpened();
   // A run could not begin, or a file not be opened.
   void failed(const QString& why);
 
@@ -98,6 +108,15 @@ class MainWindow final : public QMainWindow {
   bool mayDiscardBatch();
   void showBatch();
   void leaveBatch();
+  QWidget* makeLessonBar();
+  // The scale and the lesson bar, which depend on whether the lesson is shown.
+  void fitToLesson();
+  void enterLesson(std::size_t step);
+  void showLesson();
+  void closeLesson();
+  void exploreLesson();
+  void presentOn(QScreen* screen);
+  void addMoment();
   void escape();
   void watchRun(const RunOrder& order);
   // Runs both, and compares them once they have ended.
@@ -142,6 +161,11 @@ class MainWindow final : public QMainWindow {
   bool isPairOfBatch_ = false;  // of compareRoom_
   BatchRoom* batchRoom_ = nullptr;
   QList<QAction*> ofBatch_;
+  LessonRoom* lesson_ = nullptr;
+  std::unique_ptr<LessonExport> comingLesson_;
+  std::uint64_t lessonSeed_ = 1;  // the latest that was asked for
+  QWidget* lessonBar_ = nullptr;
+  QLabel* lessonStatus_ = nullptr;
   QPointer<Branches> batchTree_;  // takes the runs that are chosen in batchRoom_
   std::unique_ptr<Branches> branches_;  // of the room
   std::unique_ptr<Branches> coming_;    // whose trunk cannot be opened yet

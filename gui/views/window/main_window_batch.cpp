@@ -70,11 +70,13 @@ void MainWindow::showBatch() {
 void MainWindow::leaveBatch() {
   if (room_ != nullptr) return showRoom();
   if (draftPage_ != nullptr) return rooms_->setCurrentWidget(draftPage_);
+  if (lesson_ != nullptr) return showLesson();
   showGallery();
 }
 
 // Nothing here discards results: it only changes the page.
 void MainWindow::escape() {
+  if (lesson_ != nullptr && !showsLesson() && !showsBatch() && compareRoom_ == nullptr) return showLesson();
   if (isPresenting_) return setPresenting(false);
   if (showsBatch()) {
     if (room_ != nullptr) showRoom();

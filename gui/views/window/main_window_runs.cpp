@@ -11,6 +11,7 @@
 #include "models/branch_scenario.h"
 #include "models/gallery_model.h"
 #include "presenters/branches.h"
+#include "presenters/lesson_export.h"
 #include "scenario/loader.h"
 #include "views/common/look.h"
 #include "views/compare/compare_room.h"
@@ -283,6 +284,9 @@ bool MainWindow::mayDropBranches() {
 }
 
 void MainWindow::cancelRuns() {
+  comingLesson_.reset();
+  fitToLesson();
+  if (rooms_->count() == 0 && coming_ == nullptr) showGallery();
   coming_.reset();
   starting_->hide();
   if (branches_ == nullptr) return;

@@ -1,0 +1,42 @@
+// One open run of a lesson, with what the pictures of its scenes share.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "lesson/lesson.h"
+#include "models/scene_pace.h"
+#include "presentation/marks.h"
+#include "presentation/picture.h"
+#include "presenters/run_session.h"
+#include "scenario/scenario.h"
+
+namespace orrery::gui {
+
+// Throws SqliteError where RunSession::open() returns an error.
+std::unique_ptr<RunSession> openLessonSession(const std::string& path);
+// Shows the scene at this time, and never an event after its stop.
+void seekInScene(RunSession& session, const lesson::Scene& scene, Instant time);
+
+// All members may throw SqliteError.
+class LessonRun {
+ public:
+  explicit LessonRun(const std::string& path);
+
+  RunSession& session() { return *session_; }
+  const Marks& marks() const { return marks_; }
+  const Show& show() const { return show_; }
+  // Null for the stage.
+  picture::DiagramSource* diagram(const std::string& id);
+  ScenePace paceOf(const lesson::Scene& scene);
+
+ private:
+  std::unique_ptr<RunSession> session_;
+  Marks marks_;
+  Show show_;
+  std::vector<picture::Offered<picture::DiagramSource>> diagrams_;
+  SlowMotion slowMotion_;
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,224 @@
+#include "views/lesson/add_moment.h"
+
+#include <utility>
+
+#include <QCheckBox>
+#include <QDialogButtonBox>
+#include <QDir>
+#include <QFileDialog>
+#include <QFormLayout>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QSaveFile>
+#include <QTemporaryFile>
+
+#include "lesson/highlight.h"
+#include "lesson/stop_text.h"
+#include "models/qt_text.h"
+#include "scenario/library.h"
+#include "scenario/loader.h"
+#include "views/common/look.h"
+#include "views/stage/stage.h"
+#include "views/window/run_room.h"
+
+namespace orrery::gui {
+
+namespace {
+
+// The error is one line; empty on success.
+QString saveWhole(const QString& path, const QByteArray& bytes) {
+  QSaveFile file(path);
+  if (file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit()) return {};
+  return QObject::tr("%1 cannot be written: %2").arg(path, file.errorString());
+}
+
+// A message or a domain event as a lesson's moment; empty for other events.
+std::string momentOfEvent(const run_file::RunFile& file, const Record& record) {
+  const char* key = record.kind == RecordKind::event       ? "event"
+                    : record.kind == RecordKind::delivered ? "message"
+                    : record.kind == RecordKind::dropped   ? "lost"
+                                                           : nullptr;
+  if (key == nullptr) return {};
+  constexpr std::uint64_t kBlock = 4096;
+  const auto last = static_cast<std::uint64_t>(record.id);
+  int nth = 0;
+  for (std::uint64_t first = 1; first <= last; first += kBlock)
+    for (const run_file::Event& event : file.events(RecordId{first}, std::min(kBlock, last + 1 - first)))
+      if (event.record.kind == record.kind && event.record.name == record.name && event.record.node == record.node)
+        ++nth;
+  return QStringLiteral("{ %1: %2, of: %3, nth: %4 }")
+      .arg(QLatin1String(key), qt(file.name(record.name)), qt(file.node_name(record.node)), QString::number(nth))
+      .toStdString();
+}
+
+}  // namespace
+
+AddMomentDialog::AddMomentDialog(RunRoom& room, QString program, const QString& lessonPath, QWidget* parent)
+    : QDialog(parent), program_(std::move(program)), head_(room.session().file().head()) {
+  setWindowTitle(tr("Add this moment to a lesson"));
+  takeMoment(room);
+  makeForm(lessonPath);
+  validation_.setProcessChannelMode(QProcess::MergedChannels);
+  connect(&validation_, &QProcess::finished, this, &AddMomentDialog::commit);
+  connect(&validation_, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
+    if (error == QProcess::FailedToStart) refuse(tr("%1 cannot be started").arg(program_));
+  });
+}
+
+AddMomentDialog::~AddMomentDialog() {
+  disconnect(&validation_, nullptr, this, nullptr);
+  validation_.kill();
+  validation_.waitForFinished();
+  removeDrafts();
+}
+
+void AddMomentDialog::takeMoment(RunRoom& room) {
+  const RunSession& session = room.session();
+  const run_file::RunFile& file = session.file();
+  step_.stop = lesson::stop_text(file, session.frame());
+  DiagramPane& diagrams = room.stage().diagrams();
+  if (diagrams.isShown()) step_.diagram = diagrams.chosen();
+  for (const picture::PanelKind& kind : picture::panel_kinds())
+    if (qt(kind.id) == room.sight().panel) {
+      step_.panel = kind.id;
+      panelTitle_ = qt(kind.title);
+    }
+  if (const auto node = session.selectedNode()) step_.node = file.node_name(*node);
+  if (const picture::Shape* shape = diagrams.focused(); shape != nullptr && !shape->text.empty())
+    if (!lesson::outlines(diagrams.diagram(), {{}, {shape->text}, 0}, file.info()).empty()) step_.label = shape->text;
+  if (const auto event = file.event(session.selectedEvent().value_or(RecordId{})))
+    step_.event = momentOfEvent(file, event->record);
+}
+
+void AddMomentDialog::makeForm(const QString& lessonPath) {
+  auto* form = new QFormLayout(this);
+  const auto field = [&](const char* name, const QString& label, const QString& placeholder) {
+    auto* line = new QLineEdit(this);
+    line->setObjectName(QLatin1String(name));
+    line->setAccessibleName(QString(label).remove(u'&'));
+    line->setPlaceholderText(placeholder);
+    form->addRow(label, line);
+    return line;
+  };
+  say_ = field("say", tr("&Sentence"), tr("What the class should notice"));
+  title_ = field("title", tr("&Heading"), tr("Optional: by default, that of the step before"));
+  notes_ = field("notes", tr("Speaker &notes"), tr("Optional"));
+  file_ = field("file", tr("Lesson &file"), tr("A new or an existing lesson"));
+  file_->setText(lessonPath);
+  auto* browse = new QPushButton(tr("&Choose…"), this);
+  browse->setAutoDefault(false);
+  form->addRow(QString(), browse);
+  connect(browse, &QPushButton::clicked, this, [this] {
+    const QString path = QFileDialog::getSaveFileName(this, windowTitle(), file_->text(), tr("Lessons (*.yaml *.yml)"),
+                                                      nullptr, QFileDialog::DontConfirmOverwrite);
+    if (!path.isEmpty()) file_->setText(path);
+  });
+  if (!step_.panel.empty()) {
+    panel_ = new QCheckBox(tr("Show the %1 &panel beside the picture").arg(withoutMnemonic(panelTitle_)), this);
+    panel_->setChecked(true);
+    form->addRow(QString(), panel_);
+  }
+  error_ = new QPlainTextEdit(this);
+  error_->setAccessibleName(tr("Errors"));
+  error_->setReadOnly(true);
+  error_->setTabChangesFocus(true);
+  error_->setFont(Look::instance().figures(12));
+  error_->hide();
+  form->addRow(error_);
+  auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
+  add_ = buttons->button(QDialogButtonBox::Ok);
+  add_->setText(tr("Add"));
+  form->addRow(buttons);
+  connect(buttons, &QDialogButtonBox::accepted, this, &AddMomentDialog::accept);
+  connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+  resize(qRound(720 * Look::instance().scale()), sizeHint().height());
+}
+
+tl::expected<QString, QString> AddMomentDialog::nameScenario() {
+  const QFileInfo lessonFile(path_);
+  const auto isUnchanged = [this](const std::string& name) {
+    const auto current = read_scenario_text(name);
+    return current && current->text == head_.source;
+  };
+  const QFileInfo own(qt(head_.path));
+  if (!QFileInfo::exists(qt(head_.scenario)) && isUnchanged(head_.scenario)) return qt(head_.scenario);
+  if (own.isFile() && isUnchanged(head_.path)) return lessonFile.dir().relativeFilePath(own.absoluteFilePath());
+  for (int number = 1;; ++number) {
+    const QString name =
+        QStringLiteral("%1-scenario-%2.yaml").arg(lessonFile.completeBaseName(), QString::number(number));
+    const QString path = lessonFile.dir().filePath(name);
+    if (QFileInfo::exists(path)) {
+      if (isUnchanged(path.toStdString())) return name;
+      continue;
+    }
+    if (const QString error = saveWhole(path, QByteArray::fromStdString(head_.source)); !error.isEmpty())
+      return tl::unexpected(error);
+    savedScenario_ = path;
+    return name;
+  }
+}
+
+void AddMomentDialog::accept() {
+  if (validation_.state() != QProcess::NotRunning) return;
+  QString typed = file_->text().trimmed();
+  if (say_->text().trimmed().isEmpty()) return refuse(tr("Write a sentence about this moment."));
+  if (typed.isEmpty()) return refuse(tr("Name a lesson file."));
+  if (typed.startsWith(QLatin1String("~/"))) typed.replace(0, 1, QDir::homePath());
+  if (QFileInfo(typed).suffix().isEmpty()) typed += QLatin1String(".yaml");
+  const QFileInfo target(typed);
+  path_ = target.absoluteFilePath();
+  QFile existing(path_);
+  if (target.exists() && (!target.isFile() || !existing.open(QIODevice::ReadOnly)))
+    return refuse(tr("%1 cannot be read").arg(path_));
+  const auto scenario = nameScenario();
+  if (!scenario) return refuse(scenario.error());
+  MomentStep step = step_;
+  step.scenario = scenario->toStdString();
+  step.title = title_->text().trimmed().toStdString();
+  step.say = say_->text().trimmed().toStdString();
+  step.notes = notes_->text().trimmed().toStdString();
+  if (panel_ != nullptr && !panel_->isChecked()) step.panel.clear();
+  const auto edited = withLessonStep(existing.isOpen() ? existing.readAll().toStdString() : std::string(),
+                                     target.completeBaseName().toStdString(), head_, step);
+  if (!edited) return refuse(QStringLiteral("%1: %2").arg(path_, qt(edited.error())));
+  text_ = QByteArray::fromStdString(*edited);
+  // Beside the lesson, because its scenarios have relative paths.
+  QTemporaryFile candidate(target.dir().filePath(QStringLiteral(".lesson-XXXXXX.yaml")));
+  if (!candidate.open() || candidate.write(text_) != text_.size() || !candidate.flush())
+    return refuse(tr("%1 cannot be written: %2").arg(path_, candidate.errorString()));
+  candidate.setAutoRemove(false);
+  candidate_ = candidate.fileName();
+  add_->setEnabled(false);
+  add_->setText(tr("Checking…"));
+  validation_.start(program_, {QStringLiteral("validate"), candidate_});
+}
+
+void AddMomentDialog::commit(int exitCode, QProcess::ExitStatus status) {
+  if (isHidden()) return;  // cancelled
+  if (status != QProcess::NormalExit || exitCode != 0) {
+    const QString said = QString::fromUtf8(validation_.readAll());
+    return refuse(tr("The step was not added, because the lesson would not be valid:\n\n%1")
+                      .arg(QString(said).replace(QFileInfo(candidate_).fileName(), QFileInfo(path_).fileName())));
+  }
+  if (const QString error = saveWhole(path_, text_); !error.isEmpty()) return refuse(error);
+  savedScenario_.clear();
+  removeDrafts();
+  QDialog::accept();
+  emit added(path_);
+}
+
+void AddMomentDialog::refuse(const QString& why) {
+  removeDrafts();
+  add_->setEnabled(true);
+  add_->setText(tr("Add"));
+  error_->setPlainText(why);
+  error_->show();
+}
+
+void AddMomentDialog::removeDrafts() {
+  for (QString* path : {&candidate_, &savedScenario_})
+    if (!path->isEmpty()) QFile::remove(std::exchange(*path, {}));
+}
+
+}  // namespace orrery::gui
