@@ -1,7 +1,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <chrono>
 #include <cmath>
 #include <cstdio>
 #include <filesystem>
@@ -16,6 +15,7 @@
 #include "cli/batch_text.h"
 #include "cli/commands.h"
 #include "cli/option_values.h"
+#include "cli/progress_line.h"
 #include "experiment/batch.h"
 #include "experiment/plan.h"
 #include "experiment/program_inputs.h"
@@ -37,45 +37,18 @@ using experiment::Experiment;
 using experiment::Progress;
 using experiment::Summary;
 using experiment::Trial;
-using Clock = std::chrono::steady_clock;
 
-// One line that is overwritten, on a terminal; otherwise a line every half minute, for a log that someone waits for.
-class ProgressLine {
- public:
-  ~ProgressLine() { clear(); }
-  void tell(const Progress& progress) {
-    const auto now = Clock::now();
-    const auto pause = is_terminal_ ? std::chrono::milliseconds(100) : std::chrono::seconds(30);
-    if (now - told_ < pause || progress.total == 0) return;
-    told_ = now;
-    const std::string text = text_of(progress, std::chrono::duration<double>(now - began_).count());
-    clear();
-    complain_text(is_terminal_ ? text : text + "\n");
-    is_shown_ = is_terminal_;
+std::string progress_text(const Progress& progress, double seconds) {
+  std::string text = fmt::format("{} of {} runs", progress.done, progress.total);
+  if (progress.done > 0 && seconds > 0) {
+    const double rate = static_cast<double>(progress.done) / seconds;
+    const auto left = static_cast<std::int64_t>(static_cast<double>(progress.total - progress.done) / rate) + 1;
+    text += fmt::format(", {:.{}f} per second, {} left", rate, rate < 10 ? 1 : 0,
+                        left < 120 ? fmt::format("{} s", left) : fmt::format("{} min", (left + 59) / 60));
   }
-  void clear() {
-    if (is_shown_) erase_progress_line();
-    is_shown_ = false;
-  }
-
- private:
-  static std::string text_of(const Progress& progress, double seconds) {
-    std::string text = fmt::format("{} of {} runs", progress.done, progress.total);
-    if (progress.done > 0 && seconds > 0) {
-      const double rate = static_cast<double>(progress.done) / seconds;
-      const auto left = static_cast<std::int64_t>(static_cast<double>(progress.total - progress.done) / rate) + 1;
-      text += fmt::format(", {:.{}f} per second, {} left", rate, rate < 10 ? 1 : 0,
-                          left < 120 ? fmt::format("{} s", left) : fmt::format("{} min", (left + 59) / 60));
-    }
-    if (progress.broken > 0) text += fmt::format(", {} aborted", progress.broken);
-    return text;
-  }
-
-  const bool is_terminal_ = ::isatty(STDERR_FILENO) == 1;
-  const Clock::time_point began_ = Clock::now();
-  Clock::time_point told_ = began_;
-  bool is_shown_ = false;
-};
+  if (progress.broken > 0) text += fmt::format(", {} aborted", progress.broken);
+  return text;
+}
 
 ExitCode code_of(const Experiment& experiment, const Summary& summary) {
   ExitCode code = ExitCode::held;
@@ -157,7 +130,8 @@ ExitCode run_and_report(const BatchOptions& options, const std::filesystem::path
     };
   execution.tell = [&](const Progress& progress, const Trial* last) {
     if (options.json && last != nullptr) print_line(trial_json(experiment, *last));
-    if (!options.json) line.tell(progress);
+    if (!options.json && progress.total > 0)
+      line.tell([&](double seconds) { return progress_text(progress, seconds); });
     return true;
   };
   ExitCode code = ExitCode::held;

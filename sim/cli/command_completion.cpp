@@ -9,8 +9,10 @@
 #include "cli/loading.h"
 #include "core/form.h"
 #include "experiment/experiment_file.h"
+#include "fuzz/swarm.h"
 #include "lesson/catalog.h"
 #include "reference/words.h"
+#include "run/invariants.h"
 #include "scenario/library.h"
 
 namespace orrery::cli {
@@ -76,6 +78,12 @@ std::vector<std::string> variants_of(const Scenario& scenario) {
   return ids;
 }
 
+std::vector<std::string> invariants_of(const Scenario& scenario) {
+  std::vector<std::string> names;
+  for (const InvariantFinding& invariant : Invariants(scenario).findings()) names.push_back(invariant.name);
+  return names;
+}
+
 std::vector<std::string> settings_of(const Scenario& scenario) {
   std::vector<std::string> list;
   for (const Knob& knob : scenario.knobs)
@@ -135,6 +143,14 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
     for (const std::string_view name : run_format_names()) formats.emplace_back(name);
     return formats;
   }
+  if (before == "--kinds") {
+    std::vector<std::string> kinds;
+    for (const std::string_view kind : fuzz::fault_kind_names())
+      kinds.push_back(last.substr(0, last.rfind(',') + 1).append(kind));
+    return kinds;
+  }
+  if (before == "--invariant") return of_scenario(words, invariants_of);
+  if (before == "--runs" || before == "--for" || before == "--shrink-runs" || before == "--junit") return {};
   if (before == "--color") return {"auto", "always", "never"};
   if (before == "--launcher") return {"slurm"};
   if (before == "--seed" || before == "--seeds" || before == "--jobs" || before == "--until" || before == "--measure" ||
@@ -155,6 +171,7 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
     return names;
   }
   if (command == "schema") return {"scenario", "experiment", "lesson"};
+  if (command == "fuzz" || command == "shrink") return scenario_names();
   if (command == "list") return list_topics();
   if (command == "completion") return {"bash", "zsh", "fish"};
   if (command == "help") return command_names();

@@ -81,6 +81,7 @@ CommandGrammar::CommandGrammar() : app_(kAbout, "orrery") {
   app_.allow_extras();
   add_run();
   add_batch();
+  add_fuzz(kRunning);
   add_list();
   add_describe();
   add_validate();

@@ -9,6 +9,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "cli/command_fuzz.h"
 #include "cli/commands.h"
 
 namespace orrery::cli {
@@ -28,6 +29,7 @@ struct Asked {
   RunOptions run;
   BatchOptions batch;
   RerunOptions rerun;
+  FuzzOptions fuzz;
   ExportOptions exported;
   LogOptions log;
   WhyOptions why;
@@ -64,6 +66,7 @@ class CommandGrammar {
  private:
   void add_run();
   void add_batch();
+  void add_fuzz(const char* group);
   void add_list();
   void add_describe();
   void add_validate();

@@ -26,6 +26,7 @@ To change settings and inject faults
 
 To run many times
   orrery run leader-election/hostile --seeds 1..99  which seeds fail, and how to reproduce them
+  orrery fuzz cqrs/write-and-publish --drop-faults  find what breaks a design, as a small scenario
   orrery batch leader-election/leader-crash --vary system.server.count=3,5,7
                                                     compare values, with confidence intervals and a report
   orrery batch experiments/election-timeouts        repeat an experiment of the Raft paper

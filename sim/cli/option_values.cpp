@@ -74,6 +74,47 @@ std::string check_batch(Asked& asked) {
   return read_jobs(asked.jobs_text, asked.batch.jobs);
 }
 
+std::string read_count(std::string_view option, const std::string& text, std::uint64_t least,
+                       std::optional<std::uint64_t>& count) {
+  if (text.empty()) return "";
+  constexpr std::uint64_t kMost = 1'000'000'000;
+  std::uint64_t& value = count.emplace();
+  const auto [end, failure] = std::from_chars(text.data(), text.data() + text.size(), value);
+  if (failure == std::errc() && end == text.data() + text.size() && value >= least && value <= kMost) return "";
+  return fmt::format("{} needs a whole number from {} to {}, found {}", option, least, kMost, in_quotes(text));
+}
+
+std::string check_fuzz_parts(const FuzzOptions& fuzz) {
+  if (!fuzz.part.empty() && !read_part(fuzz.part))
+    return fmt::format("--part needs K/N, such as 2/8, found {}", in_quotes(fuzz.part));
+  const int ways = (fuzz.part.empty() ? 0 : 1) + (fuzz.merge.empty() ? 0 : 1) + (fuzz.launcher.empty() ? 0 : 1);
+  if (ways > 1) return "--part, --merge and --launcher contradict each other: give one of them";
+  if (ways > 0 && fuzz.first) return "--first needs a search in one piece, without --part, --merge or --launcher";
+  if (!fuzz.part.empty() && (fuzz.json || !fuzz.junit.empty() || fuzz.shrink_runs))
+    return "a part neither reports nor shrinks: give --json, --junit and --shrink-runs with --merge";
+  if (fuzz.launcher.empty()) return "";
+  if (fuzz.scenario == "-") return "--launcher needs a scenario file that its tasks can read, not standard input";
+  return check_word("--launcher needs", fuzz.launcher, {"slurm"});
+}
+
+std::string check_fuzz(Asked& asked) {
+  FuzzOptions& fuzz = asked.fuzz;
+  if (!fuzz.as.empty() && fuzz.scenario != "-")
+    return fmt::format("--as requires - (standard input) as the scenario, found {}", in_quotes(fuzz.scenario));
+  if (!fuzz.time_text.empty()) {
+    if (!fuzz.runs_text.empty()) return "--runs and --for contradict each other";
+    fuzz.time = read_duration(fuzz.time_text).value_or(Duration());
+    if (fuzz.time <= Duration())
+      return fmt::format("--for needs a duration such as 30s or 10min, found {}", in_quotes(fuzz.time_text));
+  }
+  for (const std::string& wrong :
+       {read_count("--runs", fuzz.runs_text, 1, fuzz.runs),
+        read_count("--shrink-runs", fuzz.shrink_runs_text, 0, fuzz.shrink_runs), read_seed(asked.seed_text, fuzz.seed),
+        read_jobs(asked.jobs_text, fuzz.jobs), check_fuzz_parts(fuzz)})
+    if (!wrong.empty()) return wrong;
+  return "";
+}
+
 }  // namespace
 
 std::optional<experiment::Part> read_part(const std::string& text) {
@@ -104,6 +145,7 @@ std::string check_values(CommandGrammar& grammar) {
     return check_range(asked.run.seeds);
   if (command->get_name() == "log") return read_limit(asked.limit_text, asked.log.limit);
   if (command->get_name() == "batch") return check_batch(asked);
+  if (command->get_name() == "fuzz" || command->get_name() == "shrink") return check_fuzz(asked);
   if (command->get_name() == "rerun") return read_seed(asked.seed_text, asked.rerun.run.seed);
   if (command->get_name() != "run") return {};
   if (asked.run.quiet && asked.run.verbose) return "--quiet and --verbose contradict each other";

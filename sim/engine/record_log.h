@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <utility>
 #include <vector>
 
 #include "core/recent_records.h"
@@ -15,6 +17,7 @@ class RecordLog {
   static_assert(RecentRecords::kKept % kBatch == 0, "a batch lies in one piece");
 
   void add_sink(Sink& sink);
+  void set_tap(std::function<void(const Record&)> tap) { tap_ = std::move(tap); }
   void start(const RunInfo& info);
   // Numbers the Record and writes it where it stays: the path of every event leads through here.
   RecordId add(Instant time, RecordId cause, RecordKind kind, NodeId node, NameId name, NodeId peer, std::int64_t a,
@@ -23,6 +26,8 @@ class RecordLog {
     Record& record = recent_.place(id);
     record = {time, id, cause, kind, node, name, peer, a, b, c};
     if (!is_traffic(kind)) apart_ids_.push_back(id);
+    if (tap_) [[unlikely]]
+      tap_(record);
     if (count_ % kBatch == 0) flush();
     return id;
   }
@@ -44,6 +49,7 @@ class RecordLog {
   void flush();
 
   std::vector<Sink*> sinks_;
+  std::function<void(const Record&)> tap_;
   RecentRecords recent_;
   // Of the batch at hand, for sinks that read no traffic: which those are, and at its end the Records.
   std::vector<RecordId> apart_ids_;

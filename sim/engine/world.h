@@ -56,6 +56,8 @@ class World : public ProgramWorld {
 
   // Sinks get every Record of the run; they must outlive it. Before run().
   virtual void add_sink(Sink& sink) = 0;
+  // Unlike a sink, the tap sees each Record at once, in the middle of its event. It may only call schedule().
+  virtual void set_tap(std::function<void(const Record&)> tap) = 0;
   // Runs to the end: events at the instant `run_for` are included. Call once.
   virtual RunEnd run() = 0;
 };

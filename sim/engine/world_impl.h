@@ -30,6 +30,7 @@ class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformList
   ~WorldImpl() override;
 
   void add_sink(Sink& sink) override { log_.add_sink(sink); }
+  void set_tap(std::function<void(const Record&)> tap) override { log_.set_tap(std::move(tap)); }
   RunEnd run() override;
   void stop() override {
     fabric_.stop();

@@ -1,9 +1,7 @@
 #include "experiment/slurm.h"
 
 #include <algorithm>
-#include <chrono>
 #include <optional>
-#include <thread>
 #include <utility>
 
 #include <fmt/format.h>
@@ -61,33 +59,12 @@ class SlurmLauncher {
     if (const auto queued = queued_jobs(job_name_); !queued.empty()) {
       array_.tell(
           fmt::format("waiting for Slurm job {} of an earlier batch; Ctrl-C cancels it", fmt::join(queued, ", ")));
-      wait_for_queue(std::chrono::hours::max(), true);
-      if (is_interrupted()) cancel(queued);
+      wait_for_queue(job_name_, std::nullopt);
+      if (is_interrupted()) cancel_and_wait(job_name_, queued, array_.tell);
     }
     std::uint64_t taken = 0;
     for (const SlurmJob& job : earlier) taken += merge(job, false);
     if (taken > 0) array_.tell(fmt::format("took {} from an earlier Slurm job", count_text(taken, "run")));
-  }
-
-  // Asks less and less often, to spare the controller.
-  template <class Patience>
-  void wait_for_queue(Patience patience, bool can_be_interrupted) const {
-    constexpr std::chrono::milliseconds kStep(100), kLongestPause(30'000);
-    std::chrono::milliseconds waited(0), next = 5 * kStep;
-    while (std::chrono::duration_cast<Patience>(waited) < patience && !(can_be_interrupted && is_interrupted())) {
-      std::this_thread::sleep_for(kStep);
-      if ((waited += kStep) < next) continue;
-      if (queued_jobs(job_name_).empty()) return;
-      next += std::min(waited / 2, kLongestPause);
-    }
-  }
-
-  void cancel(const std::vector<std::string>& jobs) const {
-    const bool is_cancelled = cancel_jobs(jobs);
-    array_.tell(is_cancelled ? fmt::format("cancelled Slurm job {}", fmt::join(jobs, ", "))
-                             : fmt::format("Slurm job {} may still be running; cancel it with: scancel {}",
-                                           fmt::join(jobs, ", "), fmt::join(jobs, " ")));
-    if (is_cancelled) wait_for_queue(std::chrono::seconds(10), false);
   }
 
   tl::expected<void, std::string> submit(const std::vector<PendingRun>& runs, bool is_repeated) {
@@ -109,8 +86,8 @@ class SlurmLauncher {
       });
       if (!submitted.id.empty()) {
         // sbatch also returns when it loses contact with the controller.
-        if (!is_interrupted() && !queued_jobs(job_name_).empty()) wait_for_queue(std::chrono::hours::max(), true);
-        if (is_interrupted()) cancel({submitted.id});
+        if (!is_interrupted() && !queued_jobs(job_name_).empty()) wait_for_queue(job_name_, std::nullopt);
+        if (is_interrupted()) cancel_and_wait(job_name_, {submitted.id}, array_.tell);
         merge(*job, !is_interrupted());
         latest_ = *job;
         return {};

@@ -15,6 +15,7 @@
 #include <optional>
 #include <set>
 #include <sstream>
+#include <thread>
 
 #include <fmt/format.h>
 #include <boost/algorithm/string/replace.hpp>
@@ -169,6 +170,27 @@ bool cancel_jobs(const std::vector<std::string>& ids) {
   std::vector<std::string> words{"scancel"};
   words.insert(words.end(), ids.begin(), ids.end());
   return run_briefly(words).has_succeeded;
+}
+
+// Asks less and less often, to spare the controller.
+void wait_for_queue(const std::string& name, std::optional<std::chrono::seconds> patience) {
+  constexpr std::chrono::milliseconds kStep(100), kLongestPause(30'000);
+  std::chrono::milliseconds waited(0), next = 5 * kStep;
+  while (patience ? waited < *patience : !is_interrupted()) {
+    std::this_thread::sleep_for(kStep);
+    if ((waited += kStep) < next) continue;
+    if (queued_jobs(name).empty()) return;
+    next += std::min(waited / 2, kLongestPause);
+  }
+}
+
+void cancel_and_wait(const std::string& name, const std::vector<std::string>& ids,
+                     const std::function<void(const std::string&)>& tell) {
+  const bool is_cancelled = cancel_jobs(ids);
+  tell(is_cancelled ? fmt::format("cancelled Slurm job {}", fmt::join(ids, ", "))
+                    : fmt::format("Slurm job {} may still be running; cancel it with: scancel {}", fmt::join(ids, ", "),
+                                  fmt::join(ids, " ")));
+  if (is_cancelled) wait_for_queue(name, std::chrono::seconds(10));
 }
 
 std::size_t max_array_tasks() {

@@ -1,10 +1,12 @@
 // Slurm's command-line tools, and the signals that interrupt waiting for them.
 #pragma once
 
+#include <chrono>
 #include <csignal>
 #include <cstddef>
 #include <filesystem>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -43,6 +45,11 @@ Submitted submit_array(const ArrayRequest& request, const std::function<void(con
 // The ids of the pending and running arrays with this name; none if squeue fails.
 std::vector<std::string> queued_jobs(const std::string& name);
 bool cancel_jobs(const std::vector<std::string>& ids);
+// Until no job has this name, or `patience` is over; without one, until is_interrupted().
+void wait_for_queue(const std::string& name, std::optional<std::chrono::seconds> patience);
+// Says what became of the jobs, and gives their tasks a moment to store their results.
+void cancel_and_wait(const std::string& name, const std::vector<std::string>& ids,
+                     const std::function<void(const std::string&)>& tell);
 // From MaxArraySize and max_array_tasks; Slurm's default if scontrol does not tell.
 std::size_t max_array_tasks();
 

@@ -38,6 +38,13 @@ enum class CommandMembership : std::uint8_t {
   joins,   // it is a member from the command on
 };
 
+// What a command can do to a correct system, which the fuzzer must not report as a failure.
+enum class CommandRisk : std::uint8_t {
+  none,
+  limits_service,  // until another command reverts it; implied by CommandMembership::leaves
+  loses_data,
+};
+
 // What an offer may depend on.
 struct CommandMoment {
   const ParameterValues& values;  // of the receiver's group
@@ -67,6 +74,8 @@ struct CommandOffer {
   std::string_view members_setting = {};
   // Of `joins`: the label of an offer that picks a spare node, and enlarges the group if there is none.
   std::string_view add_label = {};
+
+  CommandRisk risk = CommandRisk::none;
 };
 
 struct CommandOffers {

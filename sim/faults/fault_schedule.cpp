@@ -75,6 +75,14 @@ FaultInjector::FaultInjector(WorldControl& world, std::span<const Fault> faults,
   }
 }
 
+void FaultInjector::add(const Fault& fault) {
+  const Instant begin = Instant::at(fault.schedule.when.begin.offset);
+  const std::size_t position = faults_.size();
+  const std::optional<Instant> end = fault.schedule.lasts ? std::optional(begin + *fault.schedule.lasts) : std::nullopt;
+  faults_.push_back({&fault, end, RandomStream(world_.seed(), fault.id, "target")});
+  at({begin, Phase::strike, position}, [this, position] { strike(position); });
+}
+
 void FaultInjector::at(const Turn& turn, std::function<void()> action) {
   if (std::get<Instant>(turn) > world_.end()) return;
   agenda_.emplace(turn, std::move(action));

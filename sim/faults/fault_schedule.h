@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <map>
 #include <span>
@@ -28,6 +29,10 @@ class FaultInjector {
                 std::function<void()> on_error);
   FaultInjector(const FaultInjector&) = delete;
   FaultInjector& operator=(const FaultInjector&) = delete;
+
+  // Adds a fault with an absolute `at` that is not in the past, as if it were the next of the list. It may be called
+  // during the run. The fault must outlive the injector.
+  void add(const Fault& fault);
 
   // One sentence for each strike that could not be: the fault, the instant, and the selector or the reason.
   const std::vector<std::string>& errors() const { return errors_; }
@@ -77,7 +82,7 @@ class FaultInjector {
   WorldControl& world_;
   FaultEffects effects_;
   std::function<void()> on_error_;
-  std::vector<Watched> faults_;
+  std::deque<Watched> faults_;  // add() may be called while a fault strikes
   std::map<Turn, std::function<void()>> agenda_;
   std::map<StrikeId, Active> active_;
   bool has_heal_ = false;  // otherwise strikes without an end are not kept in `active_`

@@ -270,6 +270,7 @@ tl::expected<RunResult, std::string> run_scenario(const Scenario& scenario, cons
     world.record_fault(RecordKind::fault_began, Name(fault->id), fault->verb->name, {}, std::move(why));
     if (!is_admin_command(*fault->verb)) world.stop();
   });
+  if (request.before_run) request.before_run(world, injector);
   const RunEnd end = world.run();
   if (!end.error.empty()) return tl::unexpected(error_in(scenario, end.error, {}, place_of(scenario, end.node)));
   if (std::string errors = errors_of(injector, scenario); !errors.empty()) return tl::unexpected(std::move(errors));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -15,6 +16,9 @@
 
 namespace orrery {
 
+class FaultInjector;
+class World;
+
 struct RunRequest {
   std::uint64_t seed = 1;
   std::optional<Instant> until;      // ends the run early; later than the scenario's end: no effect
@@ -24,6 +28,8 @@ struct RunRequest {
   bool starts_programs = true;       // false: idle nodes stand in for groups of `kind: program`
   // Programs are checked for nondeterminism and shared state after a run that fails. True: after any run.
   bool replays_programs = false;
+  // Called just before the run starts, by a caller that adds faults while it runs.
+  std::function<void(World&, FaultInjector&)> before_run = {};
 };
 
 // What is wrong with the scenario's platform file as SimGrid sees it, or with the hosts that nodes are to live on, as

@@ -127,7 +127,8 @@ void FaultReader::check_id() {
                          "id: " + unexpected("a name such as leader-dies or rolling-1", *text,
                                              "lower-case letters, digits and hyphens, starting with a letter")
                                       .text);
-  } else if (is_nemesis_id(*text)) {
+  } else if (is_nemesis_id(*text) && references_.faults().contains(std::string(kNemesisId))) {
+    // Without a nemesis the ids are free: a shrunk scenario keeps them, because they name the faults' random streams.
     load_.reporter.error(
         node->place,
         fmt::format("id: '{}' is reserved for faults that the nemesis generates: choose another name", *text));

@@ -30,7 +30,7 @@ extern "C" int LLVMFuzzerInitialize(int* argc, char*** argv) {
     for (const auto& [option, harness] : kHarnesses)
       if (option == argument) selected = harness;
   if (selected == nullptr) {
-    std::fputs("orrery_fuzz: needs --reader=scenario, table, run-file or results\n", stderr);
+    std::fputs("reader_fuzzer: needs --reader=scenario, table, run-file or results\n", stderr);
     std::exit(2);
   }
   // A failed ORRERY_CHECK ends this way. libFuzzer saves the input only after a crash.

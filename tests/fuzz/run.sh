@@ -8,7 +8,7 @@ set -euo pipefail
 root=$(cd "$(dirname "$0")/../.." && pwd)
 build=$(realpath --canonicalize-missing "${ORRERY_FUZZ_BUILD:-$root/build/fuzz}")
 seeds=$root/tests/fuzz/seeds released=$root/tests/compatibility/released
-orrery=$build/sim/cli/orrery fuzzer=$build/tests/fuzz/orrery_fuzz
+orrery=$build/sim/cli/orrery fuzzer=$build/tests/fuzz/reader_fuzzer
 seconds=${1:-600}
 readers=("${@:2}")
 ((${#readers[@]} > 0)) || readers=(scenario table run-file results)
@@ -52,7 +52,7 @@ prepare() {
 }
 
 (cd "$root" && cmake --preset fuzz -B "$build" -DCMAKE_CXX_FLAGS="${CXXFLAGS:--O1}" >/dev/null)
-cmake --build "$build" --target orrery orrery_fuzz --parallel "$(nproc)"
+cmake --build "$build" --target orrery reader_fuzzer --parallel "$(nproc)"
 
 failed=0
 for reader in "${readers[@]}"; do

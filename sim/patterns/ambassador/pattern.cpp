@@ -81,7 +81,11 @@ const std::vector<NodeKind>& kinds() {
 }
 
 constexpr CommandOffers endpoint_offers(std::string_view label) {
-  return {{.label = label, .subject = CommandSubject::other_node, .option = "endpoint", .related = called_groups}};
+  return {{.label = label,
+           .subject = CommandSubject::other_node,
+           .option = "endpoint",
+           .related = called_groups,
+           .risk = CommandRisk::limits_service}};
 }
 constexpr CommandOffers kRemoveEndpointOffers = endpoint_offers("Remove {name} from the endpoints of {receiver}");
 constexpr CommandOffers kAddEndpointOffers = endpoint_offers("Return {name} to the endpoints of {receiver}");

@@ -21,7 +21,8 @@ constexpr CommandOffer breaker_offer(std::string_view label, std::string_view pr
           .subject = CommandSubject::other_group,
           .option = "call",
           .related = groups_behind_breakers,
-          .preset = preset};
+          .preset = preset,
+          .risk = preset == "state: closed" ? CommandRisk::none : CommandRisk::limits_service};
 }
 constexpr CommandOffers kSetBreakerOffers{
     breaker_offer("Force open the breaker from {receiver} to {name}", "state: forced-open"),

@@ -148,12 +148,14 @@ constexpr CommandOffers kTruncateStreamOffers{{.label = "Truncate a stream of {n
                                                .subject = CommandSubject::group,
                                                .row = "stream",
                                                .row_option = "stream",
-                                               .row_label = "Truncate this stream"}};
+                                               .row_label = "Truncate this stream",
+                                               .risk = CommandRisk::loses_data}};
 constexpr CommandOffers kBuryStreamOffers{{.label = "Delete a stream of {name}",
                                            .subject = CommandSubject::group,
                                            .row = "stream",
                                            .row_option = "stream",
-                                           .row_label = "Delete this stream"}};
+                                           .row_label = "Delete this stream",
+                                           .risk = CommandRisk::loses_data}};
 
 constexpr FaultVerb kOrders[] = {
     FaultVerb{

@@ -161,8 +161,10 @@ constexpr CommandOffers kAddShardOffers{{.label = "Add {name} to the cluster",
                                          .add_label = "Add a shard"}};
 constexpr CommandOffers kRemoveShardOffers{
     {.label = "Drain {name}", .membership = CommandMembership::leaves, .members_setting = "members"}};
-constexpr CommandOffers kGiveUpShardOffers{
-    {.label = "Abandon {name} and its data", .membership = CommandMembership::leaves, .members_setting = "members"}};
+constexpr CommandOffers kGiveUpShardOffers{{.label = "Abandon {name} and its data",
+                                            .membership = CommandMembership::leaves,
+                                            .members_setting = "members",
+                                            .risk = CommandRisk::loses_data}};
 constexpr CommandOffers kMoveRangeOffers{{.label = "Move a chunk to {name}",
                                           .row = "chunk",
                                           .row_option = "key",

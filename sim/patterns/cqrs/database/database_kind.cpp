@@ -24,7 +24,7 @@ constexpr FollowedProduct kDatabaseFollows[] = {
 
 constexpr CommandOffers kSwitchoverOffers{
     {.label = "Switch over to {name}", .option = "to", .receiver_role = "primary"}};
-constexpr CommandOffers kPromoteOffers{{.label = "Promote {name} without a vote"}};
+constexpr CommandOffers kPromoteOffers{{.label = "Promote {name} without a vote", .risk = CommandRisk::loses_data}};
 
 std::vector<std::unique_ptr<Checker>> database_checkers(const CheckedGroup& group) {
   std::vector<std::unique_ptr<Checker>> checkers;

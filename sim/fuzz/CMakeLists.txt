@@ -1,0 +1,2 @@
+orrery_library(fuzz
+  LINKS orrery_run orrery_experiment)

@@ -1,0 +1,55 @@
+#include "fuzz/child.h"
+
+#include <fcntl.h>
+#include <sys/mman.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include <csignal>
+#include <new>
+#include <sstream>
+#include <utility>
+
+#include "experiment/trial.h"
+
+namespace orrery::fuzz {
+
+RunBody quietly(RunBody body, const Journal* errors) {
+  return [body = std::move(body), errors] {
+    std::signal(SIGINT, SIG_DFL);
+    std::signal(SIGTERM, SIG_DFL);
+    if (errors != nullptr)
+      errors->capture_errors();
+    else
+      ::dup2(::open("/dev/null", O_WRONLY | O_CLOEXEC), STDERR_FILENO);
+    const auto seconds = static_cast<rlim_t>(experiment::Limits().processor_seconds);
+    const rlimit no_core{0, 0}, processor{seconds, seconds + 1};
+    ::setrlimit(RLIMIT_CORE, &no_core);
+    ::setrlimit(RLIMIT_CPU, &processor);
+    return body();
+  };
+}
+
+Journal::Journal() : descriptor_(::memfd_create("orrery-journal", MFD_CLOEXEC)) {
+  if (descriptor_ < 0) throw std::bad_alloc();
+}
+
+Journal::~Journal() { ::close(descriptor_); }
+
+void Journal::capture_errors() const { ::dup2(descriptor_, STDERR_FILENO); }
+
+void Journal::write(std::string_view line) const {
+  const std::string text = std::string(line) + "\n";
+  if (::write(descriptor_, text.data(), text.size()) != std::ssize(text)) throw std::bad_alloc();
+}
+
+std::vector<std::string> Journal::lines() const {
+  std::string text(static_cast<std::size_t>(::lseek(descriptor_, 0, SEEK_END)), '\0');
+  if (::pread(descriptor_, text.data(), text.size(), 0) != std::ssize(text)) throw std::bad_alloc();
+  std::vector<std::string> all;
+  std::istringstream stream(text);
+  for (std::string line; std::getline(stream, line);) all.push_back(line);
+  return all;
+}
+
+}  // namespace orrery::fuzz

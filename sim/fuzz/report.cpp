@@ -1,0 +1,211 @@
+#include "fuzz/report.h"
+
+#include <algorithm>
+#include <map>
+#include <vector>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "core/value_text.h"
+#include "fuzz/draft.h"
+
+namespace orrery::fuzz {
+
+namespace {
+
+std::string counted(std::uint64_t count, std::string_view noun) {
+  return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
+}
+
+std::string size_text(const CaseSize& size) {
+  return fmt::format("{}, {}, {}", counted(size.faults, "fault"), counted(size.nodes, "node"),
+                     in_prose(time_text(size.run_for)));
+}
+
+// As the example has it, since that is what the user can run.
+const Failure& shown_failure(const FailureGroup& group) {
+  return group.example ? group.example->failure : group.failure;
+}
+
+std::string detail_text(const Failure& failure) {
+  if (failure.kind == Failure::Kind::crash) return failure.text + "; this is a bug in Orrery";
+  if (!is_dated(failure)) return failure.text;
+  return fmt::format("at {}{}{}: {}", exact_text(failure.time.since_start()), failure.node.empty() ? "" : ", ",
+                     failure.node, failure.text);
+}
+
+std::string group_text(const VariantReport& variant, const FailureGroup& group, const ReportContext& context,
+                       const Page& page, const Paint& paint) {
+  std::string text = fmt::format("  {}", paint.verdict(Verdict::failed, headline(group.failure)));
+  if (context.is_search) text += fmt::format(" in {} of {}", group.runs, counted(variant.runs, "run"));
+  text += group.failure.is_expected ? " (the scenario expects this violation)\n" : "\n";
+  text += wrapped(detail_text(shown_failure(group)), page.width, "    ");
+  if (!group.example)
+    return text + fmt::format("    the run with seed {} did not fail again as a scenario file\n", group.first_seed);
+  const Shrunk& example = *group.example;
+  text += fmt::format("    shrunk to {} (from {})\n", size_text(example.after), size_text(example.before));
+  if (const ExampleFile file = context.file_of(variant, group); !file.command.empty())
+    text += fmt::format("    reproduce: {}\n", file.command);
+  return text;
+}
+
+std::string coverage_text(const VariantReport& variant, const Page& page) {
+  std::vector<std::string> held, undecided, unpromised, kinds;
+  for (const auto& [name, count] : variant.invariants) {
+    const auto is_violated = [&, &wanted = name](const FailureGroup& group) { return group.failure.name == wanted; };
+    if (std::ranges::any_of(variant.failures, is_violated)) continue;
+    if (count.undecided > 0) undecided.push_back(fmt::format("{} in {}", name, counted(count.undecided, "run")));
+    if (!count.unpromised.empty())
+      unpromised.push_back(name);
+    else if (count.exercised > 0 && count.undecided < variant.runs)
+      held.push_back(name);
+  }
+  kinds.reserve(variant.faults.size());
+  for (const auto& [kind, count] : variant.faults) kinds.push_back(fmt::format("{} {}", kind, count));
+  std::string text;
+  const auto row = [&](std::string_view label, const std::vector<std::string>& items) {
+    if (!items.empty())
+      text += fmt::format("  {}{}\n", padded(label, 17),
+                          hanging(fmt::format("{}", fmt::join(items, ", ")), 19, {page.width, true}));
+  };
+  row("Held", held);
+  row("Never exercised", variant.never_exercised());
+  row("Undecided", undecided);
+  row("Not promised", unpromised);
+  row("Recovery", {variant.why_no_recovery.empty() ? fmt::format("checked in {}", counted(variant.recovery_runs, "run"))
+                                                   : "not checked: " + variant.why_no_recovery});
+  row("Faults drawn", kinds);
+  if (variant.aborted > 0)
+    row("Aborted", {fmt::format("{}, first at seed {}: {}", counted(variant.aborted, "run"), variant.aborted_seed,
+                                variant.why_aborted)});
+  return text;
+}
+
+nlohmann::ordered_json size_json(const CaseSize& size) {
+  return {{"faults", size.faults}, {"nodes", size.nodes}, {"run_for_ns", size.run_for.nanoseconds()}};
+}
+
+nlohmann::ordered_json group_json(const VariantReport& variant, const FailureGroup& group,
+                                  const ReportContext& context) {
+  const Failure& failure = shown_failure(group);
+  nlohmann::ordered_json json{{"variant", variant.variant}, {"kind", kind_text(group.failure.kind)},
+                              {"name", group.failure.name}, {"expected", group.failure.is_expected},
+                              {"runs", group.runs},         {"first_seed", group.first_seed},
+                              {"text", failure.text},       {"time_ns", failure.time.nanoseconds()},
+                              {"node", failure.node},       {"record", failure.record},
+                              {"example", nullptr}};
+  if (!group.example) return json;
+  const ExampleFile file = context.file_of(variant, group);
+  json["example"] = {{"file", file.path},
+                     {"seed", group.example->seed},
+                     {"command", file.command},
+                     {"before", size_json(group.example->before)},
+                     {"after", size_json(group.example->after)},
+                     {"scenario_text", group.example->scenario.text}};
+  return json;
+}
+
+// Valid in XML text and attributes.
+std::string xml_text(std::string_view text) {
+  // JSON's writer replaces invalid UTF-8.
+  const std::string valid =
+      nlohmann::json::parse(nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+  std::string out;
+  for (const char c : valid) {
+    if (c == '&' || c == '<' || c == '>' || c == '"' || c == '\n')
+      out += fmt::format("&#{};", static_cast<int>(c));
+    else
+      out += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
+  }
+  return out;
+}
+
+std::string suite_xml(const VariantReport& variant, const ReportContext& context) {
+  const std::string suite =
+      xml_text(variant.variant.empty() ? context.scenario : context.scenario + " " + variant.variant);
+  std::map<std::string, std::string> cases;  // by name: the element inside
+  const auto skipped = [](std::string_view why) { return fmt::format("<skipped message=\"{}\"/>", xml_text(why)); };
+  for (const auto& [name, count] : variant.invariants)
+    cases[name] = !count.unpromised.empty()         ? skipped("not promised: " + count.unpromised)
+                  : count.exercised == 0            ? skipped("never exercised")
+                  : count.undecided == variant.runs ? skipped("undecided in every run")
+                                                    : "";
+  if (context.is_search)
+    cases[std::string(kind_text(Failure::Kind::recovery))] =
+        variant.recovery_runs > 0
+            ? ""
+            : skipped(variant.why_no_recovery.empty() ? "checked in no run" : variant.why_no_recovery);
+  for (const FailureGroup& group : variant.failures)
+    cases[group.failure.name] = fmt::format("<{0} type=\"{1}\" message=\"{2}\">{3}</{0}>",
+                                            group.failure.kind == Failure::Kind::crash ? "error" : "failure",
+                                            kind_text(group.failure.kind), xml_text(detail_text(shown_failure(group))),
+                                            xml_text(group_text(variant, group, context, {}, Paint())));
+  const auto count_of = [&](std::string_view element) {
+    return std::ranges::count_if(cases, [&](const auto& one) { return one.second.starts_with(element); });
+  };
+  std::string xml = fmt::format("  <testsuite name=\"{}\" tests=\"{}\" failures=\"{}\" errors=\"{}\" skipped=\"{}\">\n",
+                                suite, cases.size(), count_of("<failure"), count_of("<error"), count_of("<skipped"));
+  for (const auto& [name, inside] : cases)
+    xml += fmt::format("    <testcase classname=\"{}\" name=\"{}\">{}</testcase>\n", suite, xml_text(name), inside);
+  return xml + "  </testsuite>\n";
+}
+
+}  // namespace
+
+std::string report_text(const Report& report, const ReportContext& context, bool is_quiet, const Page& page,
+                        const Paint& paint) {
+  std::string text;
+  for (const VariantReport& variant : report.variants) {
+    const bool tells_coverage = context.is_search && !is_quiet;
+    if (variant.failures.empty() && !tells_coverage) continue;
+    if (!variant.variant.empty()) text += paint.bold("Variant " + variant.variant) + "\n";
+    for (const FailureGroup& group : variant.failures) text += group_text(variant, group, context, page, paint) + "\n";
+    if (tells_coverage) text += coverage_text(variant, page) + "\n";
+  }
+  const std::size_t failures = report.failures();
+  std::string verdict = failures == 0 ? "no failure" : counted(failures, "failure");
+  verdict += context.is_search ? fmt::format(" in {}", counted(report.runs(), "run"))
+                               : fmt::format(" at seed {}", context.first_seed);
+  text += fmt::format("Verdict  {}\n", paint.verdict(failures == 0 ? Verdict::held : Verdict::failed, verdict));
+  if (context.is_interrupted)
+    text += failures == 0 ? "Interrupted\n" : "Interrupted; `orrery shrink FILE --seed N` reduces an example further\n";
+  return text;
+}
+
+nlohmann::ordered_json report_json(const Report& report, const ReportContext& context) {
+  using Json = nlohmann::ordered_json;
+  Json json{{"scenario", context.scenario},          {"verdict", report.failures() == 0 ? "held" : "failed"},
+            {"first_seed", context.first_seed},      {"runs", report.runs()},
+            {"interrupted", context.is_interrupted}, {"findings", Json::array()}};
+  for (const VariantReport& variant : report.variants)
+    for (const FailureGroup& group : variant.failures) json["findings"].push_back(group_json(variant, group, context));
+  if (!context.is_search) return json;
+  for (const VariantReport& variant : report.variants) {
+    Json invariants = Json::array();
+    for (const auto& [name, count] : variant.invariants)
+      invariants.push_back({{"name", name},
+                            {"exercised_runs", count.exercised},
+                            {"undecided_runs", count.undecided},
+                            {"not_promised_because", count.unpromised}});
+    json["variants"].push_back({{"variant", variant.variant},
+                                {"runs", variant.runs},
+                                {"records", variant.records},
+                                {"invariants", invariants},
+                                {"never_exercised", variant.never_exercised()},
+                                {"faults", variant.faults},
+                                {"recovery_runs", variant.recovery_runs},
+                                {"recovery_not_checked_because", variant.why_no_recovery},
+                                {"aborted_runs", variant.aborted},
+                                {"aborted_because", variant.why_aborted}});
+  }
+  return json;
+}
+
+std::string report_junit(const Report& report, const ReportContext& context) {
+  std::string xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"orrery fuzz\">\n";
+  for (const VariantReport& variant : report.variants) xml += suite_xml(variant, context);
+  return xml + "</testsuites>\n";
+}
+
+}  // namespace orrery::fuzz

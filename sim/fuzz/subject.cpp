@@ -1,0 +1,295 @@
+#include "fuzz/subject.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "engine/world.h"
+#include "faults/fault_times.h"
+#include "fuzz/yaml_writer.h"
+#include "run/invariants.h"
+#include "run/run.h"
+#include "scenario/fault_plan.h"
+
+namespace orrery::fuzz {
+
+namespace {
+
+using namespace literals;
+
+// A run reports to its parent in members of RunResult that it has no other use for: `topics` has the kind and time of
+// each drawn fault, and `expectations` has the recovery check of each pulse. A shortfall has the group and the
+// expectation in `claim`.
+constexpr char kClaimSeparator = '\n';
+
+// Runs with the checkers alone.
+tl::expected<RunResult, std::string> run_checked(const Scenario& scenario, std::uint64_t seed,
+                                                 std::function<void(World&, FaultInjector&)> before_run) {
+  Invariants invariants(scenario);
+  RunRequest request;
+  request.seed = seed;
+  request.measures = false;
+  request.sinks = {&invariants};
+  request.before_run = std::move(before_run);
+  auto result = run_scenario(scenario, request);
+  // A program's error is there already.
+  if (result) std::ranges::copy(invariants.findings(), std::back_inserter(result->invariants));
+  return result;
+}
+
+Scenario lengthened(Scenario scenario, Duration length) {
+  scenario.run_for = length;
+  return scenario;
+}
+
+// Two significant digits.
+Duration round_length(Duration length) {
+  Duration step = 1_ns;
+  while (length / step >= 100) step = step * 10;
+  return rounded_up(length, step);
+}
+
+void drop_faults(Draft& draft, const Scenario& scenario) {
+  pin_times(draft, scenario, 1);
+  std::erase_if(draft.faults, [](const YamlNode& fault) { return !is_operation(*verb_of(fault)); });
+}
+
+}  // namespace
+
+tl::expected<std::shared_ptr<Subject>, std::string> Subject::open(const ScenarioText& text, const LoadOptions& load,
+                                                                  const SearchOptions& options) {
+  auto subject = std::make_shared<Subject>();
+  subject->variant_ = load.variant;
+  subject->destructive_ = options.destructive;
+  Draft& draft = subject->draft_ = draft_of(text, load);
+  std::erase_if(draft.expectations,
+                [](const YamlNode& item) { return item.find("invariants") == nullptr || item.find("is") == nullptr; });
+  // A drawn fault can take away the target of a scripted one.
+  for (YamlNode& fault : draft.faults) put(fault, "optional", text_node("true"));
+  auto scenario = draft.load(options.prepare);
+  if (scenario && options.drops_faults) {
+    drop_faults(draft, *scenario);
+    scenario = draft.load(options.prepare);
+  }
+  if (!scenario) return tl::unexpected(scenario.error());
+  subject->scenario_ = *std::move(scenario);
+  subject->kinds_ = fault_kinds_of(draft, subject->scenario_, options.destructive);
+  std::erase_if(subject->kinds_, [&](const FaultKind& kind) {
+    return !options.kinds.empty() && std::ranges::count(options.kinds, kind.verb->name.text()) == 0;
+  });
+  if (auto measured = subject->measure(); !measured) return tl::unexpected(measured.error());
+  return subject;
+}
+
+Duration Subject::tail_after(Duration window) const {
+  return round_length(std::max(window / 4, std::min(longest_window_, 5_s)));
+}
+
+// The journal gets the event counts and the pulses.
+Outcome Subject::run_baseline(Duration length, const Journal& journal) const {
+  return launch(quietly([&] {
+    const EventKinds kinds(scenario_);
+    EventCounts counts;
+    Activity activity(scenario_);
+    activity.begin(Instant::at(std::min(longest_window_, length)));
+    auto result = run_checked(lengthened(scenario_, length), 1, [&](World& world, FaultInjector&) {
+      world.set_tap([&](const Record& record) {
+        if (const std::uint64_t kind = kinds.of(record); kind != 0) ++counts[kind];
+        activity.on_record(record);
+      });
+    });
+    journal.write(nlohmann::json(counts).dump());
+    if (length > longest_window_)
+      for (const Pulse& pulse : activity.pulses(Instant::at(length)))
+        journal.write(nlohmann::json{pulse.group, pulse.event, pulse.rate, pulse.is_reliable}.dump());
+    return result;
+  }));
+}
+
+tl::expected<void, std::string> Subject::measure() {
+  // A short scenario that is cheap to run gets more time for faults.
+  constexpr Duration kAmpleWindow = 10_s;
+  constexpr std::int64_t kCheapRecords = 300'000;
+  constexpr std::int64_t kLongestExtension = 200;  // times the window
+  longest_window_ = scenario_.run_for;
+  if (longest_window_ < kAmpleWindow)
+    if (const Outcome probe = run_baseline(longest_window_, Journal())) {
+      const std::int64_t factor = kCheapRecords / static_cast<std::int64_t>(probe->records + 1);
+      longest_window_ = std::clamp(longest_window_ * factor, longest_window_, kAmpleWindow);
+    }
+  const Journal journal;
+  const Outcome baseline = run_baseline(longest_window_ + tail_after(longest_window_), journal);
+  if (!baseline && failures_of(baseline).empty()) {
+    const std::string& error = baseline.error().text;
+    return tl::unexpected(error.ends_with('\n') ? error : fmt::format("orrery: {}\n", error));
+  }
+  const std::vector<std::string> lines = baseline ? journal.lines() : std::vector<std::string>();
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    const nlohmann::json line = nlohmann::json::parse(lines[i]);
+    if (i == 0)
+      usual_ = line.get<EventCounts>();
+    else
+      pulses_.push_back(
+          {line[0].get<std::size_t>(), line[1].get<NameId>(), line[2].get<double>(), line[3].get<bool>()});
+  }
+  limit_ = std::max(recovery_limit(scenario_), round_length(longest_window_));
+  if (baseline && baseline->program_failure) pulses_.clear();
+  if (pulses_.empty()) why_no_recovery_ = "no client or consumer works steadily at the end of the scenario";
+  if (limit_ / longest_window_ > kLongestExtension) why_no_recovery_ = "the scenario is too short and too busy";
+  check_scripted_faults();
+  quiet_from_ = round_length(std::max(longest_window_, scripted_end_));
+  return {};
+}
+
+void Subject::check_scripted_faults() {
+  const std::vector<Fault> faults = named_faults(scenario_.faults, scenario_.nemesis);
+  const std::vector<std::optional<FaultTimeRange>> ranges = time_ranges(faults);
+  for (std::size_t i = 0; i < faults.size(); ++i) {
+    const Fault& fault = faults[i];
+    const FaultTimeRange range = ranges[i].value_or(FaultTimeRange());
+    const Duration last = range.end.value_or(range.latest).since_start();
+    scripted_end_ = std::max(scripted_end_, std::min(last, scenario_.run_for));
+    const bool lasts = fault.verb != nullptr && fault.verb->lasting && fault.verb->takes == nullptr && !range.end;
+    if (lasts || fault.schedule.kind == FaultSchedule::Kind::every || last > scenario_.run_for)
+      why_no_recovery_ = fmt::format("the scenario's fault '{}' does not end", fault.id);
+    else if (fault.verb != nullptr && fault.options.has("disk") && fault.options.word("disk") == "lose")
+      why_no_recovery_ = fmt::format("the scenario's fault '{}' loses a disk", fault.id);
+  }
+}
+
+VariantReport Subject::empty_report() const { return {.variant = variant_, .why_no_recovery = why_no_recovery_}; }
+
+RunBody Subject::body(std::uint64_t seed, const Journal* journal) const {
+  return quietly([this, seed, journal] { return run(seed, journal); });
+}
+
+tl::expected<RunResult, std::string> Subject::run(std::uint64_t seed, const Journal* journal) const {
+  // Short windows give more runs; long ones reach the late phases of a scenario.
+  const std::int64_t divisor = std::int64_t{1} << RandomStream(seed, "fuzz", "window").below(3);
+  const Duration window = std::min(round_length(longest_window_ / divisor), longest_window_);
+  const Duration quiet = std::max(window, round_length(scripted_end_));
+  const Swarm swarm(scenario_, kinds_, destructive_, window, seed);
+  LiveNemesis nemesis(scenario_, swarm, usual_, window, seed, [journal](const Fault& fault) {
+    if (journal != nullptr) journal->write(flow_yaml(fault_node(fault)));
+  });
+
+  Activity activity(scenario_);
+  const auto checks_recovery = [&] { return why_no_recovery_.empty() && nemesis.risk() == CommandRisk::none; };
+  Duration end = quiet + tail_after(window);
+  activity.begin(Instant::at(quiet + (end - quiet) / 2));
+  std::function<void(World&)> await_checkpoint = [&](World& world) {
+    // Events at the end of a run still happen.
+    world.schedule(Instant::at(end + 1_ns), [&] {
+      const auto falls_short = [&](const Pulse& pulse) {
+        return activity.shortfall(pulse, Instant::at(end)).has_value();
+      };
+      if (!checks_recovery() || std::ranges::none_of(pulses_, falls_short)) return world.stop();
+      const Duration next = quiet + (end - quiet) * 2;
+      const bool is_last = Instant::at(next) >= last_period();
+      activity.begin(is_last ? last_period() : Instant::at(end));
+      end = is_last ? horizon() : next;
+      if (!is_last) await_checkpoint(world);
+    });
+  };
+  const Scenario scenario = lengthened(scenario_, why_no_recovery_.empty() ? horizon() : end);
+  auto result = run_checked(scenario, seed, [&](World& world, FaultInjector& injector) {
+    nemesis.start(injector);
+    world.set_tap([&](const Record& record) {
+      if (record.time.since_start() < window)
+        nemesis.on_record(record);
+      else
+        activity.on_record(record);
+    });
+    if (end < scenario.run_for) await_checkpoint(world);
+  });
+  if (!result) return result;
+
+  result->end = Instant::at(end);
+  for (const Fault& fault : nemesis.faults())
+    result->topics.push_back(
+        {std::string(fault.verb->name.text()), Instant::at(fault.schedule.when.begin.offset), {}, {}});
+  if (!checks_recovery() || result->program_failure) return result;
+  for (const Pulse& pulse : pulses_) {
+    const auto found = end == horizon() ? activity.shortfall(pulse, result->end) : std::nullopt;
+    ExpectationFinding& check = result->expectations.emplace_back();
+    if (found) check = {found->group + kClaimSeparator + found->expectation, 0, {Verdict::undecided, found->text}};
+  }
+  return result;
+}
+
+std::optional<Shortfall> Subject::shortfall_of(const RunResult& result) {
+  for (const ExpectationFinding& check : result.expectations) {
+    if (check.claim.empty()) continue;
+    if (!steady_) {
+      const Journal journal;
+      launch(quietly([&] {
+        Activity activity(scenario_);
+        activity.begin(last_period());
+        auto control = run_checked(lengthened(scenario_, horizon()), 1, [&](World& world, FaultInjector&) {
+          world.set_tap([&](const Record& record) { activity.on_record(record); });
+        });
+        for (const Pulse& pulse : pulses_)
+          if (!activity.shortfall(pulse, Instant::at(horizon()), true))
+            journal.write(scenario_.groups[pulse.group].name);
+        return control;
+      }));
+      const std::vector<std::string> groups = journal.lines();
+      steady_.emplace(groups.begin(), groups.end());
+    }
+    const std::size_t separator = check.claim.find(kClaimSeparator);
+    Shortfall found{check.claim.substr(0, separator), check.finding.figure, check.claim.substr(separator + 1)};
+    if (steady_->contains(found.group)) return found;
+  }
+  return std::nullopt;
+}
+
+VariantReport Subject::report_of(std::uint64_t seed, const Outcome& outcome) {
+  VariantReport report = empty_report();
+  report.runs = 1;
+  std::vector<Failure> failures = failures_of(outcome);
+  if (outcome) {
+    report.records = outcome->records;
+    report.recovery_runs = outcome->expectations.empty() ? 0 : 1;
+    for (const PhaseFinding& fault : outcome->topics) ++report.faults[fault.name];
+    for (const InvariantFinding& found : outcome->invariants)
+      if (found.name != kProgramInvariant)
+        report.invariants[found.name] = {found.exercised + found.breach_count > 0 ? 1u : 0u,
+                                         found.doubt_count > 0 ? 1u : 0u, found.unpromised};
+    if (const auto found = shortfall_of(*outcome)) {
+      const Failure::Kind kind = Failure::Kind::recovery;
+      failures.push_back({kind, std::string(kind_text(kind)), found->text, outcome->end, found->group});
+    }
+  } else if (failures.empty()) {
+    report.aborted = 1;
+    report.aborted_seed = seed;
+    report.why_aborted = outcome.error().text.substr(0, outcome.error().text.find('\n'));
+  }
+  for (Failure& failure : failures) {
+    const auto precedes = [&](const PhaseFinding& fault) { return fault.begin <= failure.time; };
+    const auto faults = static_cast<std::uint64_t>(outcome ? std::ranges::count_if(outcome->topics, precedes) : 0);
+    report.failures.push_back({std::move(failure), 1, seed, {{faults, seed}}});
+  }
+  return report;
+}
+
+ScenarioText Subject::script_of(std::uint64_t seed, const Failure& failure) {
+  const Journal journal;
+  const Outcome outcome = launch(body(seed, &journal));
+  Draft draft = draft_;
+  draft.expectations.clear();
+  // The drawn faults come after those of the nemesis, as they did in the run.
+  const Duration length = outcome                    ? outcome->end.since_start()
+                          : why_no_recovery_.empty() ? horizon()
+                                                     : quiet_from_ + tail_after(quiet_from_);
+  pin_times(draft, lengthened(scenario_, length), seed);
+  put_duration(draft.root, "run_for", length);
+  for (const std::string& line : journal.lines()) draft.faults.push_back(value_node(line));
+  if (outcome && failure.kind == Failure::Kind::recovery)
+    if (const auto found = shortfall_of(*outcome)) draft.expectations = {value_node(found->expectation)};
+  return draft.text();
+}
+
+}  // namespace orrery::fuzz

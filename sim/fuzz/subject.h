@@ -1,0 +1,63 @@
+// One variant of a scenario, prepared for fuzzing.
+//
+// A run has a window with faults and a quiet tail. It ends at the first checkpoint of the tail at which the system has
+// recovered; a system that has not recovered by the limit fails.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include <tl/expected.hpp>
+
+#include "fuzz/child.h"
+#include "fuzz/recovery.h"
+#include "fuzz/search.h"
+
+namespace orrery::fuzz {
+
+class Subject {
+ public:
+  // The scenario must be valid. The error is the text to show.
+  static tl::expected<std::shared_ptr<Subject>, std::string> open(const ScenarioText& text, const LoadOptions& load,
+                                                                  const SearchOptions& options);
+
+  const std::vector<FaultKind>& kinds() const { return kinds_; }
+  VariantReport empty_report() const;
+  // For launch(). The journal gets each drawn fault.
+  RunBody body(std::uint64_t seed, const Journal* journal = nullptr) const;
+  // The report of this run alone.
+  VariantReport report_of(std::uint64_t seed, const Outcome& outcome);
+  // The run as a scenario with scripted faults. It has an expectation only if the failure is one of recovery.
+  ScenarioText script_of(std::uint64_t seed, const Failure& failure);
+
+ private:
+  // The error is that of a scenario that cannot run.
+  tl::expected<void, std::string> measure();
+  Outcome run_baseline(Duration length, const Journal& journal) const;
+  void check_scripted_faults();
+  Duration tail_after(Duration window) const;
+  Duration horizon() const { return quiet_from_ + limit_; }
+  Instant last_period() const { return Instant::at(horizon() - limit_ / 4); }
+  tl::expected<RunResult, std::string> run(std::uint64_t seed, const Journal* journal) const;
+  // The run's first shortfall that a run without drawn faults does not have.
+  std::optional<Shortfall> shortfall_of(const RunResult& result);
+
+  std::string variant_;
+  bool destructive_ = false;
+  Draft draft_;
+  Scenario scenario_;
+  std::vector<FaultKind> kinds_;
+  EventCounts usual_;
+  std::vector<Pulse> pulses_;
+  std::string why_no_recovery_;
+  Duration longest_window_, scripted_end_;
+  Duration quiet_from_, limit_;                  // all faults are over by the first; recovery may take the second
+  std::optional<std::set<std::string>> steady_;  // the groups that work until the horizon without drawn faults
+};
+
+}  // namespace orrery::fuzz
