@@ -10,6 +10,10 @@ foreach(file ${exercises})
   set_tests_properties("exercises: ${pattern}" PROPERTIES ENVIRONMENT "${program}")
 endforeach()
 
+add_test(NAME "exercises: checks" COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/checks_test.py)
+set_tests_properties("exercises: checks" PROPERTIES
+  ENVIRONMENT "${program};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/compatibility")
+
 # Too long for the other tests.
 add_custom_target(exercise_seeds
   COMMAND ${CMAKE_COMMAND} -E env ${program} ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/seeds.py 200

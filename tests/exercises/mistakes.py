@@ -17,7 +17,8 @@ MISTAKES = {
     "ambassador": [
         Mistake("no retry", "retry", 1, "success_rate", {"ATTEMPTS = 4": "ATTEMPTS = 1"}),
         Mistake("endless retries", "limits", 1, "requests of backend from outage", {"ATTEMPTS = 4": "ATTEMPTS = 9999"}),
-        Mistake("ignores the deadline", "limits", 1, "requests of backend from hang", {"self.now >= deadline": "False"}),
+        Mistake("ignores the deadline", "limits", 1, "requests of backend from hang",
+                {"self.now >= deadline": "False"}),
         Mistake("always the slow replica", "slow-replica", 1, "success_rate", {"position % len(replicas)": "0"}),
         Mistake("new key at each retry", "charge-once", 1, "double_effects",
                 {"request, TIMEOUT)": "request, TIMEOUT, part=attempt)"}),
@@ -44,6 +45,7 @@ MISTAKES = {
                 {"answer = await self.call(view, request, VIEW_TIMEOUT)":
                  "await self.sleep(0.2); answer = await self.call(view, request, VIEW_TIMEOUT, expected=None)"}),
         Mistake("waits for a crashed view", "view-outage", 1, "success_rate", {"= 0.05": "= 1"}),
+        Mistake("never asks the other view", "view-outage", 1, "requests of store", {'["view"], 2)': '["view"], 1)'}),
     ],
     "event-sourcing": [
         Mistake("reply before sync", "crashes", 1, LINEARIZABILITY, {"await self.sync()": "self.sync()"}),
@@ -58,7 +60,7 @@ MISTAKES = {
         Mistake("no disk", "crashes", 1, LINEARIZABILITY,
                 {"def on_start(self):": "def on_start(self):\n        self.truncate(0); self.persist(0, None)"}),
         Mistake("retry applied twice", "crashes", 1, LINEARIZABILITY, {"id not in self.results": "True"}),
-        Mistake("vote without log check", "crashes", 1, LINEARIZABILITY, {" and log_end >= self.log_end()": ""}),
+        Mistake("vote without log check", "partitions", 1, LINEARIZABILITY, {" and log_end >= self.log_end()": ""}),
         Mistake("acknowledges before sync", "crashes", 1, LINEARIZABILITY,
                 {"length))\n        await self.sync()": "length))\n        self.sync()"}),
         Mistake("local reads", "partitions", 1, LINEARIZABILITY,
@@ -76,7 +78,7 @@ MISTAKES = {
                  "self.spawn(self.deliver(subscriber, *self.log[position]))"}),
         Mistake("one position for both", "subscriber-down", 1, DELIVERY,
                 {"self.saved.get(subscriber, 0)": 'self.saved.get("position", 0)',
-                 "**{subscriber: position + 1}": "position=position + 1"}),
+                 "**{subscriber: position + 1}": 'position=max(position + 1, self.saved.get("position", 0))'}),
         Mistake("dead subscriber blocks the other", "subscriber-down", 1, "value_stored",
                 {"in SUBSCRIBERS:": "in SUBSCRIBERS[:1]:",
                  "await self.deliver(subscriber, ": "for each in SUBSCRIBERS: await self.deliver(each, "}),
@@ -89,7 +91,8 @@ MISTAKES = {
                 {"    return max(": "    return stores[key % len(stores)] or max("}),
         Mistake("switch before copy", "live-move", 1, LINEARIZABILITY, {"await self.copy(request.key)": "pass"}),
         Mistake("write lost during the copy", "live-move", 1, LINEARIZABILITY,
-                {"await self.copy(request.key)": "stores = self.previous if request.key in self.pending else self.stores",
+                {"await self.copy(request.key)":
+                 "stores = self.previous if request.key in self.pending else self.stores",
                  "owner(request.key, self.stores)": "owner(request.key, stores)",
                  "async with self.locks[key]:": "if True:"}),
         Mistake("repeated copy overwrites", "router-crash", 1, LINEARIZABILITY, {", expected=0": ""}),

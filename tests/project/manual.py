@@ -44,14 +44,14 @@ class Manual(unittest.TestCase):
                 self.assertFalse(set(folder.glob("*.yaml")) - linked)
 
     def follow(self, page):
-        """A block `yaml FILE` is appended to FILE. In a `console` block, each command must print the lines below it,
-        and exit with 0 unless a comment `# exits N` says otherwise."""
+        """A block `yaml FILE` is appended to FILE, and a block `python FILE` replaces FILE. In a `console` block, each
+        command must print the lines below it, and exit with 0 unless a comment `# exits N` says otherwise."""
         environment = os.environ | {"PATH": f"{os.environ['ORRERY_BUILD']}/sim/cli:{os.environ['PATH']}"}
         commands = 0
         with tempfile.TemporaryDirectory() as folder:
             for language, name, text in BLOCK.findall((ROOT / page).read_text()):
-                if language == "yaml":
-                    with open(Path(folder) / name, "a") as file:
+                if language in ("yaml", "python"):
+                    with open(Path(folder) / name, "a" if language == "yaml" else "w") as file:
                         file.write(text)
                 for step in re.split(r"^\$ ", text, flags=re.M)[1:]:
                     command, *lines = step.splitlines()
@@ -69,6 +69,9 @@ class Manual(unittest.TestCase):
 
     def test_tutorial(self):
         self.follow("docs/tutorial.md")
+
+    def test_exercise_tutorial(self):
+        self.follow("docs/exercise-tutorial.md")
 
 
 if __name__ == "__main__":

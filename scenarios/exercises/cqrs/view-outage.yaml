@@ -1,0 +1,53 @@
+orrery: 1
+title: "CQRS exercise: survive the loss of views"
+patterns: [cqrs]
+story: >
+  Each view crashes in turn, and then both are down. Your router must keep answering, and use the store for gets only
+  if it has to.
+run_for: 12s
+network: { preset: lan, latency: 500us }
+
+system:
+  client:
+    kind: client
+    count: 4
+    session: true
+    arrivals: constant rate=12/s
+    keys: uniform items=4
+    mix: { get: 85%, put: 15% }
+    calls: { router: { timeout: 1s } }
+  router: { kind: program, checks: [stored-values], calls: { store: { timeout: 1s }, view: { timeout: 1s } } }
+  store: { kind: service, data: key-value, data_audit: true, workers: 8, service_time: 5ms, feed: { delay: 100ms } }
+  view: { kind: read-model, count: 2, follows: store, workers: 8, service_time: 1ms }
+
+faults:
+  - { id: first-down, during: 1s..3s, crash: view-1 }
+  - { id: second-down, during: 4s..7s, crash: view-2 }
+  - { id: both-down, during: 6s..7s, crash: view-1 }
+
+expect:
+  - invariants: stored-values
+    hint: Reply with the value and the version of the answer that you received, both unchanged.
+  - invariants: read-your-writes
+    hint: A get must return at least the version `request.expected`. If the view is behind, ask the store.
+  - invariants: monotonic-reads
+    hint: A get must return at least the version `request.expected`, whichever view you ask.
+  - metric: success_rate
+    of: client
+    at_least: 99%
+    hint: A crashed view does not answer. Use a short timeout, then ask the other view or the store.
+  - metric: requests
+    of: store
+    during: first-down..first-down.end
+    at_most: 45
+    hint: One view is still healthy. Try it before you ask the store.
+  - metric: requests
+    of: store
+    during: second-down..both-down
+    at_most: 45
+    hint: One view is still healthy. Try it before you ask the store.
+  - metric: requests
+    of: store
+    during: both-down.end + 2s..12s
+    at_most: 75
+    hint: Both views are back. Send the gets to them again.

@@ -1,0 +1,43 @@
+orrery: 1
+title: "Event sourcing exercise: recover from crashes"
+patterns: [event-sourcing]
+story: >
+  The machine of your ledger loses power six times. Each time it must rebuild the balances from its log, and nothing
+  that a client has seen may be lost.
+run_for: 5s
+network: { preset: lan, latency: 500us }
+
+system:
+  client:
+    kind: kv-client
+    count: 3
+    arrivals: poisson rate=15/s
+    keys: uniform items=3
+    mix: { get: 40%, add: 45%, put: 15% }
+    calls: { ledger: { timeout: 400ms } }
+  ledger:
+    kind: program
+    checks: [linearizability, past-versions]
+    storage: log
+    disk: { sync: uniform 10ms..30ms }
+
+faults:
+  - { at: 500ms, crash: ledger, for: 30ms }
+  - { at: 1s, crash: ledger, for: 30ms }
+  - { at: 1500ms, crash: ledger, for: 30ms }
+  - { at: 2s, crash: ledger, for: 30ms }
+  - { at: 2500ms, crash: ledger, for: 30ms }
+  - { id: last, at: 3s, crash: ledger, for: 30ms }
+
+expect:
+  - invariants: linearizability
+    hint: A crash loses unsynced events. Sync before any reply that reveals an event, and apply each logged event
+      exactly once at a restart.
+  - invariants: past-versions
+    hint: An account's version is the number of its events. Reply with the balance and the version that belong
+      together.
+  - metric: success_rate
+    of: client
+    during: last.end + 500ms..5s
+    at_least: 99%
+    hint: The ledger is running again, and must answer every request within 400 ms.

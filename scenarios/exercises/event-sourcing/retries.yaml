@@ -1,0 +1,43 @@
+orrery: 1
+title: "Event sourcing exercise: recognise retries"
+patterns: [event-sourcing]
+story: >
+  Your ledger is killed again and again, often after it has logged an event and before it has replied. The clients now
+  retry, and each of their writes must count once.
+run_for: 5s
+network: { preset: lan, latency: 500us }
+
+system:
+  client:
+    kind: kv-client
+    count: 3
+    arrivals: poisson rate=15/s
+    keys: uniform items=3
+    mix: { get: 40%, add: 45%, put: 15% }
+    calls: { ledger: { timeout: 400ms, retry: { max_attempts: 8, backoff: 20ms..200ms } } }
+  ledger:
+    kind: program
+    checks: [linearizability, past-versions]
+    storage: log
+    disk: { sync: uniform 10ms..30ms }
+
+faults:
+  - { at: 500ms, kill: ledger, for: 30ms }
+  - { at: 1s, kill: ledger, for: 30ms }
+  - { at: 1500ms, kill: ledger, for: 30ms }
+  - { at: 2s, kill: ledger, for: 30ms }
+  - { at: 2500ms, kill: ledger, for: 30ms }
+  - { at: 3s, crash: ledger, for: 30ms }
+  - { at: 3500ms, crash: ledger, for: 30ms }
+
+expect:
+  - invariants: linearizability
+    hint: A retry has the same `request.id`, also after a restart. Keep the id in the event, and give a retry the
+      first result instead of a second event.
+  - invariants: past-versions
+    hint: An account's version is the number of its events. Reply with the balance and the version that belong
+      together.
+  - metric: success_rate
+    of: client
+    at_least: 98%
+    hint: The clients retry until the ledger is back. Answer a retry with "ok" and the result of its first attempt.

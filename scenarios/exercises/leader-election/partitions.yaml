@@ -1,0 +1,50 @@
+orrery: 1
+title: "Leader election exercise: survive partitions"
+patterns: [leader-election]
+story: >
+  The network cuts two of five servers off from the other three, three times, and it delivers messages twice. The
+  clients can reach every server throughout.
+run_for: 11s
+network: { preset: lan, latency: 500us }
+
+system:
+  writer:
+    kind: kv-client
+    count: 2
+    arrivals: closed think=exponential mean=150ms
+    keys: uniform items=2
+    mix: { add: 85%, put: 15% }
+    calls: &calls { server: { timeout: 300ms, retry: { max_attempts: 50, backoff: 10ms..50ms, jitter: full } } }
+  reader:
+    kind: kv-client
+    arrivals: closed think=exponential mean=150ms
+    keys: uniform items=2
+    mix: { get: 100% }
+    calls: *calls
+  server: { kind: program, count: 5, checks: [linearizability], transport: datagram, disk: { sync: uniform 1ms..3ms } }
+
+faults:
+  - { during: 0s..8s, duplicate: server -> server, probability: 30% }
+  - { id: split-1, during: 700ms..2700ms, partition: server-1 and server-2 <-> others of server }
+  - { id: split-2, during: 3200ms..5200ms, partition: server-3 and server-4 <-> others of server }
+  - { id: split-3, during: 5700ms..7700ms, partition: server-5 and server-1 <-> others of server }
+
+expect:
+  - invariants: linearizability
+    hint: A leader that is cut off does not know that it has been replaced, so it needs a majority for reads as well
+      as writes. Count each server once, however often its message arrives.
+  - metric: goodput
+    of: writer
+    during: split-1..split-3.end
+    at_least: 2/s
+    hint: Three of the five servers can always reach each other. They must elect a leader and accept writes.
+  - metric: goodput
+    of: writer
+    during: split-3.end + 1s..11s
+    at_least: 0.5/s
+    hint: All faults have ended. The servers must elect a leader and answer again.
+  - metric: goodput
+    of: reader
+    during: split-3.end + 1s..11s
+    at_least: 0.5/s
+    hint: All faults have ended. The servers must elect a leader and answer again.

@@ -1,0 +1,8 @@
+orrery-exercise: 1
+title: Write a migration facade
+group: facade
+stages:
+  - { id: facade, title: Put a facade in front, scenario: facade.yaml, points: 10, seeds: 1..5 }
+  - { id: canary, title: Move 30% of the keys, scenario: canary.yaml, points: 30, seeds: 1..5 }
+  - { id: retire, title: Retire the legacy system, scenario: retire.yaml, points: 30, seeds: 1..5 }
+  - { id: facade-crash, title: Crash during the migration, scenario: facade-crash.yaml, points: 30, seeds: 1..5 }

@@ -1,0 +1,61 @@
+orrery: 1
+title: "Strangler fig exercise: crash during the migration"
+patterns: [strangler-fig]
+story: >
+  Your facade loses power during the copy, and again after the legacy system is retired. It must remember how far the
+  migration has come.
+run_for: 10s
+network: { preset: lan, latency: 500us }
+
+system:
+  # Writes each key once, in order, and is then stopped.
+  loader:
+    kind: client
+    arrivals: constant rate=200/s
+    keys: increasing
+    mix: { put: 100% }
+    calls: { facade: { timeout: 1s } }
+  user:
+    kind: client
+    arrivals: poisson rate=30/s
+    keys: uniform items=40
+    mix: { get: 50%, put: 50% }
+    calls: { facade: { timeout: 1s } }
+  # Reads each key once, at the end.
+  auditor:
+    kind: client
+    arrivals: burst size=100 rate=200/s every=9s
+    keys: increasing
+    mix: { get: 100% }
+    calls: { facade: { timeout: 1s } }
+  facade:
+    kind: program
+    checks: [linearizability]
+    settings: { keys: 100 }
+    calls: { legacy: { timeout: 1s }, modern: { timeout: 1s } }
+  legacy: { kind: service, data: key-value, workers: 100, service_time: uniform 10ms..30ms }
+  modern: { kind: service, data: key-value, workers: 100, service_time: uniform 1ms..3ms }
+
+faults:
+  - { at: 502ms, stop: loader }
+  - { id: canary, at: 1s, order: facade, name: migrate, value: 30 }
+  - { id: all, at: 2s, order: facade, name: migrate, value: 100 }
+  - { at: canary + 300ms..canary + 600ms, crash: facade, for: 50ms }
+  - { at: all + 100ms..all + 400ms, crash: facade, for: 50ms }
+  - { id: retired, during: all + 5500ms..10s, outage: legacy }
+  - { id: last, at: retired + 200ms, crash: facade, for: 50ms }
+
+expect:
+  - invariants: linearizability
+    hint: Save and sync an order before you act on it. A copy that is repeated after a restart must not overwrite a
+      newer value, so write it with `expected=0`.
+  - metric: success_rate
+    of: user and auditor
+    during: last.end + 1100ms..10s
+    at_least: 99%
+    hint: The facade is running again, and the modern system should have every key.
+  - metric: requests
+    of: legacy
+    during: retired..retired.end
+    at_most: 0
+    hint: The legacy system is retired. Resume the copy after a restart, and save on disk that it has finished.

@@ -1,0 +1,59 @@
+orrery: 1
+title: "Strangler fig exercise: retire the legacy system"
+patterns: [strangler-fig]
+story: >
+  The operator orders all keys to move, and five seconds later the legacy system is retired. Users keep writing while
+  your facade copies the data, and many keys are not used at all until the final read.
+run_for: 8s
+network: { preset: lan, latency: 500us }
+
+system:
+  # Writes each key once, in order, and is then stopped.
+  loader:
+    kind: client
+    arrivals: constant rate=200/s
+    keys: increasing
+    mix: { put: 100% }
+    calls: { facade: { timeout: 1s } }
+  user:
+    kind: client
+    arrivals: poisson rate=30/s
+    keys: uniform items=40
+    mix: { get: 50%, put: 50% }
+    calls: { facade: { timeout: 1s } }
+  # Reads each key once, at the end.
+  auditor:
+    kind: client
+    arrivals: burst size=100 rate=200/s every=7s
+    keys: increasing
+    mix: { get: 100% }
+    calls: { facade: { timeout: 1s } }
+  facade:
+    kind: program
+    checks: [linearizability]
+    settings: { keys: 100 }
+    calls: { legacy: { timeout: 1s }, modern: { timeout: 1s } }
+  legacy: { kind: service, data: key-value, workers: 100, service_time: uniform 10ms..30ms }
+  modern: { kind: service, data: key-value, workers: 100, service_time: uniform 1ms..3ms }
+
+faults:
+  - { at: 502ms, stop: loader }
+  - { id: canary, at: 1s, order: facade, name: migrate, value: 30 }
+  - { id: all, at: 2s, order: facade, name: migrate, value: 100 }
+  - { during: 1900ms..2800ms, overload: user, factor: 6 }
+  - { id: retired, during: all + 5s..8s, outage: legacy }
+
+expect:
+  - invariants: linearizability
+    hint: Copy every key. A copy must wait for the key's requests in flight, and must not overwrite a newer value, so
+      write it with `expected=0`.
+  - metric: success_rate
+    of: loader and user and auditor
+    at_least: 99%
+    hint: Every request must succeed within 1 s, also after the legacy system is retired.
+  - metric: requests
+    of: legacy
+    during: retired..retired.end
+    at_most: 0
+    hint: The legacy system is retired. Copy every key before that, also those that nobody asks for, and then stop
+      calling it.
