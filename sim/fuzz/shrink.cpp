@@ -57,6 +57,8 @@ void reduce(Trials& trials) {
       return;
     }
   }
+
+  while (remove_faults(trials) || replace_fault(trials)) cut_run(trials);
   for (bool is_changed = true; is_changed && !trials.is_spent();) {
     is_changed = false;
     for (const auto step : {remove_faults, simplify_faults, cut_run, reduce_system, advance_faults, cut_run})

@@ -136,6 +136,27 @@ bool remove_faults(Trials& trials) {
   return trials.best().faults.size() < before;
 }
 
+bool replace_fault(Trials& trials) {
+  constexpr std::size_t kMostFaults = 8;
+  const std::vector<std::size_t> positions = removable(trials);
+  if (positions.size() < 2 || positions.size() > kMostFaults || !is_dated(trials.failure())) return false;
+
+  std::vector<Draft> longer, stronger;
+  longer.reserve(positions.size());
+  stronger.reserve(positions.size());
+  for (const std::size_t& position : positions) {
+    const Draft& draft = longer.emplace_back(trials.with_more_time(without_faults(trials.best(), {&position, 1})));
+    for (YamlNode& fault : stronger.emplace_back(draft).faults)
+      if (const auto lasts = duration_at(fault, "for"); lasts && *lasts * 8 < duration_at(draft.root, "run_for"))
+        put_duration(fault, "for", *lasts * 4);
+  }
+  if (trials.adopt(longer) || trials.adopt(stronger)) return true;
+  // Without the first fault, the second can follow an earlier occurrence of its event.
+  const auto start = [&](std::size_t i) { return duration_at(trials.best().faults[i], "at"); };
+  const auto first = std::ranges::min_element(positions, {}, start);
+  return adopt_retimed(trials, longer[static_cast<std::size_t>(first - positions.begin())]);
+}
+
 bool simplify_faults(Trials& trials) {
   bool is_changed = false;
   for (std::size_t i = 0; i < trials.best().faults.size();) {
@@ -163,6 +184,7 @@ void tidy_faults(Trials& trials) {
     for (YamlNode& fault : faults) erase(fault, "optional");
   });
   // An id names the fault's random stream.
+  if (trials.options().runs == 0) return;
   edit([](std::vector<YamlNode>& faults) {
     for (YamlNode& fault : faults)
       if (is_drawn(fault) || text_at(fault, "id").starts_with("fault-")) erase(fault, "id");

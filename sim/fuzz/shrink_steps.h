@@ -9,6 +9,9 @@ namespace orrery::fuzz {
 // Replaces each fault with `every` by its occurrences.
 bool unroll_faults(Trials& trials);
 bool remove_faults(Trials& trials);
+// Removes a fault that only makes the failure show sooner or sets its timing. The others get a longer run, more
+// time to act, or a new moment.
+bool replace_fault(Trials& trials);
 // Fewer nodes in a selector, and default options.
 bool simplify_faults(Trials& trials);
 // Removes groups and instances, clients first.

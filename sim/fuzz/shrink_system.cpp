@@ -107,13 +107,14 @@ bool reduce_system(Trials& trials) {
       continue;
     }
     for (;;) {
-      const std::vector<Draft> candidates = smaller_groups(trials.best(), group);
+      const std::vector<Draft> candidates = smaller_groups(trials.with_more_time(trials.best()), group);
       if (candidates.empty()) break;
       // Fewer nodes change the timing, so the smallest group also gets a try with the faults aimed anew.
       if (!trials.adopt({candidates.front()}) && !adopt_retimed(trials, candidates.front()) &&
           !trials.adopt(candidates))
         break;
       is_changed = true;
+      cut_run(trials);
     }
   }
   return is_changed;

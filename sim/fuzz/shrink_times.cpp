@@ -160,7 +160,7 @@ bool cut_run(Trials& trials) {
 }
 
 bool adopt_retimed(Trials& trials, const Draft& candidate) {
-  const std::vector<Duration> times = start_times(trials.best());
+  const std::vector<Duration> times = start_times(candidate);
   if (times.empty() || trials.is_spent() || trials.failure().kind == Failure::Kind::expectation) return false;
   const Duration first = times.front();
   const std::optional<Sighting> anchor = event_before(trials, first);
@@ -180,11 +180,11 @@ bool adopt_retimed(Trials& trials, const Draft& candidate) {
           journal.write(std::to_string(record.time.nanoseconds()));
       },
       [] {});
-  const bool is_same_system = candidate.text().text == trials.best().text().text;
+  const bool only_advances = candidate.text().text == trials.best().text().text;
   std::vector<Draft> candidates;
   for (const std::string& line : journal.lines()) {
     const Duration by = rounded_up(Duration::nanoseconds(std::stoll(line)) + first - anchor->time, 1_us) - first;
-    if (!is_same_system || by < -first / 4) candidates.push_back(shifted(candidate, first, by));
+    if (!only_advances || by < -first / 4) candidates.push_back(shifted(candidate, first, by));
   }
   return trials.adopt(candidates);
 }

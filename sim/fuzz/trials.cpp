@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "fuzz/child.h"
+#include "fuzz/yaml_writer.h"
 #include "run/run.h"
 
 namespace orrery::fuzz {
@@ -19,13 +20,23 @@ RunBody judged_body(const Scenario& scenario, std::uint64_t seed, const Journal*
 }
 
 Trials::Trials(Draft draft, Failure failure, const ShrinkOptions& options)
-    : options_(options), best_(std::move(draft)), failure_(std::move(failure)) {
+    : options_(options),
+      best_(std::move(draft)),
+      failure_(std::move(failure)),
+      original_length_(duration_at(best_.root, "run_for").value_or(Duration())) {
   if (failure_.kind == Failure::Kind::expectation)
     can_resize_ = needs_control_ = options.reduces_script && options.runs > 0 && holds_without_faults(best_);
 }
 
 bool Trials::is_fixed(const YamlNode& fault) const {
   return failure_.kind == Failure::Kind::expectation && !is_drawn(fault) && !(can_resize_ && verb_of(fault)->lasting);
+}
+
+Draft Trials::with_more_time(Draft draft) const {
+  const Duration length = duration_at(draft.root, "run_for").value_or(Duration());
+  if (is_dated(failure_))
+    put_duration(draft.root, "run_for", std::min(original_length_, length * 2 + Duration::seconds(10)));
+  return draft;
 }
 
 void Trials::count_run() {
@@ -65,6 +76,15 @@ bool Trials::holds_without_faults(Draft draft) {
                          });
 }
 
+// A system that has lost a part it needs, such as its relay, fails without any fault.
+bool Trials::fails_for_another_reason(const Draft& candidate) {
+  if (needs_control_) return !holds_without_faults(candidate);
+  const auto system = [](const Draft& draft) { return flow_yaml(draft.root.find("system")->value); };
+  Draft control = candidate;
+  const auto is_no_start = [](const YamlNode& fault) { return verb_of(fault)->name != kStartVerb; };
+  return system(candidate) != system(best_) && std::erase_if(control.faults, is_no_start) > 0 && fails(control);
+}
+
 bool Trials::adopt(const std::vector<Draft>& candidates) {
   std::vector<std::pair<const Draft*, std::string>> fresh;
   const std::string current = best_.text().text;
@@ -90,7 +110,7 @@ bool Trials::adopt(const std::vector<Draft>& candidates) {
         if (!loaded.extract(number).mapped()) return true;
         count_run();
         const std::optional<Failure> found = failure_in(outcome);
-        if (!found || (needs_control_ && !holds_without_faults(*candidate))) return !is_spent();
+        if (!found || fails_for_another_reason(*candidate)) return !is_spent();
         best_ = *candidate;
         failure_ = *found;
         is_adopted = true;

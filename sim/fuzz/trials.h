@@ -26,6 +26,8 @@ class Trials {
   const Failure& failure() const { return failure_; }  // in best()
   const ShrinkOptions& options() const { return options_; }
   std::size_t runs() const { return runs_; }
+  // The draft with a longer run, in which a failure that needs luck has more chances; never longer than the original.
+  Draft with_more_time(Draft draft) const;
   bool is_spent() const { return is_stopped_ || runs_ >= options_.runs; }
 
   // Adopts the first candidate that is valid and fails in the same way. False if none does, or the budget is spent.
@@ -49,11 +51,13 @@ class Trials {
   std::optional<Failure> failure_in(const Outcome& outcome) const;
   std::optional<Failure> failure_in(const Draft& draft);
   bool holds_without_faults(Draft draft);
+  bool fails_for_another_reason(const Draft& candidate);
   void count_run();
 
   const ShrinkOptions& options_;
   Draft best_;
   Failure failure_;
+  const Duration original_length_;
   std::size_t runs_ = 0;
   bool is_stopped_ = false;
   bool needs_control_ = false, can_resize_ = true;

@@ -1,0 +1,103 @@
+"""`orrery fuzz`: what it finds, what it must not report, and its output."""
+import json
+import signal
+import subprocess
+import unittest
+from xml.etree import ElementTree
+
+from search_harness import DUAL_WRITE, QUEUE, SearchTest
+
+# The service queues without bound and works on expired requests, so retries keep it overloaded for good.
+METASTABLE = """orrery: 1
+title: A retry storm
+run_for: 10s
+system:
+  user:
+    kind: client
+    arrivals: constant rate=8/s
+    calls: { server: { timeout: 300ms, retry: { max_attempts: 3, backoff: 1ms..1ms } } }
+  server: { kind: service, workers: 1, service_time: 100ms }
+"""
+
+
+class Fuzz(SearchTest):
+    def test_the_dual_write_is_found_without_its_script_and_shrunk_to_one_fault(self):
+        report = self.fuzz("cqrs/write-and-publish", "--variant", "told-once", "--drop-faults", "--first", runs=50,
+                           codes=(1,))
+        finding = self.finding(report, "view-is-fold")
+        self.assertEqual(finding["example"]["after"]["faults"], 1)
+        self.assertLess(finding["example"]["after"]["nodes"], 22)
+        self.assertRegex(finding["example"]["scenario_text"], r"(crash|kill|stop): orders")
+        self.assertIn("view-is-fold is violated", self.reproduce(finding)["title"])
+
+    def test_a_sound_design_has_no_finding_and_leaves_no_file(self):
+        report = self.fuzz("dual.yaml", "--set", "system.orders.feed.outbox=true", runs=30, codes=(0,))
+        variant = report["variants"][0]
+        self.assertEqual((variant["runs"], variant["aborted_runs"]), (30, 0))
+        self.assertGreater(variant["recovery_runs"], 20)
+        self.assertIn("queries-change-nothing", variant["never_exercised"])
+        self.assertLessEqual({"crash", "pause", "partition", "rebuild"}, set(variant["faults"]))
+        self.assertFalse((self.folder / "failures").exists())
+
+    def test_the_result_does_not_depend_on_the_jobs(self):
+        reports = [self.fuzz("dual.yaml", "--shrink-runs", 25, jobs=jobs, codes=(1,)) for jobs in (1, 3)]
+        self.assertEqual(reports[0], reports[1])
+
+    def test_a_system_that_stays_overloaded_does_not_recover(self):
+        self.write("storm.yaml", METASTABLE)
+        finding = self.finding(self.fuzz("storm.yaml", "--kinds", "pause", "--first", runs=20), "recovery")
+        self.assertEqual(finding["example"]["after"]["faults"], 1)
+        self.assertEqual(self.reproduce(finding)["expectations"][0]["verdict"], "failed")
+
+    def test_a_load_that_the_system_cannot_carry_without_faults_is_no_failure_to_recover(self):
+        self.write("storm.yaml", METASTABLE.replace("8/s", "10.1/s"))
+        self.fuzz("storm.yaml", "--kinds", "pause", runs=3, codes=(0,))
+
+    def test_scripted_faults_stay_unless_they_are_dropped(self):
+        self.write("dead.yaml", QUEUE + "faults: [{ id: dies, at: 5s, crash: any server }]\n")
+        kept = self.fuzz("dead.yaml", codes=(0,))["variants"][0]
+        self.assertEqual((kept["recovery_not_checked_because"], kept["aborted_runs"]),
+                         ("the scenario's fault 'dies' does not end", 0))
+        self.assertGreater(self.fuzz("dead.yaml", "--drop-faults", codes=(0,))["variants"][0]["recovery_runs"], 0)
+
+    def test_disks_are_lost_only_on_request(self):
+        arguments = ("dual.yaml", "--set", "system.orders.feed.outbox=true", "--kinds", "crash")
+        self.fuzz(*arguments, codes=(0,))
+        for finding in self.fuzz(*arguments, "--destructive", "--shrink-runs", 20, codes=(1,))["findings"]:
+            self.assertIn("disk: lose", finding["example"]["scenario_text"])
+
+    def test_each_variant_is_a_junit_suite(self):
+        self.write("<a&b>.yaml", DUAL_WRITE + "variants: [{ id: dual }, { id: safe, set: "
+                                              "{ system.orders.feed.outbox: true } }]\n")
+        self.fuzz("<a&b>.yaml", "--junit", "out.xml", "--shrink-runs", 0, codes=(1,))
+        dual, safe = ElementTree.parse(self.folder / "out.xml").getroot()
+        self.assertEqual((dual.get("name"), safe.get("failures")), ("<a&b>.yaml dual", "0"))
+        self.assertIn("orrery run failures/", dual.find("testcase[@name='view-is-fold']/failure").text)
+        self.assertIsNotNone(safe.find("testcase[@name='queries-change-nothing']/skipped"))
+
+    def test_ctrl_c_keeps_what_was_found(self):
+        command = [self.program, "fuzz", "dual.yaml", "--for", "1h", "--jobs", "1", "--json", "--progress"]
+        with subprocess.Popen(command, cwd=self.folder, stdout=subprocess.PIPE, stderr=subprocess.PIPE) as search:
+            while json.loads(search.stderr.readline())["failures"] == 0:
+                pass
+            search.send_signal(signal.SIGINT)
+            report = json.loads(search.communicate()[0])
+        self.assertEqual((search.returncode, report["interrupted"]), (1, True))
+        self.reproduce(report["findings"][0])
+
+    def test_bad_usage(self):
+        for arguments, error in [(("--runs", "0"), "--runs needs a whole number from 1"),
+                                 (("--runs", "1", "--for", "1s"), "contradict"),
+                                 (("--for", "10"), "--for needs a duration"),
+                                 (("--kinds", "crsh"), "did you mean 'crash'"),
+                                 (("--kinds", "duplicate"), "affects no node"),
+                                 (("--variant", "x"), "there is no variant"),
+                                 (("--out", "queue.yaml/x"), "is not a folder"),
+                                 (("--part", "1/2", "--first"), "--first needs"),
+                                 (("--merge", "nowhere"), "holds no part")]:
+            with self.subTest(arguments):
+                self.assertIn(error, self.orrery("fuzz", "queue.yaml", *arguments, codes=(2,)).stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
