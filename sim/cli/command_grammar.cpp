@@ -286,7 +286,9 @@ void CommandGrammar::add_export() {
               fmt::join(run_format_names(), ", ")))
       ->type_name("FORMAT")
       ->required();
-  command.add_option("-o,--output", asked_.exported.output, "Output file (default: standard output)")
+  command
+      .add_option("-o,--output", asked_.exported.output,
+                  "Output file (default: standard output); for a course, a folder")
       ->type_name("FILE");
   command
       .add_option("--seed,--seeds", asked_.run.seeds,

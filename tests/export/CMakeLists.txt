@@ -9,3 +9,10 @@ add_test(NAME "export: nginx runs the exported configuration"
 set_tests_properties("export: nginx runs the exported configuration" PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600
   ENVIRONMENT "ORRERY_PROGRAM=$<TARGET_FILE:orrery>;PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/compatibility")
 add_dependencies(export_tests orrery)
+
+foreach(part files browser)
+  add_test(NAME "export: lessons, ${part}"
+    COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/lesson_${part}_test.py)
+  set_tests_properties("export: lessons, ${part}" PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900
+    ENVIRONMENT "ORRERY_PROGRAM=$<TARGET_FILE:orrery>;PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/compatibility")
+endforeach()

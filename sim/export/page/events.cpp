@@ -1,5 +1,6 @@
 #include "export/page/events.h"
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <tuple>
@@ -8,6 +9,7 @@
 #include "presentation/event_blocks.h"
 #include "run/state_text.h"
 #include "run_file/event_text.h"
+#include "run_file/frame.h"
 #include "run_file/looks.h"
 
 namespace orrery::page {
@@ -62,8 +64,10 @@ class EventWriter {
 
   Json write() {
     Instant before = source_.begin;
-    for_each_event(source_.run, [&](const run_file::Event& event) {
+    std::size_t count = 0;
+    const auto write_event = [&](const run_file::Event& event) {
       const Record& record = event.record;
+      ++count;
       add(kind_of(event));
       add(static_cast<std::uint64_t>((record.time - before).nanoseconds()));
       before = record.time;
@@ -72,13 +76,27 @@ class EventWriter {
       add(record.cause == kNoCause ? 0
                                    : static_cast<std::uint64_t>(record.id) - static_cast<std::uint64_t>(record.cause));
       if (is_traffic(record.kind)) add(static_cast<std::uint64_t>(record.time.nanoseconds() - record.a));
-      add(text_of(event));
-    });
+      add(source_.is_scene ? 0 : text_of(event));
+    };
+    source_.for_each(write_event);
+    if (source_.is_scene) for_each_in_flight(write_event);
     out_.finish();
-    return {{"kinds", std::move(kinds_)}, {"texts", std::move(texts_)}};
+    return {{"kinds", std::move(kinds_)}, {"texts", std::move(texts_)}, {"count", count}};
   }
 
  private:
+  // That a message will be lost is not known yet.
+  void for_each_in_flight(const std::function<void(const run_file::Event&)>& visit) const {
+    constexpr std::size_t kMost = 100;
+    run_file::FrameReader frames(file_);
+    const std::vector<run_file::MessageUnderWay>& messages = frames.after(source_.run.last).messages;
+    for (std::size_t i = 0; i < std::min(messages.size(), kMost); ++i)
+      if (auto event = file_.event(messages[i].ends)) {
+        event->record.kind = RecordKind::delivered;
+        visit(*event);
+      }
+  }
+
   void add_chain(RecordId id) {
     for (std::size_t i = 0; i < kLongestChain && id != kNoCause && told_.insert(id).second; ++i) {
       const auto event = file_.event(id);

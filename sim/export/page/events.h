@@ -8,7 +8,8 @@
 
 namespace orrery::page {
 
-// Returns an object with `kinds` and `texts`.
+// Returns an object with `kinds`, `texts` and `count`. A scene has no texts, and ends with the messages that are in
+// flight at its stop.
 Json write_events(const Source& source, ShapeTable& shapes, const TextOutput& out);
 
 }  // namespace orrery::page

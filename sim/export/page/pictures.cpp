@@ -69,25 +69,23 @@ std::vector<Instant> panel_changes(const Source& source) {
   return changes;
 }
 
-Json panel_json(const Source& source, picture::PanelSource& panel, const std::vector<Instant>& changes,
-                ShapeTable& shapes) {
-  constexpr std::size_t kEventsPerRead = 20'000, kMostSamples = 800;
-  while (panel.read(kEventsPerRead)) continue;
-  const Instant end = std::max(source.end, source.begin + Duration::microseconds(1));
+}  // namespace
+
+Json panel_json(picture::PanelSource& panel, const PanelLayout& layout, const Sampling& sampling,
+                const FrameAt& frame_at, ShapeTable& shapes) {
   Json widths = Json::array();
   std::vector<Track> captions;
-  for (const double pixels : kLaneWidths) {
+  for (const auto& [pixels, laid_out] : layout.widths) {
     Json lanes = Json::array();
-    for (const picture::Lane& lane : panel.lanes({source.begin, end, pixels, kLanesHeight})) {
+    for (const picture::Lane& lane : laid_out) {
       lanes.push_back(lane_json(lane, shapes));
       lanes.back()["shapes"] = shapes.add(lane.shapes, ShapeTable::Axis::seconds);
     }
     captions.resize(lanes.size());
     widths.push_back({{"pixels", pixels}, {"lanes", std::move(lanes)}});
   }
-  run_file::FrameReader frames(source.file);
   ShapeTrack moments;
-  take_samples(sampling_of(source, changes, kMostSamples), [&](Instant time) {
+  take_samples(sampling, [&](Instant time) {
     constexpr std::size_t kCaptionBytes = 16;
     const std::size_t before = shapes.bytes();
     std::size_t added = 0;
@@ -95,8 +93,9 @@ Json panel_json(const Source& source, picture::PanelSource& panel, const std::ve
     texts.resize(captions.size());
     for (std::size_t lane = 0; lane < captions.size(); ++lane)
       if (captions[lane].set(time.nanoseconds(), shapes.add_string(texts[lane]))) added += kCaptionBytes;
-    const picture::PanelMoment moment =
-        panel.at(frames.at(time), {source.begin, end, kDetailsWidth, kLanesHeight, time});
+    picture::Viewport viewport = layout.viewport;
+    viewport.seen = time;
+    const picture::PanelMoment moment = panel.at(frame_at(time), viewport);
     Json headlines = Json::array(), details = Json::array();
     for (const picture::Headline& headline : moment.headlines)
       headlines.push_back({shapes.add_string(headline.text), headline.is_alert});
@@ -112,38 +111,54 @@ Json panel_json(const Source& source, picture::PanelSource& panel, const std::ve
   });
   Json json{{"widths", std::move(widths)},
             {"captions", Json::array()},
-            {"detailsWidth", kDetailsWidth},
+            {"detailsWidth", layout.viewport.pixels},
             {"moments", moments.json()}};
   for (const Track& track : captions) json["captions"].push_back(track.json());
   return json;
 }
 
-}  // namespace
+Json diagram_frames_json(picture::DiagramSource& diagram, const Sampling& sampling, const FrameAt& frame_at,
+                         ShapeTable& shapes) {
+  ShapeTrack track;
+  take_samples(sampling, [&](Instant time) {
+    const std::size_t before = shapes.bytes();
+    const picture::Diagram shown = diagram.at(frame_at(time));
+    Json head = Json::array({shown.width, shown.height, shapes.add_string(shown.summary)});
+    const std::size_t added = track.set(time, std::move(head), shapes.add(shown.shapes));
+    return added + shapes.bytes() - before;
+  });
+  return track.json();
+}
 
 Json diagrams_json(const Source& source, ShapeTable& shapes) {
   constexpr std::size_t kMostSamples = 1'500;
   Json all = Json::array();
+  run_file::FrameReader frames(source.file);
+  const FrameAt frame_at = std::bind_front(&run_file::FrameReader::at, &frames);
   for (const auto& offered : picture::diagrams_of(source.file)) {
     offered.source->refresh();
-    run_file::FrameReader frames(source.file);
-    ShapeTrack track;
-    take_samples(sampling_of(source, offered.source->changes(), kMostSamples), [&](Instant time) {
-      const std::size_t before = shapes.bytes();
-      const picture::Diagram diagram = offered.source->at(frames.at(time));
-      Json head = Json::array({diagram.width, diagram.height, shapes.add_string(diagram.summary)});
-      const std::size_t added = track.set(time, std::move(head), shapes.add(diagram.shapes));
-      return added + shapes.bytes() - before;
-    });
-    all.push_back({{"id", offered.id}, {"title", offered.title}, {"frames", track.json()}});
+    const Sampling sampling = sampling_of(source, offered.source->changes(), kMostSamples);
+    all.push_back({{"id", offered.id},
+                   {"title", offered.title},
+                   {"frames", diagram_frames_json(*offered.source, sampling, frame_at, shapes)}});
   }
   return all;
 }
 
 Json panels_json(const Source& source, ShapeTable& shapes) {
+  constexpr std::size_t kEventsPerRead = 20'000, kMostSamples = 800;
   Json all = Json::array();
-  const std::vector<Instant> changes = panel_changes(source);
+  run_file::FrameReader frames(source.file);
+  const FrameAt frame_at = std::bind_front(&run_file::FrameReader::at, &frames);
+  const Sampling sampling = sampling_of(source, panel_changes(source), kMostSamples);
+  const Instant end = std::max(source.end, source.begin + Duration::microseconds(1));
   for (const auto& offered : picture::panels_of(source.file)) {
-    all.push_back(panel_json(source, *offered.source, changes, shapes));
+    while (offered.source->read(kEventsPerRead)) continue;
+    PanelLayout layout{{source.begin, end, kDetailsWidth, kLanesHeight}};
+    layout.widths.reserve(std::size(kLaneWidths));
+    for (const double pixels : kLaneWidths)
+      layout.widths.emplace_back(pixels, offered.source->lanes({source.begin, end, pixels, kLanesHeight}));
+    all.push_back(panel_json(*offered.source, layout, sampling, frame_at, shapes));
     all.back().update({{"id", offered.id}, {"title", offered.title}});
   }
   return all;

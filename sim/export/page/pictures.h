@@ -1,6 +1,10 @@
 // The patterns' diagrams and panels, sampled for the page.
 #pragma once
 
+#include <functional>
+#include <vector>
+
+#include "export/page/sampling.h"
 #include "export/page/source.h"
 #include "export/page/tables.h"
 
@@ -8,5 +12,20 @@ namespace orrery::page {
 
 Json diagrams_json(const Source& source, ShapeTable& shapes);
 Json panels_json(const Source& source, ShapeTable& shapes);
+
+// The frame is valid until the next call.
+using FrameAt = std::function<const run_file::Frame&(Instant)>;
+
+Json diagram_frames_json(picture::DiagramSource& diagram, const Sampling& sampling, const FrameAt& frame_at,
+                         ShapeTable& shapes);
+
+struct PanelLayout {
+  picture::Viewport viewport;  // of the details
+  std::vector<std::pair<double, std::vector<picture::Lane>>> widths =
+      {};  // the lanes for each width in pixels, ascending
+};
+// The last lanes of `layout` are the panel's latest.
+Json panel_json(picture::PanelSource& panel, const PanelLayout& layout, const Sampling& sampling,
+                const FrameAt& frame_at, ShapeTable& shapes);
 
 }  // namespace orrery::page

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -14,6 +15,11 @@ namespace orrery::page {
 
 struct Source {
   explicit Source(const ExportedRun& exported);
+
+  // Narrows the source to a lesson's scene, which shows the events after `before`. Only the ascending `events` are
+  // stored; the last of them is the stop.
+  void select(RecordId before, std::vector<RecordId> events, Instant from, Instant to);
+  void for_each(const std::function<void(const run_file::Event&)>& visit) const;
 
   // The index of an event among those exported; negative before the first.
   std::int64_t position(RecordId event) const;
@@ -32,6 +38,8 @@ struct Source {
   gui::Marks marks;
   std::vector<run_file::Note> notes;
   Instant begin, end;
+  bool is_scene = false;
+  std::vector<RecordId> selected;  // of a scene
 };
 
 }  // namespace orrery::page

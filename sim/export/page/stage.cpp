@@ -60,6 +60,21 @@ class StageRecorder {
     return json();
   }
 
+  Json record_scene() {
+    RecordId previous = source_.before_first();
+    sample(previous);
+    source_.for_each([&](const run_file::Event& event) {
+      if (event.record.id != next(previous)) {
+        for (SpotTracks& tracks : tracks_) tracks.may_have_changed = tracks.has_new_requests = true;
+        links_may_have_changed_ = true;
+      }
+      previous = event.record.id;
+      note_changes(event.record);
+      sample(previous);
+    });
+    return json();
+  }
+
  private:
   struct SpotTracks {
     Track glyphs, timers;
@@ -183,7 +198,7 @@ class StageRecorder {
     constexpr std::size_t kMostWalls = 400;
     Json faults = Json::array();
     for (const gui::FaultSpan& span : source_.marks.faults()) {
-      if (span.ended == span.began) continue;
+      if (span.ended == span.began || span.began > source_.run.last) continue;
       const auto side_of = [&](const std::vector<NodeId>& nodes) {
         std::set<std::size_t> side;
         for (const NodeId node : nodes)
@@ -257,6 +272,9 @@ class StageRecorder {
 
 }  // namespace
 
-Json stage_json(const Source& source, ShapeTable& shapes) { return StageRecorder(source, shapes).record(); }
+Json stage_json(const Source& source, ShapeTable& shapes) {
+  StageRecorder recorder(source, shapes);
+  return source.is_scene ? recorder.record_scene() : recorder.record();
+}
 
 }  // namespace orrery::page

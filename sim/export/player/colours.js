@@ -1,4 +1,4 @@
-// Colour roles. player.css defines the colours of both themes.
+// Colour roles. shared.css defines the colours of both themes.
 
 // In the order of picture::Ink.
 const INKS = ["none", "text", "quiet", "hairline", "surface", "serving", "in-charge", "undecided", "refusing", "down",

@@ -20,12 +20,20 @@ function decodeShape([index, coordinates, text = 0, tip = 0, event = 0, node = 0
 /** @param {number[]} indices */
 export const shapesOf = indices => indices.map(i => decodedShapes[i] ?? (decodedShapes[i] = decodeShape(page.shapes[i])));
 
-/** @param {import("./types.js").Delta[]} deltas */
-export function expandDeltas(deltas) {
+/** @type {WeakMap<object, number[][]>} */
+const expandedTracks = new WeakMap();
+
+/**
+ * The indices of the shapes in each value of a track.
+ * @param {import("./types.js").Track<unknown[]>} track whose values end in a Delta
+ */
+export function shapeListsOf(track) {
   /** @type {number[]} */
   let previous = [];
-  return deltas.map(delta => {
-    const source = previous;
+  const lists = expandedTracks.get(track) ?? track.values.map(value => {
+    const source = previous, delta = /** @type {import("./types.js").Delta} */ (value[value.length - 1]);
     return previous = delta.flatMap(edit => typeof edit === "number" ? edit : source.slice(edit[0], edit[0] + edit[1]));
   });
+  expandedTracks.set(track, lists);
+  return lists;
 }

@@ -1,5 +1,5 @@
 // The pattern's diagram at the current moment.
-import { expandDeltas, page, shapesOf } from "./data.js";
+import { page, shapeListsOf, shapesOf } from "./data.js";
 import { makeShapesClickable } from "./pointing.js";
 import { paintShapes, placedAt, shapeAt } from "./shapes.js";
 import { canvasOf, countUpTo, element, fillTabs, isNarrow, surface } from "./support.js";
@@ -8,14 +8,31 @@ import { view } from "./view.js";
 // Below this scale, text is too small to read, so the diagram scrolls instead.
 const READABLE_SCALE = 0.8, LARGEST_SCALE = 1.6;
 
-/** @type {{diagram?: import("./types.js").Diagram, lists: number[][], isFitted: boolean}} */
-const shownDiagram = { lists: [], isFitted: false };
+/** @type {{diagram?: import("./types.js").Diagram, isFitted: boolean}} */
+const shownDiagram = { isFitted: false };
+
+/** @param {import("./types.js").Diagram["frames"]} frames @param {number} time */
+export function diagramAt(frames, time) {
+  const frame = Math.max(0, countUpTo(frames.at, time) - 1), [width, height, summary] = frames.values[frame];
+  return { width, height, time, summary: page.strings[summary], shapes: shapesOf(shapeListsOf(frames)[frame]) };
+}
+
+/**
+ * @param {HTMLCanvasElement} canvas @param {ReturnType<typeof diagramAt>} frame @param {number} scale
+ * @returns {import("./types.js").FindShape}
+ */
+export function paintDiagram(canvas, { width, height, time, summary, shapes }, scale) {
+  Object.assign(canvas.style, { width: Math.floor(width * scale) + "px", height: Math.floor(height * scale) + "px" });
+  canvas.setAttribute("aria-label", summary);
+  const mapping = { ...placedAt([0, 0], scale), time };
+  paintShapes(surface(canvas)[0], shapes, mapping);
+  return pointer => shapeAt(shapes, mapping, pointer);
+}
 
 /** @param {import("./types.js").Diagram} diagram */
 function openDiagram(diagram) {
   const { diagrams } = view.run;
   shownDiagram.diagram = diagram;
-  shownDiagram.lists = expandDeltas(diagram.frames.values.map(frame => frame[3]));
   element("diagram-title").textContent = diagrams.length > 1 ? "" : diagram.title;
   fillTabs(element("diagram-tabs"), diagrams.map(one => one.title), diagrams.indexOf(diagram), index => {
     view.diagram = diagrams[index].id;
@@ -38,15 +55,11 @@ export function drawDiagram() {
   const diagram = currentDiagram(), canvas = canvasOf("diagram"), room = element("diagram-scroll");
   if (!diagram) return;
   if (diagram !== shownDiagram.diagram) openDiagram(diagram);
-  const frame = Math.max(0, countUpTo(diagram.frames.at, view.now) - 1), [width, height, summary] = diagram.frames.values[frame];
+  const frame = diagramAt(diagram.frames, view.now), { width, height } = frame;
   const fitting = Math.min((room.offsetWidth - 24) / width, isNarrow() ? Infinity : (room.offsetHeight - 8) / height, LARGEST_SCALE);
   const readable = isNarrow() ? READABLE_SCALE : 0.8 * READABLE_SCALE;
   const scale = shownDiagram.isFitted ? fitting : Math.max(fitting, readable);
   element("fit").hidden = fitting >= readable;
   element("fit").textContent = shownDiagram.isFitted ? "Enlarge" : "Scroll, or fit to the screen";
-  Object.assign(canvas.style, { width: Math.floor(width * scale) + "px", height: Math.floor(height * scale) + "px" });
-  canvas.setAttribute("aria-label", page.strings[summary]);
-  const shapes = shapesOf(shownDiagram.lists[frame]), mapping = { ...placedAt([0, 0], scale), time: view.now };
-  paintShapes(surface(canvas)[0], shapes, mapping);
-  makeShapesClickable(canvas, pointer => shapeAt(shapes, mapping, pointer));
+  makeShapesClickable(canvas, paintDiagram(canvas, frame, scale));
 }

@@ -1,19 +1,31 @@
 // A pattern's panel: headlines, lanes along the time axis with captions at the playhead, and details of the moment.
 import { colour, cssColour } from "./colours.js";
-import { expandDeltas, page, shapesOf } from "./data.js";
+import { page, shapeListsOf, shapesOf } from "./data.js";
 import { seek } from "./playback.js";
 import { makeShapesClickable } from "./pointing.js";
 import { cellShape, labelShape, lineShape, paintShapes, shapeAt } from "./shapes.js";
-import { canvasOf, clamp, countUpTo, element, make, setText, surface, valueAt } from "./support.js";
+import { clamp, countUpTo, element, make, setText, surface, valueAt } from "./support.js";
 import { view } from "./view.js";
 
 /** @typedef {import("./types.js").Lane} Lane */
 /** @typedef {import("./types.js").Panel} Panel */
 /** @typedef {{row: HTMLElement, canvas: HTMLCanvasElement, caption: HTMLElement}} LaneRow */
+/** @typedef {{begin: number, end: number, now: number, seen: number}} PanelTimes what is later than `seen` is covered */
+/**
+ * A place in the page that shows a panel, and what it shows.
+ * @typedef {object} ShownPanel
+ * @property {(name: string) => HTMLElement} part its "headlines", "axis" (a canvas), "lanes" or "details"
+ * @property {typeof makeShapesClickable} connect
+ * @property {number} zoom
+ * @property {Lane[]} [lanes]
+ * @property {LaneRow[]} rows
+ * @property {import("./types.js").Moment} [moment]
+ * @property {LaneRow[]} detailRows
+ */
 
 const MOST_ZOOM = 50;
-/** @type {{lanes?: Lane[], rows: LaneRow[], moment?: import("./types.js").Moment, detailRows: LaneRow[], lists: number[][], zoom: number}} */
-const shownPanel = { rows: [], detailRows: [], lists: [], zoom: 1 };
+/** @type {ShownPanel} */
+const shownPanel = { part: element, connect: makeShapesClickable, rows: [], detailRows: [], zoom: 1 };
 
 /** @param {number} factor */
 export function zoomPanel(factor) {
@@ -21,7 +33,7 @@ export function zoomPanel(factor) {
 }
 
 /** @param {Lane} lane @returns {LaneRow} */
-function laneRow({ label, height, legend = [], captionY = 9, heading }) {
+function laneRow({ label, height, legend = [], captionY = 9, heading, marked }) {
   const canvas = make("canvas", ""), caption = make("span", "caption");
   const keys = legend.map(([text, role, isHatched]) => {
     const swatch = make("i", isHatched ? "hatched" : "");
@@ -33,18 +45,21 @@ function laneRow({ label, height, legend = [], captionY = 9, heading }) {
   canvas.setAttribute("aria-label", page.strings[label]);
   caption.style.top = captionY - 7 + "px";
   const gutter = make("div", "gutter", make("b", "", page.strings[label]), ...keys);
-  return { row: make("div", heading ? "lane heading" : "lane", gutter, make("div", "plot", canvas, caption)), canvas, caption };
+  const classes = `lane${heading ? " heading" : ""}${marked ? " marked" : ""}`;
+  return { row: make("div", classes, gutter, make("div", "plot", canvas, caption)), canvas, caption };
 }
 
-/** @param {number} width in pixels */
-function panelAxis(width) {
-  const { begin, end } = view.run, length = Math.max(1, end - begin) / shownPanel.zoom;
-  const from = clamp(view.now - 0.65 * length, begin, end - length);
+/** @param {ShownPanel} shown @param {PanelTimes} times @param {number} width in pixels */
+function panelAxis(shown, { begin, end, now }, width) {
+  const length = Math.max(1, end - begin) / shown.zoom;
+  const from = clamp(now - 0.65 * length, begin, end - length);
   return { from, length, x: (/** @type {number} */ time) => width * (time - from) / length };
 }
 
-function drawPanelAxis() {
-  const [g, width, height] = surface(canvasOf("axis")), { from, length, x } = panelAxis(width);
+/** @param {ShownPanel} shown @param {PanelTimes} times */
+function drawPanelAxis(shown, times) {
+  const [g, width, height] = surface(/** @type {HTMLCanvasElement} */ (shown.part("axis")));
+  const { from, length, x } = panelAxis(shown, times, width);
   const least = length * 70 / Math.max(1, width), power = 10 ** Math.floor(Math.log10(least));
   const step = power * ([1, 2, 5].find(factor => factor * power >= least) ?? 10);
   for (let time = Math.ceil(from / step) * step; time <= from + length; time += step) {
@@ -54,59 +69,65 @@ function drawPanelAxis() {
   }
 }
 
-/** @param {import("./types.js").Shape[]} shapes @param {HTMLCanvasElement} canvas */
-function drawLane(shapes, canvas) {
-  const [g, width, height] = surface(canvas), { from, length, x } = panelAxis(width);
-  const seen = view.isCovered ? view.seenTime : view.run.end, revealed = clamp(x(seen), 0, width);
+/** @param {ShownPanel} shown @param {PanelTimes} times @param {import("./types.js").Shape[]} shapes @param {HTMLCanvasElement} canvas */
+function drawLane(shown, times, shapes, canvas) {
+  const [g, width, height] = surface(canvas), { from, length, x } = panelAxis(shown, times, width);
+  const { now, seen } = times, revealed = clamp(x(seen), 0, width);
   /** @type {import("./types.js").Mapping} */
   const mapping = { toPixels: ([time, y]) => [x(time * 1e9), y], scale: 1, width };
   const past = shapes.filter(shape => shape.points.some(([time]) => time * 1e9 <= seen + 500));
   paintShapes(g, past, mapping, { texts: false });
   g.clearRect(revealed, 0, width, height);
   paintShapes(g, [cellShape([revealed, 0], [width + 1, height], colour("hairline", 0.35)),
-    lineShape([[x(view.now), 0], [x(view.now), height]], colour("text"), 1.5)]);
+    lineShape([[x(now), 0], [x(now), height]], colour("text"), 1.5)]);
   paintShapes(g, past.filter(shape => shape.style.form === "cell"), { ...mapping, width: Math.max(revealed, 1) }, { outlines: false });
   paintShapes(g, past.filter(shape => shape.style.form !== "cell"), mapping, { outlines: false });
-  makeShapesClickable(canvas, pointer => pointer[0] <= revealed ? shapeAt(past, mapping, pointer) : undefined,
+  shown.connect(canvas, pointer => pointer[0] <= revealed ? shapeAt(past, mapping, pointer) : undefined,
     ([pixel]) => seek(from + length * pixel / width));
 }
 
-/** @param {Panel} panel */
-function drawMoment({ moments, detailsWidth }) {
-  const sample = Math.max(0, countUpTo(moments.at, view.now) - 1), moment = moments.values[sample], [headlines, lanes] = moment;
-  if (moment !== shownPanel.moment) {
-    shownPanel.moment = moment;
-    shownPanel.detailRows = lanes.map(laneRow);
-    for (const { canvas } of shownPanel.detailRows) canvas.style.minWidth = detailsWidth + "px";
-    element("details").replaceChildren(...shownPanel.detailRows.map(({ row }) => row));
-    element("headlines").replaceChildren(...headlines.map(([text, isAlert]) => make("div", isAlert ? "fault" : "", page.strings[text])));
+/** @param {ShownPanel} shown @param {Panel} panel @param {number} now */
+function drawMoment(shown, { moments, detailsWidth }, now) {
+  const sample = Math.max(0, countUpTo(moments.at, now) - 1), moment = moments.values[sample], [headlines, lanes] = moment;
+  if (moment !== shown.moment) {
+    shown.moment = moment;
+    shown.detailRows = lanes.map(laneRow);
+    for (const { canvas } of shown.detailRows) canvas.style.minWidth = detailsWidth + "px";
+    shown.part("details").replaceChildren(...shown.detailRows.map(({ row }) => row));
+    shown.part("headlines").replaceChildren(...headlines.map(([text, isAlert]) => make("div", isAlert ? "fault" : "", page.strings[text])));
   }
-  const remaining = shapesOf(shownPanel.lists[sample]);
-  shownPanel.detailRows.forEach(({ canvas }, k) => {
+  const remaining = shapesOf(shapeListsOf(moments)[sample]);
+  shown.detailRows.forEach(({ canvas }, k) => {
     const [g, width] = surface(canvas), shapes = remaining.splice(0, lanes[k].count);
     /** @type {import("./types.js").Mapping} */
     const mapping = { toPixels: ([x, y]) => [x * width / detailsWidth, y], scale: 1, width };
     paintShapes(g, shapes, mapping, { texts: false });
     paintShapes(g, shapes, mapping, { outlines: false });
-    makeShapesClickable(canvas, pointer => shapeAt(shapes, mapping, pointer));
+    shown.connect(canvas, pointer => shapeAt(shapes, mapping, pointer));
+  });
+}
+
+/** @param {ShownPanel} shown @param {Panel} panel @param {PanelTimes} times */
+export function paintPanel(shown, panel, times) {
+  const room = shown.part("axis").clientWidth * shown.zoom;
+  const { lanes } = panel.widths.filter(({ pixels }) => pixels <= 1.3 * room).pop() ?? panel.widths[0];
+  if (lanes !== shown.lanes) {
+    Object.assign(shown, { lanes, rows: lanes.map(laneRow) });
+    shown.part("lanes").replaceChildren(...shown.rows.map(({ row }) => row));
+  }
+  drawMoment(shown, panel, times.now);
+  drawPanelAxis(shown, times);
+  const width = shown.part("axis").clientWidth, playhead = panelAxis(shown, times, width).x(times.now);
+  shown.rows.forEach(({ canvas, caption }, k) => {
+    drawLane(shown, times, shapesOf(lanes[k].shapes), canvas);
+    setText(caption, panel.captions[k] ? page.strings[valueAt(panel.captions[k], times.now)] : "");
+    const fitsAfter = playhead + 6 + caption.offsetWidth <= width;
+    caption.style.left = Math.max(0, fitsAfter ? playhead + 6 : playhead - 6 - caption.offsetWidth) + "px";
   });
 }
 
 /** @param {Panel} panel */
 export function drawPanel(panel) {
-  const room = canvasOf("axis").clientWidth * shownPanel.zoom;
-  const { lanes } = panel.widths.filter(({ pixels }) => pixels <= 1.3 * room).pop() ?? panel.widths[0];
-  if (lanes !== shownPanel.lanes) {
-    Object.assign(shownPanel, { lanes, rows: lanes.map(laneRow), lists: expandDeltas(panel.moments.values.map(moment => moment[2])) });
-    element("lanes").replaceChildren(...shownPanel.rows.map(({ row }) => row));
-  }
-  drawMoment(panel);
-  drawPanelAxis();
-  const width = canvasOf("axis").clientWidth, playhead = panelAxis(width).x(view.now);
-  shownPanel.rows.forEach(({ canvas, caption }, k) => {
-    drawLane(shapesOf(lanes[k].shapes), canvas);
-    setText(caption, panel.captions[k] ? page.strings[valueAt(panel.captions[k], view.now)] : "");
-    const fitsAfter = playhead + 6 + caption.offsetWidth <= width;
-    caption.style.left = Math.max(0, fitsAfter ? playhead + 6 : playhead - 6 - caption.offsetWidth) + "px";
-  });
+  const { begin, end } = view.run;
+  paintPanel(shownPanel, panel, { begin, end, now: view.now, seen: view.isCovered ? view.seenTime : end });
 }

@@ -1,15 +1,10 @@
 // Plays and steps through a run at the exported pace.
-import { clamp, countUpTo, element } from "./support.js";
+import { clamp, countUpTo, element, interpolate } from "./support.js";
 import { show, showEvent, view } from "./view.js";
 
 const HOLD_MS = 1000, LONGEST_FRAME_MS = 100;
 const playback = { stopAt: -1, holdMs: 0, stamp: 0, frame: 0 };
 
-/** @param {number[]} from @param {number[]} to @param {number} value */
-function interpolate(from, to, value) {
-  const k = clamp(countUpTo(from, value), 1, from.length - 1), length = from[k] - from[k - 1];
-  return to[k - 1] + (length ? (to[k] - to[k - 1]) * (value - from[k - 1]) / length : 0);
-}
 /**
  * Milliseconds of playback at a simulated time.
  * @param {number} time

@@ -13,14 +13,21 @@ function showTip(text, { clientX, clientY }) {
 }
 
 /**
- * A click goes to the shape's event or selects its node. It also shows the tip, because a finger cannot hover.
- * @param {HTMLCanvasElement} canvas
- * @param {(pointer: import("./types.js").Point) => import("./types.js").Shape | undefined} find
+ * A click also shows the tip, because a finger cannot hover.
+ * @param {HTMLCanvasElement} canvas @param {import("./types.js").FindShape} find
+ */
+export function showTips(canvas, find) {
+  canvas.onpointermove = canvas.onclick = (/** @type {MouseEvent} */ event) => showTip(find(pointerOf(event))?.tip ?? "", event);
+  canvas.onpointerleave = event => showTip("", event);
+}
+
+/**
+ * A click goes to the shape's event or selects its node.
+ * @param {HTMLCanvasElement} canvas @param {import("./types.js").FindShape} find
  * @param {(pointer: import("./types.js").Point) => void} [onBackground] a click that selects nothing
  */
 export function makeShapesClickable(canvas, find, onBackground) {
-  canvas.onpointermove = event => showTip(find(pointerOf(event))?.tip ?? "", event);
-  canvas.onpointerleave = event => showTip("", event);
+  showTips(canvas, find);
   canvas.onclick = event => {
     const shape = find(pointerOf(event)), position = (shape?.event ?? 0) - view.run.first;
     showTip(shape?.tip ?? "", event);

@@ -13,22 +13,25 @@ import { view } from "./view.js";
 const MOST_MESSAGES = 400, MOST_NAMED_MESSAGES = 8, LOST_AT = 0.6;
 // The heights that the stage tries in a narrow page, until its labels fit.
 const NARROW_HEIGHTS = [260, 380, 520, 700], GOOD_SCORE = 0.85;
-/** @type {{stage?: import("./types.js").Stage, key: string, fit?: Fit}} */
-const shownStage = { key: "" };
+/** @type {WeakMap<HTMLElement, {stage: import("./types.js").Stage, key: string, fit: Fit}>} */
+const fittedStages = new WeakMap();
 
 /** @param {import("./types.js").Spot} spot */
 export const glyphOf = spot => view.run.stage.glyphs[valueAt(spot.glyphs, view.count)];
 const activeFaults = () => view.run.stage.faults.filter(({ from, to }) => from <= view.count && view.count < to);
 
-export function currentFit() {
-  const { stage } = view.run, box = element("stage-box"), g = /** @type {Canvas} */ (canvasOf("stage").getContext("2d"));
-  const key = `${box.clientWidth} ${isNarrow() || box.clientHeight}`;
-  if (shownStage.fit && shownStage.stage === stage && shownStage.key === key) return shownStage.fit;
-  const heights = isNarrow() ? NARROW_HEIGHTS : [Math.max(box.clientHeight, 100)];
+export const faultsText = () => activeFaults().map(fault => "▨ " + fault.text).join("\n");
+
+/** If the stage may grow, this sets `--stage-height` on the canvas's parent; otherwise it fits that parent. */
+export function currentFit(canvas = canvasOf("stage"), mayGrow = isNarrow()) {
+  const { stage } = view.run, box = /** @type {HTMLElement} */ (canvas.parentElement), g = /** @type {Canvas} */ (canvas.getContext("2d"));
+  const key = `${box.clientWidth} ${mayGrow || box.clientHeight}`, known = fittedStages.get(box);
+  if (known?.stage === stage && known.key === key) return known.fit;
+  const heights = mayGrow ? NARROW_HEIGHTS : [Math.max(box.clientHeight, 100)];
   const fits = heights.map(height => fitStage(g, stage, [box.clientWidth, height]));
   const enough = Math.min(GOOD_SCORE, Math.max(...fits.map(fit => fit.score))), chosen = fits.findIndex(fit => fit.score >= enough);
   box.style.setProperty("--stage-height", heights[chosen] + "px");
-  Object.assign(shownStage, { stage, key, fit: fits[chosen] });
+  fittedStages.set(box, { stage, key, fit: fits[chosen] });
   return fits[chosen];
 }
 
@@ -150,22 +153,30 @@ function drawNodes(g, { places, radii, labels }) {
   paintRimmed(g, [...unlabelled].map(([group, s]) => labelShape([places[s][0], places[s][1] + 1.3 * radii[s] + 9], group, { bold: true })));
 }
 
-export function drawStage() {
-  const canvas = canvasOf("stage"), { spots } = view.run.stage;
-  setText(element("faults"), activeFaults().map(fault => "▨ " + fault.text).join("\n"));
-  const fit = currentFit(), [g] = surface(canvas);
+/**
+ * @param {HTMLCanvasElement} canvas @param {Fit} fit @param {import("./types.js").Shape[]} beneath shapes under the stage
+ * @returns {import("./types.js").FindShape}
+ */
+export function paintStage(canvas, fit, beneath = []) {
+  const { spots } = view.run.stage, [g] = surface(canvas);
+  paintShapes(g, beneath);
   drawLinks(g, fit);
   const names = drawMessages(g, fit);
   drawNodes(g, fit);
   paintRimmed(g, names);
   const texts = spots.map(spot => [spot.name, glyphOf(spot).caption].filter(Boolean).join(": "));
   canvas.setAttribute("aria-label", texts.slice(0, 100).join("; "));
-  makeShapesClickable(canvas, pointer => shapeAt(spots.map(({ node }, s) =>
-    ({ ...markerShape(fit.places[s], fit.radii[s] + 3, {}), node, tip: texts[s] })), placedAt([0, 0], 1), pointer));
+  return pointer => shapeAt(spots.map(({ node }, s) =>
+    ({ ...markerShape(fit.places[s], fit.radii[s] + 3, {}), node, tip: texts[s] })), placedAt([0, 0], 1), pointer);
 }
 
-export function drawLegend() {
+export function drawStage() {
+  setText(element("faults"), faultsText());
+  makeShapesClickable(canvasOf("stage"), paintStage(canvasOf("stage"), currentFit()));
+}
+
+export function drawLegend(list = element("legend")) {
   const { legend } = view.run.stage, icons = legend.map(() => make("canvas", ""));
-  element("legend").replaceChildren(...legend.map(([text], k) => make("span", "", icons[k], text)));
+  list.replaceChildren(...legend.map(([text], k) => make("span", "", icons[k], text)));
   legend.forEach(([, shapes, scale], k) => paintShapes(surface(icons[k])[0], shapesOf(shapes), placedAt([12, 12], scale), { texts: false }));
 }

@@ -1,5 +1,8 @@
 // Small helpers for the DOM, text and sorted data.
 
+// Canvas pixels for each CSS pixel of a page that is being printed.
+const PAPER_RATIO = 2.5;
+
 /** @param {string} id */
 export const element = id => /** @type {HTMLElement} */ (document.getElementById(id));
 /** @param {string} id */
@@ -50,7 +53,8 @@ export function fillTabs(bar, titles, chosen, choose) {
  * @returns {[CanvasRenderingContext2D, number, number]} the context, width and height in CSS pixels
  */
 export function surface(canvas) {
-  const ratio = devicePixelRatio || 1, { width, height } = canvas.getBoundingClientRect();
+  const ratio = document.documentElement.classList.contains("paper") ? PAPER_RATIO : devicePixelRatio || 1;
+  const { width, height } = canvas.getBoundingClientRect();
   if (canvas.width !== Math.round(width * ratio)) canvas.width = Math.round(width * ratio);
   if (canvas.height !== Math.round(height * ratio)) canvas.height = Math.round(height * ratio);
   const g = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
@@ -93,6 +97,15 @@ export function countUpTo(sorted, value) {
     else high = middle;
   }
   return low;
+}
+
+/**
+ * Maps a value from one ascending list to the other, linearly between their entries.
+ * @param {number[]} from @param {number[]} to @param {number} value
+ */
+export function interpolate(from, to, value) {
+  const k = clamp(countUpTo(from, value), 1, from.length - 1), length = from[k] - from[k - 1];
+  return to[k - 1] + (length ? (to[k] - to[k - 1]) * (value - from[k - 1]) / length : 0);
 }
 
 /** @template T @param {import("./types.js").Track<T>} track not empty @param {number} key */

@@ -41,6 +41,8 @@
  * @property {number[]} [motion]
  */
 
+/** @typedef {(pointer: Point) => Shape | undefined} FindShape */
+
 /**
  * @typedef {object} Mapping
  * @property {(point: Point) => Point} toPixels
@@ -74,6 +76,7 @@
  * @property {[text: number, colour: Colour, hatched: boolean][]} [legend]
  * @property {number} [captionY]
  * @property {boolean} [heading]
+ * @property {boolean} [marked] a lesson highlights it
  */
 
 /**

@@ -11,10 +11,11 @@ function eventsOfRun(index) {
   return decodedRuns[index] ?? (decodedRuns[index] = new Events(page.runs[index], encoded));
 }
 
+// A lesson has no runs. It sets the run and the moment of a scene before it paints the stage.
 export const view = {
   run: page.runs[0],
-  events: eventsOfRun(0),
-  now: page.runs[0].begin,
+  events: page.runs[0] && eventsOfRun(0),
+  now: page.runs[0]?.begin,
   count: 0,
   isPlaying: false,
   isNarrated: true,

@@ -1,0 +1,38 @@
+#include "export/lesson/page_parts.h"
+
+#include <fmt/format.h>
+
+#include "core/safe_text.h"
+#include "reference/lookup.h"
+
+namespace orrery::page {
+
+std::string filled_page(std::string_view html, std::string_view title, std::string_view markup) {
+  constexpr std::string_view kTitlePlace = "<!--TITLE-->", kDataPlace = "<!--DATA-->";
+  const std::size_t title_at = html.find(kTitlePlace), data_at = html.find(kDataPlace);
+  const std::size_t between = title_at + kTitlePlace.size();
+  return fmt::format("{}{}{}{}{}", html.substr(0, title_at), xml_text(title), html.substr(between, data_at - between),
+                     markup, html.substr(data_at + kDataPlace.size()));
+}
+
+std::string slug_of(std::string_view text) {
+  std::string slug;
+  for (const char character : text) {
+    if (character >= 'A' && character <= 'Z')
+      slug += static_cast<char>(character - 'A' + 'a');
+    else if ((character >= 'a' && character <= 'z') || (character >= '0' && character <= '9'))
+      slug += character;
+    else if (!slug.empty() && slug.back() != '-')
+      slug += '-';
+  }
+  if (slug.ends_with('-')) slug.pop_back();
+  return slug;
+}
+
+reference::Entries definitions_of(std::string_view term, const lesson::Entry& lesson) {
+  reference::Entry context;
+  if (!lesson.pattern.empty()) context.patterns.push_back(lesson.pattern);
+  return reference::term_meanings(context, term);
+}
+
+}  // namespace orrery::page

@@ -1,0 +1,22 @@
+// What the pages of a course share.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "lesson/catalog.h"
+#include "reference/entry.h"
+
+namespace orrery::page {
+
+// Puts a title, which is plain text, and markup into the HTML of player/lesson.
+std::string filled_page(std::string_view html, std::string_view title, std::string_view markup);
+
+// Lower-case letters, digits and hyphens only; may be empty.
+std::string slug_of(std::string_view text);
+
+// The glossary's definitions of a term in a lesson, and the id of a term in the course's glossary.
+reference::Entries definitions_of(std::string_view term, const lesson::Entry& lesson);
+inline std::string anchor_of(const reference::Entry& term) { return slug_of(term.name); }
+
+}  // namespace orrery::page

@@ -1,0 +1,45 @@
+// Lists and tables, and the result at the end of the lesson.
+import { make } from "../support.js";
+import { exerciseName, isAnsweredRight, lesson, progress, stepsWith } from "./progress.js";
+import { verdictOf } from "./question.js";
+import { link, termList, withTerms } from "./terms.js";
+
+/** @param {string[][]} rows */
+function cardTable([headings, ...rows]) {
+  const cell = (/** @type {string} */ text, /** @type {number} */ column) => {
+    const made = make(column ? "td" : "th", "", ...withTerms(text));
+    if (headings[column]) made.dataset.heading = headings[column];
+    return made;
+  };
+  // A small screen shows a wide table row by row.
+  return make("div", headings.length > 2 ? "rows wide" : "rows", make("table", "",
+    make("thead", "", make("tr", "", ...headings.map(text => make("th", "", text)))),
+    make("tbody", "", ...rows.map(row => make("tr", "", ...row.map(cell))))));
+}
+
+/** @param {import("./types.js").Step} step */
+export const cardParts = ({ points, table }) => [
+  ...points.length ? [make("ul", "", ...points.map(point => make("li", "", ...withTerms(point))))] : [],
+  ...table.length ? [cardTable(table)] : []];
+
+/** @param {unknown[]} list @param {string} noun */
+const counted = (list, noun) => `${list.length} ${noun}${list.length === 1 ? "" : "s"}`;
+
+export function scoreText() {
+  const questions = stepsWith("question"), tasks = stepsWith("task");
+  const solved = tasks.filter(step => progress.tasks[step]?.solver === "student");
+  return [questions.length ? `You answered ${questions.filter(isAnsweredRight).length} of ${counted(questions, "question")} correctly.` : "",
+    tasks.length ? `You solved ${solved.length} of ${counted(tasks, "task")}.` : ""].join(" ").trim();
+}
+
+/** @param {() => void} restart */
+export function resultParts(restart) {
+  const again = make("button", "", "Start again"), score = scoreText();
+  again.onclick = restart;
+  const questions = stepsWith("question").map(step => make("li", "", link(exerciseName(step), "#" + (step + 1)), `: ${lesson.steps[step].question?.text} `,
+    make("b", isAnsweredRight(step) ? "right" : progress.answers[step] ? "wrong" : "quiet", verdictOf(step))));
+  const result = make("section", "", score ? make("h3", "", score) : "", make("ul", "", ...questions),
+    make("p", "actions", again, lesson.next ? link("Next lesson: " + lesson.next.title, lesson.next.file) : ""));
+  const terms = make("section", "", make("h3", "", "Terms"), termList());
+  return [Object.assign(result, { id: "result" }), ...lesson.terms.length ? [Object.assign(terms, { id: "terms" })] : []];
+}
