@@ -81,12 +81,12 @@ steps:
   - title: One backend becomes slow
     stop: slow
     highlight: { nodes: "{slow.node}" }
-    say: "{slow.node} now needs {first.latency * 50} for a request. The other two are healthy."
+    say: "{slow.node} now needs {setting system.backend.service_time * 50} for a request. The other two are healthy."
     ask:
       question: How many of the next {count later-request} requests fail?
       context: >-
         An application calls three backends in turn. Its timeout is {setting system.app.calls.backend.timeout}, and it
-        does not retry. One backend now needs {first.latency * 50} for a request, and the others {first.latency}.
+        does not retry. One backend now needs {setting system.backend.service_time * 50} for a request, and the others {first.latency}.
       choices:
         - { text: 0, feedback: "The slow backend does respond, but after the application has given up." }
         - { text: 1, feedback: The application does not remember the failure. It calls that backend again. }
@@ -142,11 +142,31 @@ steps:
     stop: { at: unlucky, plus: 100ms }
     say: >-
       Request {unlucky.a} is stuck at {slow.node}. The sidecar waits only {setting system.sidecar.calls.backend.timeout}
-      for one attempt, its per-try timeout, and then makes another on the next backend: a retry.
+      for one attempt, its per-try timeout, and then makes another: a retry.
+    ask:
+      question: Which backend gets the retry?
+      context: >-
+        A sidecar takes turns among {attempt-1.peer}, {attempt-2.peer} and {attempt-3.peer}, in this order, for every
+        attempt. An attempt on {slow.node} reaches its timeout, and the sidecar retries.
+      choices:
+        - { text: backend-1, feedback: "A retry takes the next turn, which is the one after {slow.node}." }
+        - { text: backend-2, feedback: "A retry takes the next turn, which is the one after {slow.node}." }
+        - { text: backend-3, feedback: "A retry takes the next turn, which is the one after {slow.node}." }
+      answer: "{retry.peer}"
+      reveal: retry
+      explanation: >-
+        The retry goes through load balancing like any attempt, so it reaches {retry.peer}. Asking the same slow backend
+        again would gain nothing.
+    notes: The application knows nothing of this. It is still waiting for its one response.
+
+  - title: The price of a retry
+    say: >-
+      The first attempt was abandoned after {setting system.sidecar.calls.backend.timeout}, and the retry began
+      {time from expiry to retry} later. A healthy backend needs {first.latency}.
     ask:
       question: How long does the application wait for request {unlucky.a} in all?
       context: >-
-        A sidecar sends a request to a backend that needs {first.latency * 50}. After a per-try timeout of
+        A sidecar sends a request to a backend that needs {setting system.backend.service_time * 50}. After a per-try timeout of
         {setting system.sidecar.calls.backend.timeout} and a pause of {time from expiry to retry}, it retries on a
         backend that needs {first.latency}.
       choices:
@@ -154,13 +174,13 @@ steps:
         - text: "{setting system.sidecar.calls.backend.timeout}"
           feedback: At that point the retry has not even begun.
         - "{retried.latency}"
-        - { text: "{first.latency * 50}", feedback: The sidecar does not wait for the slow backend to finish. }
+        - { text: "{setting system.backend.service_time * 50}", feedback: The sidecar does not wait for the slow backend to finish. }
       answer: "{retried.latency}"
       reveal: retried
       explanation: >-
         The per-try timeout, a pause of {time from expiry to retry} and a normal call add up to {retried.latency}. A
         failure has become a short delay.
-    notes: A healthy call takes {first.latency}. The pause before a retry is called backoff.
+    notes: The pause before a retry is called backoff.
 
   - title: What the application sees
     stop: end

@@ -21,8 +21,8 @@ runs:
   crash:
     scenario: systems/read-model.yaml
     title: The read model crashes
-    set: { run_for: 22s }
-    faults: [{ id: crash, at: 5800ms, crash: read-model, for: 7s }]
+    set: { run_for: 20500ms }
+    faults: [{ id: crash, at: 5800ms..10500ms, crash: read-model, for: 7s }]
   own:
     scenario: systems/read-model.yaml
     title: The seller checks the price

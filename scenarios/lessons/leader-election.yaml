@@ -84,8 +84,7 @@ steps:
     from: start
     stop: end
     say: >-
-      One server orders all writes with ease, until it crashes at {crash.time}. After that, {count late-success} writes
-      succeed.
+      One server orders all writes with ease, until it crashes at {crash.time}. After that, no write succeeds.
     check: "{count late-success} == 0"
     notes: So we keep copies on several servers. They must apply writes in the same order, and a leader decides that order.
 
@@ -143,7 +142,7 @@ steps:
   - title: A majority decides
     stop: { at: winner, plus: 5ms }
     say: >-
-      {winner.b} votes of three are a majority. A server votes only once in a term, so no two candidates can both have a
+      It gets {winner.b} of the 3 votes, a majority. A server votes only once in a term, so no two candidates can both have a
       majority.
     notes: >-
       Any two majorities share a server. That is why a term has at most one leader. A server writes its vote to disk,

@@ -235,7 +235,7 @@ steps:
     view: ambassador
     from: crash
     stop: end
-    figures: { Orders failed: "{count late-failure}", Slowest order: "{max latency of browser}" }
+    figures: { Orders failed: "{count late-failure}", Slowest success: "{max latency of browser}" }
     say: >-
       Here both leaders crash. The elections repair the store, but only the ambassador's retries hide the gap from the
       customer.

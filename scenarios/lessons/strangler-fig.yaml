@@ -181,11 +181,11 @@ steps:
   - title: Judging a canary
     run: doubtful
     from: split
-    stop: { at: check, minus: 1ms }
+    stop: { at: check, minus: 3s }
     say: >-
       A controller checks each canary, and returns the users to the monolith if more than
-      {setting system.migration.guards.errors} of its responses fail: a rollback. Its latest report lists {check.c}
-      responses, of which {count counted-error} failed.
+      {setting system.migration.guards.errors} of its responses fail: a rollback. Its next check covers
+      the {check.c} responses so far, of which {count counted-error} failed.
     ask:
       question: What does the controller do?
       context: >-
@@ -195,9 +195,9 @@ steps:
         - { text: It moves all users to the new service, when: "{check.a} == 1", feedback: The share of failures decides. }
         - { text: It rolls the route back, when: "{check.a} == 2", feedback: The share of failures decides. }
         - { text: It rolls all three routes back, feedback: Each route is judged and moved on its own. }
-      reveal: { at: check, plus: 100ms }
+      reveal: { at: check, plus: 10ms }
       explanation: >-
-        {count counted-error} of {check.c} is {100% * count counted-error / check.c}, against a limit of
+        A share of {count counted-error} in {check.c} is {100% * count counted-error / check.c}, against a limit of
         {setting system.migration.guards.errors}. With so few responses the verdict is largely luck, so a real canary
         runs much longer.
     notes: The service's true error rate equals the limit. Other seeds give the other verdict.

@@ -39,7 +39,7 @@ system:
     calls:
       fraud:
         timeout: 300ms
-        breaker: { window: { calls: 2 }, wait_open: 10s, half_open_calls: 1 }
+        breaker: { window: { calls: 2 }, failure_rate: 100%, wait_open: 10s, half_open_calls: 1 }
         fallback: {}
       router: { timeout: 500ms }
   fraud: { kind: service, workers: 8, service_time: 5ms }
