@@ -89,7 +89,7 @@ steps:
     say: >-
       To get the balance, start at zero and apply the events in order. The server that does this for each request is the
       command handler.
-    notes: Add up the rows aloud. In functional programming this is a fold, as the picture calls it.
+    notes: Add up the rows aloud. In functional programming this is a fold.
 
   - title: A command is only a request
     stop: { at: asked, minus: 1ms }

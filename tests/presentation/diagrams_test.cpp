@@ -98,6 +98,32 @@ TEST_CASE("a starter has its pattern's diagram, which changes only at the instan
   }
 }
 
+TEST_CASE("the breaker diagram shows the window that opens it, and then the probes") {
+  CHECK(DrawnRun("circuit-breaker/first-trip").ids().empty());
+  DrawnRun run("lessons/systems/breaker", {{"faults.outage", "{ at: 2100ms, outage: reviews, for: 3200ms }"}});
+  REQUIRE(run.ids() == std::vector<std::string>{"circuit-breaker"});
+  check_geometry(run);
+  CHECK_THAT(run.at(2900).summary, Contains("is closed") && Contains("10 calls, oldest first: 4 of 10 failed"));
+  CHECK_THAT(run.at(3500).summary,
+             Contains("is open since 3 s") && Contains("2 calls rejected") && Contains("5 of 10 failed"));
+  CHECK_THAT(run.at(5500).summary, Contains("is half-open") && Contains("Probe calls: 1 of 2 failed"));
+  CHECK_THAT(run.at(5900).summary, Contains("is closed since 5.6 s") && Contains("0 of 1 failed"));
+}
+
+TEST_CASE("the election diagram shows the running timeouts, the votes and the logs") {
+  DrawnRun run("lessons/systems/election");
+  REQUIRE(run.ids() == std::vector<std::string>{"leader-election"});
+  check_geometry(run);
+  CHECK_THAT(run.at(250).summary, Contains("server-2: follower in term 0. Its election timeout is 548 ms"));
+  const Diagram elected = run.at(1000);
+  CHECK_THAT(elected.summary, Contains("server-2: leader in term 1, voted for itself. Its log ends at entry 1") &&
+                                  Contains("server-1: follower in term 1, voted for server-2"));
+  CHECK(shapes_where(elected, [](const Shape& shape) { return shape.motion.has_value(); }).size() == 2);
+  const std::vector<Instant> changes = run.source().changes();
+  for (std::size_t n = 1; n < changes.size(); ++n)
+    CHECK(run.at(changes[n] - Duration::nanoseconds(1)).shapes == run.at(changes[n - 1]).shapes);
+}
+
 TEST_CASE("the ring counts the chunks that travel to a new shard, and traces a key to its owner") {
   DrawnRun run("sharding/first-rebalance");
   CHECK_THAT(run.at(2500).summary,

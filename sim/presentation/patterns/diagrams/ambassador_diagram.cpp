@@ -84,6 +84,7 @@ class AmbassadorDiagram final : public RecordedDiagram {
   static std::span<const Attempt> attempts_of(const Request* request, RecordId now);
 
   const GroupSpec& proxies_;
+  Duration common_scale_;  // room for two attempts that time out, and a backoff
   std::vector<NodeId> endpoints_;
   NodeId first_caller_ = kNoNode;
   std::size_t callers_ = 0;
@@ -100,6 +101,7 @@ AmbassadorDiagram::AmbassadorDiagram(const DiagramInput& input, const GroupSpec&
   for (const Call& call : proxies.values.calls()) {
     const std::vector<NodeId>& nodes = system().find(call.target)->nodes;
     endpoints_.insert(endpoints_.end(), nodes.begin(), nodes.end());
+    if (call.policies.has("timeout")) common_scale_ = call.policies.duration("timeout") * 9 / 4;
   }
   for (const GroupSpec& group : system().groups())
     if (std::ranges::count(group.values.calls(), proxies.name, &Call::target) > 0) {
@@ -309,7 +311,7 @@ void AmbassadorDiagram::draw_endpoints(Canvas& canvas, const Request* request, R
   }
 }
 
-// A waterfall on the request's own time axis. An attempt in flight has no length yet, and is drawn as a stub.
+// A waterfall from the request's start. An attempt in flight has no length yet, and is drawn as a stub.
 void AmbassadorDiagram::draw_attempts(Canvas& canvas, const Request& request, RecordId now) const {
   const std::span<const Attempt> attempts = attempts_of(&request, now);
   const Instant start = request.accepted.time;
@@ -328,6 +330,8 @@ void AmbassadorDiagram::draw_attempts(Canvas& canvas, const Request& request, Re
   Duration length = Duration::milliseconds(1);
   for (const Attempt& attempt : attempts)
     length = std::max(length, (attempt.outcome.is_known(now) ? attempt.outcome.time : attempt.sent.time) - start);
+  // Requests share one scale, so that their bars can be compared, unless these would be too short to see.
+  if (length * 25 >= common_scale_) length = std::max(length, common_scale_);
   const auto x_of = [&](Instant time) { return kAxis + kAxisWidth * (time - start).seconds() / length.seconds(); };
   const std::size_t first = attempts.size() - std::min(attempts.size(), kAttemptRows);
   for (std::size_t n = first; n < attempts.size(); ++n) {

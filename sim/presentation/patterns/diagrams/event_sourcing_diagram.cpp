@@ -289,7 +289,7 @@ void EventSourcingDiagram::draw_state(Canvas& canvas, std::span<const Entry* con
   std::map<std::int64_t, const Entry*> current;  // by key
   for (auto entry = latest.rbegin(); entry != latest.rend() && current.size() < kAggregatesMax - readers / 2; ++entry)
     current.try_emplace((*entry)->event.key, *entry);
-  canvas.text({kFolded.x, kFolded.y, kFolded.width}, "State: fold of the events", Ink::quiet);
+  canvas.text({kFolded.x, kFolded.y, kFolded.width}, "State, computed by replay", Ink::quiet);
   const Box area{kFolded.x, kFolded.y + kLine + 3, kFolded.width,
                  kFolded.height - kLine - 3 - 46 * static_cast<double>(readers)};
   std::size_t row = 0;
