@@ -24,7 +24,7 @@ runs:
     scenario: systems/sidecar.yaml
     title: The backends charge a card
     set: { system.backend.effects: true }
-    faults: [{ id: slow, at: 3500ms, slow: any backend, factor: 50 }]
+    faults: [{ id: slow, at: 3500ms, slow: any backend, factor: 20 }]
   all-slow:
     scenario: systems/sidecar.yaml
     title: All backends are slow
@@ -76,7 +76,7 @@ steps:
     say: >-
       The application calls three backends in turn, and each responds in {first.latency}. It gives up on a call after
       {setting system.app.calls.backend.timeout}: its timeout.
-    notes: Without a timeout, a caller could wait for ever. It cannot tell a slow server from a dead one.
+    notes: Each square below the application is a request. Without a timeout, a caller could wait for ever. It cannot tell a slow server from a dead one.
 
   - title: One backend becomes slow
     stop: slow

@@ -34,12 +34,11 @@ moments:
   write-1: { response: put }
   write-2: { response: put, nth: 2 }
   applied-1: { event: projected }
-  applied-2: { event: projected, nth: 2 }
   fresh: { response: get, after: { request: get, after: applied-1 } }
   asked: { request: get, after: write-2, nth: 2 }
   answered: { response: get, where: { number: "{asked.number}" } }
   write-3: { response: put, nth: 3 }
-  stale: { response: get, after: { request: get, after: write-3 } }
+  stale: { response: get, after: { request: get, after: write-1 } }
   applied-3: { event: projected, nth: 3 }
   outage-command: { request: put, after: crash, before: crash.end }
   outage-write: { response: put, after: crash, before: crash.end, where: { outcome: ok } }
@@ -106,15 +105,23 @@ steps:
       It does not wait for the read model.
     notes: Key 1 is our product. The dashed box on the right is a version that the read model does not have yet.
 
+  - title: A stale read
+    stop: stale
+    say: >-
+      The next query does not find the price, although it was confirmed {time from write-1 to stale} ago. A query that
+      misses a confirmed write is a stale read.
+    check: "{stale.version} < {write-1.version}"
+    notes: Nothing has failed. Stale reads are the normal operation of this design.
+
   - title: The projection
     stop: applied-1
     highlight: { labels: projection }
     say: >-
       A background process, the projection, applies each change to the read model. Here that takes
-      {time from write-1 to applied-1}: the projection lag.
+      {setting system.read-model.projection.time}: the projection lag.
     notes: A healthy lag is usually milliseconds. Under load or after a failure it can be minutes.
 
-  - title: A query
+  - title: A fresh read
     stop: fresh
     highlight: { nodes: read-model }
     say: The read model answers from its own copy, with v{fresh.version}. The write model does no work for this query.
@@ -123,12 +130,12 @@ steps:
   - title: The price changes again
     stop: write-2
     say: >-
-      The seller has just written v{write-2.version}, and the lag is still {time from write-1 to applied-1}. Consider
+      The seller has just written v{write-2.version}, and the lag is still {setting system.read-model.projection.time}. Consider
       the query that arrives {time from write-2 to asked} from now.
     ask:
       question: What does that query return?
       context: >-
-        A read model holds v{write-1.version} of a price, and applies each change {time from write-1 to applied-1} after
+        A read model holds v{write-1.version} of a price, and applies each change {setting system.read-model.projection.time} after
         it is written. The write model confirms v{write-2.version}. A query reaches the read model
         {time from write-2 to asked} later.
       choices:
@@ -138,23 +145,15 @@ steps:
       answer: "v{answered.version}"
       reveal: answered
       explanation: >-
-        The read model gets v{write-2.version} after {time from write-2 to applied-2}, and the query arrives after
+        The read model gets v{write-2.version} after {setting system.read-model.projection.time}, and the query arrives after
         {time from write-2 to asked}. So it returns v{answered.version}.
     notes: Draw a time line with the write, the projection and the query. Another seed moves the query.
-
-  - title: A stale read
-    stop: stale
-    say: >-
-      This query returns v{stale.version}, although v{write-3.version} was confirmed {time from write-3 to stale} ago.
-      That is a stale read.
-    check: "{stale.version} < {write-3.version}"
-    notes: Nothing has failed. Stale reads are the normal operation of this design.
 
   - title: Eventual consistency
     stop: applied-3
     say: >-
-      A little later both sides hold v{write-3.version}. If the writes stop, every copy catches up: this promise is
-      eventual consistency.
+      After one more change and its lag, both sides hold v{write-3.version}. If the writes stop, every copy catches up:
+      this promise is eventual consistency.
     notes: The promise names no deadline. Ask where that is fine (a count of likes) and where it is not (the last seat).
 
   - title: Scaling the reads

@@ -31,7 +31,6 @@ moments:
   withdrawal: { event: withdrawn }
   balance-1: { response: deposit }
   balance-2: { response: any, where: { outcome: ok }, nth: 2 }
-  replay: { event: aggregate_loaded, before: { event: deposited, nth: 2 }, nth: last }
   asked: { request: withdraw, after: { response: deposit, nth: 2 }, nth: 2 }
   before-asked: { response: any, where: { outcome: ok }, before: asked, nth: last }
   answered: { response: withdraw, where: { number: "{asked.number}" } }
@@ -45,7 +44,6 @@ moments:
   conflict: { event: append_conflicted }
   refused: { response: withdraw, where: { outcome: failed } }
   last-balance: { response: deposit, nth: last }
-  last-load: { event: aggregate_loaded, nth: last }
   busy: { request: deposit, after: { at: start, plus: 4800ms } }
   busy-deposit: { event: deposited, before: busy }
   busy-load: { event: aggregate_loaded, after: busy }
@@ -130,7 +128,7 @@ steps:
     stop: { at: late-deposit, minus: 1ms }
     highlight: { nodes: store }
     say: >-
-      The handler has crashed, lost its memory and restarted. The store holds {count old-deposit} × "deposited
+      The handler, bank-1, has crashed, lost its memory and restarted. The store holds {count old-deposit} × "deposited
       {deposit.c}" and {count old-withdrawal} × "withdrawn {withdrawal.c}".
     ask:
       question: The next command deposits {late-deposit.value}. What balance does the handler report?
@@ -175,6 +173,8 @@ steps:
 
   - title: The expected version
     run: checked
+    view: stage
+    highlight: { nodes: bank }
     from: balance-1
     stop: loaded
     say: >-
@@ -183,6 +183,7 @@ steps:
     notes: This is optimistic concurrency. Nobody takes a lock, and the store checks and appends in one step.
 
   - title: The same race again
+    view: event-sourcing
     say: >-
       Both handlers expect version {append-1.expected}. The append of bank-1 will arrive in
       {time from loaded to append-1}, and that of bank-2 in {time from loaded to append-2}.
@@ -249,7 +250,7 @@ steps:
     notes: A snapshot is only a cache. Delete it, and the events still give the same state.
 
   - title: Choose the interval
-    run: long
+    run: { scenario: systems/long-stream.yaml }
     say: Snapshots cost writes and space. Keep every replay to at most 15 events, with at most 5 snapshots.
     figures: { Longest replay: "{max events_loaded of bank}", Snapshots: "{snapshots of store}" }
     try:

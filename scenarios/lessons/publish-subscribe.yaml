@@ -38,8 +38,8 @@ moments:
   failed-order: { response: any, where: { outcome: "!= ok" } }
   stored: { event: message_stored }
   third: { event: message_stored, nth: 3 }
-  third-done: { event: effect_applied, where: { a: 3 } }
-  third-last: { event: effect_applied, where: { a: 3 }, nth: last }
+  first-done: { event: effect_applied, where: { a: 1 } }
+  all-done: { event: effect_applied, where: { a: 1 }, nth: last }
   backlog: { event: message_stored, before: crash.end }
   shipped: { event: effect_applied, of: shipping, before: crash }
   resumed: { message: FetchMessages, where: { peer: shipping-1 }, after: crash.end }
@@ -90,38 +90,42 @@ steps:
 
   - title: Publish to a topic
     run: topic
+    view: stage
     from: start
     stop: order
     say: >-
       Now the shop publishes one message for each order. It is finished as soon as the broker has stored it, after
       {order.latency}.
-    notes: The shop does not know who will read the message. Ignore the word partition for now.
+    notes: The shop does not know who will read the message.
 
-  - title: Offsets
-    stop: { at: third, minus: 10ms }
+  - title: Two subscribers
+    highlight: { nodes: [billing, shipping] }
     say: >-
-      The broker numbers the messages from 0, and this number is the offset. Billing and shipping each keep their own
-      position: the triangle marks the next message to read.
-    notes: A service that reads a topic is called a consumer group. So far each group has one member.
-
-  - title: Fan-out
-    stop: third
-    highlight: { labels: "2" }
-    say: The message at offset 2 has just arrived. Billing is the faster of the two groups.
+      Billing and shipping both subscribe to the topic, each as a consumer group of its own. Billing is the faster of
+      the two.
     ask:
-      question: Who processes this message?
+      question: Who processes the new message?
       context: The consumer groups billing and shipping subscribe to one topic. Billing is faster. A new message arrives.
       choices:
         - text: Only billing, which takes it first
-          when: "{all third-done.node} == billing-1"
+          when: "{all first-done.node} == billing-1"
           feedback: That is how a work queue behaves. Reading a topic removes nothing.
         - text: One of the two, in turn
-          when: "{all third-done.node} == shipping-1"
+          when: "{all first-done.node} == shipping-1"
           feedback: That is load balancing. Here every order must be both billed and shipped.
-        - { text: Both, when: "{count third-done} == 2" }
-      reveal: third-last
+        - { text: Both, when: "{count first-done} == 2" }
+      reveal: all-done
+      figures: { Processed by: "{all first-done.node}" }
       explanation: Every group gets every message, which is called fan-out. A third group would need no change to the shop.
     notes: Ask what else might subscribe, such as emails, statistics or fraud detection.
+
+  - title: Offsets
+    view: publish-subscribe
+    stop: { at: third, plus: 100ms }
+    say: >-
+      The broker numbers the messages from 0, and this number is the offset. Billing and shipping each keep their own
+      position: the triangle marks the next message to read.
+    notes: So far each group has one member. Ignore the word partition for now.
 
   - title: Shipping crashes again
     stop: { at: crash.end, minus: 1ms }

@@ -12,7 +12,10 @@ goals:
 terms: [shard, chunk, shard map, modulo hashing, consistent hashing, virtual node, hot key]
 
 runs:
-  one: { scenario: systems/shard-load.yaml, title: One server }
+  one: { scenario: systems/one-server.yaml }
+  routed:
+    scenario: systems/shard-load.yaml
+    set: { system.shard.count: 2, system.client.arrivals: constant rate=2/s, run_for: 1900ms }
   modulo:
     scenario: systems/shard-ring.yaml
     title: Modulo hashing
@@ -77,14 +80,14 @@ steps:
     view: stage
     stop: { request: get, nth: 3 }
     from: start
-    highlight: { nodes: shard }
+    highlight: { nodes: server }
     say: >-
-      One server holds all the data and needs {setting system.shard.service_time} for each request, and rejects
+      One server holds all the data and needs {setting system.server.service_time} for each request, and rejects
       requests when its short queue is full. The client sends one every {time from first-request to second-request}.
     ask:
       question: About how many of the requests will succeed?
       context: >-
-        A server handles one request at a time, in {setting system.shard.service_time}, and rejects requests when its
+        A server handles one request at a time, in {setting system.server.service_time}, and rejects requests when its
         short queue is full. A client sends one every {time from first-request to second-request}, without pause.
       choices:
         - text: All of them, only later
@@ -100,7 +103,7 @@ steps:
       explanation: >-
         Requests arrive faster than the server finishes them, so its queue fills and only {success_rate of client}
         succeed. A bigger machine helps until there is no bigger one.
-    notes: Have the class convert both times into requests per second. Ignore the router and the directory for now.
+    notes: Have the class convert both times into requests per second. Each square below the client is a request.
 
   - title: From a key to a chunk
     run: modulo
@@ -110,7 +113,7 @@ steps:
       A hash function turns each key into one of {plan.b} chunk numbers, always the same one. Key {first-write.a} is in
       chunk {first-write.b}.
     notes: >-
-      Hashing scatters neighbouring keys, so that the chunks get similar loads. In the table, k7 means key 7. The
+      Hashing scatters neighbouring keys, so that the chunks get similar loads. The table lists a few example keys: k7 means key 7. The
       dashed boxes are spare servers without data.
 
   - title: From a chunk to a shard
@@ -122,18 +125,20 @@ steps:
     notes: Remainder 0 means the first shard. Let the class work out another row of the table.
 
   - title: Who knows the way?
+    run: routed
     view: stage
-    stop: { event: stored, nth: 4 }
+    from: start
+    stop: end
     highlight: { nodes: [router, directory] }
     say: >-
-      The directory keeps the shard map, which lists the owner of each chunk. The router has a copy, so the client need
-      not know that there are shards.
+      The directory keeps the shard map, which lists the owner of each chunk. The router forwards requests by its copy of
+      the map, so the client need not know that there are shards.
     notes: >-
       Requests do not pass through the directory, or it would be the new bottleneck. The small number beside the router
       and the directory is the version of their map.
 
   - title: A third shard joins
-    view: sharding
+    run: modulo
     stop: before-join
     highlight: { nodes: "{join.node}" }
     say: The data has grown, so {join.node} joins. The rule changes from mod 2 to mod 3.
@@ -198,7 +203,7 @@ steps:
 
   - title: Moving data while it is in use
     from: before-join
-    stop: { at: copying, plus: 200ms }
+    stop: { at: copying, plus: 20ms }
     say: Go back to the first move. Chunk {move.a} is being copied from {copying.node} to {copying.peer}, which takes time.
     ask:
       question: A write for chunk {move.a} arrives in the middle of the copy. Who handles it?
@@ -266,8 +271,8 @@ steps:
       group. That is the subject of leader election.
 
   - title: How many shards?
-    run: one
-    view: sharding
+    run: { scenario: systems/shard-load.yaml }
+    view: stage
     say: Return to the overloaded server. Add shards until at least 97% of the requests succeed.
     figures: { Succeeded: "{success_rate of client}", Throughput: "{goodput of client}" }
     try:
@@ -281,6 +286,7 @@ steps:
 
   - title: A hot key
     run: hot
+    view: stage
     from: start
     stop: { request: get, nth: 5 }
     say: >-

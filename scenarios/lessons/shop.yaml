@@ -62,7 +62,7 @@ moments:
 
 steps:
   - title: A whole business
-    say: A business needs all eight analogies at once. Unlike people, the parts never talk things over, so their rules must fit together.
+    say: A business needs all of these at once. Unlike people, our parts cannot talk things over.
     table:
       - [Analogy, Pattern, Its job in the shop]
       - [Assistant and water valve, "Ambassador, circuit breaker", "Retry a call, or stop calling"]
@@ -114,7 +114,6 @@ steps:
   - title: Sharding and leader election
     view: stage
     stop: routed
-    highlight: { nodes: shard }
     say: >-
       Even chunks belong to shard-1, -2 and -3, and odd chunks to shard-4, -5 and -6. Each three are a replica set:
       copies of one shard, with an elected leader.
@@ -224,7 +223,7 @@ steps:
       choices: { nodes: shard }
       answer: "{all voter.node}"
       reveal: { at: successor, plus: 5ms }
-      highlight: { nodes: "{all voter.node}" }
+      highlight: { nodes: "{successor.node}" }
       explanation: >-
         Only {all voter.node}, the survivors of that set. Its orders wait {time from crash to successor} for the new
         leader, and the other set notices nothing.
@@ -279,7 +278,7 @@ steps:
         - { text: 1, feedback: "The relay publishes every event after its position, not only the latest." }
         - "{count waiting}"
       answer: "{count recovered}"
-      reveal: { at: all-shown, plus: 1s }
+      reveal: all-shown
       explanation: >-
         The events wait in the log, and the relay resumes from its position. A failure after the confirmation makes the
         page stale, but loses no order.

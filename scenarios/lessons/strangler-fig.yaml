@@ -4,7 +4,7 @@ pattern: strangler-fig
 order: 3
 minutes: 18
 exercise: strangler-fig
-summary: Replace an old system one route at a time, while it stays in service and every step can be undone.
+summary: Replace an old system one route at a time, while it stays in service and each move can be undone.
 goals:
   - Name the stages by which a route leaves a monolith.
   - Predict who is affected by a bug at each stage.
@@ -20,7 +20,10 @@ runs:
   canary:
     scenario: systems/routes.yaml
     title: A long canary stage
-    set: { system.migration.plan: 50%, system.client.keys: uniform items=12 }
+    set:
+      system.migration.plan: 50%, primary
+      system.migration.guards.requests: 1000
+      system.client.keys: uniform items=12
   shadow-bug:
     scenario: systems/routes.yaml
     title: A broken service in the shadow
@@ -42,7 +45,7 @@ runs:
   facade-down:
     scenario: systems/routes.yaml
     title: The facade crashes
-    set: { system.migration.plan: 50%, run_for: 8s }
+    set: { system.migration.plan: "50%, primary", system.migration.guards.requests: 1000, run_for: 8s }
     faults: [{ id: crash, at: 3050ms, crash: facade }]
 
 moments:
@@ -90,8 +93,8 @@ steps:
     stop: { at: shadow, minus: 1ms }
     highlight: { labels: facade }
     say: >-
-      Start again, and put a proxy in front of the monolith: the facade. It sorts requests by route, such as /catalog,
-      and for now sends them all to the monolith.
+      Start again, and put a proxy in front of the monolith: the facade. It sorts requests by route, the part of the
+      shop that they address, and for now sends them all to the monolith.
     notes: Users notice nothing. From now on, moving a route is a change of configuration, and no client needs an update.
 
   - title: Shadow traffic
@@ -121,7 +124,7 @@ steps:
           when: ["{count failure} > 0", "{count failure} < {count service-error}"]
           feedback: The facade does not choose between the responses. It always returns the same side's.
         - { text: None, when: "{count failure} == 0" }
-      reveal: end
+      reveal: { at: rollback, minus: 1ms }
       figures: { Errors of the new service: "{count service-error}", Errors that users saw: "{count failure}" }
       explanation: >-
         Users get the monolith's response. The new service failed {count service-error} times, and only the team knows.
@@ -167,8 +170,8 @@ steps:
     stop: { at: retired, minus: 1ms }
     highlight: { labels: /catalog }
     say: >-
-      The canary is healthy, so all users of the route move: the cutover. The old code stays on standby, in case they
-      must return.
+      The canary is healthy, so all users of the route move: the cutover. The new service is now primary, and the
+      old code stays on standby.
     notes: Some bugs appear only under the full load, or at the end of the month.
 
   - title: Retire, and repeat

@@ -1,6 +1,7 @@
 #include "lesson/highlight.h"
 
 #include <algorithm>
+#include <string_view>
 
 namespace orrery::lesson {
 
@@ -46,15 +47,30 @@ bool can_be_outlined(const Shape& shape) {
   return !shape.points.empty() && shape.form != Form::series && shape.form != Form::arc;
 }
 
-// The node's own box around a label with its name, or else the label.
-const Shape& box_of(const Shape& label, const picture::Diagram& diagram, NodeId node) {
-  const Point at = label.points.front();
-  const auto box = std::ranges::find_if(diagram.shapes, [&](const Shape& shape) {
-    return shape.form == Form::cell && shape.subject.node == node && shape.points.size() == 2 &&
-           shape.points[0].x <= at.x && at.x <= shape.points[1].x && shape.points[0].y <= at.y &&
-           at.y <= shape.points[1].y;
+bool is_box(const Shape& shape) { return shape.form == Form::cell && shape.points.size() == 2; }
+
+double box_area(const Shape& box) { return (box.points[1].x - box.points[0].x) * (box.points[1].y - box.points[0].y); }
+
+// The largest box that stands for the node, or else any shape that does; nullptr if there is none.
+const Shape* shape_of_node(const picture::Diagram& diagram, NodeId node, std::string_view name) {
+  const Shape* best = nullptr;
+  for (const Shape& shape : diagram.shapes) {
+    if (!can_be_outlined(shape) || (shape.subject.node != node && shape.text != name)) continue;
+    if (best == nullptr || (is_box(shape) && (!is_box(*best) || box_area(shape) > box_area(*best)))) best = &shape;
+  }
+  return best;
+}
+
+// A card's heading stands for the card. An outline around the heading alone would cross the next line.
+const Shape& card_of_heading(const Shape& text, const picture::Diagram& diagram) {
+  if (!is_box(text)) return text;
+  const auto card = std::ranges::find_if(diagram.shapes, [&](const Shape& shape) {
+    if (!is_box(shape) || shape.stroke.ink == picture::Ink::none) return false;
+    const auto is_near = [](double gap) { return gap >= 0 && gap <= kOutlineMargin; };
+    return is_near(text.points[0].x - shape.points[0].x) && is_near(text.points[0].y - shape.points[0].y) &&
+           is_near(shape.points[1].x - text.points[1].x);
   });
-  return label.form != Form::label || box == diagram.shapes.end() ? label : *box;
+  return card == diagram.shapes.end() ? text : *card;
 }
 
 }  // namespace
@@ -64,18 +80,12 @@ std::vector<Shape> outlines(const picture::Diagram& diagram, const Highlight& hi
   for (const Shape& shape : diagram.shapes) {
     const bool is_event = highlight.event != 0 && shape.event == RecordId{highlight.event};
     if (can_be_outlined(shape) && (is_event || std::ranges::count(highlight.labels, shape.text) > 0))
-      marks.push_back(outline_of_shape(shape));
+      marks.push_back(outline_of_shape(card_of_heading(shape, diagram)));
   }
   for (std::uint32_t i = 0; i < info.nodes.size(); ++i) {
     const std::string& name = info.nodes[i].name;
     if (std::ranges::count(highlight.nodes, name) == 0) continue;
-    const NodeId node{i};
-    const std::size_t before = marks.size();
-    for (const Shape& shape : diagram.shapes)
-      if (can_be_outlined(shape) && shape.text == name) marks.push_back(outline_of_shape(box_of(shape, diagram, node)));
-    const auto first = std::ranges::find_if(
-        diagram.shapes, [&](const Shape& shape) { return can_be_outlined(shape) && shape.subject.node == node; });
-    if (marks.size() == before && first != diagram.shapes.end()) marks.push_back(outline_of_shape(*first));
+    if (const Shape* shape = shape_of_node(diagram, NodeId{i}, name)) marks.push_back(outline_of_shape(*shape));
   }
   return marks;
 }

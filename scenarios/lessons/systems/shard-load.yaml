@@ -24,3 +24,5 @@ system:
 
 expect:
   - { invariants: all }
+
+show: { layout: layers }

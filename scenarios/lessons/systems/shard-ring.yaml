@@ -13,7 +13,7 @@ system:
   client:
     kind: client
     arrivals: constant rate=2/s
-    keys: uniform items=12
+    keys: uniform items=96
     mix: { put: 100% }
     calls:
       router: { timeout: 400ms }
@@ -28,15 +28,17 @@ system:
     on: [old, old, new, new, new]
     directory: directory
     workers: 2
-    copy: { batch: 4MiB, speed: 8MiB/s }
+    copy: { batch: 2MiB, speed: 8MiB/s }
   directory:
     kind: shard-directory
     shards: shard
     members: 2
     placement: ring points=1
     chunks: 12
-    items: 12
-    value_size: 4MiB
+    items: 96
+    value_size: 512KiB
 
 expect:
   - { invariants: all }
+
+show: { layout: layers }

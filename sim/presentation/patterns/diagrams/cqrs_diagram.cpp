@@ -185,7 +185,9 @@ bool CqrsDiagram::follow_view(const Record& record) {
   } else if (record.name == cqrs::kProjected.id() || (record.name == cqrs::kRecovered.id() && record.c > 0)) {
     const std::int64_t version = version_after(view.versions.at(record.b, record.id));
     view.versions.set(record.b, version, record.id);
-    if (const auto written = written_at_.find({record.b, version}); written != written_at_.end())
+    // A version that is recovered from the disk was applied earlier.
+    if (const auto written = written_at_.find({record.b, version});
+        written != written_at_.end() && record.name == cqrs::kProjected.id())
       delay_.set(record.id, record.time - written->second);
   } else if (record.name == cqrs::kProjectedAnew.id()) {
     view.rebuilt[record.b] = version_after(view.rebuilt[record.b]);
