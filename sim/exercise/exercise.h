@@ -1,0 +1,44 @@
+// An exercise: a folder with a task, a skeleton, and a scenario for each stage (docs/exercises.md).
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include <tl/expected.hpp>
+
+#include "experiment/seeds.h"
+#include "scenario/loader.h"
+
+namespace orrery::exercise {
+
+inline constexpr const char* kSolutionFile = "solution.py";
+
+struct Stage {
+  std::string id, title;
+  std::int64_t points = 0;
+  experiment::Seeds seeds;  // the public ones
+  ScenarioText text;
+  Scenario scenario;
+};
+
+struct Exercise {
+  std::string name;  // "circuit-breaker", or the folder as the user gave it
+  std::filesystem::path folder;
+  std::string title;
+  std::string group;  // that a submission is bound to
+  std::vector<Stage> stages;
+};
+
+std::vector<std::string> shipped_exercises();
+// Reads a shipped exercise, or a folder with an exercise.yaml. The error is the text to show, with its final newline.
+tl::expected<Exercise, std::string> read_exercise(const std::string& name_or_folder);
+std::string schema_text();
+
+// Copies the exercise into the folder, with the skeleton as the solution and with the Python library. If any of the
+// files exists, it writes none. Returns their names; the error is one line.
+tl::expected<std::vector<std::string>, std::string> hand_out(const Exercise& exercise,
+                                                             const std::filesystem::path& folder);
+
+}  // namespace orrery::exercise

@@ -1,0 +1,53 @@
+// Runs one submission through the stages of an exercise.
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <tl/expected.hpp>
+
+#include "exercise/exercise.h"
+#include "exercise/sandbox.h"
+
+namespace orrery::exercise {
+
+struct StageGrade {
+  const Stage* stage = nullptr;
+  Verdict verdict = Verdict::held;  // undecided: the machine, not the submission, may be at fault
+
+  // Of the first seed that does not hold:
+  std::optional<std::uint64_t> seed = {};
+  bool is_private = false;
+  std::string reason = {};             // its first line is a summary
+  std::filesystem::path example = {};  // the shrunk scenario; empty: none
+  std::string example_text = {};
+
+  std::int64_t points() const { return verdict == Verdict::held ? stage->points : 0; }
+};
+
+struct Grade {
+  std::string submission;  // as the user gave it
+  std::string program;     // the file to bind with --node
+  std::vector<StageGrade> stages = {};
+
+  std::int64_t points() const;
+  std::int64_t points_max() const;
+  // Undecided if any stage is, since the points are then not final.
+  Verdict verdict() const;
+};
+
+struct GradeSettings {
+  std::optional<experiment::Seeds> private_seeds = {};
+  unsigned jobs = 1;
+  std::filesystem::path out = {};  // for this submission's shrunk scenarios
+};
+
+// A submission is a file, or a folder with a solution.py. One that cannot be read or run fails every stage. The error
+// is the exercise's or the machine's, as text to show with its final newline. The grade refers to the exercise.
+tl::expected<Grade, std::string> grade(const Exercise& exercise, const std::string& submission, const Sandbox& sandbox,
+                                       const GradeSettings& settings);
+
+}  // namespace orrery::exercise

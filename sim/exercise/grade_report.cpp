@@ -1,0 +1,105 @@
+#include "exercise/grade_report.h"
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "core/safe_text.h"
+#include "experiment/report.h"
+
+namespace orrery::exercise {
+
+namespace {
+
+const char* status_word(Verdict verdict) {
+  return verdict == Verdict::held ? "passed" : verdict == Verdict::failed ? "failed" : "undecided";
+}
+
+std::string watch_command(const Exercise& exercise, const StageGrade& graded, const std::string& example,
+                          const std::string& program) {
+  return fmt::format("orrery gui {} --seed {} --node {}", experiment::shell_word(example), graded.seed.value_or(1),
+                     experiment::shell_word(fmt::format("{}={}", exercise.group, program)));
+}
+
+std::string indented_lines(const std::string& text) {
+  std::string out = "      ";
+  for (const char c : text) {
+    out += c;
+    if (c == '\n') out += "      ";
+  }
+  return out + "\n";
+}
+
+std::string student_output(const Exercise& exercise, const StageGrade& graded) {
+  if (graded.verdict == Verdict::held) return "Passed at every seed.";
+  if (graded.verdict == Verdict::undecided) return "Undecided: the run did not finish. Ask your lecturer to grade it again.";
+  if (graded.is_private) return "Passed at the public seeds, but failed at a private one. Try more seeds with --seeds.";
+  if (graded.example.empty()) return graded.reason;
+  const std::string file = graded.stage->id + "-failure.yaml";
+  return fmt::format("{}\n\nTo watch the failure, save the scenario below as {} and run:\n{}\n\n{}", graded.reason, file,
+                     watch_command(exercise, graded, file, kSolutionFile), graded.example_text);
+}
+
+}  // namespace
+
+std::string grade_text(const Exercise& exercise, const Grade& graded) {
+  std::string text = fmt::format("{}: {} of {} points{}\n", graded.submission, graded.points(), graded.points_max(),
+                                 graded.verdict() == Verdict::undecided ? " so far; grade it again" : "");
+  const StageGrade* previous = nullptr;
+  for (const StageGrade& one : graded.stages) {
+    const std::string seed = one.seed ? fmt::format(" at {}seed {}", one.is_private ? "private " : "", *one.seed) : "";
+    text += fmt::format("  {:>3}/{:<3} {}: {} ({}{})\n", one.points(), one.stage->points, one.stage->id,
+                        one.stage->title, status_word(one.verdict), seed);
+    if (!one.reason.empty())
+      text += indented_lines(previous != nullptr && previous->reason == one.reason ? "as above" : one.reason);
+    if (!one.example.empty())
+      text += indented_lines("Watch it: " + watch_command(exercise, one, one.example.string(), graded.program));
+    previous = &one;
+  }
+  return text;
+}
+
+std::string grades_csv(const Exercise& exercise, std::span<const Grade> grades) {
+  const auto points_cell = [](Verdict verdict, std::int64_t points) {
+    return verdict == Verdict::undecided ? std::string() : std::to_string(points);
+  };
+  std::string csv = "submission,status,points,points_max";
+  for (const Stage& stage : exercise.stages) csv += fmt::format(",stage_{}", stage.id);
+  csv += ",first_failure\n";
+  for (const Grade& graded : grades) {
+    csv += fmt::format("{},{},{},{}", csv_cell(graded.submission), status_word(graded.verdict()),
+                       points_cell(graded.verdict(), graded.points()), graded.points_max());
+    std::string first_failure;
+    for (const StageGrade& one : graded.stages) {
+      csv += fmt::format(",{}", points_cell(one.verdict, one.points()));
+      if (first_failure.empty()) first_failure = one.reason.substr(0, one.reason.find('\n'));
+    }
+    csv += fmt::format(",{}\n", csv_cell(first_failure));
+  }
+  return csv;
+}
+
+std::string gradescope_json(const Exercise& exercise, const Grade& graded) {
+  using Json = nlohmann::ordered_json;
+  Json tests = Json::array();
+  for (const StageGrade& one : graded.stages) {
+    Json test{{"name", one.stage->title},
+              {"number", std::to_string(tests.size() + 1)},
+              {"max_score", one.stage->points},
+              {"output", student_output(exercise, one)},
+              {"output_format", "text"},
+              {"visibility", "visible"}};
+    if (one.verdict != Verdict::undecided) {
+      test["score"] = one.points();
+      test["status"] = status_word(one.verdict);
+    }
+    tests.push_back(std::move(test));
+  }
+  const Json results{{"score", graded.points()},
+                     {"output", graded.verdict() == Verdict::undecided ? "This score is provisional." : exercise.title},
+                     {"output_format", "text"},
+                     {"stdout_visibility", "hidden"},
+                     {"tests", tests}};
+  return results.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+}  // namespace orrery::exercise
