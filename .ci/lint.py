@@ -6,6 +6,7 @@ import json
 import os
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -19,6 +20,8 @@ LANGUAGES = {".cpp": "c++", ".h": "c++", ".py": "python", ".js": "node", ".mjs":
 # Only Debian's own Node.js looks in NODE_PATH by default.
 ESLINT = ["env", "NODE_PATH=/usr/share/nodejs", "eslint", "--no-eslintrc", "--no-ignore", "--format=unix", "--config",
           str(ROOT / ".ci/eslint.json")]
+# Version 22 does not analyse system headers, so it takes less than half as long.
+TIDY = shutil.which("clang-tidy-22") or "clang-tidy-19"
 TSC = ["tsc", "--allowJs", "--checkJs", "--noEmit", "--strict", "--target", "es2020"]
 
 Command = list[str]
@@ -70,7 +73,7 @@ def tidy_commands(files: list[Path], build: Path, scratch: Path) -> list[Command
     for number, batch in enumerate(batches.values()):
         unit = scratch / f"{number}.cpp"
         unit.write_text("".join(f'#include "{path}"\n' for path in batch))
-        commands.append(["clang-tidy-19", "--quiet", f"--config-file={ROOT}/.clang-tidy", "--warnings-as-errors=*",
+        commands.append([TIDY, "--quiet", f"--config-file={ROOT}/.clang-tidy", "--warnings-as-errors=*",
                          "--header-filter=.*", "--line-filter=" + json.dumps([{"name": str(path)} for path in batch]),
                          str(unit), "--", *compiler_flags(build)])
     return commands
