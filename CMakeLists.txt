@@ -76,12 +76,12 @@ function(orrery_library name)
 endfunction()
 
 foreach(folder core engine faults kit services patterns scenario run reference run_file presentation lesson experiment
-               fuzz export cli)
+               fuzz exercise export cli)
   add_subdirectory(sim/${folder})
 endforeach()
 
 # These run before or after a simulation, never in its loop. Less optimisation shortens a user's first build.
-foreach(target orrery_scenario orrery_reference orrery_presentation orrery_lesson orrery_experiment orrery_export
+foreach(target orrery_scenario orrery_reference orrery_presentation orrery_lesson orrery_exercise orrery_experiment orrery_export
                orrery_fuzz orrery_cli)
   target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
 endforeach()

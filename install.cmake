@@ -35,7 +35,7 @@ set(CPACK_DEBIAN_PACKAGE_RELEASE 1~${system})
 
 set(CPACK_DEBIAN_CLI_PACKAGE_NAME orrery)
 set(CPACK_DEBIAN_CLI_DESCRIPTION "The command line, the scenarios and the manual. Needs neither Qt nor a display.")
-set(CPACK_DEBIAN_CLI_PACKAGE_RECOMMENDS "python3 (>= 3.8)")  # for nodes that users write
+set(CPACK_DEBIAN_CLI_PACKAGE_RECOMMENDS "python3 (>= 3.8), bubblewrap")  # for nodes that users write, and grading
 set(CPACK_DEBIAN_CLI_PACKAGE_SUGGESTS orrery-gui)
 set(CPACK_DEBIAN_GUI_PACKAGE_NAME orrery-gui)
 set(CPACK_DEBIAN_GUI_DESCRIPTION "The window, which plays, compares and edits scenarios.")

@@ -8,6 +8,7 @@
 #include "cli/commands.h"
 #include "cli/loading.h"
 #include "core/form.h"
+#include "exercise/exercise.h"
 #include "experiment/experiment_file.h"
 #include "fuzz/swarm.h"
 #include "lesson/catalog.h"
@@ -170,7 +171,8 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
       for (const lesson::Entry& entry : lesson::shipped_lessons()) names.push_back(entry.name);
     return names;
   }
-  if (command == "schema") return {"scenario", "experiment", "lesson"};
+  if (command == "schema") return {"scenario", "experiment", "lesson", "exercise"};
+  if ((command == "exercise" || command == "grade") && words.size() == 2) return exercise::shipped_exercises();
   if (command == "fuzz" || command == "shrink") return scenario_names();
   if (command == "list") return list_topics();
   if (command == "completion") return {"bash", "zsh", "fish"};

@@ -88,6 +88,7 @@ CommandGrammar::CommandGrammar() : app_(kAbout, "orrery") {
   add_schema();
   add_export();
   add_run_queries();
+  add_exercises();
   add_script_commands();
   add_completion();
   add_help();
@@ -255,9 +256,9 @@ void CommandGrammar::add_validate() {
 
 void CommandGrammar::add_schema() {
   CLI::App& command =
-      add(kWriting, "schema", "Print the JSON Schema of scenario, experiment or lesson files, for editors",
+      add(kWriting, "schema", "Print the JSON Schema of scenario, experiment, lesson or exercise files, for editors",
           [this] { return schema(asked_.word); });
-  command.add_option("of", asked_.word, "scenario (default), experiment or lesson");
+  command.add_option("of", asked_.word, "scenario (default), experiment, lesson or exercise");
 }
 
 void CommandGrammar::add_export() {

@@ -11,6 +11,7 @@
 
 #include "cli/command_fuzz.h"
 #include "cli/commands.h"
+#include "cli/exercise_commands.h"
 
 namespace orrery::cli {
 
@@ -30,6 +31,7 @@ struct Asked {
   BatchOptions batch;
   RerunOptions rerun;
   FuzzOptions fuzz;
+  ExerciseOptions exercise;
   ExportOptions exported;
   LogOptions log;
   WhyOptions why;
@@ -67,6 +69,7 @@ class CommandGrammar {
   void add_run();
   void add_batch();
   void add_fuzz(const char* group);
+  void add_exercises();
   void add_list();
   void add_describe();
   void add_validate();

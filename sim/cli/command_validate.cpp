@@ -6,6 +6,7 @@
 #include "cli/console.h"
 #include "cli/lesson_commands.h"
 #include "cli/loading.h"
+#include "exercise/exercise.h"
 #include "experiment/experiment_file.h"
 #include "experiment/plan.h"
 #include "lesson/format.h"
@@ -81,7 +82,10 @@ ExitCode validate(const std::vector<std::string>& files, const std::string& less
 }
 
 ExitCode schema(const std::string& of) {
-  print(of == "lesson" ? lesson::schema_text() : of == "experiment" ? experiment_schema_text() : schema_text());
+  print(of == "lesson"       ? lesson::schema_text()
+        : of == "exercise"   ? exercise::schema_text()
+        : of == "experiment" ? experiment_schema_text()
+                             : schema_text());
   return ExitCode::held;
 }
 

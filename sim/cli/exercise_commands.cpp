@@ -42,7 +42,8 @@ std::vector<std::string> result_folders(const std::vector<std::string>& submissi
   std::vector<std::string> names;
   names.reserve(submissions.size());
   for (const std::string& path : submissions)
-    while (!shared.empty() && (!shared.ends_with('/') || !path.starts_with(shared) || path == shared)) shared.pop_back();
+    while (!shared.empty() && (!shared.ends_with('/') || !path.starts_with(shared) || path == shared))
+      shared.pop_back();
   for (const std::string& path : submissions) {
     std::string name = path.substr(shared.size());
     for (const std::string_view ending : {"/solution.py", ".py", "/"})
@@ -73,11 +74,12 @@ ExitCode exercise_command(const ExerciseOptions& options) {
   if (!names) return refuse("exercise", names.error());
   const auto word = [&](const std::filesystem::path& name) { return experiment::shell_word((folder / name).string()); };
   print_paragraph(fmt::format("Wrote {} to {}.", fmt::join(*names, ", "), options.folder), "");
-  print(fmt::format("\nRead {0}, then edit {1}.\n  Run the first stage:  orrery run {2} --node {3}={1}\n"
-                    "  Grade all stages:     orrery grade {4} {1}\n",
-                    word("task.md"), word(exercise::kSolutionFile),
-                    word(std::filesystem::path(read->stages.front().text.path).filename()), read->group,
-                    experiment::shell_word(read->name)));
+  print(
+      fmt::format("\nRead {0}, then edit {1}.\n  Run the first stage:  orrery run {2} --node {3}={1}\n"
+                  "  Grade all stages:     orrery grade {4} {1}\n",
+                  word("task.md"), word(exercise::kSolutionFile),
+                  word(std::filesystem::path(read->stages.front().text.path).filename()), read->group,
+                  experiment::shell_word(read->name)));
   return ExitCode::held;
 }
 
@@ -115,8 +117,7 @@ ExitCode grade_command(const ExerciseOptions& options) {
     auto graded = exercise::grade(*read, options.submissions[i], *sandbox, settings);
     if (!graded) return exercise_error(graded.error());
     print(fmt::format("{}\n", exercise::grade_text(*read, *graded)));
-    if (graded->verdict() == Verdict::failed && code == ExitCode::held) code = ExitCode::failed;
-    if (graded->verdict() == Verdict::undecided) code = ExitCode::undecided;
+    for (const exercise::StageGrade& stage : graded->stages) code = worse(code, exit_code(stage.verdict));
     grades.push_back(*std::move(graded));
     // Written after each submission, so an interrupted class keeps what was graded.
     auto written = write(own / "results.json", exercise::gradescope_json(*read, grades.back()));

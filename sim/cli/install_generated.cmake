@@ -32,7 +32,7 @@ function(append_help heading)
   set(text "${text}${heading}${help}" PARENT_SCOPE)
 endfunction()
 
-foreach(format scenario experiment lesson)
+foreach(format scenario experiment lesson exercise)
   ask_orrery(text schema ${format})
   install_text(orrery/schemas/${format}.schema.json)
 endforeach()

@@ -59,6 +59,13 @@ std::string read_limit(const std::string& text, std::size_t& limit) {
   return fmt::format("--limit needs a whole number from 1, found {}", in_quotes(text));
 }
 
+std::string check_grade(Asked& asked) {
+  const std::string& seeds = asked.exercise.private_seeds;
+  if (!seeds.empty() && !experiment::read_seeds(seeds))
+    return fmt::format("--private-seeds needs {}, found {}", experiment::kSeedsForm, in_quotes(seeds));
+  return read_jobs(asked.jobs_text, asked.exercise.jobs);
+}
+
 std::string check_batch(Asked& asked) {
   const BatchOptions& batch = asked.batch;
   if (std::string wrong = batch.seeds.empty() ? "" : check_range(batch.seeds); !wrong.empty()) return wrong;
@@ -136,13 +143,14 @@ std::string check_values(CommandGrammar& grammar) {
   if (std::string empty = find_empty_value(*command); !empty.empty()) return empty;
   if (command->get_name() == "completion") return check_word("expected", asked.word, {"bash", "zsh", "fish"});
   if (command->get_name() == "schema" && !asked.word.empty())
-    return check_word("expected", asked.word, {"scenario", "experiment", "lesson"});
+    return check_word("expected", asked.word, {"scenario", "experiment", "lesson", "exercise"});
   if (command->get_name() == "describe" && !asked.drawn_seed_text.empty())
     return read_seed(asked.drawn_seed_text, asked.drawn_seed.emplace());
   if (std::string wrong = check_word("--color needs", asked.color_text, {"auto", "always", "never"}); !wrong.empty())
     return wrong;
   if ((command->get_name() == "validate" || command->get_name() == "export") && !asked.run.seeds.empty())
     return check_range(asked.run.seeds);
+  if (command->get_name() == "grade") return check_grade(asked);
   if (command->get_name() == "log") return read_limit(asked.limit_text, asked.log.limit);
   if (command->get_name() == "batch") return check_batch(asked);
   if (command->get_name() == "fuzz" || command->get_name() == "shrink") return check_fuzz(asked);

@@ -96,10 +96,10 @@ tl::expected<Exercise, std::string> read_exercise(const std::string& name_or_fol
   if (std::ranges::count(shipped, name_or_folder) > 0) exercise.folder = shipped_folder() / name_or_folder;
   if (exercise.folder.filename() == kExerciseFile) exercise.folder = fs::absolute(exercise.folder).parent_path();
   if (!is_exercise_folder(exercise.folder))
-    return tl::unexpected(fmt::format("{}: error: no such exercise, and no folder with an {}{}\n"
-                                      "`orrery exercise` lists the exercises\n",
-                                      name_or_folder, kExerciseFile,
-                                      suggestion(name_or_folder, {shipped.begin(), shipped.end()})));
+    return tl::unexpected(
+        fmt::format("{}: error: no such exercise, and no folder with an {}{}\n"
+                    "`orrery exercise` lists the exercises\n",
+                    name_or_folder, kExerciseFile, suggestion(name_or_folder, {shipped.begin(), shipped.end()})));
 
   const std::string path = (exercise.folder / kExerciseFile).string();
   const auto source = read_text_file(path);
@@ -134,7 +134,8 @@ tl::expected<std::vector<std::string>, std::string> hand_out(const Exercise& exe
     return tl::unexpected(fmt::format("{} has no skeleton.py", exercise.folder.string()));
   for (const auto& [name, source] : sources)
     if (fs::exists(fs::symlink_status(folder / name)))
-      return tl::unexpected(fmt::format("{} exists, so nothing was written; choose another folder", (folder / name).string()));
+      return tl::unexpected(
+          fmt::format("{} exists, so nothing was written; choose another folder", (folder / name).string()));
   fs::create_directories(folder);
   std::vector<std::string> names;
   names.reserve(sources.size());

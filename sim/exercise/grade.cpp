@@ -48,8 +48,8 @@ tl::expected<std::filesystem::path, std::string> copy_submission(const Grade& gr
 
 std::string failure_reason(const RunResult& result) {
   if (const auto& failure = result.program_failure)
-    return fmt::format("{} at {}, handling {}: {}\n{}", failure->node, to_text(failure->time), failure->handling,
-                       failure->summary, failure->details);
+    return fmt::format("{} ({} at {}, {})\n{}", failure->summary, failure->node, to_text(failure->time),
+                       failure->handling, failure->details);
   std::string reason;
   for (const InvariantFinding& invariant : result.invariants)
     if (!invariant.breaches.empty() && !invariant.breach_is_expected)
@@ -65,7 +65,9 @@ tl::expected<StageGrade, std::string> run_stage(const Stage& stage, const GradeS
                                                 std::optional<RunResult>& failed) {
   const std::uint64_t public_count = stage.seeds.count();
   const auto& secret = settings.private_seeds;
-  const auto seed_at = [&](std::size_t i) { return i >= public_count && secret ? (*secret)[i - public_count] : stage.seeds[i]; };
+  const auto seed_at = [&](std::size_t i) {
+    return i >= public_count && secret ? (*secret)[i - public_count] : stage.seeds[i];
+  };
   StageGrade graded{&stage};
   std::string error;
   const auto body_of = [&](std::size_t i) -> RunBody {
@@ -150,7 +152,8 @@ tl::expected<Grade, std::string> grade(const Exercise& exercise, const std::stri
   });
   for (const Stage& stage : exercise.stages) {
     std::optional<RunResult> failed;
-    auto one = bound ? run_stage(stage, settings, failed) : StageGrade{&stage, Verdict::failed, {}, false, bound.error()};
+    auto one =
+        bound ? run_stage(stage, settings, failed) : StageGrade{&stage, Verdict::failed, {}, false, bound.error()};
     if (!one) return tl::unexpected(one.error());
     if (failed && one->verdict == Verdict::failed)
       if (const auto written = write_failure(*one, *failed, settings); !written) return refusal(written.error());

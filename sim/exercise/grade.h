@@ -11,6 +11,7 @@
 
 #include "exercise/exercise.h"
 #include "exercise/sandbox.h"
+#include "run/verdict.h"
 
 namespace orrery::exercise {
 

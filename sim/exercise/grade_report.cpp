@@ -31,12 +31,13 @@ std::string indented_lines(const std::string& text) {
 
 std::string student_output(const Exercise& exercise, const StageGrade& graded) {
   if (graded.verdict == Verdict::held) return "Passed at every seed.";
-  if (graded.verdict == Verdict::undecided) return "Undecided: the run did not finish. Ask your lecturer to grade it again.";
+  if (graded.verdict == Verdict::undecided)
+    return "Undecided: the run did not finish. Ask your lecturer to grade it again.";
   if (graded.is_private) return "Passed at the public seeds, but failed at a private one. Try more seeds with --seeds.";
   if (graded.example.empty()) return graded.reason;
   const std::string file = graded.stage->id + "-failure.yaml";
-  return fmt::format("{}\n\nTo watch the failure, save the scenario below as {} and run:\n{}\n\n{}", graded.reason, file,
-                     watch_command(exercise, graded, file, kSolutionFile), graded.example_text);
+  return fmt::format("{}\n\nTo watch the failure, save the scenario below as {} and run:\n{}\n\n{}", graded.reason,
+                     file, watch_command(exercise, graded, file, kSolutionFile), graded.example_text);
 }
 
 }  // namespace
@@ -82,12 +83,9 @@ std::string gradescope_json(const Exercise& exercise, const Grade& graded) {
   using Json = nlohmann::ordered_json;
   Json tests = Json::array();
   for (const StageGrade& one : graded.stages) {
-    Json test{{"name", one.stage->title},
-              {"number", std::to_string(tests.size() + 1)},
-              {"max_score", one.stage->points},
-              {"output", student_output(exercise, one)},
-              {"output_format", "text"},
-              {"visibility", "visible"}};
+    Json test{{"name", one.stage->title},       {"number", std::to_string(tests.size() + 1)},
+              {"max_score", one.stage->points}, {"output", student_output(exercise, one)},
+              {"output_format", "text"},        {"visibility", "visible"}};
     if (one.verdict != Verdict::undecided) {
       test["score"] = one.points();
       test["status"] = status_word(one.verdict);

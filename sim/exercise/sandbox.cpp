@@ -23,10 +23,10 @@ constexpr std::string_view kResourceLimits = "ulimit -v 524288; ulimit -t 150; u
 
 // RLIMIT_NPROC does not apply to root, so new processes and threads are refused instead. The other calls would
 // allocate memory outside the address space, or keep state in the kernel from one process to the next.
-constexpr const char* kRefusedCalls[] = {"clone",  "clone3",  "fork",         "vfork",        "unshare",
-                                         "shmget", "msgget",  "semget",       "mq_open",      "memfd_create",
-                                         "keyctl", "add_key", "request_key",  "memfd_secret", "io_uring_setup",
-                                         "socket", "bpf",     "userfaultfd",  "ptrace",       "perf_event_open"};
+constexpr const char* kRefusedCalls[] = {"clone",  "clone3",  "fork",        "vfork",        "unshare",
+                                         "shmget", "msgget",  "semget",      "mq_open",      "memfd_create",
+                                         "keyctl", "add_key", "request_key", "memfd_secret", "io_uring_setup",
+                                         "socket", "bpf",     "userfaultfd", "ptrace",       "perf_event_open"};
 
 bool write_filter(const std::filesystem::path& path) {
   const std::unique_ptr<void, void (*)(void*)> filter(seccomp_init(SCMP_ACT_ALLOW), seccomp_release);
@@ -59,7 +59,8 @@ CommandLine sandbox_options() {
     share(python->parent_path().parent_path() / "lib");
   }
   share(std::filesystem::absolute(python_library()));
-  for (const char* device : {"/dev/null", "/dev/urandom"}) options.insert(options.end(), {"--dev-bind", device, device});
+  for (const char* device : {"/dev/null", "/dev/urandom"})
+    options.insert(options.end(), {"--dev-bind", device, device});
   return options;
 }
 
@@ -107,7 +108,8 @@ CommandLine Sandbox::wrap(const CommandLine& command, const std::filesystem::pat
                                    "--remount-ro", "/", "--seccomp", "9", "--"});
   }
   for (const std::string& word : command)
-    wrapped.push_back(is_confined && word.starts_with(outside) ? kSubmissionFolder + word.substr(outside.size()) : word);
+    wrapped.push_back(is_confined && word.starts_with(outside) ? kSubmissionFolder + word.substr(outside.size())
+                                                               : word);
   return wrapped;
 }
 
