@@ -55,8 +55,10 @@ std::string failure_reason(const RunResult& result) {
     if (!invariant.breaches.empty() && !invariant.breach_is_expected)
       reason += fmt::format("{} is violated at {}: {}\n", invariant.name, to_text(invariant.breaches.front().time),
                             invariant.breaches.front().text);
+  // What could not be decided matters only if nothing failed.
   for (const ExpectationFinding& found : result.expectations)
-    if (found.finding.verdict != Verdict::held) reason += fmt::format("{}: {}\n", found.claim, found.finding.figure);
+    if (found.finding.verdict == verdict_of(result))
+      reason += fmt::format("{}: {}\n", found.claim, found.finding.figure);
   return reason.empty() ? "an invariant could not be checked on what the submission did" : reason;
 }
 

@@ -10,7 +10,7 @@ run_for: 2s
 network: { preset: lan }
 system:
   client: { kind: client, arrivals: constant rate=5/s, calls: { proxy: { timeout: 500ms } } }
-  proxy: { kind: program, calls: { backend: {} } }
+  proxy: { kind: program, calls: { backend: { timeout: 1s } } }
   backend: { kind: service, count: 2, service_time: 1ms }
 expect:
   - { metric: success_rate, of: client, is: 100% }
