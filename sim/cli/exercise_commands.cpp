@@ -101,11 +101,6 @@ ExitCode grade_command(const ExerciseOptions& options) {
 
   const fs::path name = fs::weakly_canonical(read->folder / "exercise.yaml").parent_path().filename();
   const fs::path out = options.folder.empty() ? fs::path("results/grades") / name : fs::path(options.folder);
-  const auto write = [](const fs::path& file, const std::string& content) {
-    std::error_code error;
-    fs::create_directories(file.parent_path(), error);
-    return fuzz::write_whole_file(file, content);
-  };
   const std::vector<std::string> folders = result_folders(options.submissions);
   exercise::GradeSettings settings{experiment::read_seeds(options.private_seeds),
                                    options.jobs > 0 ? options.jobs : std::max(1U, std::thread::hardware_concurrency())};
@@ -120,8 +115,8 @@ ExitCode grade_command(const ExerciseOptions& options) {
     for (const exercise::StageGrade& stage : graded->stages) code = worse(code, exit_code(stage.verdict));
     grades.push_back(*std::move(graded));
     // Written after each submission, so an interrupted class keeps what was graded.
-    auto written = write(own / "results.json", exercise::gradescope_json(*read, grades.back()));
-    if (written) written = write(out / "grades.csv", exercise::grades_csv(*read, grades));
+    auto written = fuzz::write_whole_file(own / "results.json", exercise::gradescope_json(*read, grades.back()));
+    if (written) written = fuzz::write_whole_file(out / "grades.csv", exercise::grades_csv(*read, grades));
     if (!written) return refuse("grade", written.error());
   }
   print(fmt::format("Wrote grades.csv and results.json to {}.\n", out.string()));

@@ -114,7 +114,10 @@ tl::expected<void, std::string> write_failure(StageGrade& graded, const RunResul
                              .value_or(fuzz::Shrunk{.scenario = graded.stage->text, .seed = failed.seed});
   graded.example = settings.out / (graded.stage->id + ".yaml");
   graded.example_text = example.scenario.text;
-  return fuzz::write_example(example, graded.example);
+  // The file's first line names the bound program, which is a temporary copy.
+  const std::vector<ProgramBinding> bindings(bound_programs().begin(), bound_programs().end());
+  const auto written = bind_programs({}).and_then([&] { return fuzz::write_example(example, graded.example); });
+  return written.and_then([&] { return bind_programs(bindings); });
 }
 
 }  // namespace

@@ -42,7 +42,7 @@ class Grades(ExerciseTest):
         watch = shlex.split(re.search(r"orrery gui (.*half\.py.*)", self.printed)[1])
         self.orrery("run", *watch, codes=(1,))
         self.orrery("run", *watch[:-1], "proxy=class/good.py")
-        self.assertIn((self.folder / watch[0]).read_text(), self.results("half")["tests"][1]["output"])
+        self.assertIn((self.folder / watch[0]).read_text().partition("\n")[2], self.results("half")["tests"][1]["output"])
 
     def test_a_private_seed_counts_and_stays_out_of_the_students_results(self):
         self.write("task/exercise.yaml", EXERCISE.replace("1..2", "1"))
