@@ -15,6 +15,7 @@
 #include "views/common/look.h"
 #include "views/common/text_equivalent.h"
 #include "views/window/main_window.h"
+#include "views/window/program_bar.h"
 #include "window_command.h"
 
 namespace {
@@ -61,6 +62,7 @@ int main(int argc, char** argv) {
   installTextEquivalents();
   MainWindow window(ChildRun::programBesideThis());
   if (!isPicture) window.guardBranches();
+  if (!isPicture) ProgramBar::askWithDialogues(window);
   window.carryOut(*command);
   window.show();
   if (isPicture) {

@@ -12,10 +12,12 @@
 #include "cli/usage_error.h"
 #include "core/value_text.h"
 #include "experiment/experiment_file.h"
+#include "kit/program_binding.h"
 #include "lesson/catalog.h"
 #include "models/batch_results.h"
 #include "models/file_kind.h"
 #include "patterns/aliases.h"
+#include "run/programs.h"
 #include "run_file/run_file.h"
 #include "views/panels/panel.h"
 
@@ -67,7 +69,7 @@ std::vector<std::string_view> viewNames(std::vector<std::string>& storage) {
 
 struct Texts {
   std::string subject, compare, seed = "1", variant, seek, until, view, screenshot, gif, size, diagram, follow, step;
-  std::vector<std::string> set;
+  std::vector<std::string> set, nodes;
 };
 
 void declare(CLI::App& app, Texts& texts, WindowCommand& command) {
@@ -76,6 +78,10 @@ void declare(CLI::App& app, Texts& texts, WindowCommand& command) {
   app.add_option("--variant", texts.variant, "Variant of the scenario to run (default: the first)")->type_name("ID");
   app.add_option("--set", texts.set, "Change a value of the scenario first; may be repeated")
       ->type_name("PATH=VALUE")
+      ->expected(1)
+      ->take_all();
+  app.add_option("--node", texts.nodes, "Run your program as the nodes of a group of kind program; may be repeated")
+      ->type_name("GROUP=FILE")
       ->expected(1)
       ->take_all();
   app.add_option("--compare", texts.compare, "Show this second run file side by side with the first")->type_name("RUN");
@@ -109,6 +115,11 @@ std::string findRunFileError(const std::string& path) {
   return file ? "" : fmt::format("orrery gui: {}\n", file.error());
 }
 
+// A group without a program is no error: the window asks for it.
+std::string findBindingError(const Scenario& scenario) {
+  return scenario.variants.empty() || !scenario.variant.empty() ? unused_binding_error(program_groups(scenario)) : "";
+}
+
 // What is wrong with the subject; empty where nothing is.
 std::string findSubjectError(const WindowCommand& command, const Texts& texts) {
   if (texts.subject.empty() || command.isLesson) return {};
@@ -117,7 +128,7 @@ std::string findSubjectError(const WindowCommand& command, const Texts& texts) {
     return wrong.empty() && !texts.compare.empty() ? findRunFileError(texts.compare) : wrong;
   }
   const auto scenario = cli::load(texts.subject, texts.variant, texts.set);
-  if (scenario) return {};
+  if (scenario) return findBindingError(*scenario);
   // What is wrong with the text is shown by the editor, to be mended; only what is wrong with the options is not.
   const bool isToBeMended =
       texts.view == "editor" && !command.isPicture() && cli::read_text(texts.subject) && !cli::load(texts.subject);
@@ -243,6 +254,11 @@ tl::expected<WindowCommand, CommandError> readCommand(const std::vector<std::str
   if (!texts.compare.empty() && !command.isRunFile)
     return refusal("--compare requires two run files: record them with `orrery run --trace FILE`");
   if (!texts.compare.empty() && !texts.gif.empty()) return refusal("--gif and --compare cannot be combined");
+  if (!texts.nodes.empty() && (texts.subject.empty() || command.isLesson))
+    return refusal("--node requires a scenario, a run file, an experiment or results");
+  if (const auto bound = read_bindings(texts.nodes).and_then(bind_programs); !bound) return refusal(bound.error());
+  for (const BoundProgram& program : bound_programs())
+    command.nodes << QString::fromStdString(fmt::format("{}={}", program.group, program.path));
   if (const std::string wrong = findFilmError(command, texts); !wrong.empty()) return refusal(wrong);
   for (const char* option : {"--seed", "--variant", "--set"})
     if (app.count(option) > 0 && (command.isRunFile || texts.subject.empty()))

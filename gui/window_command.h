@@ -27,6 +27,7 @@ struct WindowCommand {
   std::uint64_t seed = 1;
   QString variant;
   QStringList set;  // "path=value"
+  QStringList nodes;  // "server=mine.py"
   QString compare;  // a run file to show beside the subject, which is then one too
   std::optional<Instant> seek;
   QString view;        // brought to the front; a Panel's id, "stage" or "editor"; empty: as it was left

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <QFont>
+#include <QPointer>
 
 #include "models/draft_changes.h"
 
@@ -37,9 +38,10 @@ int Branches::branchOff(int from, const RunOrder& order, const QString& name, st
   branch->name = name;
   branch->order = order;
   branch->at = at;
-  checkStoredRun(from);
   const int number = add(std::move(branch));
-  start(number);
+  const QPointer alive(this);
+  start(number);  // which may ask for the programs that the check needs too
+  if (alive != nullptr) checkStoredRun(from);
   return number;
 }
 

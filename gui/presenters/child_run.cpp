@@ -3,8 +3,10 @@
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
+#include <QPointer>
 
 #include "core/installation.h"
+#include "presenters/program_choices.h"
 #include "run_file/run_file.h"
 
 namespace orrery::gui {
@@ -48,6 +50,9 @@ QString ChildRun::programBesideThis() {
 QString ChildRun::path() const { return folder_.filePath(QStringLiteral("run.orrery")); }
 
 void ChildRun::start() {
+  const QPointer alive(this);
+  const QStringList programs = ProgramChoices::instance().argumentsFor(RunOrder(order_));
+  if (alive == nullptr) return;
   const bool isDraft = !order_.draft.isEmpty();
   const bool isStored = !order_.results.isEmpty();
   QStringList arguments{isStored ? QStringLiteral("rerun") : QStringLiteral("run"),
@@ -64,7 +69,7 @@ void ChildRun::start() {
   for (const QString& change : order_.set) arguments << QStringLiteral("--set") << change;
   if (isDraft) arguments << QStringLiteral("--as") << order_.scenario;
   poll_.start(kPollMs);
-  process_.start(program_, arguments);
+  process_.start(program_, arguments + programs);
   if (isDraft) process_.write(order_.draft.toUtf8());
   process_.closeWriteChannel();
 }

@@ -4,6 +4,7 @@
 #include <QJsonValue>
 
 #include "presenters/child_run.h"
+#include "presenters/program_choices.h"
 #include "run_file/run_file.h"
 #include "run_file/versions.h"
 
@@ -18,7 +19,13 @@ ReproductionCheck::ReproductionCheck(const QString& program, const QString& runF
                         QStringLiteral("--until=%1ns").arg(file->reached().nanoseconds())};
   if (!order.variant.isEmpty()) arguments << QStringLiteral("--variant") << order.variant;
   for (const QString& change : order.set) arguments << QStringLiteral("--set") << change;
-  arguments << order.scenario;
+  arguments << order.scenario << ProgramChoices::instance().argumentsFor(order, false);
+  if (const auto result = file->result(); result && ProgramChoices::instance().differFrom(result->programs)) {
+    warning_ = QObject::tr(
+        "The stored run was recorded with another version of the program. Branches may differ from it before they "
+        "branch off.");
+    return;
+  }
 
   const auto compare = [this, onMismatch, stored = file->fingerprint(), version = file->head().version] {
     const QJsonDocument result = QJsonDocument::fromJson(process_.readAllStandardOutput());

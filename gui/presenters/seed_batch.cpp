@@ -11,6 +11,7 @@
 #include "cli/exit_code.h"
 #include "experiment/stored_results.h"
 #include "models/qt_text.h"
+#include "presenters/program_choices.h"
 
 namespace orrery::gui {
 
@@ -55,12 +56,12 @@ void SeedBatch::vary(const RunOrder& order, const QString& path, const QString& 
                         QStringLiteral("1..%1").arg(seeds)};
   if (!order.variant.isEmpty()) arguments << QStringLiteral("--variant") << order.variant;
   for (const QString& change : asked_->order.set) arguments << QStringLiteral("--set") << change;
-  start(arguments);
+  start(arguments + ProgramChoices::instance().argumentsFor(asked_->order));
 }
 
 void SeedBatch::runExperiment(const QString& file) {
   asked_.reset();
-  start({file});
+  start(QStringList{file} + ProgramChoices::instance().argumentsForExperiment(file));
 }
 
 void SeedBatch::start(QStringList arguments) {

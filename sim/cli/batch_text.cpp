@@ -68,7 +68,10 @@ std::string runs_text(const Experiment& experiment, const Summary& summary, cons
   if (!summary.broken.empty())
     text += fmt::format("{} of {} runs were aborted and have no measurements\n", summary.broken.size(), summary.runs);
   list(summary.broken);
-  if (!experiment.is_judged) return text;
+  if (!experiment.is_judged) {
+    list(summary.failed);  // only a program can fail here
+    return text;
+  }
   const std::size_t held = std::accumulate(summary.held.begin(), summary.held.end(), std::size_t{0});
   text += fmt::format("{} of {} runs met all expectations and invariants\n", held, summary.runs);
   list(summary.failed);

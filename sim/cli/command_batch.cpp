@@ -54,6 +54,9 @@ ExitCode code_of(const Experiment& experiment, const Summary& summary) {
   ExitCode code = ExitCode::held;
   for (const BrokenRun& one : summary.broken)
     code = worse(code, one.run.outcome == Trial::Outcome::died ? ExitCode::bug : ExitCode::undecided);
+  for (const BrokenRun& one : summary.failed)
+    if (experiment::is_program_failure(one.run.why))
+      code = worse(code, one.run.outcome == Trial::Outcome::failed ? ExitCode::failed : ExitCode::undecided);
   for (const experiment::Compared& one : experiment::compare(experiment, summary))
     if (!one.holds() && one.published->because.empty()) code = worse(code, ExitCode::failed);
   return code;

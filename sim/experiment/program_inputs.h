@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "experiment/experiment.h"
+#include "kit/program_report.h"
 
 namespace orrery::experiment {
 
@@ -15,5 +16,8 @@ tl::expected<void, std::string> add_program_inputs(Experiment& experiment);
 
 // One line if a bound program, as its files are now, is not the one among the inputs; otherwise empty.
 std::string changed_program_error(const std::vector<InputFile>& inputs);
+
+// Whether Trial::why tells of a program's failure.
+inline bool is_program_failure(const std::string& why) { return why.starts_with(kProgramInvariant); }
 
 }  // namespace orrery::experiment

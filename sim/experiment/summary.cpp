@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "experiment/levels.h"
+#include "experiment/program_inputs.h"
 
 namespace orrery::experiment {
 
@@ -146,6 +147,8 @@ void count_outcomes(Summary& summary, std::size_t level, const std::vector<KeptR
       ++held;
     else if (!has_ended(run.outcome))
       summary.broken.push_back({level, run});
+    else if (is_program_failure(run.why) && (summary.failed.empty() || !is_program_failure(summary.failed[0].run.why)))
+      summary.failed.insert(summary.failed.begin(), {level, run});  // however many others have failed
     else if (summary.failed.size() < kFailedRunsKept)
       summary.failed.push_back({level, run});
   }

@@ -55,6 +55,9 @@ std::string first_line(const std::string& text) { return text.substr(0, text.fin
 
 // The first thing that did not hold.
 std::string objection_of(const RunResult& result, Verdict verdict) {
+  if (const std::optional<ProgramFailure>& failure = result.program_failure)
+    return fmt::format("{} in {} at {}: {}", kProgramInvariant, failure->node, to_text(failure->time),
+                       failure->summary);
   for (const InvariantFinding& invariant : result.invariants) {
     const auto& breaches = verdict == Verdict::failed ? invariant.breaches : invariant.doubts;
     if (!breaches.empty()) return fmt::format("{}: {}", invariant.name, first_line(breaches.front().text));

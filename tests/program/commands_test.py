@@ -64,6 +64,8 @@ class Commands(NodeTest):
         done = self.orrery("run", "s.yaml", *NODE, "--seeds", "3..4", "--jobs", 1, codes=[1])
         self.assertRegex(done.stdout, r"held 0 of 2 +the program makes no error")
         self.assertRegex(done.stderr, "(?s)Traceback.*orrery run s.yaml --node server=mine.py --seed 3")
+        self.assertRegex(self.orrery(*BATCH, *NODE, codes=[1]).stdout,
+                         "(?s)program-error in server-. at .*KeyError.*orrery rerun r --node server=mine.py --seed 1")
 
     def test_results_notice_a_changed_program_or_module(self):
         self.orrery(*BATCH, *NODE)

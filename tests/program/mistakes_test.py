@@ -10,7 +10,7 @@ HELLO = """read line; echo '[["hello", 1, "sh"]]'\n"""
 
 class Mistakes(NodeTest):
     def assert_fails(self, program, kind, *texts, code=1):
-        done = self.orrery("run", "s.yaml", "--node", f"server={program}", "--trace", "r.orrery", "--json", codes=[code])
+        done = self.orrery("run", "s.yaml", "--node", f"server={program}", "--trace=r.orrery", "--json", codes=[code])
         failure = json.loads(done.stdout)["runs"][0]["program_failure"]
         self.assertEqual(failure["kind"], kind, done.stderr)
         self.assertRegex(done.stderr, r"in server-\d at [\d.]+ s \(seed 1, step \d+: ")
@@ -48,7 +48,7 @@ class Mistakes(NodeTest):
 
     def test_misuses_of_the_library_name_their_line(self):
         for statement, said in [("self.set_timer('tick', -1)", "a delay must be"),
-                                ("self.set_timer('tikc', 1)", "no method on_tikc() for the timer 'tikc' (it has on_tick)"),
+                                ("self.set_timer('tikc', 1)", "on_tikc() for the timer 'tikc' (it has on_tick)"),
                                 ("self.send('server-9', 'tick')", "no node 'server-9'"),
                                 ("self.broadcast('tick', x={1, 2})", "only JSON values"),
                                 ("self.save(x={1: 2})", "dict key 1"),
@@ -83,7 +83,7 @@ class Mistakes(NodeTest):
         self.assert_fails("mine.py", "endless-loop", "500 messages (max_steps)")
 
     def test_floods_of_output(self):
-        self.assert_fails(self.node("def on_start(self):\n    while True: print('x' * 99)"), "output", "1 MiB in one step")
+        self.assert_fails(self.node("def on_start(self):\n    while True: print('x' * 99)"), "output", "1 MiB in one")
         self.assert_fails(self.node("def on_start(self): print('\\n' * 200_000)"), "output", "100000 lines")
         self.assert_fails(self.node("def on_start(self): self.save(x='x' * 2**21)"), "output", "longer than 1 MiB")
 

@@ -31,7 +31,7 @@ class Examples(NodeTest):
     def test_a_store_that_forgets_its_log_is_not_linearizable(self):
         self.write("mine.py", (EXAMPLES / "store.py").read_text().replace("in self.log:", "in []:"))
         result = self.store("mine.py", codes=[1])
-        self.assertEqual([(one["name"], one["state"]) for one in result["invariants"]], [("linearizability", "violated")])
+        self.assertEqual({one["name"]: one["state"] for one in result["invariants"]}, {"linearizability": "violated"})
 
     def test_the_election_replaces_its_leader(self):
         result = self.result(scenario=EXAMPLES / "election.yaml", program=EXAMPLES / "election.py")

@@ -38,6 +38,8 @@ class Installation(unittest.TestCase):
         (share / "orrery/scenarios/leader-election/first-election.yaml").rename(share / "orrery/scenarios/cqrs/x.yaml")
         self.orrery("batch", "cqrs/x", "--seeds", "1..3")
         self.assertTrue((self.home / "results/x/report.html").is_file())
+        examples = share / "orrery/scenarios/exercises/examples"
+        self.assertIn("recovered", self.orrery("run", examples / "store.yaml", f"--node=store={examples}/store.py"))
         self.assertIn("compensat", self.orrery("describe", "saga"))
         self.assertRegex(self.orrery("--version"), r"^orrery \d+\.\d+\.\d+ \(([0-9a-f]{7,}(-dirty)?|unknown commit)\)")
         self.assertNotIn(b"libQt", (self.prefix / "bin/orrery").read_bytes())

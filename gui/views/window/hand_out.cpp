@@ -5,6 +5,7 @@
 #include <QProcess>
 
 #include "presenters/branches.h"
+#include "presenters/program_choices.h"
 #include "run_file/closing.h"
 
 namespace orrery::gui {
@@ -23,6 +24,7 @@ void handOut(QWidget& window, const QString& program, const run_file::RunFile& r
     filters << withVariants;
   if (!others.isEmpty()) filters << withBranches;
   const QString name = QFileInfo(QString::fromStdString(run.head().scenario)).completeBaseName();
+  const RunOrder order = orderOf(run.head());
   QString chosen;
   QString path =
       QFileDialog::getSaveFileName(&window, QObject::tr("Export the run as HTML"), name + QStringLiteral(".html"),
@@ -30,7 +32,8 @@ void handOut(QWidget& window, const QString& program, const run_file::RunFile& r
   if (path.isEmpty()) return;
   if (QFileInfo(path).suffix().isEmpty()) path += QStringLiteral(".html");
   QStringList more;
-  if (chosen == withVariants) more << QStringLiteral("--all-variants");
+  if (chosen == withVariants)
+    more << QStringLiteral("--all-variants") << ProgramChoices::instance().argumentsFor(order);
   if (chosen == withBranches) more = others;
   writePage(window, program, shown, path, tell, more);
 }

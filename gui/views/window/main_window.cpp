@@ -18,6 +18,7 @@
 #include "models/text_scale.h"
 #include "presenters/branches.h"
 #include "presenters/lesson_export.h"
+#include "presenters/program_choices.h"
 #include "run_file/run_file.h"
 #include "run_file/sqlite.h"
 #include "scenario/loader.h"
@@ -34,6 +35,7 @@
 #include "views/window/gallery.h"
 #include "views/window/hand_out.h"
 #include "views/window/key_help.h"
+#include "views/window/program_bar.h"
 #include "views/window/run_room.h"
 
 namespace orrery::gui {
@@ -64,6 +66,7 @@ MainWindow::MainWindow(QString program)
   starting_->hide();
   column->addWidget(starting_);
   column->addWidget(makeLessonBar());
+  column->addWidget(new ProgramBar(*this));
   column->addWidget(rooms_, 1);
   setCentralWidget(centre);
   makeMenus();
@@ -273,6 +276,7 @@ void MainWindow::openRunFile(const QString& path) {
   if (draftPage_ != nullptr) showGallery();
   const auto file = run_file::RunFile::open(path.toStdString());
   if (!file) return showFailure(QString::fromStdString(file.error()));
+  ProgramChoices::instance().openAnother();
   coming_ = std::make_unique<Branches>(program_);
   watch(*coming_);
   coming_->take(path, orderOf(file->head()), QFileInfo(path).fileName());
@@ -301,6 +305,7 @@ void MainWindow::runScenario(const RunOrder& order) {
   if (!mayDropBranches() || !desk_->mayRun(order)) return;
   // What was edited was left for another scenario.
   if (draftPage_ != nullptr && !desk_->isWithoutRun()) showGallery();
+  ProgramChoices::instance().openAnother();
   coming_ = std::make_unique<Branches>(program_);
   watch(*coming_);
   starting_->show();
@@ -337,6 +342,7 @@ void MainWindow::carryOut(const WindowCommand& command) {
   if (command.dark && !dark_->isChecked()) dark_->trigger();
   if (!command.size.isEmpty()) resize(command.size);
   seekTo_ = command.seek;
+  ProgramChoices::instance().preset(command.nodes);
   if (command.present) setPresenting(true);
   if (command.isPicture()) connect(this, &MainWindow::roomOpened, this, [this] { room_->session().setCovered(false); });
   if (command.view == QLatin1String("editor"))

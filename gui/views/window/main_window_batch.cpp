@@ -6,6 +6,7 @@
 #include <QStackedWidget>
 
 #include "presenters/branches.h"
+#include "presenters/program_choices.h"
 #include "views/common/failure_note.h"
 #include "views/compare/batch_room.h"
 #include "views/compare/compare_room.h"
@@ -53,6 +54,7 @@ void MainWindow::openBatch(const QString& subject, bool isExperiment) {
   if (const QString error = isExperiment ? QString() : room->openResults(subject); !error.isEmpty())
     return showFailure(error);
   if (!mayDiscardBatch()) return;
+  ProgramChoices::instance().openAnother();
   if (isExperiment) room->runExperiment(subject);
   takeBatch(std::move(room));
   batchTree_ = nullptr;

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "run/programs.h"
 #include "run/state_text.h"
 #include "run/tone_text.h"
 #include "run_file/closing.h"
@@ -94,6 +95,10 @@ Json story_json(const Source& source, std::span<const Source> all) {
   }
   for (const run_file::StoredViolation& violation : file.violations())
     violations.push_back({{"at", source.position(violation.event)}, {"time", violation.time.nanoseconds()}});
+  if (const auto result = file.result(); result && result->program_failure)
+    expectations.push_back({{"claim", "the program makes no error"},
+                            {"figure", program_failure_text(*result)},
+                            {"verdict", verdict_text(verdict_of(*result))}});
   if (const auto result = file.result())
     for (const ExpectationFinding& found : result->expectations)
       expectations.push_back(

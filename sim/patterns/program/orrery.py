@@ -221,7 +221,7 @@ class Node:
         if request is None:
             if op is None:
                 raise TypeError("call() needs a request to forward, or an operation such as op='get', key=1")
-            operation = [op, key or 0, value or 0, None if expected == -1 else expected]
+            operation: list[Any] = [op, key or 0, value or 0, None if expected == -1 else expected]
             id = f"{self.me}.{self._life.seed:x}.{number}" if id is None else id
         elif isinstance(request, Request):
             given = [request.op, request.key, request.value, request.expected]
@@ -240,7 +240,8 @@ class Node:
     def save(self, **values: Any) -> None:
         """Writes values to the disk, all or none of them. They are certain to survive a crash only after sync()."""
         text = _to_json(values)
-        dict.update(self._life.saved, _decode(text)[0])
+        for name, value in _decode(text)[0].items():
+            dict.__setitem__(self._life.saved, name, value)
         _actions.append(f'["save",{text}]')
 
     def append(self, entry: Any) -> None:
@@ -251,8 +252,8 @@ class Node:
 
     def truncate(self, length: int) -> None:
         """Keeps only the first `length` entries of the log."""
-        if not 0 <= _integer("length", length) <= len(self.log):
-            raise ValueError(f"cannot truncate a log of {len(self.log)} entries to {length}")
+        if not 0 <= _integer("length", length) <= len(self._life.log):
+            raise ValueError(f"cannot truncate a log of {len(self._life.log)} entries to {length}")
         list.__delitem__(self._life.log, slice(length, None))
         _actions.append(f'["truncate",{length}]')
 
@@ -356,7 +357,7 @@ def _read_only(base: type, methods: str, advice: str) -> Any:
     def refuse(*_: Any, **__: Any) -> NoReturn:
         raise TypeError(advice)
     # copy.copy() and copy.deepcopy() give the plain type.
-    plain = {"__reduce_ex__": lambda self, _: (base, (base(self),))}
+    plain: dict[str, Any] = {"__reduce_ex__": lambda self, _: (base, (base(self),))}
     return type(base.__name__, (base,), {**dict.fromkeys(methods.split(), refuse), **plain})
 
 
@@ -541,12 +542,12 @@ class _Process:
         self.lines, self.wire = open(os.dup(0), encoding="utf-8", newline="\n"), os.dup(1)
         os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
         os.dup2(2, 1)
-        self.output = sys.stdout = sys.stderr = open(2, "w", encoding="utf-8", errors="replace", closefd=False)
+        self.output = sys.stdout = sys.stderr = open(2, "w", 1, "utf-8", "replace", closefd=False)
 
     def serve(self) -> None:
         self.virtualise()
         lives: dict[str, _Life] = {}
-        settings, code, life = "{}", None, None
+        settings, code, previous = "{}", None, None
         for line in self.lines:
             self.steps += 1
             step = _decode(line)[0]
@@ -559,8 +560,10 @@ class _Process:
                     if on == "start":
                         self.all_lives.append(_Life(step))
                         lives[step["node"]] = self.all_lives[-1]
-                    if lives[step["node"]] is not life:
-                        life = self.switch(life, lives[step["node"]])
+                    life = lives[step["node"]]
+                    if life is not previous:
+                        self.switch(previous, life)
+                        previous = life
                     life.now, life.wall = step["now"], step["wall"]
                     if on == "start":
                         code = code or self.compile()
@@ -572,9 +575,10 @@ class _Process:
 
     def compile(self) -> CodeType:
         with open(self.path, "rb") as source:
-            return compile(source.read(), self.path, "exec", dont_inherit=True)
+            code: CodeType = compile(source.read(), self.path, "exec", dont_inherit=True)
+        return code
 
-    def switch(self, old: _Life | None, new: _Life) -> _Life:
+    def switch(self, old: _Life | None, new: _Life) -> None:
         """Replaces one node's copies of the user's modules by another's."""
         if old is not None:
             if len(sys.modules) != self.module_count + len(old.modules):
@@ -588,7 +592,6 @@ class _Process:
         self.module_count = len(sys.modules)
         sys.modules.update(new.modules)
         self.life = new
-        return new
 
     def answer(self) -> None:
         if not self.output.closed:
@@ -659,12 +662,13 @@ class _Process:
         signal.setitimer(signal.ITIMER_PROF, 0)
         import traceback
         frames = [frame for frame in frames if frame.filename != __file__ and not frame.filename.startswith("<frozen")]
-        own = [frame for frame in frames if frame.filename.startswith(os.path.join(self.folder, ""))]
+        folder = os.path.join(self.folder, "")
+        own = [frame for frame in frames if frame.filename.startswith(folder)]
         summary = summary.partition("\n")[0][:300]
         if own:
             summary += f" ({os.path.basename(own[-1].filename)}, line {own[-1].lineno})"
         lines = ["Traceback (most recent call last):\n", *traceback.format_list(frames[-12:])] if frames else []
-        details = "".join([*lines, exception[:2000], advice]).replace(f'File "{os.path.join(self.folder, "")}', 'File "')
+        details = "".join([*lines, exception[:2000], advice]).replace(f'File "{folder}', 'File "')
         texts = [text.encode(errors="replace").decode() for text in (summary, details)]
         _actions[:] = [_encode(["error", *texts, kind])]
         try:

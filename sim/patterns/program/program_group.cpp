@@ -224,7 +224,9 @@ void ProgramGroup::fail(const Step& step, const Mistake& mistake) {
 
 void ProgramGroup::replay() {
   shared_process_.reset();
-  if (const auto found = transcript_.replay(program_, hello_)) fail(*found->step, found->mistake);
+  const auto is_edited = [&] { return program_digest(program_.files) != program_.digest; };
+  if (const auto found = transcript_.replay(program_, hello_); found && !is_edited())
+    fail(*found->step, found->mistake);
 }
 
 NodeId ProgramGroup::node_named(const std::string& name) const {
@@ -241,13 +243,16 @@ Name ProgramGroup::name(std::string_view text) {
   if (const auto known = names_.find(text); known != names_.end()) return Name(std::string_view(*known));
   // The names of built-in messages begin with a capital, so a program cannot forge one.
   const auto is_letter = [](char c) { return c >= 'a' && c <= 'z'; };
-  const auto is_allowed = [&](char c) { return is_letter(c) || (c >= '0' && c <= '9') || c == '_' || c == '-'; };
+  const auto is_allowed = [&](char c) {
+    return is_letter(c) || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '-';
+  };
   if (text.empty() || text.size() > kMaxNameLength || !is_letter(text.front()) ||
       !std::ranges::all_of(text, is_allowed))
-    throw Mistake{"invalid-action",
-                  fmt::format("{} is not a valid name: use up to {} lower-case letters, digits and _, as in "
-                              "request_vote",
-                              in_quotes(text), kMaxNameLength)};
+    throw Mistake{
+        "invalid-action",
+        fmt::format(
+            "{} is not a valid name: use up to {} letters, digits and _, and begin in lower case, as in request_vote",
+            in_quotes(text), kMaxNameLength)};
   if (names_.size() >= kMaxNames)
     throw Mistake{"invalid-action",
                   fmt::format("the program uses more than {} names of messages, timers and fields", kMaxNames)};

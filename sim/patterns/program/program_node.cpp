@@ -8,6 +8,7 @@
 
 #include "core/value_text.h"
 #include "kit/node_kind.h"
+#include "kit/store_operations.h"
 #include "patterns/program/json_slices.h"
 #include "services/calls/call_events.h"
 
@@ -19,6 +20,7 @@ namespace {
 constexpr Name kProgramSaves{"program_saves"}, kProgramLog{"program_log"};
 constexpr Name kProgramSeedDraws{"program-seed"};
 constexpr std::size_t kMaxPending = 100'000;  // timers, and syncs
+constexpr std::int64_t kMaxKeysRead = 10'000;
 
 std::string saved_json(const Storage& disk) {
   std::map<std::string, std::size_t> positions;
@@ -208,6 +210,8 @@ void ProgramNode::call(Context& ctx, const Action& action) {
     action.refuse(fmt::format("'{}' does not support the operation {}; it supports {}", called.name,
                               in_quotes(operation.what.text()), fmt::join(names, ", ")));
   }
+  if (operation.what == store_operations::kGetMany && (operation.value < 1 || operation.value > kMaxKeysRead))
+    action.refuse(fmt::format("the value of get-many is its number of keys, from 1 to {}", kMaxKeysRead));
   if (operation.expected < kAnyVersion) action.refuse("an expected version cannot be negative");
   const Duration timeout = action.has(8) ? action.delay(8) : link->policies.duration("timeout");
   const std::int64_t own_number = action.integer(1), number = group_.next_call_number();

@@ -53,7 +53,8 @@ std::string handling_text(std::string_view line) {
   const auto text = [&](const char* key) { return step.value(key, ""); };
   const std::string on = text("on");
   if (on == "message") return fmt::format("message {} from {}", text("type"), text("from"));
-  if (on == "request") return fmt::format("request {} from {}", text("op"), text("from"));
+  if (on == "request") return fmt::format("request from {}", text("from"));
+  if (on == "timer" && text("name").starts_with("sleep#")) return "end of a sleep";
   if (on == "timer") return "timer " + text("name").substr(0, text("name").find('#'));
   if (on == "answer") return fmt::format("answer {} to a call", text("status"));
   if (on == "order") return "admin command " + text("name");
