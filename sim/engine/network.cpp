@@ -167,6 +167,8 @@ std::uint32_t Network::arrival(std::uint32_t slot) {
   } else if (letter.doom == &drop_reason::reset) {
     letter.stage = Letter::Stage::held;
     reset_connection(letter.connection);
+  } else if (letter.doom == &drop_reason::loss) {
+    transmit(slot);
   } else if (is_cut || (is_whole && stream.stalled)) {
     letter.stage = Letter::Stage::held;
     stall(letter.connection);
@@ -227,32 +229,33 @@ std::uint32_t Network::connection_between(NodeId from, NodeId to) {
   return opened;
 }
 
-// Sends the letter now. Each loss costs a retransmission timeout, doubled each time (RFC 6298, section 5.5).
+// Sends the letter now. Each loss costs a retransmission timeout, doubled each time (RFC 6298, section 5.5). A
+// retransmission meets the conditions of its own time, so the loss ends with the fault.
 void Network::transmit(std::uint32_t slot) {
   Letter& letter = letters_[slot];
   letter.stage = Letter::Stage::under_way;
+  const Duration lost_time = letter.doom == &drop_reason::loss ? letter.extra : Duration();
+  if (letter.doom == &drop_reason::loss) letter.doom = nullptr;
   const Duration least = letter.kind == Letter::Kind::refusal ? kLeastRefusalTime : Duration();
   if (is_quiet() && !letter.in_bulk) return arrive_at(slot, fabric_.now() + std::max(least, quiet_travel_time(letter)));
-  Treatment treatment = treat(letter, 0);
+  std::uint32_t attempt = 0;
+  Duration waited, timeout = stream_.retransmit_after;
+  for (; waited < lost_time && timeout != stream_.retransmit_limit; ++attempt)
+    waited += std::exchange(timeout, std::min(timeout * 2, stream_.retransmit_limit));
+  attempt += static_cast<std::uint32_t>((lost_time - waited).nanoseconds() / timeout.nanoseconds());
+  const Treatment treatment = treat(letter, attempt);
   if (treatment.cut) {
     letter.stage = Letter::Stage::held;
     return stall(letter.connection);
   }
-  Duration lost_time;
-  Duration timeout = stream_.retransmit_after;
-  for (std::uint32_t attempt = 1; treatment.lost && !letter.in_bulk; ++attempt) {
-    lost_time += timeout;
-    timeout = std::min(timeout * 2, stream_.retransmit_limit);
-    if (lost_time >= stream_.reset_after) {
-      letter.doom = &drop_reason::reset;
-      return arrive_at(slot, fabric_.now() + stream_.reset_after);
-    }
-    treatment = treat(letter, attempt);
+  if (treatment.lost && !letter.in_bulk) {
+    letter.extra = std::min(lost_time + timeout, stream_.reset_after);
+    letter.doom = letter.extra == stream_.reset_after ? &drop_reason::reset : &drop_reason::loss;
+    return arrive_at(slot, fabric_.now() + (letter.extra - lost_time));
   }
   letter.extra = treatment.extra;
   if (letter.in_bulk) return begin_bulk(slot);
-  arrive_at(slot,
-            fabric_.now() + lost_time + std::max(least, travel_time(letter, treatment.bandwidth)) + treatment.extra);
+  arrive_at(slot, fabric_.now() + std::max(least, travel_time(letter, treatment.bandwidth)) + treatment.extra);
 }
 
 bool Network::on_activity_done(ActivityId activity, bool done) {

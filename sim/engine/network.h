@@ -46,7 +46,7 @@ struct Letter {
   // Of a stream: held back by its sender, under way, or arrived and waiting for what was sent before it.
   enum class Stage : std::uint8_t { held, under_way, arrived } stage = Stage::under_way;
   const Name* doom = nullptr;  // why it will not arrive (drop_reason); null: it will
-  Duration extra;              // what conditions add to a bulk transfer's own time
+  Duration extra;              // what conditions add to a bulk transfer's own time; while lost, the time lost
 };
 
 // Where letters end that do not arrive, and what the network must know of the nodes.
