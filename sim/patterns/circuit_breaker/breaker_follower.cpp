@@ -75,11 +75,12 @@ BreakerFollower::Step BreakerFollower::look_at(const Record& record) {
   if (record.name == kBreakerReset.id()) return set(State::closed);
   const bool is_refused = record.name == kBreakerRefused.id();
   const bool is_first = record.name == kAttempted.id();
-  if ((!is_refused && !is_first && record.name != kHedged.id()) || ages_.may_be_old(record)) return {};
+  const bool is_further = record.name == kHedged.id() || record.name == kRedirected.id();
+  if ((!is_refused && !is_first && !is_further) || ages_.may_be_old(record)) return {};
   if (is_refused) return step(What::refused);
   Step sent{What::sent, on_behalf_of(record.node, record.peer)};
   if (sent.breaker == nullptr) return {};
-  // A hedge is part of an attempt that was let through; only an endpoint's own breaker is asked again.
+  // A hedge or a redirect is part of an attempt that was let through; only an endpoint's own breaker is asked again.
   const bool is_asked = sent.breaker->settings->lets_attempts &&
                         (is_first || sent.breaker->settings->per == CheckedBreaker::Per::endpoint);
   if (!is_asked) return {};

@@ -74,9 +74,13 @@ void ExactlyOnce::judge() {
                                 std::to_string(applied.a) + " as a duplicate, although no earlier entry executed it");
   }
   const auto [known, is_new] = effects_.try_emplace(request, applied.a);
+  // A read may come under several keys, such as a shadow request and then the user's own.
+  if (request == operation && only_keyed_.erase(operation) > 0 && !is_update(operation)) known->second = applied.a;
   std::int64_t effect = known->second;
   if (request != operation) {
-    const std::int64_t first = effects_.try_emplace(operation, applied.a).first->second;
+    const auto [earliest, is_first] = effects_.try_emplace(operation, applied.a);
+    if (is_first) only_keyed_.insert(operation);
+    const std::int64_t first = earliest->second;
     if (is_new && is_update(operation) &&
         executed_.is_duplicate(applied.node, {applied.peer, applied.b}, request.number))
       effect = first;

@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <unordered_map>
+#include <unordered_set>
 
 #include "kit/checked_nodes.h"
 #include "kit/checker.h"
@@ -61,6 +62,7 @@ class ExactlyOnce final : public Checker {
   CheckedNodes servers_;
   CheckedNodes clients_;
   std::unordered_map<Request, std::int64_t, RequestHash> effects_;  // the index of the entry that took effect
+  std::unordered_set<Request, RequestHash> only_keyed_;             // executed so far only under derived keys
   FlatTable<bool> updates_;                                         // by operation, of the clients
   DuplicateEffects executed_;                                       // notices a retry under a new idempotency key
   std::optional<Pending> pending_;

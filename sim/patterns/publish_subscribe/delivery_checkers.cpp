@@ -87,6 +87,7 @@ void PartitionOrder::on_batch(const RecordBatch& batch) {
           partition.reused_from = std::min(partition.reused_from, static_cast<std::size_t>(logs_.truncated_to()));
           forget_reused(partition);
         }
+    is_disk_lost_ = is_disk_lost_ || (has_new_disk(record) && !consumers_.position(record.node));
     if (record.kind != RecordKind::event || !consumers_.position(record.node)) continue;
     if (record.name == kMessageBegun.id()) on_begun(record);
     if (record.name != kPartitionTaken.id()) continue;
@@ -97,6 +98,7 @@ void PartitionOrder::on_batch(const RecordBatch& batch) {
     // Until now the owner may have read on from its position in the old log.
     forget_reused(partition);
     partition.reused_from = kNoReuse;
+    if (is_disk_lost_) partition.begun.clear();
   }
 }
 
@@ -107,6 +109,7 @@ void PartitionOrder::forget_reused(Partition& partition) {
 
 void PartitionOrder::on_begun(const Record& record) {
   Partition& partition = partitions_[partition_in(record.b)];
+  if (is_disk_lost_ && partition.owner != record.node) return;
   // It was fetched before the log was truncated.
   if (partition.log != nullptr && partition.log->find(offset_in(record.b), record.a) == nullptr) return;
   const auto offset = static_cast<std::size_t>(offset_in(record.b));
@@ -122,10 +125,14 @@ void PartitionOrder::on_begun(const Record& record) {
 
 void OneOwner::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
+    is_disk_lost_ = is_disk_lost_ || (has_new_disk(record) && !consumers_.position(record.node));
     if (record.kind != RecordKind::event) continue;
     if (record.name == kPartitionTaken.id() && consumers_.position(record.node)) take(record);
     if (!consumers_.position(record.peer)) continue;
-    if (record.name == kRebalanceEnded.id()) generations_[record.node] = record.a;
+    if (record.name == kRebalanceEnded.id()) {
+      generations_[record.node] = record.a;
+      if (is_disk_lost_) owners_.erase(owners_.lower_bound({record.a, 0}), owners_.end());
+    }
     if (record.name == kOffsetCommitted.id()) commit(record);
   }
 }
@@ -150,7 +157,7 @@ void CommittedReads::on_batch(const RecordBatch& batch) {
     if (record.kind != RecordKind::event) continue;
     if (record.name == kMessageBegun.id() && consumers_.position(record.node)) on_begun(record);
     if (!brokers_.position(record.node) || leaders_.is_outdated(record)) continue;
-    if (record.name == kMessageStored.id()) publishers_[record.b] = record.peer;
+    if (record.name == kMessageStored.id()) stored_[record.b] = {record.peer, record.a};
     if (record.name == kTransactionReached.id()) partitions_[record.a].push_back({record.peer, offset_in(record.b)});
     if (record.name == kTransactionMarked.id())
       for (Transaction& one : partitions_[record.a])
@@ -160,6 +167,9 @@ void CommittedReads::on_batch(const RecordBatch& batch) {
         }
     // A new leader may lack the end of the log.
     if (record.name == kPartitionLed.id()) {
+      std::erase_if(stored_, [&](const auto& one) {
+        return partition_in(one.first) == record.a && offset_in(one.first) >= record.c;
+      });
       std::vector<Transaction>& known = partitions_[record.a];
       std::erase_if(known, [&](const Transaction& one) { return one.first >= record.c; });
       for (Transaction& one : known)
@@ -170,7 +180,9 @@ void CommittedReads::on_batch(const RecordBatch& batch) {
 
 void CommittedReads::on_begun(const Record& begun) {
   const std::int64_t offset = offset_in(begun.b);
-  const NodeId publisher = publishers_[begun.b];
+  const auto [publisher, operation] = stored_[begun.b];
+  // It was fetched before the log was truncated.
+  if (operation != begun.a) return;
   for (const Transaction& one : partitions_[partition_in(begun.b)]) {
     if (one.producer != publisher || offset < one.first || one.marker < offset) continue;
     exercise();

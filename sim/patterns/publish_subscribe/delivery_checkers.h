@@ -40,7 +40,8 @@ class DeliveryPromise final : public Checker {
 
 // Messages of a partition are begun in the order of the log; only what was begun before may come again. A truncated
 // log uses its offsets again, so only the order within the current log counts. A consumer that has lost the partition
-// without noticing still finishes its batch, and Kafka promises no order for that.
+// without noticing still finishes its batch, and Kafka promises no order for that. A broker that loses its disk also
+// loses committed offsets, so from then on an assignment may start anywhere, and only the order within it counts.
 class PartitionOrder final : public Checker {
  public:
   explicit PartitionOrder(std::vector<NodeId> consumers) : consumers_(std::move(consumers)) {}
@@ -66,6 +67,7 @@ class PartitionOrder final : public Checker {
   CheckedNodes consumers_;
   pubsub::TopicLogs logs_;
   std::map<std::int32_t, Partition> partitions_;
+  bool is_disk_lost_ = false;
 };
 
 // In one generation of a consumer group no partition has two owners, and nobody else says how far the group is.
@@ -89,6 +91,7 @@ class OneOwner final : public Checker {
   std::map<std::pair<std::int64_t, std::int64_t>, NodeId> owners_;  // by generation and partition
   // The latest of each coordinator. A former coordinator may still take positions down, but cannot commit them.
   std::map<NodeId, std::int64_t> generations_;
+  bool is_disk_lost_ = false;  // a coordinator with a new disk uses the numbers of generations again
 };
 
 // Readers of committed messages see a transaction as a whole, when it is committed.
@@ -115,7 +118,7 @@ class CommittedReads final : public Checker {
 
   CheckedNodes consumers_, brokers_;
   pubsub::PartitionLeaders leaders_;
-  std::map<std::int64_t, NodeId> publishers_;  // by place
+  std::map<std::int64_t, std::pair<NodeId, std::int64_t>> stored_;  // by place: publisher and operation
   std::map<std::int64_t, std::vector<Transaction>> partitions_;
 };
 

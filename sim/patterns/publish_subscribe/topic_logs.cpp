@@ -64,9 +64,7 @@ const TopicLogs::Log* TopicLogs::on_record(const Record& record) {
 }
 
 TopicLogs::Invocation& TopicLogs::invocation(std::int64_t operation) {
-  const auto number = static_cast<std::size_t>(std::max<std::int64_t>(operation, 0));
-  if (number >= invocations_.size()) invocations_.resize(number + 1);
-  return invocations_[number];
+  return invocations_[std::max<std::int64_t>(operation, 0)];
 }
 
 TopicLogs::Message& TopicLogs::add(std::int64_t operation, NodeId producer, std::int64_t sequence) {

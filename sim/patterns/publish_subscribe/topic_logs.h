@@ -99,7 +99,8 @@ class TopicLogs {
 
   std::vector<NodeId> groups_;           // by node
   std::vector<Role> roles_;              // by node
-  std::vector<Invocation> invocations_;  // by operation
+  // By operation. The numbers are sparse: a reconciler and a change capture take theirs from the clock.
+  std::unordered_map<std::int64_t, Invocation> invocations_;
   std::deque<Message> messages_;
   std::map<NodeId, Brokers> brokers_;
   Message* received_ = nullptr;  // the next message_stored is about it

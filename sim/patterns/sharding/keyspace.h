@@ -57,7 +57,7 @@ struct Keyspace {
   // The same of the keys whose remainder by `batches` is `number`.
   Bytes size_of_batch(ShardMap::Range range, std::int64_t batches, std::int64_t number) const {
     const bool has_large = large_key > 0 && range.contains(position(large_key));
-    const Bytes others = (size_of(range) - (has_large ? large_size : 0)) / batches;
+    const Bytes others = std::max<Bytes>(0, size_of(range) - (has_large ? large_size : 0)) / batches;
     return others + (has_large && large_key % batches == number ? large_size : 0);
   }
   // A shard is known by the first of its nodes.

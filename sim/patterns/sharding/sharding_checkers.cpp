@@ -194,6 +194,11 @@ std::int64_t NeedlessMoves::change_of(const Record& placed) {
   return change;
 }
 
+void LoadBound::on_start(const RunInfo& info) {
+  directories_.on_start(info);
+  for (const RunInfo::NodeInfo& node : info.nodes) names_.push_back(node.name);
+}
+
 void LoadBound::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event || !directories_.position(record.node)) continue;
@@ -213,7 +218,8 @@ void LoadBound::judge(const Record& record) {
   const double mean = static_cast<double>(pieces_) / static_cast<double>(held.size());
   for (const auto& [shard, count] : held)
     if (static_cast<double>(count) > std::ceil(load_max_ * mean))
-      violate(record, fmt::format("{} owns {} chunks; with {} shards the limit is {}", directories_.name(shard), count,
+      violate(record, fmt::format("{} owns {} chunks; with {} shards the limit is {}",
+                                  index(shard) < names_.size() ? names_[index(shard)] : directories_.name(shard), count,
                                   held.size(), std::ceil(load_max_ * mean)));
 }
 

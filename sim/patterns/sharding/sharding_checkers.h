@@ -149,13 +149,14 @@ class LoadBound final : public Checker {
            "up";
   }
   std::string counts() const override { return "placements checked before and after resharding"; }
-  void on_start(const RunInfo& info) override { directories_.on_start(info); }
+  void on_start(const RunInfo& info) override;
   bool reads_traffic() const override { return false; }
   void on_batch(const RecordBatch& batch) override;
 
  private:
   void judge(const Record& record);
   CheckedNodes directories_;
+  std::vector<std::string> names_;  // of all nodes
   const double load_max_;
   const std::int64_t pieces_;
   bool is_moving_ = false;

@@ -25,6 +25,7 @@ constexpr std::int64_t kBatch = 200;
 constexpr Duration kWait = Duration::seconds(1);
 constexpr Duration kAskAgain = Duration::seconds(1);
 constexpr Duration kRetryPause = Duration::milliseconds(100);
+constexpr Duration kReplayRetryTime = Duration::seconds(1);
 constexpr std::int64_t kBatchTicket = std::numeric_limits<std::int64_t>::min();  // neither a key nor a fence
 
 // The idempotency key that a write had at the facade, before so many services derived their own from it. A derivation
@@ -322,7 +323,10 @@ void ChangeCapture::write_next(Context& ctx, std::int64_t key) {
   if (key == KeyValueStore::kCounter) operation.value += counter_lead_;
   const IdempotencyKey effect =
       change.is_answered ? idempotency_key(origin) : key_at_facade(change.event, sources_[change.source].services);
-  callers_[target_of(change)].call(ctx, {origin, effect, operation, kDefaultWireSize, Duration::max()},
+  // A store that has forgotten the user's operation rejects every retry of it, so those must not go on for long.
+  const Duration timeout = values_.calls()[target_of(change)].policies.duration("timeout");
+  const Duration left = change.is_answered ? Duration::max() : timeout + kReplayRetryTime;
+  callers_[target_of(change)].call(ctx, {origin, effect, operation, kDefaultWireSize, left},
                                    static_cast<std::uint64_t>(key));
 }
 
@@ -336,7 +340,8 @@ void ChangeCapture::on_call_end(Context& ctx, std::uint64_t ticket, const CallEn
   // A shard that has forgotten the user's operation reports success without a version. A fallback reports none, or an
   // earlier one.
   const bool is_written = end.is_ok && end.result.version >= (end.is_full ? 1 : change.event.version);
-  const bool is_forgotten = was_answered_expired(end) || (end.is_ok && end.is_full && !is_written);
+  const bool is_forgotten =
+      was_answered_expired(end) || (end.is_ok && !is_written && (end.is_full || end.failure == Failure::timeout));
   if (is_forgotten && !change.is_answered) {
     change.is_answered = true;
     return write_next(ctx, key);

@@ -45,6 +45,18 @@ std::string_view data_of(const GroupSpec& store) {
   return std::ranges::count(operations, orders::kPlace) > 0 ? "orders" : "key-value";
 }
 
+// The group of shards that the call reaches without passing a router; nullptr if there is none.
+const GroupSpec* unrouted_shards(const SystemGraph& system, const Call& call) {
+  const GroupSpec* group = system.find(call.target);
+  if (group == nullptr) return nullptr;
+  const bool is_store = !operations_of(*group).empty();
+  if (group->values.has("directory")) return is_store ? group : nullptr;
+  if (is_store) return nullptr;
+  for (const Call& next : group->values.calls())
+    if (const GroupSpec* shards = unrouted_shards(system, next)) return shards;
+  return nullptr;
+}
+
 // Each call must lead to one key-value store, and no two calls to the same.
 std::string stores_misfit(const GroupSpec& group, const std::vector<SystemBehind>& systems) {
   for (std::size_t i = 0; i < systems.size(); ++i) {
@@ -163,6 +175,10 @@ std::string capture_misfit(const GroupSpec& capture) {
           "calls: '{}' (kind {}) has no change feed to capture: use a service with `data`, a database, Raft or shards",
           store.name, store.kind->name);
   }
+  for (const Call& call : capture.values.calls())
+    if (const GroupSpec* shards = unrouted_shards(system_of(capture.values), call))
+      return fmt::format("calls: a cutover must fence every shard of '{}': call them through a shard-router",
+                         shards->name);
   const auto has_slots = [](const SystemBehind& system) { return has_replication_slots(*system.stores[0]); };
   if (capture.values.word("on_lost_position") != "snapshot" && std::ranges::none_of(systems, has_slots))
     return "on_lost_position: only a group of kind database can lose the position; remove the setting";

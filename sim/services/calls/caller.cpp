@@ -132,7 +132,8 @@ void Caller::begin_attempt(Context& ctx, std::uint32_t slot) {
   Open& call = open_[slot];
   choose_host(ctx, call);
   if (!call.host) {
-    if (hosts_->eligible().empty()) return refuse(ctx, slot, kNoHost, Failure::no_host);
+    // With `balance: own`, other hosts may be eligible although the caller's is not.
+    if (hosts_->eligible().empty() || !has_own_breakers()) return refuse(ctx, slot, kNoHost, Failure::no_host);
     return refuse(ctx, slot, kBreakerRefused);
   }
   if (limits_ == nullptr) return send_attempt(ctx, slot);
@@ -367,7 +368,10 @@ void Caller::give_up(Context& ctx, std::uint32_t slot) {
   if (!can_fall_back)
     return end(ctx, slot, {false, false, call.may_have_effect, call.attempt, call.failure, call.answered_by});
   ctx.record(kFellBack, kNoNode, origin.operation, call.attempt, index(origin.client));
-  end(ctx, slot, {.is_ok = true, .attempts = call.attempt, .result = kept ? kept->value : Result()});
+  CallEnd substitute{.is_ok = true, .attempts = call.attempt, .result = kept ? kept->value : Result()};
+  // The owner may need to know the error response that the fallback hides.
+  if (call.answered_by != kNoNode) substitute.failure = call.failure;
+  end(ctx, slot, std::move(substitute));
 }
 
 void Caller::end(Context& ctx, std::uint32_t slot, CallEnd end) {

@@ -127,7 +127,9 @@ void Caller::plan_hedge(Context& ctx, std::uint32_t slot) {
   Open& call = open_[slot];
   const bool may_hedge =
       stack_->hedge && stack_->hedge->delay && static_cast<std::int64_t>(call.tries_made) <= stack_->hedge->hedges_max;
-  if (may_hedge) call.hedge_timer = set_timer(ctx, kHedge, *stack_->hedge->delay, {slot, Wakes::hedge});
+  if (!may_hedge) return;
+  cancel_timer(ctx, call.hedge_timer);  // it is still running after a redirect
+  call.hedge_timer = set_timer(ctx, kHedge, *stack_->hedge->delay, {slot, Wakes::hedge});
 }
 
 // A node that was paused may come to it when the attempt's time is over.

@@ -74,6 +74,8 @@ std::string MqttClient::contradiction(const ParameterValues& values) {
     return fmt::format("topic: '{}' must not be empty or contain the wildcards + and #", topic);
   if (filter != "none" && !is_valid_filter(filter))
     return fmt::format("filter: '{}' is invalid: + must be a whole level, and # must be the whole last level", filter);
+  if (const std::string_view form = values.form("arrivals").name; form == "closed" || form == "sessions")
+    return fmt::format("an mqtt-client does not support arrivals: {}; use open-loop arrivals, such as poisson", form);
   if (values.boolean("retain") && topic == "none") return "retain requires a topic";
   if (values.boolean("announces") && topic == "none") return "announces requires a topic";
   return {};
