@@ -35,9 +35,10 @@ constexpr ScriptCommand kScriptCommands[] = {
     {"package", "Build the Debian packages orrery and orrery-gui", "The packages are written to build/packages."},
     {"test", "Build and run all tests", "Arguments are passed to ctest, such as -R raft."},
     {"lint", "Lint and type-check the source files", "Arguments: FILE... (default: all files that are not exempt)."},
-    {"sweep", "Run random Raft configurations, or shipped scenarios, at many seeds",
+    {"sweep", "Run random configurations, or shipped scenarios, at many seeds",
      "Arguments: SEEDS (default 1..1000), --jobs N (default: one per processor), --show SEED (only print the scenario "
-     "that the seed generates). With pattern names, or all, it runs their scenarios at SEEDS (default 1..200)."},
+     "that the seed generates), --out DIR (for the scenario file of each finding; default sweep-findings). With pattern "
+     "names, or all, it runs their scenarios at SEEDS (default 1..200)."},
     {"published", "Repeat published experiments and compare the results",
      "Arguments: --only PART, --trials N (elections per experiment), --seed N (first seed), --set PATH=VALUE (a custom "
      "election experiment; repeatable). Once the program is built, --help lists the parts and paths."},

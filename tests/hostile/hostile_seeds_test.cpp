@@ -1,4 +1,4 @@
-// A hundred hostile seeds: safety under faults, and liveness once they are over. `./orrery sweep` runs more of them.
+// A hundred random Raft configurations: safety under faults, and liveness once they are over.
 #include <catch2/catch.hpp>
 
 #include "hostile/sweep.h"

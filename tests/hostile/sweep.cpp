@@ -149,10 +149,7 @@ tl::expected<void, std::string> sweep(SeedRange range, unsigned jobs, const Tell
 std::string replay_text(const SeedReport& report) {
   std::string text = fmt::format("seed {} failed\n", report.seed);
   for (const std::string& problem : report.problems) text += fmt::format("  {}\n", problem);
-  return text + fmt::format(
-                    "  reproduce: ./orrery sweep --show {0} > hostile-{0}.yaml && ./orrery run hostile-{0}.yaml --seed "
-                    "{0}\n",
-                    report.seed);
+  return text + fmt::format("  reproduce: orrery run - --seed {} <<'END'\n{}END\n", report.seed, scenario_text(report.seed));
 }
 
 }  // namespace orrery::hostile

@@ -39,7 +39,7 @@ SeedReport run_seed(std::uint64_t seed, const NodeKind* server = nullptr);
 using Tell = std::function<void(const SeedReport&)>;
 tl::expected<void, std::string> sweep(SeedRange range, unsigned jobs, const Tell& tell);
 
-// What a failing seed needs to be looked at: its problems, and the commands that run it again.
+// What a failing seed needs to be looked at: its problems, and the command that runs it again.
 std::string replay_text(const SeedReport& report);
 
 }  // namespace orrery::hostile

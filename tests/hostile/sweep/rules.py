@@ -1,0 +1,147 @@
+"""The violations that are true behaviour: a setting or a fault of the scenario gives up the guarantee.
+
+A rule explains the invariants that it names, and no others. docs/validation.md lists the same rules.
+"""
+from typing import Callable, NamedTuple
+
+ENDS = "crash kill stop"
+RAFT = "raft measured-raft etcd zookeeper controller replica-shard"
+STORES = RAFT + " service database event-store shard shard-directory quorum-store"
+BROKERS = "broker topic mqtt-broker"
+
+RAFT_SAFETY = "election-safety one-vote-per-term log-matching leader-completeness state-machine-safety exactly-once"
+RAFT_LIVENESS = "election-liveness commit-liveness"
+SESSION = "read-your-writes monotonic-reads"
+HISTORY = f"linearizability nothing-lost {SESSION}"
+QUORUM = "quorum-reads monotonic-quorum-reads"
+ARRIVAL = "all-shown all-handled all-relayed end-to-end"
+EVENTS = f"{ARRIVAL} view-is-fold entity-order"
+MIGRATED = f"{HISTORY} both-sides-agree"
+DELIVERY = "at-least-once-delivery at-most-once-delivery exactly-once-delivery"
+
+
+class Facts:
+    """Questions about a scenario. `kinds`, `faults` and `verbs` are lists of words; the kind * is any."""
+
+    def __init__(self, scenario):
+        self.groups, self.faults, self.nemesis = scenario["system"], scenario["faults"], scenario["nemesis"]
+
+    def values(self, kinds, path):
+        """The setting in each group of these kinds; None where it has its default. * stands for any called group."""
+        sections = [group for group in self.groups.values() if group["kind"] in kinds.split() or kinds == "*"]
+        for key in path.split("."):
+            sections = [value for section in sections
+                        for value in ((section or {}).values() if key == "*" else [(section or {}).get(key)])]
+        return sections
+
+    def has(self, kinds, path="kind", *wanted):
+        """A group has one of the wanted values, or, without any, sets the setting."""
+        return any(value in wanted if wanted else value is not None for value in self.values(kinds, path))
+
+    def has_several(self, kinds):
+        return any((count or 1) > 1 for count in self.values(kinds, "count"))
+
+    def hit(self, kinds, faults=None):
+        """The nemesis may give one of these faults to a group of these kinds."""
+        return (any(self.groups[name]["kind"] in kinds.split() for name in self.nemesis["of"])
+                and (faults is None or not set(faults.split()).isdisjoint(self.nemesis["kinds"])))
+
+    def loses_disk(self, kinds):
+        return self.nemesis.get("disk") == "lose" and self.hit(kinds, ENDS)
+
+    def commands(self, verbs):
+        return any(verb in fault for verb in verbs.split() for fault in self.faults)
+
+    def database_fails_over(self):
+        return self.has_several("database") and (self.hit("database") or self.commands("switchover promote"))
+
+    def reads_broker(self, kind):
+        sources = self.values(kind, "follows") + self.values(kind, "subscribes_to")
+        return any(self.groups[source]["kind"] in BROKERS.split() for source in sources if source)
+
+
+class Rule(NamedTuple):
+    reason: str
+    invariants: str
+    applies: Callable[[Facts], bool]
+
+
+RULES = [
+    Rule("`disk: lose` on a Raft server", f"{RAFT_SAFETY} {RAFT_LIVENESS}", lambda f: f.loses_disk(RAFT)),
+    Rule("`disk: lose` on etcd or ZooKeeper", "single-leader tokens-increase no-stale-writes config-order",
+         lambda f: f.loses_disk("etcd zookeeper")),
+    Rule("`disk: lose` on a store", f"{MIGRATED} {QUORUM} {EVENTS} commands-once", lambda f: f.loses_disk(STORES)),
+    Rule("`disk: lose` on a shard directory", "one-owner", lambda f: f.loses_disk("shard-directory")),
+    Rule("`disk: lose` on a broker", f"{DELIVERY} {EVENTS}", lambda f: f.loses_disk(BROKERS)),
+    Rule("`disk: lose` on a facade or a migration", "users-stay", lambda f: f.loses_disk("facade migration")),
+
+    Rule("Bully and ring elections have no quorum", "single-leader", lambda f: f.hit("bully ring")),
+    Rule("`short_logs` bars servers from winning an election", RAFT_LIVENESS,
+         lambda f: f.hit("measured-raft") and not f.has("measured-raft", "short_logs", 0)),
+
+    Rule("A static `fallback` replaces a read", SESSION,
+         lambda f: any(fallback is not None and fallback.get("answer") != "cached"
+                       for fallback in f.values("*", "calls.*.fallback"))),
+    Rule("`effects: true` gives reads a side effect", "copy-without-effect queries-change-nothing",
+         lambda f: f.has("*", "effects", True)),
+    Rule("`error_rate: 100%`", f"{ARRIVAL} both-sides-agree", lambda f: f.has("*", "error_rate", "100%")),
+    Rule("A `versioned-row` is one row in each node's memory", SESSION, lambda f: f.has("versioned-row")),
+
+    Rule("`give-up-shard` drops a shard's data", f"{HISTORY} {EVENTS} one-owner once-over-moves",
+         lambda f: f.commands("give-up-shard")),
+    Rule("`hand_over: redis` replicates asynchronously", SESSION,
+         lambda f: f.has("shard", "hand_over", "redis") and (f.hit("shard") or f.commands("cluster-failover"))),
+    Rule("`commitlog_sync: periodic`, then a crash", f"{QUORUM} {SESSION}",
+         lambda f: f.hit("quorum-store", "crash") and f.has("quorum-store", "like", "cassandra")
+         and not f.has("quorum-store", "commitlog_sync", "batch")),
+    Rule("`grace` purges the version of a deleted key", SESSION,
+         lambda f: f.has("quorum-store", "grace") and f.has("client", "mix.delete")),
+
+    Rule("A failover with `commit: asynchronous` or `synchronous_timeout`, or by `promote`", f"{MIGRATED} {EVENTS}",
+         lambda f: f.database_fails_over() and (f.has("database", "commit", None, "asynchronous")
+                                                or f.has("database", "synchronous_timeout") or f.commands("promote"))),
+    Rule("A failover without `slots.failover`", ARRIVAL,
+         lambda f: f.database_fails_over() and not f.has("database", "slots.failover", True)),
+    Rule("`publishes_to` on a service, or `feed.outbox: false`, is a dual write", EVENTS,
+         lambda f: f.has("service", "publishes_to") or (f.has("service", "feed.outbox", False) and f.hit("service"))),
+    Rule("`projection.poison_key`", ARRIVAL, lambda f: f.has("read-model", "projection.poison_key")),
+    Rule("A read model on a broker without `repeated: ignored`", "view-is-fold entity-order",
+         lambda f: f.reads_broker("read-model") and f.has("read-model", "projection.repeated", None, "taken")),
+    Rule("`confirms: published`", "confirmed-is-kept", lambda f: f.has("relay", "confirms", "published")),
+    Rule("`on_stale: any`", SESSION, lambda f: f.has("query-router", "on_stale", "any")),
+
+    Rule("`event_ids: fresh`", "commands-once", lambda f: f.has("command-handler", "event_ids", "fresh")),
+    Rule("`expects: nothing`", "sound-entities", lambda f: f.has("command-handler", "expects", "nothing")),
+    Rule("`history: since-snapshot`, `bury-stream` and `truncate-stream` delete events", EVENTS,
+         lambda f: f.has("event-store", "history", "since-snapshot") or f.commands("bury-stream truncate-stream")),
+    Rule("`idempotent` deduplicates only in one running handler", "effects-once",
+         lambda f: f.hit("event-handler", ENDS) or f.has_several("event-handler")
+         or f.has("event-handler", "idempotent", False)),
+    Rule("`begins_at` with `start_from: earliest` replays old events", "effects-once",
+         lambda f: f.has("event-handler", "begins_at") and not f.has("event-handler", "start_from", "latest")),
+
+    Rule("`start_from: latest` before the first committed offset",
+         f"at-least-once-delivery exactly-once-delivery {EVENTS}",
+         lambda f: f.has("consumer", "start_from", None, "latest")),
+    Rule("`retention` deletes unread messages", EVENTS, lambda f: f.has("broker", "retention")),
+    Rule("A Kafka broker crashes before its `flush`", f"{DELIVERY} {EVENTS}", lambda f: f.hit("broker", "crash")),
+    Rule("An MQTT broker restarts from its last save, if any", EVENTS, lambda f: f.hit("mqtt-broker", ENDS)),
+
+    Rule("A facade without `captures`", SESSION, lambda f: f.has("facade", "captures", None)),
+    Rule("`dual_writes`", f"{MIGRATED} one-record exactly-once",
+         lambda f: f.has("facade", "dual_writes", "waited-for", "in-background")),
+    Rule("`fencing: false`", f"{MIGRATED} one-record", lambda f: f.has("facade", "fencing", False)),
+    Rule("`translation.wrong` and `wrong_above`", MIGRATED,
+         lambda f: f.has("facade", "translation.wrong") or f.has("facade", "translation.wrong_above")),
+    Rule("A rollback with `reverse: false` or `force_rollback`", MIGRATED,
+         lambda f: f.has("change-capture", "reverse", False) or f.has("migration", "force_rollback", True)),
+    Rule("A `rate_limit`, `adaptive_throttle` or `breaker` holds a change capture back", "both-sides-agree",
+         lambda f: any(f.has("change-capture", "calls.*." + policy)
+                       for policy in ("rate_limit", "adaptive_throttle", "breaker"))),
+]
+
+
+def explanation(scenario, invariant):
+    """The reason of the first rule that explains a violation of the invariant; None if there is none."""
+    facts = Facts(scenario)
+    return next((rule.reason for rule in RULES if invariant in rule.invariants.split() and rule.applies(facts)), None)

@@ -1,0 +1,82 @@
+"""A short slice of the sweep, and its command line."""
+import os
+import re
+import shlex
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+from unittest import mock
+
+import rules
+import sweep
+from configuration import Configuration, drawn_settings
+from registry import Registry
+from runner import scenario_text
+
+PROGRAM = os.environ["ORRERY_PROGRAM"]
+HERE = Path(__file__).resolve().parent
+SLICE = range(1, 201)
+
+
+def command(*arguments):
+    return subprocess.run([sys.executable, "-B", HERE / "sweep.py", *arguments], capture_output=True, text=True)
+
+
+class Sweep(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.addClassCleanup(sweep.RUNNER.close)
+        cls.registry = Registry(PROGRAM, sweep.RUNNER)
+        cls.configurations = [Configuration(cls.registry, seed) for seed in SLICE]
+        cls.runs = [configuration.settle(sweep.RUNNER) for configuration in cls.configurations]
+        cls.reports = [sweep.Report(each.seed, each.scenario, run) for each, run in zip(cls.configurations, cls.runs)]
+
+    def test_the_slice_has_no_finding(self):
+        for report in self.reports:
+            self.assertEqual(report.findings, [], f"seed {report.seed}\n{scenario_text(report.scenario)}")
+
+    def test_the_slice_covers_every_kind_and_many_settings_and_invariants(self):
+        groups = [(group, each.structure[name]) for each in self.configurations
+                  for name, group in each.scenario["system"].items()]
+        self.assertEqual({group["kind"] for group, _ in groups}, set(self.registry.kinds))
+        self.assertGreater(len({(group["kind"], key) for group, structure in groups
+                                for _, key in drawn_settings(group, structure)}), 400)
+        self.assertGreater(len(set().union(*(report.exercised for report in self.reports))), 50)
+
+    def test_a_violation_without_a_rule_is_reproduced_by_the_printed_command(self):
+        index = next(index for index, report in enumerate(self.reports) if report.rules)
+        configuration, run = self.configurations[index], self.runs[index]
+        with mock.patch.object(rules, "RULES", []):
+            report = sweep.Report(configuration.seed, configuration.scenario, run)
+        with tempfile.TemporaryDirectory() as folder, mock.patch("builtins.print") as printed:
+            sweep.print_findings(report, Path(folder, "my findings"))
+            arguments = shlex.split(printed.call_args.args[0].partition("reproduce: ./orrery")[2])
+            done = subprocess.run([PROGRAM, *arguments], capture_output=True, text=True)
+        self.assertEqual(done.returncode, 1)
+        self.assertIn(report.findings[0][1], " ".join(done.stdout.split()))
+        self.assertIn(run["fingerprint"], done.stdout)
+
+    def test_a_rule_explains_only_its_invariants_and_only_with_its_setting(self):
+        scenario = {"system": {"bank": {"kind": "command-handler", "event_ids": "fresh"}}, "faults": [],
+                    "nemesis": {"of": ["bank"], "kinds": ["crash"]}}
+        self.assertIsNotNone(rules.explanation(scenario, "commands-once"))
+        self.assertIsNone(rules.explanation(scenario, "sound-entities"))
+        scenario["system"]["bank"]["event_ids"] = "command"
+        self.assertIsNone(rules.explanation(scenario, "commands-once"))
+
+    def test_the_manual_lists_every_rule(self):
+        manual = (HERE.parents[2] / "docs/validation.md").read_text()
+        self.assertEqual([rule.reason for rule in rules.RULES if rule.reason not in manual], [])
+
+    def test_the_command_line(self):
+        self.assertEqual(command("--show", "7").stdout, scenario_text(self.configurations[6].scenario))
+        done = command("5..8", "--jobs", "2")
+        self.assertEqual((done.returncode, re.findall(r"^4 seeds, 0 failed", done.stdout)), (0, ["4 seeds, 0 failed"]))
+        for arguments in (["9..1"], ["--show", "1..2"], ["--jobs", "0"]):
+            self.assertEqual(command(*arguments).returncode, 2)
+
+
+if __name__ == "__main__":
+    unittest.main()
