@@ -14,6 +14,7 @@
 #include "lesson/scenes.h"
 #include "patterns/registry.h"
 #include "reference/check_terms.h"
+#include "scenario/library.h"
 #include "scenario/text_file.h"
 
 namespace orrery::lesson {
@@ -147,6 +148,16 @@ void check_head(const YamlNode& root, const Entry& entry, const std::string& sou
   if (const YamlNode* pattern = child(root, "pattern"); pattern != nullptr && find_pattern(pattern->text) == nullptr)
     reporter.error(pattern->place, fmt::format("unknown pattern {}", in_quotes(pattern->text)),
                    "`orrery list patterns` lists them");
+  if (const YamlNode* exercise = child(root, "exercise")) {
+    const std::filesystem::path shipped = std::filesystem::path(library_directory()) / "exercises";
+    const auto is_in = [&](const std::filesystem::path& folder) {
+      std::error_code error;
+      return std::filesystem::exists(folder / exercise->text / "exercise.yaml", error);
+    };
+    if (!is_in(shipped) && !is_in(std::filesystem::path(entry.path).parent_path()))
+      reporter.error(exercise->place, fmt::format("unknown exercise {}", in_quotes(exercise->text)),
+                     "name one that `orrery exercise` lists, or an exercise's folder beside the lesson");
+  }
   for (const YamlNode* step : items_at(root, "steps")) check_combination(*step, reporter);
 }
 

@@ -154,9 +154,11 @@ class LessonFile(ProgramTest):
             f"try: {{ {PLACEMENT}, goal: '{{count moved}} == 8' }}": "before anything is changed",
         })
 
-    def test_a_circular_moment_and_a_newer_format_are_refused(self):
+    def test_a_circular_moment_an_unknown_exercise_and_a_newer_format_are_refused(self):
         circular = self.write("loop.yaml", HEAD + "  - { run: raft, stop: loop }\n")
         self.assertIn("refers to itself", self.orrery("validate", circular, codes=(2,)).stderr)
+        homework = self.write("homework.yaml", "exercise: none\n" + HEAD + "  - say: a\n")
+        self.assertIn("homework.yaml:1:11: error: unknown exercise", self.orrery("validate", homework, codes=(2,)).stderr)
         newer = self.write("newer.yaml", "lesson: 2\n")
         self.assertIn("format 1, not 2", self.orrery("validate", newer, codes=(2,)).stderr)
 
