@@ -20,7 +20,8 @@ class Exercises(ExerciseTest):
 
     def test_mistakes_in_an_exercise_are_located(self):
         self.assertIn("did you mean 'sharding'", self.orrery("exercise", "shardin", codes=(2,)).stderr)
-        for old, new, message in [("points: 3", "pionts: 3", "5:.*unknown key"), ("id: crash", "id: calm", "6:.*this id"),
+        for old, new, message in [("points: 3", "pionts: 3", "5:.*unknown key"),
+                                  ("id: crash", "id: calm", "6:.*this id"),
                                   ("1..2", "2..1", "6:.*FIRST..LAST"), ("calm.yaml", "none.yaml", "5:.*no such file"),
                                   ("group: proxy", "group: other", "5:.*no group 'other'")]:
             self.write("task/exercise.yaml", EXERCISE.replace(old, new))
@@ -42,7 +43,8 @@ class Grades(ExerciseTest):
         watch = shlex.split(re.search(r"orrery gui (.*half\.py.*)", self.printed)[1])
         self.orrery("run", *watch, codes=(1,))
         self.orrery("run", *watch[:-1], "proxy=class/good.py")
-        self.assertIn((self.folder / watch[0]).read_text().partition("\n")[2], self.results("half")["tests"][1]["output"])
+        shrunk = (self.folder / watch[0]).read_text().partition("\n")[2]
+        self.assertIn(shrunk, self.results("half")["tests"][1]["output"])
 
     def test_a_private_seed_counts_and_stays_out_of_the_students_results(self):
         self.write("task/exercise.yaml", EXERCISE.replace("1..2", "1"))

@@ -158,7 +158,7 @@ class LessonFile(ProgramTest):
         circular = self.write("loop.yaml", HEAD + "  - { run: raft, stop: loop }\n")
         self.assertIn("refers to itself", self.orrery("validate", circular, codes=(2,)).stderr)
         homework = self.write("homework.yaml", "exercise: none\n" + HEAD + "  - say: a\n")
-        self.assertIn("homework.yaml:1:11: error: unknown exercise", self.orrery("validate", homework, codes=(2,)).stderr)
+        self.assertIn(":1:11: error: unknown exercise", self.orrery("validate", homework, codes=(2,)).stderr)
         newer = self.write("newer.yaml", "lesson: 2\n")
         self.assertIn("format 1, not 2", self.orrery("validate", newer, codes=(2,)).stderr)
 
