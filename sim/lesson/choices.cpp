@@ -63,8 +63,11 @@ std::vector<Choice> choices_of(const RunView& run, const YamlNode& ask, bool is_
       *equal = one.choice;
   }
   std::vector<std::string> right;
-  for (const Choice& choice : merged)
-    if (choice.is_right) right.push_back(in_quotes(choice.text));
+  for (Choice& choice : merged) {
+    if (!choice.is_right) continue;
+    right.push_back(in_quotes(choice.text));
+    choice.feedback.clear();  // it is written for the seeds at which the choice is wrong
+  }
   if (right.empty())
     throw Mistake{written.place, "no choice is right in this run", "give an `answer`, or a `when` that holds"};
   if (right.size() > 1 && !is_multiple)

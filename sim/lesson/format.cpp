@@ -84,7 +84,7 @@ constexpr FormatKey kAskKeys[] = {
 constexpr FormatKey kChoiceKeys[] = {
     {"text", text, "The choice", {}, true},
     {"when", texts, "Conditions under which it is right, or otherwise"},
-    {"feedback", text, "Shown to a student who picks it"},
+    {"feedback", text, "Shown to a student who picks it when it is wrong"},
 };
 constexpr FormatKey kNodeChoiceKeys[] = {{"nodes", texts, "Groups or nodes; each node is a choice", {}, true}};
 constexpr FormatKey kTryKeys[] = {
