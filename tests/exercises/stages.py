@@ -3,12 +3,14 @@ import json
 import os
 import re
 import subprocess
+import sys
 from pathlib import Path
 from typing import NamedTuple
 
 ROOT = Path(__file__).resolve().parents[2]
 EXERCISES = ROOT / "scenarios/exercises"
 SOLUTIONS = Path(__file__).resolve().parent / "solutions"
+ENVIRONMENT = {"ORRERY_PYTHON": sys.executable, **os.environ}  # a version manager's `python3` starts slowly
 
 
 class Stage(NamedTuple):
@@ -20,7 +22,7 @@ class Stage(NamedTuple):
     def run(self, solution, seeds):
         """The JSON result of each seed."""
         done = subprocess.run([os.environ["ORRERY_PROGRAM"], "run", self.scenario, "--node", f"{self.group}={solution}",
-                               "--seeds", f"{seeds[0]}..{seeds[-1]}", "--jobs", "1", "--json"],
+                               "--seeds", f"{seeds[0]}..{seeds[-1]}", "--jobs", "1", "--json"], env=ENVIRONMENT,
                               stdin=subprocess.DEVNULL, capture_output=True, encoding="utf-8", check=False)
         results = [json.loads(line) for line in done.stdout.splitlines()]
         if len(results) != len(seeds) or not all("expectations" in result for result in results):
