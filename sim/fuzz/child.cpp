@@ -10,6 +10,7 @@
 #include <sstream>
 #include <utility>
 
+#include "engine/world.h"
 #include "experiment/trial.h"
 
 namespace orrery::fuzz {
@@ -28,6 +29,18 @@ RunBody quietly(RunBody body, const Journal* errors) {
     ::setrlimit(RLIMIT_CPU, &processor);
     return body();
   };
+}
+
+void RecordLimit::check_now(const Record& record, World& world) {
+  const auto count = static_cast<double>(static_cast<std::uint64_t>(record.id));
+  if (is_exceeded_ || count <= records_ + per_second_ * record.time.seconds()) return;
+  is_exceeded_ = true;
+  world.schedule(record.time, [&world] { world.stop(); });
+}
+
+tl::expected<RunResult, std::string> RecordLimit::judge(tl::expected<RunResult, std::string> result) const {
+  if (!is_exceeded_) return result;
+  return tl::unexpected(std::string("a message storm: far more events than without the faults\n"));
 }
 
 Journal::Journal() : descriptor_(::memfd_create("orrery-journal", MFD_CLOEXEC)) {

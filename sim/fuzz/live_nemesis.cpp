@@ -153,6 +153,13 @@ void LiveNemesis::follow(const Record& record, std::uint64_t recipe) {
 
 void LiveNemesis::inject(std::optional<Command> drawn, Duration at) {
   if (!drawn || at >= window_ || faults_.size() == kMostFaults) return;
+  // Copies of one fault would multiply its effect far beyond what was drawn.
+  const auto is_repeated = [&](const Fault& earlier) {
+    const Duration begin = earlier.schedule.when.begin.offset;
+    return earlier.verb == drawn->fault.verb && earlier.target == drawn->fault.target && begin <= at &&
+           at < begin + earlier.schedule.lasts.value_or(1_ms);
+  };
+  if (std::ranges::any_of(faults_, is_repeated)) return;
   Fault& fault = faults_.emplace_back(std::move(drawn->fault));
   fault.id = fmt::format("{}-{}", id_prefix_, faults_.size());
   fault.optional = true;

@@ -1,6 +1,8 @@
 #include "fuzz/shrink.h"
 
 #include <algorithm>
+#include <functional>
+#include <limits>
 #include <utility>
 #include <vector>
 
@@ -42,22 +44,23 @@ void keep_expectations(Draft& draft, const Outcome& outcome, const Failure& fail
 
 void reduce(Trials& trials) {
   const Draft whole = trials.best();
+  // A run that is cut short can fail only because it lacks the time to catch up. Then its faults explain nothing.
+  const auto needs_short_run = [&] {
+    Draft long_run = trials.best();
+    put(long_run.root, "run_for", whole.root.find("run_for")->value);
+    return trials.failure().kind == Failure::Kind::invariant && trials.runs() > 0 && !trials.fails(long_run);
+  };
   cut_run(trials);
   unroll_faults(trials);
   remove_faults(trials);
-  // A run that is cut short can fail only because it lacks the time to catch up. Then its faults explain nothing.
-  if (trials.failure().kind == Failure::Kind::invariant) {
-    Draft long_run = trials.best();
-    put(long_run.root, "run_for", whole.root.find("run_for")->value);
-    if (!trials.is_spent() && !trials.fails(long_run) && trials.insist(whole)) {
-      unroll_faults(trials);
-      while (remove_faults(trials) || simplify_faults(trials)) {
-      }
-      round_times(trials);
-      return;
+  if (needs_short_run() && trials.insist(whole)) {
+    unroll_faults(trials);
+    while (remove_faults(trials) || simplify_faults(trials)) {
     }
+    round_times(trials);
+    return;
   }
-
+  const Draft verified = trials.best();
   while (remove_faults(trials) || replace_fault(trials)) cut_run(trials);
   for (bool is_changed = true; is_changed && !trials.is_spent();) {
     is_changed = false;
@@ -65,6 +68,7 @@ void reduce(Trials& trials) {
       if (step(trials)) is_changed = true;
     if (!is_changed) is_changed = round_times(trials) && (remove_faults(trials) || cut_run(trials));
   }
+  if (needs_short_run() && trials.insist(verified)) round_times(trials);
 }
 
 std::string fault_phrase(const YamlNode& fault) {
@@ -108,7 +112,8 @@ tl::expected<std::optional<Shrunk>, std::string> shrink(const ScenarioText& text
   if (!scenario) return tl::unexpected(scenario.error().str());
   if (options.prepare) options.prepare(*scenario);
   const Journal errors;
-  const Outcome outcome = launch(judged_body(*scenario, options.seed, &errors));
+  const Outcome outcome =
+      launch(judged_body(*scenario, options.seed, std::numeric_limits<double>::infinity(), &errors));
   std::vector<Failure> failures = failures_of(outcome);
   if (!outcome && failures.empty()) {
     const std::string& error = outcome.error().text;
@@ -122,7 +127,7 @@ tl::expected<std::optional<Shrunk>, std::string> shrink(const ScenarioText& text
   keep_expectations(draft, outcome, failures.front(), options.same != nullptr);
   // A fault can lose its target when another is removed.
   for (YamlNode& fault : draft.faults) put(fault, "optional", text_node("true"));
-  Trials trials(std::move(draft), failures.front(), options);
+  Trials trials(std::move(draft), failures.front(), outcome ? outcome->records : 0, options);
   reduce(trials);
   tidy_faults(trials);
 

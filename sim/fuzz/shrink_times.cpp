@@ -83,12 +83,16 @@ void watch(Trials& trials, const Draft& draft, Duration until,
   if (!scenario) return;
   trials.probe([&] {
     const EventKinds kinds(*scenario);
+    RecordLimit limit(trials.most_records());
     RunRequest request;
     request.seed = trials.options().seed;
     request.until = Instant::at(until);
     request.measures = false;
     request.before_run = [&](World& world, FaultInjector&) {
-      world.set_tap([&](const Record& record) { tap(record, kinds.of(record), world); });
+      world.set_tap([&](const Record& record) {
+        limit.check(record, world);
+        tap(record, kinds.of(record), world);
+      });
     };
     auto result = run_scenario(*scenario, request);
     finish();

@@ -25,16 +25,40 @@ using namespace literals;
 // expectation in `claim`.
 constexpr char kClaimSeparator = '\n';
 
-// Runs with the checkers alone.
+// A run is given up beyond so many Records, plus a multiple of the usual number.
+constexpr double kStormRecords = 300'000, kStormFactor = 20;
+
+// Notes how many violations there are before the checkers learn that the run is over.
+class BeforeFinish final : public Sink {
+ public:
+  explicit BeforeFinish(const Invariants& invariants) : invariants_(invariants) {}
+  bool reads_traffic() const override { return false; }
+  void on_batch(const RecordBatch&) override {}
+  void on_finish(Instant) override { violated_ = violated_checkers(); }
+  bool has_new_violation() const { return violated_checkers() > violated_; }
+
+ private:
+  std::ptrdiff_t violated_checkers() const {
+    return std::ranges::count_if(invariants_.checkers(),
+                                 [](const auto& checker) { return !checker->violations().empty(); });
+  }
+
+  const Invariants& invariants_;
+  std::ptrdiff_t violated_ = 0;
+};
+
+// Runs with the checkers alone. `planned_end` is Instant::max() if an invariant is first violated at the end.
 tl::expected<RunResult, std::string> run_checked(const Scenario& scenario, std::uint64_t seed,
                                                  std::function<void(World&, FaultInjector&)> before_run) {
   Invariants invariants(scenario);
+  BeforeFinish before_finish(invariants);
   RunRequest request;
   request.seed = seed;
   request.measures = false;
-  request.sinks = {&invariants};
+  request.sinks = {&before_finish, &invariants};
   request.before_run = std::move(before_run);
   auto result = run_scenario(scenario, request);
+  if (result && before_finish.has_new_violation()) result->planned_end = Instant::max();
   // A program's error is there already.
   if (result) std::ranges::copy(invariants.findings(), std::back_inserter(result->invariants));
   return result;
@@ -126,6 +150,8 @@ tl::expected<void, std::string> Subject::measure() {
     const std::string& error = baseline.error().text;
     return tl::unexpected(error.ends_with('\n') ? error : fmt::format("orrery: {}\n", error));
   }
+  if (baseline && !baseline->program_failure)
+    usual_rate_ = static_cast<double>(baseline->records) / baseline->end.seconds();
   const std::vector<std::string> lines = baseline ? journal.lines() : std::vector<std::string>();
   for (std::size_t i = 0; i < lines.size(); ++i) {
     const nlohmann::json line = nlohmann::json::parse(lines[i]);
@@ -162,11 +188,17 @@ void Subject::check_scripted_faults() {
 
 VariantReport Subject::empty_report() const { return {.variant = variant_, .why_no_recovery = why_no_recovery_}; }
 
-RunBody Subject::body(std::uint64_t seed, const Journal* journal) const {
-  return quietly([this, seed, journal] { return run(seed, journal); });
+RunBody Subject::body(std::uint64_t seed, const Journal* journal, Duration least) const {
+  return quietly([this, seed, journal, least] { return run(seed, journal, least); });
 }
 
-tl::expected<RunResult, std::string> Subject::run(std::uint64_t seed, const Journal* journal) const {
+Outcome Subject::confirmed(std::uint64_t seed, const Outcome& outcome) const {
+  if (!outcome || outcome->planned_end != Instant::max() || outcome->program_failure) return outcome;
+  const Duration patience = std::min({limit_ / 4, longest_window_ * 6, 60_s});
+  return launch(body(seed, nullptr, outcome->end.since_start() + patience));
+}
+
+tl::expected<RunResult, std::string> Subject::run(std::uint64_t seed, const Journal* journal, Duration least) const {
   // Short windows give more runs; long ones reach the late phases of a scenario.
   const std::int64_t divisor = std::int64_t{1} << RandomStream(seed, "fuzz", "window").below(3);
   const Duration window = std::min(round_length(longest_window_ / divisor), longest_window_);
@@ -178,8 +210,11 @@ tl::expected<RunResult, std::string> Subject::run(std::uint64_t seed, const Jour
 
   Activity activity(scenario_);
   const auto checks_recovery = [&] { return why_no_recovery_.empty() && nemesis.risk() == CommandRisk::none; };
-  Duration end = quiet + tail_after(window);
-  activity.begin(Instant::at(quiet + (end - quiet) / 2));
+  Duration end = std::max(quiet + tail_after(window), least);
+  const bool ends_at_horizon = why_no_recovery_.empty() && Instant::at(end) >= last_period();
+  if (ends_at_horizon) end = horizon();
+  activity.begin(ends_at_horizon ? last_period() : Instant::at(quiet + (end - quiet) / 2));
+  RecordLimit limit(kStormRecords + kStormFactor * usual_rate_ * window.seconds(), kStormFactor * usual_rate_);
   std::function<void(World&)> await_checkpoint = [&](World& world) {
     // Events at the end of a run still happen.
     world.schedule(Instant::at(end + 1_ns), [&] {
@@ -198,6 +233,7 @@ tl::expected<RunResult, std::string> Subject::run(std::uint64_t seed, const Jour
   auto result = run_checked(scenario, seed, [&](World& world, FaultInjector& injector) {
     nemesis.start(injector);
     world.set_tap([&](const Record& record) {
+      limit.check(record, world);
       if (record.time.since_start() < window)
         nemesis.on_record(record);
       else
@@ -205,6 +241,7 @@ tl::expected<RunResult, std::string> Subject::run(std::uint64_t seed, const Jour
     });
     if (end < scenario.run_for) await_checkpoint(world);
   });
+  result = limit.judge(std::move(result));
   if (!result) return result;
 
   result->end = Instant::at(end);
@@ -246,12 +283,13 @@ std::optional<Shortfall> Subject::shortfall_of(const RunResult& result) {
   return std::nullopt;
 }
 
-VariantReport Subject::report_of(std::uint64_t seed, const Outcome& outcome) {
+VariantReport Subject::report_of(std::uint64_t seed, const Outcome& first) {
+  const Outcome outcome = confirmed(seed, first);
   VariantReport report = empty_report();
   report.runs = 1;
   std::vector<Failure> failures = failures_of(outcome);
   if (outcome) {
-    report.records = outcome->records;
+    report.records = outcome->records + (outcome->end != first->end ? first->records : 0);
     report.recovery_runs = outcome->expectations.empty() ? 0 : 1;
     for (const PhaseFinding& fault : outcome->topics) ++report.faults[fault.name];
     for (const InvariantFinding& found : outcome->invariants)
@@ -277,7 +315,7 @@ VariantReport Subject::report_of(std::uint64_t seed, const Outcome& outcome) {
 
 ScenarioText Subject::script_of(std::uint64_t seed, const Failure& failure) {
   const Journal journal;
-  const Outcome outcome = launch(body(seed, &journal));
+  const Outcome outcome = confirmed(seed, launch(body(seed, &journal)));
   Draft draft = draft_;
   draft.expectations.clear();
   // The drawn faults come after those of the nemesis, as they did in the run.

@@ -28,10 +28,10 @@ class Subject {
 
   const std::vector<FaultKind>& kinds() const { return kinds_; }
   VariantReport empty_report() const;
-  // For launch(). The journal gets each drawn fault.
-  RunBody body(std::uint64_t seed, const Journal* journal = nullptr) const;
+  // For launch(). The journal gets each drawn fault. The run lasts at least `least`.
+  RunBody body(std::uint64_t seed, const Journal* journal = nullptr, Duration least = {}) const;
   // The report of this run alone.
-  VariantReport report_of(std::uint64_t seed, const Outcome& outcome);
+  VariantReport report_of(std::uint64_t seed, const Outcome& first);
   // The run as a scenario with scripted faults. It has an expectation only if the failure is one of recovery.
   ScenarioText script_of(std::uint64_t seed, const Failure& failure);
 
@@ -43,7 +43,9 @@ class Subject {
   Duration tail_after(Duration window) const;
   Duration horizon() const { return quiet_from_ + limit_; }
   Instant last_period() const { return Instant::at(horizon() - limit_ / 4); }
-  tl::expected<RunResult, std::string> run(std::uint64_t seed, const Journal* journal) const;
+  tl::expected<RunResult, std::string> run(std::uint64_t seed, const Journal* journal, Duration least) const;
+  // What a checker misses at the end of a run may still be on its way, so such a run is repeated with a longer tail.
+  Outcome confirmed(std::uint64_t seed, const Outcome& outcome) const;
   // The run's first shortfall that a run without drawn faults does not have.
   std::optional<Shortfall> shortfall_of(const RunResult& result);
 
@@ -53,6 +55,7 @@ class Subject {
   Scenario scenario_;
   std::vector<FaultKind> kinds_;
   EventCounts usual_;
+  double usual_rate_ = 1e6;  // Records per second
   std::vector<Pulse> pulses_;
   std::string why_no_recovery_;
   Duration longest_window_, scripted_end_;

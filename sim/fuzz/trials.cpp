@@ -3,27 +3,33 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/world.h"
 #include "fuzz/child.h"
 #include "fuzz/yaml_writer.h"
 #include "run/run.h"
 
 namespace orrery::fuzz {
 
-RunBody judged_body(const Scenario& scenario, std::uint64_t seed, const Journal* errors) {
+RunBody judged_body(const Scenario& scenario, std::uint64_t seed, double most_records, const Journal* errors) {
   return quietly(
-      [&scenario, seed] {
+      [&scenario, seed, most_records] {
         RunRequest request;
         request.seed = seed;
-        return run_scenario(scenario, request);
+        RecordLimit limit(most_records);
+        request.before_run = [&](World& world, FaultInjector&) {
+          world.set_tap([&](const Record& record) { limit.check(record, world); });
+        };
+        return limit.judge(run_scenario(scenario, request));
       },
       errors);
 }
 
-Trials::Trials(Draft draft, Failure failure, const ShrinkOptions& options)
+Trials::Trials(Draft draft, Failure failure, std::uint64_t records, const ShrinkOptions& options)
     : options_(options),
       best_(std::move(draft)),
       failure_(std::move(failure)),
-      original_length_(duration_at(best_.root, "run_for").value_or(Duration())) {
+      original_length_(duration_at(best_.root, "run_for").value_or(Duration())),
+      most_records_(records == 0 ? 1e8 : 1e5 + 10 * static_cast<double>(records)) {
   if (failure_.kind == Failure::Kind::expectation)
     can_resize_ = needs_control_ = options.reduces_script && options.runs > 0 && holds_without_faults(best_);
 }
@@ -58,7 +64,7 @@ std::optional<Failure> Trials::failure_in(const Outcome& outcome) const {
 std::optional<Failure> Trials::failure_in(const Draft& draft) {
   const auto scenario = draft.load(options_.prepare);
   if (!scenario) return std::nullopt;
-  const Outcome outcome = launch(judged_body(*scenario, options_.seed));
+  const Outcome outcome = launch(judged_body(*scenario, options_.seed, most_records_));
   count_run();
   return failure_in(outcome);
 }
@@ -69,7 +75,7 @@ bool Trials::holds_without_faults(Draft draft) {
   if (!is_new) return known->second;
   const auto scenario = draft.load(options_.prepare);
   if (!scenario) return false;
-  const Outcome outcome = launch(judged_body(*scenario, options_.seed));
+  const Outcome outcome = launch(judged_body(*scenario, options_.seed, most_records_));
   count_run();
   return known->second = outcome && std::ranges::all_of(outcome->expectations, [](const ExpectationFinding& found) {
                            return found.finding.verdict == Verdict::held;
@@ -101,7 +107,7 @@ bool Trials::adopt(const std::vector<Draft>& candidates) {
       fresh.size(), options_.jobs,
       [&](std::size_t number) -> RunBody {
         const auto& scenario = loaded.emplace(number, fresh[number].first->load(options_.prepare)).first->second;
-        if (scenario) return judged_body(*scenario, options_.seed);
+        if (scenario) return judged_body(*scenario, options_.seed, most_records_);
         return [] { return tl::unexpected(std::string()); };
       },
       [&](std::size_t number, const Outcome& outcome) {

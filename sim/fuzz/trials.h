@@ -15,16 +15,17 @@
 namespace orrery::fuzz {
 
 // With the checkers, metrics and expectations of `orrery run`. The scenario must outlive the body.
-RunBody judged_body(const Scenario& scenario, std::uint64_t seed, const Journal* errors = nullptr);
+RunBody judged_body(const Scenario& scenario, std::uint64_t seed, double most_records, const Journal* errors = nullptr);
 
 class Trials {
  public:
-  // `draft` has `failure`. The options must outlive this.
-  Trials(Draft draft, Failure failure, const ShrinkOptions& options);
+  // `draft` has `failure`, in a run of so many Records (0: unknown). The options must outlive this.
+  Trials(Draft draft, Failure failure, std::uint64_t records, const ShrinkOptions& options);
 
   const Draft& best() const { return best_; }
   const Failure& failure() const { return failure_; }  // in best()
   const ShrinkOptions& options() const { return options_; }
+  double most_records() const { return most_records_; }
   std::size_t runs() const { return runs_; }
   // The draft with a longer run, in which a failure that needs luck has more chances; never longer than the original.
   Draft with_more_time(Draft draft) const;
@@ -58,6 +59,7 @@ class Trials {
   Draft best_;
   Failure failure_;
   const Duration original_length_;
+  const double most_records_;
   std::size_t runs_ = 0;
   bool is_stopped_ = false;
   bool needs_control_ = false, can_resize_ = true;
