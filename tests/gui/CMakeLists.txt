@@ -10,7 +10,7 @@ target_compile_definitions(gui_tests PRIVATE
 add_dependencies(gui_tests orrery orrery_window)
 
 # The same window on a real X server, driven by keyboard and mouse; xvfb-run makes one where there is no display.
-add_executable(gui_drive drive/display.cpp drive/drive_test.cpp drive/operate_test.cpp gui_main.cpp)
+add_executable(gui_drive drive/display.cpp drive/drive_test.cpp drive/lessons_test.cpp drive/operate_test.cpp gui_main.cpp)
 target_link_libraries(gui_drive PRIVATE orrery_test_main orrery_gui Qt6::Test)
 target_compile_definitions(gui_drive PRIVATE ORRERY_QT_PLATFORM="xcb")
 orrery_unite_folders(gui_drive)
@@ -18,4 +18,6 @@ add_dependencies(gui_drive orrery)
 find_program(ORRERY_XVFB_RUN xvfb-run REQUIRED)
 find_program(ORRERY_XDOTOOL xdotool REQUIRED)
 add_test(NAME "gui: the window is driven by keyboard and mouse"
-  COMMAND ${ORRERY_XVFB_RUN} -a -s "-screen 0 1920x1080x24" $<TARGET_FILE:gui_drive>)
+  COMMAND ${ORRERY_XVFB_RUN} -a -s "-screen 0 1920x1080x24" $<TARGET_FILE:gui_drive> "~[lessons]")
+add_test(NAME "gui: every shipped lesson is given in the window"
+  COMMAND ${ORRERY_XVFB_RUN} -a -s "-screen 0 1366x768x24" $<TARGET_FILE:gui_drive> "[lessons]")

@@ -28,7 +28,7 @@ TEST_CASE("the gallery is a sound model, before its pictures are read and after"
   CHECK(model.entry(0).title == "Leader election: three Raft servers choose a leader");
   CHECK_FALSE(model.entry(1).isRunFile);
   CHECK(model.entry(1).picture.at.empty());
-  for (int i = 0; i < 3; ++i) REQUIRE(model.readNext());
+  for (std::size_t i = 0; i < lesson::shipped_lessons().size() + 3; ++i) REQUIRE(model.readNext());
   CHECK_FALSE(model.entry(1).picture.at.empty());
   CHECK(model.entry(10).picture.at.empty());
 }
@@ -48,7 +48,7 @@ TEST_CASE("every scenario of the library has a story and a picture, and stands o
   }
 }
 
-TEST_CASE("the shelves begin with where to start, then one's own, then each pattern as it is explained") {
+TEST_CASE("the shelves begin with the lessons, then where to start, then one's own, then each pattern as it is explained") {
   const QTemporaryDir folder;
   QFile mine(folder.filePath("shop.yaml"));
   REQUIRE(mine.open(QIODevice::WriteOnly));
@@ -56,9 +56,11 @@ TEST_CASE("the shelves begin with where to start, then one's own, then each patt
   mine.close();
   const GalleryModel model(kLibrary, {mine.fileName()});
   REQUIRE(model.shelves().size() > 5);
-  CHECK(model.shelves()[0].id == "start");
-  CHECK(model.shelves()[1].id == "yours");
-  CHECK(model.entry(model.shelves()[1].rows.at(0)).title == "My shop");
+  CHECK(model.shelves()[0].id == "lessons");
+  CHECK(subjects(model, model.shelves()[0].rows).contains("lessons/sharding"));
+  CHECK(model.shelves()[1].id == "start");
+  CHECK(model.shelves()[2].id == "yours");
+  CHECK(model.entry(model.shelves()[2].rows.at(0)).title == "My shop");
   for (const Pattern* pattern : patterns()) {
     if (pattern->explanation.title.empty()) continue;
     INFO(pattern->name);
@@ -71,7 +73,7 @@ TEST_CASE("the shelves begin with where to start, then one's own, then each patt
   }
   QStringList expected;
   for (const std::string_view name : reference::starters()) expected << QString::fromUtf8(name);
-  CHECK(subjects(model, model.shelves()[0].rows) == expected);
+  CHECK(subjects(model, model.shelves()[1].rows) == expected);
 }
 
 TEST_CASE("a scenario of the library is nobody's own, by whichever name it was opened") {

@@ -168,7 +168,7 @@ QString answerText(const lesson::Question& question) {
   QStringList right;
   for (const lesson::Choice& choice : question.choices)
     if (choice.is_right) right << qt(choice.text);
-  return right.isEmpty() ? QObject::tr("none of these") : right.join(QLatin1String(", "));
+  return right.isEmpty() ? QObject::tr("none of these") : right.join(QLatin1String("; "));
 }
 
 void showCard(FittedBox& box, const lesson::Step& step) {

@@ -17,7 +17,7 @@ void showQuestion(FittedBox& box, LessonScript& script);
 // The controls, whether the goal is met, and the hint.
 void showTask(FittedBox& box, LessonScript& script);
 
-// "server-2", or "k1, k4" if several choices are right.
+// "server-2", or "k1; k4" if several choices are right.
 QString answerText(const lesson::Question& question);
 
 }  // namespace orrery::gui
