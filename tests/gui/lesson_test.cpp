@@ -46,7 +46,7 @@ TEST_CASE("Page Down alone gives a lesson, and Page Up shows the same pictures i
     one.press(Qt::Key_PageUp);
     INFO("picture " << seen.size());
     CHECK_FALSE(one.script().isPlaying());
-    CHECK(one.picture() == seen.back());
+    CHECK(looksTheSame(one.picture(), seen.back()));
   }
   for (const QLabel* label : one.room().findChildren<QLabel*>())
     if (label->text().contains("<b>chunks")) CHECK(label->textFormat() == Qt::PlainText);

@@ -1,6 +1,10 @@
 // A window of a projector's size with a lesson open.
 #pragma once
 
+#include <algorithm>
+#include <cstdlib>
+#include <functional>
+
 #include <QAbstractButton>
 #include <QSettings>
 #include <QTest>
@@ -16,6 +20,12 @@
 namespace orrery::gui {
 
 inline constexpr const char* kSampleLesson = ORRERY_SOURCE_DIR "/tests/gui/sample.lesson.yaml";
+
+// Antialiased edges may differ by a rounding step.
+inline bool looksTheSame(const QImage& a, const QImage& b) {
+  return a == b || std::equal(a.constBits(), a.constBits() + a.sizeInBytes(), b.constBits(),
+                              b.constBits() + b.sizeInBytes(), [](int x, int y) { return std::abs(x - y) <= 2; });
+}
 
 struct LessonWindow {
   explicit LessonWindow(const QString& subject = kSampleLesson) {

@@ -178,7 +178,7 @@ void LessonRoom::placeNotes(QScreen* notes, QScreen* slides) {
 void LessonRoom::hideEvent(QHideEvent*) { deck_->setPaused(true); }
 
 double LessonRoom::pictureScale() const {
-  constexpr double kAtSmallProjector = 1.3, kSteps = 10;
+  constexpr double kAtSmallProjector = 1.5, kSteps = 10;
   return std::max(1.0,
                   std::round(kAtSmallProjector * slideScale(*this) / Look::instance().textScale() * kSteps) / kSteps);
 }
@@ -195,7 +195,7 @@ void LessonRoom::refresh() {
   arrange();
   heading_->setText(qt(step.title), {}, true);
   narration_->setText(said);
-  if (isCard) showCard(*card_, step);
+  if (isCard) showCard(*card_, step, script_.index() == 0 ? tr("Learning goals") : QString());
   if (step.type == lesson::StepType::ask) showQuestion(*side_, script_);
   if (step.type == lesson::StepType::attempt) showTask(*side_, script_);
   footer_->refresh(deck_->isPaused());

@@ -68,6 +68,11 @@ void SceneCanvas::paintEvent(QPaintEvent*) {
     if (stage_ == nullptr) return paintDiagram(painter);
     stage_->paint(painter, devicePixelRatioF(), elapsed_);
     if (isAtStop_) paintStageHighlight(painter, *stage_);
+    const auto hasTerm = [this](NodeId node) { return stage_->pictureOf(node).glyph.term.has_value(); };
+    if (std::ranges::none_of(stage_->shown(), hasTerm)) return;
+    painter.setFont(Look::instance().words(10));
+    painter.setPen(Look::instance().quietInk());
+    painter.drawText(rect(), Qt::AlignLeft | Qt::AlignBottom, tr("Number beside a node: its term or epoch"));
   } catch (const SqliteError& error) {
     painter.drawText(rect(), Qt::AlignCenter | Qt::TextWordWrap, QString::fromUtf8(error.what()));
   }

@@ -9,8 +9,8 @@
 #include <QVBoxLayout>
 
 #include "models/qt_text.h"
-#include "models/run_prefix.h"
 #include "presenters/lesson_export.h"
+#include "run_file/cut_copy.h"
 #include "views/common/look.h"
 #include "views/lesson/fitted_box.h"
 #include "views/lesson/scene_canvas.h"
@@ -47,8 +47,10 @@ void SceneView::makePanel(const QString& path) {
   const auto kinds = picture::panel_kinds();
   const auto kind = std::ranges::find(kinds, scene_.panel, &picture::PanelKind::id);
   if (kind == kinds.end()) return;
-  writeRunPrefix(session().file().path(), path.toStdString(), RecordId{scene_.event},
-                 Instant::nanoseconds(scene_.time_ns));
+  if (const auto copy = run_file::cut_copy(session().file(), RecordId{scene_.event},
+                                           Instant::nanoseconds(scene_.time_ns), path.toStdString());
+      !copy)
+    throw SqliteError::damage(copy.error());
   panelSession_ = openLessonSession(path.toStdString());
   panelMarks_ = std::make_unique<Marks>(panelSession_->file());
   SharedAxis::of(*panelSession_).setMarks(panelMarks_.get());
@@ -116,12 +118,13 @@ void SceneView::arrange() {
   }
   if (panel_ == nullptr) return canvas_->setGeometry(area);
   const int gap = qRound(8 * scale);
-  if (area.width() > 2 * area.height()) {
+  // A diagram needs the height more than the stage does.
+  if (!scene_.diagram.empty() && area.width() > 2 * area.height()) {
     const int left = area.width() * 45 / 100;
     canvas_->setGeometry(0, area.top(), left, area.height());
     panel_->setGeometry(area.adjusted(left + gap, 0, 0, 0));
   } else {
-    const int top = area.height() / 2;
+    const int top = area.height() * (scene_.diagram.empty() ? 56 : 50) / 100;
     canvas_->setGeometry(0, area.top(), area.width(), top);
     panel_->setGeometry(area.adjusted(0, top + gap, 0, 0));
   }

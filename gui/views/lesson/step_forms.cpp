@@ -171,13 +171,14 @@ QString answerText(const lesson::Question& question) {
   return right.isEmpty() ? QObject::tr("none of these") : right.join(QLatin1String("; "));
 }
 
-void showCard(FittedBox& box, const lesson::Step& step) {
+void showCard(FittedBox& box, const lesson::Step& step, const QString& pointsHeading) {
   QVBoxLayout& column = box.begin();
   column.addStretch(2);
   if (!step.say.empty()) {
     column.addWidget(slideLabel(qt(step.say)));
     column.addStretch(1);
   }
+  if (!step.points.empty() && !pointsHeading.isEmpty()) column.addWidget(slideLabel(pointsHeading, {}, true));
   for (const std::string& point : step.points) {
     auto* row = new QHBoxLayout;
     column.addLayout(row);

@@ -11,7 +11,7 @@ class FittedBox;
 class LessonScript;
 
 // The step's points and table.
-void showCard(FittedBox& box, const lesson::Step& step);
+void showCard(FittedBox& box, const lesson::Step& step, const QString& pointsHeading);
 // The choices, and after the answer which are right, with their feedback.
 void showQuestion(FittedBox& box, LessonScript& script);
 // The controls, whether the goal is met, and the hint.

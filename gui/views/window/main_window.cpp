@@ -228,10 +228,11 @@ void MainWindow::remember(const QString& path) {
 
 void MainWindow::leaveRoom() {
   leaveComparison();
+  // Also without a room: the menus may hold a lesson's commands.
+  resetRoomMenus();
   if (room_ == nullptr) return;
   desk_->detach();
   room_->saveLayout();
-  resetRoomMenus();
   rooms_->removeWidget(room_);
   delete room_;
   room_ = nullptr;

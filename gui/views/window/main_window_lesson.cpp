@@ -167,7 +167,6 @@ void MainWindow::showLesson() {
   rooms_->setCurrentWidget(lesson_);
   leaveRoom();
   leaveDraft();
-  resetRoomMenus();
   lesson_->fillMenus(*play_, *whatIf_, *view_);
   for (const QMenu* menu : {play_, whatIf_}) menu->menuAction()->setEnabled(true);
   fitToLesson();
@@ -179,7 +178,6 @@ void MainWindow::showLesson() {
 void MainWindow::closeLesson() {
   comingLesson_.reset();
   starting_->setVisible(coming_ != nullptr);
-  if (showsLesson()) resetRoomMenus();
   delete std::exchange(lesson_, nullptr);
   fitToLesson();
 }

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include <QApplication>
 #include <QScrollArea>
 #include <QScrollBar>
 
@@ -106,7 +107,7 @@ TEST_CASE("a lecturer leaves the script, crashes a server, and returns to the sa
   CHECK(one.window.room()->session().isCovered());
   test::pressKey("Escape");
   REQUIRE(test::waitUntil([&] { return one.window.showsLesson(); }));
-  CHECK(one.picture() == before);
+  CHECK(looksTheSame(one.picture(), before));
 
   // The keys also work in the notes.
   test::pressKey("s");
