@@ -26,10 +26,10 @@ Exit codes: 0 the run does not fail, 1 it fails and was shrunk, 2 bad input, 3 O
 void CommandGrammar::add_fuzz(const char* group) {
   FuzzOptions& options = asked_.fuzz;
   const auto add_command = [&](const char* name, const char* about,
-                               ExitCode (*action)(const FuzzOptions&)) -> CLI::App& {
-    CLI::App& command = add(group, name, about, [this, action] {
+                               ExitCode (*carry_out)(const FuzzOptions&)) -> CLI::App& {
+    CLI::App& command = add(group, name, about, [this, carry_out] {
       asked_.fuzz.color = color();
-      return action(asked_.fuzz);
+      return carry_out(asked_.fuzz);
     });
     command
         .add_option("scenario", options.scenario,
