@@ -103,7 +103,7 @@ steps:
     say: >-
       The write model stores the new price as version {write-1.version}, shown as v{write-1.version}, and confirms it.
       It does not wait for the read model.
-    notes: Key 1 is our product. The dashed box on the right is a version that the read model does not have yet.
+    notes: Key 1 is our product. The dashed box is a version that the read model does not have yet.
 
   - title: A stale read
     stop: stale

@@ -80,7 +80,7 @@ steps:
     say: >-
       This bank stores no balance. It appends the event "deposited {deposit.c}" to the account's stream, and never
       changes it again.
-    notes: Only the event is on disk. The column "state after it" and the box on the right are computed.
+    notes: Only the event is on disk. The column "state after it" and the account's box are computed.
 
   - title: Replay
     stop: { response: deposit, nth: 2 }

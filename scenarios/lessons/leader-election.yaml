@@ -40,7 +40,7 @@ runs:
     set: { system.server.election_timeout: 500ms..500ms, run_for: 2400ms }
   writes:
     scenario: systems/replicated-writes.yaml
-    title: The leader is cut off
+    title: A client writes
     faults: [{ id: cut, at: 3400ms, partition: leader of server <-> others of server, for: 3s }]
 
 moments:
@@ -142,7 +142,7 @@ steps:
   - title: A majority decides
     stop: { at: winner, plus: 5ms }
     say: >-
-      It gets {winner.b} of the 3 votes, a majority. A server votes only once in a term, so no two candidates can both have a
+      It leads as soon as it has {winner.b} of the 3 votes, a majority. A server votes only once in a term, so no two candidates can both have a
       majority.
     notes: >-
       Any two majorities share a server. That is why a term has at most one leader. A server writes its vote to disk,
@@ -273,8 +273,8 @@ steps:
     points:
       - No write commits during an election, or without a majority.
       - Every write waits for a majority, which is slow across continents.
-      - All writes pass through one server. More followers add safety, and no write capacity.
-      - If the work is safe to do twice, or can be divided by key, you may need no leader at all.
+      - All writes pass through one server. More followers add safety, but no write capacity.
+      - If the work is safe to do twice, any server can do it, and you need no leader.
     notes: Applications rarely implement Raft. They hold a lease in a system that does, such as etcd.
 
   - title: Real systems
@@ -289,5 +289,5 @@ steps:
   - title: What to remember
     points:
       - The first server to time out asks for votes, and a majority makes it the leader of one term.
-      - A higher term always wins.
+      - A leader that sees a higher term steps down.
       - A leader without a majority commits nothing.

@@ -115,8 +115,8 @@ steps:
     view: stage
     stop: routed
     say: >-
-      Even chunks belong to shard-1, -2 and -3, and odd chunks to shard-4, -5 and -6. Each three are a replica set:
-      copies of one shard, with an elected leader.
+      Even chunks belong to shard-1, -2 and -3, and odd chunks to shard-4, -5 and -6. Each group of three is a
+      replica set: copies of one shard, with an elected leader.
     ask:
       question: Order {order.key} is in chunk {stored.b}. Which server appends it first?
       context: >-
@@ -157,8 +157,8 @@ steps:
           feedback: The page is a read model, and follows later.
       reveal: confirmed
       explanation: >-
-        The customer waits {confirmed.latency}, only until the order is safe. Everything to the right of the shards
-        happens afterwards.
+        The customer waits {confirmed.latency}, only until the order is safe. The relay, the topic and the page
+        follow afterwards.
     notes: This line between "now" and "later" is the most important decision in the design.
 
   - title: "Publish-subscribe: the news"

@@ -69,7 +69,7 @@ void RaftDiagram::draw(Canvas& canvas, RecordId /*now*/) const {
   canvas.text({kTimeoutLeft - 3, kTop, kTimeoutWidth}, "election timeout", Ink::quiet);
   canvas.text({kRaftLogLeft - 3, kTop, kWidth - kRaftLogLeft}, "log", Ink::quiet);
   canvas.text({0, kBottom - kLine, kWidth},
-              "▲ time waited. Log entries show their term. Filled: committed. Dashed: not known to be.", Ink::quiet);
+              "▲ time waited. A log entry shows its term, and is filled once known to be committed.", Ink::quiet);
 }
 
 void RaftDiagram::draw_nodes(Canvas& canvas, const run_file::Frame& frame) const {
