@@ -175,13 +175,15 @@ class BrowserTest(ProgramTest):
             self.assertIn("4 chunks", browser.text(".figures"))
             self.assertEqual(browser.text(".outcome b"), "Not correct.")
 
-        with self.subTest("a term shows its definition in place, and a diagram stays readable"):
+        with self.subTest("a term shows its definition in place, and a diagram can be enlarged"):
             browser.open(page, "#2", size=PHONE)
             browser.tap("a.term")
             self.assertIn("data set is divided", browser.text("#definition"))
             self.assertEqual(self.address(), "#2")
             browser.tap("#next")
-            self.assertGreaterEqual(browser.value("screening.views[0].canvas.clientWidth"), 480)
+            self.assertIn(browser.value("screening.views[0].canvas.clientWidth"), range(380, 391))
+            browser.tap(".controls button:not([hidden])")
+            self.assertGreaterEqual(browser.value("screening.views[0].canvas.clientWidth"), 640)
 
     def test_a_task_of_32_runs_with_heavy_traffic_fits(self):
         commands = [{"label": f"Crash at {ms} ms", "fault": {"at": f"{ms}ms", "crash": "catalogue", "for": "100ms"}}

@@ -21,10 +21,11 @@ export function diagramAt(frames, time) {
  * @param {HTMLCanvasElement} canvas @param {ReturnType<typeof diagramAt>} frame @param {number} scale
  * @returns {import("./types.js").FindShape}
  */
-export function paintDiagram(canvas, { width, height, time, summary, shapes }, scale) {
-  Object.assign(canvas.style, { width: Math.floor(width * scale) + "px", height: Math.floor(height * scale) + "px" });
+export function paintDiagram(canvas, { width, height, time, summary, shapes }, scale, margin = 0) {
+  const pixels = (/** @type {number} */ length) => Math.floor((length + 2 * margin) * scale) + "px";
+  Object.assign(canvas.style, { width: pixels(width), height: pixels(height) });
   canvas.setAttribute("aria-label", summary);
-  const mapping = { ...placedAt([0, 0], scale), time };
+  const mapping = { ...placedAt([margin * scale, margin * scale], scale), time };
   paintShapes(surface(canvas)[0], shapes, mapping);
   return pointer => shapeAt(shapes, mapping, pointer);
 }

@@ -11,8 +11,8 @@ import { view } from "./view.js";
 /** @typedef {import("./stage_layout.js").Fit} Fit */
 
 const MOST_MESSAGES = 400, MOST_NAMED_MESSAGES = 8, LOST_AT = 0.6;
-// The heights that the stage tries in a narrow page, until its labels fit.
-const NARROW_HEIGHTS = [260, 380, 520, 700], GOOD_SCORE = 0.85;
+// The heights that the stage tries in a narrow page, until its labels fit and its nodes are large enough.
+const NARROW_HEIGHTS = [260, 380, 520, 700], GOOD_SCORE = 0.85, GOOD_RADIUS = 20, GOOD_SIZE = 0.8;
 /** @type {WeakMap<HTMLElement, {stage: import("./types.js").Stage, key: string, fit: Fit}>} */
 const fittedStages = new WeakMap();
 
@@ -29,7 +29,9 @@ export function currentFit(canvas = canvasOf("stage"), mayGrow = isNarrow()) {
   if (known?.stage === stage && known.key === key) return known.fit;
   const heights = mayGrow ? NARROW_HEIGHTS : [Math.max(box.clientHeight, 100)];
   const fits = heights.map(height => fitStage(g, stage, [box.clientWidth, height]));
-  const enough = Math.min(GOOD_SCORE, Math.max(...fits.map(fit => fit.score))), chosen = fits.findIndex(fit => fit.score >= enough);
+  const enough = Math.min(GOOD_SCORE, Math.max(...fits.map(fit => fit.score)));
+  const sizes = fits.map(fit => fit.score >= enough ? fit.radii.reduce((sum, radius) => sum + Math.min(radius, GOOD_RADIUS), 1) : 0);
+  const chosen = sizes.findIndex(size => size >= GOOD_SIZE * Math.max(...sizes));
   box.style.setProperty("--stage-height", heights[chosen] + "px");
   fittedStages.set(box, { stage, key, fit: fits[chosen] });
   return fits[chosen];

@@ -21,7 +21,7 @@ function choiceRow({ choices, isMultiple }, k, chosen) {
   if (chosen === undefined || !(checked || isRight)) return make("label", "choice", input, make("span", "", text));
   const mark = !isRight ? "✗ your answer" : checked ? "✓ your answer" : "✓ correct";
   return make("label", isRight ? "choice right" : "choice wrong", input,
-    make("span", "", text + " ", make("b", "mark", mark), feedback ? make("small", "", feedback) : ""));
+    make("span", "", text + " ", make("b", "mark", mark), checked && feedback ? make("small", "", feedback) : ""));
 }
 
 /** @param {number} step @param {Question} question @param {(chosen: number[]) => void} answer */

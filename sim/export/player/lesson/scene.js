@@ -16,8 +16,10 @@ import { lessonPage } from "./progress.js";
 /** @typedef {import("./types.js").Scene} Scene */
 /** @typedef {import("./types.js").Span} Span */
 
-// Below this scale a diagram's text is too small to read, so it scrolls sideways instead.
-const LEAST_DIAGRAM_SCALE = 0.75, LEAST_FITTED_SCALE = 0.6, MOST_DIAGRAM_SCALE = 2, PAPER_DIAGRAM_SCALE = 0.8;
+// A diagram is shown whole, because a step may speak of any part. Below this scale, a button enlarges it.
+const SMALL_DIAGRAM_SCALE = 0.8, MOST_DIAGRAM_SCALE = 2, PAPER_DIAGRAM_SCALE = 0.7;
+// Room for the outline of a shape at the diagram's edge.
+const OUTLINE_MARGIN = 6;
 // In pixels: the room that a picture and a panel need side by side, and that a panel needs for labels beside its lanes.
 const BESIDE_WIDTH = 1100, GUTTER_PANEL_WIDTH = 520;
 const MOST_FOLLOWED_MESSAGES = 40, SLIDER_STEPS = 100;
@@ -46,7 +48,7 @@ export class SceneView {
     if (run) run.pace = this.pace;
     /** Milliseconds of playback, and how many of them have been played. */
     this.length = this.played = this.pace.watched[this.pace.watched.length - 1];
-    this.isFitted = false;
+    this.isEnlarged = false;
     this.hasScrolled = false;
 
     this.canvas = make("canvas", "");
@@ -62,7 +64,8 @@ export class SceneView {
     this.replay = Object.assign(make("button", "small", "Replay"), { title: "Play this step again (r)" });
     this.fit = Object.assign(make("button", "small"), { hidden: true });
     this.fit.onclick = () => {
-      this.isFitted = !this.isFitted;
+      this.isEnlarged = !this.isEnlarged;
+      this.hasScrolled = false;
       this.draw();
     };
     this.words = Object.assign(make("div", "words"), { hidden: true, tabIndex: 0 });
@@ -102,7 +105,7 @@ export class SceneView {
     return !!this.root.closest(".flowing");
   }
 
-  /** The picture at the stop and what led to it, in sentences. */
+  /** The picture at the stop, in sentences. */
   get text() {
     return this.scene.summary || (this.canvas.getAttribute("aria-label") ?? "");
   }
@@ -114,14 +117,14 @@ export class SceneView {
   /** @param {NonNullable<Scene["diagram"]>} diagram */
   drawDiagram({ frames, outlines }) {
     const frame = diagramAt(frames, this.now), marks = shapesOf(outlines), { box } = this;
-    const across = box.clientWidth / frame.width, least = this.isFlowing ? LEAST_DIAGRAM_SCALE : LEAST_FITTED_SCALE;
-    const most = this.isPaper ? PAPER_DIAGRAM_SCALE : this.isFlowing ? 1.2 : Math.min(box.clientHeight / frame.height, MOST_DIAGRAM_SCALE);
-    const scrolls = !this.isPaper && across < Math.min(least, most);
-    const scale = scrolls && !this.isFitted ? Math.min(least, most) : Math.min(across, most);
-    this.fit.hidden = !scrolls;
-    setText(this.fit, this.isFitted ? "Enlarge" : "Scroll ↔ or fit");
+    const across = box.clientWidth / (frame.width + 2 * OUTLINE_MARGIN);
+    const most = this.isPaper ? PAPER_DIAGRAM_SCALE : this.isFlowing ? 1.2 : Math.min(box.clientHeight / (frame.height + 2 * OUTLINE_MARGIN), MOST_DIAGRAM_SCALE);
+    const isSmall = across < Math.min(SMALL_DIAGRAM_SCALE, most), scrolls = isSmall && this.isEnlarged;
+    const scale = Math.min(scrolls ? 1 : across, most);
+    this.fit.hidden = !isSmall;
+    setText(this.fit, this.isEnlarged ? "Fit" : "Enlarge");
     if (this.isAtStop) frame.shapes.push(...marks);
-    showTips(this.canvas, paintDiagram(this.canvas, frame, scale));
+    showTips(this.canvas, paintDiagram(this.canvas, frame, scale, OUTLINE_MARGIN));
     if (this.hasScrolled || !scrolls) return;
     this.hasScrolled = true;
     const xs = marks.flatMap(mark => mark.points.map(([x]) => x));
@@ -149,9 +152,13 @@ export class SceneView {
 
   // The parts whose height depends on their content come first, because they take room from the picture.
   draw() {
-    const { scene, now, panel, events } = this, note = scene.notes.filter(({ time }) => time <= now).pop();
+    const { scene, now, panel, events } = this;
+    // At the stop, an older sentence would distract from the step's own.
+    const oldest = this.isAtStop ? now - (scene.to - scene.from) / 50 : -1;
+    const note = scene.notes.filter(({ time }) => oldest <= time && time <= now).pop();
     this.root.classList.toggle("early", !this.isAtStop);
     this.ticker.replaceChildren(note ? make("b", note.tone, note.who) : "", note ? " " + note.text : "");
+    this.ticker.title = note?.text ?? "";
     setText(this.clock, seconds(now, scene.to > scene.from && scene.to - scene.from < 1e7 ? 6 : 3));
     this.slider.value = String(clamp(SLIDER_STEPS * this.played / (this.length || 1), 0, SLIDER_STEPS));
     this.slider.setAttribute("aria-valuetext", seconds(now));
