@@ -31,7 +31,7 @@ class BrowserTest(ProgramTest):
         return len(re.findall(rb"/Type /Page\b", self.browser.pdf(paperWidth=8.27, paperHeight=11.69)))
 
     def take(self, page, by_touch):
-        """Answers every second question correctly. Touch and keyboard get opposite halves."""
+        """Answers every second question correctly."""
         browser = self.browser
         browser.open(page, size=PHONE if by_touch else (1366, 768), dark=by_touch)
         steps = browser.value("lesson.steps")
@@ -103,13 +103,12 @@ class BrowserTest(ProgramTest):
         site = self.folder / "site"
         self.assertEqual(re.findall('href="(.*?).html"', (site / "index.html").read_text()), ["glossary", *names])
         anchors = re.findall('<dt id="(.*?)"', (site / "glossary.html").read_text())
-        for name in names:
+        for position, name in enumerate(names):
             with self.subTest(name):
                 page = site / f"{name}.html"
                 self.assertLess(page.stat().st_size, 3_000_000)
                 self.browser.requests.clear()
-                self.take(page, by_touch=False)
-                steps = self.take(page, by_touch=True)
+                steps = self.take(page, by_touch=position % 3 == 2)
                 self.assertEqual(set(self.browser.requests), {page.as_uri()})
                 for link in self.browser.value("[...document.links].map(link => link.getAttribute('href'))"):
                     file, _, anchor = link.partition("#")

@@ -77,7 +77,9 @@ export class SceneView {
       this.draw();
     };
     const figures = scene.figures.map(([label, value]) => make("div", "", make("dt", "", label), make("dd", "", value)));
+    const hasTerms = run?.stage.glyphs.some(glyph => shapesOf(glyph.shapes).some(({ text = "" }) => /^\d+$/.test(text)));
     this.root = make("figure", "scene", scene.title ? make("figcaption", "", scene.title) : "", this.views,
+      hasTerms ? make("small", "quiet", "A small number beside a node is its term or epoch.") : "",
       figures.length ? make("dl", "figures", ...figures) : "", this.ticker,
       make("div", "controls", this.replay, this.slider, this.clock, this.fit, describe), this.words);
   }
