@@ -126,6 +126,8 @@ RULES = [
     Rule("`retention` deletes unread messages", EVENTS, lambda f: f.has("broker", "retention")),
     Rule("A Kafka broker crashes before its `flush`", f"{DELIVERY} {EVENTS}", lambda f: f.hit("broker", "crash")),
     Rule("An MQTT broker restarts from its last save, if any", EVENTS, lambda f: f.hit("mqtt-broker", ENDS)),
+    Rule("`client_id: shared` gives two processes one session", "sessions-kept",
+         lambda f: f.has("mqtt-client", "client_id", "shared") and f.has_several("mqtt-client")),
 
     Rule("A facade without `captures`", SESSION, lambda f: f.has("facade", "captures", None)),
     Rule("`dual_writes`", f"{MIGRATED} one-record exactly-once",
