@@ -31,7 +31,7 @@ function(orrery_tests name)
 endfunction()
 
 foreach(folder core engine faults kit services patterns composition scenario run run_file presentation experiment
-               search export cli published hostile compatibility input reference lesson program project exercises grade)
+               search export cli published hostile planted compatibility input reference lesson program project exercises grade)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

@@ -1,0 +1,17 @@
+orrery: 1
+title: Three shards with bounded loads, and a spare one
+run_for: 6s
+system:
+  user:
+    kind: client
+    arrivals: poisson rate=100/s
+    keys: uniform items=30
+    mix: { get: 40%, put: 40%, add: 20% }
+    calls: { router: { timeout: 3s } }
+  router:
+    kind: shard-router
+    directory: directory
+    calls: { shard: { deadline: 2s, timeout: 100ms, retry: { max_attempts: 10, backoff: 5ms..50ms } } }
+  shard: { kind: shard, count: 4, directory: directory, copy: { batch: 16KiB, speed: 20Mbit/s } }
+  directory:
+    { kind: shard-directory, shards: shard, members: 3, placement: ring points=2, load_max: 1.25, chunks: 16, items: 1000 }
