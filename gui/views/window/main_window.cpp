@@ -32,6 +32,7 @@
 #include "views/panels/story_panel.h"
 #include "views/stage/stage.h"
 #include "views/window/editor_desk.h"
+#include "views/window/failure_finder.h"
 #include "views/window/gallery.h"
 #include "views/window/hand_out.h"
 #include "views/window/key_help.h"
@@ -180,6 +181,11 @@ void MainWindow::makeMenus() {
   resetRoomMenus();
   desk_ = new EditorDesk(*this, program_);
   edit.addActions(desk_->actions());
+  finder_ = new FailureFinder(*this, program_);
+  edit.addAction(finder_->action());
+  connect(finder_, &FailureFinder::runWanted, this, [this](const RunOrder& order, const QString& name) {
+    room_ != nullptr ? branchOff(order, name, std::nullopt) : runScenario(order);
+  });
   connect(desk_, &EditorDesk::choiceWanted, this, [this] {
     if (draftPage_ != nullptr)
       showGallery();

@@ -23,6 +23,7 @@ class BatchRoom;
 class Branches;
 class CompareRoom;
 class EditorDesk;
+class FailureFinder;
 class FailureNote;
 class Gallery;
 class LessonExport;
@@ -157,6 +158,7 @@ class MainWindow final : public QMainWindow {
   QList<QAction*> scales_;  // of texts
   QAction* cancel_ = nullptr;
   EditorDesk* desk_ = nullptr;
+  FailureFinder* finder_ = nullptr;
   CompareRoom* compareRoom_ = nullptr;
   bool isPairOfBatch_ = false;  // of compareRoom_
   BatchRoom* batchRoom_ = nullptr;

@@ -18,6 +18,7 @@
 #include "views/editor/scenario_editor.h"
 #include "views/stage/stage.h"
 #include "views/window/editor_desk.h"
+#include "views/window/failure_finder.h"
 #include "views/window/main_window.h"
 #include "views/window/run_room.h"
 
@@ -126,6 +127,7 @@ void MainWindow::showBanner(const QString& why) {
 
 void MainWindow::fillRoomMenus() {
   room_->fillMenus(*play_, *whatIf_, *view_);
+  whatIf_->addAction(finder_->action());
   for (const QMenu* menu : {play_, whatIf_}) menu->menuAction()->setEnabled(true);
 }
 

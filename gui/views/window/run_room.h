@@ -88,6 +88,7 @@ class RunRoom final : public QWidget {
   // Says what went wrong, above the rooms, until it is closed.
   void showFailure(const QString& why);
   void showDone(const QString& what);
+  FailureNote& note() { return *failure_; }
   void fillMenus(QMenu& play, QMenu& whatIf, QMenu& view);
   // What is offered once the run was watched to its end; empty: nothing.
   void setNext(const RunOrder& order, const QString& title);

@@ -1,0 +1,111 @@
+#include "presenters/failure_search.h"
+
+#include <utility>
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+namespace orrery::gui {
+
+namespace {
+
+FoundFailure failureOf(const QJsonObject& finding, const QString& scenario) {
+  const QJsonObject example = finding[u"example"].toObject();
+  const QString kind = finding[u"kind"].toString();
+  FoundFailure found{.detail = finding[u"text"].toString(),
+                     .record = RecordId{finding[u"record"].toVariant().toULongLong()},
+                     .faults = example[u"after"][u"faults"].toInt()};
+  if (kind == u"invariant")
+    found.headline = QObject::tr("%1 is violated").arg(finding[u"name"].toString());
+  else if (kind == u"recovery")
+    found.headline = QObject::tr("the system does not recover");
+  else
+    found.headline = kind == u"program-error" ? QObject::tr("the program fails") : QObject::tr("Orrery crashes");
+  if (finding[u"expected"].toBool()) found.detail += QObject::tr("\nThe original scenario expects this violation.");
+  found.order.scenario = scenario;
+  found.order.seed = example[u"seed"].toVariant().toULongLong();
+  // A scenario file holds no seed.
+  found.order.draft =
+      QStringLiteral("# Fails with --seed %1\n").arg(found.order.seed) + example[u"scenario_text"].toString();
+  return found;
+}
+
+SearchOutcome outcomeOf(const QJsonObject& report, const QString& scenario) {
+  SearchOutcome outcome;
+  const QJsonArray findings = report[u"findings"].toArray();
+  for (const QJsonValue& finding : findings)
+    if (finding[u"example"].isObject()) return {.found = failureOf(finding.toObject(), scenario)};
+  const QJsonValue variant = report[u"variants"][0];
+  outcome.runs = variant[u"runs"].toInt() - variant[u"aborted_runs"].toInt();
+  for (const QJsonValue& name : variant[u"never_exercised"].toArray()) outcome.unexercised << name.toString();
+  outcome.whyNoRecovery = variant[u"recovery_not_checked_because"].toString();
+  if (!findings.isEmpty())
+    outcome.error =
+        QObject::tr("A run failed, but not again as a scenario file: %1").arg(findings[0][u"text"].toString());
+  else if (outcome.runs == 0)
+    outcome.error = QObject::tr("No run gave a result: %1").arg(variant[u"aborted_because"].toString());
+  return outcome;
+}
+
+}  // namespace
+
+FailureSearch::FailureSearch(QString program) : program_(std::move(program)) {
+  process_.setReadChannel(QProcess::StandardError);
+  connect(&process_, &QProcess::readyRead, this, &FailureSearch::readProgress);
+  connect(&process_, &QProcess::finished, this, &FailureSearch::end);
+  connect(&process_, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
+    if (error == QProcess::FailedToStart) emit ended({.error = tr("%1 cannot be started").arg(program_)});
+  });
+}
+
+FailureSearch::~FailureSearch() { cancel(); }
+
+void FailureSearch::start(const RunOrder& order, int firstSeed, int runs) {
+  scenario_ = order.scenario;
+  complaint_.clear();
+  QStringList arguments = QStringLiteral("fuzz - --first --json --progress --seed %1 --runs %2")
+                              .arg(firstSeed)
+                              .arg(runs)
+                              .split(QLatin1Char(' '));
+  arguments << QStringLiteral("--as") << order.scenario << QStringLiteral("--out") << folder_.path();
+  if (!order.variant.isEmpty()) arguments << QStringLiteral("--variant") << order.variant;
+  for (const QString& change : order.set) arguments << QStringLiteral("--set") << change;
+  process_.start(program_, arguments);
+  process_.write(order.draft.toUtf8());
+  process_.closeWriteChannel();
+}
+
+void FailureSearch::cancel() {
+  if (!isRunning()) return;
+  const QSignalBlocker silence(process_);
+  process_.kill();
+  process_.waitForFinished();
+}
+
+// Progress comes as JSON Lines; any other line is an error message.
+void FailureSearch::readProgress() {
+  while (process_.canReadLine()) {
+    const QByteArray line = process_.readLine();
+    const QJsonObject progress = QJsonDocument::fromJson(line).object();
+    if (progress[u"phase"] == QLatin1String("search"))
+      emit progressed(progress[u"runs"].toInt());
+    else if (progress[u"phase"] == QLatin1String("shrink"))
+      emit shrinking(progress[u"name"].toString());
+    else
+      complaint_ += QString::fromUtf8(line);
+  }
+}
+
+void FailureSearch::end(int exitCode, QProcess::ExitStatus status) {
+  readProgress();
+  const QJsonObject report = QJsonDocument::fromJson(process_.readAllStandardOutput()).object();
+  if (!report.isEmpty()) return emit ended(outcomeOf(report, scenario_));
+  QString why = (complaint_ + QString::fromUtf8(process_.readAllStandardError())).trimmed();
+  if (why.isEmpty())
+    why = status == QProcess::CrashExit ? tr("The search was killed before it finished.")
+                                        : tr("The search exited with code %1 and no error message.").arg(exitCode);
+  emit ended({.error = why});
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,59 @@
+// `orrery fuzz` in a child process, up to its first finding.
+#pragma once
+
+#include <optional>
+
+#include <QObject>
+#include <QProcess>
+#include <QTemporaryDir>
+
+#include "core/ids.h"
+#include "presenters/child_run.h"
+
+namespace orrery::gui {
+
+struct FoundFailure {
+  QString headline = {}, detail = {};
+  RunOrder order = {};   // of the shrunk scenario, as a draft in place of the searched one
+  RecordId record = {};  // that violates the invariant; 0: the failure shows only at the end of the run
+  int faults = 0;
+};
+
+struct SearchOutcome {
+  std::optional<FoundFailure> found = {};
+  int runs = 0;                  // that gave a result
+  QStringList unexercised = {};  // invariants
+  QString whyNoRecovery = {};    // why recovery was not checked; empty: it was
+  QString error = {};            // empty: the search ran to its end
+};
+
+class FailureSearch final : public QObject {
+  Q_OBJECT
+ public:
+  // `program` is the command orrery.
+  explicit FailureSearch(QString program);
+  ~FailureSearch() override;
+
+  // Searches the order's draft, with its variant and settings, at `runs` consecutive seeds.
+  void start(const RunOrder& order, int firstSeed, int runs);
+  // No signal follows.
+  void cancel();
+  bool isRunning() const { return process_.state() != QProcess::NotRunning; }
+
+ signals:
+  void progressed(int runs);
+  void shrinking(const QString& failure);
+  void ended(const orrery::gui::SearchOutcome& outcome);
+
+ private:
+  void readProgress();
+  void end(int exitCode, QProcess::ExitStatus status);
+
+  const QString program_;
+  QString scenario_;
+  QString complaint_;
+  QTemporaryDir folder_;  // for the files that the command writes
+  QProcess process_;
+};
+
+}  // namespace orrery::gui

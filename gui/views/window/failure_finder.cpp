@@ -1,0 +1,167 @@
+#include "views/window/failure_finder.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <QDialogButtonBox>
+#include <QLabel>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include "views/common/actions.h"
+#include "views/common/failure_note.h"
+#include "views/common/look.h"
+#include "views/editor/scenario_editor.h"
+#include "views/window/editor_desk.h"
+#include "views/window/main_window.h"
+#include "views/window/run_room.h"
+
+namespace orrery::gui {
+
+namespace {
+
+constexpr int kFirstSearchRuns = 200, kFinderWidth = 460, kFinderLinesMax = 12;
+
+}  // namespace
+
+FailureFinder::FailureFinder(MainWindow& window, const QString& program)
+    : QDialog(&window),
+      window_(window),
+      search_(program),
+      heading_(new QLabel(this)),
+      text_(new QLabel(this)),
+      progress_(new QProgressBar(this)) {
+  setWindowTitle(tr("Find a failure"));
+  auto* column = new QVBoxLayout(this);
+  column->setSizeConstraint(QLayout::SetFixedSize);
+  column->setSpacing(10);
+  for (QLabel* label : {heading_, text_}) {
+    label->setTextFormat(Qt::PlainText);
+    label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    label->setWordWrap(true);
+    column->addWidget(label);
+  }
+  progress_->setAccessibleName(tr("Progress of the search"));
+  progress_->setFormat(tr("%v of %m runs"));
+  column->addWidget(progress_);
+  auto* buttons = new QDialogButtonBox(this);
+  more_ = buttons->addButton(tr("Keep searching"), QDialogButtonBox::ActionRole);
+  close_ = buttons->addButton(QString(), QDialogButtonBox::RejectRole);
+  column->addWidget(buttons);
+
+  action_ = makeAction(window, tr("Find a failure"),
+                       tr("Run the scenario under random faults, and open the smallest failing run"),
+                       {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_F)}, [this] { begin(); });
+  connect(more_, &QPushButton::clicked, this, &FailureFinder::searchOn);
+  connect(buttons, &QDialogButtonBox::rejected, this, &FailureFinder::reject);
+  connect(&search_, &FailureSearch::progressed, this, [this](int runs) { progress_->setValue(seedsDone_ + runs); });
+  connect(&search_, &FailureSearch::shrinking, this, [this](const QString& failure) {
+    heading_->setText(tr("Found a failure: %1").arg(failure));
+    text_->setText(tr("Removing the faults, nodes and time that the failure does not need…"));
+    progress_->setRange(0, 0);
+  });
+  connect(&search_, &FailureSearch::ended, this, &FailureFinder::onEnded);
+  connect(&window, &MainWindow::roomOpened, this, &FailureFinder::onRoomOpened);
+}
+
+void FailureFinder::reject() {
+  search_.cancel();
+  QDialog::reject();
+}
+
+void FailureFinder::begin() {
+  EditorDesk& desk = window_.desk();
+  RunRoom* room = window_.room();
+  if (room != nullptr ? !room->isVisible() : !desk.isWithoutRun())
+    return tell(tr("No scenario is shown"), tr("The search starts from the run or the draft that is on the screen."));
+  if (desk.isOpen()) desk.editor()->finishTyping();
+  order_ = desk.ordered(room != nullptr ? room->order() : RunOrder());
+  if (desk.isOpen() && !desk.editor()->draft().check().isValid())
+    return tell(tr("The scenario has errors"), tr("Fix them in the editor first. F8 goes to the next error."));
+  if (room != nullptr) room->playback().pause();
+  // The scenario file of a stored run may have changed or be gone.
+  if (room != nullptr && order_.draft.isEmpty()) order_.draft = room->scenarioText();
+  seedsDone_ = runsDone_ = 0;
+  searchOn();
+}
+
+// Each further search doubles the total, with new seeds.
+void FailureFinder::searchOn() {
+  const int runs = std::max(kFirstSearchRuns, seedsDone_);
+  tell(tr("Searching for a failure"), tr("Each run adds random faults and admin commands to the scenario, then checks "
+                                         "its invariants and that the system recovers."));
+  progress_->setRange(0, seedsDone_ + runs);
+  progress_->setValue(seedsDone_);
+  progress_->show();
+  close_->setText(tr("Cancel"));
+  search_.start(order_, seedsDone_ + 1, runs);
+}
+
+void FailureFinder::onEnded(const SearchOutcome& outcome) {
+  if (!outcome.error.isEmpty())
+    return tell(tr("The search failed"), outcome.error.section(QLatin1Char('\n'), 0, kFinderLinesMax - 1));
+  if (outcome.found) {
+    found_ = outcome.found;
+    accept();
+    return emit runWanted(outcome.found->order, tr("Found: %1").arg(outcome.found->headline));
+  }
+  if (runsDone_ == 0) unexercised_ = outcome.unexercised;
+  unexercised_.removeIf([&](const QString& name) { return !outcome.unexercised.contains(name); });
+  seedsDone_ = progress_->maximum();
+  runsDone_ += outcome.runs;
+  QString text =
+      tr("No invariant was violated under random faults. This is not a proof: a rare failure can take "
+         "thousands of runs.");
+  if (!unexercised_.isEmpty())
+    text += tr("\n\nNo run exercised these invariants: %1.").arg(unexercised_.join(QLatin1String(", ")));
+  if (!outcome.whyNoRecovery.isEmpty()) text += tr("\n\nRecovery was not checked: %1.").arg(outcome.whyNoRecovery);
+  tell(tr("No failure found in %1 runs").arg(runsDone_), text, true);
+}
+
+void FailureFinder::tell(const QString& heading, const QString& text, bool offersMore) {
+  const Look& look = Look::instance();
+  QFont bold = look.words(15);
+  bold.setWeight(QFont::DemiBold);
+  heading_->setFont(bold);
+  heading_->setText(heading);
+  text_->setFont(look.words());
+  text_->setText(text);
+  text_->setFixedWidth(qRound(kFinderWidth * look.scale()));
+  progress_->hide();
+  more_->setVisible(offersMore);
+  close_->setText(tr("Close"));
+  close_->setFocus();
+  if (!isVisible()) open();
+}
+
+void FailureFinder::onRoomOpened() {
+  RunRoom* room = window_.room();
+  if (!found_ || room->order().draft != found_->order.draft) return;
+  const FoundFailure found = *std::exchange(found_, std::nullopt);
+  if (!room->session().isRecording()) return showViolation(*room, found);
+  connect(&room->session(), &RunSession::grew, room, [room, found, isShown = false]() mutable {
+    if (!room->session().isRecording() && !std::exchange(isShown, true)) showViolation(*room, found);
+  });
+}
+
+void FailureFinder::showViolation(RunRoom& room, const FoundFailure& found) {
+  RunSession& session = room.session();
+  room.playback().pause();
+  session.setCovered(false);
+  const bool hasRecord = found.record != RecordId{} && found.record <= session.last();
+  session.seekEvent(hasRecord ? found.record : session.last());
+  if (hasRecord) {
+    session.selectEvent(found.record);
+    session.askWhy(found.record);
+    room.bringToFront(QStringLiteral("why"));
+  }
+  const QString faults = found.faults == 0   ? tr("without any fault")
+                         : found.faults == 1 ? tr("with one fault")
+                                             : tr("with %1 faults").arg(found.faults);
+  room.note().tell(found.detail, tr("Save the scenario (Ctrl+B)"),
+                   tr("✗ Found: %1 %2").arg(found.headline.toHtmlEscaped(), faults));
+  connect(&room.note(), &FailureNote::mendWanted, &room, [&room] { emit room.saveWanted(room.branch()); });
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,148 @@
+// "Find a failure", with real searches.
+#include "views/window/failure_finder.h"
+
+#include <QAction>
+#include <QFile>
+#include <QLabel>
+#include <QPushButton>
+#include <QTemporaryDir>
+
+#include <catch2/catch.hpp>
+
+#include "gui/gallery_window.h"
+#include "gui/patience.h"
+#include "models/branch_scenario.h"
+#include "presenters/branches.h"
+#include "views/common/failure_note.h"
+#include "views/editor/scenario_editor.h"
+#include "views/window/editor_desk.h"
+#include "views/window/run_room.h"
+
+namespace orrery::gui {
+namespace {
+
+// A projection that saves its offset apart from its view applies a change twice after a crash.
+const QString kProjectionWithFlaw = QStringLiteral(R"(orrery: 1
+title: A <b>flawed</b> projection
+run_for: 2s
+system:
+  buyer: { kind: client, arrivals: poisson rate=30/s, mix: { add: 100% }, calls: { stock: { timeout: 100ms } } }
+  stock: { kind: service, data: key-value, service_time: 1ms }
+  page: { kind: read-model, follows: stock, projection: { checkpoint: after-view } }
+)");
+
+const QString kSoundCluster = QStringLiteral(R"(orrery: 1
+title: One server
+run_for: 1s
+system:
+  server: { kind: raft, count: 1 }
+)");
+
+struct FinderWindow : GalleryWindow {
+  void run(const QString& text) {
+    QFile file(folder.filePath("design.yaml"));
+    REQUIRE(file.open(QIODevice::WriteOnly));
+    file.write(text.toUtf8());
+    file.close();
+    window.open(file.fileName());
+    REQUIRE(test::comes(opened));
+  }
+  QString said() const {
+    QString all;
+    for (const QLabel* label : finder.findChildren<QLabel*>()) all += label->text() + '\n';
+    return finder.isVisible() ? all : QString();
+  }
+  bool comesToSay(const QString& words) const {
+    return QTest::qWaitFor([&] { return said().contains(words); }, test::kPatienceMs);
+  }
+  void click(const QString& text) {
+    for (QPushButton* button : finder.findChildren<QPushButton*>())
+      if (button->text() == text && button->isVisible()) return button->click();
+    FAIL("no button " << text.toStdString());
+  }
+  RunRoom& roomOfFinding() {
+    REQUIRE(QTest::qWaitFor([&] { return window.room() != nullptr && window.room()->note().text().contains("Found"); },
+                            test::kPatienceMs));
+    return *window.room();
+  }
+
+  QTemporaryDir folder;
+  FailureFinder& finder = *window.findChild<FailureFinder*>();
+};
+
+TEST_CASE("a found failure opens as a branch at its violation, with the causal chain") {
+  FinderWindow one;
+  one.run(kProjectionWithFlaw);
+  one.finder.action()->trigger();
+  CHECK(one.said().contains("Searching"));
+  RunRoom& room = one.roomOfFinding();
+  CHECK_FALSE(one.finder.isVisible());
+  CHECK(room.branches().parentOf(room.branch()) == 0);
+  CHECK(room.note().text().contains("view-is-fold is violated with one fault"));
+
+  const RunSession& session = room.session();
+  const RunResult result = session.file().result().value_or(RunResult());
+  const auto violated = std::ranges::find(result.invariants, "view-is-fold", &InvariantFinding::name);
+  REQUIRE(violated != result.invariants.end());
+  REQUIRE_FALSE(violated->breaches.empty());
+  CHECK(session.event() == violated->breaches.front().record);
+  CHECK(session.isInChain(session.event()));
+  CHECK(session.chain().causes.size() > 1);
+  CHECK_FALSE(session.isCovered());
+
+  room.disconnect(&one.window);  // which would ask for a file name
+  QSignalSpy saves(&room, &RunRoom::saveWanted);
+  emit room.note().linkActivated("mend");
+  CHECK(saves.count() == 1);
+  const std::string saved = scenarioOfBranch(session.file().head()).value_or("");
+  CHECK(saved.starts_with("# Fails with --seed " + std::to_string(result.seed) + "\n"));
+  CHECK_THAT(saved, Catch::Contains("faults:"));
+}
+
+TEST_CASE("the search for a failure takes the editor's draft, unless it has errors") {
+  FinderWindow one;
+  one.finder.action()->trigger();
+  CHECK(one.said().contains("No scenario is shown"));
+  one.click("Close");
+
+  emit one.window.desk().newWanted({one.folder.filePath("new.yaml"), 1, {}, {}, "orrery: 1\n"});
+  one.finder.action()->trigger();
+  CHECK(one.said().contains("The scenario has errors"));
+  one.click("Close");
+
+  emit one.window.desk().newWanted({one.folder.filePath("new.yaml"), 1, {}, {}, kProjectionWithFlaw});
+  one.finder.action()->trigger();
+  CHECK(one.roomOfFinding().scenarioText().contains("faults:"));
+  CHECK(one.window.desk().editor()->draft().text() == kProjectionWithFlaw);
+}
+
+TEST_CASE("a search without a finding says so, and can be continued and cancelled") {
+  FinderWindow one;
+  one.run(kSoundCluster);
+  one.finder.action()->trigger();
+  REQUIRE(one.comesToSay("No failure found in 200 runs"));
+  CHECK(one.said().contains("No run exercised these invariants"));
+  one.click("Keep searching");
+  REQUIRE(one.comesToSay("No failure found in 400 runs"));
+  one.click("Keep searching");
+  one.click("Cancel");
+  test::letPass(50);
+  CHECK_FALSE(one.finder.isVisible());
+  CHECK(one.window.room()->branches().count() == 1);
+}
+
+TEST_CASE("a search that cannot run reports why") {
+  const auto errorOf = [](const QString& program, const QString& text) {
+    FailureSearch search(program);
+    QString error;
+    QObject::connect(&search, &FailureSearch::ended, [&](const SearchOutcome& outcome) { error = outcome.error; });
+    search.start({"design.yaml", 1, {}, {}, text}, 1, 1);
+    CHECK(QTest::qWaitFor([&] { return !error.isEmpty(); }, test::kPatienceMs));
+    return error;
+  };
+  CHECK(errorOf(ORRERY_PROGRAM, kSoundCluster + "colour: red\n").contains("unknown key 'colour'"));
+  CHECK(errorOf("/no/such/program", kSoundCluster).contains("cannot be started"));
+}
+
+}  // namespace
+}  // namespace orrery::gui
