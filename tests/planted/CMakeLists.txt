@@ -5,3 +5,10 @@ target_compile_definitions(orrery_planted PRIVATE ORRERY_PLANTED_SCENARIOS="${CM
 target_compile_options(orrery_planted PRIVATE $<$<CONFIG:Release>:-O1>)
 target_link_libraries(orrery_planted PRIVATE orrery_fuzz CLI11::CLI11)
 orrery_unite_folders(orrery_planted)
+
+# A budget in runs makes these independent of the machine.
+add_test(NAME "planted: the search finds both vote bugs"
+  COMMAND orrery_planted forgets-vote counts-vote-twice --runs 5000 --no-shrink)
+add_test(NAME "planted: the search violates each of four sharding invariants"
+  COMMAND orrery_planted ignores-batch-numbers unlimited-redirects forgets-added-shards forgets-load-bound
+          --runs 5000 --no-shrink)
