@@ -6,6 +6,8 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 
+#include "presenters/program_choices.h"
+
 namespace orrery::gui {
 
 namespace {
@@ -71,7 +73,7 @@ void FailureSearch::start(const RunOrder& order, int firstSeed, int runs) {
   arguments << QStringLiteral("--as") << order.scenario << QStringLiteral("--out") << folder_.path();
   if (!order.variant.isEmpty()) arguments << QStringLiteral("--variant") << order.variant;
   for (const QString& change : order.set) arguments << QStringLiteral("--set") << change;
-  process_.start(program_, arguments);
+  process_.start(program_, arguments + ProgramChoices::instance().argumentsFor(order));
   process_.write(order.draft.toUtf8());
   process_.closeWriteChannel();
 }

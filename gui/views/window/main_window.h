@@ -158,7 +158,6 @@ class MainWindow final : public QMainWindow {
   QList<QAction*> scales_;  // of texts
   QAction* cancel_ = nullptr;
   EditorDesk* desk_ = nullptr;
-  FailureFinder* finder_ = nullptr;
   CompareRoom* compareRoom_ = nullptr;
   bool isPairOfBatch_ = false;  // of compareRoom_
   BatchRoom* batchRoom_ = nullptr;
@@ -174,6 +173,7 @@ class MainWindow final : public QMainWindow {
   std::optional<Instant> seekTo_;       // in the run that is to come
   bool isPresenting_ = false;
   bool guardsBranches_ = false;
+  FailureFinder* finder_ = nullptr;
 };
 
 }  // namespace orrery::gui
