@@ -139,7 +139,7 @@ tl::expected<std::string, std::string> lesson_page(const lesson::Lesson& lesson,
   std::string html;
   for (const std::size_t bytes : kBudgets) {
     const auto scenes = scenes_text(lesson, folder, writer.scenes(), bytes);
-    if (!scenes) return scenes;
+    if (!scenes) return tl::unexpected(scenes.error());
     html = page::filled_page(
         kLessonPage, lesson.title,
         fmt::format(R"(<script type="application/json" id="data">{{"runs":[],"lesson":{},{}}}</script>)",
