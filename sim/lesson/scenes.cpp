@@ -7,6 +7,8 @@
 #include "core/value_text.h"
 #include "lesson/format.h"
 #include "lesson/highlight.h"
+#include "presentation/glyphs.h"
+#include "presentation/marks.h"
 
 namespace orrery::lesson {
 
@@ -76,6 +78,13 @@ void read_highlight(Scene& scene, const RunView& run, const YamlNode& node, cons
   }
 }
 
+// That a message will be lost is not known yet.
+std::string stage_summary(const run_file::RunFile& file, run_file::Frame frame) {
+  for (run_file::MessageUnderWay& message : frame.messages) message.is_lost = false;
+  const gui::Marks marks(file);
+  return gui::GlyphReader(file, marks).describe(frame);
+}
+
 // Adds what depends on the stop. `node` has the highlight and the figures.
 void complete_scene(Scene& scene, const RunView& run, const YamlNode& node, bool lenient) {
   const RecordedRun& recorded = run.recorded(node.place);
@@ -87,7 +96,7 @@ void complete_scene(Scene& scene, const RunView& run, const YamlNode& node, bool
     source->refresh();
     diagram = source->at(frame);
   }
-  scene.summary = diagram.summary;
+  scene.summary = scene.diagram.empty() ? stage_summary(recorded.file, frame) : diagram.summary;
   if (picture::PanelSource* source = offered(recorded.panels, scene.panel)) {
     source->read(recorded.events.size() + 1);
     scene.summary = stripped(fmt::format("{} {}", scene.summary, source->summary(frame)));
