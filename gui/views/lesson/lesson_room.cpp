@@ -168,7 +168,8 @@ void LessonRoom::connectNotes() {
 
 void LessonRoom::placeNotes(QScreen* notes, QScreen* slides) {
   if (notes == slides) return;
-  notes_->showNormal();
+  notes_->hide();
+  notes_->setWindowState(Qt::WindowNoState);
   notes_->setScreen(notes);
   notes_->setGeometry(notes->availableGeometry());
   notes_->showMaximized();

@@ -72,7 +72,7 @@ void SceneCanvas::paintEvent(QPaintEvent*) {
     if (std::ranges::none_of(stage_->shown(), hasTerm)) return;
     painter.setFont(Look::instance().words(10));
     painter.setPen(Look::instance().quietInk());
-    painter.drawText(rect(), Qt::AlignLeft | Qt::AlignBottom, tr("Number beside a node: its term or epoch"));
+    painter.drawText(rect(), Qt::AlignRight | Qt::AlignBottom, tr("Number beside a node: its term or epoch"));
   } catch (const SqliteError& error) {
     painter.drawText(rect(), Qt::AlignCenter | Qt::TextWordWrap, QString::fromUtf8(error.what()));
   }

@@ -59,6 +59,8 @@ void SceneDeck::showScenes() {
   for (SceneView* view : std::exchange(shown_, {})) view->hide();
   const std::span<const lesson::Scene> scenes = script_.scenes();
   for (std::size_t side = 0; side < scenes.size(); ++side) shown_.push_back(&viewOf(scenes, side));
+  // The title describes the run before any control was changed.
+  if (script_.step().type == lesson::StepType::attempt) shown_.front()->hideTitle();
   choosePaces();
   arrange();
   elapsed_ = {};

@@ -34,6 +34,7 @@ class SceneView final : public QWidget {
   // `elapsed` is the wall time since playback started.
   void play(Instant time, Duration elapsed);
   void showStop();
+  void hideTitle() { title_.clear(); }
 
  protected:
   void resizeEvent(QResizeEvent*) override;

@@ -24,6 +24,7 @@
 #include "views/lesson/lesson_room.h"
 #include "views/lesson/scene_deck.h"
 #include "views/lesson/scene_view.h"
+#include "views/stage/stage.h"
 #include "views/window/editor_desk.h"
 #include "views/window/main_window.h"
 #include "views/window/run_room.h"
@@ -149,11 +150,14 @@ void MainWindow::enterLesson(std::size_t step) {
 void MainWindow::presentOn(QScreen* screen) {
   setPresenting(false);
   if (screen != this->screen()) {
-    showNormal();
+    // A visible window is not shown again if it has to be recreated for the other screen.
+    hide();
+    setWindowState(Qt::WindowNoState);
     setScreen(screen);
     setGeometry(screen->geometry());
   }
   setPresenting(true);
+  show();
 }
 
 // The branches stay, so that nothing is asked or lost in the middle of a lecture.
