@@ -159,8 +159,10 @@ std::string missing_for_picture(std::string_view picture, const std::vector<Grou
   if (picture == "circuit-breaker" &&
       !has([&](const Group& group) { return std::ranges::any_of(group.values.calls(), has_counting_breaker); }))
     return "a resilience4j breaker with `per: target` and a window of calls";
-  if (picture == "leader-election" && !has([](const Group& group) { return group.kind->name == "raft"; }))
-    return "a group of kind raft";
+  const auto votes = [](const Group& group) {
+    return std::ranges::count(group.kind->fields, std::string_view("voted_for"), &Field::text) > 0;
+  };
+  if (picture == "leader-election" && !has(votes)) return "a group of kind raft";
   if (picture == "election" && !has([](const Group& group) { return can_lead(*group.kind); }))
     return "a group that elects a leader";
   return {};
