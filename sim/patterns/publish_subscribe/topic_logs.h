@@ -97,8 +97,8 @@ class TopicLogs {
   // A producer's operation is a message even if it reaches no broker. A caller's `publish` is only a request.
   enum class Role : std::uint8_t { other, producer, handout_topic, mqtt_broker };
 
-  std::vector<NodeId> groups_;           // by node
-  std::vector<Role> roles_;              // by node
+  std::vector<NodeId> groups_;  // by node
+  std::vector<Role> roles_;     // by node
   // By operation. The numbers are sparse: a reconciler and a change capture take theirs from the clock.
   std::unordered_map<std::int64_t, Invocation> invocations_;
   std::deque<Message> messages_;
