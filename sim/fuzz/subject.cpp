@@ -56,6 +56,8 @@ tl::expected<RunResult, std::string> run_checked(const Scenario& scenario, std::
   request.seed = seed;
   request.measures = false;
   request.sinks = {&before_finish, &invariants};
+  constexpr std::uint64_t kReplayEvery = 20;  // a replay doubles the cost of a run with programs
+  request.replays_programs = seed % kReplayEvery == 1;
   request.before_run = std::move(before_run);
   auto result = run_scenario(scenario, request);
   if (result && before_finish.has_new_violation()) result->planned_end = Instant::max();

@@ -15,6 +15,7 @@ RunBody judged_body(const Scenario& scenario, std::uint64_t seed, double most_re
       [&scenario, seed, most_records] {
         RunRequest request;
         request.seed = seed;
+        request.replays_programs = true;
         RecordLimit limit(most_records);
         request.before_run = [&](World& world, FaultInjector&) {
           world.set_tap([&](const Record& record) { limit.check(record, world); });

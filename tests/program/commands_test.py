@@ -67,6 +67,15 @@ class Commands(NodeTest):
         self.assertRegex(self.orrery(*BATCH, *NODE, codes=[1]).stdout,
                          "(?s)program-error in server-. at .*KeyError.*orrery rerun r --node server=mine.py --seed 1")
 
+    def test_fuzz_and_shrink_find_errors_of_a_program(self):
+        self.node("def on_start(self): assert not self.restarted\ndef on_request(self, request): self.reply(request)")
+        fuzz = ("fuzz", "s.yaml", *NODE, "--runs", 10, "--first", "--jobs", 1, "--kinds", "crash")
+        found = self.orrery(*fuzz, "--shrink-runs", 3, codes=[1]).stdout
+        self.assertRegex(found, r"(?s)AssertionError.*orrery run \S+ --node server=mine.py --seed")
+        self.node("def on_start(self): self.save(id=os.urandom(9).hex())\ndef on_request(self, r): pass", "import os")
+        shrunk = self.orrery("shrink", "s.yaml", *NODE, "--jobs", 1, "--shrink-runs", 2, codes=[1]).stdout
+        self.assertIn("not deterministic", shrunk)
+
     def test_results_notice_a_changed_program_or_module(self):
         self.orrery(*BATCH, *NODE)
         self.orrery("rerun", "r", *NODE, "--seed", 2, "-q")

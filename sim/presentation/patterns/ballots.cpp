@@ -41,6 +41,9 @@ std::vector<Ballot> BallotReader::of(NodeId node, const run_file::Frame& frame) 
   const run_file::ShownField* role = state.field(election::kRole.id());
   const run_file::ShownField* term = state.field(election::kTerm.id());
   if (role == nullptr || term == nullptr || role->value == election::kFollower.value()) return {};
+  // Which of a program's messages are votes is not known.
+  const NodeKind* kind = find_node_kind(events_.file().info().nodes[index(node)].kind);
+  if (kind != nullptr && kind->make_host != nullptr) return {};
   RecordId began = role->event;
   RecordId until = frame.event;
   if (role->value == election::kLeader.value()) {

@@ -38,7 +38,9 @@ class ElectionPanel final : public PanelSource {
     const auto has_rivals = [&](const std::string& group) {
       return std::ranges::count(file.info().nodes, group, &RunInfo::NodeInfo::group) > 1;
     };
-    const auto has_terms = [](const NodeKind& kind) { return gui::kindShows(kind, election::kTerm); };
+    const auto has_terms = [](const NodeKind& kind) {
+      return kind.make_host == nullptr && gui::kindShows(kind, election::kTerm);
+    };
     const auto elects = [](const NodeKind& kind) {
       return gui::kindShows(kind, election::kKnownLeader) || gui::kindRecords(kind, election::kLeaseExtended.id());
     };
