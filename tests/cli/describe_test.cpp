@@ -115,10 +115,13 @@ TEST_CASE("the example of every fault runs as it is printed") {
     const std::string page = orrery_command({"describe", verb}).out;
     const std::size_t example = page.find("\nExample\n");
     REQUIRE(example != std::string::npos);
+    const bool needs_program = has(page, ": my-program");
     const ScenarioFile file("orrery: 1\ntitle: Mine\nrun_for: 6s\nnetwork: { preset: lan }\nsystem:\n" + groups +
-                            "faults:\n" + page.substr(example + 9, page.find("\n\n", example + 9) - example - 9) +
-                            "\n");
-    const Outcome outcome = orrery_command({"run", file.path(), "--quiet"});
+                            (needs_program ? "  my-program: { kind: program }\n" : "") + "faults:\n" +
+                            page.substr(example + 9, page.find("\n\n", example + 9) - example - 9) + "\n");
+    std::vector<std::string> arguments{"run", file.path(), "--quiet"};
+    if (needs_program) arguments.emplace_back("--node=my-program=" ORRERY_SOURCE_DIR "/tests/composition/relay.py");
+    const Outcome outcome = orrery_command(arguments);
     INFO(verb << ": " << outcome.err);
     CHECK(outcome.exit_code == 0);
     ++run;

@@ -9,6 +9,9 @@ class Relay(Node):
         self.data = dict(self.log)
         self.callee = 0
 
+    def on_order(self, name, value):
+        self.show(order=name)
+
     async def on_request(self, request):
         nodes = self.groups.get(self.settings["target"], [])
         if not nodes:

@@ -21,16 +21,17 @@ using namespace literals;
 
 // A run, paused at one moment.
 struct OperatedRun {
-  OperatedRun(const std::string& scenarioName, Duration at, const std::vector<std::string>& overrides = {})
+  OperatedRun(const std::string& scenarioName, Duration at, const std::vector<std::string>& overrides = {},
+              std::vector<std::string> options = {})
       : name(scenarioName),
-        run(name, optionsOf(overrides)),
+        run(name, optionsOf(overrides, std::move(options))),
         session(run.session()),
         marks(session->file()),
         scenario(run_file::scenario_of(session->file()).value_or(Scenario())) {
     session->seek(Instant::at(at));
   }
-  static std::vector<std::string> optionsOf(const std::vector<std::string>& overrides) {
-    std::vector<std::string> options;
+  static std::vector<std::string> optionsOf(const std::vector<std::string>& overrides,
+                                            std::vector<std::string> options) {
     for (const std::string& one : overrides) options.insert(options.end(), {"--set", one});
     return options;
   }
@@ -170,8 +171,8 @@ TEST_CASE("every admin command is offered on some group, and is valid as offered
     text += test::file_text(file.filePath().toStdString());
   text +=
       "  secure: { kind: ambassador, tls: { mode: mutual }, certificate: {}, calls: { service: { timeout: 1s } } }\n";
-  const OperatedFile file(text);
-  const OperatedRun run(file.path(), 1500_ms);
+  const OperatedFile file(text + "  mine: { kind: program }\n");
+  const OperatedRun run(file.path(), 1500_ms, {}, {"--node=mine=" ORRERY_SOURCE_DIR "/tests/composition/relay.py"});
   std::set<std::string> offered;
   for (const Group& group : run.scenario.groups)
     for (const AdminCommand& command : commandsFor(run.moment(), {.name = group.name})) {

@@ -72,7 +72,7 @@ constexpr FaultVerb kProgramOrders[] = {
      .strike = strike_program_order,
      .may_draw = runs,
      .order = kProgramOrder,
-     .example = "server",
+     .example = "my-program",
      .offers = &kProgramOrderOffers}};
 
 }  // namespace
