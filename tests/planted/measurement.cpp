@@ -66,8 +66,10 @@ tl::expected<std::string, std::string> run_without_bug(const fuzz::Shrunk& examp
   const auto outcome =
       launch([&] { return run_scenario(*scenario, {.seed = example.seed, .until = {}, .sinks = {}}); });
   if (!outcome) return tl::unexpected(outcome.error().text + "\n");
+  // A scenario file states recovery as an expectation.
   for (const fuzz::Failure& failure : fuzz::failures_of(outcome))
-    if (failure.name == example.failure.name) return describe(failure, "in the shrunk scenario");
+    if (failure.name == example.failure.name || failure.kind == fuzz::Failure::Kind::expectation)
+      return describe(failure, "in the shrunk scenario");
   return std::string();
 }
 
