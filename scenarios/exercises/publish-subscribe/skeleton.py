@@ -15,4 +15,4 @@ class Topic(Node):
 
     async def push(self, subscriber: str) -> None:
         """Runs in the background, once for each subscriber."""
-        # TODO: deliver the stored messages. While there are none, wait with `await self.sleep(0.02)` or for a Future.
+        # TODO: deliver the stored messages. While there are none, `await self.sleep(0.02)` or an `orrery.Future`.
