@@ -52,9 +52,11 @@ std::string failure_reason(const RunResult& result) {
                        failure->handling, failure->details);
   std::string reason;
   for (const InvariantFinding& invariant : result.invariants)
-    if (!invariant.breaches.empty() && !invariant.breach_is_expected)
-      reason += fmt::format("{} is violated at {}: {}\n", invariant.name, to_text(invariant.breaches.front().time),
-                            invariant.breaches.front().text);
+    if (!invariant.breaches.empty() && !invariant.breach_is_expected) {
+      const InvariantFinding::Breach& first = invariant.breaches.front();
+      reason += fmt::format("{} is violated at {}: {}{}{}\n", invariant.name, to_text(first.time), first.node,
+                            first.node.empty() ? "" : ": ", first.text);
+    }
   // What could not be decided matters only if nothing failed.
   for (const ExpectationFinding& found : result.expectations)
     if (found.finding.verdict == verdict_of(result))

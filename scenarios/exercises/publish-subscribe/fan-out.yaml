@@ -23,7 +23,7 @@ system:
   mailer: *subscriber
 
 faults:
-  - { at: 2500ms, stop: publisher }
+  - { id: publishers-stop, at: 2500ms, stop: publisher }
 
 expect:
   - invariants: ordered-delivery

@@ -24,7 +24,7 @@ system:
   mailer: *subscriber
 
 faults:
-  - { at: 4s, stop: publisher }
+  - { id: publishers-stop, at: 4s, stop: publisher }
   - { during: 2s..2400ms, outage: billing }
 
 expect:

@@ -26,7 +26,7 @@ system:
 faults:
   - { id: mailer-down, during: 500ms..2500ms, crash: mailer }
   - { id: billing-down, during: 4s..6s, crash: billing }
-  - { at: 6500ms, stop: publisher }
+  - { id: publishers-stop, at: 6500ms, stop: publisher }
 
 expect:
   - invariants: ordered-delivery

@@ -32,7 +32,7 @@ faults:
   - { at: 2600ms..2725ms, crash: topic, for: 30ms }
   - { at: 3200ms..3325ms, crash: topic, for: 30ms }
   - { at: 3600ms..3725ms, crash: topic, for: 30ms }
-  - { at: 4s, stop: publisher }
+  - { id: publishers-stop, at: 4s, stop: publisher }
 
 expect:
   - invariants: ordered-delivery

@@ -48,16 +48,15 @@ void OrderedDelivery::judge(std::size_t subscriber, Instant end) {
   for (const Record& write : subscribers_[subscriber].log) {
     const auto found = publications_.find({write.a, write.c});
     if (found == publications_.end()) {
-      violate(write, fmt::format("{} stored {} under key {}, which no client published", name, write.c, write.a));
+      violate(write, fmt::format("stored {} under key {}, which no client published", write.c, write.a));
       continue;
     }
     const auto& [invoked, ok] = found->second;
     Record& newest = latest.try_emplace(write.a, invoked).first->second;
     if (!stored.insert(found->first).second) {
-      violate(write, fmt::format("{} stored {} twice", name, operation_text(invoked)));
+      violate(write, fmt::format("stored {} twice", operation_text(invoked)));
     } else if (ok.kind == RecordKind::ok && ok.id < newest.id) {
-      violate(write,
-              fmt::format("{} stored {} after the later {}", name, operation_text(invoked), operation_text(newest)));
+      violate(write, fmt::format("stored {} after the later {}", operation_text(invoked), operation_text(newest)));
     }
     if (invoked.id > newest.id) newest = invoked;
   }
