@@ -36,11 +36,11 @@ system:
   store: { kind: service, count: 4, data: key-value, workers: 100, service_time: uniform 10ms..30ms }
 
 faults:
-  - { at: 302ms, stop: loader }
-  - { at: 900ms, start: store-4 }
+  - { id: loaded, at: 302ms, stop: loader }
+  - { id: store-starts, at: 900ms, start: store-4 }
   - { id: grow, at: 1s, order: router, name: add-store, value: 4 }
-  - { during: 900ms..2200ms, overload: user, factor: 6 }
-  - { during: 900ms..2200ms, slow: store, factor: 3 }
+  - { id: surge, during: 900ms..2200ms, overload: user, factor: 6 }
+  - { id: slow-stores, during: 900ms..2200ms, slow: store, factor: 3 }
 
 expect:
   - invariants: linearizability

@@ -35,7 +35,7 @@ system:
   store: { kind: service, count: 3, data: key-value, workers: 100, service_time: uniform 10ms..30ms }
 
 faults:
-  - { at: 302ms, stop: loader }
+  - { id: loaded, at: 302ms, stop: loader }
 
 expect:
   - invariants: linearizability

@@ -37,7 +37,7 @@ system:
   modern: { kind: service, data: key-value, workers: 100, service_time: uniform 1ms..3ms }
 
 faults:
-  - { at: 502ms, stop: loader }
+  - { id: loaded, at: 502ms, stop: loader }
   - { id: canary, at: 1s, order: facade, name: migrate, value: 30 }
   - { id: all, at: 2s, order: facade, name: migrate, value: 100 }
   - { at: canary + 300ms..canary + 600ms, crash: facade, for: 50ms }

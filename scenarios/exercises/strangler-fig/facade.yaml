@@ -36,7 +36,7 @@ system:
   modern: { kind: service, data: key-value, workers: 100, service_time: uniform 1ms..3ms }
 
 faults:
-  - { at: 502ms, stop: loader }
+  - { id: loaded, at: 502ms, stop: loader }
 
 expect:
   - invariants: linearizability
