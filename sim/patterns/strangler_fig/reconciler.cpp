@@ -91,16 +91,20 @@ void Reconciler::look(Context& ctx, std::int64_t key, bool is_second) {
 }
 
 void Reconciler::call(Context& ctx, std::int64_t key, std::size_t side, Operation operation) {
-  const Origin origin{ctx.self(), ++number_, number_ - 1};
   const std::uint64_t purpose = operation.what == KeyValueStore::kGet ? side : kMending;
+  const std::uint64_t ticket = static_cast<std::uint64_t>(key) * kPurposes + purpose;
+  numbers_[ticket] = ++number_;
+  open_.insert(number_);
+  const Origin origin{ctx.self(), number_, *open_.begin() - 1};
   callers_[side == 0 ? 0 : service_of(key)].call(
-      ctx, {origin, idempotency_key(origin), std::move(operation), kDefaultWireSize, Duration::max()},
-      static_cast<std::uint64_t>(key) * kPurposes + purpose);
+      ctx, {origin, idempotency_key(origin), std::move(operation), kDefaultWireSize, Duration::max()}, ticket);
 }
 
 void Reconciler::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) {
   const auto key = static_cast<std::int64_t>(ticket / kPurposes);
   const std::uint64_t purpose = ticket % kPurposes;
+  open_.erase(numbers_.at(ticket));
+  numbers_.erase(ticket);
   const bool is_done = end.is_ok && end.is_full;  // by the store, and not by a fallback
   if (purpose == kMending) {
     if (is_done) {

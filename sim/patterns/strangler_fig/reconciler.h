@@ -70,6 +70,8 @@ class Reconciler : public Node, private CallOwner {
   TimerId next_;
   std::int64_t key_ = 0;            // the next entity
   std::int64_t number_ = 0;         // of its calls
+  std::set<std::int64_t> open_;     // the numbers of the calls in flight
+  std::map<std::uint64_t, std::int64_t> numbers_;  // the same, by ticket
   std::set<std::int64_t> drifted_;  // entities that were found to differ, and are not mended
 };
 
