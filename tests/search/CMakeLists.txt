@@ -1,6 +1,6 @@
 # The tests of sim/fuzz. tests/fuzz fuzzes the file readers, and tests/planted measures what the search finds.
 find_package(Python3 3.9 REQUIRED)
-foreach(name fuzz parts shrink)
+foreach(name false_alarms fuzz parts shrink)
   add_test(NAME "search: ${name}" COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
   set_tests_properties("search: ${name}" PROPERTIES ENVIRONMENT "ORRERY_PROGRAM=$<TARGET_FILE:orrery>")
 endforeach()

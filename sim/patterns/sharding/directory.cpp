@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "core/check.h"
+#include "patterns/sharding/recovered_range.h"
 #include "patterns/sharding/sharding_events.h"
 #include "services/data/change_log.h"
 
@@ -76,9 +77,10 @@ const Parameters ShardDirectory::parameters{
      "Delay after one chunk (a group of keys) has moved between shards before the next move starts"},
 };
 const std::vector<Field> ShardDirectory::fields{kMapEpoch};
-const std::vector<DomainEvent> ShardDirectory::events{
-    kPlaced,       kMoveOrdered,  kReshardingBegan, kReshardingEnded, kShardAdded, kShardDrained, kShardRemoved,
-    kShardGivenUp, kOrderRefused, kMoveCancelled,   kMoveRefused,     kRangeSplit, kSplitRefused, kJumboFound};
+const std::vector<DomainEvent> ShardDirectory::events{kPlaced,       kMoveOrdered,   kReshardingBegan, kReshardingEnded,
+                                                      kShardAdded,   kShardDrained,  kShardRemoved,    kShardGivenUp,
+                                                      kOrderRefused, kMoveCancelled, kMoveRefused,     kRangeSplit,
+                                                      kSplitRefused, kJumboFound,    kRangeRecovered};
 
 std::unique_ptr<Node> ShardDirectory::make(const ParameterValues& values) {
   return std::make_unique<ShardDirectory>(values);
@@ -152,7 +154,10 @@ void ShardDirectory::on_restart(Context& ctx) {
   feed_.grow_to(ctx, std::ssize(abandoned_));
   kept_ = *kept;
   for (const Entry& entry : kept_.map.entries()) {
-    if (entry.epoch > 1) changed_[entry.epoch] = entry.range.from;
+    if (entry.epoch > 1) {
+      changed_[entry.epoch] = entry.range.from;
+      ctx.record(kRangeRecovered, entry.owner, entry.range.from, entry.range.to, entry.epoch);
+    }
     if (entry.next != kNoNode) moving_[entry.range.from] = entry;
   }
   find_shards(ctx);

@@ -10,6 +10,7 @@
 #include "kit/nothing_lost.h"
 #include "kit/store_operations.h"
 #include "patterns/leader_election/raft_checkers.h"
+#include "patterns/sharding/recovered_range.h"
 #include "patterns/sharding/sharding_events.h"
 #include "services/calls/call_events.h"
 #include "services/data/machines.h"
@@ -89,6 +90,7 @@ std::vector<std::unique_ptr<Checker>> directory_checkers(const CheckedGroup& gro
 void OneOwner::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event) continue;
+    if (record.name == kRangeRecovered.id() && directories_.position(record.node)) learn_recovered(map_, record);
     if (record.name == kPlaced.id() && directories_.position(record.node))
       map_.learn({{record.a, record.b}, record.peer, kNoNode, record.c});
     const auto place = record.name == kStored.id() ? shards_.position(record.node) : std::nullopt;
@@ -167,6 +169,7 @@ void NeedlessMoves::on_batch(const RecordBatch& batch) {
     if (record.name == kReshardingBegan.id()) ++change_;
     if (record.name == kShardGivenUp.id()) given_up_[record.c] = ++change_;
     if (record.name == kMoveOrdered.id()) ordered_[record.a].push_back({record.c, change_});
+    learn_recovered(map_, record);
     if (record.name != kPlaced.id()) continue;
     const bool is_first = record.c == 1;
     if (!is_first) {
@@ -202,6 +205,7 @@ void LoadBound::on_start(const RunInfo& info) {
 void LoadBound::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind != RecordKind::event || !directories_.position(record.node)) continue;
+    learn_recovered(map_, record);
     if (record.name == kPlaced.id()) map_.learn({{record.a, record.b}, record.peer, kNoNode, record.c});
     if (record.name == kReshardingBegan.id() && !std::exchange(is_moving_, true)) judge(record);
     if (record.name != kReshardingEnded.id()) continue;

@@ -7,6 +7,7 @@
 
 #include "kit/measure_events.h"
 #include "kit/node_kind.h"
+#include "patterns/sharding/recovered_range.h"
 #include "patterns/sharding/sharding_events.h"
 #include "services/data/shard_map.h"
 
@@ -129,6 +130,7 @@ class MovedMeasure final : public EventMeasure {
 
  private:
   void on_event(const Record& event, bool is_counted) override {
+    learn_recovered(map_, event);
     if (event.name == kPlaced.id()) map_.learn({{event.a, event.b}, event.peer, kNoNode, event.c});
     if (event.name != kReshardingBegan.id() || !is_counted) return;
     to_move_ += event.a;

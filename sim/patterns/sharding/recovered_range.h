@@ -1,0 +1,19 @@
+// A directory records `range_placed` once the change is synced. A change that survives a crash without that sync is
+// known only from the map that the directory recovers.
+#pragma once
+
+#include "core/record.h"
+#include "services/data/shard_map.h"
+
+namespace orrery::sharding {
+
+inline constexpr DomainEvent kRangeRecovered{"range_recovered", Tone::plain, Weight::detail,
+                                             "reads from its disk that range {a}..{b} belongs to {peer}, epoch {c}"};
+
+// Updates an observer's map with an event of the directory.
+inline void learn_recovered(ShardMap& map, const Record& event) {
+  if (event.name == kRangeRecovered.id() && map.owner(event.a) != event.peer)
+    map.learn({{event.a, event.b}, event.peer, kNoNode, event.c});
+}
+
+}  // namespace orrery::sharding

@@ -1,0 +1,20 @@
+"""Findings of the fuzzer on correct nodes that need one particular seed."""
+import unittest
+from pathlib import Path
+
+from harness import ProgramTest
+
+
+class FalseAlarms(ProgramTest):
+    def test_a_move_that_survives_a_directory_crash_without_its_sync(self):
+        scenario = Path(__file__).with_name("commit-survives-crash.yaml")
+        self.orrery("run", scenario, "--seed", 244, "--trace", "run.orrery")
+
+        def owners(event):
+            return {(row["a"], row["peer"]) for row in self.json_lines("log", "run.orrery", "--all", "--name", event)
+                    if row["c"] > 1}
+        self.assertIn(7, {first for first, _ in owners("range_recovered") - owners("range_placed")})
+
+
+if __name__ == "__main__":
+    unittest.main()
