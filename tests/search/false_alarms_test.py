@@ -2,10 +2,10 @@
 import unittest
 from pathlib import Path
 
-from harness import ProgramTest
+from search_harness import SearchTest
 
 
-class FalseAlarms(ProgramTest):
+class FalseAlarms(SearchTest):
     def test_a_move_that_survives_a_directory_crash_without_its_sync(self):
         scenario = Path(__file__).with_name("commit-survives-crash.yaml")
         self.orrery("run", scenario, "--seed", 244, "--trace", "run.orrery")
