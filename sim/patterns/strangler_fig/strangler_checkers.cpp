@@ -256,6 +256,8 @@ void BothSidesAgree::on_batch(const RecordBatch& batch) {
     if (record.name == kRouteSet.id()) {
       auto& [epoch, stage] = stages_[stores.route_to(record.peer)];
       if (record.c > epoch) std::tie(epoch, stage) = std::pair(record.c, static_cast<Stage>(record.a));
+    } else if (record.name == kBackfilled.id()) {
+      backfilled_[stores.route_to(record.peer)] = record.time;
     } else if (record.name == kAlike.id() && record.c >= stages_[stores.route_to(record.peer)].first) {
       compare(stores.route_to(record.peer), record, [&](std::int64_t entity) {
         const std::uint32_t user = audience_.hash_of(stores.user_of(entity));
@@ -280,8 +282,9 @@ void BothSidesAgree::on_finish(Instant end) {
   if (!faults_.empty() || end - latest_.time < kQuiet) return;
   Record last = latest_;
   last.time = end;
-  for (std::size_t route = 0; route < sides_.stores().routes(); ++route)
-    if (stages_[route].second != Stage::retired)
+  // A change capture may hold a route's changes until its backfill has ended.
+  for (const auto& [route, ended] : backfilled_)
+    if (stages_[route].second != Stage::retired && end - ended >= kQuiet)
       compare(route, last, [&](std::int64_t entity) { return end - sides_.changed(entity) >= kQuiet; });
 }
 

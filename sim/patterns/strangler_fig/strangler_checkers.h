@@ -232,6 +232,7 @@ class BothSidesAgree final : public Checker {
   BothSides sides_;
   const Audience audience_;
   std::map<std::size_t, std::pair<std::int64_t, Stage>> stages_;  // by route, with its epoch
+  std::map<std::size_t, Instant> backfilled_;                     // by route: when its backfill ended
   std::map<NameId, int> faults_;                                  // that are going on
   Record latest_;                                                 // fault
 };

@@ -73,7 +73,10 @@ RULES = [
     Rule("`disk: lose` on a store", f"{MIGRATED} {QUORUM} {EVENTS} commands-once", lambda f: f.loses_disk(STORES)),
     Rule("`disk: lose` on a shard directory", "one-owner", lambda f: f.loses_disk("shard-directory")),
     Rule("`disk: lose` on a broker", f"{DELIVERY} {EVENTS}", lambda f: f.loses_disk(BROKERS)),
-    Rule("`disk: lose` on a facade or a migration", "users-stay", lambda f: f.loses_disk("facade migration")),
+    Rule("`disk: lose` on a facade or a migration", "users-stay retired-is-silent",
+         lambda f: f.loses_disk("facade migration")),
+    Rule("`disk: lose` erases both a route and the store's fence", "one-record",
+         lambda f: f.loses_disk("facade migration") and f.loses_disk(STORES)),
 
     Rule("Bully and ring elections have no quorum", "single-leader", lambda f: f.hit("bully ring")),
     Rule("`short_logs` bars servers from winning an election", RAFT_LIVENESS,
@@ -86,6 +89,9 @@ RULES = [
          lambda f: f.has("*", "effects", True)),
     Rule("`error_rate: 100%`", f"{ARRIVAL} both-sides-agree", lambda f: f.has("*", "error_rate", "100%")),
     Rule("A `versioned-row` is one row in each node's memory", SESSION, lambda f: f.has("versioned-row")),
+    Rule("Each instance of a service with `data` has its own store", HISTORY,
+         lambda f: any(data not in (None, "none") and (count or 1) > 1
+                       for data, count in zip(f.values("service", "data"), f.values("service", "count")))),
 
     Rule("`give-up-shard` drops a shard's data", f"{HISTORY} {EVENTS} one-owner once-over-moves",
          lambda f: f.commands("give-up-shard")),
@@ -108,6 +114,8 @@ RULES = [
     Rule("A read model on a broker without `repeated: ignored`", "view-is-fold entity-order",
          lambda f: f.reads_broker("read-model") and f.has("read-model", "projection.repeated", None, "taken")),
     Rule("`confirms: published`", "confirmed-is-kept", lambda f: f.has("relay", "confirms", "published")),
+    Rule("`on_missing_offset: latest` when a relay restarts before its first saved offset", EVENTS,
+         lambda f: f.has("relay", "on_missing_offset", "latest") and f.hit("relay", ENDS)),
     Rule("`on_stale: any`", SESSION, lambda f: f.has("query-router", "on_stale", "any")),
 
     Rule("`event_ids: fresh`", "commands-once", lambda f: f.has("command-handler", "event_ids", "fresh")),
@@ -125,6 +133,10 @@ RULES = [
          lambda f: f.has("consumer", "start_from", None, "latest")),
     Rule("`retention` deletes unread messages", EVENTS, lambda f: f.has("broker", "retention")),
     Rule("A Kafka broker crashes before its `flush`", f"{DELIVERY} {EVENTS}", lambda f: f.hit("broker", "crash")),
+    Rule("`unclean_election` loses a consumer group's latest generation", "partition-owner",
+         lambda f: f.has("broker", "unclean_election", True) and f.has_several("broker")),
+    Rule("`adaptive_throttle` on a broker blocks the writes that a service publishes", "both-sides-agree",
+         lambda f: f.has("broker", "calls.*.adaptive_throttle") and f.has("service", "publishes_to")),
     Rule("An MQTT broker restarts from its last save, if any", EVENTS, lambda f: f.hit("mqtt-broker", ENDS)),
     Rule("`client_id: shared` gives two processes one session", "sessions-kept",
          lambda f: f.has("mqtt-client", "client_id", "shared") and f.has_several("mqtt-client")),
