@@ -36,11 +36,11 @@ FoundFailure failureOf(const QJsonObject& finding, const QString& scenario) {
 SearchOutcome outcomeOf(const QJsonObject& report, const QString& scenario) {
   SearchOutcome outcome;
   const QJsonArray findings = report[u"findings"].toArray();
-  for (const QJsonValue& finding : findings)
-    if (finding[u"example"].isObject()) return {.found = failureOf(finding.toObject(), scenario)};
+  for (const auto& finding : findings)
+    if (finding.toObject().value(u"example").isObject()) return {.found = failureOf(finding.toObject(), scenario)};
   const QJsonValue variant = report[u"variants"][0];
   outcome.runs = variant[u"runs"].toInt() - variant[u"aborted_runs"].toInt();
-  for (const QJsonValue& name : variant[u"never_exercised"].toArray()) outcome.unexercised << name.toString();
+  for (const auto& name : variant[u"never_exercised"].toArray()) outcome.unexercised << name.toString();
   outcome.whyNoRecovery = variant[u"recovery_not_checked_because"].toString();
   if (!findings.isEmpty())
     outcome.error =

@@ -178,7 +178,8 @@ void wait_for_queue(const std::string& name, std::optional<std::chrono::seconds>
   std::chrono::milliseconds waited(0), next = 5 * kStep;
   while (patience ? waited < *patience : !is_interrupted()) {
     std::this_thread::sleep_for(kStep);
-    if ((waited += kStep) < next) continue;
+    waited += kStep;
+    if (waited < next) continue;
     if (queued_jobs(name).empty()) return;
     next += std::min(waited / 2, kLongestPause);
   }

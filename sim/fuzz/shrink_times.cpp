@@ -180,8 +180,9 @@ bool adopt_retimed(Trials& trials, const Draft& candidate) {
       trials, undisturbed, first + (length_of(candidate) - first) / 2,
       [&](const Record& record, std::uint64_t kind, World&) {
         // The 1st, 2nd, 4th ... occurrence.
-        if (kind == anchor->kind && std::has_single_bit(++seen) && seen <= 32)
-          journal.write(std::to_string(record.time.nanoseconds()));
+        if (kind != anchor->kind) return;
+        ++seen;
+        if (std::has_single_bit(seen) && seen <= 32) journal.write(std::to_string(record.time.nanoseconds()));
       },
       [] {});
   const bool only_advances = candidate.text().text == trials.best().text().text;

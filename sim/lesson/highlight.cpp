@@ -62,7 +62,7 @@ const Shape* shape_of_node(const picture::Diagram& diagram, NodeId node, std::st
 }
 
 // A card's heading stands for the card. An outline around the heading alone would cross the next line.
-const Shape& card_of_heading(const Shape& text, const picture::Diagram& diagram) {
+Shape card_of_heading(const Shape& text, const picture::Diagram& diagram) {
   if (!is_box(text)) return text;
   const auto card = std::ranges::find_if(diagram.shapes, [&](const Shape& shape) {
     if (!is_box(shape) || shape.stroke.ink == picture::Ink::none) return false;

@@ -145,8 +145,7 @@ tl::expected<QString, QString> AddMomentDialog::nameScenario() {
   if (!QFileInfo::exists(qt(head_.scenario)) && isUnchanged(head_.scenario)) return qt(head_.scenario);
   if (own.isFile() && isUnchanged(head_.path)) return lessonFile.dir().relativeFilePath(own.absoluteFilePath());
   for (int number = 1;; ++number) {
-    const QString name =
-        QStringLiteral("%1-scenario-%2.yaml").arg(lessonFile.completeBaseName(), QString::number(number));
+    QString name = QStringLiteral("%1-scenario-%2.yaml").arg(lessonFile.completeBaseName(), QString::number(number));
     const QString path = lessonFile.dir().filePath(name);
     if (QFileInfo::exists(path)) {
       if (isUnchanged(path.toStdString())) return name;

@@ -112,7 +112,7 @@ const picture::Shape* DiagramPane::focused() {
   const picture::Shape* largest = nullptr;
   double most = -1;
   for (const picture::Shape& shape : diagram().shapes) {
-    if (shape.subject != *focus_) continue;
+    if (shape.subject != focus_) continue;
     // The bounds of a line or an arc say little about where it is.
     const QSizeF size = boundsOf(shape, placed).size();
     const bool isLine = shape.form == picture::Form::series || shape.form == picture::Form::arc;

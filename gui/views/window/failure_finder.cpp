@@ -137,8 +137,10 @@ void FailureFinder::tell(const QString& heading, const QString& text, bool offer
 
 void FailureFinder::onRoomOpened() {
   RunRoom* room = window_.room();
-  if (!found_ || room->order().draft != found_->order.draft) return;
-  const FoundFailure found = *std::exchange(found_, std::nullopt);
+  if (!found_) return;
+  const FoundFailure found = *found_;
+  if (room->order().draft != found.order.draft) return;
+  found_.reset();
   if (!room->session().isRecording()) return showViolation(*room, found);
   connect(&room->session(), &RunSession::grew, room, [room, found, isShown = false]() mutable {
     if (!room->session().isRecording() && !std::exchange(isShown, true)) showViolation(*room, found);

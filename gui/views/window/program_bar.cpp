@@ -76,7 +76,7 @@ void ProgramBar::readResult() try {
   if (result->program_failure) window_.room()->showFailure(qt(program_failure_text(*result)));
   refresh();
 } catch (const SqliteError&) {
-  // The room reports a damaged file.
+  hasResult_ = true;  // the room reports a damaged file
 }
 
 void ProgramBar::refresh() {

@@ -37,8 +37,9 @@ std::string Action::text(std::size_t at) const {
 
 std::optional<std::int64_t> Action::as_integer(std::size_t at) const {
   std::int64_t number = 0;
-  const char* const end = parts_[at].data() + parts_[at].size();
-  const auto [stop, error] = std::from_chars(parts_[at].data(), end, number);
+  const std::string_view text = parts_[at];
+  const char* const end = text.data() + text.size();
+  const auto [stop, error] = std::from_chars(text.data(), text.data() + text.size(), number);
   return error == std::errc() && stop == end ? std::optional(number) : std::nullopt;
 }
 

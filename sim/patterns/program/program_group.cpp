@@ -116,7 +116,8 @@ void ProgramGroup::step(Context& ctx, Life& life, std::string_view on, std::stri
   try {
     count_step(life);
     const std::string_view answer = exchange(process_of(life), step_.line);
-    if ((action_bytes_ += answer.size()) > kMaxActionBytes)
+    action_bytes_ += answer.size();
+    if (action_bytes_ > kMaxActionBytes)
       throw Mistake{"output", "the program has sent and stored more than 256 MiB in this run",
                     "Does it send or save all its data again in each step?"};
     transcript_.add(step_, answer);

@@ -33,9 +33,10 @@ void LogSenders::send_log(Context& ctx, std::int64_t first) {
   const Bytes record_size = replica_.settings.record_size;
   const std::int64_t batch = std::max<std::int64_t>(1, kBatchBytes / record_size);
   for (Standby& standby : standbys_) {
-    while (standby.next && *standby.next < replica_.log.flushed() &&
-           *standby.next - standby.flushed < batch * kBatchesInFlight) {
-      const std::int64_t from = *standby.next, end = std::min(replica_.log.flushed(), from + batch);
+    for (;;) {
+      const std::int64_t flushed = replica_.log.flushed();
+      const std::int64_t from = standby.next.value_or(flushed), end = std::min(flushed, from + batch);
+      if (from >= flushed || from - standby.flushed >= batch * kBatchesInFlight) break;
       if (from >= first) {
         send_records(ctx, standby, from, end, (end - from) * record_size);
         continue;

@@ -28,7 +28,7 @@ void RedisShard::on_order(Context& ctx, const Order& order) {
     ctx.send(node_of(master_), ManualFailoverStart{});
   } else if (mode == FailoverMode::force) {
     ask_for_votes(ctx, true);
-  } else {
+  } else if (slots_) {
     campaign_ = slots_->begin_epoch();
     become_master(ctx);
   }
