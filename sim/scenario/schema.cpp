@@ -120,7 +120,7 @@ Json value_schema(const Parameter& parameter) {
     case ParameterType::group_name: return pattern(std::string(kName) + "(/.+)?");
     case ParameterType::text:
       if (parameter.range == kAnyKeys)
-        return {{"type", "object"}, {"additionalProperties", {{"type", {"string", "number", "boolean"}}}}};
+        return or_none({{"type", "object"}, {"additionalProperties", {{"type", {"string", "number", "boolean"}}}}});
       if (std::ranges::count(kListSettings, parameter.path) > 0) return {{"type", {"string", "array"}}};
       return {{"type", {"string", "number", "boolean"}}};
     case ParameterType::trace: return {{"type", "string"}};

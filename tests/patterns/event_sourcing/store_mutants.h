@@ -16,6 +16,7 @@ using Batch = EventLog::Batch;
 
 inline std::vector<std::shared_ptr<const Batch>> batches_on(Storage& disk) {
   std::vector<std::shared_ptr<const Batch>> batches;
+  batches.reserve(disk.length(kEventsOnDisk));
   for (std::size_t n = 0; n < disk.length(kEventsOnDisk); ++n)
     batches.push_back(disk.shared_entry<Batch>(kEventsOnDisk, n));
   return batches;
