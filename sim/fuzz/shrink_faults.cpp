@@ -181,7 +181,9 @@ void tidy_faults(Trials& trials) {
     std::ranges::stable_sort(faults, {}, [](const YamlNode& fault) { return duration_at(fault, "at"); });
   });
   edit([](std::vector<YamlNode>& faults) {
-    for (YamlNode& fault : faults) erase(fault, "optional");
+    // A role, as in `leader of server`, may have no node once the design is fixed. The file must still run then.
+    for (YamlNode& fault : faults)
+      if (flow_text(fault).find(" of ") == std::string::npos) erase(fault, "optional");
   });
   // An id names the fault's random stream.
   if (trials.options().runs == 0) return;

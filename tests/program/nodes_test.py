@@ -62,7 +62,7 @@ class Nodes(NodeTest):
         """)
         self.result("--trace", "r.orrery")
         body, printed = 'ping entries=[{"b":1180591620717411303424,"a":"</script>"}]', "prints: got {'b': 11805"
-        last = self.json_lines("log", "r.orrery", "--all")[-1]["id"]
+        last = self.json_lines("log", "r.orrery", "--all")[-1]["event"]
         for output in (self.orrery("log", "r.orrery", "--all").stdout, self.orrery("why", "r.orrery", last).stdout):
             for text in (body, printed, "state = open"):
                 self.assertIn(text, output)
