@@ -63,12 +63,18 @@ TEST_CASE("keys play, step, go from moment to moment, and darken the room") {
   CHECK_FALSE(room.playback().isPlaying());
 }
 
+QDialog* shownDialog(const QWidget& window) {
+  for (QDialog* dialog : window.findChildren<QDialog*>())
+    if (dialog->isVisible()) return dialog;
+  return nullptr;
+}
+
 TEST_CASE("F1 finds keys and signs, and explains the words of the panels") {
   GalleryWindow one;
   const test::MadeRun run("leader-election/first-election");
   one.window.openRunFile(QString::fromStdString(run.path()));
   one.press(Qt::Key_F1);
-  auto* help = one.window.findChild<QDialog*>();
+  auto* help = shownDialog(one.window);
   REQUIRE(help != nullptr);
   CHECK_FALSE(help->isModal());
   const auto shows = [&](const char* text) {
@@ -115,7 +121,7 @@ TEST_CASE("F1 explains the words under the pointer: of a sentence, of a row and 
     REQUIRE(QTest::qWaitForWindowActive(&one.window, test::kPatienceMs));
     QCursor::setPos(widget.mapToGlobal(at));
     one.press(Qt::Key_F1);
-    const std::unique_ptr<QDialog> help(one.window.findChild<QDialog*>());
+    const std::unique_ptr<QDialog> help(shownDialog(one.window));
     REQUIRE(help != nullptr);
     const auto& meaning = *help->findChild<QPlainTextEdit*>();
     return meaning.isVisible() ? meaning.toPlainText().toStdString() : "";

@@ -101,6 +101,7 @@ Process::~Process() {
 std::string_view Process::exchange(std::string_view line) {
   using Clock = std::chrono::steady_clock;
   answer_.clear();
+  printed_before_.swap(printed_);
   printed_.clear();
   if (Clock::now() - sampled_ > std::chrono::seconds(1)) sample_cpu();
   Wait wait;
@@ -164,7 +165,8 @@ void Process::check_exit() {
   if (::waitid(P_PID, static_cast<id_t>(id_), &end, WEXITED | WNOHANG | WNOWAIT) != 0 || end.si_pid == 0) return;
   read_available(errors_, printed_);
   constexpr std::size_t kTail = 1000;
-  const std::string tail = printed_.substr(printed_.size() - std::min(printed_.size(), kTail));
+  const std::string recent = printed_before_ + printed_;
+  const std::string tail = recent.substr(recent.size() - std::min(recent.size(), kTail));
   throw Mistake{"exit",
                 end.si_code != CLD_EXITED
                     ? fmt::format("the program was killed by signal {} ({})", end.si_status, ::strsignal(end.si_status))

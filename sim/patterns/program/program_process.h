@@ -53,6 +53,7 @@ class Process {
   int input_[2] = {-1, -1};
   int output_ = -1, errors_ = -1;
   std::string answer_, printed_;
+  std::string printed_before_;  // in the previous step, which gets what a program prints right after its answer
   double cpu_seconds_ = 0;
   std::chrono::steady_clock::time_point sampled_ = std::chrono::steady_clock::now();
 };
