@@ -87,12 +87,14 @@ TEST_CASE("a lecturer leaves the script, crashes a server, and returns to the sa
   LessonWindow one;
   test::focus(one.window);
   REQUIRE(QTest::qWaitForWindowActive(&one.window, test::kPatienceMs));
+  test::moveMouse(one.room(), {2, 2});  // a hovered control would change the picture
   test::pressKey("Next");
   REQUIRE(test::waitUntil([&] { return one.script().index() == 1 && !one.script().isPlaying(); }));
   test::pressKey("Next");
   REQUIRE(test::waitUntil([&] { return one.script().isOpen(); }));
   const Instant asked = one.room().deck().shown().front()->session().time();
   const QImage before = one.picture();
+  test::picture(one.window, "lesson-asked");
 
   test::pressKey("x");
   REQUIRE(test::waitUntil([&] { return one.window.room() != nullptr; }));
@@ -108,6 +110,7 @@ TEST_CASE("a lecturer leaves the script, crashes a server, and returns to the sa
   test::pressKey("Escape");
   REQUIRE(test::waitUntil([&] { return one.window.showsLesson(); }));
   CHECK(looksTheSame(one.picture(), before));
+  test::picture(one.window, "lesson-returned");
 
   // The keys also work in the notes.
   test::pressKey("s");
