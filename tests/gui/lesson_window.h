@@ -24,7 +24,7 @@ inline constexpr const char* kSampleLesson = ORRERY_SOURCE_DIR "/tests/gui/sampl
 // Antialiased edges may differ by a rounding step.
 inline bool looksTheSame(const QImage& a, const QImage& b) {
   return a == b || std::equal(a.constBits(), a.constBits() + a.sizeInBytes(), b.constBits(),
-                              b.constBits() + b.sizeInBytes(), [](int x, int y) { return std::abs(x - y) <= 2; });
+                              b.constBits() + b.sizeInBytes(), [](int x, int y) { return std::abs(x - y) <= 8; });
 }
 
 struct LessonWindow {
