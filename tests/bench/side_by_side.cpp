@@ -23,7 +23,7 @@ double in_child(const std::function<double()>& work) {
   }
   close(ends[1]);
   double result = 0;
-  const bool arrived = read(ends[0], &result, sizeof result) == sizeof result;
+  const bool arrived = ::read(ends[0], &result, sizeof result) == sizeof result;
   close(ends[0]);
   int status = 0;
   waitpid(child, &status, 0);

@@ -11,6 +11,6 @@ add_test(NAME "planted: the search finds both vote bugs"
   COMMAND orrery_planted forgets-vote counts-vote-twice --runs 5000 --no-shrink)
 add_test(NAME "planted: the search violates three invariants of routers and directories"
   COMMAND orrery_planted unlimited-redirects forgets-added-shards forgets-load-bound --runs 5000 --no-shrink)
-# From seed 1 this one takes 1,110 runs. After a change to the search, measure it again and start shortly before its seed.
+# From seed 1 this one takes 695 runs. After a change to the search, measure it again and start shortly before its seed.
 add_test(NAME "planted: the search violates bytes-reconcile"
-  COMMAND orrery_planted ignores-batch-numbers --seed 1101 --runs 5000 --no-shrink)
+  COMMAND orrery_planted ignores-batch-numbers --seed 691 --runs 5000 --no-shrink)
