@@ -63,15 +63,15 @@ TEST_CASE("never counts as a difference once there are enough seeds") {
   };
   CHECK_THAT(at(8),
              Catch::Contains("significantly more frequent with A") && Catch::Contains("8 of 8 runs with A; 0 of 8"));
-  CHECK_THAT(at(3), Catch::StartsWith("Too few runs") && Catch::Contains("3 of 3 runs with A"));
+  CHECK_THAT(at(3), Catch::Matchers::StartsWith("Too few runs") && Catch::Contains("3 of 3 runs with A"));
 }
 
 TEST_CASE("a conclusion tells too few runs from no detected difference and from equal values") {
-  CHECK_THAT(conclusion_of({{1}, {9}}), Catch::StartsWith("Too few runs"));
-  CHECK_THAT(conclusion_of({{1, 5, 3}, {4, 2, 6}}), Catch::StartsWith("Too few runs"));
-  CHECK_THAT(conclusion_of({{3, 5}, {4, 6}}), Catch::StartsWith("Too few runs"));
+  CHECK_THAT(conclusion_of({{1}, {9}}), Catch::Matchers::StartsWith("Too few runs"));
+  CHECK_THAT(conclusion_of({{1, 5, 3}, {4, 2, 6}}), Catch::Matchers::StartsWith("Too few runs"));
+  CHECK_THAT(conclusion_of({{3, 5}, {4, 6}}), Catch::Matchers::StartsWith("Too few runs"));
   CHECK_THAT(conclusion_of({{1, 5, 3, 4, 2, 6, 1, 5, 3, 4}, {4, 2, 6, 1, 5, 3, 4, 2, 6, 1}}),
-             Catch::StartsWith("No difference in the x was detected"));
+             Catch::Matchers::StartsWith("No difference in the x was detected"));
   CHECK_THAT(conclusion_of({{1, 5, 3}, {1, 5, 3}}), Catch::Contains("identical"));
   CHECK_THAT(conclusion_of({{0.1, 0.1, 0.1}, {0.3, 0.3, 0.3}}),
              Catch::Contains("Every seed gave the same value") && !Catch::Contains("95%"));

@@ -236,9 +236,10 @@ TEST_CASE("resilience4j retries and counts its own rejections only where the sce
     return read(resilience4j_settings, texts)["resilience4j"][module]["instances"]["database"]["ignoreExceptions"];
   };
   CHECK(ignored("5xx", "retry").size() == 2);
-  CHECK_THAT(ignored("5xx", "retry")[0].as<std::string>(), Catch::EndsWith(".CallNotPermittedException"));
+  CHECK_THAT(ignored("5xx", "retry")[0].as<std::string>(), Catch::Matchers::EndsWith(".CallNotPermittedException"));
   CHECK(!ignored("5xx local-rejection", "retry"));
-  CHECK_THAT(ignored("5xx", "circuitbreaker")[0].as<std::string>(), Catch::EndsWith(".BulkheadFullException"));
+  CHECK_THAT(ignored("5xx", "circuitbreaker")[0].as<std::string>(),
+             Catch::Matchers::EndsWith(".BulkheadFullException"));
 }
 
 TEST_CASE("a threshold below resilience4j's minimum is raised, with a comment") {

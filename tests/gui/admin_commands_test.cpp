@@ -43,7 +43,7 @@ struct OperatedRun {
     return all;
   }
   AdminCommand command(const picture::Subject& subject, const std::string& label) const {
-    REQUIRE_THAT(labels(subject), Catch::VectorContains(label));
+    REQUIRE_THAT(labels(subject), Catch::Matchers::VectorContains(label));
     const auto all = commandsFor(moment(), subject);
     return *std::ranges::find(all, label, &AdminCommand::label);
   }
@@ -108,8 +108,8 @@ TEST_CASE("a shard is added where no spare exists, and can then be drained") {
                             after.overrides(after.command({.node = after.node("shard-3")}, "Drain shard-3")));
   CHECK(drained.field("shard-3", Name("share")) == 0);
   CHECK_THAT(drained.labels({.node = drained.node("shard-3")}),
-             Catch::VectorContains<std::string>("Add shard-3 to the cluster") &&
-                 !Catch::VectorContains<std::string>("Drain shard-3"));
+             Catch::Matchers::VectorContains<std::string>("Add shard-3 to the cluster") &&
+                 !Catch::Matchers::VectorContains<std::string>("Drain shard-3"));
   CHECK(drained.command({.name = "shard"}, "Add a shard").settings.empty());
 }
 
@@ -119,7 +119,7 @@ TEST_CASE("a chunk moves to any shard but its owner, and missing options are ask
   const picture::Subject chunk{"chunk", "7", run.node("shard-1")};
   CHECK(run.command(chunk, "Move this chunk to shard-2").faults ==
         std::vector<std::string>{"move-range: shard-2, key: 7"});
-  CHECK_THAT(run.labels(chunk), !Catch::VectorContains<std::string>("Move this chunk to shard-1"));
+  CHECK_THAT(run.labels(chunk), !Catch::Matchers::VectorContains<std::string>("Move this chunk to shard-1"));
   const AdminCommand move = run.command({.node = run.node("shard-1")}, "Move a chunk to shard-1");
   REQUIRE(move.asks.size() == 2);  // key and force_jumbo
   CHECK_THAT(errorOfOverrides(run.session->file(), run.overrides(move.answered({{"key", "first"}}))),
@@ -148,9 +148,10 @@ TEST_CASE("a route advances through the steps of its plan, by commands to the co
   const AdminCommand first = run.command(route, "Advance checkout one step");
   CHECK(first.faults.front() == "set-route: migration, route: checkout, state: shadow");
   const OperatedRun next(run.name, 3_s, run.overrides(first));
-  CHECK_THAT(next.command(route, first.label).faults.front(), Catch::EndsWith("state: canary, share: 50%"));
-  CHECK_THAT(run.labels({.node = run.node("facade-1")}), Catch::VectorContains<std::string>("Roll back catalog"));
-  CHECK_THAT(run.labels(route), !Catch::VectorContains<std::string>("Roll back catalog"));
+  CHECK_THAT(next.command(route, first.label).faults.front(), Catch::Matchers::EndsWith("state: canary, share: 50%"));
+  CHECK_THAT(run.labels({.node = run.node("facade-1")}),
+             Catch::Matchers::VectorContains<std::string>("Roll back catalog"));
+  CHECK_THAT(run.labels(route), !Catch::Matchers::VectorContains<std::string>("Roll back catalog"));
 }
 
 TEST_CASE("a consumer is added to its group, and a projection is rebuilt") {

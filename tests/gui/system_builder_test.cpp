@@ -111,7 +111,8 @@ variants:
                            "wide"};
   const SystemBuilder::Form web = system.builder().groupForm("web");
   CHECK(std::ranges::find(web.fields, "workers", &SettingField::path)->value == "8");
-  CHECK_THAT(system.builder().withSettings(web, {{"workers", "many"}}).error(), Catch::StartsWith("workers: expected"));
+  CHECK_THAT(system.builder().withSettings(web, {{"workers", "many"}}).error(),
+             Catch::Matchers::StartsWith("workers: expected"));
   system.take(system.builder().withSettings(web, {{"count", ""}, {"workers", "9"}, {"data", "key-value"}}));
   CHECK_THAT(system.text, Catch::Contains("web: { kind: service, workers: 2, data: key-value }  # small") &&
                               Catch::Contains("system.web.workers: 9"));
@@ -119,7 +120,8 @@ variants:
                                             {{"breaker", "{}"}, {"retry.max_attempts", "2"}}));
   CHECK_THAT(system.text, Catch::Contains("1s  # patience\n        breaker: {}\n        retry: { max_attempts: 2 }\n"));
   CHECK(system.errors() == "");
-  CHECK_THAT(system.builder().newError(system.builder().withoutGroup("web").value_or("")), !Catch::Equals(""));
+  CHECK_THAT(system.builder().newError(system.builder().withoutGroup("web").value_or("")),
+             !Catch::Matchers::Equals(""));
   CHECK_FALSE(system.builder().withGroup("web", *find_node_kind("service")));
   CHECK_FALSE(system.builder().withGroup("a: b", *find_node_kind("service")));
 }

@@ -39,7 +39,7 @@ TEST_CASE("an edit of a shared value changes no other value") {
   CHECK(yamlWith(text, {"b", "x"}, "5") == "a: &p { x: 1 } # see *p\nb: { x: 5 }\nc:\n  <<: *p\n  y: 2\n");
   CHECK(yamlWith(text, {"c", "x"}, "5") == text + "  x: 5\n");
   CHECK(yamlWith(text, {"a", "x"}, "5") == "a: { x: 5 } # see *p\nb: { x: 1 }\nc:\n  <<: { x: 1 }\n  y: 2\n");
-  CHECK_THAT(yamlWith(text, {"c", "x"}, ""), Catch::StartsWith("error: c.x cannot be changed on its own"));
+  CHECK_THAT(yamlWith(text, {"c", "x"}, ""), Catch::Matchers::StartsWith("error: c.x cannot be changed on its own"));
 }
 
 TEST_CASE("any text can be a value, and adds no key") {
@@ -49,7 +49,7 @@ TEST_CASE("any text can be a value, and adds no key") {
   const YamlNode* value = yamlAt(root, {"a", "x"});
   REQUIRE(value != nullptr);
   CHECK(value->text == entered);
-  CHECK_THAT(yamlWith("a: { x: 1 }", {"a", "x"}, "{ y: 1 }, z: { }"), Catch::StartsWith("error: "));
+  CHECK_THAT(yamlWith("a: { x: 1 }", {"a", "x"}, "{ y: 1 }, z: { }"), Catch::Matchers::StartsWith("error: "));
 }
 
 void collectYamlPaths(const YamlNode& node, const YamlPath& path, std::vector<YamlPath>& paths) {

@@ -174,7 +174,7 @@ TEST_CASE("every placement has a picture that fits, with few or many chunks and 
 TEST_CASE("the ring of a quorum store traces a key to its replicas") {
   DrawnRun run("sharding/leaderless-ring", {{"run_for", "1s"}});
   CHECK_THAT(run.at(1000).summary, Contains("next 3 nodes clockwise") && Contains("store-6: spare") &&
-                                       Catch::Matches(".*→ token [0-9]+ → store-., store-., store-.\\."));
+                                       Catch::Matchers::Matches(".*→ token [0-9]+ → store-., store-., store-.\\."));
   check_geometry(run);
 }
 

@@ -59,11 +59,13 @@ TEST_CASE("every order of the shop is followed to its shard, and on through rela
       continue;
     }
     ++orders;
-    CHECK_THAT(run.path(trace, Hop::Kind::request), Catch::StartsWith("browser>proxy proxy>front front>facade ") &&
-                                                        Catch::Contains(">fraud ") && Catch::Contains("router>shard"));
-    CHECK_THAT(run.path(trace, Hop::Kind::response), Catch::EndsWith("facade>front front>proxy proxy>browser "));
+    CHECK_THAT(run.path(trace, Hop::Kind::request),
+               Catch::Matchers::StartsWith("browser>proxy proxy>front front>facade ") && Catch::Contains(">fraud ") &&
+                   Catch::Contains("router>shard"));
+    CHECK_THAT(run.path(trace, Hop::Kind::response),
+               Catch::Matchers::EndsWith("facade>front front>proxy proxy>browser "));
     CHECK_THAT(run.path(trace, Hop::Kind::event),
-               Catch::StartsWith("shard>relay relay>news ") && Catch::EndsWith("news>page "));
+               Catch::Matchers::StartsWith("shard>relay relay>news ") && Catch::Matchers::EndsWith("news>page "));
     CHECK_THAT(trace.hops.back().text, Catch::Contains("applies version 1 of entity " + std::to_string(one.key)));
     CHECK(requestOf(run.file(), trace.hops[3].ends) == one.invoked);
     CHECK(trace.hopsBegun(trace.hops[3].ends, trace.hops[3].arrives) == 4);

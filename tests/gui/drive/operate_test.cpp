@@ -166,7 +166,7 @@ TEST_CASE("a client, an ambassador and a service are built and run without typin
   test::pressKey("ctrl+shift+p");
   Laptop::choose("Settings of web");
   Laptop::enter("count", "several");
-  CHECK_THAT(Laptop::form().error().toStdString(), Catch::StartsWith("count: "));
+  CHECK_THAT(Laptop::form().error().toStdString(), Catch::Matchers::StartsWith("count: "));
   test::picture(Laptop::form(), "form refused");
   Laptop::enter("count", "2");
   laptop.leaveForm();
@@ -204,7 +204,7 @@ TEST_CASE("Page Down leads through both variants to their comparison, and an err
   test::pressKey("Next");
   REQUIRE(test::waitUntil(
       [&] { return laptop.window.compareRoom() != nullptr && laptop.window.compareRoom()->comparison().found(); }));
-  CHECK_THAT(laptop.window.compareRoom()->summary().toStdString(), Catch::StartsWith("<b>"));
+  CHECK_THAT(laptop.window.compareRoom()->summary().toStdString(), Catch::Matchers::StartsWith("<b>"));
   test::picture(laptop.window, "variants compared");
 }
 

@@ -43,7 +43,8 @@ struct DiscardsOwnId final : ChangRoberts {
 TEST_CASE("the invariants of Bully and the ring catch planted bugs") {
   CHECK(broken<Bully>("node", ranked("bully"), true).empty());
   CHECK(broken<ChangRoberts>("node", ranked("ring"), true).empty());
-  CHECK_THAT(broken<NeverYields>("node", ranked("bully")), Catch::VectorContains(std::string("single-leader")));
+  CHECK_THAT(broken<NeverYields>("node", ranked("bully")),
+             Catch::Matchers::VectorContains(std::string("single-leader")));
   CHECK(broken<DiscardsOwnId>("node", ranked("ring")) == Names{"highest-id-wins"});
 }
 
