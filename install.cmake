@@ -1,25 +1,28 @@
 # Installation and Debian packages, in the components cli and gui. The folders are fixed, because the programs find each
 # other and the scenarios by relative paths (sim/core/installation.h).
 install(TARGETS orrery DESTINATION bin COMPONENT cli)
+install(TARGETS orrery-tools DESTINATION libexec COMPONENT cli)
 install(DIRECTORY scenarios DESTINATION share/orrery COMPONENT cli)
 install(FILES sim/patterns/program/orrery.py DESTINATION share/orrery/python COMPONENT cli)
 install(DIRECTORY docs DESTINATION share/orrery COMPONENT cli)
-install(FILES LICENSE DESTINATION share/doc/orrery RENAME copyright COMPONENT cli)
+install(FILES LICENSE DESTINATION share/orrery COMPONENT cli)
+install(FILES sim/package/copyright DESTINATION share/doc/orrery COMPONENT cli)
 
 if(ORRERY_GUI)
   install(TARGETS orrery_window DESTINATION bin COMPONENT gui)
   install(FILES gui/desktop/orrery.desktop DESTINATION share/applications COMPONENT gui)
   install(FILES gui/desktop/orrery.svg DESTINATION share/icons/hicolor/scalable/apps COMPONENT gui)
   install(FILES gui/desktop/orrery.xml DESTINATION share/mime/packages COMPONENT gui)
-  install(FILES LICENSE DESTINATION share/doc/orrery-gui RENAME copyright COMPONENT gui)
+  install(FILES sim/package/copyright DESTINATION share/doc/orrery-gui COMPONENT gui)
 endif()
-
-install(SCRIPT sim/cli/install_generated.cmake COMPONENT cli)
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_VERBATIM_VARIABLES ON)
 set(CPACK_STRIP_FILES ON)
-set(CPACK_PACKAGE_CONTACT "The Orrery project" CACHE STRING "Maintainer field of the packages")
+set(CPACK_PACKAGE_CONTACT "The Orrery project <orrery@example.org>")  # the project has no address
+if(DEFINED ENV{DEBFULLNAME} AND DEFINED ENV{DEBEMAIL})
+  set(CPACK_PACKAGE_CONTACT "$ENV{DEBFULLNAME} <$ENV{DEBEMAIL}>")
+endif()
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "Deterministic simulator of distributed-system patterns")
 set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS
   OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
@@ -28,10 +31,21 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION science)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 
-# A package works only on the release that built it, so its version names that release: 0.2.0-1~debian12.
+# A package works only on the release that built it, so its version names that release: 0.3.0-1~debian12.
 cmake_host_system_information(RESULT system QUERY DISTRIB_ID DISTRIB_VERSION_ID)
 string(REGEX REPLACE "[^a-z0-9.]" "" system "${system}")
 set(CPACK_DEBIAN_PACKAGE_RELEASE 1~${system})
+
+install(CODE "
+  set(package_version [[${PROJECT_VERSION}-${CPACK_DEBIAN_PACKAGE_RELEASE}]])
+  set(package_contact [[${CPACK_PACKAGE_CONTACT}]])
+  include([[${PROJECT_SOURCE_DIR}/sim/package/install_generated.cmake]])" ALL_COMPONENTS)
+install(CODE "install_command_files()" COMPONENT cli)
+set(CPACK_COMPONENTS_ALL cli)
+if(ORRERY_GUI)
+  install(CODE "install_window_files()" COMPONENT gui)
+  list(APPEND CPACK_COMPONENTS_ALL gui)
+endif()
 
 set(CPACK_DEBIAN_CLI_PACKAGE_NAME orrery)
 set(CPACK_DEBIAN_CLI_DESCRIPTION "The command line, the scenarios and the manual. Needs neither Qt nor a display.")

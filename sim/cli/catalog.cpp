@@ -5,8 +5,9 @@
 #include <fmt/format.h>
 
 #include "cli/console.h"
-#include "experiment/experiment_file.h"
+#include "experiment/catalog.h"
 #include "run/terminal.h"
+#include "scenario/library.h"
 
 namespace orrery::cli {
 
@@ -17,10 +18,8 @@ namespace {
 const std::vector<reference::Entry>& library_experiments() {
   static const std::vector<reference::Entry> experiments = [] {
     std::vector<reference::Entry> entries;
-    for (const std::string& name : experiment::experiment_names()) {
-      const auto question = experiment::read_experiment(experiment::find_experiment(name));
-      entries.push_back({Category::experiment, name, question ? question->title : ""});
-    }
+    for (const std::string& name : experiment::experiment_names())
+      entries.push_back({Category::experiment, name, read_library_entry(experiment::find_experiment(name)).title});
     return entries;
   }();
   return experiments;

@@ -8,9 +8,10 @@
 #include "cli/commands.h"
 #include "cli/loading.h"
 #include "core/form.h"
-#include "exercise/exercise.h"
-#include "experiment/experiment_file.h"
-#include "fuzz/swarm.h"
+#include "exercise/catalog.h"
+#include "experiment/catalog.h"
+#include "export/catalog.h"
+#include "fuzz/catalog.h"
 #include "lesson/catalog.h"
 #include "reference/words.h"
 #include "run/invariants.h"
@@ -155,7 +156,7 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
   if (before == "--color") return {"auto", "always", "never"};
   if (before == "--launcher") return {"slurm"};
   if (before == "--seed" || before == "--seeds" || before == "--jobs" || before == "--until" || before == "--measure" ||
-      before == "--level")
+      before == "--level" || before == "--cpus-per-task")
     return {};
   if (before == "--seek" || before == "--size" || before == "--screenshot" || before == "--gif" || before == "--view")
     return {};

@@ -6,11 +6,11 @@
 #include "cli/commands.h"
 #include "cli/describe_entry.h"
 #include "cli/describe_scenario.h"
-#include "cli/lesson_commands.h"
 #include "cli/loading.h"
+#include "cli/tools.h"
 #include "core/value_text.h"
-#include "experiment/experiment_file.h"
-#include "experiment/plan.h"
+#include "experiment/catalog.h"
+#include "lesson/catalog.h"
 #include "reference/lookup.h"
 #include "reference/search.h"
 #include "run/terminal.h"
@@ -19,30 +19,6 @@
 namespace orrery::cli {
 
 namespace {
-
-ExitCode describe_experiment(const std::string& name, const std::string& file) {
-  const auto question = experiment::read_experiment(file);
-  const auto planned = question ? experiment::plan(*question) : tl::unexpected(question.error());
-  if (!planned) {
-    complain_text(planned.error());
-    return ExitCode::bad_input;
-  }
-  print(fmt::format("{}: an experiment\n  {}\n\n{}\nFile      {}\nScenario  {}\nSeeds     {}\n", name, planned->title,
-                    wrapped(planned->story, page().width, "  "), file, planned->levels.front().scenario.name,
-                    experiment::seeds_text(planned->seeds)));
-  print("\nLevels\n");
-  for (const experiment::Level& level : planned->levels) print(fmt::format("  {}\n", level.name));
-  print("\nMeasured in every run\n");
-  for (const experiment::Measure& measure : std::span(planned->measures).first(planned->scalar_measures()))
-    print(fmt::format("  {}{}\n", measure.text, measure.name == measure.text ? "" : ": " + measure.name));
-  for (const experiment::TimeSeries& series : planned->series)
-    print(
-        fmt::format("  {} over time, in {} windows\n", planned->measures[series.measure].name, series.windows.size()));
-  if (planned->baseline != 0) print(fmt::format("\nBaseline  {}\n", planned->levels[planned->baseline].name));
-  if (!planned->source.empty())
-    print(fmt::format("\nSource of the published figures\n{}", wrapped(planned->source, page().width, "  ")));
-  return ExitCode::held;
-}
 
 ExitCode describe_scenario_file(const std::string& what, std::optional<std::uint64_t> seed) {
   const auto text = read_text(what);
@@ -103,8 +79,9 @@ void print_meanings(const reference::Entries& meanings) {
 
 // A name may mean more than one thing: all of them are described.
 ExitCode describe(const std::string& what, std::optional<std::uint64_t> seed) {
-  if (names_lessons(what)) return describe_lesson(what, seed.value_or(1));
-  if (const std::string file = experiment::find_experiment(what); !file.empty()) return describe_experiment(what, file);
+  if (lesson::names_lessons(what)) return tools().describe_lesson(what, seed.value_or(1));
+  if (const std::string file = experiment::find_experiment(what); !file.empty())
+    return tools().describe_experiment(what, file);
   if (is_scenario_name(what)) return describe_scenario_file(what, seed);
   const reference::Entries meanings = reference::lookup(what);
   if (meanings.empty()) return complain_unknown(what);

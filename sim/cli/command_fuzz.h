@@ -1,4 +1,4 @@
-// `orrery fuzz` and `orrery shrink`.
+// The options of `orrery fuzz` and `orrery shrink`.
 #pragma once
 
 #include <cstdint>
@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "cli/console.h"
-#include "cli/exit_code.h"
 #include "core/time.h"
 
 namespace orrery::cli {
@@ -33,12 +32,10 @@ struct FuzzOptions {
   std::vector<std::string> kinds;
   bool first = false, destructive = false, drop_faults = false;
   std::string launcher, part;
+  unsigned cpus_per_task = 0;  // of the launcher; 0: its default
   std::vector<std::string> merge;
 
   std::string invariant;  // of `shrink`; empty: the run's first failure
 };
-
-ExitCode fuzz_scenario(const FuzzOptions& options);
-ExitCode shrink_run(const FuzzOptions& options);
 
 }  // namespace orrery::cli

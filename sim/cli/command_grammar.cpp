@@ -9,9 +9,10 @@
 
 #include "cli/help_footers.h"
 #include "cli/help_formatter.h"
-#include "cli/lesson_commands.h"
+#include "cli/tools.h"
 #include "core/installation.h"
 #include "core/words.h"
+#include "export/catalog.h"
 
 namespace orrery::cli {
 
@@ -32,12 +33,16 @@ constexpr ScriptCommand kScriptCommands[] = {
     {"gui", "Open a scenario or a run file in the window", kGuiArguments},
     {"install", "Build and install the command, the window and the scenarios",
      "Arguments: --prefix DIR (default ~/.local), --no-gui (the command line only, without Qt)."},
-    {"package", "Build the Debian packages orrery and orrery-gui", "The packages are written to build/packages."},
-    {"test", "Build and run all tests", "Arguments are passed to ctest, such as -R raft."},
+    {"package", "Build the Debian packages and the portable archive", "They are written to build/packages."},
+    {"test", "Build and run the tests, or those of one folder",
+     "Arguments: FOLDER (below tests, such as patterns/sharding), then options for ctest, such as -R raft. Without "
+     "any, "
+     "it omits the long sweeps, which -L long runs."},
     {"lint", "Lint and type-check the source files", "Arguments: FILE... (default: all files that are not exempt)."},
     {"sweep", "Run random configurations, or shipped scenarios, at many seeds",
      "Arguments: SEEDS (default 1..1000), --jobs N (default: one per processor), --show SEED (only print the scenario "
-     "that the seed generates), --out DIR (for the scenario file of each finding; default sweep-findings). With pattern "
+     "that the seed generates), --out DIR (for the scenario file of each finding; default sweep-findings). With "
+     "pattern "
      "names, or all, it runs their scenarios at SEEDS (default 1..200)."},
     {"published", "Repeat published experiments and compare the results",
      "Arguments: --only PART, --trials N (elections per experiment), --seed N (first seed), --set PATH=VALUE (a custom "
@@ -161,7 +166,7 @@ void CommandGrammar::add_run() {
 void CommandGrammar::add_batch() {
   CLI::App& command = add(kRunning, "batch", "Compare values of a setting over many seeds", [this] {
     asked_.batch.color = color();
-    return batch(asked_.batch);
+    return tools().batch(asked_.batch);
   });
   command
       .add_option("what", asked_.batch.experiment,
@@ -197,6 +202,7 @@ void CommandGrammar::add_batch() {
       .add_option("--launcher", asked_.batch.launcher,
                   "slurm: run the batch as a job array, merge the results and resubmit lost runs")
       ->type_name("NAME");
+  add_cpus_per_task(command);
   command.add_option("--part", asked_.batch.part, "Run only part K of N, such as 2/8, into the folder given by --out")
       ->type_name("K/N");
   several("--merge", asked_.batch.merge, "Merge the results of parts from this folder; may be repeated", "DIR");
@@ -209,7 +215,7 @@ void CommandGrammar::add_batch() {
 
   CLI::App& rerun_one = add(kRunning, "rerun", "Reproduce one run of a batch", [this] {
     asked_.rerun.run.color = color();
-    return rerun(asked_.rerun);
+    return tools().rerun(asked_.rerun);
   });
   rerun_one.add_option("results", asked_.rerun.results, "The folder of the results, such as results/leader-crash")
       ->required();
@@ -226,6 +232,13 @@ void CommandGrammar::add_batch() {
                      "Print only the verdict, the fingerprint and the checks that did not hold");
   rerun_one.add_option("--color", asked_.color_text, "Colour: auto (on a terminal), always or never")
       ->type_name("WHEN");
+}
+
+void CommandGrammar::add_cpus_per_task(CLI::App& command) {
+  command
+      .add_option("--cpus-per-task", asked_.cpus_per_task_text,
+                  "With --launcher: processors to request for each array task, which makes one run at a time on each")
+      ->type_name("N");
 }
 
 void CommandGrammar::add_list() {
@@ -263,15 +276,8 @@ void CommandGrammar::add_schema() {
 }
 
 void CommandGrammar::add_export() {
-  CLI::App& command = add(kReading, "export", "Export a run, or the policies of a call, for another tool", [this] {
-    if (names_lessons(asked_.exported.scenario)) return export_lessons(asked_.exported, asked_.run.seeds);
-    if (!asked_.run.seeds.empty()) return refuse("export", "--seed and --seeds apply only to lessons");
-    if (asked_.exported.to != "html" && (!asked_.exported.more_runs.empty() || asked_.exported.all_variants))
-      return refuse("export", "several runs and --all-variants need --to html");
-    if (asks_for_settings(asked_.exported) && !asked_.nodes.empty())
-      return refuse("export", "--node needs --to html: the policies of a call are exported without a run");
-    return asks_for_settings(asked_.exported) ? export_settings(asked_.exported) : export_run(asked_.exported);
-  });
+  CLI::App& command = add(kReading, "export", "Export a run, or the policies of a call, for another tool",
+                          [this] { return tools().export_any(asked_.exported, asked_.run.seeds); });
   command
       .add_option(
           "what", asked_.exported.scenario,
@@ -354,7 +360,7 @@ void CommandGrammar::add_run_queries() {
 
   CLI::App& replay = add(kReading, "replay", "Rebuild an aggregate from the event store in a run file", [this] {
     asked_.replay.color = color();
-    return cli::replay(asked_.replay);
+    return tools().replay(asked_.replay);
   });
   replay.add_option("run", asked_.replay.run, "A run file")->required();
   replay.add_option("entity", asked_.replay.stream,
@@ -422,6 +428,7 @@ void CommandGrammar::add_completion() {
   command.footer(
       "Examples:\n"
       "  source <(orrery completion bash)\n"
+      "  source <(orrery completion zsh)    # in ~/.zshrc, after compinit\n"
       "  orrery completion fish > ~/.config/fish/completions/orrery.fish");
 }
 

@@ -40,6 +40,7 @@ struct Asked {
   DiffOptions diff;
   std::string seed_text = "1";
   std::string jobs_text;
+  std::string cpus_per_task_text;
   std::string color_text = "auto";
   std::string word;
   std::string drawn_seed_text;  // of describe
@@ -80,6 +81,7 @@ class CommandGrammar {
   void add_completion();
   void add_help();
   void add_node_options();
+  void add_cpus_per_task(CLI::App& command);
   // `group`: the heading that the help shows it under.
   CLI::App& add(const char* group, const std::string& name, const std::string& about, std::function<ExitCode()> action);
   ColorChoice color() const;

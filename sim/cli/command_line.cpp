@@ -8,6 +8,7 @@
 
 #include "cli/command_grammar.h"
 #include "cli/option_values.h"
+#include "cli/tools.h"
 #include "cli/usage_error.h"
 #include "core/value_text.h"
 #include "kit/program_binding.h"
@@ -123,8 +124,9 @@ std::vector<std::string> option_names(const std::string& command) {
   return names;
 }
 
-int main(int argc, char** argv) try {
+int main(int argc, char** argv, const Tools* tools) try {
   secure_standard_streams();
+  set_up_tools(tools, {argv + 1, argv + argc});
   // The words to be completed are no command line yet.
   const std::vector<std::string> words(argv, argv + argc);
   if (words.size() >= 2 && words[1] == "complete")

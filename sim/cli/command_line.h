@@ -6,8 +6,10 @@
 
 namespace orrery::cli {
 
-// Parses and carries out; the result is the process's exit code.
-int main(int argc, char** argv);
+struct Tools;
+
+// Parses and carries out; the result is the process's exit code. Without `tools`, their commands start `orrery-tools`.
+int main(int argc, char** argv, const Tools* tools);
 
 // For completion: the commands, and the options of one of them ("--seed"); empty where there is no such command.
 std::vector<std::string> command_names();

@@ -5,8 +5,8 @@
 
 #include "cli/catalog.h"
 #include "cli/commands.h"
-#include "cli/lesson_commands.h"
 #include "core/value_text.h"
+#include "lesson/catalog.h"
 #include "reference/search.h"
 
 namespace orrery::cli {
@@ -52,6 +52,15 @@ std::string listing_text(const reference::Entries& entries) {
     if (entries[i]->is_member())
       rows[i].help = fmt::format("{}: {}", fmt::join(entries[i]->owners, ", "), rows[i].help);
   return entries_text(rows);
+}
+
+ExitCode list_lessons(const std::string& search) {
+  if (!search.empty()) return cli::refuse("list", "--search does not apply to lessons");
+  std::vector<CatalogEntry> rows;
+  for (const lesson::Entry& entry : lesson::shipped_lessons())
+    rows.push_back({entry.name, fmt::format("{} ({} min)", entry.title, entry.minutes)});
+  print(entries_text(rows));
+  return ExitCode::held;
 }
 
 void list_overview() {

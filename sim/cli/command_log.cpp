@@ -5,8 +5,8 @@
 #include "cli/commands.h"
 #include "cli/run_queries.h"
 #include "core/value_text.h"
-#include "export/run_formats.h"
 #include "run/programs.h"
+#include "run_file/event_json.h"
 #include "run_file/format.h"
 #include "scenario/diagnostics.h"
 

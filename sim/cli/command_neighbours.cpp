@@ -1,23 +1,32 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
 #include <filesystem>
 #include <system_error>
+#include <utility>
 
 #include <fmt/format.h>
 
 #include "cli/commands.h"
+#include "cli/tools.h"
+#include "core/check.h"
 #include "core/installation.h"
 
 namespace orrery::cli {
 
 namespace {
 
+const Tools* linked_tools = nullptr;
+std::vector<std::string> own_arguments;
+
 // Replaces this process by another of Orrery's programs. Returns only on failure.
 ExitCode hand_on(const std::string& program, const char* command, const std::vector<std::string>& arguments) {
   if (std::error_code failed; !std::filesystem::exists(program, failed)) {
-    complain(fmt::format("{} is missing; `./orrery {}` builds and runs it", program, command), command);
+    complain(is_installed() ? fmt::format("{} is missing; install Orrery again", program)
+                            : fmt::format("{} is missing; `./orrery {}` builds and runs it", program, command),
+             command);
     return ExitCode::bad_input;
   }
   std::vector<char*> argv{const_cast<char*>(program.c_str())};
@@ -29,6 +38,23 @@ ExitCode hand_on(const std::string& program, const char* command, const std::vec
 }
 
 }  // namespace
+
+void set_up_tools(const Tools* linked, std::vector<std::string> arguments) {
+  linked_tools = linked;
+  own_arguments = std::move(arguments);
+}
+
+const Tools& tools() {
+  if (linked_tools != nullptr) return *linked_tools;
+  ORRERY_CHECK(!own_arguments.empty(), "set_up_tools() to be called first");
+  const std::string command = own_arguments.front();
+  std::filesystem::path program = tools_program();
+  if (std::error_code error; !std::filesystem::exists(program, error) && !build_script().empty()) {
+    program = build_script();
+    own_arguments.insert(own_arguments.begin(), "--build-tools");
+  }
+  std::exit(static_cast<int>(hand_on(program, command.c_str(), own_arguments)));
+}
 
 ExitCode bench(const std::vector<std::string>& arguments) {
   return hand_on(build_directory() / "tests/bench/orrery_bench", "bench", arguments);

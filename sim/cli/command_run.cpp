@@ -6,13 +6,14 @@
 #include <optional>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "cli/commands.h"
 #include "cli/loading.h"
 #include "cli/seed_runs.h"
+#include "core/json.h"
+#include "core/shell_word.h"
 #include "core/value_text.h"
-#include "experiment/levels.h"
-#include "experiment/report.h"
 #include "kit/program_binding.h"
 #include "run/comparisons.h"
 #include "run/launch.h"
@@ -186,17 +187,17 @@ tl::expected<RunResult, RunError> run_in_child(const Scenario& scenario, const R
 }
 
 std::string quoted_argument(const std::string& text) {
-  const std::string word = experiment::shell_word(text);
+  const std::string word = shell_word(text);
   return word == text ? "'" + text + "'" : word;
 }
 
 std::string replay_command(const RunOptions& options, const Scenario& scenario, std::uint64_t seed) {
-  std::string command = "orrery run " + experiment::shell_word(options.scenario) + binding_options();
+  std::string command = "orrery run " + shell_word(options.scenario) + binding_options();
   if (!options.as.empty()) command += " --as " + quoted_argument(options.as);
   command += fmt::format(" --seed {}", seed);
   if (!scenario.variant.empty()) command += " --variant " + scenario.variant;
   for (const std::string& change : options.set) command += " --set " + quoted_argument(change);
-  if (!options.until.empty()) command += " --until " + experiment::shell_word(options.until);
+  if (!options.until.empty()) command += " --until " + shell_word(options.until);
   return command;
 }
 
@@ -232,7 +233,7 @@ void report_programs(const RunResult& result, const RunOptions& options, const S
 ExitCode run_every_seed(const RunOptions& options, const Plan& plan, const Paint& paint) {
   const Scenario& scenario = plan.scenarios.front();
   const experiment::Seeds seeds = experiment::read_seeds(options.seeds).value_or(experiment::Seeds());
-  if (const auto allowed = experiment::check_totals(plan.scenarios.size(), seeds.count()); !allowed)
+  if (const auto allowed = experiment::check_total_runs(plan.scenarios.size(), seeds.count()); !allowed)
     return cli::refuse("run", allowed.error());
   if (!options.json && (!options.quiet || options.metrics)) print(title_text(scenario, options, paint) + "\n");
   const auto replay = [&options](const Scenario& one, std::uint64_t seed) {
@@ -272,7 +273,7 @@ void print_json(const RunOptions& options, const Plan& plan, const Outline& outl
                                     {"result", sentence_text(outline.sentence, results, all_held(comparisons))},
                                     {"runs", std::move(runs)},
                                     {"comparisons", comparisons_json(comparisons)}};
-  print(with_key_aliases(json.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace)) + "\n");
+  print(with_key_aliases(dump_json(json, 2)) + "\n");
 }
 
 }  // namespace

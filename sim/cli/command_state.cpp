@@ -6,6 +6,7 @@
 
 #include "cli/commands.h"
 #include "cli/run_queries.h"
+#include "core/json.h"
 #include "run/state_text.h"
 #include "run_file/frame.h"
 #include "run_file/output_aliases.h"
@@ -106,7 +107,7 @@ ExitCode state(const StateOptions& options) {
       const nlohmann::ordered_json json{{"time_ns", frame.time.nanoseconds()},
                                         {"event", static_cast<std::uint64_t>(frame.event)},
                                         {"nodes", std::move(list)}};
-      print(with_key_aliases(json.dump(2)) + "\n");
+      print(with_key_aliases(dump_json(json, 2)) + "\n");
       return ExitCode::held;
     }
     const Paint paint(wants_color(options.color));

@@ -4,12 +4,10 @@
 
 #include "cli/commands.h"
 #include "cli/console.h"
-#include "cli/lesson_commands.h"
 #include "cli/loading.h"
-#include "exercise/exercise.h"
-#include "experiment/experiment_file.h"
-#include "experiment/plan.h"
-#include "lesson/format.h"
+#include "cli/tools.h"
+#include "experiment/catalog.h"
+#include "lesson/catalog.h"
 #include "reference/check_terms.h"
 #include "run/launch.h"
 #include "run/run.h"
@@ -29,30 +27,22 @@ tl::expected<RunResult, RunError> begin_run(const Scenario& scenario) {
   return launch([&] { return run_scenario(scenario, request); });
 }
 
-// Every level is a scenario that could run.
-ExitCode validate_experiment(const std::string& name, const std::string& file) {
-  const auto experiment = experiment::read_experiment(file).and_then(experiment::plan);
-  if (!experiment) {
-    complain_text(experiment.error());
-    return ExitCode::bad_input;
-  }
-  print(fmt::format("{}: valid, {} runs\n", name, experiment->levels.size() * experiment->seeds.count()));
-  return ExitCode::held;
-}
-
 }  // namespace
 
 ExitCode validate(const std::vector<std::string>& files, const std::string& lesson_seeds) {
-  if (!lesson_seeds.empty() && !std::ranges::all_of(files, names_lessons))
+  if (!lesson_seeds.empty() && !std::ranges::all_of(files, lesson::names_lessons))
     return refuse("validate", "--seeds applies only to lessons; for a scenario use `orrery run --seeds`");
+  // tools() may restart the command, so it must come before any output.
+  for (const std::string& file : files)
+    if (lesson::names_lessons(file) || !experiment::find_experiment(file).empty()) tools();
   ExitCode code = ExitCode::held;
   for (const std::string& file : files) {
-    if (names_lessons(file)) {
-      code = worse(code, validate_lessons(file, lesson_seeds));
+    if (lesson::names_lessons(file)) {
+      code = worse(code, tools().validate_lessons(file, lesson_seeds));
       continue;
     }
     if (const std::string found = experiment::find_experiment(file); !found.empty()) {
-      code = worse(code, validate_experiment(file, found));
+      code = worse(code, tools().validate_experiment(file, found));
       continue;
     }
     const auto text = read_text(file);
@@ -82,8 +72,8 @@ ExitCode validate(const std::vector<std::string>& files, const std::string& less
 }
 
 ExitCode schema(const std::string& of) {
-  print(of == "lesson"       ? lesson::schema_text()
-        : of == "exercise"   ? exercise::schema_text()
+  print(of == "lesson"       ? tools().lesson_schema()
+        : of == "exercise"   ? tools().exercise_schema()
         : of == "experiment" ? experiment_schema_text()
                              : schema_text());
   return ExitCode::held;

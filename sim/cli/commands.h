@@ -1,4 +1,5 @@
-// The commands of `orrery`: each takes what was asked on the command line and gives the exit code.
+// The commands of `orrery`: each takes what was asked on the command line and gives the exit code. tools.h lists
+// those that only the program `orrery-tools` contains.
 #pragma once
 
 #include <cstdint>
@@ -40,8 +41,6 @@ struct RerunOptions {
   std::string level;
   RunOptions run;  // the seed, and how it is told
 };
-// Runs one run of an experiment again, from what was recorded with it.
-ExitCode rerun(const RerunOptions& options);
 
 struct BatchOptions {
   std::string experiment;  // a scenario or an experiment, by its name or file
@@ -60,9 +59,8 @@ struct BatchOptions {
   ColorChoice color = ColorChoice::automatic;
   std::string baseline = {};  // the level to compare with; empty: the experiment's, or the first
   std::string every = {};     // window length for measures over time
+  unsigned cpus_per_task = 0;  // of the launcher; 0: its default
 };
-// Runs every level of an experiment at every seed that its results do not have yet, and tells what they come to.
-ExitCode batch(const BatchOptions& options);
 
 // `what` is empty (everything) or one of list_topics().
 ExitCode list(const std::string& topic, const std::string& search);
@@ -78,19 +76,12 @@ struct ExportOptions {
   std::string variant;
   std::vector<std::string> set;
   std::string call;  // CALLER.TARGET
-  std::string to;    // one of settings_formats() (export/call_settings.h) or run_formats() (export/run_formats.h)
+  std::string to;    // one of settings_formats() (export/call_settings.h) or kRunFormats (export/catalog.h)
   std::string since, until;  // of a run file: the part that is exported
   std::string output;        // a file; empty: standard output
   std::vector<std::string> more_runs = {};  // further run files for one page
   bool all_variants = false;                // the page also holds the other variants of the run's scenario
 };
-// Whether the settings of a call are asked for, and not a run.
-bool asks_for_settings(const ExportOptions& options);
-// Writes the settings of one call as a file of another system.
-ExitCode export_settings(const ExportOptions& options);
-// Writes a run file, which `scenario` then names, as another tool reads it.
-ExitCode export_run(const ExportOptions& options);
-std::vector<std::string_view> run_format_names();
 
 // What the following ask is a run file (`run --trace`).
 struct LogOptions {
@@ -133,8 +124,6 @@ struct ReplayOptions {
   bool json = false;
   ColorChoice color = ColorChoice::automatic;
 };
-// What the events of an entity make of it, one after the other.
-ExitCode replay(const ReplayOptions& options);
 
 struct DiffOptions {
   std::string a, b;

@@ -11,8 +11,8 @@
 #include <cstring>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "core/json.h"
 #include "core/value_text.h"
 #include "run_file/output_aliases.h"
 
@@ -30,7 +30,7 @@ void print(std::string_view text) {
 }
 
 void print_line(const nlohmann::ordered_json& json) {
-  print(with_key_aliases(json.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace)) + "\n");
+  print(with_key_aliases(dump_json(json)) + "\n");
   std::fflush(stdout);
 }
 

@@ -1,10 +1,8 @@
-// `orrery exercise` and `orrery grade`.
+// The options of `orrery exercise` and `orrery grade`.
 #pragma once
 
 #include <string>
 #include <vector>
-
-#include "cli/exit_code.h"
 
 namespace orrery::cli {
 
@@ -16,9 +14,5 @@ struct ExerciseOptions {
   unsigned jobs = 0;          // 0: one per processor
   bool no_sandbox = false;
 };
-
-// Lists the exercises, prints the task of one, or hands it out.
-ExitCode exercise_command(const ExerciseOptions& options);
-ExitCode grade_command(const ExerciseOptions& options);
 
 }  // namespace orrery::cli

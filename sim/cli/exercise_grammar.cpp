@@ -1,5 +1,6 @@
 // The options of `orrery exercise` and `orrery grade`.
 #include "cli/command_grammar.h"
+#include "cli/tools.h"
 
 namespace orrery::cli {
 
@@ -8,14 +9,14 @@ void CommandGrammar::add_exercises() {
   constexpr const char* kWhich = "An exercise's name, or a folder with an exercise.yaml";
   ExerciseOptions& options = asked_.exercise;
   CLI::App& exercise = add(kGroup, "exercise", "List the programming exercises, or write one's task and skeleton",
-                           [this] { return exercise_command(asked_.exercise); });
+                           [this] { return tools().exercise(asked_.exercise); });
   exercise.add_option("name", options.exercise, kWhich);
   exercise.add_option("folder", options.folder,
                       "Where to write it; no file is overwritten. Without it, print the task");
   exercise.footer("Examples:\n  orrery exercise\n  orrery exercise circuit-breaker my-breaker");
 
   CLI::App& grade = add(kGroup, "grade", "Grade solutions of an exercise in a sandbox",
-                        [this] { return grade_command(asked_.exercise); });
+                        [this] { return tools().grade(asked_.exercise); });
   grade.add_option("exercise", options.exercise, kWhich)->required();
   grade.add_option("submission", options.submissions, "Programs, or folders with a solution.py")->required();
   grade.add_option("--private-seeds", options.private_seeds, "Seeds to run after the public ones, such as 7001..7020")

@@ -2,7 +2,8 @@
 #include <fmt/format.h>
 
 #include "cli/command_grammar.h"
-#include "fuzz/search.h"
+#include "cli/tools.h"
+#include "fuzz/catalog.h"
 
 namespace orrery::cli {
 
@@ -25,11 +26,10 @@ Exit codes: 0 the run does not fail, 1 it fails and was shrunk, 2 bad input, 3 O
 
 void CommandGrammar::add_fuzz(const char* group) {
   FuzzOptions& options = asked_.fuzz;
-  const auto add_command = [&](const char* name, const char* about,
-                               ExitCode (*carry_out)(const FuzzOptions&)) -> CLI::App& {
+  const auto add_command = [&](const char* name, const char* about, decltype(&Tools::fuzz) carry_out) -> CLI::App& {
     CLI::App& command = add(group, name, about, [this, carry_out] {
       asked_.fuzz.color = color();
-      return carry_out(asked_.fuzz);
+      return (tools().*carry_out)(asked_.fuzz);
     });
     command
         .add_option("scenario", options.scenario,
@@ -60,7 +60,7 @@ void CommandGrammar::add_fuzz(const char* group) {
         ->type_name("WHEN");
   };
 
-  CLI::App& search = add_command("fuzz", "Search for failures under random faults, and shrink them", fuzz_scenario);
+  CLI::App& search = add_command("fuzz", "Search for failures under random faults, and shrink them", &Tools::fuzz);
   search
       .add_option("--runs", options.runs_text,
                   fmt::format("Number of runs of each variant (default {})", fuzz::kDefaultRuns))
@@ -84,6 +84,7 @@ void CommandGrammar::add_fuzz(const char* group) {
       ->type_name("N");
   search.add_option("--launcher", options.launcher, "slurm: search in a job array, and resubmit lost tasks")
       ->type_name("NAME");
+  add_cpus_per_task(search);
   search.add_option("--part", options.part, "Run only part K of N, such as 2/8, into the folder given by --out")
       ->type_name("K/N");
   search
@@ -94,7 +95,7 @@ void CommandGrammar::add_fuzz(const char* group) {
   add_output(search);
   search.footer(kFuzzExamples);
 
-  CLI::App& shrink = add_command("shrink", "Reduce a failing run to a small scenario file", shrink_run);
+  CLI::App& shrink = add_command("shrink", "Reduce a failing run to a small scenario file", &Tools::shrink);
   shrink.add_option("--seed", asked_.seed_text, "Seed of the failing run (default 1)")->type_name("N");
   shrink
       .add_option("--invariant", options.invariant,

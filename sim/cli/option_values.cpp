@@ -8,7 +8,7 @@
 
 #include "cli/usage_error.h"
 #include "core/value_text.h"
-#include "experiment/experiment.h"
+#include "experiment/seeds.h"
 #include "scenario/diagnostics.h"
 
 namespace orrery::cli {
@@ -34,13 +34,18 @@ std::string check_range(const std::string& seeds) {
   return fmt::format("--seeds needs {}, found {}", experiment::kSeedsForm, in_quotes(seeds));
 }
 
-std::string read_jobs(const std::string& text, unsigned& jobs) {
+std::string read_jobs(const std::string& text, unsigned& jobs, std::string_view option = "--jobs") {
   if (text.empty()) return "";
   constexpr unsigned kMost = 1024;
   const char* end = text.data() + text.size();
   const auto read = std::from_chars(text.data(), end, jobs);
   const bool is_number = read.ec == std::errc() && read.ptr == end && jobs >= 1 && jobs <= kMost;
-  return is_number ? "" : fmt::format("--jobs needs a whole number from 1 to {}, found {}", kMost, in_quotes(text));
+  return is_number ? "" : fmt::format("{} needs a whole number from 1 to {}, found {}", option, kMost, in_quotes(text));
+}
+
+std::string read_cpus_per_task(const std::string& text, const std::string& launcher, unsigned& cpus) {
+  if (!text.empty() && launcher.empty()) return "--cpus-per-task requires --launcher; on this machine, use --jobs";
+  return read_jobs(text, cpus, "--cpus-per-task");
 }
 
 std::string check_seeds(const CLI::App& command, Asked& asked) {
@@ -69,7 +74,7 @@ std::string check_grade(Asked& asked) {
 std::string check_batch(Asked& asked) {
   const BatchOptions& batch = asked.batch;
   if (std::string wrong = batch.seeds.empty() ? "" : check_range(batch.seeds); !wrong.empty()) return wrong;
-  if (!batch.part.empty() && !read_part(batch.part))
+  if (!batch.part.empty() && !experiment::read_part(batch.part))
     return fmt::format("--part needs K/N, such as 2/8, found {}", in_quotes(batch.part));
   if (!batch.part.empty() && !batch.merge.empty())
     return "--part contradicts --merge: either run a part or merge parts";
@@ -78,7 +83,8 @@ std::string check_batch(Asked& asked) {
     if (!batch.part.empty()) return "--part and --launcher contradict each other: a part runs locally";
     if (batch.json) return "--json and --launcher contradict each other: a launcher does not report single runs";
   }
-  return read_jobs(asked.jobs_text, asked.batch.jobs);
+  const std::string wrong = read_cpus_per_task(asked.cpus_per_task_text, batch.launcher, asked.batch.cpus_per_task);
+  return wrong.empty() ? read_jobs(asked.jobs_text, asked.batch.jobs) : wrong;
 }
 
 std::string read_count(std::string_view option, const std::string& text, std::uint64_t least,
@@ -92,7 +98,7 @@ std::string read_count(std::string_view option, const std::string& text, std::ui
 }
 
 std::string check_fuzz_parts(const FuzzOptions& fuzz) {
-  if (!fuzz.part.empty() && !read_part(fuzz.part))
+  if (!fuzz.part.empty() && !experiment::read_part(fuzz.part))
     return fmt::format("--part needs K/N, such as 2/8, found {}", in_quotes(fuzz.part));
   const int ways = (fuzz.part.empty() ? 0 : 1) + (fuzz.merge.empty() ? 0 : 1) + (fuzz.launcher.empty() ? 0 : 1);
   if (ways > 1) return "--part, --merge and --launcher contradict each other: give one of them";
@@ -117,24 +123,13 @@ std::string check_fuzz(Asked& asked) {
   for (const std::string& wrong :
        {read_count("--runs", fuzz.runs_text, 1, fuzz.runs),
         read_count("--shrink-runs", fuzz.shrink_runs_text, 0, fuzz.shrink_runs), read_seed(asked.seed_text, fuzz.seed),
-        read_jobs(asked.jobs_text, fuzz.jobs), check_fuzz_parts(fuzz)})
+        read_jobs(asked.jobs_text, fuzz.jobs), check_fuzz_parts(fuzz),
+        read_cpus_per_task(asked.cpus_per_task_text, fuzz.launcher, fuzz.cpus_per_task)})
     if (!wrong.empty()) return wrong;
   return "";
 }
 
 }  // namespace
-
-std::optional<experiment::Part> read_part(const std::string& text) {
-  // As a range of seeds is read, with 1 to a million for either.
-  const std::size_t slash = text.find('/');
-  if (slash == std::string::npos) return std::nullopt;
-  const auto number = experiment::read_seeds(text.substr(0, slash)),
-             count = experiment::read_seeds(text.substr(slash + 1));
-  if (!number || !count || number->count() != 1 || count->count() != 1 || (*number)[0] < 1 ||
-      (*number)[0] > (*count)[0])
-    return std::nullopt;
-  return experiment::Part{(*number)[0] - 1, (*count)[0]};
-}
 
 std::string check_values(CommandGrammar& grammar) {
   Asked& asked = grammar.asked();

@@ -4,9 +4,9 @@
 #include <cstdio>
 #include <optional>
 #include <set>
-#include <thread>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "run/comparisons.h"
 #include "run/fingerprint.h"
@@ -304,7 +304,7 @@ ExitCode run_seeds(const SeedRuns& runs, const Paint& paint) {
   std::string program_failure, program_warnings;  // of the first seed that has any
 
   launch_all(
-      count, runs.jobs == 0 ? std::max(1u, std::thread::hardware_concurrency()) : runs.jobs,
+      count, runs.jobs == 0 ? available_processors() : runs.jobs,
       [&](std::size_t number) {
         return [&, number]() -> tl::expected<RunResult, std::string> {
           RunRequest request = runs.request;

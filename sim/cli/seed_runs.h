@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "cli/commands.h"
-#include "experiment/experiment.h"
+#include "experiment/seeds.h"
 #include "run/run.h"
 
 namespace orrery::cli {

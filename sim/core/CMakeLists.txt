@@ -7,6 +7,7 @@ add_custom_target(orrery_version BYPRODUCTS ${version} VERBATIM
   COMMAND ${CMAKE_COMMAND} -DSOURCE_DIR=${PROJECT_SOURCE_DIR} -DVERSION=${PROJECT_VERSION} -DOUTPUT=${version}
           -P ${CMAKE_CURRENT_SOURCE_DIR}/version.cmake)
 target_sources(orrery_core PRIVATE ${version})
+set_source_files_properties(${version} PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 
 # Marks the build tree, and leads its programs to the scenarios (installation.h).
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/scenarios ${PROJECT_BINARY_DIR}/source-scenarios SYMBOLIC)

@@ -9,12 +9,9 @@
 
 #include <simgrid/version.h>  // uses macros that the others define
 
-// Where SimGrid's XML parser stands. Not in a public header.
-#if SIMGRID_VERSION_MAJOR >= 4
+// Where SimGrid's XML parser stands. Not in a public header. It has the first name since 3.34, and the second before.
 [[gnu::weak]] int simgrid_parse_get_lineno();
-#else
 [[gnu::weak]] int surf_parse_get_lineno();
-#endif
 
 namespace orrery::simgrid_version {
 
@@ -26,9 +23,12 @@ using simgrid::s4u::Link;
 using simgrid::s4u::NetZone;
 using simgrid::s4u::SplitDuplexLink;
 
-#if SIMGRID_VERSION_MAJOR >= 4
+inline int parser_line() {
+  if (simgrid_parse_get_lineno != nullptr) return simgrid_parse_get_lineno();
+  return surf_parse_get_lineno != nullptr ? surf_parse_get_lineno() : 0;
+}
 
-inline int parser_line() { return simgrid_parse_get_lineno != nullptr ? simgrid_parse_get_lineno() : 0; }
+#if SIMGRID_VERSION_MAJOR >= 4
 
 inline NetZone* root_zone(Engine& engine) { return engine.get_netzone_root(); }
 inline NetZone* add_star_zone(NetZone& parent, const std::string& name) { return parent.add_netzone_star(name); }
@@ -56,8 +56,6 @@ inline void add_actor(Engine& engine, const std::string& name, Host& host, const
 }
 
 #else
-
-inline int parser_line() { return surf_parse_get_lineno != nullptr ? surf_parse_get_lineno() : 0; }
 
 inline NetZone* root_zone(Engine&) { return simgrid::s4u::create_full_zone("orrery"); }
 inline NetZone* add_star_zone(NetZone& parent, const std::string& name) {

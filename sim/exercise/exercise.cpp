@@ -20,7 +20,6 @@ using key_table::child;
 using key_table::KeyForm;
 using key_table::text_at;
 
-constexpr const char* kExerciseFile = "exercise.yaml";
 constexpr std::int64_t kPointsMax = 1'000'000;
 
 constexpr key_table::FormatKey kExerciseKeys[] = {
@@ -37,13 +36,6 @@ constexpr key_table::FormatKey kStageKeys[] = {
     {"seeds", KeyForm::text, "The public seeds, such as 1..5 or 1,5,9", {}, true},
 };
 constexpr key_table::FormatSection kExerciseFormat[] = {{"exercise", kExerciseKeys}, {"stage", kStageKeys}};
-
-fs::path shipped_folder() { return fs::path(library_directory()) / "exercises"; }
-
-bool is_exercise_folder(const fs::path& folder) {
-  std::error_code error;
-  return fs::is_regular_file(folder / kExerciseFile, error);
-}
 
 // The error is that of the stage's scenario file.
 tl::expected<Stage, Diagnostics> read_stage(const YamlNode& node, const Exercise& exercise, Reporter& reporter) {
@@ -79,15 +71,6 @@ tl::expected<Stage, Diagnostics> read_stage(const YamlNode& node, const Exercise
 }
 
 }  // namespace
-
-std::vector<std::string> shipped_exercises() {
-  std::vector<std::string> names;
-  std::error_code error;
-  for (fs::directory_iterator at(shipped_folder(), error), end; !error && at != end; at.increment(error))
-    if (is_exercise_folder(at->path())) names.push_back(at->path().filename().string());
-  std::ranges::sort(names);
-  return names;
-}
 
 tl::expected<Exercise, std::string> read_exercise(const std::string& name_or_folder) {
   // A shipped name comes first: a submission's folder of the same name must not replace the stages.

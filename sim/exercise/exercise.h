@@ -8,6 +8,7 @@
 
 #include <tl/expected.hpp>
 
+#include "exercise/catalog.h"
 #include "experiment/seeds.h"
 #include "scenario/loader.h"
 
@@ -31,7 +32,6 @@ struct Exercise {
   std::vector<Stage> stages;
 };
 
-std::vector<std::string> shipped_exercises();
 // Reads a shipped exercise, or a folder with an exercise.yaml. The error is the text to show, with its final newline.
 tl::expected<Exercise, std::string> read_exercise(const std::string& name_or_folder);
 std::string schema_text();

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "core/json.h"
 #include "core/safe_text.h"
 #include "experiment/report.h"
 
@@ -97,7 +98,7 @@ std::string gradescope_json(const Exercise& exercise, const Grade& graded) {
                      {"output_format", "text"},
                      {"stdout_visibility", "hidden"},
                      {"tests", tests}};
-  return results.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+  return dump_json(results, 2) + "\n";
 }
 
 }  // namespace orrery::exercise

@@ -11,6 +11,7 @@
 
 #include <fmt/format.h>
 
+#include "core/installation.h"
 #include "experiment/report.h"
 #include "kit/program_binding.h"
 
@@ -91,8 +92,14 @@ tl::expected<Sandbox, std::string> Sandbox::create() {
     trial = {python->string(), "-S", "-c", "pass"};
   else
     sandbox.options_.insert(sandbox.options_.end(), {"--ro-bind", "/bin/true", "/bin/true"});
-  if (std::string error = trial_error(sandbox.wrap(trial, filter->parent_path())); !error.empty())
-    return tl::unexpected(std::move(error));
+  // The host's bubblewrap comes first: a system may allow namespaces only to that one.
+  std::string error = trial_error(sandbox.wrap(trial, filter->parent_path()));
+  const std::filesystem::path bundled = tools_program().replace_filename("bwrap");  // in the portable archive
+  if (std::error_code ignored; !error.empty() && std::filesystem::exists(bundled, ignored)) {
+    sandbox.bubblewrap_ = bundled;
+    error = trial_error(sandbox.wrap(trial, filter->parent_path()));
+  }
+  if (!error.empty()) return tl::unexpected(std::move(error));
   return sandbox;
 }
 
@@ -102,7 +109,7 @@ CommandLine Sandbox::wrap(const CommandLine& command, const std::filesystem::pat
                       is_confined ? filter_.string() : "sh"};
   const std::string outside = folder.string();
   if (is_confined) {
-    wrapped.emplace_back("bwrap");
+    wrapped.push_back(bubblewrap_);
     wrapped.insert(wrapped.end(), options_.begin(), options_.end());
     wrapped.insert(wrapped.end(), {"--ro-bind", outside, kSubmissionFolder, "--chdir", kSubmissionFolder,
                                    "--remount-ro", "/", "--seccomp", "9", "--"});

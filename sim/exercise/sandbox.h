@@ -31,6 +31,7 @@ class Sandbox {
 
   experiment::ScratchFolder scratch_;
   std::filesystem::path filter_;  // empty: no sandbox
+  std::string bubblewrap_ = "bwrap";
   CommandLine options_;
 };
 

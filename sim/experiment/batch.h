@@ -23,11 +23,6 @@ struct Progress {
   std::size_t broken = 0;  // of this one: runs that did not come to their end
 };
 
-// Every run belongs to one of `count` parts, counted from 0, whatever is finished already.
-struct Part {
-  std::size_t number = 0, count = 1;
-};
-
 struct PendingRun {
   std::uint32_t level = 0;
   std::uint64_t seed = 0;

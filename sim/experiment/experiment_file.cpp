@@ -2,15 +2,12 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <system_error>
 
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "patterns/aliases.h"
 #include "scenario/fields.h"
 #include "scenario/language.h"
-#include "scenario/library.h"
 #include "scenario/text_file.h"
 
 namespace orrery::experiment {
@@ -131,46 +128,7 @@ class QuestionReader {
   std::uint64_t levels_ = 1;
 };
 
-std::vector<fs::path> library_files() {
-  std::vector<fs::path> files;
-  std::error_code error;
-  for (fs::recursive_directory_iterator at(library_directory(), error), end; !error && at != end; at.increment(error))
-    if (at->path().string().ends_with(kFileEnding)) files.push_back(at->path());
-  std::sort(files.begin(), files.end());
-  return files;
-}
-
-std::string name_in_library(const fs::path& file) {
-  std::string name = file.lexically_relative(library_directory()).string();
-  return name.substr(0, name.size() - kFileEnding.size());
-}
-
-bool has_experiment_key(const std::string& path) {
-  const auto text = read_text_file(path);
-  if (!text || text->find("experiment") == std::string::npos) return false;
-  Reporter reporter;
-  reporter.add_source(path, *text);
-  const auto root = parse_yaml(*text, reporter);
-  return root && root->is_map() && root->find("experiment") != nullptr && root->find("orrery") == nullptr;
-}
-
 }  // namespace
-
-std::string find_experiment(const std::string& path_or_name) {
-  std::error_code error;
-  if (fs::is_regular_file(path_or_name, error) &&
-      (path_or_name.ends_with(kFileEnding) || has_experiment_key(path_or_name)))
-    return path_or_name;
-  for (const fs::path& file : library_files())
-    if (name_in_library(file) == declared_name(NameCategory::scenario, path_or_name)) return file.string();
-  return {};
-}
-
-std::vector<std::string> experiment_names() {
-  std::vector<std::string> names;
-  for (const fs::path& file : library_files()) names.push_back(name_in_library(file));
-  return names;
-}
 
 tl::expected<Question, std::string> read_experiment(const std::string& path) {
   const auto text = read_text_file(path);

@@ -72,10 +72,8 @@ std::optional<std::size_t> find_value(const Dimension& factor, std::string_view 
 tl::expected<void, std::string> check_totals(std::uint64_t levels, std::uint64_t seeds, std::uint64_t measures) {
   if (levels > kMaxLevels)
     return tl::unexpected(fmt::format("too many levels: at least {}; the limit is {}", levels, kMaxLevels));
+  if (auto allowed = check_total_runs(levels, seeds); !allowed) return allowed;
   const std::uint64_t runs = levels * seeds;
-  if (runs > kMaxRuns)
-    return tl::unexpected(fmt::format("too many runs: {} levels at {} seeds are {} runs; the limit is {}", levels,
-                                      seeds, runs, kMaxRuns));
   const auto too_many = [&](std::uint64_t count, std::string_view what, std::uint64_t limit) {
     return tl::unexpected(
         fmt::format("too many values: {} {} with {} measures and time windows each are {}; the limit is {}", count,

@@ -12,8 +12,7 @@
 
 namespace orrery::experiment {
 
-// Limits on the totals of one batch. kMaxLevels and kMaxSeeds apply as well.
-inline constexpr std::uint64_t kMaxRuns = 10'000'000;
+// Limits on the totals of one batch. kMaxLevels, kMaxSeeds and kMaxRuns apply as well.
 inline constexpr std::uint64_t kMaxValues = 100'000'000;     // runs times measures
 inline constexpr std::uint64_t kMaxLevelMeasures = 500'000;  // levels times measures
 inline constexpr std::uint64_t kMaxLevelNodes = 1'000'000;   // summed over the levels, which are all kept in memory

@@ -99,4 +99,21 @@ std::string seeds_text(const Seeds& seeds) {
   return text;
 }
 
+tl::expected<void, std::string> check_total_runs(std::uint64_t levels, std::uint64_t seeds) {
+  if (levels * seeds <= kMaxRuns) return {};
+  return tl::unexpected(fmt::format("too many runs: {} levels at {} seeds are {} runs; the limit is {}", levels, seeds,
+                                    levels * seeds, kMaxRuns));
+}
+
+std::optional<Part> read_part(const std::string& text) {
+  // As a range of seeds is read, with 1 to a million for either.
+  const std::size_t slash = text.find('/');
+  if (slash == std::string::npos) return std::nullopt;
+  const auto number = read_seeds(text.substr(0, slash)), count = read_seeds(text.substr(slash + 1));
+  if (!number || !count || number->count() != 1 || count->count() != 1 || (*number)[0] < 1 ||
+      (*number)[0] > (*count)[0])
+    return std::nullopt;
+  return Part{(*number)[0] - 1, (*count)[0]};
+}
+
 }  // namespace orrery::experiment

@@ -8,9 +8,12 @@
 #include <string_view>
 #include <vector>
 
+#include <tl/expected.hpp>
+
 namespace orrery::experiment {
 
 inline constexpr std::uint64_t kMaxSeeds = 1'000'000;
+inline constexpr std::uint64_t kMaxRuns = 10'000'000;  // levels times seeds
 
 struct SeedRange {
   std::uint64_t first = 1, last = 1;  // both included
@@ -43,5 +46,16 @@ inline constexpr std::string_view kSeedsForm =
     "FIRST..LAST such as 1..300 or a list such as 1,5,10..20, with no seed twice and at most a million seeds";
 std::optional<Seeds> read_seeds(std::string_view text);
 std::string seeds_text(const Seeds& seeds);
+
+// The error is a phrase.
+tl::expected<void, std::string> check_total_runs(std::uint64_t levels, std::uint64_t seeds);
+
+// Every run belongs to one of `count` parts, counted from 0, whatever is finished already.
+struct Part {
+  std::size_t number = 0, count = 1;
+};
+
+// "2/8" is the second of eight parts.
+std::optional<Part> read_part(const std::string& text);
 
 }  // namespace orrery::experiment

@@ -80,10 +80,11 @@ class SlurmLauncher {
     for (;;) {
       const std::size_t tasks = std::min(tasks_, runs.size());
       if (auto written = job->write_script(tasks); !written) return written;
-      const Submitted submitted = submit_array({job_name_, job->script(), tasks}, [&](const std::string& id) {
-        array_.tell(fmt::format("{} in {} submitted {} as job {}", count_text(runs.size(), "run"),
-                                count_text(tasks, "task"), is_repeated ? "again" : "to Slurm", id));
-      });
+      const Submitted submitted =
+          submit_array({job_name_, job->script(), tasks, array_.cpus_per_task}, [&](const std::string& id) {
+            array_.tell(fmt::format("{} in {} submitted {} as job {}", count_text(runs.size(), "run"),
+                                    count_text(tasks, "task"), is_repeated ? "again" : "to Slurm", id));
+          });
       if (!submitted.id.empty()) {
         // sbatch also returns when it loses contact with the controller.
         if (!is_interrupted() && !queued_jobs(job_name_).empty()) wait_for_queue(job_name_, std::nullopt);

@@ -19,6 +19,7 @@ struct SlurmArray {
   std::size_t tasks = 1;                         // at most
   std::filesystem::path folder;                  // of the results
   std::function<void(const std::string&)> tell;  // what is submitted, in one line
+  unsigned cpus_per_task = 0;                    // 0: the default of the partition
 };
 
 // Brings in the runs of the seeds that the store lacks. The runs of a task that is lost, with its machine or to a time

@@ -151,11 +151,17 @@ Submitted submit_array(const ArrayRequest& request, const std::function<void(con
     return !is_interrupted() || (submitted.id.empty() && --patience > 0);
   };
   // singleton: a job of a killed batch that squeue did not show must end first.
-  const ToolOutput output =
-      run_tool({"sbatch", "--parsable", "--wait", "--dependency=singleton", "--job-name=" + request.name,
-                request.tasks == 1 ? std::string("--array=1") : fmt::format("--array=1-{}", request.tasks),
-                "--open-mode=append", "--output=" + log_pattern(request.script.parent_path()), request.script.string()},
-               keeps_waiting);
+  std::vector<std::string> words{"sbatch",
+                                 "--parsable",
+                                 "--wait",
+                                 "--dependency=singleton",
+                                 "--job-name=" + request.name,
+                                 request.tasks == 1 ? "--array=1" : fmt::format("--array=1-{}", request.tasks),
+                                 "--open-mode=append",
+                                 "--output=" + log_pattern(request.script.parent_path())};
+  if (request.cpus_per_task > 0) words.push_back(fmt::format("--cpus-per-task={}", request.cpus_per_task));
+  words.push_back(request.script.string());
+  const ToolOutput output = run_tool(words, keeps_waiting);
   const std::string said = output.text.substr(0, output.text.find_last_not_of('\n') + 1);
   submitted.error = said.empty() ? "sbatch printed no job id" : boost::replace_all_copy(said, "\n", "; ");
   return submitted;

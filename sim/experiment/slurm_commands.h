@@ -8,6 +8,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace orrery::experiment {
@@ -32,7 +33,12 @@ struct ArrayRequest {
   std::string name;
   std::filesystem::path script;  // absolute; task N logs to N.log beside it
   std::size_t tasks = 1;         // numbered from 1
+  unsigned cpus_per_task = 0;    // 0: the default of the partition
 };
+// The --jobs of a task, for its script. Slurm sets the first variable only if --cpus-per-task was given. The second
+// counts the processors that the task got, which are all of a node that is allocated whole.
+inline constexpr std::string_view kTaskJobs = R"("${SLURM_CPUS_PER_TASK:-${SLURM_CPUS_ON_NODE:-1}}")";
+
 struct Submitted {
   std::string id;     // empty if Slurm refused the job
   std::string error;  // one line

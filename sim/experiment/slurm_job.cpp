@@ -5,8 +5,10 @@
 
 #include <fmt/format.h>
 
+#include "core/installation.h"
 #include "experiment/digest.h"
 #include "experiment/report.h"
+#include "experiment/slurm_commands.h"
 #include "experiment/stored_levels.h"
 #include "experiment/stored_results.h"
 #include "kit/program_binding.h"
@@ -95,7 +97,6 @@ std::vector<SlurmJob> SlurmJob::find_all(const fs::path& work) {
 }
 
 tl::expected<void, std::string> SlurmJob::write_script(std::size_t tasks) const {
-  std::error_code ignored;
   std::string programs;
   for (const BoundProgram& program : bound_programs())
     programs +=
@@ -103,8 +104,8 @@ tl::expected<void, std::string> SlurmJob::write_script(std::size_t tasks) const 
   std::ofstream file(script());
   file << fmt::format(
       "#!/bin/sh\nexec {0} batch {1}/{2}{4} --part \"$SLURM_ARRAY_TASK_ID/{3}\" --out {1}/\"$SLURM_ARRAY_TASK_ID\" "
-      "--jobs \"${{SLURM_CPUS_PER_TASK:-1}}\" 2>>{1}/\"$SLURM_ARRAY_TASK_ID\".log\n",
-      shell_word(fs::read_symlink("/proc/self/exe", ignored)), shell_word(folder_), kRunList, tasks, programs);
+      "--jobs {5} 2>>{1}/\"$SLURM_ARRAY_TASK_ID\".log\n",
+      shell_word(command_program()), shell_word(folder_), kRunList, tasks, programs, kTaskJobs);
   return close_written(file, script());
 }
 

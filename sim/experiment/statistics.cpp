@@ -14,6 +14,11 @@ namespace orrery::experiment {
 
 namespace {
 
+// Boost's static initializers evaluate at 1e-800. That is 0 under valgrind, and the default policy would then throw.
+using MathPolicy =
+    boost::math::policies::policy<boost::math::policies::overflow_error<boost::math::policies::ignore_error>>;
+using Binomial = boost::math::binomial_distribution<double, MathPolicy>;
+
 // The position of the nearest-rank quantile.
 std::size_t rank_of(std::size_t count, double q) {
   const auto rank = static_cast<std::size_t>(std::ceil(q * static_cast<double>(count) - 1e-9));
@@ -46,7 +51,7 @@ Estimate mean_of(std::span<const double> sample, double confidence) {
     return {low, Interval{low, low}};
   double squares = 0;
   for (const double value : sample) squares += (value - mean) * (value - mean);
-  const boost::math::students_t t(count - 1);
+  const boost::math::students_t_distribution<double, MathPolicy> t(count - 1);
   const double half = boost::math::quantile(boost::math::complement(t, (1 - confidence) / 2)) *
                       std::sqrt(squares / (count - 1) / count);
   return {mean, Interval{mean - half, mean + half}};
@@ -57,7 +62,7 @@ Estimate quantile_of(std::span<const double> sorted, double q, double confidence
   const std::size_t count = sorted.size();
   Estimate estimate{sorted[rank_of(count, q)], std::nullopt};
   // How many values lie below the quantile is binomial: the interval leaves out half of the doubt at either end.
-  const boost::math::binomial below(static_cast<double>(count), q);
+  const Binomial below(static_cast<double>(count), q);
   const double doubt = (1 - confidence) / 2;
   const std::size_t low = first_of(count, [&](double some) { return boost::math::cdf(below, some) > doubt; });
   const std::size_t high =
@@ -70,13 +75,12 @@ Estimate share_of(std::size_t successes, std::size_t trials, double confidence) 
   ORRERY_CHECK(trials > 0 && successes <= trials, "a share of some trials");
   const auto all = static_cast<double>(trials), some = static_cast<double>(successes);
   const double doubt = (1 - confidence) / 2;
-  using boost::math::binomial;
-  return {some / all, Interval{binomial::find_lower_bound_on_p(all, some, doubt),
-                               binomial::find_upper_bound_on_p(all, some, doubt)}};
+  return {some / all, Interval{Binomial::find_lower_bound_on_p(all, some, doubt),
+                               Binomial::find_upper_bound_on_p(all, some, doubt)}};
 }
 
 double sign_test(std::size_t positive, std::size_t negative) {
-  const boost::math::binomial fair(static_cast<double>(positive + negative), 0.5);
+  const Binomial fair(static_cast<double>(positive + negative), 0.5);
   return std::min(1.0, 2 * boost::math::cdf(fair, static_cast<double>(std::min(positive, negative))));
 }
 

@@ -45,7 +45,7 @@ const std::string& program_identity() {
   static const std::string identity = [] {
     std::string version(program_version());
     if (!version.ends_with("-dirty)") && !version.ends_with("(unknown commit)")) return version;
-    return fmt::format("{} build {}", version, file_digest("/proc/self/exe").value_or("unknown").substr(0, 12));
+    return fmt::format("{} build {}", version, file_digest(own_executable()).value_or("unknown").substr(0, 12));
   }();
   return identity;
 }

@@ -1,4 +1,4 @@
-// A run file as other tools read it: each format is one file of this folder and a row of the table.
+// A run file as other tools read it: each format is one file of this folder and a row in catalog.h.
 #pragma once
 
 #include <functional>
@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "export/catalog.h"
 #include "run_file/run_file.h"
 
 namespace orrery {
@@ -20,14 +21,7 @@ struct ExportedRun {
 
 using TextOutput = std::function<void(std::string_view text)>;
 
-struct RunFormat {
-  std::string_view name;  // as in `orrery export --to`
-  std::string_view help;  // one line
-  // The most events that make sense in it; 0: any number.
-  std::size_t event_limit;
-  void (*write)(const ExportedRun& run, const TextOutput& out);
-};
-const std::vector<RunFormat>& run_formats();
+void write_run(RunFormat format, const ExportedRun& run, const TextOutput& out);
 
 // A log with vector clocks, with the expressions by which ShiViz reads it on its first two lines: the file can be
 // loaded as it is (Beschastnikh et al., "Debugging Distributed Systems", CACM 59(8), 2016).
@@ -47,9 +41,6 @@ void write_csv(const ExportedRun& run, const TextOutput& out);
 void write_git(const ExportedRun& run, const TextOutput& out);
 // One page that plays the run in any browser, without a network.
 void write_html(const ExportedRun& run, const TextOutput& out);
-
-// The event as one JSON object without a newline; `text` is its sentence.
-std::string event_json(const run_file::RunFile& run, const run_file::Event& event, std::string_view text);
 
 // Every event of the exported part, in order.
 void for_each_event(const ExportedRun& run, const std::function<void(const run_file::Event&)>& visit);

@@ -5,6 +5,8 @@
 
 #include <yaml-cpp/yaml.h>
 
+#include "core/json.h"
+
 namespace orrery {
 
 namespace {
@@ -36,7 +38,7 @@ void emit(YAML::Emitter& out, const Json& value) {
   } else if (value.is_string()) {
     emit_text(out, value.get<std::string>());
   } else {
-    out << value.dump();
+    out << dump_json(value);
   }
 }
 

@@ -47,6 +47,7 @@ struct SlurmSearch {
   std::filesystem::path folder = {};
   std::string arguments = {};  // of `orrery fuzz`, quoted for a shell; without --part, --out and --jobs
   std::function<void(const std::string&)> tell = {};
+  unsigned cpus_per_task = 0;  // 0: the default of the partition
 };
 // Runs the parts as a job array, and submits lost ones again. If experiment::is_interrupted(), it cancels the job and
 // returns what the tasks have done; the same call resumes them. The error is one line.

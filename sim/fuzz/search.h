@@ -17,13 +17,12 @@
 
 #include <tl/expected.hpp>
 
+#include "fuzz/catalog.h"
 #include "fuzz/failure.h"
 #include "fuzz/shrink.h"
 #include "scenario/loader.h"
 
 namespace orrery::fuzz {
-
-inline constexpr std::uint64_t kDefaultRuns = 200;
 
 // The runs of one variant that have the same failure.
 struct FailureGroup {

@@ -10,12 +10,11 @@
 
 #include <tl/expected.hpp>
 
+#include "fuzz/catalog.h"
 #include "fuzz/failure.h"
 #include "scenario/loader.h"
 
 namespace orrery::fuzz {
-
-inline constexpr std::size_t kShrinkRuns = 400;
 
 struct ShrinkOptions {
   std::uint64_t seed = 1;          // of the failing run; the result fails with the same seed

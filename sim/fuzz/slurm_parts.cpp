@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "core/installation.h"
 #include "experiment/digest.h"
 #include "experiment/report.h"
 #include "experiment/slurm_commands.h"
@@ -70,14 +71,14 @@ class SlurmParts {
     std::error_code ignored;
     const std::string script = fmt::format(
         "#!/bin/sh\nexec 2>>{0}/\"$SLURM_ARRAY_TASK_ID\".log\ncd {1} || exit\n"
-        "exec {2} fuzz {3} --part \"$SLURM_ARRAY_TASK_ID/{4}\" --out {0} --jobs \"${{SLURM_CPUS_PER_TASK:-1}}\" "
-        "--quiet\n",
-        shell_word(work_), shell_word(fs::current_path(ignored)),
-        shell_word(fs::read_symlink("/proc/self/exe", ignored)), array_.arguments, tasks);
+        "exec {2} fuzz {3} --part \"$SLURM_ARRAY_TASK_ID/{4}\" --out {0} --jobs {5} --quiet\n",
+        shell_word(work_), shell_word(fs::current_path(ignored)), shell_word(command_program()), array_.arguments,
+        tasks, experiment::kTaskJobs);
     if (const auto written = write_whole_file(work_ / "task.sh", script); !written) return {{}, written.error()};
-    return experiment::submit_array({job_name_, work_ / "task.sh", tasks}, [&](const std::string& id) {
-      array_.tell(fmt::format("{} task{} submitted to Slurm as job {}", tasks, tasks == 1 ? "" : "s", id));
-    });
+    return experiment::submit_array(
+        {job_name_, work_ / "task.sh", tasks, array_.cpus_per_task}, [&](const std::string& id) {
+          array_.tell(fmt::format("{} task{} submitted to Slurm as job {}", tasks, tasks == 1 ? "" : "s", id));
+        });
   }
 
   void await(const std::vector<std::string>& jobs) const {

@@ -10,6 +10,7 @@
 #include <fmt/ranges.h>
 
 #include "core/check.h"
+#include "fuzz/catalog.h"
 #include "patterns/registry.h"
 #include "scenario/fault_reach.h"
 #include "scenario/replica_sets.h"
@@ -20,11 +21,6 @@ namespace {
 
 using namespace literals;
 
-constexpr std::pair<Name, std::uint64_t> kGeneralKinds[] = {
-    {"crash", 6}, {"kill", 2},      {"stop", 1},     {"rolling-restart", 1}, {"pause", 3},
-    {"slow", 1},  {"stall", 1},     {"overload", 1}, {"outage", 2},          {"skew", 1},
-    {"drift", 1}, {"isolate", 3},   {"bridge", 1},   {"partition", 3},       {"loss", 2},
-    {"delay", 3}, {"duplicate", 3}, {"reorder", 1},  {"bandwidth", 1}};
 constexpr std::uint64_t kCommandWeight = 3;
 
 template <class T>
@@ -68,15 +64,6 @@ std::vector<FaultKind> fault_kinds_of(const Draft& draft, const Scenario& scenar
     kinds.back().commands.push_back(std::move(command));
   }
   return kinds;
-}
-
-std::vector<std::string_view> fault_kind_names() {
-  std::vector<std::string_view> names;
-  for (const FaultVerb& verb : fault_verbs())
-    if (verb.offers != nullptr ||
-        std::ranges::count(kGeneralKinds, verb.name, &std::pair<Name, std::uint64_t>::first) > 0)
-      names.push_back(verb.name.text());
-  return names;
 }
 
 Duration draw_duration(RandomStream& random, Duration low, Duration high) {

@@ -22,8 +22,6 @@ struct FaultKind {
 };
 // Those that can affect the scenario, which is the loaded draft.
 std::vector<FaultKind> fault_kinds_of(const Draft& draft, const Scenario& scenario, bool destructive);
-// Every kind that the fuzzer can draw in some scenario.
-std::vector<std::string_view> fault_kind_names();
 
 // The event that a fault follows.
 struct Focus {

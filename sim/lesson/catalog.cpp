@@ -6,7 +6,7 @@
 #include <tuple>
 
 #include "core/value_text.h"
-#include "lesson/format.h"
+#include "scenario/key_table.h"
 #include "scenario/library.h"
 #include "scenario/text_file.h"
 
@@ -15,6 +15,8 @@ namespace orrery::lesson {
 namespace {
 
 namespace fs = std::filesystem;
+using key_table::child;
+using key_table::text_at;
 
 constexpr std::string_view kLessonFolder = "lessons";
 
@@ -73,6 +75,11 @@ std::vector<Entry> find_lessons(std::string_view path_or_name) {
   if (path_or_name.ends_with(".yaml")) path_or_name.remove_suffix(5);
   std::erase_if(entries, [&](const Entry& entry) { return entry.name != path_or_name; });
   return entries;
+}
+
+bool names_lessons(const std::string& what) {
+  std::error_code error;
+  return !find_lessons(what).empty() || (what.starts_with("lessons/") && !fs::exists(what, error));
 }
 
 bool is_course(std::string_view path_or_name) {

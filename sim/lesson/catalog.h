@@ -21,6 +21,8 @@ struct Entry {
 // of `lessons`. Empty for anything else, such as a scenario.
 std::vector<Entry> find_lessons(std::string_view path_or_name);
 std::vector<Entry> shipped_lessons();
+// True for a lesson, a folder of lessons, and a misspelt name of a shipped lesson.
+bool names_lessons(const std::string& what);
 // Whether the argument names a folder of lessons rather than one lesson.
 bool is_course(std::string_view path_or_name);
 

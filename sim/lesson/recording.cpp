@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <filesystem>
 #include <optional>
-#include <thread>
 
 #include <fmt/format.h>
 
@@ -142,7 +141,7 @@ std::vector<std::unique_ptr<RecordedRun>> record_runs(const std::vector<RunPlan>
   // The files are opened afterwards: an SQLite connection must not cross a fork.
   std::vector<RunResult> results;
   launch_all(
-      plans.size(), std::max(1U, std::thread::hardware_concurrency()),
+      plans.size(), available_processors(),
       [&](std::size_t i) -> RunBody { return [&, i] { return record_one(loaded[i], plans[i].seed, path_of(i)); }; },
       [&](std::size_t i, tl::expected<RunResult, RunError> result) {
         result ? results.push_back(*std::move(result)) : report(i, result.error().text);

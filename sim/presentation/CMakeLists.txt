@@ -1,1 +1,1 @@
-orrery_library(presentation LINKS orrery_run_file)
+orrery_library(presentation COLD LINKS orrery_run_file)

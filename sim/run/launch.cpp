@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <poll.h>
+#include <sched.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -18,8 +19,10 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "core/check.h"
+#include "core/json.h"
 
 namespace orrery {
 
@@ -61,7 +64,7 @@ tl::expected<RunResult, std::string> carry_out(const RunBody& body) try {
   const auto result = carry_out(body);
   const Json json = result ? Json{{"result", to_json(*result)}} : Json{{"error", result.error()}};
   const bool told = std::fflush(stdout) == 0;
-  const bool sent = write_all(pipe, json.dump(-1, ' ', false, Json::error_handler_t::replace));
+  const bool sent = write_all(pipe, dump_json(json));
   // No destructors and no second flush of what the parent had buffered.
   ::_exit(told && sent ? 0 : 1);
 }
@@ -80,7 +83,7 @@ tl::expected<RunResult, RunError> understand(const std::string& text, int status
                             signal == SIGKILL ? ": by a user or by the out-of-memory killer" : ""),
                 signal));
   }
-  const Json json = Json::parse(text, nullptr, false);
+  const Json json = parse_json(text);
   if (json.is_discarded() || !json.is_object())
     return tl::unexpected(died(fmt::format("the run aborted with exit code {}", WEXITSTATUS(status))));
   if (json.contains("error")) return tl::unexpected(RunError{RunError::Kind::input, json["error"].get<std::string>()});
@@ -143,6 +146,13 @@ tl::expected<RunResult, RunError> launch(const RunBody& body) {
   while (!read_some(*running)) {
   }
   return understand(running->text, running->wait());
+}
+
+unsigned available_processors() {
+  // The kernel refuses a mask that is smaller than its own; this one holds 16,384 processors.
+  cpu_set_t allowed[16];
+  if (::sched_getaffinity(0, sizeof allowed, allowed) != 0) return 1;
+  return static_cast<unsigned>(CPU_COUNT_S(sizeof allowed, allowed));
 }
 
 void launch_all(std::size_t count, unsigned jobs, const BodyOf& body_of, const TellRun& tell, Telling telling) {

@@ -29,9 +29,12 @@ using RunBody = std::function<tl::expected<RunResult, std::string>()>;
 // writes it. Blocks until the child has ended.
 tl::expected<RunResult, RunError> launch(const RunBody& body);
 
-// The same for a body of each of `count` numbers, `jobs` (at least 1) of them at a time. What they return is told in
-// the order of the numbers, or as soon as it is there; `tell` says whether to go on: where it does not, what still runs
-// is killed.
+// The number of processors on which this process may run, which is the default number of jobs. At least 1.
+unsigned available_processors();
+
+// Like launch(), for a body of each of `count` numbers, `jobs` (at least 1) of them at a time. What they return is told
+// in the order of the numbers, or as soon as it is there; `tell` says whether to go on: where it does not, what still
+// runs is killed.
 using BodyOf = std::function<RunBody(std::size_t number)>;
 using TellRun = std::function<bool(std::size_t number, tl::expected<RunResult, RunError> result)>;
 enum class Telling { in_order, at_once };

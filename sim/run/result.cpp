@@ -4,6 +4,8 @@
 #include <cmath>
 #include <limits>
 
+#include <nlohmann/json.hpp>
+
 #include "core/check.h"
 #include "patterns/registry.h"
 #include "run/tone_text.h"

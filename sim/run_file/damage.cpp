@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "core/json.h"
 #include "core/value_text.h"
 
 namespace orrery::run_file {
@@ -45,7 +45,7 @@ bool is_sound_json(std::string_view text) {
     if (c == ']' || c == '}') --depth;
     if (depth > kMaxDepth) return false;
   }
-  return nlohmann::json::accept(text);
+  return is_json(text);
 }
 
 void throw_inconsistent(const FailedCheck& failed) {

@@ -5,6 +5,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "core/json.h"
+
 namespace orrery::run_file {
 
 namespace {
@@ -63,10 +65,10 @@ void append_json(std::string& out, const Description& description) {
 
 Description description_from(std::string_view json) {
   Description description;
-  const auto object = nlohmann::ordered_json::parse(json, nullptr, false);
+  const auto object = parse_json(json);
   if (!object.is_object()) return description;
   const auto add = [&](const std::string& name, const nlohmann::ordered_json& value) {
-    description.add(name, std::string_view(value.is_string() ? value.get<std::string>() : value.dump()));
+    description.add(name, std::string_view(value.is_string() ? value.get<std::string>() : dump_json(value)));
   };
   for (const auto& [name, value] : object.items()) {
     if (!value.is_array()) {

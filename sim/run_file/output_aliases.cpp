@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "core/json.h"
 #include "patterns/aliases.h"
 
 namespace orrery {
@@ -35,9 +36,9 @@ bool has_column(const Database& database, std::string_view table, std::string_vi
 std::string with_key_aliases(std::string json) {
   static const bool has_aliases = std::ranges::count(aliases(), NameCategory::json_key, &Alias::category) > 0;
   if (!has_aliases) return json;
-  auto document = nlohmann::ordered_json::parse(json);
+  auto document = parse_json(json);
   add_key_aliases(document, {});
-  return document.dump(json.find('\n') == std::string::npos ? -1 : 2);
+  return dump_json(document, json.find('\n') == std::string::npos ? -1 : 2);
 }
 
 void add_column_aliases(Database& database) {

@@ -9,7 +9,9 @@
 #include <limits>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
+#include "core/json.h"
 #include "core/safe_text.h"
 #include "core/value_text.h"
 #include "run/tone_text.h"
@@ -54,7 +56,7 @@ nlohmann::ordered_json meta_json(Statements& statements, std::string_view key) {
   const std::string text = meta_text(statements, key);
   if (text.empty()) return nullptr;
   if (!is_sound_json(text)) throw SqliteError::damage(fmt::format("'{}' in its metadata is not valid JSON", key));
-  return nlohmann::ordered_json::parse(text);
+  return parse_json(text);
 }
 
 // A timer may be due long after the run has ended.

@@ -7,8 +7,10 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "core/installation.h"
+#include "core/json.h"
 #include "run/story.h"
 #include "run_file/background.h"
 #include "run_file/format.h"
@@ -83,7 +85,7 @@ class Writer::Impl {
     guarded([&] {
       write_result(database_, result);
       write_meta("fingerprint", std::string_view(result.fingerprint));
-      write_meta("result", std::string_view(to_json(result).dump(-1, ' ', false, Json::error_handler_t::replace)));
+      write_meta("result", std::string_view(dump_json(to_json(result))));
       close_as(kComplete);
     });
     return error_.empty();
@@ -148,8 +150,8 @@ class Writer::Impl {
     write_meta("seed", static_cast<std::int64_t>(seed));
     Json overrides = Json::array();
     for (const auto& [path, value] : scenario_.overrides) overrides.push_back({path, value});
-    write_meta("overrides", std::string_view(overrides.dump(-1, ' ', false, Json::error_handler_t::replace)));
-    write_meta("patterns", std::string_view(Json(scenario_.patterns).dump()));
+    write_meta("overrides", std::string_view(dump_json(overrides)));
+    write_meta("patterns", std::string_view(dump_json(scenario_.patterns)));
     write_meta("version", program_version());
     write_meta("state", kRecording);
     write_platform(database_, scenario_);

@@ -1,3 +1,3 @@
-orrery_library(scenario
+orrery_library(scenario COLD
   LINKS orrery_registry
   PRIVATE_LINKS yaml-cpp nlohmann_json::nlohmann_json)

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "core/json.h"
 #include "core/value_text.h"
 #include "scenario/fields.h"
 
@@ -190,7 +191,7 @@ std::string json_schema(Format format) {
                              {"title", fmt::format("Orrery {}", format.front().name)},
                              {"$ref", fmt::format("#/$defs/{}", format.front().name)},
                              {"$defs", sections}};
-  return schema.dump(2) + "\n";
+  return dump_json(schema, 2) + "\n";
 }
 
 }  // namespace orrery::key_table

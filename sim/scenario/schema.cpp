@@ -7,6 +7,7 @@
 
 #include "core/check.h"
 #include "core/form.h"
+#include "core/json.h"
 #include "core/value_text.h"
 #include "faults/fault.h"
 #include "faults/nemesis.h"
@@ -82,7 +83,7 @@ Json choice_schema(const Parameter& parameter) {
   for (const std::string_view word : choice_words(parameter)) {
     words.push_back(word);
     // YAML editors read an unquoted 1.3 as a number.
-    if (Json number = Json::parse(word, nullptr, false); number.is_number()) words.push_back(std::move(number));
+    if (Json number = parse_json(word); number.is_number()) words.push_back(std::move(number));
   }
   return {{"enum", std::move(words)}};
 }
@@ -421,7 +422,7 @@ std::string whole_schema(const char* title, const language::Section& section, co
   schema["patternProperties"] = {{"^(x-|\\$schema$)", Json::object()}};
   schema["$defs"] = std::move(defs);
   constexpr int kIndent = 2;
-  return schema.dump(kIndent) + "\n";
+  return dump_json(schema, kIndent) + "\n";
 }
 
 }  // namespace

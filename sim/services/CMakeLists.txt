@@ -1,3 +1,5 @@
 orrery_library(services
   LINKS orrery_kit
   PRIVATE_LINKS PkgConfig::sleef PkgConfig::xxhash)
+orrery_unit(orrery_services components .)
+orrery_unit(orrery_services calls ^calls/)

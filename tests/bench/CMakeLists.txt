@@ -6,8 +6,10 @@ target_include_directories(orrery_bench PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(orrery_bench PRIVATE orrery_experiment orrery_run orrery_run_file orrery_patterns orrery_engine PkgConfig::simgrid
                                            benchmark::benchmark)
 target_compile_definitions(orrery_bench PRIVATE ORRERY_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+target_link_libraries(orrery_bench PRIVATE orrery_hot_flags)
+target_precompile_headers(orrery_bench REUSE_FROM orrery_hot_headers)
 
-add_custom_target(orrery_benchmarks DEPENDS orrery orrery_bench)
+add_custom_target(orrery_benchmarks DEPENDS orrery-tools orrery_bench)
 
 # The window is measured where it is built.
 if(ORRERY_GUI)

@@ -1,12 +1,13 @@
 file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *_test.cpp)
 orrery_tests(cli
   SOURCES ${sources}
-  LINKS orrery_cli orrery_reference orrery_run_file nlohmann_json::nlohmann_json)
-add_dependencies(cli_tests orrery)
+  LINKS orrery_tools orrery_reference orrery_run_file nlohmann_json::nlohmann_json)
 
-find_package(Python3 3.9 REQUIRED)
-foreach(name damaged_run text)
-  add_test(NAME "cli: ${name}" COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
-  set_tests_properties("cli: ${name}" PROPERTIES
-    ENVIRONMENT "ORRERY_PROGRAM=$<TARGET_FILE:orrery>;PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/compatibility")
+foreach(name damaged_run process text)
+  orrery_python_test("cli: ${name}" ${name}_test.py)
+endforeach()
+foreach(folder ${scenario_folders})
+  orrery_test_part("cli: the shipped scenarios of ${folder} keep their fingerprints" cli_tests fingerprints ${folder})
+  orrery_test_part("cli: the shipped scenarios of ${folder} hold at other seeds" cli_tests other-seeds ${folder})
+  orrery_long_test("cli: the shipped scenarios of ${folder} hold at other seeds")
 endforeach()

@@ -7,10 +7,10 @@
 #include <catch2/catch.hpp>
 
 #include "cli/cli_fixture.h"
-#include "cli/commands.h"
 #include "reference/catalog.h"
 #include "support/golden_text.h"
 #include "support/in_child.h"
+#include "tools/commands.h"
 
 using orrery::test::folded;
 using orrery::test::has;
@@ -84,6 +84,7 @@ TEST_CASE("what a nemesis draws is described for a seed") {
 TEST_CASE("everything that is listed can be described") {
   const Outcome all = orrery_command({"list"});
   CHECK(all.exit_code == 0);
+  orrery::cli::set_up_tools(orrery::cli::all_tools());
   // Read once here, and inherited by each child.
   REQUIRE(!orrery::reference::catalog().empty());
   REQUIRE(!orrery::reference::library_scenarios().empty());

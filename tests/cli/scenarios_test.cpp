@@ -10,6 +10,7 @@
 
 #include "support/command.h"
 #include "support/golden_text.h"
+#include "support/test_part.h"
 
 namespace {
 
@@ -18,13 +19,13 @@ using orrery::test::run_command;
 
 const std::string kFolder = ORRERY_SOURCE_DIR "/scenarios/";
 
+// Those of the folder that this process tests.
 std::set<std::string> shipped() {
   std::set<std::string> names;
-  for (const auto& entry : std::filesystem::recursive_directory_iterator(kFolder))
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(kFolder + orrery::test::test_part()))
     if (entry.path().extension() == ".yaml" && entry.path().stem().extension() != ".experiment")
       names.insert(std::filesystem::relative(entry.path(), kFolder).replace_extension().string());
-  std::erase_if(names,
-                [](const std::string& name) { return name.starts_with("exercises/") || name.starts_with("lessons/"); });
+  REQUIRE_FALSE(names.empty());
   return names;
 }
 
@@ -32,7 +33,7 @@ std::set<std::string> shipped() {
 
 // One file a pattern: its scenarios with their variants, and their fingerprints at seed 1. A change of one is a
 // reviewed change.
-TEST_CASE("every shipped scenario runs as it ran when it was reviewed") {
+TEST_CASE("every shipped scenario runs as it ran when it was reviewed", "[.fingerprints]") {
   std::map<std::string, std::string> pinned;
   for (const std::string& name : shipped()) {
     const Outcome outcome = run_command(ORRERY_PROGRAM, {"run", name, "--json"});
@@ -52,7 +53,8 @@ TEST_CASE("every shipped scenario runs as it ran when it was reviewed") {
                                     fingerprints);
 }
 
-TEST_CASE("every shipped scenario holds what it expects, whatever the seed, and says what came of it on one screen") {
+TEST_CASE("every shipped scenario holds what it expects, whatever the seed, and says what came of it on one screen",
+          "[.other-seeds]") {
   for (const std::string& name : shipped())
     for (const std::string seed : {"2", "3"}) {  // the test above has seed 1
       const Outcome outcome = run_command(ORRERY_PROGRAM, {"run", name, "--seed", seed});

@@ -1,16 +1,21 @@
-find_package(Python3 3.9 REQUIRED)
-
 orrery_tests(compatibility SOURCES alias_table_test.cpp LINKS orrery_scenario)
 
 # The command line with an alias of every category. Its table replaces the library's when the program is linked.
-add_executable(orrery_aliased ${PROJECT_SOURCE_DIR}/sim/cli/main.cpp sample_aliases.cpp)
-target_link_libraries(orrery_aliased PRIVATE orrery_cli)
+add_executable(orrery_aliased sample_aliases.cpp)
+target_link_libraries(orrery_aliased PRIVATE orrery_tools_main)
+orrery_compile(orrery_aliased cold)
 
-set(programs ORRERY_PROGRAM=$<TARGET_FILE:orrery> ORRERY_ALIASED=$<TARGET_FILE:orrery_aliased>)
+set(programs ORRERY_ALIASED=$<TARGET_FILE:orrery_aliased>)
 if(ORRERY_GUI)
   list(APPEND programs ORRERY_WINDOW=$<TARGET_FILE:orrery_window>)
+  orrery_tests_need(orrery_window)
 endif()
 foreach(name aliases names results run_files scenarios)
-  add_test(NAME "compatibility: ${name}" COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
-  set_tests_properties("compatibility: ${name}" PROPERTIES ENVIRONMENT "${programs}")
+  orrery_python_test("compatibility: ${name}" ${name}_test.py ENVIRONMENT ${programs})
+endforeach()
+# The folders that the releases have. scenarios_test.py checks that none is missing.
+foreach(folder ambassador circuit-breaker composed cqrs event-sourcing exercises experiments leader-election lessons
+               publish-subscribe sharding strangler-fig)
+  orrery_python_test("compatibility: the released files of ${folder}" released_files_test.py ARGUMENTS ${folder})
+  orrery_long_test("compatibility: the released files of ${folder}")
 endforeach()

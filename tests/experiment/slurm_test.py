@@ -57,6 +57,18 @@ class Slurm(BatchTest):
         self.submit(seeds="1..1")
         self.assertEqual(self.read("r/results.sqlite"), self.read("local/results.sqlite"))
 
+    def test_a_task_uses_the_processors_that_it_was_given(self):
+        # The stand-in for the program shows what the task's script passes to it.
+        self.write("fake/before", "for script in $(find . -name '*.sh'); do "
+                                  "sed 's/^exec [^2][^ ]*/echo/' $script | SLURM_ARRAY_TASK_ID=1 sh >>tasks; done")
+        for command in (["batch", "q.yaml", "--seeds=1..2"], ["fuzz", "q.yaml", "--runs=2", "--shrink-runs=0"]):
+            for options, on_node, jobs in ((["--cpus-per-task=3"], "8", 3), ([], "8", 8), ([], "", 1)):
+                with self.subTest(command[0], options=options, on_node=on_node):
+                    self.environment["SLURM_CPUS_ON_NODE"] = on_node
+                    self.orrery(*command, *options, "--launcher=slurm", f"--out={command[0]}{jobs}", codes=(0, 1))
+                    self.assertIn(f"--jobs {jobs}".encode(), self.read("tasks").splitlines()[-1])
+            self.assertIn("requires --launcher", self.orrery(*command, "--cpus-per-task=2", codes=(2,)).stderr)
+
     def test_files_of_the_user_stay(self):
         theirs = ["r/parts/chapter.tex", "r/orrery-slurm/notes.txt", "r/orrery-slurm/1/1.log"]
         for name in theirs:

@@ -1,9 +1,9 @@
 #include <cstdlib>
 
-#include "cli/commands.h"
 #include "damage.h"
 #include "experiment/stored_results.h"
 #include "harnesses.h"
+#include "tools/commands.h"
 
 namespace orrery::fuzz {
 

@@ -52,7 +52,7 @@ prepare() {
 }
 
 (cd "$root" && cmake --preset fuzz -B "$build" -DCMAKE_CXX_FLAGS="${CXXFLAGS:--O1}" >/dev/null)
-cmake --build "$build" --target orrery reader_fuzzer --parallel "$(nproc)"
+cmake --build "$build" --target orrery-tools reader_fuzzer --parallel "$(nproc)"
 
 failed=0
 for reader in "${readers[@]}"; do

@@ -1,7 +1,7 @@
 #include <algorithm>
 
-#include "cli/commands.h"
 #include "damage.h"
+#include "export/catalog.h"
 #include "harnesses.h"
 #include "run/metrics.h"
 #include "run/summary_queries.h"
@@ -9,6 +9,7 @@
 #include "run_file/frame.h"
 #include "run_file/replay.h"
 #include "run_file/sqlite.h"
+#include "tools/commands.h"
 
 namespace orrery::fuzz {
 
@@ -51,7 +52,7 @@ void fuzz_run_file(std::string_view input) {
   damage(kRun, input);
   const bool json = argument % 2 == 1;
   const std::string time = argument < 128 ? "" : std::to_string((argument - 128) * 4) + "ms";
-  const std::vector<std::string_view> formats = cli::run_format_names();
+  const std::vector<std::string_view> formats = run_format_names();
   const std::string format(formats[command / 8 % formats.size()]);
   switch (command % 8) {
     case 0: cli::log({.run = kRun, .from = time, .all = command % 16 == 0, .json = json}); break;

@@ -1,13 +1,14 @@
-#include "cli/commands.h"
 #include "harnesses.h"
 #include "run/outline.h"
 #include "scenario/loader.h"
+#include "tools/commands.h"
 
 namespace orrery::fuzz {
 
 void fuzz_scenario(std::string_view input) {
   if (input.find("experiment:") != std::string_view::npos) {
     write_file("input.experiment.yaml", input);
+    cli::set_up_tools(cli::all_tools());
     cli::validate({"input.experiment.yaml"});
     return;
   }

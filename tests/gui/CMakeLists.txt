@@ -1,20 +1,22 @@
-find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
+find_package(Qt6 6.4 REQUIRED COMPONENTS Test Widgets)
 find_package(GIF 5 REQUIRED)
 
+orrery_profile(window_test OPTIMISE -O0 HEADERS ${test_headers} ${qt_headers} <QSignalSpy> <QTest>
+  LINKS orrery_test_support Qt6::Test Qt6::Widgets)
+
 file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *_test.cpp)
-orrery_tests(gui
+orrery_tests(gui PROFILE window_test
   SOURCES gui_main.cpp ${sources}
   LINKS orrery_gui Qt6::Test GIF::GIF)
 target_compile_definitions(gui_tests PRIVATE
   ORRERY_QT_PLATFORM="offscreen" ORRERY_WINDOW="$<TARGET_FILE:orrery_window>")
-add_dependencies(gui_tests orrery orrery_window)
+orrery_tests_need(orrery_window)
 
 # The same window on a real X server, driven by keyboard and mouse; xvfb-run makes one where there is no display.
 add_executable(gui_drive drive/display.cpp drive/drive_test.cpp drive/lessons_test.cpp drive/operate_test.cpp gui_main.cpp)
 target_link_libraries(gui_drive PRIVATE orrery_test_main orrery_gui Qt6::Test)
 target_compile_definitions(gui_drive PRIVATE ORRERY_QT_PLATFORM="xcb")
-orrery_unite_folders(gui_drive)
-add_dependencies(gui_drive orrery)
+orrery_compile(gui_drive window_test)
 find_program(ORRERY_XVFB_RUN xvfb-run REQUIRED)
 find_program(ORRERY_XDOTOOL xdotool REQUIRED)
 add_test(NAME "gui: the window is driven by keyboard and mouse"

@@ -4,7 +4,8 @@ orrery_tests(kit
   LINKS orrery_run nlohmann_json::nlohmann_json rapidcheck)
 
 # The command with another table of patterns, which is found before that of the library.
-add_executable(orrery_lantern ${PROJECT_SOURCE_DIR}/sim/cli/main.cpp lantern/lantern.cpp)
-target_link_libraries(orrery_lantern PRIVATE orrery_cli)
-target_compile_definitions(kit_tests PRIVATE ORRERY_LANTERN="$<TARGET_FILE:orrery_lantern>" ORRERY_PROGRAM="$<TARGET_FILE:orrery>")
-add_dependencies(kit_tests orrery_lantern)
+add_executable(orrery_lantern lantern/lantern.cpp)
+target_link_libraries(orrery_lantern PRIVATE orrery_tools_main)
+orrery_compile(orrery_lantern test)
+target_compile_definitions(kit_tests PRIVATE ORRERY_LANTERN="$<TARGET_FILE:orrery_lantern>")
+orrery_tests_need(orrery-tools)

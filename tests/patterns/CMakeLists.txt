@@ -1,3 +1,21 @@
-# The tests of a pattern lie in a folder of its name.
-file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.cpp */*.cpp)
-orrery_tests(patterns SOURCES ${sources} LINKS orrery_run nlohmann_json::nlohmann_json rapidcheck)
+# The tests of a pattern are in a folder of its name. Each folder is a program of its own, so that it can be built alone.
+add_executable(pattern_cases cases_test.cpp)
+target_link_libraries(pattern_cases PRIVATE orrery_test_main orrery_run)
+orrery_compile(pattern_cases test)
+
+function(orrery_pattern_tests)
+  cmake_path(GET CMAKE_CURRENT_SOURCE_DIR FILENAME pattern)
+  file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.cpp)
+  if(sources)
+    orrery_tests(patterns/${pattern} SOURCES ${sources} LINKS orrery_run rapidcheck)
+  endif()
+  orrery_test_part("patterns/${pattern}: the regression scenarios hold" pattern_cases cases ${pattern})
+  orrery_tests_need(pattern_cases)
+endfunction()
+
+file(GLOB folders LIST_DIRECTORIES true CONFIGURE_DEPENDS *)
+foreach(folder ${folders})
+  if(IS_DIRECTORY ${folder})
+    add_subdirectory(${folder})
+  endif()
+endforeach()

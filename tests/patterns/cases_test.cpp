@@ -7,6 +7,7 @@
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/loader.h"
+#include "support/test_part.h"
 
 namespace orrery::test {
 
@@ -37,14 +38,8 @@ void check_cases(const std::filesystem::path& folder) {
 
 }  // namespace
 
-TEST_CASE("the regression scenarios in every pattern's cases folder hold") {
-  int folders = 0;
-  for (const auto& pattern : std::filesystem::directory_iterator(ORRERY_SOURCE_DIR "/tests/patterns")) {
-    if (!std::filesystem::is_directory(pattern.path() / "cases")) continue;
-    check_cases(pattern.path() / "cases");
-    ++folders;
-  }
-  CHECK(folders > 0);
+TEST_CASE("the regression scenarios in a pattern's cases folder hold", "[.cases]") {
+  check_cases(std::filesystem::path(ORRERY_SOURCE_DIR "/tests/patterns") / test_part() / "cases");
 }
 
 }  // namespace orrery::test

@@ -2,9 +2,8 @@
 add_executable(orrery_planted bugs.cpp measurement.cpp main.cpp)
 target_include_directories(orrery_planted PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_compile_definitions(orrery_planted PRIVATE ORRERY_PLANTED_SCENARIOS="${CMAKE_CURRENT_SOURCE_DIR}/scenarios")
-target_compile_options(orrery_planted PRIVATE $<$<CONFIG:Release>:-O1>)
 target_link_libraries(orrery_planted PRIVATE orrery_fuzz CLI11::CLI11)
-orrery_unite_folders(orrery_planted)
+orrery_compile(orrery_planted cold)
 
 # A budget in runs makes these independent of the machine.
 add_test(NAME "planted: the search finds both vote bugs"

@@ -2,3 +2,4 @@ file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *_test.
 orrery_tests(presentation
   SOURCES ${sources}
   LINKS orrery_presentation)
+orrery_tests_need(orrery)

@@ -62,6 +62,7 @@ class Installation(unittest.TestCase):
         self.assertIn("\n  gui ", self.orrery("help"))
         self.orrery("gui", "leader-election/first-election", "--screenshot", "shot.png")
         self.assertEqual((self.home / "shot.png").read_bytes()[:4], b"\x89PNG")
+        self.assertIn("screenshot", (self.prefix / "share/man/man1/orrery-window.1").read_text())
         self.assertIn("cannot open a display", self.orrery("gui", code=2))
         share = self.prefix / "share"
         desktop = dict(re.findall(r"(\w+)=(.*)", (share / "applications/orrery.desktop").read_text()))

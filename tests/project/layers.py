@@ -8,11 +8,13 @@ ROOT = Path(__file__).resolve().parents[2]
 # A layer may include itself and the layers before it.
 LAYERS = """core faults kit services/protocol services/data services/calls services/clients services/server
     services/events services/coordination services/election services/metrics patterns scenario engine run
-    reference run_file presentation lesson experiment fuzz exercise export cli""".split()
+    reference run_file cli presentation lesson experiment fuzz exercise export tools""".split()
+# The program `orrery` links these files of higher folders, so they belong to the layer cli.
+CATALOGS = re.compile(r"(lesson|experiment|fuzz|exercise|export)/catalog\.|experiment/seeds\.")
 # What generic code may include of the patterns.
 PATTERN_INTERFACE = {"patterns/registry.h", "patterns/aliases.h"}
 # The patterns themselves, their tables, and the exporters and commands that exist for one pattern.
-MAY_KNOW_PATTERNS = ("sim/patterns/", "sim/export/", "sim/cli/command_replay.cpp", "gui/patterns/",
+MAY_KNOW_PATTERNS = ("sim/patterns/", "sim/export/", "sim/tools/command_replay.cpp", "gui/patterns/",
                      "sim/presentation/patterns/", "gui/views/panels/panels.cpp")
 LIBRARY_HOMES = {r"(simgrid|xbt)/": "sim/engine/", r"Q[A-Zt]": "gui/"}
 
@@ -23,6 +25,8 @@ def read_sources():
 
 
 def layer_of(path):
+    if CATALOGS.match(path):
+        return LAYERS.index("cli")
     return next((i for i, layer in enumerate(LAYERS) if path.startswith(layer + "/")), len(LAYERS))
 
 
@@ -89,6 +93,8 @@ class Layers(unittest.TestCase):
             ("sim/run/x.cpp", '#include "patterns/cqrs/relay.h"'),
             ("gui/models/x.cpp", '#include "patterns/key_space.h"'),
             ("sim/run/x.cpp", "#include <simgrid/s4u.hpp>"),
+            ("sim/cli/x.cpp", '#include "experiment/plan.h"'),
+            ("sim/lesson/catalog.cpp", '#include "lesson/format.h"'),
             ("sim/cli/x.cpp", "#include <QString>"),
             ("sim/run/x.cpp", 'if (node.kind == "kv-client")'),
             ("sim/run/x.h", "namespace orrery {\nstruct Pattern {"),

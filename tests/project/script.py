@@ -1,4 +1,5 @@
 """The first run of ./orrery, on a copy of the script with mock system tools."""
+import os
 import shutil
 import subprocess
 import tempfile
@@ -47,6 +48,65 @@ class Script(unittest.TestCase):
                 self.assertEqual(done.returncode, 2)
                 self.assertIn(advice, done.stderr)
                 self.assertFalse((self.home / "build").exists())
+
+    def test_an_old_system_is_sent_to_the_archive_before_anything_is_installed(self):
+        script = self.home / "orrery"
+        script.write_text(script.read_text().replace("/etc/os-release", str(self.home / "os-release")))
+        self.mock("apt-get", "touch installed")
+        for release, is_old in [
+            ("ID=debian VERSION_ID=11", True), ("ID=ubuntu ID_LIKE=debian VERSION_ID=22.04", True),
+            ("ID=linuxmint ID_LIKE=ubuntu VERSION_ID=21.3 UBUNTU_CODENAME=jammy", True),
+            ("ID=rocky ID_LIKE=fedora VERSION_ID=8.10", True), ("ID=centos VERSION_ID=7", True),
+            ("ID=debian VERSION_ID=12", False), ("ID=debian", False), ("ID=arch", False),
+            ("ID=ubuntu ID_LIKE=debian VERSION_ID=24.04 UBUNTU_CODENAME=noble", False),
+            ("ID=linuxmint ID_LIKE=ubuntu VERSION_ID=22 UBUNTU_CODENAME=noble", False),
+        ]:
+            (self.home / "os-release").write_text(release)
+            for command in ("list", "test", "setup"):
+                with self.subTest(release, command=command):
+                    done = self.orrery(command)
+                    self.assertEqual("portable archive" in done.stderr, is_old, done.stderr)
+                    self.assertEqual("reached the build" in done.stderr, not is_old)
+                    if is_old:
+                        self.assertEqual(done.returncode, 2)
+                        self.assertFalse((self.home / "installed").exists() or (self.home / "build").exists())
+
+    def test_an_old_cmake_is_refused_on_any_system(self):
+        self.mock("cmake", "echo cmake version 3.22.1")
+        done = self.orrery("list")
+        self.assertEqual(done.returncode, 2)
+        self.assertRegex(done.stderr, "CMake 3.22.1 is too old(.|\\n)*portable archive")
+
+    def test_a_folder_of_tests_is_built_and_run_alone(self):
+        for folder in ("core", "patterns", "patterns/leader_election"):
+            (self.home / "tests" / folder).mkdir(parents=True)
+            (self.home / "tests" / folder / "CMakeLists.txt").touch()
+        self.mock("cmake", 'echo "$@" >> calls')
+        self.mock("ctest", 'echo "$@"')
+        for name, folder in [("core", "core"), ("sim/core/", "core"), ("leader-election", "patterns/leader_election"),
+                             ("tests/patterns/leader_election", "patterns/leader_election")]:
+            with self.subTest(name):
+                self.assertIn(f"/build/release/tests/{folder} ", self.orrery("test", name).stdout)
+                self.assertIn(f"--target tests/{folder}/all\n", (self.home / "calls").read_text())
+        self.assertNotIn("--target all", (self.home / "calls").read_text())
+        done = self.orrery("test", "cor")
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("core patterns patterns/leader_election", done.stderr)
+
+    def test_the_tools_are_built_when_the_program_asks_for_them(self):
+        built = self.home / "build/release"
+        for folder in ("sim/cli", "sim/tools"):
+            (built / folder).mkdir(parents=True)
+        (built / "source-scenarios").symlink_to(self.home / "scenarios")
+        shutil.copy(os.environ["ORRERY_PROGRAM"], built / "sim/cli/orrery")
+        self.mock("tools", 'echo tools "$@"')
+        self.mock("cmake", 'echo "$@" >> calls\n'
+                           f'case "$*" in *orrery-tools) cp tools {built}/sim/tools/orrery-tools; esac')
+        for arguments in (["schema"], ["help", "batch"], ["complete", "fuzz", "x", "--kinds", ""], ["batch", "--bad"]):
+            self.assertNotEqual(self.orrery(*arguments).returncode, 3)
+        self.assertNotIn("orrery-tools", (self.home / "calls").read_text())
+        for arguments in (["schema", "lesson"], ["batch", "a b", "--seeds", "1..2"]):
+            self.assertEqual(self.orrery(*arguments).stdout, f"tools {' '.join(arguments)}\n")
 
     def test_images_need_no_display(self):
         for options in (["--screenshot", "a.png"], ["--screenshot=a.png"], ["--gif", "a.gif"]):

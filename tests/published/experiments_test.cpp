@@ -6,10 +6,11 @@
 #include "experiment/experiment_file.h"
 #include "published/measurement.h"
 #include "support/command.h"
+#include "support/test_part.h"
 
 namespace orrery::published {
 
-TEST_CASE("every shipped experiment meets its published values") {
+TEST_CASE("every shipped experiment meets its published values", "[.experiment]") {
   // Expensive experiments use fewer seeds here, at unchanged tolerances; 0 only validates the file.
   // committed_results_test.cpp runs election-timeouts in full.
   // If a model change causes a narrow miss, run the whole experiment to rule out sampling error.
@@ -17,23 +18,17 @@ TEST_CASE("every shipped experiment meets its published values") {
       {"catch-up", 40}, {"election-timeouts", 0}, {"first-timeout", 40}, {"four-servers", 4}, {"half-open-breaker", 20},
       {"hedging", 1},   {"jitter", 150},          {"metastable", 1},     {"projector", 6},    {"queues", 8},
       {"staleness", 1}, {"staleness-window", 0},  {"tail-at-scale", 3},  {"throttling", 1},   {"two-choices", 1}};
-  const std::vector<std::string> names = experiment::experiment_names();
-  REQUIRE_FALSE(names.empty());
-  for (const std::string& name : names) {
-    DYNAMIC_SECTION(name) {
-      auto planned = load_experiment(name);
-      if (!planned) FAIL(planned.error());
-      REQUIRE_FALSE(planned->published.empty());
-      if (const auto count = seed_counts.find(planned->name); count != seed_counts.end()) {
-        if (count->second == 0) continue;
-        planned->seeds = {planned->seeds[0], planned->seeds[0] + count->second - 1};
-      }
-      const auto result = measure(*planned);
-      if (!result) FAIL(result.error());
-      INFO(comparison_table(*planned, result->summary));
-      CHECK(meets_published(*planned, result->summary));
-    }
+  auto planned = load_experiment(test::test_part());
+  if (!planned) FAIL(planned.error());
+  REQUIRE_FALSE(planned->published.empty());
+  if (const auto count = seed_counts.find(planned->name); count != seed_counts.end()) {
+    if (count->second == 0) return;
+    planned->seeds = {planned->seeds[0], planned->seeds[0] + count->second - 1};
   }
+  const auto result = measure(*planned);
+  if (!result) FAIL(result.error());
+  INFO(comparison_table(*planned, result->summary));
+  CHECK(meets_published(*planned, result->summary));
 }
 
 TEST_CASE("a model with the wrong jitter misses the published values") {
@@ -64,10 +59,10 @@ TEST_CASE("the published command runs a custom election experiment") {
   };
   CHECK_THAT(
       run({"servers=3", "ineligible=0", "heartbeat=20ms", "one_way=1ms", "candidate_disk=1ms", "voter_disk=0ms"}).out,
-      Catch::StartsWith("3 trials, 3 elected"));
-  CHECK_THAT(run({"election_timeout=150ms..150ms", "limit=2s"}).out, Catch::StartsWith("3 trials, 0 elected") &&
-                                                                         Catch::Contains("3 with a split vote") &&
-                                                                         Catch::Contains("mean 2.00 s"));
+      Catch::Matchers::StartsWith("3 trials, 3 elected"));
+  CHECK_THAT(run({"election_timeout=150ms..150ms", "limit=2s"}).out,
+             Catch::Matchers::StartsWith("3 trials, 0 elected") && Catch::Contains("3 with a split vote") &&
+                 Catch::Contains("mean 2.00 s"));
   for (const char* invalid : {"servers", "colour=red", "servers=0", "ineligible=5"})
     CHECK(run({invalid}).exit_code == 2);
 }

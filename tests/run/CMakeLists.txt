@@ -2,7 +2,7 @@ orrery_tests(run
   SOURCES breaker_log_test.cpp comparisons_test.cpp determinism_test.cpp expectations_test.cpp fingerprint_test.cpp invariants_test.cpp large_groups_test.cpp launch_test.cpp limits_test.cpp metrics_test.cpp narrator_test.cpp nemesis_run_test.cpp outages_test.cpp
           phases_test.cpp phrase_text_test.cpp recovery_metrics_test.cpp report_end_test.cpp result_test.cpp retries_test.cpp terminal_test.cpp
   LINKS orrery_run rapidcheck)
-add_dependencies(run_tests orrery)
+orrery_tests_need(orrery)
 
 # The twin is the `orrery` command built by a different compiler at a different optimisation level. Its runs must have
 # the same fingerprints.
@@ -11,21 +11,18 @@ if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
 else()
   find_program(ORRERY_SECOND_COMPILER NAMES clang++-19 clang++)
 endif()
-if(NOT ORRERY_SECOND_COMPILER)
-  add_test(NAME "run: the twin has the same fingerprints"
-    COMMAND sh -c [[echo "SKIPPED: this test needs both g++ and clang++" && test -z "$ORRERY_CI" && exit 77]])
-  set_tests_properties("run: the twin has the same fingerprints" PROPERTIES SKIP_RETURN_CODE 77)
-  return()
-endif()
-
 # An explicit CMAKE_CXX_FLAGS overrides CXXFLAGS, so the twin does not inherit -Werror.
 set(twin ${PROJECT_BINARY_DIR}/twin)
-add_test(NAME "run: the twin builds"
-  COMMAND ${CMAKE_CTEST_COMMAND} --build-and-test ${PROJECT_SOURCE_DIR} ${twin}
-          --build-generator ${CMAKE_GENERATOR} --build-noclean --build-target orrery
-          --build-options -DCMAKE_CXX_COMPILER=${ORRERY_SECOND_COMPILER} -DCMAKE_BUILD_TYPE=None
-                          -DCMAKE_CXX_FLAGS=$<IF:$<CONFIG:Debug>,-O2,-O0>)
-add_test(NAME "run: the twin has the same fingerprints" COMMAND run_tests "[twin]")
-set_tests_properties("run: the twin builds" PROPERTIES FIXTURES_SETUP twin PROCESSORS 2 TIMEOUT 1800)
-set_tests_properties("run: the twin has the same fingerprints" PROPERTIES
-  FIXTURES_REQUIRED twin ENVIRONMENT ORRERY_TWIN=${twin}/sim/cli/orrery)
+# It takes minutes to build, so ctest registers these two tests only where ORRERY_CI is set.
+file(GENERATE OUTPUT twin.cmake CONTENT "
+if(NOT \"\$ENV{ORRERY_CI}\" STREQUAL \"\")
+  add_test([[run: the twin builds]] [[${CMAKE_CTEST_COMMAND}]] --build-and-test [[${PROJECT_SOURCE_DIR}]] [[${twin}]]
+    --build-generator [[${CMAKE_GENERATOR}]] --build-noclean --build-target orrery --build-options
+    [[-DCMAKE_CXX_COMPILER=${ORRERY_SECOND_COMPILER}]] -DCMAKE_BUILD_TYPE=None -DCMAKE_CXX_FLAGS=$<IF:$<CONFIG:Debug>,-O2,-O0>)
+  add_test([[run: the twin has the same fingerprints]] [[$<TARGET_FILE:run_tests>]] [twin])
+  set_tests_properties([[run: the twin builds]] PROPERTIES FIXTURES_SETUP twin PROCESSORS 2 TIMEOUT 1800)
+  set_tests_properties([[run: the twin has the same fingerprints]] PROPERTIES
+    FIXTURES_REQUIRED twin ENVIRONMENT [[ORRERY_TWIN=${twin}/sim/cli/orrery]])
+endif()
+")
+set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_BINARY_DIR}/twin.cmake)

@@ -5,6 +5,8 @@
 #include <sstream>
 #include <thread>
 
+#include <nlohmann/json.hpp>
+
 #include "run/fingerprint.h"
 #include "run_file/replay.h"
 #include "run_file/target_file.h"

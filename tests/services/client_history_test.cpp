@@ -227,7 +227,11 @@ TEST_CASE("an open loop begins as many operations as its rate and its load say, 
     test::ClientFixture client({{"arrivals", "poisson rate=1000/s"}}, {{"timeout", "1h"}});
     client.node.ctx.load_factor = load;
     // A first interval was drawn before the load rose.
-    while (client.run.now < Instant::at(10_s)) client.node.fire(kArrival);
+    while (client.run.now < Instant::at(10_s)) {
+      client.node.fire(kArrival);
+      // No timeout is due before the end, and the fake context would scan them all at each arrival.
+      std::erase_if(client.node.ctx.timers, [](const auto& timer) { return timer.what != kArrival; });
+    }
     const auto begun = static_cast<double>(client.history().size());
     CHECK(begun == Approx(10'000 * load).margin(4 * std::sqrt(10'000 * load)));
   }

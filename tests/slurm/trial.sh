@@ -104,6 +104,15 @@ echo "== one more seed is two more runs"
 "${batch[@]}" --seeds "0..$seeds" --out many --launcher slurm 2>&1 | tee log
 grep -q '2 runs in 2 tasks' log
 
+echo "== a task gets the processors that are asked for"
+scontrol update PartitionName=all State=DOWN
+"${slurm[@]}" --out wide --jobs 1 --cpus-per-task "$(nproc)" &
+task_in pending >/dev/null
+[[ $(squeue --noheader --format=%C) == "$(nproc)" ]]
+scontrol update PartitionName=all State=UP
+wait $!
+cmp alone/results.sqlite wide/results.sqlite
+
 echo "== the batch is killed while its tasks run, and begun again"
 "${slurm[@]}" --out again --jobs 2 &
 task_in running >/dev/null

@@ -28,14 +28,14 @@ struct GlossaryItem {
 
 std::string item_markup(const std::string& anchor, const GlossaryItem& item) {
   std::string markup = fmt::format(R"(<dt id="{}">{}</dt>)", anchor, xml_text(item.meanings.front()->name));
-  const auto to = std::back_inserter(markup);
   for (const reference::Entry* meaning : item.meanings) {
     const reference::Entry* pattern = item.meanings.size() > 1 ? reference::pattern_of(*meaning) : nullptr;
-    fmt::format_to(to, "<dd>{}{}</dd>", pattern == nullptr ? "" : fmt::format("<i>{}:</i> ", xml_text(pattern->name)),
-                   xml_text(meaning->summary));
+    markup +=
+        fmt::format("<dd>{}{}</dd>", pattern == nullptr ? "" : fmt::format("<i>{}:</i> ", xml_text(pattern->name)),
+                    xml_text(meaning->summary));
   }
   if (!item.lessons.empty())
-    fmt::format_to(to, R"(<dd class="quiet">Taught in: {}</dd>)", fmt::join(item.lessons, ", "));
+    markup += fmt::format(R"(<dd class="quiet">Taught in: {}</dd>)", fmt::join(item.lessons, ", "));
   return markup + "\n";
 }
 
@@ -58,9 +58,9 @@ std::vector<CoursePage> course_pages(std::span<const lesson::Entry> lessons) {
 std::string course_index(std::span<const CoursePage> pages) {
   std::string items;
   for (const CoursePage& lesson : pages)
-    fmt::format_to(std::back_inserter(items), "<li><h2>{}</h2><p>{} <span class=\"quiet\">{}</span></p></li>\n",
-                   link_to(lesson), xml_text(lesson.entry.summary),
-                   lesson.entry.minutes > 0 ? fmt::format("{}&nbsp;min", lesson.entry.minutes) : "");
+    items += fmt::format("<li><h2>{}</h2><p>{} <span class=\"quiet\">{}</span></p></li>\n", link_to(lesson),
+                         xml_text(lesson.entry.summary),
+                         lesson.entry.minutes > 0 ? fmt::format("{}&nbsp;min", lesson.entry.minutes) : "");
   return page::filled_page(kCoursePage, "Lessons",
                            fmt::format("<h1>Lessons</h1>\n<p>Each lesson plays simulated systems and asks you to "
                                        "predict what happens next. The <a href=\"{}\">glossary</a> defines the "
@@ -83,8 +83,7 @@ std::string course_glossary(std::span<const CoursePage> pages) {
   char letter = 0;
   for (const auto& [anchor, item] : items) {
     if (anchor.empty()) continue;
-    if (anchor.front() != letter)
-      fmt::format_to(std::back_inserter(letters), "<a href=\"#{}\">{}</a> ", anchor, anchor.front());
+    if (anchor.front() != letter) letters += fmt::format("<a href=\"#{}\">{}</a> ", anchor, anchor.front());
     letter = anchor.front();
     list += item_markup(anchor, item);
   }

@@ -73,8 +73,8 @@ std::string choices_text(const lesson::Question& question) {
     if (question.is_multiple)
       mark = choice.is_right ? fmt::format("~%{}%", gift_weight(rights++, right))
                              : fmt::format("~%-{}%", gift_weight(wrongs++, choices.size() - right));
-    fmt::format_to(std::back_inserter(text), "  {}{}{}{}\n", mark, gift_text(choice.text),
-                   choice.feedback.empty() ? "" : "#", gift_text(choice.feedback));
+    text += fmt::format("  {}{}{}{}\n", mark, gift_text(choice.text), choice.feedback.empty() ? "" : "#",
+                        gift_text(choice.feedback));
   }
   return text;
 }
@@ -83,7 +83,7 @@ std::string choices_text(const lesson::Question& question) {
 std::string stem_of(const lesson::Lesson& lesson, const lesson::Step& step, bool describes_pictures) {
   std::string stem;
   const auto add = [&](std::string_view text) {
-    if (!text.empty()) fmt::format_to(std::back_inserter(stem), "<p>{}</p>", gift_text(text));
+    if (!text.empty()) stem += fmt::format("<p>{}</p>", gift_text(text));
   };
   add(step.question.context);
   for (const lesson::Scene& scene : step.scenes) {
@@ -132,7 +132,6 @@ void write_stems(std::vector<QuestionInstance>& pool) {
 
 void write_pool(std::vector<QuestionInstance>& pool, std::size_t number, const std::string& category, Gift& gift) {
   const bool has_seeds = !category.empty();
-  const auto to = std::back_inserter(gift.text);
   write_stems(pool);
   std::set<std::pair<std::string, std::set<std::string>>> written;
   std::set<std::string> reasons;
@@ -143,11 +142,11 @@ void write_pool(std::vector<QuestionInstance>& pool, std::size_t number, const s
     } else if (is_ambiguous(one, pool)) {
       reasons.insert("some seeds give the same text with different answers; add the deciding facts to `context`");
     } else if (written.emplace(one.stem, choice_texts(question, false)).second) {
-      if (has_seeds && written.size() == 1) fmt::format_to(to, "$CATEGORY: {}/Question {}\n\n", category, number);
+      if (has_seeds && written.size() == 1) gift.text += fmt::format("$CATEGORY: {}/Question {}\n\n", category, number);
       const std::string name = fmt::format("{}, question {}{}", one.lesson->title, number,
                                            has_seeds ? fmt::format(", seed {}", one.lesson->seed) : "");
-      fmt::format_to(to, "::{}::[html]{}{{\n{}  ####{}\n}}\n\n", gift_name(name, false), one.stem,
-                     choices_text(question), gift_text(one.step->explanation));
+      gift.text += fmt::format("::{}::[html]{}{{\n{}  ####{}\n}}\n\n", gift_name(name, false), one.stem,
+                               choices_text(question), gift_text(one.step->explanation));
     }
   }
   gift.questions += written.size();

@@ -56,12 +56,11 @@ std::size_t ShapeTable::add_style(const picture::Shape& shape) {
   constexpr std::string_view kSymbols[] = {"disc", "square", "diamond", "triangle", "cross"};
   const picture::Shape plain;
   std::string text = fmt::format(R"({{"form":"{}")", kForms[static_cast<std::size_t>(shape.form)]);
-  const auto to = std::back_inserter(text);
   const auto add_colour = [&](std::string_view name, const picture::Colour& colour) {
-    fmt::format_to(to, R"(,"{}":[{},{},{}])", name, static_cast<int>(colour.ink), colour.index, opacity_of(colour));
+    text += fmt::format(R"(,"{}":[{},{},{}])", name, static_cast<int>(colour.ink), colour.index, opacity_of(colour));
   };
   const auto add_size = [&](std::string_view name, double picture::Shape::* size) {
-    if (shape.*size != plain.*size) fmt::format_to(to, R"(,"{}":{})", name, rounded(shape.*size, kPixelSteps));
+    if (shape.*size != plain.*size) text += fmt::format(R"(,"{}":{})", name, rounded(shape.*size, kPixelSteps));
   };
   if (shape.fill.ink != picture::Ink::none) add_colour("fill", shape.fill);
   if (shape.stroke.ink != picture::Ink::none) add_colour("stroke", shape.stroke);
@@ -74,9 +73,9 @@ std::size_t ShapeTable::add_style(const picture::Shape& shape) {
   if (shape.has_arrow) text += R"(,"arrow":true)";
   if (shape.is_bold) text += R"(,"bold":true)";
   if (shape.symbol != plain.symbol)
-    fmt::format_to(to, R"(,"symbol":"{}")", kSymbols[static_cast<std::size_t>(shape.symbol)]);
+    text += fmt::format(R"(,"symbol":"{}")", kSymbols[static_cast<std::size_t>(shape.symbol)]);
   if (shape.align != plain.align)
-    fmt::format_to(to, R"(,"align":"{}")", shape.align == picture::Align::left ? "left" : "right");
+    text += fmt::format(R"(,"align":"{}")", shape.align == picture::Align::left ? "left" : "right");
   return styles_.add(text + "}");
 }
 
@@ -94,7 +93,7 @@ std::size_t ShapeTable::add_shape(const picture::Shape& shape, Axis axis) {
                                         static_cast<std::uint64_t>(shape.event.value_or(RecordId{})),
                                         shape.subject.node == kNoNode ? 0 : index(shape.subject.node) + 1};
   while (!shape.motion && !references.empty() && references.back() == 0) references.pop_back();
-  for (const std::uint64_t reference : references) fmt::format_to(std::back_inserter(text), ",{}", reference);
+  for (const std::uint64_t reference : references) text += fmt::format(",{}", reference);
   if (const auto& motion = shape.motion)
     text += fmt::format(",[{},{},{},{}]", motion->from.nanoseconds(), motion->to.nanoseconds(),
                         rounded(motion->by.x, kPixelSteps), rounded(motion->by.y, kPixelSteps));

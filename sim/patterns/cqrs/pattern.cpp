@@ -125,7 +125,7 @@ FaultUndo strike_rebuild(FaultEffects& effects, const FaultHit& hit, const Param
 
 constexpr CommandOffers kRebuildOffers{{.label = "Rebuild the projection of {name}"}};
 
-std::span<const FaultVerb> orders() {
+std::span<const FaultVerb> admin_commands() {
   static const FaultVerb all[] = {
       FaultVerb{.name = "rebuild",
                 .target = FaultTarget::nodes,
@@ -164,7 +164,7 @@ const Pattern& cqrs_pattern() {
       .kinds = kinds(),
       .metrics = {&projection_metrics, &view_metrics, &relay_metrics, &backlog_metrics, &database::replication_metrics,
                   &database::database_metrics},
-      .orders = orders()};
+      .orders = admin_commands()};
   return pattern;
 }
 

@@ -4,8 +4,8 @@
 #include <charconv>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "core/json.h"
 #include "core/value_text.h"
 #include "patterns/program/json_slices.h"
 #include "patterns/program/program_process.h"
@@ -64,7 +64,7 @@ std::vector<Action> actions_of(std::string_view line) {
   const std::size_t first = line.find_first_not_of(" \t\r");
   // The parser takes a null byte for the end of its input.
   if (first == std::string_view::npos || line[first] != '[' || line.find('\0') != std::string_view::npos ||
-      !nlohmann::json::accept(line))
+      !is_json(line))
     throw Mistake{"output", fmt::format("expected a JSON list of actions, found {}", in_quotes(line)),
                   "Standard output belongs to the protocol: write other text to standard error."};
   const auto parts = json_parts(line);

@@ -2,6 +2,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "core/json.h"
+
 namespace orrery::program {
 
 std::optional<std::vector<std::string_view>> json_parts(std::string_view json) {
@@ -32,11 +34,9 @@ std::optional<std::vector<std::string_view>> json_parts(std::string_view json) {
 std::string json_text(std::string_view json) {
   if (!json.starts_with('"')) return std::string(json);
   if (json.find('\\') == std::string_view::npos) return std::string(json.substr(1, json.size() - 2));
-  return nlohmann::json::parse(json).get<std::string>();
+  return parse_json(json).get<std::string>();
 }
 
-std::string json_string(std::string_view text) {
-  return nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-}
+std::string json_string(std::string_view text) { return dump_json(text); }
 
 }  // namespace orrery::program

@@ -86,7 +86,7 @@ void ProgramGroup::attach(ProgramWorld& world) {
     std::string list;
     for (const NodeId node : group.nodes) {
       nodes_.emplace(node_name(node), node);
-      fmt::format_to(std::back_inserter(list), R"({}"{}")", list.empty() ? "" : ",", node_name(node));
+      list += fmt::format(R"({}"{}")", list.empty() ? "" : ",", node_name(node));
     }
     return list;
   };
@@ -108,11 +108,10 @@ void ProgramGroup::step(Context& ctx, Life& life, std::string_view on, std::stri
   step_.time = world_->now();
   step_.event = world_->current_event();
   step_.number = ++use_.steps;
-  step_.line.clear();
-  fmt::format_to(std::back_inserter(step_.line),
-                 R"({{"on":"{}","node":"{}","now":{},"wall":{},{}}})"
-                 "\n",
-                 on, node_name(ctx.self()), ctx.clock().nanoseconds(), ctx.wall_clock().nanoseconds(), members);
+  step_.line =
+      fmt::format(R"({{"on":"{}","node":"{}","now":{},"wall":{},{}}})"
+                  "\n",
+                  on, node_name(ctx.self()), ctx.clock().nanoseconds(), ctx.wall_clock().nanoseconds(), members);
   try {
     count_step(life);
     const std::string_view answer = exchange(process_of(life), step_.line);

@@ -7,6 +7,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "core/json.h"
+
 namespace orrery::program {
 
 namespace {
@@ -49,7 +51,7 @@ std::string comparison(std::string_view first, std::string_view second) {
 }  // namespace
 
 std::string handling_text(std::string_view line) {
-  const auto step = nlohmann::json::parse(line);
+  const auto step = parse_json(line);
   const auto text = [&](const char* key) { return step.value(key, ""); };
   const std::string on = text("on");
   if (on == "message") return fmt::format("message {} from {}", text("type"), text("from"));

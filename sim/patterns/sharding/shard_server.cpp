@@ -19,13 +19,13 @@ constexpr Name kLog{"shard_log"}, kSnapshot{"shard_snapshot"};
 constexpr Name kAskAgain{"ask_for_map"};
 constexpr Name kMissDraws{"pages-missed"};
 constexpr Duration kAskEvery = Duration::seconds(1), kAskSoon = Duration::milliseconds(50);
-constexpr Bytes kRowSize = 32;         // a key, its value and its version
+constexpr Bytes kShardRowSize = 32;    // a key, its value and its version
 constexpr std::size_t kLogMax = 4096;  // entries; then the log is folded into a snapshot
 
 }  // namespace
 
 ShardServer::ShardServer(const ParameterValues& values)
-    : data_(make_machine(data_of(values), kRowSize)),
+    : data_(make_machine(data_of(values), kShardRowSize)),
       directory_name_(values.word("directory")),
       replicas_(values.integer("replication_factor")),
       system_(system_of(values)),
@@ -301,7 +301,7 @@ Bytes ShardServer::size_of(Range range) const {
 // Of the values of keys that were not there from the start.
 Bytes ShardServer::size_of_new(const StateMachine::KeyTest& is_wanted) const {
   const auto part = data_.machine().part([&](std::int64_t key) { return key > keyspace_.items && is_wanted(key); });
-  return part.size / kRowSize * keyspace_.value_size;
+  return part.size / kShardRowSize * keyspace_.value_size;
 }
 
 Result ShardServer::write(Context& ctx, const Request& request) {
@@ -324,7 +324,7 @@ Result ShardServer::write(Context& ctx, const Request& request) {
   }
   if (!written.events.empty())
     ctx.record(service::kEffectApplied, request.from, call.origin.operation, call.idempotency_key, client);
-  keep(ctx, written, kRowSize);
+  keep(ctx, written, kShardRowSize);
   return result;
 }
 
@@ -334,7 +334,7 @@ Result ShardServer::raise(Context& ctx, const ShardFence& fence) {
       if (!owns(at) || is_held(at)) return AnswerStatus::conflict;
   const Written written = fence.change();
   data_.take_in(written);
-  keep(ctx, written, kRowSize);
+  keep(ctx, written, kShardRowSize);
   return {AnswerStatus::ok, changes_ ? changes_->log().size() : 0};
 }
 
@@ -376,7 +376,7 @@ void ShardServer::keep(Context& ctx, const Written& written, Bytes size) {
       snapshot.changes = changes_->log();
       snapshot.committed = changes_->feed().end();
     }
-    storage.write(kSnapshot, std::move(snapshot), kRowSize);
+    storage.write(kSnapshot, std::move(snapshot), kShardRowSize);
     storage.discard(kLog, length);
   }
   disk_.wrote();

@@ -44,24 +44,24 @@ TEST_CASE("without enough traffic a step is neither good nor bad") {
   CHECK(judge(Stage::canary, answered(0), guards) == Judgement{});
   CHECK(judge(Stage::canary, answered(0, 2), guards) == Judgement{});
   CHECK(judge(Stage::shadow, {}, guards) == Judgement{});
-  CHECK(judge(Stage::canary, answered(50), guards) == Judgement{Verdict::good});
+  CHECK(judge(Stage::canary, answered(50), guards) == Judgement{strangler::Verdict::good});
   Guards strict;
-  strict.without_traffic = Verdict::bad;
-  CHECK(judge(Stage::canary, answered(0), strict) == Judgement{Verdict::bad, Reason::no_traffic});
+  strict.without_traffic = strangler::Verdict::bad;
+  CHECK(judge(Stage::canary, answered(0), strict) == Judgement{strangler::Verdict::bad, Reason::no_traffic});
   CHECK(judge(Stage::canary, answered(1), strict) == Judgement{});
 }
 
 TEST_CASE("errors, latency and differences beyond their limits are bad, each with its reason") {
   Guards guards;
   guards.latency = Duration::milliseconds(20);
-  CHECK(judge(Stage::canary, answered(99, 1), guards) == Judgement{Verdict::good});
-  CHECK(judge(Stage::canary, answered(98, 2), guards) == Judgement{Verdict::bad, Reason::errors});
+  CHECK(judge(Stage::canary, answered(99, 1), guards) == Judgement{strangler::Verdict::good});
+  CHECK(judge(Stage::canary, answered(98, 2), guards) == Judgement{strangler::Verdict::bad, Reason::errors});
   CHECK(judge(Stage::primary, answered(100, 0, Duration::milliseconds(21)), guards) ==
-        Judgement{Verdict::bad, Reason::latency});
+        Judgement{strangler::Verdict::bad, Reason::latency});
   RouteFigures seen;
   seen.raw = differences(20, 1000);
   seen.noise = differences(0, 1000);
-  CHECK(judge(Stage::shadow, seen, guards) == Judgement{Verdict::bad, Reason::differences});
+  CHECK(judge(Stage::shadow, seen, guards) == Judgement{strangler::Verdict::bad, Reason::differences});
 }
 
 TEST_CASE("a shadow is not good while requests of one size are never compared") {
@@ -71,20 +71,20 @@ TEST_CASE("a shadow is not good while requests of one size are never compared") 
   seen.raw = seen.noise = differences(0, 5000);
   seen.by_size[8] = {5000, 5000};
   seen.by_size[21] = {49, 0};  // too few to tell
-  CHECK(judge(Stage::shadow, seen, guards) == Judgement{Verdict::good});
+  CHECK(judge(Stage::shadow, seen, guards) == Judgement{strangler::Verdict::good});
   seen.by_size[21] = {200, 0};
-  CHECK(judge(Stage::shadow, seen, guards) == Judgement{Verdict::undecided, Reason::coverage});
+  CHECK(judge(Stage::shadow, seen, guards) == Judgement{strangler::Verdict::undecided, Reason::coverage});
   seen.by_size[21] = {200, 20};
-  CHECK(judge(Stage::shadow, seen, guards) == Judgement{Verdict::good});
+  CHECK(judge(Stage::shadow, seen, guards) == Judgement{strangler::Verdict::good});
 }
 
 TEST_CASE("a step takes as many verdicts as it is told") {
   StepWatch watch(2, 2);
-  CHECK(watch.on_verdict(Verdict::good) == Advice::wait);
-  CHECK(watch.on_verdict(Verdict::undecided) == Advice::wait);
-  CHECK(watch.on_verdict(Verdict::bad) == Advice::wait);
-  CHECK(watch.on_verdict(Verdict::good) == Advice::go_on);
-  CHECK(StepWatch(3, 1).on_verdict(Verdict::bad) == Advice::go_back);
+  CHECK(watch.on_verdict(strangler::Verdict::good) == Advice::wait);
+  CHECK(watch.on_verdict(strangler::Verdict::undecided) == Advice::wait);
+  CHECK(watch.on_verdict(strangler::Verdict::bad) == Advice::wait);
+  CHECK(watch.on_verdict(strangler::Verdict::good) == Advice::go_on);
+  CHECK(StepWatch(3, 1).on_verdict(strangler::Verdict::bad) == Advice::go_back);
 }
 
 TEST_CASE("a plan names steps that only go forward") {

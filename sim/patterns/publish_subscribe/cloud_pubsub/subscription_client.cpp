@@ -12,7 +12,7 @@ constexpr Name kLeasesDue{"leases-due"};  // deadlines are extended
 constexpr Name kReconnectDraws{"resubscribe-backoff"};
 constexpr Name kLeaseDraws{"lease-renewal"};
 constexpr Duration kStreamRenewal = Duration::seconds(5);
-constexpr RetryPolicy kReconnect{0, {Duration::milliseconds(50), Duration::seconds(1)}, Jitter::none};
+constexpr RetryPolicy kReconnectPolicy{0, {Duration::milliseconds(50), Duration::seconds(1)}, Jitter::none};
 
 }  // namespace
 
@@ -78,7 +78,7 @@ bool SubscriptionClient::on_timer(Context& ctx, TimerId timer) {
 
 void SubscriptionClient::on_reset(Context& ctx, NodeId peer) {
   if (peer != topic() || std::exchange(is_reconnecting_, true)) return;
-  ctx.reset_timer(stream_timer_, kStreamDue, reconnect_backoff_.next(kReconnect, ctx.random(kReconnectDraws)));
+  ctx.reset_timer(stream_timer_, kStreamDue, reconnect_backoff_.next(kReconnectPolicy, ctx.random(kReconnectDraws)));
 }
 
 // The libraries wait between 10 ms and 90% of the lease (google-cloud-pubsub for Python, leaser.py).

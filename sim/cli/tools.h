@@ -1,0 +1,40 @@
+// The commands that a first run does not need. They are in a second program, `orrery-tools`, so that they are built
+// only when a user asks for one. Both programs have the same grammar, help and completion.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "cli/command_fuzz.h"
+#include "cli/commands.h"
+#include "cli/exercise_commands.h"
+
+namespace orrery::cli {
+
+// tools/commands.h describes these functions.
+struct Tools {
+  ExitCode (*batch)(const BatchOptions& options);
+  ExitCode (*rerun)(const RerunOptions& options);
+  ExitCode (*fuzz)(const FuzzOptions& options);
+  ExitCode (*shrink)(const FuzzOptions& options);
+  ExitCode (*exercise)(const ExerciseOptions& options);
+  ExitCode (*grade)(const ExerciseOptions& options);
+  ExitCode (*replay)(const ReplayOptions& options);
+  ExitCode (*export_any)(const ExportOptions& options, const std::string& seeds);
+  ExitCode (*describe_lesson)(const std::string& what, std::uint64_t seed);
+  ExitCode (*validate_lessons)(const std::string& what, const std::string& seeds);
+  ExitCode (*describe_experiment)(const std::string& name, const std::string& file);
+  ExitCode (*validate_experiment)(const std::string& name, const std::string& file);
+  std::string (*lesson_schema)();
+  std::string (*exercise_schema)();
+};
+
+// Must be called before tools(). `linked` is null in `orrery`; `arguments` is the command line after the program.
+void set_up_tools(const Tools* linked, std::vector<std::string> arguments = {});
+
+// In `orrery` this does not return: it replaces the process by `orrery-tools`, which repeats the command from its
+// start. So call it before the command prints anything or reads standard input.
+const Tools& tools();
+
+}  // namespace orrery::cli

@@ -1,0 +1,12 @@
+orrery_library(tools COLD
+  LINKS orrery_cli
+  PRIVATE_LINKS orrery_exercise orrery_experiment orrery_export orrery_fuzz orrery_run_file orrery_services)
+
+# An object of its own, so that tests can link the whole command with other tables.
+add_library(orrery_tools_main OBJECT main.cpp)
+target_link_libraries(orrery_tools_main PUBLIC orrery_tools)
+orrery_compile(orrery_tools_main cold)
+
+add_executable(orrery-tools)
+target_link_libraries(orrery-tools PRIVATE orrery_tools_main)
+add_dependencies(orrery-tools orrery)

@@ -1,0 +1,211 @@
+#include <unistd.h>
+
+#include <algorithm>
+#include <cmath>
+#include <cstdio>
+#include <filesystem>
+#include <map>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "experiment/batch.h"
+#include "experiment/plan.h"
+#include "experiment/program_inputs.h"
+#include "experiment/report.h"
+#include "experiment/report_files.h"
+#include "experiment/results_folder.h"
+#include "experiment/slurm.h"
+#include "experiment/slurm_commands.h"
+#include "experiment/slurm_job.h"
+#include "experiment/summary.h"
+#include "run/launch.h"
+#include "run/metrics.h"
+#include "tools/batch_merge.h"
+#include "tools/batch_question.h"
+#include "tools/batch_text.h"
+#include "tools/commands.h"
+#include "tools/progress_line.h"
+
+namespace orrery::cli {
+
+namespace {
+
+using experiment::BrokenRun;
+using experiment::Experiment;
+using experiment::Progress;
+using experiment::Summary;
+using experiment::Trial;
+
+std::string progress_text(const Progress& progress, double seconds) {
+  std::string text = fmt::format("{} of {} runs", progress.done, progress.total);
+  if (progress.done > 0 && seconds > 0) {
+    const double rate = static_cast<double>(progress.done) / seconds;
+    const auto left = static_cast<std::int64_t>(static_cast<double>(progress.total - progress.done) / rate) + 1;
+    text += fmt::format(", {:.{}f} per second, {} left", rate, rate < 10 ? 1 : 0,
+                        left < 120 ? fmt::format("{} s", left) : fmt::format("{} min", (left + 59) / 60));
+  }
+  if (progress.broken > 0) text += fmt::format(", {} aborted", progress.broken);
+  return text;
+}
+
+ExitCode code_of(const Experiment& experiment, const Summary& summary) {
+  ExitCode code = ExitCode::held;
+  for (const BrokenRun& one : summary.broken)
+    code = worse(code, one.run.outcome == Trial::Outcome::died ? ExitCode::bug : ExitCode::undecided);
+  for (const BrokenRun& one : summary.failed)
+    if (experiment::is_program_failure(one.run.why))
+      code = worse(code, one.run.outcome == Trial::Outcome::failed ? ExitCode::failed : ExitCode::undecided);
+  for (const experiment::Compared& one : experiment::compare(experiment, summary))
+    if (!one.holds() && one.published->because.empty()) code = worse(code, ExitCode::failed);
+  return code;
+}
+
+using Json = nlohmann::ordered_json;
+
+Json head_json(const Experiment& experiment) {
+  Json head{{"levels", Json::array()}, {"measures", Json::array()}};
+  head["scalar_measures"] = experiment.scalar_measures();
+  head["runs"] = experiment.levels.size() * experiment.seeds.count();
+  for (const experiment::Level& level : experiment.levels) head["levels"].push_back(level.name);
+  for (const experiment::Measure& measure : experiment.measures)
+    head["measures"].push_back({{"name", measure.name}, {"unit", base_unit_text(measure.unit)}});
+  return head;
+}
+
+// JSON knows no infinity: what never came says so.
+Json trial_json(const Experiment& experiment, const Trial& trial) {
+  Json figures = Json::array();
+  for (const std::optional<double>& figure : trial.figures)
+    figures.push_back(!figure ? Json(nullptr) : std::isinf(*figure) ? Json(kNever) : Json(*figure));
+  Json json{{"level", experiment.levels[trial.level].name}, {"seed", trial.seed}, {"figures", std::move(figures)}};
+  json["outcome"] = experiment::outcome_text(trial.outcome);
+  if (!trial.why.empty()) json["why"] = trial.why;
+  return json;
+}
+
+// What earlier batches have finished is told like the rest.
+void print_kept(const Experiment& experiment, const experiment::Store& store) {
+  for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
+    const std::vector<bool> finished = store.finished(level, experiment.seeds);
+    std::vector<std::map<std::uint64_t, double>> figures;
+    for (std::size_t measure = 0; measure < experiment.measures.size(); ++measure) {
+      auto& of_measure = figures.emplace_back();
+      for (const experiment::SeedFigure& one : store.figures(level, measure, experiment.seeds))
+        of_measure.emplace(one.seed, one.figure);
+    }
+    for (const experiment::KeptRun& run : store.runs(level, experiment.seeds)) {
+      if (!finished[experiment.seeds.position_of(run.seed).value_or(0)])
+        continue;  // it is run again, as it was aborted or lacks a measure
+      Trial trial{level, run.seed, run.outcome, run.why, run.fingerprint, 0, {}};
+      for (const auto& of_measure : figures) {
+        if (!experiment::has_ended(run.outcome)) break;
+        const auto figure = of_measure.find(run.seed);
+        trial.figures.push_back(figure == of_measure.end() ? std::nullopt : std::optional(figure->second));
+      }
+      print_line(trial_json(experiment, trial));
+    }
+  }
+}
+
+experiment::Execution local_execution(const BatchOptions& options) {
+  experiment::Execution execution;
+  execution.jobs = options.jobs == 0 ? available_processors() : options.jobs;
+  // What takes more would take the machine with it.
+  execution.limits.memory = ::sysconf(_SC_PHYS_PAGES) / 4 * 3 * ::sysconf(_SC_PAGESIZE);
+  execution.part = experiment::read_part(options.part).value_or(experiment::Part{});
+  execution.tell = [](const Progress&, const Trial*) { return true; };
+  return execution;
+}
+
+// Runs what the store lacks and, unless this is a part, reports. The exit code does not depend on the output format.
+ExitCode run_and_report(const BatchOptions& options, const std::filesystem::path& folder, Experiment& experiment,
+                        experiment::Store& store, const Paint& paint) {
+  ProgressLine line;
+  experiment::Execution execution = local_execution(options);
+  if (!options.launcher.empty())
+    execution.gather = [&](const experiment::Seeds& seeds) {
+      constexpr unsigned kTasks = 16;
+      return experiment::run_on_slurm({options.jobs == 0 ? kTasks : options.jobs, folder,
+                                       [](const std::string& text) { complain(text, "batch"); }, options.cpus_per_task},
+                                      experiment, store, seeds);
+    };
+  execution.tell = [&](const Progress& progress, const Trial* last) {
+    if (options.json && last != nullptr) print_line(trial_json(experiment, *last));
+    if (!options.json && progress.total > 0)
+      line.tell([&](double seconds) { return progress_text(progress, seconds); });
+    return true;
+  };
+  ExitCode code = ExitCode::held;
+  std::string text =
+      fmt::format("Part {} is in {}. To combine the parts, run the same command with --merge instead of --part\n",
+                  options.part, folder.string());
+  tl::expected<void, std::string> written;
+  if (options.part.empty())
+    execution.finish = [&](const experiment::Seeds& seeds) {
+      experiment.seeds = seeds;
+      const Summary summary = experiment::summarise(experiment, store);
+      written = experiment::write_report(folder, experiment, summary, store, "orrery " + arguments_text(options));
+      if (written) store.mark_reported(experiment);
+      text = batch_text(experiment, summary, folder, options.quiet, paint);
+      code = code_of(experiment, summary);
+    };
+  const auto ended = experiment::run_batch(experiment, store, execution);
+  line.clear();
+  if (!ended) return refuse("batch", ended.error());
+  if (!written) return refuse("batch", written.error() + "; the runs are saved");
+  if (!options.json) print(text);
+  return code;
+}
+
+ExitCode run_experiment(const BatchOptions& options, Experiment& experiment) try {
+  // What is precise enough takes all parts to tell.
+  if (!options.part.empty()) experiment.precision.reset();
+  const experiment::Invocation invocation{experiment::subject_of(options.experiment),
+                                          "orrery " + arguments_text(options), local_execution(options).part.count};
+  const std::filesystem::path folder = options.out.empty() ? experiment::default_folder(experiment, invocation.subject)
+                                                           : std::filesystem::path(options.out);
+  if (options.part.empty())
+    if (const auto checked = experiment::check_report_folder(folder); !checked) return refuse("batch", checked.error());
+  auto store = experiment::Store::open(folder, experiment, invocation);
+  if (!store) return refuse("batch", store.error());
+  const Paint paint(wants_color(options.color));
+  if (options.json)
+    print_line(head_json(experiment));
+  else if (!options.quiet)
+    print(batch_heading(experiment, paint) + "\n");
+  std::fflush(stdout);
+  for (const std::string& note : experiment.notes) complain("note: " + note, "batch");
+  for (const std::string& note : store->notes()) complain("note: " + note, "batch");
+  merge_parts(options, experiment, *store);
+  if (options.json) print_kept(experiment, *store);
+  return run_and_report(options, folder, experiment, *store, paint);
+} catch (const SqliteError& error) {
+  return refuse("batch", error.what());
+}
+
+ExitCode run_array_task(const BatchOptions& options) {
+  if (options.out.empty() || options.part.empty())
+    return refuse("batch", "this file belongs to a Slurm job; to resume it, repeat the command that submitted it");
+  const auto done = experiment::run_slurm_task(options.experiment, options.out, local_execution(options));
+  return done ? ExitCode::held : refuse("batch", done.error());
+}
+
+}  // namespace
+
+ExitCode batch(const BatchOptions& options) {
+  if (experiment::is_slurm_job(options.experiment)) return run_array_task(options);
+  auto question = question_of(options);
+  auto experiment = question ? experiment::plan(*question) : tl::unexpected(question.error());
+  const auto bound = experiment ? experiment::add_program_inputs(*experiment) : tl::unexpected(experiment.error());
+  if (!bound) {
+    complain_text(bound.error());
+    return ExitCode::bad_input;
+  }
+  const ExitCode code = run_experiment(options, *experiment);
+  std::fflush(stdout);
+  experiment::raise_deferred_signal();
+  return code;
+}
+
+}  // namespace orrery::cli

@@ -1,0 +1,152 @@
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "cli/loading.h"
+#include "core/value_text.h"
+#include "core/words.h"
+#include "export/call_settings.h"
+#include "kit/program_binding.h"
+#include "tools/commands.h"
+#include "tools/lesson_commands.h"
+#include "tools/output_file.h"
+
+namespace orrery::cli {
+
+namespace {
+
+struct NamedCall {
+  const Group* caller;
+  const Call* call;
+};
+
+using Calls = std::vector<std::pair<std::string, NamedCall>>;
+
+// "browser.shop, shop.payments": every call that the scenario has.
+Calls calls_of(const Scenario& scenario) {
+  Calls calls;
+  for (const Group& group : scenario.groups)
+    for (const Call& call : group.values.calls()) calls.push_back({group.name + "." + call.target, {&group, &call}});
+  return calls;
+}
+
+std::vector<std::string_view> names_of(const Calls& calls) {
+  std::vector<std::string_view> names;
+  for (const auto& known : calls) names.push_back(known.first);
+  return names;
+}
+
+const SettingsFormat* find_format(std::string_view name) {
+  const auto& formats = settings_formats();
+  const auto format =
+      std::find_if(formats.begin(), formats.end(), [&](const SettingsFormat& known) { return known.name == name; });
+  return format == formats.end() ? nullptr : &*format;
+}
+
+// What to say where no call is named: those of the scenario, if it is one.
+std::string missing_call(const ExportOptions& options) {
+  const std::string needed =
+      fmt::format("--to {} writes the settings of one call of a scenario: name it with --call", options.to);
+  const auto scenario = load(options.scenario, options.variant, options.set);
+  const Calls calls = scenario ? calls_of(*scenario) : Calls();
+  if (calls.empty()) return needed + " CALLER.TARGET";
+  return fmt::format("{}; the calls are {}", needed, fmt::join(names_of(calls), ", "));
+}
+
+// Of the facade's routes, as a migration goes through them.
+std::vector<std::string> steps_of_plan(const Scenario& scenario, std::string_view facade) {
+  std::vector<std::string> steps;
+  for (const Group& group : scenario.groups) {
+    if (group.kind->rollout_steps == nullptr) continue;
+    for (std::string& step : group.kind->rollout_steps(group.values, facade)) steps.push_back(std::move(step));
+  }
+  return steps;
+}
+
+std::vector<std::string> nodes_of(const Scenario& scenario, std::string_view group) {
+  std::vector<std::string> nodes;
+  for (const Scenario::Placement& placement : scenario.placements)
+    if (placement.group == group) nodes.push_back(placement.node);
+  return nodes;
+}
+
+ExportedCall exported_call(const ExportOptions& options, const Scenario& scenario, const Group& caller,
+                           const Call& call) {
+  ExportedCall exported{options.scenario, caller.name, call.target, {}, &call.policies, &caller.values};
+  if (!options.variant.empty()) exported.scenario += ", variant " + options.variant;
+  exported.endpoints = nodes_of(scenario, call.target);
+  exported.steps = steps_of_plan(scenario, caller.name);
+  exported.old_endpoints = nodes_of(scenario, caller.values.calls().front().target);
+  return exported;
+}
+
+// None where the scenario has no facade, or several.
+std::vector<ExportedCall> routes_of_facade(const ExportOptions& options, const Scenario& scenario) {
+  std::vector<ExportedCall> routes;
+  const Group* facade = nullptr;
+  for (const Group& group : scenario.groups) {
+    if (!group.kind->migrates_routes) continue;
+    if (facade != nullptr) return {};
+    facade = &group;
+  }
+  if (facade == nullptr) return {};
+  const auto calls = facade->values.calls();
+  for (std::size_t route = 1; route < calls.size(); ++route)
+    routes.push_back(exported_call(options, scenario, *facade, calls[route]));
+  return routes;
+}
+
+ExitCode write_settings(const ExportOptions& options, const Scenario& scenario, const std::string& text) {
+  auto output = OutputFile::open(options.output, scenario.path);
+  if (!output) return refuse("export", output.error());
+  output->write(text);
+  if (const auto written = output->finish(); !written) return refuse("export", written.error());
+  return ExitCode::held;
+}
+
+ExitCode export_settings(const ExportOptions& options) {
+  const SettingsFormat* format = find_format(options.to);
+  if (format == nullptr) {
+    std::vector<std::string_view> names;
+    for (const SettingsFormat& known : settings_formats()) names.push_back(known.name);
+    return refuse("export", fmt::format("--to takes {}, found '{}'{}", fmt::join(names, " or "), options.to,
+                                        suggestion(options.to, names)));
+  }
+  if (options.call.empty() && format->text_of_routes == nullptr) return refuse("export", missing_call(options));
+  const auto scenario = load(options.scenario, options.variant, options.set);
+  if (!scenario) {
+    complain_text(scenario.error());
+    return ExitCode::bad_input;
+  }
+  if (options.call.empty()) {
+    const std::vector<ExportedCall> routes = routes_of_facade(options, *scenario);
+    return routes.empty() ? refuse("export", missing_call(options))
+                          : write_settings(options, *scenario, format->text_of_routes(routes));
+  }
+  const auto calls = calls_of(*scenario);
+  const auto asked =
+      std::find_if(calls.begin(), calls.end(), [&](const auto& known) { return known.first == options.call; });
+  if (asked == calls.end()) {
+    const std::vector<std::string_view> names = names_of(calls);
+    if (names.empty()) return refuse("export", fmt::format("{} has no calls", options.scenario));
+    return refuse("export", fmt::format("--call takes CALLER.TARGET, in this scenario {}; found '{}'{}",
+                                        fmt::join(names, ", "), options.call, suggestion(options.call, names)));
+  }
+  const auto& [caller, call] = asked->second;
+  return write_settings(options, *scenario, format->text(exported_call(options, *scenario, *caller, *call)));
+}
+
+}  // namespace
+
+ExitCode export_any(const ExportOptions& options, const std::string& seeds) {
+  if (lesson::names_lessons(options.scenario)) return export_lessons(options, seeds);
+  if (!seeds.empty()) return refuse("export", "--seed and --seeds apply only to lessons");
+  if (options.to != "html" && (!options.more_runs.empty() || options.all_variants))
+    return refuse("export", "several runs and --all-variants need --to html");
+  if (options.call.empty() && find_format(options.to) == nullptr) return export_run(options);
+  if (!bound_programs().empty())
+    return refuse("export", "--node needs --to html: the policies of a call are exported without a run");
+  return export_settings(options);
+}
+
+}  // namespace orrery::cli

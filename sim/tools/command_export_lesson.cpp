@@ -1,0 +1,173 @@
+// `orrery export` of a lesson or a course.
+#include <algorithm>
+#include <filesystem>
+#include <set>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "cli/console.h"
+#include "cli/run_queries.h"
+#include "core/value_text.h"
+#include "core/words.h"
+#include "export/lesson/lesson_gift.h"
+#include "export/lesson/lesson_page.h"
+#include "lesson/prepare.h"
+#include "tools/lesson_commands.h"
+#include "tools/output_file.h"
+#include "tools/output_folder.h"
+
+namespace orrery::cli {
+
+namespace {
+
+using Lessons = std::vector<lesson::Entry>;
+
+ExitCode finished_export(const tl::expected<void, std::string>& written) {
+  return written ? ExitCode::held : refuse("export", written.error());
+}
+
+ExitCode export_lesson_runs(const lesson::Entry& entry, std::uint64_t seed, OutputFolder& output) {
+  const auto prepared = prepare_lesson(entry, seed);
+  if (!prepared) return ExitCode::bad_input;
+  for (const lesson::Run& run : prepared->lesson.runs) output.copy(std::filesystem::path(prepared->folder) / run.file);
+  output.write(lesson::kPreparedFile,
+               lesson::json_of(prepared->lesson).dump(1, ' ', false, nlohmann::json::error_handler_t::replace));
+  return finished_export(output.finish());
+}
+
+// Also adds the lesson's terms to `place`. Nothing after an error has been printed.
+std::optional<std::string> page_of_lesson(CoursePage& place, const CoursePage* next, std::uint64_t seed) {
+  const auto prepared = prepare_lesson(place.entry, seed);
+  if (!prepared) return std::nullopt;
+  place.terms = prepared->lesson.terms;
+  auto html = lesson_page(prepared->lesson, prepared->folder, place, next);
+  if (!html) {
+    complain(html.error(), "export");
+    return std::nullopt;
+  }
+  if (html->size() >= kLessonPageBytes)
+    complain(fmt::format("note: the page of {} has {:.1f} MB even without playback; split the lesson", place.entry.name,
+                         static_cast<double>(html->size()) / 1e6),
+             "export");
+  return *std::move(html);
+}
+
+ExitCode export_lesson_page(const lesson::Entry& entry, std::uint64_t seed, OutputFile& output) {
+  CoursePage place{entry};
+  const auto html = page_of_lesson(place, nullptr, seed);
+  if (!html) return ExitCode::bad_input;
+  output.write(*html);
+  return finished_export(output.finish());
+}
+
+ExitCode export_course(const Lessons& lessons, std::uint64_t seed, OutputFolder& output) {
+  std::vector<CoursePage> pages = course_pages(lessons);
+  for (std::size_t i = 0; i < pages.size(); ++i) {
+    const auto html = page_of_lesson(pages[i], i + 1 < pages.size() ? &pages[i + 1] : nullptr, seed);
+    if (!html) return ExitCode::bad_input;
+    output.write(pages[i].file, *html);
+  }
+  output.write(kCourseGlossary, course_glossary(pages));
+  output.write(kCourseIndex, course_index(pages));
+  return finished_export(output.finish());
+}
+
+// The lesson at each seed at which its stops occur and its claims hold. Empty after an error has been printed.
+std::vector<lesson::Lesson> instances_of(const lesson::Entry& entry, const experiment::Seeds& seeds) {
+  std::vector<lesson::Lesson> instances;
+  std::vector<std::uint64_t> failed;
+  std::string first_errors;
+  for (std::uint64_t i = 0; i < seeds.count(); ++i) {
+    experiment::ScratchFolder scratch;
+    const auto path = scratch.file(lesson::kPreparedFile);
+    if (!path) {
+      complain(path.error(), "export");
+      return {};
+    }
+    if (auto prepared = lesson::prepare(entry, seeds[i], path->parent_path().string())) {
+      instances.push_back(*std::move(prepared));
+    } else {
+      if (failed.empty()) first_errors = prepared.error().str();
+      failed.push_back(seeds[i]);
+    }
+  }
+  if (instances.empty())
+    complain_text(first_errors);
+  else if (!failed.empty())
+    complain(fmt::format("note: {0} does not hold at these seeds, which are left out: {1}; see `orrery validate {0} "
+                         "--seeds {2}`",
+                         entry.name, fmt::join(failed, ", "), failed.front()),
+             "export");
+  return instances;
+}
+
+ExitCode export_gift(const Lessons& lessons, const experiment::Seeds& seeds, OutputFile& output) {
+  std::string text;
+  std::set<std::string> categories;
+  for (const lesson::Entry& entry : lessons) {
+    const std::vector<lesson::Lesson> instances = instances_of(entry, seeds);
+    if (instances.empty()) return ExitCode::bad_input;
+    std::string category = entry.title;
+    for (int number = 2; !categories.insert(category).second; ++number)
+      category = fmt::format("{} ({})", entry.title, number);
+    const Gift gift = lesson_gift(instances, category);
+    for (const std::string& reason : gift.left_out) complain(fmt::format("note: {}:{}", entry.path, reason), "export");
+    if (gift.questions > 0) text += gift.text;
+  }
+  if (text.empty()) return refuse("export", "there is no question to export: --to gift writes a lesson's `ask` steps");
+  output.write(text);
+  return finished_export(output.finish());
+}
+
+// Empty if the options fit together.
+std::string mistake_in_lesson_export(const ExportOptions& options, std::uint64_t seeds, bool is_course) {
+  constexpr std::uint64_t kMostSeeds = 1'000;
+  const std::vector<std::string_view> formats{"html", "gift", "runs"};
+  if (!options.variant.empty() || !options.set.empty() || !options.call.empty() || !options.since.empty() ||
+      !options.until.empty() || options.all_variants)
+    return "a lesson takes only --to, -o, --seed and --seeds";
+  if (!options.more_runs.empty()) return "name one lesson, or a folder of lessons";
+  if (std::ranges::count(formats, options.to) == 0)
+    return fmt::format("--to needs {} for a lesson, found {}{}", one_of(formats), in_quotes(options.to),
+                       suggestion(options.to, formats));
+  if (options.to == "gift")
+    return seeds > kMostSeeds ? fmt::format("--to gift takes at most {} seeds", kMostSeeds) : "";
+  if (seeds > 1) return fmt::format("--to {} takes one seed; only --to gift takes several", options.to);
+  if (options.to == "runs" && is_course) return "--to runs takes one lesson, not a folder of lessons";
+  if (options.output.empty() && (is_course || options.to == "runs"))
+    return "this export writes several files: name a folder for them with -o";
+  return {};
+}
+
+}  // namespace
+
+ExitCode export_lessons(const ExportOptions& options, const std::string& seeds) {
+  const auto range = seeds.empty() ? experiment::Seeds() : experiment::read_seeds(seeds);
+  if (!range)
+    return refuse("export", fmt::format("--seeds needs {}, found {}", experiment::kSeedsForm, in_quotes(seeds)));
+  const Lessons lessons = lessons_named(options.scenario, "export");
+  if (lessons.empty()) return ExitCode::bad_input;
+  const bool is_course = lesson::is_course(options.scenario);
+  if (const std::string mistake = mistake_in_lesson_export(options, range->count(), is_course); !mistake.empty())
+    return refuse("export", mistake);
+  for (const lesson::Entry& entry : lessons)
+    if (std::error_code error; std::filesystem::equivalent(entry.path, options.output, error))
+      return refuse("export", fmt::format("-o {} is an input file: choose another name", options.output));
+  const std::uint64_t seed = (*range)[0];
+  return reading("export", options.scenario, [&] {
+    if (options.to == "runs" || (options.to == "html" && is_course)) {
+      OutputFolder folder(options.output);
+      if (const auto opened = folder.open(); !opened) return refuse("export", opened.error());
+      return is_course ? export_course(lessons, seed, folder) : export_lesson_runs(lessons.front(), seed, folder);
+    }
+    if (std::error_code error; std::filesystem::is_directory(options.output, error))
+      return refuse("export", fmt::format("-o {} is a folder, but this export writes one file", options.output));
+    auto file = OutputFile::open(options.output, lessons.front().path);
+    if (!file) return refuse("export", file.error());
+    return options.to == "gift" ? export_gift(lessons, *range, *file)
+                                : export_lesson_page(lessons.front(), seed, *file);
+  });
+}
+
+}  // namespace orrery::cli

@@ -1,0 +1,100 @@
+#include <algorithm>
+#include <filesystem>
+
+#include <fmt/format.h>
+
+#include "cli/run_queries.h"
+#include "core/value_text.h"
+#include "export/run_html.h"
+#include "kit/program_binding.h"
+#include "scenario/diagnostics.h"
+#include "scenario/loader.h"
+#include "tools/commands.h"
+#include "tools/output_file.h"
+#include "tools/variant_runs.h"
+
+namespace orrery::cli {
+
+namespace {
+
+// A YAML file, or a name of the library. A run file is one whatever its name.
+bool names_scenario(const std::string& what) {
+  if (what.ends_with(".yaml") || what.ends_with(".yml")) return !run_file::RunFile::open(what).has_value();
+  std::error_code error;
+  return !std::filesystem::exists(what, error) && read_scenario_text(what).has_value();
+}
+
+RecordedRuns runs_to_export(const ExportOptions& options, bool is_page, experiment::ScratchFolder& folder) {
+  std::vector<run_file::RunFile> runs;
+  const bool is_scenario = is_page && names_scenario(options.scenario);
+  if (!is_scenario) {
+    auto run = open_run(options.scenario, "export");
+    if (!run) return tl::unexpected(ExitCode::bad_input);
+    runs.push_back(*std::move(run));
+    if (!options.variant.empty() || !options.set.empty())
+      complain("note: --variant and --set apply to a scenario, and do not change a run file", "export");
+  }
+  if (!is_scenario && !options.all_variants && !bound_programs().empty())
+    return tl::unexpected(
+        refuse("export", "--node needs a scenario or --all-variants: a run file is already recorded"));
+  if (is_scenario || options.all_variants) {
+    auto recorded = is_scenario ? record_variants(options, folder) : record_other_variants(runs.front(), folder);
+    if (!recorded) return recorded;
+    for (run_file::RunFile& run : *recorded) runs.push_back(std::move(run));
+  }
+  for (const std::string& path : options.more_runs) {
+    auto run = open_run(path, "export");
+    if (!run) return tl::unexpected(ExitCode::bad_input);
+    runs.push_back(*std::move(run));
+  }
+  return runs;
+}
+
+}  // namespace
+
+ExitCode export_run(const ExportOptions& options) {
+  const auto format = std::ranges::find(kRunFormats, options.to, &NamedRunFormat::name);
+  if (format == std::end(kRunFormats))
+    return refuse("export", fmt::format("--to needs {} for a run file, found {}{}", one_of(run_format_names()),
+                                        in_quotes(options.to), suggestion(options.to, run_format_names())));
+  const auto since = read_time("--since", options.since);
+  if (!since) return refuse("export", since.error());
+  const auto until = read_time("--until", options.until);
+  if (!until) return refuse("export", until.error());
+  if (options.all_variants && !options.variant.empty())
+    return refuse("export", "--all-variants and --variant exclude each other");
+  for (const std::string& path : options.more_runs)
+    if (std::error_code error; std::filesystem::equivalent(path, options.output, error))
+      return refuse("export", fmt::format("-o {} is an input file: choose another name", options.output));
+  std::string inputs = options.scenario;
+  for (const std::string& path : options.more_runs) inputs.append(" or ").append(path);
+  return reading("export", inputs, [&] {
+    const bool is_page = format->format == RunFormat::html;
+    experiment::ScratchFolder folder;
+    const RecordedRuns runs = runs_to_export(options, is_page, folder);
+    if (!runs) return runs.error();
+    std::vector<ExportedRun> parts;
+    std::size_t count = 0;
+    for (const run_file::RunFile& run : *runs) {
+      ExportedRun exported{run, RecordId{1}, run.last()};
+      if (*since) exported.first = next(run.last_until(**since - Duration::nanoseconds(1)));
+      if (*until) exported.last = run.last_until(**until);
+      if (exported.last < exported.first) return refuse("export", "there are no events in that time range");
+      count += static_cast<std::size_t>(exported.last) - static_cast<std::size_t>(exported.first) + 1;
+      parts.push_back(exported);
+    }
+    if (format->event_limit != 0 && count > format->event_limit)
+      return refuse(
+          "export",
+          fmt::format("{} supports at most {} events, found {}: select a part of the run with --since and --until",
+                      format->name, format->event_limit, count));
+    auto output = OutputFile::open(options.output, options.scenario);
+    if (!output) return refuse("export", output.error());
+    const TextOutput out = [&](std::string_view text) { output->write(text); };
+    is_page ? write_page(parts, out) : write_run(format->format, parts.front(), out);
+    if (const auto written = output->finish(); !written) return refuse("export", written.error());
+    return ExitCode::held;
+  });
+}
+
+}  // namespace orrery::cli

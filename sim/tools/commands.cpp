@@ -1,0 +1,27 @@
+#include "tools/commands.h"
+
+#include "exercise/exercise.h"
+#include "lesson/format.h"
+#include "tools/lesson_commands.h"
+
+namespace orrery::cli {
+
+const Tools* all_tools() {
+  static constexpr Tools kTools{.batch = batch,
+                                .rerun = rerun,
+                                .fuzz = fuzz_scenario,
+                                .shrink = shrink_run,
+                                .exercise = exercise_command,
+                                .grade = grade_command,
+                                .replay = replay,
+                                .export_any = export_any,
+                                .describe_lesson = describe_lesson,
+                                .validate_lessons = validate_lessons,
+                                .describe_experiment = describe_experiment,
+                                .validate_experiment = validate_experiment,
+                                .lesson_schema = lesson::schema_text,
+                                .exercise_schema = exercise::schema_text};
+  return &kTools;
+}
+
+}  // namespace orrery::cli

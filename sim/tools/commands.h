@@ -1,0 +1,35 @@
+// The commands that only `orrery-tools` contains. The grammar reaches them through cli/tools.h.
+#pragma once
+
+#include <string>
+
+#include "cli/tools.h"
+
+namespace orrery::cli {
+
+// The functions below, for main() or set_up_tools().
+const Tools* all_tools();
+
+// Runs every level of an experiment at every seed that its results lack, and writes the report.
+ExitCode batch(const BatchOptions& options);
+// Repeats one run of a batch from what was stored with it.
+ExitCode rerun(const RerunOptions& options);
+ExitCode describe_experiment(const std::string& name, const std::string& file);
+// Checks that every level is a scenario that could run.
+ExitCode validate_experiment(const std::string& name, const std::string& file);
+
+ExitCode fuzz_scenario(const FuzzOptions& options);
+ExitCode shrink_run(const FuzzOptions& options);
+
+// Lists the exercises, prints the task of one, or writes it to a folder.
+ExitCode exercise_command(const ExerciseOptions& options);
+ExitCode grade_command(const ExerciseOptions& options);
+
+// Prints the state of an aggregate after each of its events.
+ExitCode replay(const ReplayOptions& options);
+
+// Exports lessons, the policies of a call, or runs. `seeds` is a checked range for lessons, or empty.
+ExitCode export_any(const ExportOptions& options, const std::string& seeds);
+ExitCode export_run(const ExportOptions& options);
+
+}  // namespace orrery::cli

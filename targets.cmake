@@ -1,0 +1,57 @@
+# How Orrery's libraries and programs are compiled. docs/performance.md gives the reasons.
+
+# orrery_profile(NAME OPTIMISE FLAG HEADERS HEADER... [LINKS LIBRARY...]): a level of optimisation for release builds,
+# with a precompiled header for it. List no header of sim/services or of a pattern: a change would rebuild everything.
+function(orrery_profile name)
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" OPTIMISE "HEADERS;LINKS")
+  add_library(orrery_${name}_flags INTERFACE)
+  target_compile_options(orrery_${name}_flags INTERFACE $<$<CONFIG:Release>:${arg_OPTIMISE}>)
+  target_include_directories(orrery_${name}_flags INTERFACE ${PROJECT_SOURCE_DIR}/sim)
+  target_link_libraries(orrery_${name}_flags INTERFACE fmt::fmt tl::expected nlohmann_json::nlohmann_json ${arg_LINKS})
+
+  file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/empty.cpp CONTENT "")
+  add_library(orrery_${name}_headers OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/empty.cpp)
+  target_link_libraries(orrery_${name}_headers PRIVATE orrery_${name}_flags)
+  target_precompile_headers(orrery_${name}_headers PRIVATE ${arg_HEADERS})
+endfunction()
+
+# Compiles a target with a profile, and the files of each folder as one unit, unless orrery_unit() has chosen another.
+# So names in anonymous namespaces must be unique within a unit.
+function(orrery_compile target profile)
+  target_link_libraries(${target} PRIVATE orrery_${profile}_flags)
+  target_precompile_headers(${target} REUSE_FROM orrery_${profile}_headers)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
+  get_target_property(sources ${target} SOURCES)
+  foreach(source ${sources})
+    cmake_path(GET source PARENT_PATH folder)
+    string(MAKE_C_IDENTIFIER "in_${folder}" unit)
+    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${unit})
+  endforeach()
+endfunction()
+
+# orrery_unit(TARGET NAME REGEX), after orrery_compile(): compiles the matching sources as one unit. Each unit
+# instantiates the same templates again, so fewer units build sooner, but a change to one file then takes longer.
+function(orrery_unit target name regex)
+  get_target_property(sources ${target} SOURCES)
+  list(FILTER sources INCLUDE REGEX ${regex})
+  set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${name})
+endfunction()
+
+# orrery_library(NAME [COLD] [SOURCES|EXCEPT FILE...] [LINKS ...] [PRIVATE_LINKS ...]): the library orrery_NAME. Without
+# SOURCES it holds every file in and below the folder, except main.cpp and those of EXCEPT.
+# tests/project/layers.py checks which folder may include which.
+function(orrery_library name)
+  cmake_parse_arguments(arg COLD "" "SOURCES;EXCEPT;LINKS;PRIVATE_LINKS" ${ARGN})
+  if(NOT arg_SOURCES)
+    file(GLOB_RECURSE arg_SOURCES RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.cpp)
+    list(REMOVE_ITEM arg_SOURCES main.cpp ${arg_EXCEPT})
+  endif()
+  add_library(orrery_${name} STATIC ${arg_SOURCES})
+  target_include_directories(orrery_${name} PUBLIC ${PROJECT_SOURCE_DIR}/sim)
+  target_link_libraries(orrery_${name} PUBLIC ${arg_LINKS} PRIVATE ${arg_PRIVATE_LINKS})
+  if(arg_COLD)
+    orrery_compile(orrery_${name} cold)
+  else()
+    orrery_compile(orrery_${name} hot)
+  endif()
+endfunction()
