@@ -6,7 +6,8 @@ from harness import WINDOW
 from public_names import PublicNames, released_names
 
 # The length of the list at each release, and the SHA-256 of those lines. Add a row for a release; never change one.
-RELEASES = [(3498, "d1c803a75da0691ea0dc82d09b537b9d14e0303a88f6c3b449096b503554c900")]
+RELEASES = [(3498, "d1c803a75da0691ea0dc82d09b537b9d14e0303a88f6c3b449096b503554c900"),
+            (4947, "7cf45067b4ecad482bf7c085a9c456080fcccd4212838fab71155b5179cbeb00")]
 
 
 def released(category):
@@ -51,6 +52,9 @@ class Names(PublicNames):
         found = self.scenario_names(released("scenario"))
         self.assertEqual(self.missing(found, "variant", "group", "fault-id"), [])
         self.orrery("validate", *released("experiment"))
+
+    def test_lessons_exercises_and_the_python_library(self):
+        self.assertEqual(self.missing(self.course_names(), "lesson", "exercise", "stage", "python"), [])
 
     def test_json_keys_and_columns(self):
         self.assertEqual(self.missing(self.output_names(), "json", "sql", "csv"), [])

@@ -2,6 +2,7 @@
 
 Run as a script, prints the lines that released/names.txt lacks. Append them when a version is released.
 """
+import ast
 import json
 import re
 
@@ -33,12 +34,15 @@ class PublicNames(ProgramTest):
         return re.findall(r"^  ([a-z][\w/-]*)(?:  |$)", self.orrery(*arguments).stdout, re.MULTILINE)
 
     def command_names(self):
+        yield from (f"topic {name}" for name in self.orrery("complete", "list", "").stdout.split())
         for command in self.listed("help"):
             yield f"command {command}"
             text = self.orrery("help", command).stdout
             for flags in re.findall(r"^  (-[-\w,]+)", text, re.MULTILINE):
                 yield from (f"flag {command} {flag}" for flag in flags.split(","))
             if command == "gui":
+                if WINDOW:
+                    text += self.orrery("--help", program=WINDOW).stdout.partition("Examples")[0]
                 yield from (f"flag gui {flag}" for flag in re.findall(r"--[a-z-]+", text))
             elif command in ("sweep", "published"):  # ./orrery passes their flags to test programs
                 yield from (f"script-flag {command} {flag}" for flag in re.findall(r"--[a-z-]+", text))
@@ -64,6 +68,9 @@ class PublicNames(ProgramTest):
                     if owner:
                         yield f"{'kind' if section == 'group' else 'fault'} {spelling}"
                     yield from schema_names(definition, spelling)
+        for file in ("lesson", "exercise"):
+            for name, definition in json.loads(self.orrery("schema", file).stdout)["$defs"].items():
+                yield from schema_names(definition, f"{file}:{name}")
         yield from (f"event {name}" for name in self.listed("list", "events"))
         yield from (f"invariant {name}" for name in self.listed("list", "checkers"))
 
@@ -94,6 +101,11 @@ class PublicNames(ProgramTest):
         self.orrery(*batch, codes=(0, 1))
         yield from json_names(self.json_lines(*batch), "batch")
         self.orrery("export", "run.orrery", "--to", "csv", "-o", "out/export.csv")
+        fuzz = ["cqrs/write-and-publish", "--runs", 20, "--shrink-runs", 2]
+        # The keys below `faults` are the kinds that happened to be drawn.
+        yield from (name for name in json_names(self.json("fuzz", *fuzz), "fuzz") if ".variants.faults." not in name)
+        self.orrery("grade", "circuit-breaker", self.write("empty.py", ""), "--no-sandbox", "--out", "out", codes=(1,))
+        yield from json_names(json.loads((self.folder / "out/results.json").read_text()), "grade")
         for file in self.folder.glob("out/*.csv"):
             yield from (f"csv {file.name} {column}" for column in self.csv(file)[0])
         columns = "SELECT t.name || '.' || c.name FROM sqlite_master t, pragma_table_xinfo(t.name) c"
@@ -101,8 +113,22 @@ class PublicNames(ProgramTest):
         yield from (f"sql run-file meta:{key}" for key, in self.sql("run.orrery", "SELECT key FROM meta"))
         yield from (f"sql results {name}" for name, in self.sql("out/results.sqlite", columns))
 
+    def course_names(self):
+        yield from (f"lesson {name}" for name in self.listed("list", "lessons"))
+        for name in self.listed("exercise"):
+            yield f"exercise {name}"
+            self.orrery("exercise", name, name)
+            yield from (f"stage {name} {file.stem}" for file in (self.folder / name).glob("*.yaml")
+                        if file.stem != "exercise")
+            library = (self.folder / name / "orrery.py").read_text()
+        for owner in ast.parse(library).body:
+            members = owner.body if isinstance(owner, ast.ClassDef) else []
+            names = [getattr(owner, "name", "_")]
+            names += [f"{owner.name}.{member.name}" for member in members if isinstance(member, ast.FunctionDef)]
+            yield from (f"python {name}" for name in names if not re.search(r"\b_", name))
+
     def all_names(self):
-        return {*self.command_names(), *self.language_names(), *self.output_names(),
+        return {*self.command_names(), *self.language_names(), *self.output_names(), *self.course_names(),
                 *self.scenario_names(self.listed("list", "scenarios")),
                 *(f"experiment {name}" for name in self.listed("list", "experiments"))}
 

@@ -1,7 +1,7 @@
 """A results database written by a released version is migrated whole, and its runs are not pooled with new ones."""
 import unittest
 
-from harness import ProgramTest
+from harness import WINDOW, ProgramTest
 
 SCENARIO = "leader-election/leader-crash"
 OLD = "old/results.sqlite"
@@ -81,6 +81,34 @@ class Results(ProgramTest):
             error = self.orrery("rerun", "old", "--level", level, "--seed", seed, codes=(1,)).stderr
             self.assertIn(version, error)
             self.assertIn(self.version(), error)
+
+
+class ResultsOfFormat2(ProgramTest):
+    def setUp(self):
+        super().setUp()
+        self.unpack("results.v2.sqlite", OLD)
+
+    def test_rerun_reproduces_every_run_and_changes_nothing(self):
+        before = (self.folder / OLD).read_bytes()
+        runs = self.sql(OLD, "SELECT name, seed, fingerprint FROM runs JOIN levels USING (level)")
+        self.assertEqual(len(runs), 10)
+        for level, seed, fingerprint in runs:
+            self.assertIn(fingerprint, self.orrery("rerun", "old", "--level", level, "--seed", seed, "-q").stdout)
+        self.assertEqual((self.folder / OLD).read_bytes(), before)
+
+    def test_a_new_batch_keeps_the_released_rows_and_gets_the_same_figures(self):
+        self.write("first-election.yaml", self.sql(OLD, "SELECT text FROM scenarios")[0][0])
+        before = [self.sql(OLD, f"SELECT * FROM {table}") for table in ("runs", "figures", "versions")]
+        self.orrery("batch", "first-election.yaml", "--vary=system.server.count=3,5", "--seeds=1..5", "--out=old")
+        self.assertEqual([self.sql(OLD, f"SELECT * FROM {table} WHERE level < 3")
+                          for table in ("runs", "figures", "versions")], before)
+        self.assertEqual(self.sql(OLD, "SELECT * FROM figures WHERE level >= 3"),
+                         [(measure, level + 2, *rest) for measure, level, *rest in before[1]])
+
+    @unittest.skipUnless(WINDOW, "built without the window")
+    def test_window(self):
+        self.orrery("old", "--screenshot", "batch.png", program=WINDOW)
+        self.assertEqual((self.folder / "batch.png").read_bytes()[:4], b"\x89PNG")
 
 
 if __name__ == "__main__":

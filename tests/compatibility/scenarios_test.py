@@ -1,10 +1,8 @@
 """Users copy shipped scenarios, so the scenario and experiment files of every release keep working."""
 import unittest
 
-from harness import RELEASED, ProgramTest
-
-# Its expectation relies on a restarted node that keeps its old connections open.
-CORRECTED_VERDICTS = {"publish-subscribe/last-will"}
+from harness import RELEASED, RELEASES, ProgramTest
+from released_files_test import EXIT_CODES
 
 
 def fingerprints_in(path):
@@ -13,11 +11,18 @@ def fingerprints_in(path):
 
 class Scenarios(ProgramTest):
     def test_every_released_file_is_valid(self):
-        for release, count in (("b23dc4a", 50), ("f0f4e28", 158)):
-            files = sorted(self.unpack_scenarios(release).glob("*/*.yaml"))
+        for release, count in (("b23dc4a", 50), ("f0f4e28", 158), ("8cae1942", 194)):
+            files = sorted(file for file in self.unpack_scenarios(release).glob("*/*.yaml")
+                           if file.parent.name != "lessons")
             done = self.orrery("validate", *files)
             self.assertEqual(done.stdout.count(": valid"), count)
             self.assertEqual(done.stderr, "")
+
+    def test_every_released_folder_is_run(self):
+        registered = (RELEASED.parent / "CMakeLists.txt").read_text().replace(")", " ").split()
+        for release in RELEASES:
+            for folder in self.unpack_scenarios(release).iterdir():
+                self.assertIn(folder.name, registered)
 
     def test_files_with_renamed_settings_give_the_released_fingerprints(self):
         scenarios = self.unpack_scenarios("f0f4e28")
@@ -25,7 +30,8 @@ class Scenarios(ProgramTest):
         expected |= fingerprints_in(RELEASED.parent / "corrected_fingerprints.txt")
         for name, fingerprints in expected.items():
             with self.subTest(name):
-                runs = self.json("run", scenarios / f"{name}.yaml", codes=(int(name in CORRECTED_VERDICTS),))["runs"]
+                code = EXIT_CODES.get(("f0f4e28", name), 0)
+                runs = self.json("run", scenarios / f"{name}.yaml", codes=(code,))["runs"]
                 self.assertEqual([run["fingerprint"] for run in runs], fingerprints)
 
     def test_versioned_row(self):

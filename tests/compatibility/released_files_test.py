@@ -1,0 +1,75 @@
+"""Runs the scenarios, lessons and exercises of every release. Usage: released_files_test.py FOLDER (of the library)
+
+A copy that equals the shipped file is left to the tests of that file, unless ORRERY_ALL_RELEASED is set.
+"""
+import os
+import sys
+import unittest
+from pathlib import Path
+
+from harness import RELEASES, ProgramTest
+
+ROOT = Path(__file__).resolve().parents[2]
+
+# Each file exited with 0 in its release. These now differ, by a correction that docs/formats.md lists.
+EXIT_CODES = {
+    ("b23dc4a", "circuit-breaker/hung-probes"): 1,
+    ("f0f4e28", "circuit-breaker/hung-probes"): 1,
+    ("f0f4e28", "publish-subscribe/last-will"): 1,
+    ("f0f4e28", "publish-subscribe/deleted-unread"): 1,
+    ("f0f4e28", "publish-subscribe/three-promises"): 1,
+}
+
+
+def with_inputs(file):
+    """The file, the files in or below its folder that it names, and theirs."""
+    files = [file]
+    for reader in files:
+        if reader.suffix in (".yaml", ".xml"):
+            text = reader.read_text()
+            files += [other for other in reader.parent.rglob("*.*") if other.name in text and other not in files]
+    return files
+
+
+class ReleasedFiles(ProgramTest):
+    part = ""
+
+    def needs_run(self, release, files):
+        shipped = {file: ROOT / file.relative_to(self.folder / release) for file in files}
+        return bool(os.environ.get("ORRERY_ALL_RELEASED")) or any(
+            not new.exists() or new.read_bytes() != old.read_bytes() for old, new in shipped.items())
+
+    def check_scenarios(self, release, folder):
+        for file in sorted(folder.glob("*.yaml")):
+            if not file.name.endswith(".experiment.yaml") and self.needs_run(release, with_inputs(file)):
+                with self.subTest(release=release, file=file.name):
+                    code = EXIT_CODES.get((release, f"{self.part}/{file.stem}"), 0)
+                    self.orrery("run", file, "--quiet", codes=(code,))
+
+    def check_lessons(self, release, folder):
+        for file in sorted(folder.glob("*.yaml")):
+            if file.stem == "leader-election" or self.needs_run(release, with_inputs(file)):
+                with self.subTest(release=release, file=file.name):
+                    self.assertIn(": valid", self.orrery("validate", file).stdout)
+
+    def check_exercises(self, release, folder):
+        for exercise in sorted(file.parent for file in folder.glob("*/exercise.yaml")):
+            solution = folder.parent.parent / "tests/exercises/solutions" / f"{exercise.name.replace('-', '_')}.py"
+            if exercise.name == "circuit-breaker" or self.needs_run(release, [solution, *exercise.iterdir()]):
+                with self.subTest(release=release, exercise=exercise.name):
+                    self.orrery("grade", exercise, solution, "--no-sandbox", "--out", f"{release}-{exercise.name}")
+        for program in sorted(folder.glob("examples/*.py")):
+            with self.subTest(release=release, program=program.name):
+                group = {"election": "server"}.get(program.stem, program.stem)
+                self.orrery("run", program.with_suffix(".yaml"), f"--node={group}={program}", "--quiet")
+
+    def test_each_file_keeps_its_exit_code(self):
+        """One lesson and one exercise always run, as copies outside the library."""
+        check = {"lessons": self.check_lessons, "exercises": self.check_exercises}.get(self.part, self.check_scenarios)
+        for release in RELEASES:
+            check(release, self.unpack_scenarios(release) / self.part)
+
+
+if __name__ == "__main__":
+    ReleasedFiles.part = sys.argv.pop(1)
+    unittest.main()
