@@ -31,7 +31,6 @@ RunOrder orderOf(const run_file::Head& head) {
 
 ChildRun::ChildRun(QString program, RunOrder order, QObject* parent)
     : QObject(parent), program_(std::move(program)), order_(std::move(order)) {
-  process_.setStandardOutputFile(QProcess::nullDevice());
   connect(&process_, &QProcess::finished, this, &ChildRun::end);
   connect(&process_, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
     if (error == QProcess::FailedToStart) emit failed(tr("%1 cannot be started").arg(program_));

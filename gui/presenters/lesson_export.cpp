@@ -10,7 +10,6 @@
 namespace orrery::gui {
 
 LessonExport::LessonExport(const QString& program, QString subject, std::uint64_t seed) : subject_(std::move(subject)) {
-  process_.setStandardOutputFile(QProcess::nullDevice());
   // The command forks its runs. A process group lets the destructor stop them too.
   process_.setChildProcessModifier([] { ::setpgid(0, 0); });
   connect(&process_, &QProcess::finished, this, &LessonExport::finish);

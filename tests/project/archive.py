@@ -30,9 +30,9 @@ class Archive(unittest.TestCase):
         self.home = Path(tempfile.mkdtemp(dir=self.folder))
 
     def shell(self, script, *more):
-        """The root has no C library, /proc or /etc; `more` adds to it."""
+        """The root has no C library, /dev, /proc or /etc; `more` adds to it."""
         root = ["--ro-bind", BUSYBOX, "/bin/busybox", "--symlink", "busybox", "/bin/sh", "--ro-bind", self.unpacked,
-                PREFIX, "--bind", self.home, "/home", "--dev", "/dev", "--tmpfs", "/tmp", "--chdir", "/home"]
+                PREFIX, "--bind", self.home, "/home", "--tmpfs", "/tmp", "--chdir", "/home"]
         done = subprocess.run(["bwrap", "--unshare-all", "--uid", "1000", "--gid", "1000", "--clearenv", "--setenv",
                                "HOME", "/home", *root, *more, "/bin/sh", "-ec", script, f"{PREFIX}/bin/orrery"],
                               capture_output=True, text=True)
@@ -62,13 +62,13 @@ class Archive(unittest.TestCase):
             '#!/bin/sh\necho 7\nfor last; do :; done\nSLURM_ARRAY_TASK_ID=1 sh "$last"\n')
         (self.home / "sbatch").chmod(0o755)
         said = self.shell('PATH=/home:/bin "$0" batch leader-election/first-election --seeds 1..2 --launcher slurm '
-                          '--jobs 1').stderr
+                          '--jobs 1', "--dev", "/dev").stderr
         self.assertEqual(said, "orrery batch: 2 runs in 1 task submitted to Slurm as job 7\n")
 
     def test_grading_with_the_hosts_python_and_the_archives_sandbox(self):
         shutil.copy(ROOT / "tests/exercises/solutions/circuit_breaker.py", self.home / "mine.py")
         python = Path("/usr/bin/python3").resolve()
-        host = ["--proc", "/proc", "--ro-bind", python, "/usr/bin/python3"]
+        host = ["--proc", "/proc", "--dev", "/dev", "--ro-bind", python, "/usr/bin/python3"]
         for folder in ("/usr/lib", "/usr/lib64", "/lib", "/lib64"):
             host += ["--ro-bind-try", folder, folder]
         self.shell('"$0" grade circuit-breaker mine.py --out grades', *host)
