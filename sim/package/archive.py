@@ -17,9 +17,8 @@ PROGRAMS = ["bin/orrery", "bin/orrery-window", "libexec/orrery-tools"]
 # Qt loads these at run time. The window paints in software, so no graphics driver is among them.
 QT_PLUGINS = ["platforms/libqoffscreen.so", "platforms/libqxcb.so", "platforms/libqwayland-generic.so",
               "platforminputcontexts/libcomposeplatforminputcontextplugin.so",
-              "platforminputcontexts/libibusplatforminputcontextplugin.so", "iconengines/libqsvgicon.so",
-              "imageformats/libqsvg.so", "wayland-shell-integration/libxdg-shell.so",
-              "wayland-decoration-client/libbradient.so"]
+              "platforminputcontexts/libibusplatforminputcontextplugin.so",
+              "wayland-shell-integration/libxdg-shell.so", "wayland-decoration-client/libbradient.so"]
 # By package, the names of the font files. DejaVu has the symbols that the others lack.
 FONTS = {"fonts-inter": r"Inter-.*\.[ot]tf", "fonts-jetbrains-mono": r"JetBrainsMono-.*\.ttf",
          "fonts-dejavu-core": r"DejaVuSans(-Bold)?\.ttf"}
