@@ -53,7 +53,7 @@ set_target_properties(libcsv PROPERTIES
 
 include(targets.cmake)
 
-# Code that runs before or after a simulation, never in its loop, is optimised less: it compiles faster.
+# Code in which a run spends little time is optimised less, so that it compiles faster.
 set(common_headers <algorithm> <array> <cmath> <deque> <filesystem> <functional> <map> <memory> <optional> <set> <span>
   <string> <variant> <vector> <fmt/format.h> <fmt/ranges.h> <tl/expected.hpp>
   [["core/node.h"]] [["core/value_text.h"]] [["kit/pattern.h"]])

@@ -77,7 +77,7 @@ def copy(source: Path, target: Path) -> Path:
 def add_programs(root: Path) -> list[Path]:
     """Replaces each installed program by a launcher, and returns the files that were taken from this machine."""
     lib = root / "lib"
-    taken = [copy(files_of("bubblewrap", "bwrap")[0], root / "libexec/bwrap")]
+    taken = [copy(Path("/usr/bin/bwrap"), root / "libexec/bwrap")]
     (lib / "loader").mkdir(parents=True)
     binaries = []
     for program in (root / name for name in [*PROGRAMS, "libexec/bwrap"]):

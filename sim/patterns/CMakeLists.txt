@@ -1,12 +1,13 @@
-# A pattern is one folder.
+# A pattern is one folder, and one unit. Most of a run's time is in the engine and the services, so the patterns are
+# optimised less. Raft is the exception. Its own unit also lets a change reach its rule tests quickly.
 file(GLOB patterns RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS */*.cpp */*/*.cpp)
-orrery_library(patterns COLD SOURCES services.cpp ${patterns} LINKS orrery_services
-  PRIVATE_LINKS nlohmann_json::nlohmann_json)
-foreach(pattern cqrs leader_election publish_subscribe sharding program)
+file(GLOB raft RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS leader_election/raft*.cpp)
+list(REMOVE_ITEM patterns ${raft})
+orrery_library(raft SOURCES ${raft} LINKS orrery_services)
+orrery_library(patterns COLD SOURCES services.cpp ${patterns} LINKS orrery_raft orrery_services)
+foreach(pattern cqrs leader_election program publish_subscribe sharding)
   orrery_unit(orrery_patterns ${pattern} ^${pattern}/)
 endforeach()
-# Raft's rules have the most tests that need no whole run, so a change should reach them quickly.
-orrery_unit(orrery_patterns raft ^leader_election/raft)
 
 # The tables are separate libraries, so that a test program can link its own.
 orrery_library(pattern_table COLD SOURCES patterns.cpp LINKS orrery_patterns)

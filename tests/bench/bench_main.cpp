@@ -53,10 +53,10 @@ void python_node(benchmark::State& state) {
       state, {"steps of a Python node against bare round trips through pipes", bare_round_trip, python_node_step, 0.5});
 }
 
-// A message of 1,000 groups of five on one platform.
+// A message of 500 groups of five and their clients, which are the most groups that a scenario may have.
 void many_groups(benchmark::State& state) {
   for (auto _ : state)
-    state.SetIterationTime(in_child([] { return many_groups_per_message(1000, Duration::seconds(2)); }));
+    state.SetIterationTime(in_child([] { return many_groups_per_message(500, Duration::seconds(2)); }));
 }
 
 void fan_out_of(benchmark::State& state, std::string_view what, bool is_mqtt) {
