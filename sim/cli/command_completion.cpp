@@ -141,7 +141,8 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
       return list;
     });
   if (command == "export" && before == "--to") {
-    std::vector<std::string> formats = {"resilience4j", "envoy", "nginx", "gift", "runs"};
+    std::vector<std::string> formats = {std::begin(kSettingsFormatNames), std::end(kSettingsFormatNames)};
+    append(formats, {"gift", "runs"});
     for (const std::string_view name : run_format_names()) formats.emplace_back(name);
     return formats;
   }
@@ -161,9 +162,9 @@ std::vector<std::string> candidates(const std::vector<std::string>& words) {
   if (before == "--seek" || before == "--size" || before == "--screenshot" || before == "--gif" || before == "--view")
     return {};
   if (last.starts_with("-") && command == "gui")
-    return {"--seed", "--variant", "--set",     "--node", "--seek", "--view",    "--screenshot",
-            "--gif",  "--until",   "--compare", "--size", "--dark", "--present", "--help",
-            "--step", "--answer", "--notes"};
+    return {"--seed",       "--variant", "--set",   "--node",    "--seek",  "--view",
+            "--screenshot", "--gif",     "--until", "--compare", "--size",  "--dark",
+            "--present",    "--help",    "--step",  "--answer",  "--notes", "--program"};
   if (last.starts_with("-")) return option_names(command);
   if (command == "run" || command == "gui" || command == "batch" || command == "validate") {
     std::vector<std::string> names = scenario_names();

@@ -6,6 +6,7 @@
 #include "cli/commands.h"
 #include "cli/describe_entry.h"
 #include "cli/describe_scenario.h"
+#include "cli/file_kind.h"
 #include "cli/loading.h"
 #include "cli/tools.h"
 #include "core/value_text.h"
@@ -30,6 +31,19 @@ ExitCode describe_scenario_file(const std::string& what, std::optional<std::uint
   std::vector<Scenario> variants;
   if (!scenario->variants.empty()) variants = load_each(*text, {}, {}).value();
   describe_scenario(*scenario, variants, seed);
+  return ExitCode::held;
+}
+
+ExitCode describe_format(const std::string& name, key_table::Format format) {
+  print(fmt::format("{0}: the keys of a file; `orrery schema {0}` prints them as a JSON Schema\n", name));
+  for (const key_table::FormatSection& section : format) {
+    std::vector<CatalogEntry> keys;
+    for (const key_table::FormatKey& key : section.keys)
+      keys.push_back(
+          {std::string(key.name), fmt::format("{}{}{}", key.help, key.is_required ? " (required)" : "",
+                                              key.section.empty() ? "" : fmt::format("; see {}", key.section))});
+    print_entries(section.name, keys);
+  }
   return ExitCode::held;
 }
 
@@ -79,6 +93,10 @@ void print_meanings(const reference::Entries& meanings) {
 
 // A name may mean more than one thing: all of them are described.
 ExitCode describe(const std::string& what, std::optional<std::uint64_t> seed) {
+  if (what == "lesson") return describe_format(what, tools().lesson_format());
+  if (what == "exercise") return describe_format(what, tools().exercise_format());
+  // The folder of a student's exercise often has the name of its pattern.
+  if (kind_of(what) == FileKind::exercise && reference::lookup(what).empty()) return tools().describe_exercise(what);
   if (lesson::names_lessons(what)) return tools().describe_lesson(what, seed.value_or(1));
   if (const std::string file = experiment::find_experiment(what); !file.empty())
     return tools().describe_experiment(what, file);

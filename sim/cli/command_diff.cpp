@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "cli/commands.h"
 #include "cli/run_queries.h"
@@ -70,6 +71,31 @@ void print_metrics(const RunFile& a, const RunFile& b, const Paint& paint) {
   }
 }
 
+ExitCode print_diff_json(const RunFile& a, const RunFile& b) {
+  using Json = nlohmann::ordered_json;
+  const auto parting = run_file::find_divergence(a, b);
+  Json json{{"same", !parting}, {"divergence", nullptr}, {"metrics", nullptr}};
+  if (parting)
+    json["divergence"] = {{"event", static_cast<std::uint64_t>(parting->at)},
+                          {"a", parting->a ? event_object(a, *parting->a) : Json()},
+                          {"b", parting->b ? event_object(b, *parting->b) : Json()}};
+  const auto of_a = a.result();
+  const auto of_b = b.result();
+  if (of_a && of_b) {
+    json["metrics"] = Json::array();
+    const auto number = [](std::optional<double> value) { return value ? Json(*value) : Json(); };
+    for (const run_file::MetricDifference& one : run_file::differences(*of_a, *of_b))
+      json["metrics"].push_back({{"name", one.name},
+                                 {"statistic", one.statistic},
+                                 {"of", one.of},
+                                 {"unit", base_unit_text(find_metric(one.name)->unit)},
+                                 {"a", number(one.a)},
+                                 {"b", number(one.b)}});
+  }
+  print_json(json);
+  return parting ? ExitCode::failed : ExitCode::held;
+}
+
 }  // namespace
 
 ExitCode diff(const DiffOptions& options) {
@@ -77,6 +103,7 @@ ExitCode diff(const DiffOptions& options) {
   const auto b = open_run(options.b, "diff");
   if (!a || !b) return ExitCode::bad_input;
   return reading("diff", fmt::format("{} or {}", options.a, options.b), [&] {
+    if (options.json) return print_diff_json(*a, *b);
     const Paint paint(wants_color(options.color));
     print(fmt::format("a  {}  {}\nb  {}  {}\n\n", options.a, paint.faint(run_text(*a)), options.b,
                       paint.faint(run_text(*b))));

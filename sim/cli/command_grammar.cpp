@@ -19,18 +19,16 @@ namespace orrery::cli {
 namespace {
 
 constexpr const char* kAbout =
-    "Orrery is a deterministic simulator of distributed-system patterns. A scenario defines the nodes, the faults and "
-    "the expected results. The same scenario and seed give the same run on every machine.";
+    "Orrery simulates distributed-system patterns. A scenario defines the nodes, the faults and the expected results. "
+    "The same scenario and seed give the same run on every machine.";
 
 // Groups of commands, in the order in which the help shows them.
 constexpr const char* kRunning = "Run and watch";
 constexpr const char* kWriting = "Look up and write";
 constexpr const char* kReading = "Inspect a recorded run";
-constexpr const char* kMeasuring = "Build, test and measure";
-constexpr const char* kShell = "Get help";
 
 constexpr ScriptCommand kScriptCommands[] = {
-    {"gui", "Open a scenario or a run file in the window", kGuiArguments},
+    {"gui", "Open a scenario, a lesson or a run file in the window", kGuiArguments},
     {"install", "Build and install the command, the window and the scenarios",
      "Arguments: --prefix DIR (default ~/.local), --no-gui (the command line only, without Qt)."},
     {"package", "Build the Debian packages and the portable archive", "They are written to build/packages."},
@@ -80,7 +78,7 @@ CommandGrammar::CommandGrammar() : app_(kAbout, "orrery") {
   app_.set_help_flag("-h,--help", "Print this help and exit");
   app_.set_version_flag("--version", fmt::format("orrery {}", program_version()),
                         "Print the version and commit, and exit");
-  app_.footer(available_examples());
+  app_.footer(kFirstSteps);
   app_.require_subcommand(0, 1);
   app_.formatter(std::make_shared<HelpFormatter>());
   // Whatever is left over is explained by us, with what was probably meant.
@@ -99,6 +97,10 @@ CommandGrammar::CommandGrammar() : app_(kAbout, "orrery") {
   add_completion();
   add_help();
   add_node_options();
+}
+
+std::string CommandGrammar::full_help() const {
+  return HelpFormatter().make_full_help(&app_, app_.get_name(), available_examples());
 }
 
 ColorChoice CommandGrammar::color() const {
@@ -209,7 +211,7 @@ void CommandGrammar::add_batch() {
   command.add_flag("--json", asked_.batch.json,
                    "Print JSON Lines: first the levels and measures, then each run as it finishes");
   command.add_flag("-q,--quiet", asked_.batch.quiet, "Print only the conclusions and failures");
-  command.add_option("--out", asked_.batch.out, "Results folder (default results/NAME)")->type_name("DIR");
+  command.add_option("-o,--out,--output", asked_.batch.out, "Results folder (default results/NAME)")->type_name("DIR");
   command.add_option("--color", asked_.color_text, "Colour: auto (on a terminal), always or never")->type_name("WHEN");
   command.footer(kBatchExamples);
 
@@ -228,6 +230,7 @@ void CommandGrammar::add_batch() {
       .add_option("--trace", asked_.rerun.run.trace,
                   "Record every event in this run file, for the window, `log`, `why`, `state` and `diff`")
       ->type_name("FILE");
+  rerun_one.add_flag("--json", asked_.rerun.run.json, "Print the result as JSON");
   rerun_one.add_flag("-q,--quiet", asked_.rerun.run.quiet,
                      "Print only the verdict, the fingerprint and the checks that did not hold");
   rerun_one.add_option("--color", asked_.color_text, "Colour: auto (on a terminal), always or never")
@@ -242,18 +245,24 @@ void CommandGrammar::add_cpus_per_task(CLI::App& command) {
 }
 
 void CommandGrammar::add_list() {
-  CLI::App& command = add(kWriting, "list", "List or search scenarios, terms, node kinds, faults and metrics",
-                          [this] { return list(asked_.word, fmt::format("{}", fmt::join(asked_.words, " "))); });
+  CLI::App& command = add(kWriting, "list", "List or search patterns, scenarios, lessons, terms and settings", [this] {
+    return list({asked_.word, fmt::format("{}", fmt::join(asked_.words, " ")), asked_.all, asked_.json});
+  });
   command.add_option("what", asked_.word, fmt::format("List only one category: {}", fmt::join(list_topics(), ", ")));
   command.add_option("--search", asked_.words, "List only what matches these words: terms, products or their settings")
       ->type_name("WORDS");
+  command.add_flag("--all", asked_.all, "List the main categories in full");
+  command.add_flag("--json", asked_.json, "Print one JSON document");
 }
 
 void CommandGrammar::add_describe() {
   CLI::App& command =
-      add(kWriting, "describe", "Explain a term, product, pattern, scenario, node kind, setting or metric",
+      add(kWriting, "describe", "Explain a term, pattern, scenario, node kind, setting or metric",
           [this] { return describe(fmt::format("{}", fmt::join(asked_.words, " ")), asked_.drawn_seed); });
-  command.add_option("name", asked_.words, "A term, a name that `orrery list` shows, or a scenario file")->required();
+  command
+      .add_option("name", asked_.words,
+                  "A term, a name that `orrery list` shows, or a scenario, experiment, lesson or exercise file")
+      ->required();
   command
       .add_option("--seed", asked_.drawn_seed_text,
                   "For a scenario, also list the random faults that this seed generates; for a lesson, its seed")
@@ -261,22 +270,22 @@ void CommandGrammar::add_describe() {
 }
 
 void CommandGrammar::add_validate() {
-  CLI::App& command = add(kWriting, "validate", "Check scenario, experiment and lesson files and report every error",
-                          [this] { return validate(asked_.words, asked_.run.seeds); });
+  CLI::App& command = add(kWriting, "validate", "Check scenario, experiment, lesson and exercise files",
+                          [this] { return validate(asked_.words, asked_.run.seeds, asked_.json); });
   command.add_option("file", asked_.words, "One or more files or ids, or a folder of lessons")->required();
   command.add_option("--seeds", asked_.run.seeds, "Run lessons at these seeds, such as 1..20 (default 1)")
       ->type_name("A..B");
+  command.add_flag("--json", asked_.json, "Print one JSON document, with the errors and warnings of each file");
 }
 
 void CommandGrammar::add_schema() {
-  CLI::App& command =
-      add(kWriting, "schema", "Print the JSON Schema of scenario, experiment, lesson or exercise files, for editors",
-          [this] { return schema(asked_.word); });
+  CLI::App& command = add(kWriting, "schema", "Print the JSON Schema of a file format, for editors",
+                          [this] { return schema(asked_.word); });
   command.add_option("of", asked_.word, "scenario (default), experiment, lesson or exercise");
 }
 
 void CommandGrammar::add_export() {
-  CLI::App& command = add(kReading, "export", "Export a run, or the policies of a call, for another tool",
+  CLI::App& command = add(kReading, "export", "Export a run, lessons or a call's policies for another tool",
                           [this] { return tools().export_any(asked_.exported, asked_.run.seeds); });
   command
       .add_option(
@@ -287,22 +296,21 @@ void CommandGrammar::add_export() {
   command.add_flag("--all-variants", asked_.exported.all_variants,
                    "With --to html: also run the other variants of the run's scenario");
   command
-      .add_option(
-          "--to", asked_.exported.to,
-          fmt::format(
-              "Output format. For a run: {}. For a lesson: html, gift, runs. For a call: resilience4j, envoy, nginx",
-              fmt::join(run_format_names(), ", ")))
+      .add_option("--to", asked_.exported.to,
+                  fmt::format("Output format. For a run: {}. For a lesson: html, gift, runs. For a call: {}",
+                              fmt::join(run_format_names(), ", "), fmt::join(kSettingsFormatNames, ", ")))
       ->type_name("FORMAT")
       ->required();
   command
-      .add_option("-o,--output", asked_.exported.output,
+      .add_option("-o,--output,--out", asked_.exported.output,
                   "Output file (default: standard output); for a course, a folder")
       ->type_name("FILE");
   command
       .add_option("--seed,--seeds", asked_.run.seeds,
                   "The seed of a lesson (default 1); for gift, a range such as 1..10")
       ->type_name("N");
-  command.add_option("--since", asked_.exported.since, "Export the run from this time, such as 2s")->type_name("TIME");
+  command.add_option("--since,--from", asked_.exported.since, "Export the run from this time, such as 2s")
+      ->type_name("TIME");
   command.add_option("--until", asked_.exported.until, "Export the run up to this time")->type_name("TIME");
   command
       .add_option("--call", asked_.exported.call,
@@ -325,8 +333,8 @@ void CommandGrammar::add_run_queries() {
     return cli::log(asked_.log);
   });
   log.add_option("run", asked_.log.run, "A run file, written by `orrery run --trace`")->required();
-  log.add_option("--from", asked_.log.from, "Start at this simulated time, such as 2s")->type_name("TIME");
-  log.add_option("--to", asked_.log.to, "Stop at this simulated time")->type_name("TIME");
+  log.add_option("--since,--from", asked_.log.from, "Start at this simulated time, such as 2s")->type_name("TIME");
+  log.add_option("--until,--to", asked_.log.to, "Stop at this simulated time")->type_name("TIME");
   log.add_option("--node", asked_.log.node, "Only events at this node and messages from it")->type_name("NODE");
   log.add_option("--kind", asked_.log.kind, "Only events of this kind, such as delivered, timer_fired or state")
       ->type_name("KIND");
@@ -346,6 +354,7 @@ void CommandGrammar::add_run_queries() {
   why.add_option("event", asked_.why.event, "An event number or name, such as became_leader or became_leader@server-2")
       ->required();
   why.add_option("--at", asked_.why.at, "Choose the last event of that name up to this time")->type_name("TIME");
+  why.add_flag("--json", asked_.why.json, "Print one JSON document");
   add_color(why);
 
   CLI::App& state = add(kReading, "state", "Print the state of every node of a run file at one time", [this] {
@@ -385,6 +394,7 @@ void CommandGrammar::add_run_queries() {
   });
   diff.add_option("a", asked_.diff.a, "A run file")->required();
   diff.add_option("b", asked_.diff.b, "The run file to compare it with")->required();
+  diff.add_flag("--json", asked_.diff.json, "Print one JSON document");
   add_color(diff);
   diff.footer("Exit codes: 0 the runs are the same, 1 they differ, 2 a file cannot be read.");
 }
@@ -393,7 +403,7 @@ void CommandGrammar::add_script_commands() {
   for (const ScriptCommand& one : kScriptCommands) {
     const std::string name = one.name;
     const std::string_view reason = why_unavailable(name);
-    const char* group = name == "gui" ? kRunning : kMeasuring;
+    const char* group = name == "gui" ? kRunning : kBuildGroup;
     // CLI11 hides a command that has no group.
     CLI::App& command = add(reason.empty() ? group : "", name, one.about, [this, name, reason] {
       if (reason.empty() && name == "bench") return bench(asked_.words);
@@ -413,7 +423,7 @@ void CommandGrammar::add_node_options() {
     if (std::ranges::count(kCommands, command->get_name()) > 0)
       command
           ->add_option(
-              "--node", asked_.nodes,
+              "--program,--node", asked_.nodes,
               "Run your program, a Python file or an executable, as the nodes of a group of kind program, such "
               "as server=mine.py; may be repeated")
           ->type_name("GROUP=FILE")
@@ -422,8 +432,8 @@ void CommandGrammar::add_node_options() {
 }
 
 void CommandGrammar::add_completion() {
-  CLI::App& command =
-      add(kShell, "completion", "Print the completion script of a shell", [this] { return completion(asked_.word); });
+  CLI::App& command = add(kHelpGroup, "completion", "Print the completion script of a shell",
+                          [this] { return completion(asked_.word); });
   command.add_option("shell", asked_.word, "bash, zsh or fish")->required();
   command.footer(
       "Examples:\n"
@@ -433,8 +443,10 @@ void CommandGrammar::add_completion() {
 }
 
 void CommandGrammar::add_help() {
-  CLI::App& command = add(kShell, "help", "List the commands, or explain one", [this] { return help(asked_.word); });
+  CLI::App& command =
+      add(kHelpGroup, "help", "List the commands, or explain one", [this] { return help(asked_.word, asked_.all); });
   command.add_option("command", asked_.word, "The command to explain");
+  command.add_flag("--all", asked_.all, "List every command, with examples and the exit codes");
 }
 
 }  // namespace orrery::cli

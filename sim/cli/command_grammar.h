@@ -43,6 +43,7 @@ struct Asked {
   std::string cpus_per_task_text;
   std::string color_text = "auto";
   std::string word;
+  bool all = false, json = false;  // of help, list and validate
   std::string drawn_seed_text;  // of describe
   std::string limit_text;       // of log
   std::optional<std::uint64_t> drawn_seed;
@@ -61,6 +62,8 @@ class CommandGrammar {
   CLI::App& app() { return app_; }
   const CLI::App& app() const { return app_; }
   Asked& asked() { return asked_; }
+  // Every command, and the examples.
+  std::string full_help() const;
   // The command that was asked for; nullptr where none was.
   const CLI::App* command() const;
   // What carries it out; empty where none was asked for.

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/argument_kinds.h"
 #include "cli/command_grammar.h"
 #include "cli/option_values.h"
 #include "cli/tools.h"
@@ -70,6 +71,9 @@ ExitCode carry_out(int argc, char** argv) {
     return ExitCode::bad_input;
   }
   if (const std::string wrong = check_values(grammar); !wrong.empty()) return refuse(grammar, wrong);
+  const std::string& command = grammar.command()->get_name();
+  if (const std::string wrong = check_argument_kinds(command, grammar.asked()); !wrong.empty())
+    return cli::refuse(command, wrong);
   if (const auto bound = read_bindings(grammar.asked().nodes).and_then(bind_programs); !bound)
     return refuse(grammar, bound.error());
   return grammar.action()();
@@ -77,13 +81,14 @@ ExitCode carry_out(int argc, char** argv) {
 
 }  // namespace
 
-ExitCode help(const std::string& command) {
+ExitCode help(const std::string& command, bool is_full) {
   // This one would give the help of the command `help`, which was asked for here.
   const CommandGrammar all;
   if (command.empty()) {
-    print(all.app().help());
+    print(is_full ? all.full_help() : all.app().help());
     return ExitCode::held;
   }
+  if (is_full) return cli::refuse("help", "--all lists all commands, so it takes no command");
   if (const std::string_view reason = why_unavailable(command); !reason.empty()) {
     complain(reason, command);
     return ExitCode::bad_input;

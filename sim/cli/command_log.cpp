@@ -34,11 +34,12 @@ struct Filter {
 tl::expected<Filter, std::string> make_filter(const RunFile& run, const LogOptions& options) {
   Filter filter;
   filter.last = run.last();
-  const auto from = read_time("--from", options.from);
+  const auto from = read_time("--since or --from", options.from);
   if (!from) return tl::unexpected(from.error());
-  const auto to = read_time("--to", options.to);
+  const auto to = read_time("--until or --to", options.to);
   if (!to) return tl::unexpected(to.error());
-  if (*from && *to && **to < **from) return tl::unexpected(std::string("--to is before --from"));
+  if (*from && *to && **to < **from)
+    return tl::unexpected(std::string("the end (--until or --to) is before the start"));
   if (*from) filter.first = RecordId{static_cast<std::uint64_t>(run.last_until(**from - Duration::nanoseconds(1))) + 1};
   if (*to) filter.last = run.last_until(**to);
   if (!options.node.empty()) {

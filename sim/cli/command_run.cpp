@@ -11,7 +11,6 @@
 #include "cli/commands.h"
 #include "cli/loading.h"
 #include "cli/seed_runs.h"
-#include "core/json.h"
 #include "core/shell_word.h"
 #include "core/value_text.h"
 #include "kit/program_binding.h"
@@ -22,7 +21,6 @@
 #include "run/report.h"
 #include "run/report_end.h"
 #include "run/run.h"
-#include "run_file/output_aliases.h"
 #include "run_file/versions.h"
 #include "run_file/writer.h"
 
@@ -251,8 +249,8 @@ nlohmann::ordered_json comparisons_json(const std::vector<ExpectationFinding>& c
   return list;
 }
 
-void print_json(const RunOptions& options, const Plan& plan, const Outline& outline,
-                const std::vector<RunResult>& results, const std::vector<ExpectationFinding>& comparisons) {
+void print_results(const RunOptions& options, const Plan& plan, const Outline& outline,
+                   const std::vector<RunResult>& results, const std::vector<ExpectationFinding>& comparisons) {
   nlohmann::ordered_json runs = nlohmann::ordered_json::array();
   ExitCode code = ExitCode::held;
   Verdict verdict = Verdict::held;
@@ -267,13 +265,14 @@ void print_json(const RunOptions& options, const Plan& plan, const Outline& outl
     if (worse(code, one) != code) verdict = found.finding.verdict;
     code = worse(code, one);
   }
-  const nlohmann::ordered_json json{{"scenario", plan.scenarios.front().name},
-                                    {"seed", options.seed},
-                                    {"verdict", verdict_text(verdict)},
-                                    {"result", sentence_text(outline.sentence, results, all_held(comparisons))},
-                                    {"runs", std::move(runs)},
-                                    {"comparisons", comparisons_json(comparisons)}};
-  print(with_key_aliases(dump_json(json, 2)) + "\n");
+  nlohmann::ordered_json json{{"scenario", plan.scenarios.front().name},
+                              {"seed", options.seed},
+                              {"verdict", verdict_text(verdict)},
+                              {"result", sentence_text(outline.sentence, results, all_held(comparisons))},
+                              {"runs", std::move(runs)},
+                              {"comparisons", comparisons_json(comparisons)}};
+  if (!options.fingerprint.empty()) json["reproduced"] = results.front().fingerprint == options.fingerprint;
+  print_json(json);
 }
 
 }  // namespace
@@ -311,7 +310,7 @@ ExitCode run(const RunOptions& asked) {
       several ? find_comparisons(plan->scenarios, results) : std::vector<ExpectationFinding>();
   for (const ExpectationFinding& found : comparisons) code = worse(code, exit_code(found.finding.verdict));
   if (options.json)
-    print_json(options, *plan, outline, results, comparisons);
+    print_results(options, *plan, outline, results, comparisons);
   else if (options.metrics)
     print((several ? comparison_text(results, comparisons, paint, page()) : "") + run_files);
   else if (options.quiet ||

@@ -1,10 +1,26 @@
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "cli/commands.h"
 #include "cli/run_queries.h"
 #include "run_file/causes.h"
 
 namespace orrery::cli {
+
+namespace {
+
+ExitCode print_chain_json(const run_file::RunFile& run, const run_file::Chain& chain) {
+  nlohmann::ordered_json causes = nlohmann::ordered_json::array();
+  for (const run_file::Cause& cause : chain.causes) {
+    causes.push_back(event_object(run, cause.event));
+    nlohmann::ordered_json& others = causes.back()["meanwhile"] = nlohmann::ordered_json::array();
+    for (const run_file::Event& other : cause.meanwhile) others.push_back(event_object(run, other));
+  }
+  print_json({{"complete", !chain.goes_further_back}, {"causes", causes}});
+  return ExitCode::held;
+}
+
+}  // namespace
 
 ExitCode why(const WhyOptions& options) {
   const auto run = open_run(options.run, "why");
@@ -20,7 +36,7 @@ ExitCode why(const WhyOptions& options) {
     const Columns columns = columns_for(*run);
     run_file::EventTeller teller(*run);
     const run_file::Chain chain = run_file::chain_of(*run, *event);
-    const std::string indent(26 + columns.who, ' ');
+    if (options.json) return print_chain_json(*run, chain);
     if (chain.goes_further_back)
       print(paint.faint("                earlier causes are omitted; only the latest round is shown\n"));
     for (const run_file::Cause& cause : chain.causes) {

@@ -62,13 +62,18 @@ struct BatchOptions {
   unsigned cpus_per_task = 0;  // of the launcher; 0: its default
 };
 
-// `what` is empty (everything) or one of list_topics().
-ExitCode list(const std::string& topic, const std::string& search);
+struct ListOptions {
+  std::string topic;  // one of list_topics(); empty: an overview
+  std::string search;
+  bool all = false;  // instead of the overview, the main topics in full
+  bool json = false;
+};
+ExitCode list(const ListOptions& options);
 std::vector<std::string> list_topics();
 
 // `seed`: also what a scenario's nemesis draws for it.
 ExitCode describe(const std::string& what, std::optional<std::uint64_t> seed);
-ExitCode validate(const std::vector<std::string>& files, const std::string& lesson_seeds = {});
+ExitCode validate(const std::vector<std::string>& files, const std::string& lesson_seeds = {}, bool json = false);
 ExitCode schema(const std::string& of);  // scenario, experiment or lesson
 
 struct ExportOptions {
@@ -100,6 +105,7 @@ struct WhyOptions {
   std::string run;
   std::string event;  // its number, or NAME or NAME@NODE
   std::string at;     // of a name: the last one up to this time
+  bool json = false;
   ColorChoice color = ColorChoice::automatic;
 };
 // The causes of an event, from the first on.
@@ -127,6 +133,7 @@ struct ReplayOptions {
 
 struct DiffOptions {
   std::string a, b;
+  bool json = false;
   ColorChoice color = ColorChoice::automatic;
 };
 // held where the runs are the same, failed where they differ.
@@ -138,7 +145,7 @@ ExitCode bench(const std::vector<std::string>& arguments);
 ExitCode gui(const std::vector<std::string>& arguments);
 
 // Says what there is, or what the command does; `command` may be empty.
-ExitCode help(const std::string& command);
+ExitCode help(const std::string& command, bool is_full);
 // Prints the script that a shell (bash, zsh or fish) reads.
 ExitCode completion(const std::string& shell);
 // Prints what the last of the words can become, one a line; the first word is the command's own name.

@@ -34,6 +34,8 @@ void print_line(const nlohmann::ordered_json& json) {
   std::fflush(stdout);
 }
 
+void print_json(const nlohmann::ordered_json& json) { print(with_key_aliases(dump_json(json, 2)) + "\n"); }
+
 void complain(std::string_view text, std::string_view command) {
   complain_text(fmt::format("orrery{}{}: {}\n", command.empty() ? "" : " ", command, text));
 }
@@ -47,6 +49,11 @@ void complain_text(std::string_view text) {
   std::fflush(stdout);
   const std::string shown = for_terminal(text);
   std::fwrite(shown.data(), 1, shown.size(), stderr);
+}
+
+ExitCode refuse_text(std::string_view text) {
+  complain_text(text);
+  return ExitCode::bad_input;
 }
 
 void erase_progress_line() { std::fputs("\r\033[K", stderr); }

@@ -18,12 +18,15 @@ void secure_standard_streams();
 void print(std::string_view text);
 // One document on a line of its own, at once.
 void print_line(const nlohmann::ordered_json& json);
+// One indented document.
+void print_json(const nlohmann::ordered_json& json);
 // "orrery: text", on standard error; of a command that is named, "orrery run: text".
 void complain(std::string_view text, std::string_view command = {});
 // The same, and the exit code for it.
 ExitCode refuse(std::string_view command, std::string_view text);
 // Text that says itself where it is from, such as diagnostics: on standard error as it is.
 void complain_text(std::string_view text);
+ExitCode refuse_text(std::string_view text);
 // Clears the current line of standard error, which must be a terminal.
 void erase_progress_line();
 

@@ -13,6 +13,7 @@ struct ExerciseOptions {
   std::string private_seeds;  // a checked range; empty: none
   unsigned jobs = 0;          // 0: one per processor
   bool no_sandbox = false;
+  bool json = false;
 };
 
 }  // namespace orrery::cli

@@ -12,7 +12,7 @@ void CommandGrammar::add_exercises() {
                            [this] { return tools().exercise(asked_.exercise); });
   exercise.add_option("name", options.exercise, kWhich);
   exercise.add_option("folder", options.folder,
-                      "Where to write it; no file is overwritten. Without it, print the task");
+                      "Where to write it; your own files and edits are never overwritten. Without it, print the task");
   exercise.footer("Examples:\n  orrery exercise\n  orrery exercise circuit-breaker my-breaker");
 
   CLI::App& grade = add(kGroup, "grade", "Grade solutions of an exercise in a sandbox",
@@ -21,9 +21,10 @@ void CommandGrammar::add_exercises() {
   grade.add_option("submission", options.submissions, "Programs, or folders with a solution.py")->required();
   grade.add_option("--private-seeds", options.private_seeds, "Seeds to run after the public ones, such as 7001..7020")
       ->type_name("A..B");
-  grade.add_option("--out", options.folder, "Folder for the results (default results/grades/EXERCISE)")
+  grade.add_option("-o,--out,--output", options.folder, "Folder for the results (default results/grades/EXERCISE)")
       ->type_name("DIR");
   grade.add_option("--jobs", asked_.jobs_text, "Number of parallel runs (default: one per processor)")->type_name("N");
+  grade.add_flag("--json", options.json, "Print the grades as one JSON document");
   grade.add_flag("--no-sandbox", options.no_sandbox, "Run submissions with your own rights; only for code you trust");
   grade.footer(
       "Examples:\n"

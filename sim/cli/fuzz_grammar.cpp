@@ -50,7 +50,8 @@ void CommandGrammar::add_fuzz(const char* group) {
         .add_option("--shrink-runs", options.shrink_runs_text,
                     fmt::format("Number of runs to spend on shrinking each failure (default {})", fuzz::kShrinkRuns))
         ->type_name("N");
-    command.add_option("--out", options.out, "Folder for the shrunk scenarios (default failures)")->type_name("DIR");
+    command.add_option("-o,--out,--output", options.out, "Folder for the shrunk scenarios (default failures)")
+        ->type_name("DIR");
     command.add_flag("--json", options.json, "Print the result as one JSON document");
     command.add_option("--junit", options.junit, "Also write the result to this file as JUnit XML")->type_name("FILE");
     command.add_flag("-q,--quiet", options.quiet, "Print only the failures and the verdict");
@@ -69,6 +70,8 @@ void CommandGrammar::add_fuzz(const char* group) {
       ->type_name("TIME");
   search.add_flag("--first", options.first, "End the search with the first run that fails");
   search.add_option("--seed", asked_.seed_text, "Seed of the first run (default 1)")->type_name("N");
+  search.add_option("--seeds", asked_.run.seeds, "Run these seeds, such as 1..300, instead of --seed and --runs")
+      ->type_name("A..B");
   search.add_option("--kinds", options.kinds, "Draw only these faults and admin commands, such as crash,partition")
       ->type_name("KIND,...")
       ->delimiter(',')

@@ -3,6 +3,12 @@
 
 namespace orrery::cli {
 
+inline constexpr const char* kFirstSteps =
+    R"(Start here:
+  orrery list                                 the patterns, and a first scenario of each
+  orrery run leader-election/first-election   one run, with its story and verdict
+  orrery help COMMAND                         its options; `orrery help --all` has examples)";
+
 // An example of a command that may be unavailable takes one line: available_examples() filters by line.
 inline constexpr const char* kExamples =
     R"(To run and watch
@@ -41,6 +47,13 @@ To record and inspect a run
   orrery replay bank.orrery 7 --at 12s              event sourcing: rebuild account 7 from its events
   orrery export run.orrery --to html -o run.html    one page that plays the run in any browser
   orrery describe run-file                          the SQLite tables of a run file
+
+To learn and teach
+  orrery list lessons                               guided lessons, with questions
+  orrery gui lessons/sharding                       present or follow a lesson
+  orrery export lessons --to html -o course         all lessons as pages for any browser
+  orrery exercise circuit-breaker my-breaker        a programming task and its skeleton
+  orrery grade circuit-breaker my-breaker           points for each stage
 
 To write a scenario
   orrery describe scenario                          the keys of a scenario file
@@ -83,7 +96,8 @@ inline constexpr const char* kBatchExamples =
 
 inline constexpr const char* kGuiArguments =
     "Arguments: a scenario or a run file (default: the gallery), --seed N, --variant ID, --set PATH=VALUE, "
-    "--node GROUP=FILE, --seek TIME, --view NAME, --size WxH, --dark, --present, --compare RUN (a second run file, "
+    "--program GROUP=FILE (or --node), --seek TIME, --view NAME, --size WxH, --dark, --present, --compare RUN (a "
+    "second run file, "
     "side by side). --screenshot "
     "FILE and --gif FILE --until TIME write an image or an animation and exit; they need no display.\n"
     "\n"

@@ -4,6 +4,9 @@
 #include <sstream>
 #include <utility>
 
+#include <fmt/ranges.h>
+
+#include "cli/catalog.h"
 #include "cli/console.h"
 #include "run/terminal.h"
 
@@ -22,6 +25,15 @@ std::string beside_a_name(const std::string& text) {
   return lines;
 }
 
+// Lines that are indented are commands to be typed, and are left as they are.
+std::string footer_text(const std::string& footer) {
+  std::string text = footer.empty() ? "" : "\n";
+  std::istringstream lines(footer);
+  for (std::string line; std::getline(lines, line);)
+    text += line.empty() || line.starts_with(' ') ? line + "\n" : wrapped(line, page().width, "");
+  return text;
+}
+
 }  // namespace
 
 HelpFormatter::HelpFormatter() {
@@ -35,18 +47,33 @@ std::string HelpFormatter::make_description(const CLI::App* app) const {
   return wrapped(app->get_description(), page().width, "") + "\n";
 }
 
+std::string HelpFormatter::make_help(const CLI::App* app, std::string name, CLI::AppFormatMode) const {
+  if (app->get_parent() != nullptr) return make_full_help(app, std::move(name), app->get_footer());
+  std::string text = make_description(app) + "Usage: orrery COMMAND [ARGUMENT ...]\n\n";
+  std::vector<std::string> groups;
+  for (const CLI::App* command : app->get_subcommands({}))
+    if (!command->get_group().empty() && std::ranges::count(groups, command->get_group()) == 0)
+      groups.push_back(command->get_group());
+  for (const std::string& group : groups) {
+    std::vector<CatalogEntry> rows;
+    std::vector<std::string> names;
+    for (const CLI::App* command :
+         app->get_subcommands([&](const CLI::App* one) { return one->get_group() == group; })) {
+      names.push_back(command->get_name());
+      rows.push_back({padded(command->get_name(), 8), command->get_description()});
+    }
+    text += group == kBuildGroup || group == kHelpGroup
+                ? wrapped(fmt::format("{}: {}", group, fmt::join(names, ", ")), page().width, "")
+                : fmt::format("{}:\n{}", group, entries_text(rows));
+  }
+  return text + footer_text(app->get_footer());
+}
+
 // How many empty lines stand before a footer is another matter in each version of CLI11.
-std::string HelpFormatter::make_help(const CLI::App* app, std::string name, CLI::AppFormatMode mode) const {
-  std::string text = CLI::Formatter::make_help(app, std::move(name), mode);
+std::string HelpFormatter::make_full_help(const CLI::App* app, std::string name, const std::string& footer) const {
+  std::string text = CLI::Formatter::make_help(app, std::move(name), CLI::AppFormatMode::Normal);
   text.resize(text.find_last_not_of('\n') + 1);
-  text += '\n';
-  if (app->get_footer().empty()) return text;
-  text += '\n';
-  // Lines that are indented are commands to be typed, and are left as they are.
-  std::istringstream lines(app->get_footer());
-  for (std::string line; std::getline(lines, line);)
-    text += line.empty() || line.starts_with(' ') ? line + "\n" : wrapped(line, page().width, "");
-  return text;
+  return text + '\n' + footer_text(footer);
 }
 
 std::string HelpFormatter::make_subcommand(const CLI::App* command) const {

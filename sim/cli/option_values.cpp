@@ -110,8 +110,23 @@ std::string check_fuzz_parts(const FuzzOptions& fuzz) {
   return check_word("--launcher needs", fuzz.launcher, {"slurm"});
 }
 
-std::string check_fuzz(Asked& asked) {
+// Rewrites --seeds as --seed and --runs.
+std::string read_fuzz_seeds(const CLI::App& command, Asked& asked) {
+  if (asked.run.seeds.empty()) return "";
+  for (const char* other : {"--seed", "--runs", "--for"})
+    if (command.count(other) > 0) return fmt::format("--seeds and {} contradict each other", other);
+  const auto seeds = experiment::read_seeds(asked.run.seeds);
+  if (!seeds || (*seeds)[seeds->count() - 1] - (*seeds)[0] != seeds->count() - 1)
+    return fmt::format("--seeds needs one range of at most a million seeds, such as 1..300, found {}",
+                       in_quotes(asked.run.seeds));
+  asked.seed_text = std::to_string((*seeds)[0]);
+  asked.fuzz.runs_text = std::to_string(seeds->count());
+  return "";
+}
+
+std::string check_fuzz(const CLI::App& command, Asked& asked) {
   FuzzOptions& fuzz = asked.fuzz;
+  if (std::string wrong = read_fuzz_seeds(command, asked); !wrong.empty()) return wrong;
   if (!fuzz.as.empty() && fuzz.scenario != "-")
     return fmt::format("--as requires - (standard input) as the scenario, found {}", in_quotes(fuzz.scenario));
   if (!fuzz.time_text.empty()) {
@@ -148,7 +163,7 @@ std::string check_values(CommandGrammar& grammar) {
   if (command->get_name() == "grade") return check_grade(asked);
   if (command->get_name() == "log") return read_limit(asked.limit_text, asked.log.limit);
   if (command->get_name() == "batch") return check_batch(asked);
-  if (command->get_name() == "fuzz" || command->get_name() == "shrink") return check_fuzz(asked);
+  if (command->get_name() == "fuzz" || command->get_name() == "shrink") return check_fuzz(*command, asked);
   if (command->get_name() == "rerun") return read_seed(asked.seed_text, asked.rerun.run.seed);
   if (command->get_name() != "run") return {};
   if (asked.run.quiet && asked.run.verbose) return "--quiet and --verbose contradict each other";

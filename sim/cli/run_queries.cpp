@@ -7,9 +7,11 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/console.h"
+#include "core/json.h"
 #include "core/value_text.h"
 #include "patterns/aliases.h"
 #include "run_file/damage.h"
+#include "run_file/event_json.h"
 #include "run_file/sqlite.h"
 #include "scenario/diagnostics.h"
 
@@ -33,6 +35,10 @@ bool is_called(const RunFile& run, const Record& record, std::string_view name) 
 
 bool has_name(const RunFile& run, const Record& record, std::string_view name) {
   return run.name(record.name) == (record.kind == RecordKind::event ? declared_name(NameCategory::event, name) : name);
+}
+
+nlohmann::ordered_json event_object(const RunFile& run, const run_file::Event& event) {
+  return parse_json(event_json(run, event, run_file::EventTeller(run).tell(event).text));
 }
 
 std::optional<RunFile> open_run(const std::string& path, std::string_view command) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include <nlohmann/json_fwd.hpp>
 #include <tl/expected.hpp>
 
 #include "cli/exit_code.h"
@@ -42,6 +43,9 @@ Columns columns_for(const run_file::RunFile& run);
 // "  2.160853491 s  #11349  server-4  becomes leader of term 2", without a newline.
 std::string event_line(const Columns& columns, const run_file::Event& event, const run_file::EventText& told,
                        const Paint& paint);
+
+// The event as `orrery log --json` prints it.
+nlohmann::ordered_json event_object(const run_file::RunFile& run, const run_file::Event& event);
 
 // Whether the record has this name; events also match their aliases.
 bool has_name(const run_file::RunFile& run, const Record& record, std::string_view name);

@@ -6,9 +6,12 @@
 #include <string>
 #include <vector>
 
+#include "cli/catalog.h"
 #include "cli/command_fuzz.h"
 #include "cli/commands.h"
 #include "cli/exercise_commands.h"
+#include "cli/validation.h"
+#include "scenario/key_table.h"
 
 namespace orrery::cli {
 
@@ -23,11 +26,14 @@ struct Tools {
   ExitCode (*replay)(const ReplayOptions& options);
   ExitCode (*export_any)(const ExportOptions& options, const std::string& seeds);
   ExitCode (*describe_lesson)(const std::string& what, std::uint64_t seed);
-  ExitCode (*validate_lessons)(const std::string& what, const std::string& seeds);
+  void (*validate_lessons)(const std::string& what, const std::string& seeds, const ReportValidation& report);
   ExitCode (*describe_experiment)(const std::string& name, const std::string& file);
-  ExitCode (*validate_experiment)(const std::string& name, const std::string& file);
-  std::string (*lesson_schema)();
-  std::string (*exercise_schema)();
+  Validation (*validate_experiment)(const std::string& name, const std::string& file);
+  ExitCode (*describe_exercise)(const std::string& what);
+  Validation (*validate_exercise)(const std::string& what);
+  std::vector<CatalogEntry> (*exercise_rows)();
+  key_table::Format (*lesson_format)();
+  key_table::Format (*exercise_format)();
 };
 
 // Must be called before tools(). `linked` is null in `orrery`; `arguments` is the command line after the program.

@@ -1,2 +1,2 @@
 pkg_check_modules(seccomp REQUIRED IMPORTED_TARGET libseccomp)
-orrery_library(exercise COLD EXCEPT catalog.cpp LINKS orrery_fuzz PRIVATE_LINKS PkgConfig::seccomp)
+orrery_library(exercise COLD EXCEPT catalog.cpp LINKS orrery_fuzz PRIVATE_LINKS PkgConfig::seccomp libcsv)

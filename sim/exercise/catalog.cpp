@@ -9,11 +9,25 @@ namespace orrery::exercise {
 
 namespace fs = std::filesystem;
 
+namespace {
+
 fs::path shipped_folder() { return fs::path(library_directory()) / "exercises"; }
 
 bool is_exercise_folder(const fs::path& folder) {
   std::error_code error;
   return fs::is_regular_file(folder / kExerciseFile, error);
+}
+
+}  // namespace
+
+fs::path exercise_file(const std::string& name_or_path) {
+  std::error_code error;
+  const fs::path path = name_or_path;
+  for (const std::string& name : shipped_exercises())
+    if (name_or_path == name || (name_or_path == "exercises/" + name && !fs::exists(path, error)))
+      return shipped_folder() / name / kExerciseFile;
+  const bool is_file = (path.extension() == ".yaml" || path.extension() == ".yml") && fs::is_regular_file(path, error);
+  return !is_file ? path / kExerciseFile : path.has_parent_path() ? path : "." / path;
 }
 
 std::vector<std::string> shipped_exercises() {

@@ -1,12 +1,10 @@
 #include "exercise/exercise.h"
 
 #include <algorithm>
-#include <map>
 
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "kit/program_binding.h"
 #include "scenario/key_table.h"
 #include "scenario/library.h"
 #include "scenario/text_file.h"
@@ -53,6 +51,7 @@ tl::expected<Stage, Diagnostics> read_stage(const YamlNode& node, const Exercise
   else
     refuse("seeds", fmt::format("expected {}", experiment::kSeedsForm));
 
+  stage.file = fs::path(text_at(node, "scenario")).lexically_normal();
   const fs::path file = exercise.folder / text_at(node, "scenario");
   if (std::error_code error; !fs::is_regular_file(file, error)) {
     refuse("scenario", fmt::format("no such file: {}", file.string()));
@@ -73,18 +72,15 @@ tl::expected<Stage, Diagnostics> read_stage(const YamlNode& node, const Exercise
 }  // namespace
 
 tl::expected<Exercise, std::string> read_exercise(const std::string& name_or_folder) {
-  // A shipped name comes first: a submission's folder of the same name must not replace the stages.
   const std::vector<std::string> shipped = shipped_exercises();
-  Exercise exercise{name_or_folder, name_or_folder, {}, {}, {}};
-  if (std::ranges::count(shipped, name_or_folder) > 0) exercise.folder = shipped_folder() / name_or_folder;
-  if (exercise.folder.filename() == kExerciseFile) exercise.folder = fs::absolute(exercise.folder).parent_path();
-  if (!is_exercise_folder(exercise.folder))
+  Exercise exercise{name_or_folder, exercise_file(name_or_folder).parent_path(), {}, {}, {}};
+  if (std::error_code error; !fs::is_regular_file(exercise_file(name_or_folder), error))
     return tl::unexpected(
         fmt::format("{}: error: no such exercise, and no folder with an {}{}\n"
                     "`orrery exercise` lists the exercises\n",
                     name_or_folder, kExerciseFile, suggestion(name_or_folder, {shipped.begin(), shipped.end()})));
 
-  const std::string path = (exercise.folder / kExerciseFile).string();
+  const std::string path = exercise_file(name_or_folder).string();
   const auto source = read_text_file(path);
   Reporter reporter;
   reporter.add_source(path, source.value_or(""));
@@ -103,33 +99,6 @@ tl::expected<Exercise, std::string> read_exercise(const std::string& name_or_fol
   return exercise;
 }
 
-std::string schema_text() { return key_table::json_schema(kExerciseFormat); }
-
-tl::expected<std::vector<std::string>, std::string> hand_out(const Exercise& exercise, const fs::path& folder) try {
-  std::map<std::string, fs::path> sources{{python_library().filename().string(), python_library()}};
-  // Only what a student needs: a lecturer's folder may also hold a solution.
-  for (const fs::directory_entry& entry : fs::directory_iterator(exercise.folder)) {
-    const fs::path& path = entry.path();
-    if (path.filename() == "skeleton.py") sources[kSolutionFile] = path;
-    if (path.extension() == ".md" || path.extension() == ".yaml") sources[path.filename().string()] = path;
-  }
-  if (!sources.contains(kSolutionFile))
-    return tl::unexpected(fmt::format("{} has no skeleton.py", exercise.folder.string()));
-  for (const auto& [name, source] : sources)
-    if (fs::exists(fs::symlink_status(folder / name)))
-      return tl::unexpected(
-          fmt::format("{} exists, so nothing was written; choose another folder", (folder / name).string()));
-  fs::create_directories(folder);
-  std::vector<std::string> names;
-  names.reserve(sources.size());
-  for (const auto& [name, source] : sources) {
-    fs::copy_file(source, folder / name);
-    fs::permissions(folder / name, fs::perms::owner_write, fs::perm_options::add);
-    names.push_back(name);
-  }
-  return names;
-} catch (const fs::filesystem_error& error) {
-  return tl::unexpected(fmt::format("cannot write to {}: {}", folder.string(), error.code().message()));
-}
+key_table::Format file_format() { return kExerciseFormat; }
 
 }  // namespace orrery::exercise

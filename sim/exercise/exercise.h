@@ -10,16 +10,19 @@
 
 #include "exercise/catalog.h"
 #include "experiment/seeds.h"
+#include "scenario/key_table.h"
 #include "scenario/loader.h"
 
 namespace orrery::exercise {
 
 inline constexpr const char* kSolutionFile = "solution.py";
+inline constexpr const char* kTaskFile = "task.md";
 
 struct Stage {
   std::string id, title;
   std::int64_t points = 0;
   experiment::Seeds seeds;  // the public ones
+  std::filesystem::path file;  // the scenario, relative to the exercise's folder
   ScenarioText text;
   Scenario scenario;
 };
@@ -34,11 +37,6 @@ struct Exercise {
 
 // Reads a shipped exercise, or a folder with an exercise.yaml. The error is the text to show, with its final newline.
 tl::expected<Exercise, std::string> read_exercise(const std::string& name_or_folder);
-std::string schema_text();
-
-// Copies the exercise into the folder, with the skeleton as the solution and with the Python library. If any of the
-// files exists, it writes none. Returns their names; the error is one line.
-tl::expected<std::vector<std::string>, std::string> hand_out(const Exercise& exercise,
-                                                             const std::filesystem::path& folder);
+key_table::Format file_format();
 
 }  // namespace orrery::exercise

@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "fuzz/example_file.h"
 #include "fuzz/shrink.h"
 #include "kit/program_binding.h"
 #include "run/launch.h"
@@ -18,6 +17,16 @@ constexpr std::uintmax_t kSubmissionBytesMax = 32U << 20U;
 constexpr std::size_t kShrinkBudget = 30;
 constexpr double kRunCpuSeconds = 30;
 
+// Hidden folders, caches, and the environments of venv, virtualenv and conda under any name. None is the student's
+// code.
+bool is_tool_folder(const std::filesystem::path& path) {
+  const std::string name = path.filename().string();
+  std::error_code error;
+  return name.starts_with('.') || name == "__pycache__" || name == "__MACOSX" || name == "node_modules" ||
+         name == "site-packages" || std::filesystem::exists(path / "pyvenv.cfg", error) ||
+         std::filesystem::exists(path / "conda-meta", error);
+}
+
 // A copy keeps the submission from other submissions beside it, and from files that its symbolic links point to.
 // Returns the copy of the program; the error is one line.
 tl::expected<std::filesystem::path, std::string> copy_submission(const Grade& graded,
@@ -28,10 +37,13 @@ tl::expected<std::filesystem::path, std::string> copy_submission(const Grade& gr
   if (!fs::is_regular_file(program)) return tl::unexpected(fmt::format("there is no file {}", graded.program));
   std::vector<fs::path> files{program};
   if (graded.program != graded.submission)
-    for (const fs::directory_entry& entry : fs::recursive_directory_iterator(graded.submission))
-      if (entry.path().extension() == ".py" && entry.path() != program && fs::is_regular_file(entry.symlink_status()) &&
-          entry.path().filename() != python_library().filename())
-        files.push_back(entry.path());
+    for (fs::recursive_directory_iterator at(graded.submission), end; at != end; ++at) {
+      const fs::path& path = at->path();
+      if (is_tool_folder(path)) at.disable_recursion_pending();
+      if (path.extension() == ".py" && path != program && fs::is_regular_file(at->symlink_status()) &&
+          path.filename() != python_library().filename())
+        files.push_back(path);
+    }
   std::uintmax_t bytes = 0;
   for (const fs::path& file : files) {
     bytes += fs::file_size(file);
@@ -104,22 +116,15 @@ tl::expected<StageGrade, std::string> run_stage(const Stage& stage, const GradeS
   return graded;
 }
 
-tl::expected<void, std::string> write_failure(StageGrade& graded, const RunResult& failed,
-                                              const GradeSettings& settings) {
+fuzz::Shrunk shrink_failure(const Stage& stage, const RunResult& failed, const GradeSettings& settings) {
   fuzz::ShrinkOptions options;
   options.seed = failed.seed;
   options.jobs = settings.jobs;
   // Each further run of an endless loop would cost seconds.
   options.runs = failed.program_failure && failed.program_failure->kind == "endless-loop" ? 0 : kShrinkBudget;
-  fuzz::Shrunk example = fuzz::shrink(graded.stage->text, {}, options)
-                             .value_or(std::nullopt)
-                             .value_or(fuzz::Shrunk{.scenario = graded.stage->text, .seed = failed.seed});
-  graded.example = settings.out / (graded.stage->id + ".yaml");
-  graded.example_text = example.scenario.text;
-  // The file's first line names the bound program, which is a temporary copy.
-  const std::vector<ProgramBinding> bindings(bound_programs().begin(), bound_programs().end());
-  const auto written = bind_programs({}).and_then([&] { return fuzz::write_example(example, graded.example); });
-  return written.and_then([&] { return bind_programs(bindings); });
+  return fuzz::shrink(stage.text, {}, options)
+      .value_or(std::nullopt)
+      .value_or(fuzz::Shrunk{.scenario = stage.text, .seed = failed.seed});
 }
 
 }  // namespace
@@ -149,7 +154,7 @@ tl::expected<Grade, std::string> grade(const Exercise& exercise, const std::stri
   if (std::error_code error; std::filesystem::is_directory(submission, error))
     graded.program = (std::filesystem::path(submission) / kSolutionFile).string();
   if (graded.program.ends_with(".py") && !python_interpreter()) return refusal(python_interpreter().error());
-  experiment::ScratchFolder scratch;
+  output::ScratchFolder scratch;
   const auto copy = scratch.file("submission");
   if (!copy) return refusal(copy.error());
 
@@ -162,8 +167,7 @@ tl::expected<Grade, std::string> grade(const Exercise& exercise, const std::stri
     auto one =
         bound ? run_stage(stage, settings, failed) : StageGrade{&stage, Verdict::failed, {}, false, bound.error()};
     if (!one) return tl::unexpected(one.error());
-    if (failed && one->verdict == Verdict::failed)
-      if (const auto written = write_failure(*one, *failed, settings); !written) return refusal(written.error());
+    if (failed && one->verdict == Verdict::failed) one->example = shrink_failure(stage, *failed, settings);
     // Without a sandbox, tracebacks name the copy.
     const std::string temporary = copy->string();
     for (std::size_t at = one->reason.find(temporary); at != std::string::npos; at = one->reason.find(temporary))

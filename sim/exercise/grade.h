@@ -11,6 +11,7 @@
 
 #include "exercise/exercise.h"
 #include "exercise/sandbox.h"
+#include "fuzz/shrink.h"
 #include "run/verdict.h"
 
 namespace orrery::exercise {
@@ -23,8 +24,8 @@ struct StageGrade {
   std::optional<std::uint64_t> seed = {};
   bool is_private = false;
   std::string reason = {};             // its first line is a summary
-  std::filesystem::path example = {};  // the shrunk scenario; empty: none
-  std::string example_text = {};
+  std::optional<fuzz::Shrunk> example = {};
+  std::filesystem::path example_file = {};  // set by save_grade()
 
   std::int64_t points() const { return verdict == Verdict::held ? stage->points : 0; }
 };
@@ -43,7 +44,6 @@ struct Grade {
 struct GradeSettings {
   std::optional<experiment::Seeds> private_seeds = {};
   unsigned jobs = 1;
-  std::filesystem::path out = {};  // for this submission's shrunk scenarios
 };
 
 // A submission is a file, or a folder with a solution.py. One that cannot be read or run fails every stage. The error

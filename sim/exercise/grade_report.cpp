@@ -4,16 +4,11 @@
 #include <nlohmann/json.hpp>
 
 #include "core/json.h"
-#include "core/safe_text.h"
 #include "experiment/report.h"
 
 namespace orrery::exercise {
 
 namespace {
-
-const char* status_word(Verdict verdict) {
-  return verdict == Verdict::held ? "passed" : verdict == Verdict::failed ? "failed" : "undecided";
-}
 
 std::string watch_command(const Exercise& exercise, const StageGrade& graded, const std::string& example,
                           const std::string& program) {
@@ -35,13 +30,20 @@ std::string student_output(const Exercise& exercise, const StageGrade& graded) {
   if (graded.verdict == Verdict::undecided)
     return "Undecided: the run did not finish. Ask your lecturer to grade it again.";
   if (graded.is_private) return "Passed at the public seeds, but failed at a private one. Try more seeds with --seeds.";
-  if (graded.example.empty()) return graded.reason;
-  const std::string file = graded.stage->id + "-failure.yaml";
-  return fmt::format("{}\n\nTo watch the failure, save the scenario below as {} and run:\n{}\n\n{}", graded.reason,
-                     file, watch_command(exercise, graded, file, kSolutionFile), graded.example_text);
+  if (!graded.example) return graded.reason;
+  // Beside the stage, where it finds the files that the stage reads.
+  const std::string file = graded.stage->file.parent_path() / (graded.stage->id + "-failure.yaml");
+  return fmt::format(
+      "{}\n\nTo watch the failure, save the scenario below as {} in the folder that `orrery exercise` wrote, and "
+      "run:\n{}\n\n{}",
+      graded.reason, file, watch_command(exercise, graded, file, kSolutionFile), graded.example->scenario.text);
 }
 
 }  // namespace
+
+const char* status_word(Verdict verdict) {
+  return verdict == Verdict::held ? "passed" : verdict == Verdict::failed ? "failed" : "undecided";
+}
 
 std::string grade_text(const Exercise& exercise, const Grade& graded) {
   std::string text = fmt::format("{}: {} of {} points{}\n", graded.submission, graded.points(), graded.points_max(),
@@ -53,31 +55,33 @@ std::string grade_text(const Exercise& exercise, const Grade& graded) {
                         one.stage->title, status_word(one.verdict), seed);
     if (!one.reason.empty())
       text += indented_lines(previous != nullptr && previous->reason == one.reason ? "as above" : one.reason);
-    if (!one.example.empty())
-      text += indented_lines("Watch it: " + watch_command(exercise, one, one.example.string(), graded.program));
+    if (!one.example_file.empty())
+      text += indented_lines("Watch it: " + watch_command(exercise, one, one.example_file.string(), graded.program));
     previous = &one;
   }
   return text;
 }
 
-std::string grades_csv(const Exercise& exercise, std::span<const Grade> grades) {
-  const auto points_cell = [](Verdict verdict, std::int64_t points) {
-    return verdict == Verdict::undecided ? std::string() : std::to_string(points);
+nlohmann::ordered_json grade_json(const Grade& graded) {
+  using Json = nlohmann::ordered_json;
+  const auto points = [](Verdict verdict, std::int64_t sum) {
+    return verdict == Verdict::undecided ? Json() : Json(sum);
   };
-  std::string csv = "submission,status,points,points_max";
-  for (const Stage& stage : exercise.stages) csv += fmt::format(",stage_{}", stage.id);
-  csv += ",first_failure\n";
-  for (const Grade& graded : grades) {
-    csv += fmt::format("{},{},{},{}", csv_cell(graded.submission), status_word(graded.verdict()),
-                       points_cell(graded.verdict(), graded.points()), graded.points_max());
-    std::string first_failure;
-    for (const StageGrade& one : graded.stages) {
-      csv += fmt::format(",{}", points_cell(one.verdict, one.points()));
-      if (first_failure.empty()) first_failure = one.reason.substr(0, one.reason.find('\n'));
-    }
-    csv += fmt::format(",{}\n", csv_cell(first_failure));
-  }
-  return csv;
+  Json stages = Json::array();
+  for (const StageGrade& one : graded.stages)
+    stages.push_back({{"id", one.stage->id},
+                      {"status", status_word(one.verdict)},
+                      {"points", points(one.verdict, one.points())},
+                      {"points_max", one.stage->points},
+                      {"seed", one.seed ? Json(*one.seed) : Json()},
+                      {"private", one.is_private},
+                      {"reason", one.reason},
+                      {"example", one.example_file.string()}});
+  return {{"submission", graded.submission},
+          {"status", status_word(graded.verdict())},
+          {"points", points(graded.verdict(), graded.points())},
+          {"points_max", graded.points_max()},
+          {"stages", stages}};
 }
 
 std::string gradescope_json(const Exercise& exercise, const Grade& graded) {

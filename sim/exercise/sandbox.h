@@ -29,7 +29,7 @@ class Sandbox {
  private:
   Sandbox() = default;
 
-  experiment::ScratchFolder scratch_;
+  output::ScratchFolder scratch_;
   std::filesystem::path filter_;  // empty: no sandbox
   std::string bubblewrap_ = "bwrap";
   CommandLine options_;

@@ -10,6 +10,7 @@
 
 #include "experiment/program_inputs.h"
 #include "experiment/statistics.h"
+#include "output/interrupt.h"
 #include "run/launch.h"
 
 namespace orrery::experiment {
@@ -71,8 +72,9 @@ class Batch {
 
   // Empty if the batch has not failed.
   std::string error() const {
-    if (error_.empty()) return {};
-    return fmt::format("{}; {} runs are saved; repeat the command to resume", error_, progress_.kept + progress_.done);
+    if (error_.empty() && !output::is_interrupted()) return {};
+    return fmt::format("{}; {} runs are saved; repeat the command to resume", error_.empty() ? "interrupted" : error_,
+                       progress_.kept + progress_.done);
   }
 
  private:
@@ -99,7 +101,7 @@ class Batch {
       if (!has_ended(trial.outcome)) ++progress_.broken;
       return execution_.tell(progress_, &trial);
     };
-    launch_all(tasks.size(), jobs, body_of, keep, Telling::at_once);
+    launch_all(tasks.size(), jobs, body_of, keep, Telling::at_once, output::is_interrupted);
   }
 
   const Experiment& experiment_;

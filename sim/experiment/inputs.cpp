@@ -1,9 +1,6 @@
 #include "experiment/inputs.h"
 
 #include <algorithm>
-#include <cerrno>
-#include <cstdlib>
-#include <cstring>
 #include <fstream>
 #include <set>
 #include <string_view>
@@ -11,7 +8,7 @@
 #include <fmt/format.h>
 #include <boost/algorithm/string/replace.hpp>
 
-#include "experiment/digest.h"
+#include "output/digest.h"
 
 namespace orrery::experiment {
 
@@ -73,7 +70,8 @@ std::string with_profiles_renamed(std::string_view xml, const std::map<std::stri
 }
 
 // The name contains the content's digest, so a file that exists is the right one.
-tl::expected<fs::path, std::string> write_copy(ScratchFolder& folder, const std::string& name, std::string_view text) {
+tl::expected<fs::path, std::string> write_copy(output::ScratchFolder& folder, const std::string& name,
+                                               std::string_view text) {
   auto path = folder.file(name);
   if (std::error_code ignored; !path || fs::exists(*path, ignored)) return path;
   if (std::ofstream(*path, std::ios::binary) << text << std::flush) return path;
@@ -102,9 +100,9 @@ tl::expected<InputFile, std::string> InputRecorder::read(const std::string& name
     if (std::error_code error; fs::file_size(path, error) > kMaxInputBytes && !error)
       return tl::unexpected(fmt::format("{} is too large to store with the results; the limit is {} bytes",
                                         path.string(), kMaxInputBytes));
-    auto content = file_content(path);
+    auto content = output::file_content(path);
     if (!content) return tl::unexpected(fmt::format("{} cannot be read", path.string()));
-    source.digest = digest_of(*content);
+    source.digest = output::digest_of(*content);
     source.content = std::make_shared<const std::string>(*std::move(content));
   }
   return InputFile{name, platform, source.digest, source.content, path, source.stamp};
@@ -135,29 +133,8 @@ tl::expected<std::vector<InputFile>, std::string> InputRecorder::take() {
   return inputs;
 }
 
-ScratchFolder& ScratchFolder::operator=(ScratchFolder&& other) noexcept {
-  std::swap(path_, other.path_);
-  return *this;
-}
-
-ScratchFolder::~ScratchFolder() {
-  if (std::error_code ignored; !path_.empty()) fs::remove_all(path_, ignored);
-}
-
-tl::expected<fs::path, std::string> ScratchFolder::file(const std::string& name) {
-  if (path_.empty()) {
-    // A cluster node may lack the TMPDIR that it inherits from the submitting machine.
-    std::error_code error;
-    const fs::path parent = fs::temp_directory_path(error);
-    std::string pattern = ((error ? fs::path("/tmp") : parent) / "orrery-XXXXXX").string();
-    if (::mkdtemp(pattern.data()) == nullptr)
-      return tl::unexpected(fmt::format("cannot create the folder {}: {}", pattern, std::strerror(errno)));
-    path_ = fs::absolute(pattern, error);
-  }
-  return path_ / name;
-}
-
-tl::expected<InputPaths, std::string> write_inputs(const std::vector<InputFile>& inputs, ScratchFolder& folder) {
+tl::expected<InputPaths, std::string> write_inputs(const std::vector<InputFile>& inputs,
+                                                   output::ScratchFolder& folder) {
   InputPaths paths;
   for (const InputFile& input : inputs) {
     if (!input.platform.empty()) continue;
@@ -170,7 +147,7 @@ tl::expected<InputPaths, std::string> write_inputs(const std::vector<InputFile>&
     const std::string extension = fs::path(input.name).extension().string().substr(0, 16);
     const std::string renamed = profiles.empty() ? std::string() : with_profiles_renamed(*input.content, profiles);
     const auto copy = profiles.empty() ? write_copy(folder, input.digest + extension, *input.content)
-                                       : write_copy(folder, digest_of(renamed) + extension, renamed);
+                                       : write_copy(folder, output::digest_of(renamed) + extension, renamed);
     if (!copy) return tl::unexpected(copy.error());
     paths.emplace(input.name, *copy);
   }

@@ -14,6 +14,7 @@
 #include <tl/expected.hpp>
 
 #include "core/input_files.h"
+#include "output/temporary.h"
 
 namespace orrery::experiment {
 
@@ -54,25 +55,10 @@ class InputRecorder {
   InputHook hook_;
 };
 
-// A private folder under TMPDIR, created at first use and removed with this object.
-class ScratchFolder {
- public:
-  ScratchFolder() = default;
-  ScratchFolder(ScratchFolder&& other) noexcept : path_(std::exchange(other.path_, {})) {}
-  ScratchFolder& operator=(ScratchFolder&& other) noexcept;
-  ~ScratchFolder();
-
-  // The error is one line.
-  tl::expected<std::filesystem::path, std::string> file(const std::string& name);
-
- private:
-  std::filesystem::path path_;
-};
-
 using InputPaths = std::map<std::string, std::filesystem::path>;  // by the name in the scenario
 
 // Writes copies of the files. The copy of a platform file refers to the copies of its profiles.
-tl::expected<InputPaths, std::string> write_inputs(const std::vector<InputFile>& inputs, ScratchFolder& folder);
+tl::expected<InputPaths, std::string> write_inputs(const std::vector<InputFile>& inputs, output::ScratchFolder& folder);
 // While the hook lives, scenarios read the copies. `paths` must outlive it.
 InputHook redirect_inputs(const InputPaths& paths);
 

@@ -7,8 +7,8 @@
 
 #include <fmt/format.h>
 
-#include "experiment/digest.h"
 #include "kit/program_binding.h"
+#include "output/digest.h"
 #include "run/programs.h"
 
 namespace orrery::experiment {
@@ -31,7 +31,7 @@ tl::expected<void, std::string> add_program_inputs(Experiment& experiment) {
     for (const std::string& group : program_groups(level.scenario)) {
       const std::string& digest = bound_program(group)->digest;
       level.inputs.push_back(
-          {program_input_name(group), {}, digest_of(digest), std::make_shared<const std::string>(digest)});
+          {program_input_name(group), {}, output::digest_of(digest), std::make_shared<const std::string>(digest)});
     }
     // The order in which they are read back from the results.
     std::ranges::sort(level.inputs, {}, [](const InputFile& input) { return std::tie(input.platform, input.name); });

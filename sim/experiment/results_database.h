@@ -7,16 +7,15 @@
 #include <string>
 #include <string_view>
 
+#include "experiment/catalog.h"
 #include "experiment/experiment.h"
 #include "experiment/inputs.h"
 #include "run_file/sqlite.h"
 
 namespace orrery::experiment {
 
-// SQLite's application_id: "Orrx". Its user_version is the version of the format.
-inline constexpr std::int32_t kApplicationId = 0x4f727278;
+// The version of the format, which is SQLite's user_version.
 inline constexpr std::int32_t kVersion = 2;
-inline constexpr std::string_view kResultsFile = "results.sqlite";
 
 // Creates the schema in an empty database; checks and migrates any other.
 void prepare_results(Database& database, const std::filesystem::path& folder);
@@ -26,7 +25,7 @@ struct ResultsReader {
   // `results` is the database or its folder.
   explicit ResultsReader(const std::filesystem::path& results);
 
-  ScratchFolder scratch;
+  output::ScratchFolder scratch;
   Database database;
 };
 

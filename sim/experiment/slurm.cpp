@@ -6,9 +6,10 @@
 
 #include <fmt/format.h>
 
-#include "experiment/digest.h"
 #include "experiment/slurm_commands.h"
 #include "experiment/slurm_job.h"
+#include "output/digest.h"
+#include "output/interrupt.h"
 
 namespace orrery::experiment {
 
@@ -27,7 +28,7 @@ class SlurmLauncher {
         experiment_(experiment),
         store_(store),
         work_(fs::weakly_canonical(fs::absolute(array.folder)) / "orrery-slurm"),
-        job_name_("orrery-" + digest_of(work_.string()).substr(0, 12)),
+        job_name_("orrery-" + output::digest_of(work_.string()).substr(0, 12)),
         tasks_(array.tasks) {}
 
   tl::expected<void, std::string> run(const Seeds& seeds) {
@@ -36,7 +37,7 @@ class SlurmLauncher {
     std::size_t before = 0;
     for (int tries = 0;;) {
       const std::vector<PendingRun> missing = missing_runs(experiment_, store_, seeds);
-      if (is_interrupted()) {
+      if (output::is_interrupted()) {
         remove_merged();
         return tl::unexpected(fmt::format("interrupted with {} missing; repeat the command to resume",
                                           count_text(missing.size(), "run")));
@@ -60,7 +61,7 @@ class SlurmLauncher {
       array_.tell(
           fmt::format("waiting for Slurm job {} of an earlier batch; Ctrl-C cancels it", fmt::join(queued, ", ")));
       wait_for_queue(job_name_, std::nullopt);
-      if (is_interrupted()) cancel_and_wait(job_name_, queued, array_.tell);
+      if (output::is_interrupted()) cancel_and_wait(job_name_, queued, array_.tell);
     }
     std::uint64_t taken = 0;
     for (const SlurmJob& job : earlier) taken += merge(job, false);
@@ -74,7 +75,7 @@ class SlurmLauncher {
         array_.tell(fmt::format("note: Slurm's MaxArraySize allows {} in an array", count_text(limit, "task")));
       tasks_ = std::min(tasks_, limit);
     }
-    if (is_interrupted()) return {};
+    if (output::is_interrupted()) return {};
     const auto job = SlurmJob::create(work_, experiment_, runs);
     if (!job) return tl::unexpected(job.error());
     for (;;) {
@@ -87,13 +88,13 @@ class SlurmLauncher {
           });
       if (!submitted.id.empty()) {
         // sbatch also returns when it loses contact with the controller.
-        if (!is_interrupted() && !queued_jobs(job_name_).empty()) wait_for_queue(job_name_, std::nullopt);
-        if (is_interrupted()) cancel_and_wait(job_name_, {submitted.id}, array_.tell);
-        merge(*job, !is_interrupted());
+        if (!output::is_interrupted() && !queued_jobs(job_name_).empty()) wait_for_queue(job_name_, std::nullopt);
+        if (output::is_interrupted()) cancel_and_wait(job_name_, {submitted.id}, array_.tell);
+        merge(*job, !output::is_interrupted());
         latest_ = *job;
         return {};
       }
-      if (!submitted.is_too_large() || tasks == 1 || is_interrupted()) {
+      if (!submitted.is_too_large() || tasks == 1 || output::is_interrupted()) {
         job->remove();
         return tl::unexpected(fmt::format("could not submit the job to Slurm: {}", submitted.error));
       }
@@ -152,7 +153,6 @@ class SlurmLauncher {
 
 tl::expected<void, std::string> run_on_slurm(const SlurmArray& array, const Experiment& experiment, Store& store,
                                              const Seeds& seeds) {
-  const DeferredSignals signals;
   return SlurmLauncher(array, experiment, store).run(seeds);
 }
 

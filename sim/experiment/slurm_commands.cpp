@@ -20,13 +20,11 @@
 #include <fmt/format.h>
 #include <boost/algorithm/string/replace.hpp>
 
+#include "output/interrupt.h"
+
 namespace orrery::experiment {
 
 namespace {
-
-volatile std::sig_atomic_t deferred_signal = 0;
-
-void defer_signal(int signal) { deferred_signal = signal; }
 
 struct ToolOutput {
   std::string text;  // standard output and standard error
@@ -117,27 +115,6 @@ std::string log_pattern(const std::filesystem::path& folder) {
 
 }  // namespace
 
-DeferredSignals::DeferredSignals() {
-  struct sigaction action = {};
-  action.sa_handler = defer_signal;
-  action.sa_flags = static_cast<int>(SA_RESETHAND | SA_RESTART);
-  ::sigaction(SIGINT, &action, &interrupt_);
-  ::sigaction(SIGTERM, &action, &terminate_);
-}
-
-DeferredSignals::~DeferredSignals() {
-  ::sigaction(SIGINT, &interrupt_, nullptr);
-  ::sigaction(SIGTERM, &terminate_, nullptr);
-}
-
-bool is_interrupted() { return deferred_signal != 0; }
-
-void raise_deferred_signal() {
-  if (!is_interrupted()) return;
-  std::signal(deferred_signal, SIG_DFL);
-  std::raise(deferred_signal);
-}
-
 bool Submitted::is_too_large() const {
   return error.find("Invalid job array specification") != std::string::npos ||
          error.find("MaxSubmitJob") != std::string::npos;
@@ -148,7 +125,7 @@ Submitted submit_array(const ArrayRequest& request, const std::function<void(con
   int patience = 100;  // calls after an interruption, for a job id that is on its way
   const auto keeps_waiting = [&](const std::string& text) {
     if (const auto ids = job_ids(text); submitted.id.empty() && !ids.empty()) accepted(submitted.id = ids.front());
-    return !is_interrupted() || (submitted.id.empty() && --patience > 0);
+    return !output::is_interrupted() || (submitted.id.empty() && --patience > 0);
   };
   // singleton: a job of a killed batch that squeue did not show must end first.
   std::vector<std::string> words{"sbatch",
@@ -182,7 +159,7 @@ bool cancel_jobs(const std::vector<std::string>& ids) {
 void wait_for_queue(const std::string& name, std::optional<std::chrono::seconds> patience) {
   constexpr std::chrono::milliseconds kStep(100), kLongestPause(30'000);
   std::chrono::milliseconds waited(0), next = 5 * kStep;
-  while (patience ? waited < *patience : !is_interrupted()) {
+  while (patience ? waited < *patience : !output::is_interrupted()) {
     std::this_thread::sleep_for(kStep);
     waited += kStep;
     if (waited < next) continue;

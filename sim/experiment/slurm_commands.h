@@ -1,8 +1,7 @@
-// Slurm's command-line tools, and the signals that interrupt waiting for them.
+// Slurm's command-line tools.
 #pragma once
 
 #include <chrono>
-#include <csignal>
 #include <cstddef>
 #include <filesystem>
 #include <functional>
@@ -12,22 +11,6 @@
 #include <vector>
 
 namespace orrery::experiment {
-
-// While it lives, SIGINT and SIGTERM only make is_interrupted() true. A second one ends the process.
-class DeferredSignals {
- public:
-  DeferredSignals();
-  DeferredSignals(const DeferredSignals&) = delete;
-  DeferredSignals& operator=(const DeferredSignals&) = delete;
-  ~DeferredSignals();
-
- private:
-  struct sigaction interrupt_ = {};
-  struct sigaction terminate_ = {};
-};
-bool is_interrupted();
-// Ends the process with the deferred signal, if there was one.
-void raise_deferred_signal();
 
 struct ArrayRequest {
   std::string name;

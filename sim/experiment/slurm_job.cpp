@@ -6,12 +6,12 @@
 #include <fmt/format.h>
 
 #include "core/installation.h"
-#include "experiment/digest.h"
 #include "experiment/report.h"
 #include "experiment/slurm_commands.h"
 #include "experiment/stored_levels.h"
 #include "experiment/stored_results.h"
 #include "kit/program_binding.h"
+#include "output/digest.h"
 
 namespace orrery::experiment {
 
@@ -118,7 +118,7 @@ std::vector<fs::path> SlurmJob::parts() const {
 
 std::string SlurmJob::last_log_line() const {
   for (const fs::path& log : numbered_entries(folder_, ".log")) {
-    std::string text = file_content(log).value_or("");
+    std::string text = output::file_content(log).value_or("");
     text.erase(text.find_last_not_of('\n') + 1);
     if (!text.empty()) return fmt::format("{}: {}", log.string(), text.substr(text.rfind('\n') + 1));
   }
@@ -141,7 +141,7 @@ void SlurmJob::remove() const {
 bool is_slurm_job(const std::string& argument) { return fs::path(argument).filename() == kRunList; }
 
 tl::expected<void, std::string> run_slurm_task(const fs::path& list, const fs::path& out, const Execution& execution) {
-  ScratchFolder copies;
+  output::ScratchFolder copies;
   const auto experiment = load_stored_experiment(list.parent_path(), copies);
   if (!experiment) return tl::unexpected(experiment.error());
   const auto runs = read_share(list, *experiment, execution.part);

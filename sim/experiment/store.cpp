@@ -298,7 +298,7 @@ class Store::Impl {
   }
 
   std::optional<FolderLock> lock_;
-  ScratchFolder scratch_;
+  output::ScratchFolder scratch_;
   fs::path path_;
   std::optional<Database> database_;
   std::optional<RunInserts> inserts_;

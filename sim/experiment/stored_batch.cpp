@@ -6,9 +6,11 @@
 
 #include <fmt/format.h>
 
-#include "experiment/digest.h"
 #include "experiment/experiment_json.h"
 #include "experiment/stored_levels.h"
+#include "output/digest.h"
+#include "scenario/library.h"
+#include "scenario/loader.h"
 
 namespace orrery::experiment {
 
@@ -22,18 +24,63 @@ std::vector<std::pair<std::int64_t, std::string>> level_names(const Database& da
   return names;
 }
 
-// A later level keeps its name against an earlier one, and a level of the batch against both.
-void rename_levels(const Database& database, const std::map<std::int64_t, std::string>& of_batch) {
-  std::set<std::string> taken;
-  for (const auto& [level, name] : of_batch) taken.insert(name);
+// Whether two levels are one configuration, recorded by two versions of Orrery. A shipped scenario is part of the
+// version, so its text may differ. Format 1 has no record of the version or of the input files.
+bool differ_in_version_only(Database& database, std::int64_t earlier, std::int64_t later) {
+  const auto program = [&](std::int64_t level) {
+    return database.text(fmt::format("SELECT program FROM level_keys WHERE level = {}", level));
+  };
+  if (program(earlier) == program(later)) return false;
+  const auto inputs = [&](std::int64_t level) {
+    return database.text(fmt::format(
+        "SELECT group_concat(digest) FROM (SELECT digest FROM inputs WHERE level = {} ORDER BY platform, name)",
+        level));
+  };
+  Scenario a, b;
+  read_scenario(database, earlier, a);
+  read_scenario(database, later, b);
+  if (a.variant != b.variant || a.overrides != b.overrides) return false;
+  std::error_code ignored;
+  if (a.name == b.name && !std::filesystem::exists(a.name, ignored) && find_scenario(a.name)) return true;
+  const auto definition = [](const Scenario& one) { return ParsedScenario({one.source, {}, {}, {}}).definition(); };
+  return (a.source == b.source || definition(a) == definition(b)) &&
+         (program(earlier).empty() || inputs(earlier) == inputs(later));
+}
+
+// The view `results` keeps one row for each name, seed and measure: a run that a later level of the same name has
+// repeated is shown under the name with a suffix.
+void mark_repeated_runs(Database& database) {
+  constexpr std::string_view kName = "levels.name AS level";
+  std::string view = database.text("SELECT sql FROM sqlite_master WHERE type = 'view' AND name = 'results'");
+  const std::size_t at = view.find(kName);
+  if (at == std::string::npos) return;
+  view.replace(at, kName.size(), R"(levels.name || CASE WHEN EXISTS (
+    SELECT 1 FROM levels AS later JOIN runs AS again USING (level)
+    WHERE later.name = levels.name AND later.level > levels.level AND again.seed = figures.seed
+  ) THEN ' (#' || levels.level || ')' ELSE '' END AS level)");
+  database.execute("DROP VIEW results; " + view);
+}
+
+// A later level keeps its name against an earlier one, and a level of the batch against both. Levels that differ only
+// in the version of Orrery share their name.
+void rename_levels(Database& database, const std::map<std::int64_t, std::string>& of_batch) {
+  std::map<std::string, std::int64_t> holders;
+  for (const auto& [level, name] : of_batch) holders.emplace(name, level);
+  bool is_any_shared = false;
   Statement rename(database, "UPDATE levels SET name = ? WHERE level = ?");
   for (const auto& [level, name] : level_names(database)) {
-    const auto own = of_batch.find(level);
-    const std::string renamed = own != of_batch.end()       ? own->second
-                                : taken.insert(name).second ? name
-                                                            : suffixed_name(name, level);
+    std::string renamed = name;
+    if (const auto own = of_batch.find(level); own != of_batch.end())
+      renamed = own->second;
+    else if (const auto [holder, is_free] = holders.emplace(name, level); is_free)
+      continue;
+    else if (differ_in_version_only(database, level, holder->second))
+      is_any_shared = true;
+    else
+      renamed = suffixed_name(name, level);
     if (renamed != name) rename.bind(1, renamed).bind(2, level).run();
   }
+  if (is_any_shared) mark_repeated_runs(database);
 }
 
 std::vector<Measure> stored_measures(const Database& database, std::int64_t level) {
@@ -113,7 +160,7 @@ std::optional<StoredBatch> read_batch(Database& database) {
 }
 
 void infer_batch(Database& database, const std::filesystem::path& folder) {
-  const RunSet runs = listed_runs(database, file_content(folder / "runs.csv").value_or(""));
+  const RunSet runs = listed_runs(database, output::file_content(folder / "runs.csv").value_or(""));
   Experiment experiment;
   std::vector<std::int64_t> levels;
   std::set<std::string> names;

@@ -28,7 +28,8 @@ struct StoredBatch {
   Invocation invocation;
 };
 
-// Also gives the levels their names in the table `levels`; other levels with those names get a suffix.
+// Also gives the levels their names in the table `levels`; other levels with those names get a suffix, unless
+// they differ only in the version of Orrery.
 void write_batch(Database& database, const Experiment& experiment, const std::vector<std::int64_t>& levels,
                  const Invocation& invocation, bool is_reported);
 // Nothing if no batch was stored.

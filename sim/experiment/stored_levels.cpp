@@ -7,9 +7,9 @@
 
 #include "core/installation.h"
 #include "core/value_text.h"
-#include "experiment/digest.h"
 #include "experiment/results_database.h"
 #include "experiment/stored_batch.h"
+#include "output/digest.h"
 #include "scenario/loader.h"
 
 namespace orrery::experiment {
@@ -28,7 +28,7 @@ std::string settings_digest(std::string_view variant, const Overrides& overrides
     append_field(text, path);
     append_field(text, value);
   }
-  return digest_of(text);
+  return output::digest_of(text);
 }
 
 Overrides read_overrides(const Database& database, std::int64_t level) {
@@ -45,7 +45,7 @@ const std::string& program_identity() {
   static const std::string identity = [] {
     std::string version(program_version());
     if (!version.ends_with("-dirty)") && !version.ends_with("(unknown commit)")) return version;
-    return fmt::format("{} build {}", version, file_digest(own_executable()).value_or("unknown").substr(0, 12));
+    return fmt::format("{} build {}", version, output::file_digest(own_executable()).value_or("unknown").substr(0, 12));
   }();
   return identity;
 }
@@ -57,13 +57,13 @@ std::vector<LevelKey> level_keys(const Experiment& experiment) {
   for (const Level& level : experiment.levels) {
     const Scenario& scenario = level.scenario;
     const auto [definition, is_new] = definitions.try_emplace(scenario.source);
-    if (is_new) definition->second = digest_of(ParsedScenario({scenario.source, {}, {}, {}}).definition());
+    if (is_new) definition->second = output::digest_of(ParsedScenario({scenario.source, {}, {}, {}}).definition());
     LevelKey key{{}, definition->second, settings_digest(scenario.variant, scenario.overrides), experiment.is_judged};
     std::string text = fmt::format("{} {} {} ", key.definition, key.settings, key.is_judged);
     append_field(text, program_identity());
     for (const InputFile& input : level.inputs)
       for (const std::string* field : {&input.platform, &input.name, &input.digest}) append_field(text, *field);
-    key.digest = digest_of(text);
+    key.digest = output::digest_of(text);
     keys.push_back(std::move(key));
   }
   return keys;
@@ -190,7 +190,7 @@ std::vector<InputFile> read_inputs(const Database& database, std::int64_t level,
     auto& content = contents[input.digest];
     if (!content) {
       Statement file(database, "SELECT content FROM files WHERE digest = ?");
-      if (!file.bind(1, input.digest).step() || digest_of(file.text(0)) != input.digest)
+      if (!file.bind(1, input.digest).step() || output::digest_of(file.text(0)) != input.digest)
         throw SqliteError::damage(fmt::format("the copy of {} is missing or was altered", in_quotes(input.name)));
       content = std::make_shared<const std::string>(file.text(0));
     }

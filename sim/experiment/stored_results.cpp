@@ -37,7 +37,8 @@ std::vector<std::string> asked_figures(const std::vector<Measure>& measures) {
   return figures;
 }
 
-tl::expected<void, std::string> load_levels(const Database& database, StoredBatch& batch, ScratchFolder& copies) {
+tl::expected<void, std::string> load_levels(const Database& database, StoredBatch& batch,
+                                            output::ScratchFolder& copies) {
   const std::vector<std::string> figures = asked_figures(batch.experiment.measures);
   std::map<std::pair<std::string, std::string>, ParsedScenario> parsed;  // by name and text
   InputContents contents;
@@ -58,18 +59,26 @@ tl::expected<void, std::string> load_levels(const Database& database, StoredBatc
   return {};
 }
 
-tl::expected<std::int64_t, std::string> find_stored_level(Database& database, const std::string& name) {
+// Levels share a name if several versions of Orrery recorded them. The latest that has the seed is meant.
+tl::expected<std::int64_t, std::string> find_stored_level(Database& database, const std::string& name,
+                                                          std::uint64_t seed) {
   const StoredBatch batch = required_batch(database);
   const std::vector<Level>& levels = batch.experiment.levels;
+  const auto of_batch = std::ranges::find_if(levels, [&](const Level& level) {
+    return level.name == name || level.label() == name || (name.empty() && levels.size() == 1);
+  });
+  const bool is_of_batch = of_batch != levels.end();
+  Statement named(database,
+                  "SELECT level FROM levels WHERE ?1 IN (name, name || ' (#' || level || ')') OR level = ?2 ORDER BY "
+                  "EXISTS (SELECT 1 FROM runs WHERE runs.level = levels.level AND seed = ?3) DESC, level = ?2 DESC, "
+                  "level DESC");
+  named.bind(1, is_of_batch ? of_batch->name : name).bind(3, static_cast<std::int64_t>(seed));
+  named.bind(2, is_of_batch ? batch.levels[static_cast<std::size_t>(of_batch - levels.begin())] : std::int64_t{0});
+  if (named.step()) return named.number(0);
   std::vector<std::string_view> names;
-  for (std::size_t i = 0; i < levels.size(); ++i) {
-    if (levels[i].name == name || levels[i].label() == name || (name.empty() && levels.size() == 1))
-      return batch.levels[i];
-    names.push_back(levels[i].name);
-  }
+  names.reserve(levels.size());
+  for (const Level& level : levels) names.push_back(level.name);
   if (name.empty()) return tl::unexpected(fmt::format("choose a level with --level: {}", one_of(names)));
-  Statement earlier(database, "SELECT level FROM levels WHERE name = ? ORDER BY level DESC");
-  if (earlier.bind(1, name).step()) return earlier.number(0);
   return tl::unexpected(fmt::format("there is no level {}; levels are: {}", in_quotes(name), one_of(names)));
 }
 
@@ -116,7 +125,8 @@ tl::expected<void, std::string> save_results(const fs::path& results, const fs::
   return tl::unexpected(results_error(results, error));
 }
 
-tl::expected<Experiment, std::string> load_stored_experiment(const fs::path& results, ScratchFolder& copies) try {
+tl::expected<Experiment, std::string> load_stored_experiment(const fs::path& results,
+                                                             output::ScratchFolder& copies) try {
   ResultsReader reader(results);
   StoredBatch batch = required_batch(reader.database);
   if (auto loaded = load_levels(reader.database, batch, copies); !loaded) return tl::unexpected(loaded.error());
@@ -129,7 +139,7 @@ tl::expected<Recorded, std::string> find_recorded(const fs::path& results, const
                                                   std::uint64_t seed) try {
   ResultsReader reader(results);
   Database& database = reader.database;
-  const auto number = find_stored_level(database, level);
+  const auto number = find_stored_level(database, level, seed);
   if (!number) return tl::unexpected(number.error());
   Statement run(database, "SELECT outcome, why, fingerprint FROM runs WHERE level = ? AND seed = ?");
   if (!run.bind(1, *number).bind(2, static_cast<std::int64_t>(seed)).step())

@@ -30,7 +30,7 @@ tl::expected<void, std::string> save_results(const std::filesystem::path& result
 // The experiment of open_results() with its scenarios loaded, ready to run. They read copies of their input files in
 // `copies`. The error is one line.
 tl::expected<Experiment, std::string> load_stored_experiment(const std::filesystem::path& results,
-                                                             ScratchFolder& copies);
+                                                             output::ScratchFolder& copies);
 
 // A run as it was recorded, with all that is needed to run it again.
 struct Recorded {

@@ -21,6 +21,9 @@ inline constexpr NamedRunFormat kRunFormats[] = {
     {RunFormat::shiviz, "shiviz", 50'000}, {RunFormat::perfetto, "perfetto"}, {RunFormat::edn, "edn"},
     {RunFormat::jsonl, "jsonl"},           {RunFormat::csv, "csv"},           {RunFormat::git, "git"}};
 
+// The names of settings_formats() (call_settings.h).
+inline constexpr std::string_view kSettingsFormatNames[] = {"resilience4j", "envoy", "nginx"};
+
 inline std::vector<std::string_view> run_format_names() {
   std::vector<std::string_view> names;
   for (const NamedRunFormat& format : kRunFormats) names.push_back(format.name);

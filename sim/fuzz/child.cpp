@@ -5,7 +5,6 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#include <csignal>
 #include <new>
 #include <sstream>
 #include <utility>
@@ -17,8 +16,6 @@ namespace orrery::fuzz {
 
 RunBody quietly(RunBody body, const Journal* errors) {
   return [body = std::move(body), errors] {
-    std::signal(SIGINT, SIG_DFL);
-    std::signal(SIGTERM, SIG_DFL);
     if (errors != nullptr)
       errors->capture_errors();
     else

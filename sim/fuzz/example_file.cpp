@@ -1,12 +1,7 @@
 #include "fuzz/example_file.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <cctype>
-#include <cerrno>
-#include <cstring>
-#include <fstream>
 #include <map>
 
 #include <fmt/format.h>
@@ -14,10 +9,9 @@
 
 #include "core/input_files.h"
 #include "core/words.h"
-#include "experiment/digest.h"
 #include "experiment/report.h"
 #include "fuzz/yaml_writer.h"
-#include "kit/program_binding.h"
+#include "output/digest.h"
 
 namespace orrery::fuzz {
 
@@ -66,45 +60,28 @@ std::string example_name(const ScenarioText& original, std::string_view variant,
   return fmt::format("{}.yaml", fmt::join(parts, "-"));
 }
 
-tl::expected<void, std::string> write_whole_file(const fs::path& file, std::string_view content) {
-  std::error_code error;
-  if (file.has_parent_path()) fs::create_directories(file.parent_path(), error);
-  if (error)
-    return tl::unexpected(fmt::format("cannot create the folder {}: {}", file.parent_path().string(), error.message()));
-  const fs::path partial = fmt::format("{}.{}.part", file.string(), ::getpid());
-  std::ofstream stream(partial, std::ios::binary);
-  stream << content;
-  stream.close();
-  if (stream)
-    fs::rename(partial, file, error);
-  else
-    error.assign(errno, std::generic_category());
-  if (stream && !error) return {};
-  std::error_code ignored;
-  fs::remove(partial, ignored);
-  return tl::unexpected(fmt::format("cannot write {}: {}", file.string(), error.message()));
-}
-
-tl::expected<void, std::string> write_example(const Shrunk& example, const fs::path& file) {
+tl::expected<fs::path, std::string> add_example(output::OutputFolder& out, const std::string& name,
+                                                const Shrunk& example, std::string_view options) {
+  const fs::path file = out.free_name(name);
   std::map<std::string, NamedInput> inputs;
   {
     const InputHook hook([&](NamedInput& input) { inputs.emplace(input.name, input); });
     load_scenario_text(example.scenario);
   }
-  const fs::path folder = file.has_parent_path() ? file.parent_path() : ".";
+  const fs::path folder = out.path() / file.parent_path();
   std::map<std::string, std::string, std::less<>> names;
-  for (const auto& [name, input] : inputs) {
+  for (const auto& [named, input] : inputs) {
     if (input.kind == InputKind::platform) {
       std::error_code error;
-      names[name] = fs::relative(fs::absolute(input.path), fs::absolute(folder), error).string();
+      names[named] = fs::relative(fs::absolute(input.path), fs::absolute(folder), error).string();
       if (error) return tl::unexpected(fmt::format("cannot find {}: {}", input.path.string(), error.message()));
       continue;
     }
-    const auto content = experiment::file_content(input.path);
+    const auto content = output::file_content(input.path);
     if (!content) return tl::unexpected(fmt::format("cannot read {}", input.path.string()));
-    names[name] = fmt::format("data/{}-{}.{}", file_word(input.path.stem().string()),
-                              experiment::digest_of(*content).substr(0, 8), file_word(input.path.extension().string()));
-    if (auto written = write_whole_file(folder / names[name], *content); !written) return written;
+    names[named] = fmt::format("data/{}-{}.{}", file_word(input.path.stem().string()),
+                               output::digest_of(*content).substr(0, 8), file_word(input.path.extension().string()));
+    out.add(file.parent_path() / names[named], *content);
   }
   std::string text = example.scenario.text;
   if (!names.empty()) {
@@ -117,9 +94,9 @@ tl::expected<void, std::string> write_example(const Shrunk& example, const fs::p
     }
     text = document_yaml(root);
   }
-  return write_whole_file(
-      file, fmt::format("# orrery run {}{} --seed {}\n{}", experiment::shell_word(file.filename().string()),
-                        binding_options(), example.seed, text));
+  out.add(file, fmt::format("# orrery run {}{} --seed {}\n{}", experiment::shell_word(file.filename().string()),
+                            options, example.seed, text));
+  return out.path() / file;
 }
 
 }  // namespace orrery::fuzz

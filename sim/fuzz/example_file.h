@@ -8,17 +8,17 @@
 #include <tl/expected.hpp>
 
 #include "fuzz/shrink.h"
+#include "output/output_folder.h"
 
 namespace orrery::fuzz {
 
 // "write-and-publish-told-once-view-is-fold.yaml"
 std::string example_name(const ScenarioText& original, std::string_view variant, const Failure& failure);
 
-// Creates the folder and replaces the file. Tables that the scenario reads are copied to `data` beside it; a platform
-// file is named by its relative path. The error is one line.
-tl::expected<void, std::string> write_example(const Shrunk& example, const std::filesystem::path& file);
-
-// The file is either complete or unchanged. The error is one line.
-tl::expected<void, std::string> write_whole_file(const std::filesystem::path& file, std::string_view content);
+// Adds the example to the folder under this name, or under a numbered one if a file of the user's has it. Returns its
+// path. Tables that the scenario reads are copied to `data` beside it; a platform file is named by its relative path.
+// `options` are added to the command in its first line. The error is one line.
+tl::expected<std::filesystem::path, std::string> add_example(output::OutputFolder& folder, const std::string& name,
+                                                             const Shrunk& example, std::string_view options);
 
 }  // namespace orrery::fuzz

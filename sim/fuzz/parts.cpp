@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "experiment/digest.h"
-#include "fuzz/example_file.h"
+#include "output/digest.h"
+#include "output/output_file.h"
 
 namespace orrery::fuzz {
 
@@ -75,19 +75,22 @@ tl::expected<void, std::string> PartFiles::write(const fs::path& folder, const P
       {"search", identity_}, {"number", part.number}, {"count", part.count}, {"complete", part.is_complete}};
   for (const VariantReport& variant : part.report.variants) json["variants"].push_back(stored_variant(variant));
   const std::string text = json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-  const nlohmann::json whole{{"checksum", experiment::digest_of(text)}, {"part", nlohmann::json::parse(text)}};
-  return write_whole_file(path(folder, part.number, part.count), whole.dump() + "\n");
+  const nlohmann::json whole{{"checksum", output::digest_of(text)}, {"part", nlohmann::json::parse(text)}};
+  // A part has a checksum of its own, which read() has checked, and many machines write to one folder.
+  std::error_code ignored;
+  fs::create_directories(folder, ignored);
+  return output::write_file(path(folder, part.number, part.count), whole.dump() + "\n");
 }
 
 tl::expected<PartReport, std::string> PartFiles::read_file(const fs::path& file) const {
-  const auto content = experiment::file_content(file);
+  const auto content = output::file_content(file);
   if (!content) return tl::unexpected(fmt::format("cannot read {}", file.string()));
   const auto damaged = tl::unexpected(fmt::format("{} is damaged: remove it and run its part again", file.string()));
   try {
     constexpr int kDeepest = 10;
     const auto whole = nlohmann::json::parse(*content, [](int depth, auto, const auto&) { return depth <= kDeepest; });
     const nlohmann::json& json = whole.at("part");
-    if (whole.at("checksum") != experiment::digest_of(json.dump())) return damaged;
+    if (whole.at("checksum") != output::digest_of(json.dump())) return damaged;
     if (json.at("search") != identity_)
       return tl::unexpected(fmt::format(
           "{} belongs to another search: its scenario, options or version of Orrery differ", file.string()));

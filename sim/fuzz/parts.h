@@ -49,7 +49,7 @@ struct SlurmSearch {
   std::function<void(const std::string&)> tell = {};
   unsigned cpus_per_task = 0;  // 0: the default of the partition
 };
-// Runs the parts as a job array, and submits lost ones again. If experiment::is_interrupted(), it cancels the job and
+// Runs the parts as a job array, and submits lost ones again. If is_interrupted(), it cancels the job and
 // returns what the tasks have done; the same call resumes them. The error is one line.
 tl::expected<std::vector<PartReport>, std::string> run_parts_on_slurm(const SlurmSearch& array, const PartFiles& files);
 

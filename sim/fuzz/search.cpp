@@ -8,6 +8,7 @@
 
 #include "core/value_text.h"
 #include "fuzz/subject.h"
+#include "output/interrupt.h"
 
 namespace orrery::fuzz {
 
@@ -125,13 +126,11 @@ void Search::run(Report& report, std::size_t part, std::size_t parts) const {
       total - done, options_.jobs,
       [&](std::size_t number) { return subjects_[variant_of(number)]->body(seed_of(number)); },
       [&](std::size_t number, const Outcome& outcome) {
-        // Ctrl-C reaches the children too, and what it ended is no result.
-        const bool was_ended = !outcome && outcome.error().kind == RunError::Kind::stopped;
-        if (was_ended && options_.goes_on && !options_.goes_on(report)) return false;
         report.variants[variant_of(number)].add(subjects_[variant_of(number)]->report_of(seed_of(number), outcome));
         if (options_.goes_on && !options_.goes_on(report)) return false;
         return !options_.stops_at_first || report.failures() == 0;
-      });
+      },
+      Telling::in_order, output::is_interrupted);
 }
 
 void Search::find_example(std::size_t variant, FailureGroup& group) const {

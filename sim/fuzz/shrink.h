@@ -43,7 +43,7 @@ struct CaseSize {
 
 struct Shrunk {
   // A scenario without variants or nemesis. Relative names of data files start at `scenario.directory`, as in the
-  // original; write_example() (example_file.h) adapts them.
+  // original; add_example() (example_file.h) adapts them.
   ScenarioText scenario = {};
   std::uint64_t seed = 1;
   Failure failure = {};  // as it occurs in this scenario

@@ -6,11 +6,12 @@
 #include <fmt/ranges.h>
 
 #include "core/installation.h"
-#include "experiment/digest.h"
 #include "experiment/report.h"
 #include "experiment/slurm_commands.h"
-#include "fuzz/example_file.h"
 #include "fuzz/parts.h"
+#include "output/digest.h"
+#include "output/interrupt.h"
+#include "output/output_file.h"
 
 namespace orrery::fuzz {
 
@@ -24,7 +25,7 @@ class SlurmParts {
       : array_(array),
         files_(files),
         work_(fs::absolute(array.folder) / ("orrery-slurm-" + files.identity().substr(0, 12))),
-        job_name_("orrery-" + experiment::digest_of(work_.string()).substr(0, 12)) {}
+        job_name_("orrery-" + output::digest_of(work_.string()).substr(0, 12)) {}
 
   tl::expected<std::vector<PartReport>, std::string> run() {
     constexpr int kTries = 3;  // submissions in a row that bring nothing
@@ -32,7 +33,7 @@ class SlurmParts {
     // An interrupted search keeps its number of parts.
     std::vector<PartReport> parts = files_.read_all({work_.string()}).value_or(std::vector<PartReport>());
     std::size_t tasks = parts.empty() ? std::min(array_.tasks, experiment::max_array_tasks()) : parts.size();
-    for (int tries = 0; !experiment::is_interrupted() && !is_complete(parts);) {
+    for (int tries = 0; !output::is_interrupted() && !is_complete(parts);) {
       if (tries == kTries) return tl::unexpected(failure_text());
       const experiment::Submitted submitted = submit(tasks);
       if (submitted.id.empty() && submitted.is_too_large() && tasks > 1 && parts.empty()) {
@@ -74,7 +75,8 @@ class SlurmParts {
         "exec {2} fuzz {3} --part \"$SLURM_ARRAY_TASK_ID/{4}\" --out {0} --jobs {5} --quiet\n",
         shell_word(work_), shell_word(fs::current_path(ignored)), shell_word(command_program()), array_.arguments,
         tasks, experiment::kTaskJobs);
-    if (const auto written = write_whole_file(work_ / "task.sh", script); !written) return {{}, written.error()};
+    fs::create_directories(work_, ignored);
+    if (const auto written = output::write_file(work_ / "task.sh", script); !written) return {{}, written.error()};
     return experiment::submit_array(
         {job_name_, work_ / "task.sh", tasks, array_.cpus_per_task}, [&](const std::string& id) {
           array_.tell(fmt::format("{} task{} submitted to Slurm as job {}", tasks, tasks == 1 ? "" : "s", id));
@@ -83,13 +85,13 @@ class SlurmParts {
 
   void await(const std::vector<std::string>& jobs) const {
     if (jobs.empty()) return;
-    if (!experiment::is_interrupted() && !experiment::queued_jobs(job_name_).empty())
+    if (!output::is_interrupted() && !experiment::queued_jobs(job_name_).empty())
       experiment::wait_for_queue(job_name_, std::nullopt);
-    if (experiment::is_interrupted()) experiment::cancel_and_wait(job_name_, jobs, array_.tell);
+    if (output::is_interrupted()) experiment::cancel_and_wait(job_name_, jobs, array_.tell);
   }
 
   std::string failure_text() const {
-    std::string log = experiment::file_content(work_ / "1.log").value_or("");
+    std::string log = output::file_content(work_ / "1.log").value_or("");
     log.erase(log.find_last_not_of('\n') + 1);
     return fmt::format("parts are still missing after repeated submissions ({}); repeat the command to resume",
                        log.empty() ? fmt::format("check that all nodes see {} and the program", work_.string())

@@ -114,6 +114,6 @@ constexpr FormatSection kFormatSections[] = {
 
 void check_format(const YamlNode& root, Reporter& reporter) { key_table::check(root, kFormatSections, reporter); }
 
-std::string schema_text() { return key_table::json_schema(kFormatSections); }
+key_table::Format file_format() { return kFormatSections; }
 
 }  // namespace orrery::lesson

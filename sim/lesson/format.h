@@ -1,8 +1,6 @@
 // The keys of a lesson file, declared once for validation and the JSON Schema.
 #pragma once
 
-#include <string>
-
 #include "scenario/key_table.h"
 
 namespace orrery::lesson {
@@ -12,6 +10,6 @@ using key_table::items_at;
 using key_table::text_at;
 
 void check_format(const YamlNode& root, Reporter& reporter);
-std::string schema_text();
+key_table::Format file_format();
 
 }  // namespace orrery::lesson

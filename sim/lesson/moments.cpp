@@ -19,20 +19,25 @@ constexpr std::string_view kMatchKeys[] = {"event", "fault",   "message",  "lost
 constexpr RecordKind kNodeEvents[] = {RecordKind::crashed, RecordKind::restarted, RecordKind::paused,
                                       RecordKind::resumed};
 
-// Stops a moment that is defined by itself.
-class NestingGuard {
- public:
-  NestingGuard(int& depth, Place place) : depth_(depth) {
-    if (depth_ > 40) throw Mistake{place, "this moment refers to itself"};
-    ++depth_;
+// Works out what a name stands for once for each run, and stops a moment that is defined by itself.
+template <class Result, class Find>
+Result remembered(NamedResults<Result>& known, std::size_t run, const YamlNode& name, int& depth, const Find& find) {
+  constexpr int kLongestChain = 500;  // each link takes a few kilobytes of stack
+  const auto [entry, is_new] = known.try_emplace({run, name.text});
+  if (const std::optional<Result>& result = entry->second) return *result;
+  if (!is_new) throw Mistake{name.place, fmt::format("the moment {} refers to itself", in_quotes(name.text))};
+  try {
+    if (++depth > kLongestChain)
+      throw Mistake{name.place, fmt::format("more than {} moments depend on one another in a chain", kLongestChain)};
+    const Result& result = entry->second.emplace(find());
+    --depth;
+    return result;
+  } catch (const Mistake&) {
+    --depth;
+    known.erase(entry);
+    throw;
   }
-  ~NestingGuard() { --depth_; }
-  NestingGuard(const NestingGuard&) = delete;
-  NestingGuard& operator=(const NestingGuard&) = delete;
-
- private:
-  int& depth_;
-};
+}
 
 std::string_view fault_id(std::string_view written) {
   return written.ends_with(".end") ? written.substr(0, written.size() - 4) : written;
@@ -141,8 +146,8 @@ std::vector<Moment> RunView::candidates(const YamlNode& node) const {
 }
 
 std::vector<Moment> RunView::matches(const YamlNode& node) const {
-  const NestingGuard guard(material_.depth, node.place);
-  if (node.is_text()) return matches(long_form(node));
+  if (node.is_text())
+    return remembered(material_.known_matches, run_, node, material_.depth, [&] { return matches(long_form(node)); });
   std::vector<Moment> found = candidates(node);
   if (const YamlNode* of = child(node, "of")) {
     const std::vector<NodeId> wanted = nodes(*of);
@@ -178,13 +183,12 @@ std::vector<Moment> RunView::matches(const YamlNode& node) const {
 }
 
 Moment RunView::moment(const YamlNode& node) const {
-  const NestingGuard guard(material_.depth, node.place);
   const run_file::RunFile& file = recorded(node.place).file;
   if (node.is_text()) {
     if (node.text == "start") return {Instant::start()};
     if (node.text == "end") return {file.reached()};
     try {
-      return moment(long_form(node));
+      return remembered(material_.known_moments, run_, node, material_.depth, [&] { return moment(long_form(node)); });
     } catch (Mistake& mistake) {
       // The definition serves many runs, so the error belongs to the use.
       if (mistake.is_absence) mistake.place = node.place;

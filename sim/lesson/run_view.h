@@ -3,8 +3,10 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "lesson/gaps.h"
@@ -13,16 +15,22 @@
 
 namespace orrery::lesson {
 
+struct Moment {
+  Instant time;
+  const run_file::Event* event = nullptr;  // nullptr for `start` and `end`
+};
+
+// The results for named moments, by run and name. An empty one is still being worked out.
+template <class Result>
+using NamedResults = std::map<std::pair<std::size_t, std::string>, std::optional<Result>>;
+
 struct Material {
   const YamlNode* moments = nullptr;                      // the lesson's named moments
   std::map<std::string, std::size_t, std::less<>> names;  // of runs
   std::vector<std::unique_ptr<RecordedRun>> runs;
-  mutable int depth = 0;  // of moments that refer to moments
-};
-
-struct Moment {
-  Instant time;
-  const run_file::Event* event = nullptr;  // nullptr for `start` and `end`
+  mutable NamedResults<Moment> known_moments = {};
+  mutable NamedResults<std::vector<Moment>> known_matches = {};
+  mutable int depth = 0;  // of named moments that wait for another
 };
 
 // Every function may throw Mistake.

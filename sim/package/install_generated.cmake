@@ -89,7 +89,7 @@ function(install_command_files)
   endif()
 
   begin_man_page("simulate distributed-system patterns")
-  append_help(".SH DESCRIPTION" help)
+  append_help(".SH DESCRIPTION" help --all)
   string(APPEND text ".SH COMMANDS\n")
   ask_orrery(commands complete)
   string(REGEX MATCHALL "[a-z-]+" commands "${commands}")

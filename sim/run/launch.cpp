@@ -155,7 +155,8 @@ unsigned available_processors() {
   return static_cast<unsigned>(CPU_COUNT_S(sizeof allowed, allowed));
 }
 
-void launch_all(std::size_t count, unsigned jobs, const BodyOf& body_of, const TellRun& tell, Telling telling) {
+void launch_all(std::size_t count, unsigned jobs, const BodyOf& body_of, const TellRun& tell, Telling telling,
+                bool (*is_cancelled)()) {
   std::map<std::size_t, Running> running;
   std::map<std::size_t, tl::expected<RunResult, RunError>> over;  // those that wait for an earlier one
   std::size_t started = 0;
@@ -182,6 +183,7 @@ void launch_all(std::size_t count, unsigned jobs, const BodyOf& body_of, const T
       over.emplace(one->first, understand(one->second.text, status));
       one = running.erase(one);
     }
+    goes_on = is_cancelled == nullptr || !is_cancelled();
     for (auto next = over.begin();
          goes_on && next != over.end() && (telling == Telling::at_once || next->first == told); ++told) {
       goes_on = tell(next->first, std::move(next->second));

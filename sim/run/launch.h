@@ -32,13 +32,13 @@ tl::expected<RunResult, RunError> launch(const RunBody& body);
 // The number of processors on which this process may run, which is the default number of jobs. At least 1.
 unsigned available_processors();
 
-// Like launch(), for a body of each of `count` numbers, `jobs` (at least 1) of them at a time. What they return is told
-// in the order of the numbers, or as soon as it is there; `tell` says whether to go on: where it does not, what still
-// runs is killed.
+// Like launch(), for the bodies numbered 0 to `count` - 1, with `jobs` (at least 1) running at a time. `tell` gets each
+// result, in the order of the numbers or as soon as it exists. If it returns false, the remaining runs are killed. So
+// they are once `is_cancelled` holds, which is checked after every signal and before each result is passed on.
 using BodyOf = std::function<RunBody(std::size_t number)>;
 using TellRun = std::function<bool(std::size_t number, tl::expected<RunResult, RunError> result)>;
 enum class Telling { in_order, at_once };
 void launch_all(std::size_t count, unsigned jobs, const BodyOf& body_of, const TellRun& tell,
-                Telling telling = Telling::in_order);
+                Telling telling = Telling::in_order, bool (*is_cancelled)() = nullptr);
 
 }  // namespace orrery

@@ -1,6 +1,7 @@
 #include "scenario/loader.h"
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <map>
 
@@ -27,8 +28,11 @@ struct Override {
 // The version decides how everything else is read: when it is not ours, nothing else is said.
 bool is_our_version(const YamlNode& root, Reporter& reporter) {
   const YamlEntry* entry = root.find("orrery");
-  if (entry == nullptr && root.find("experiment") != nullptr) {
-    reporter.error(root.place, "this is an experiment file, not a scenario", "run it with `orrery batch`");
+  for (const auto& [key, what, use] : {std::array{"experiment", "an experiment", "run it with `orrery batch`"},
+                                       {"lesson", "a lesson", "open it with `orrery gui`"},
+                                       {"orrery-exercise", "an exercise", "hand it out with `orrery exercise`"}}) {
+    if (entry != nullptr || root.find(key) == nullptr) continue;
+    reporter.error(root.place, fmt::format("this is {} file, not a scenario", what), use);
     return false;
   }
   if (entry == nullptr) {

@@ -16,9 +16,9 @@
 #include "experiment/report_files.h"
 #include "experiment/results_folder.h"
 #include "experiment/slurm.h"
-#include "experiment/slurm_commands.h"
 #include "experiment/slurm_job.h"
 #include "experiment/summary.h"
+#include "output/interrupt.h"
 #include "run/launch.h"
 #include "run/metrics.h"
 #include "tools/batch_merge.h"
@@ -202,9 +202,10 @@ ExitCode batch(const BatchOptions& options) {
     complain_text(bound.error());
     return ExitCode::bad_input;
   }
+  const output::DeferredSignals signals;
   const ExitCode code = run_experiment(options, *experiment);
   std::fflush(stdout);
-  experiment::raise_deferred_signal();
+  output::raise_deferred_signal();
   return code;
 }
 

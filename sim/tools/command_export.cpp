@@ -9,7 +9,7 @@
 #include "kit/program_binding.h"
 #include "tools/commands.h"
 #include "tools/lesson_commands.h"
-#include "tools/output_file.h"
+#include "tools/named_output.h"
 
 namespace orrery::cli {
 
@@ -97,7 +97,7 @@ std::vector<ExportedCall> routes_of_facade(const ExportOptions& options, const S
 }
 
 ExitCode write_settings(const ExportOptions& options, const Scenario& scenario, const std::string& text) {
-  auto output = OutputFile::open(options.output, scenario.path);
+  auto output = open_output("-o", options.output, {scenario.path});
   if (!output) return refuse("export", output.error());
   output->write(text);
   if (const auto written = output->finish(); !written) return refuse("export", written.error());
@@ -140,6 +140,8 @@ ExitCode export_settings(const ExportOptions& options) {
 
 ExitCode export_any(const ExportOptions& options, const std::string& seeds) {
   if (lesson::names_lessons(options.scenario)) return export_lessons(options, seeds);
+  if (options.to == "gift" || options.to == "runs")
+    return refuse("export", fmt::format("--to {} needs a lesson, but {} is none", options.to, options.scenario));
   if (!seeds.empty()) return refuse("export", "--seed and --seeds apply only to lessons");
   if (options.to != "html" && (!options.more_runs.empty() || options.all_variants))
     return refuse("export", "several runs and --all-variants need --to html");

@@ -13,33 +13,48 @@
 #include "export/lesson/lesson_gift.h"
 #include "export/lesson/lesson_page.h"
 #include "lesson/prepare.h"
+#include "output/output_folder.h"
 #include "tools/lesson_commands.h"
-#include "tools/output_file.h"
-#include "tools/output_folder.h"
+#include "tools/named_output.h"
 
 namespace orrery::cli {
 
 namespace {
 
+using output::OutputFile;
+using output::OutputFolder;
 using Lessons = std::vector<lesson::Entry>;
 
 ExitCode finished_export(const tl::expected<void, std::string>& written) {
   return written ? ExitCode::held : refuse("export", written.error());
 }
 
-ExitCode export_lesson_runs(const lesson::Entry& entry, std::uint64_t seed, OutputFolder& output) {
+// The pages of a course, and the files of --to runs.
+bool resembles_lesson_export(std::string_view content) {
+  const auto has = [&](std::string_view part) { return content.find(part) != std::string_view::npos; };
+  return (content.starts_with("<!DOCTYPE html>\n<html lang=\"en\">\n<meta charset") &&
+          has("What the pages of a course share")) ||
+         (content.starts_with("SQLite format 3") && content.size() > 72 && content.substr(68, 4) == "Orry") ||
+         (content.starts_with("{\n \"") && has("\n \"runs\": [") && has("\n \"steps\": ["));
+}
+
+ExitCode export_lesson_runs(const lesson::Entry& entry, std::uint64_t seed, OutputFolder& folder) {
   const auto prepared = prepare_lesson(entry, seed);
-  if (!prepared) return ExitCode::bad_input;
-  for (const lesson::Run& run : prepared->lesson.runs) output.copy(std::filesystem::path(prepared->folder) / run.file);
-  output.write(lesson::kPreparedFile,
-               lesson::json_of(prepared->lesson).dump(1, ' ', false, nlohmann::json::error_handler_t::replace));
-  return finished_export(output.finish());
+  if (!prepared) return refuse_text(prepared.error());
+  for (const lesson::Run& run : prepared->lesson.runs)
+    folder.copy(run.file, std::filesystem::path(prepared->folder) / run.file);
+  folder.add(lesson::kPreparedFile,
+             lesson::json_of(prepared->lesson).dump(1, ' ', false, nlohmann::json::error_handler_t::replace));
+  return finished_export(folder.commit());
 }
 
 // Also adds the lesson's terms to `place`. Nothing after an error has been printed.
 std::optional<std::string> page_of_lesson(CoursePage& place, const CoursePage* next, std::uint64_t seed) {
   const auto prepared = prepare_lesson(place.entry, seed);
-  if (!prepared) return std::nullopt;
+  if (!prepared) {
+    complain_text(prepared.error());
+    return std::nullopt;
+  }
   place.terms = prepared->lesson.terms;
   auto html = lesson_page(prepared->lesson, prepared->folder, place, next);
   if (!html) {
@@ -53,24 +68,27 @@ std::optional<std::string> page_of_lesson(CoursePage& place, const CoursePage* n
   return *std::move(html);
 }
 
-ExitCode export_lesson_page(const lesson::Entry& entry, std::uint64_t seed, OutputFile& output) {
+ExitCode export_lesson_page(const lesson::Entry& entry, std::uint64_t seed, OutputFile& file) {
   CoursePage place{entry};
   const auto html = page_of_lesson(place, nullptr, seed);
   if (!html) return ExitCode::bad_input;
-  output.write(*html);
-  return finished_export(output.finish());
+  file.write(*html);
+  return finished_export(file.finish());
 }
 
-ExitCode export_course(const Lessons& lessons, std::uint64_t seed, OutputFolder& output) {
+ExitCode export_course(const Lessons& lessons, std::uint64_t seed, OutputFolder& folder) {
   std::vector<CoursePage> pages = course_pages(lessons);
+  std::vector<std::string> names{kCourseGlossary, kCourseIndex};
+  for (const CoursePage& page : pages) names.push_back(page.file);
+  if (const auto checked = folder.check(names); !checked) return refuse("export", checked.error());
   for (std::size_t i = 0; i < pages.size(); ++i) {
     const auto html = page_of_lesson(pages[i], i + 1 < pages.size() ? &pages[i + 1] : nullptr, seed);
     if (!html) return ExitCode::bad_input;
-    output.write(pages[i].file, *html);
+    folder.add(pages[i].file, *html);
   }
-  output.write(kCourseGlossary, course_glossary(pages));
-  output.write(kCourseIndex, course_index(pages));
-  return finished_export(output.finish());
+  folder.add(kCourseGlossary, course_glossary(pages));
+  folder.add(kCourseIndex, course_index(pages));
+  return finished_export(folder.commit());
 }
 
 // The lesson at each seed at which its stops occur and its claims hold. Empty after an error has been printed.
@@ -79,7 +97,7 @@ std::vector<lesson::Lesson> instances_of(const lesson::Entry& entry, const exper
   std::vector<std::uint64_t> failed;
   std::string first_errors;
   for (std::uint64_t i = 0; i < seeds.count(); ++i) {
-    experiment::ScratchFolder scratch;
+    output::ScratchFolder scratch;
     const auto path = scratch.file(lesson::kPreparedFile);
     if (!path) {
       complain(path.error(), "export");
@@ -102,7 +120,7 @@ std::vector<lesson::Lesson> instances_of(const lesson::Entry& entry, const exper
   return instances;
 }
 
-ExitCode export_gift(const Lessons& lessons, const experiment::Seeds& seeds, OutputFile& output) {
+ExitCode export_gift(const Lessons& lessons, const experiment::Seeds& seeds, OutputFile& file) {
   std::string text;
   std::set<std::string> categories;
   for (const lesson::Entry& entry : lessons) {
@@ -116,8 +134,8 @@ ExitCode export_gift(const Lessons& lessons, const experiment::Seeds& seeds, Out
     if (gift.questions > 0) text += gift.text;
   }
   if (text.empty()) return refuse("export", "there is no question to export: --to gift writes a lesson's `ask` steps");
-  output.write(text);
-  return finished_export(output.finish());
+  file.write(text);
+  return finished_export(file.finish());
 }
 
 // Empty if the options fit together.
@@ -146,24 +164,23 @@ ExitCode export_lessons(const ExportOptions& options, const std::string& seeds) 
   const auto range = seeds.empty() ? experiment::Seeds() : experiment::read_seeds(seeds);
   if (!range)
     return refuse("export", fmt::format("--seeds needs {}, found {}", experiment::kSeedsForm, in_quotes(seeds)));
-  const Lessons lessons = lessons_named(options.scenario, "export");
-  if (lessons.empty()) return ExitCode::bad_input;
+  const auto named = lessons_named(options.scenario, "export");
+  if (!named) return refuse_text(named.error());
+  const Lessons& lessons = *named;
   const bool is_course = lesson::is_course(options.scenario);
   if (const std::string mistake = mistake_in_lesson_export(options, range->count(), is_course); !mistake.empty())
     return refuse("export", mistake);
-  for (const lesson::Entry& entry : lessons)
-    if (std::error_code error; std::filesystem::equivalent(entry.path, options.output, error))
-      return refuse("export", fmt::format("-o {} is an input file: choose another name", options.output));
+  std::vector<std::string> inputs;
+  for (const lesson::Entry& entry : lessons) inputs.push_back(entry.path);
   const std::uint64_t seed = (*range)[0];
   return reading("export", options.scenario, [&] {
     if (options.to == "runs" || (options.to == "html" && is_course)) {
-      OutputFolder folder(options.output);
-      if (const auto opened = folder.open(); !opened) return refuse("export", opened.error());
+      OutputFolder folder(options.output, {.resembles = resembles_lesson_export});
+      if (const auto checked = folder.check(); !checked)
+        return refuse("export", fmt::format("this export writes a folder, but {}", checked.error()));
       return is_course ? export_course(lessons, seed, folder) : export_lesson_runs(lessons.front(), seed, folder);
     }
-    if (std::error_code error; std::filesystem::is_directory(options.output, error))
-      return refuse("export", fmt::format("-o {} is a folder, but this export writes one file", options.output));
-    auto file = OutputFile::open(options.output, lessons.front().path);
+    auto file = open_output("-o", options.output, inputs);
     if (!file) return refuse("export", file.error());
     return options.to == "gift" ? export_gift(lessons, *range, *file)
                                 : export_lesson_page(lessons.front(), seed, *file);

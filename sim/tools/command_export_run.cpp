@@ -10,7 +10,7 @@
 #include "scenario/diagnostics.h"
 #include "scenario/loader.h"
 #include "tools/commands.h"
-#include "tools/output_file.h"
+#include "tools/named_output.h"
 #include "tools/variant_runs.h"
 
 namespace orrery::cli {
@@ -24,7 +24,7 @@ bool names_scenario(const std::string& what) {
   return !std::filesystem::exists(what, error) && read_scenario_text(what).has_value();
 }
 
-RecordedRuns runs_to_export(const ExportOptions& options, bool is_page, experiment::ScratchFolder& folder) {
+RecordedRuns runs_to_export(const ExportOptions& options, bool is_page, output::ScratchFolder& folder) {
   std::vector<run_file::RunFile> runs;
   const bool is_scenario = is_page && names_scenario(options.scenario);
   if (!is_scenario) {
@@ -63,14 +63,11 @@ ExitCode export_run(const ExportOptions& options) {
   if (!until) return refuse("export", until.error());
   if (options.all_variants && !options.variant.empty())
     return refuse("export", "--all-variants and --variant exclude each other");
-  for (const std::string& path : options.more_runs)
-    if (std::error_code error; std::filesystem::equivalent(path, options.output, error))
-      return refuse("export", fmt::format("-o {} is an input file: choose another name", options.output));
-  std::string inputs = options.scenario;
-  for (const std::string& path : options.more_runs) inputs.append(" or ").append(path);
-  return reading("export", inputs, [&] {
+  std::vector<std::string> inputs = options.more_runs;
+  inputs.insert(inputs.begin(), options.scenario);
+  return reading("export", fmt::format("{}", fmt::join(inputs, " or ")), [&] {
     const bool is_page = format->format == RunFormat::html;
-    experiment::ScratchFolder folder;
+    output::ScratchFolder folder;
     const RecordedRuns runs = runs_to_export(options, is_page, folder);
     if (!runs) return runs.error();
     std::vector<ExportedRun> parts;
@@ -88,11 +85,11 @@ ExitCode export_run(const ExportOptions& options) {
           "export",
           fmt::format("{} supports at most {} events, found {}: select a part of the run with --since and --until",
                       format->name, format->event_limit, count));
-    auto output = OutputFile::open(options.output, options.scenario);
-    if (!output) return refuse("export", output.error());
-    const TextOutput out = [&](std::string_view text) { output->write(text); };
+    auto file = open_output("-o", options.output, inputs);
+    if (!file) return refuse("export", file.error());
+    const TextOutput out = [&](std::string_view text) { file->write(text); };
     is_page ? write_page(parts, out) : write_run(format->format, parts.front(), out);
-    if (const auto written = output->finish(); !written) return refuse("export", written.error());
+    if (const auto written = file->finish(); !written) return refuse("export", written.error());
     return ExitCode::held;
   });
 }

@@ -9,13 +9,13 @@
 
 #include "cli/loading.h"
 #include "core/value_text.h"
-#include "experiment/digest.h"
 #include "experiment/inputs.h"
 #include "experiment/report.h"
-#include "experiment/slurm_commands.h"
 #include "experiment/stored_levels.h"
 #include "fuzz/parts.h"
 #include "kit/program_binding.h"
+#include "output/digest.h"
+#include "output/interrupt.h"
 #include "patterns/aliases.h"
 #include "run/invariants.h"
 #include "run/launch.h"
@@ -51,7 +51,7 @@ tl::expected<FuzzInput, std::string> read_fuzz_input(const FuzzOptions& options)
   for (const experiment::InputFile& file : recorder.take().value_or(std::vector<experiment::InputFile>()))
     content += file.digest;
   const LoadOptions load{options.variant, variants->front().overrides};
-  return FuzzInput{*std::move(text), load, *std::move(variants), experiment::digest_of(content)};
+  return FuzzInput{*std::move(text), load, *std::move(variants), output::digest_of(content)};
 }
 
 unsigned local_jobs(const FuzzOptions& options) {
@@ -80,11 +80,11 @@ class FuzzCommand {
     if (const auto checked = output_.check_destinations(); !checked) return refuse("fuzz", checked.error());
     const auto search = fuzz::Search::open(input_.text, input_.load, search_options());
     if (!search) {
-      if (!experiment::is_interrupted()) complain_text(search.error());
-      return experiment::is_interrupted() ? ExitCode::held : ExitCode::bad_input;
+      if (!output::is_interrupted()) complain_text(search.error());
+      return output::is_interrupted() ? ExitCode::held : ExitCode::bad_input;
     }
     const fuzz::PartFiles files(
-        *search, experiment::digest_of(experiment::program_identity() + input_.digest + search_arguments(options_)));
+        *search, output::digest_of(experiment::program_identity() + input_.digest + search_arguments(options_)));
     if (const auto part = experiment::read_part(options_.part)) return run_part(*search, files, *part);
     if (!options_.json && !options_.quiet) {
       print(Paint(wants_color(options_.color)).bold(input_.variants.front().title) + "\n\n");
@@ -121,11 +121,11 @@ class FuzzCommand {
       // Every variant gets a run.
       const bool is_late = options_.time && report.runs() >= input_.variants.size() &&
                            Clock::now() - began_ >= std::chrono::nanoseconds(options_.time->nanoseconds());
-      return !experiment::is_interrupted() && !is_late;
+      return !output::is_interrupted() && !is_late;
     };
     search.shrinks_on = [this](const fuzz::Failure& failure, std::size_t runs) {
       output_.show_shrinking(failure, runs);
-      return !experiment::is_interrupted();
+      return !output::is_interrupted();
     };
     return search;
   }
@@ -134,7 +134,7 @@ class FuzzCommand {
     auto stored = files.read(options_.out, part.number, part.count);
     if (!stored) return refuse("fuzz", stored.error());
     if (!stored->is_complete) search.run(stored->report, part.number, part.count);
-    stored->is_complete = stored->is_complete || !experiment::is_interrupted();
+    stored->is_complete = stored->is_complete || !output::is_interrupted();
     output_.clear_progress();
     if (const auto written = files.write(options_.out, *stored); !written) return refuse("fuzz", written.error());
     if (!options_.quiet)
@@ -158,7 +158,7 @@ class FuzzCommand {
     fuzz::Report report = search.empty_report();
     for (fuzz::PartReport& part : *parts) {
       // What a merge lacks runs here, unless the parts had a time limit.
-      if (!part.is_complete && !experiment::is_interrupted() && (options_.merge.empty() || !options_.time))
+      if (!part.is_complete && !output::is_interrupted() && (options_.merge.empty() || !options_.time))
         search.run(part.report, part.number, part.count);
       for (std::size_t i = 0; i < report.variants.size(); ++i) report.variants[i].add(part.report.variants[i]);
     }
@@ -198,13 +198,13 @@ ExitCode shrink_variants(const FuzzOptions& options, const FuzzInput& input) {
   };
   how.goes_on = [&](std::size_t runs) {
     output.show_shrinking(chosen, runs);
-    return !experiment::is_interrupted();
+    return !output::is_interrupted();
   };
   fuzz::Report report;
   for (const Scenario& scenario : input.variants) {
     chosen = {};
     const auto shrunk = fuzz::shrink(input.text, {scenario.variant, input.load.overrides}, how);
-    if (!shrunk && !experiment::is_interrupted()) {
+    if (!shrunk && !output::is_interrupted()) {
       output.clear_progress();
       complain_text(shrunk.error());
       return ExitCode::bad_input;
@@ -212,7 +212,7 @@ ExitCode shrink_variants(const FuzzOptions& options, const FuzzInput& input) {
     fuzz::VariantReport& variant = report.variants.emplace_back(fuzz::VariantReport{scenario.variant, 1});
     if (shrunk && shrunk->has_value())
       output.save(variant, variant.failures.emplace_back(fuzz::FailureGroup{chosen, 1, options.seed, {}, *shrunk}));
-    if (experiment::is_interrupted()) break;
+    if (output::is_interrupted()) break;
   }
   return output.conclude(report);
 }
@@ -225,10 +225,10 @@ ExitCode with_input(const FuzzOptions& options, const Work& work) {
     complain_text(input.error());
     return ExitCode::bad_input;
   }
-  const experiment::DeferredSignals signals;
+  const output::DeferredSignals signals;
   const ExitCode code = work(*input);
   std::fflush(stdout);
-  if (code == ExitCode::held) experiment::raise_deferred_signal();
+  if (code == ExitCode::held) output::raise_deferred_signal();
   return code;
 }
 

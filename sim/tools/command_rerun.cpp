@@ -11,7 +11,7 @@ ExitCode rerun(const RerunOptions& options) {
   if (!recorded) return refuse("rerun", recorded.error());
   if (const std::string changed = experiment::changed_program_error(recorded->inputs); !changed.empty())
     return refuse("rerun", changed + ", so the run cannot be reproduced; `orrery run` takes the new version");
-  experiment::ScratchFolder copies;
+  output::ScratchFolder copies;
   const auto inputs = experiment::write_inputs(recorded->inputs, copies);
   if (!inputs) return refuse("rerun", inputs.error());
   const InputHook redirection = experiment::redirect_inputs(*inputs);

@@ -19,8 +19,11 @@ const Tools* all_tools() {
                                 .validate_lessons = validate_lessons,
                                 .describe_experiment = describe_experiment,
                                 .validate_experiment = validate_experiment,
-                                .lesson_schema = lesson::schema_text,
-                                .exercise_schema = exercise::schema_text};
+                                .describe_exercise = describe_exercise,
+                                .validate_exercise = validate_exercise,
+                                .exercise_rows = exercise_rows,
+                                .lesson_format = lesson::file_format,
+                                .exercise_format = exercise::file_format};
   return &kTools;
 }
 

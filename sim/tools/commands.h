@@ -16,7 +16,7 @@ ExitCode batch(const BatchOptions& options);
 ExitCode rerun(const RerunOptions& options);
 ExitCode describe_experiment(const std::string& name, const std::string& file);
 // Checks that every level is a scenario that could run.
-ExitCode validate_experiment(const std::string& name, const std::string& file);
+Validation validate_experiment(const std::string& name, const std::string& file);
 
 ExitCode fuzz_scenario(const FuzzOptions& options);
 ExitCode shrink_run(const FuzzOptions& options);
@@ -24,6 +24,10 @@ ExitCode shrink_run(const FuzzOptions& options);
 // Lists the exercises, prints the task of one, or writes it to a folder.
 ExitCode exercise_command(const ExerciseOptions& options);
 ExitCode grade_command(const ExerciseOptions& options);
+ExitCode describe_exercise(const std::string& what);
+Validation validate_exercise(const std::string& what);
+// The shipped exercises.
+std::vector<CatalogEntry> exercise_rows();
 
 // Prints the state of an aggregate after each of its events.
 ExitCode replay(const ReplayOptions& options);

@@ -34,14 +34,10 @@ ExitCode describe_experiment(const std::string& name, const std::string& file) {
   return ExitCode::held;
 }
 
-ExitCode validate_experiment(const std::string& name, const std::string& file) {
+Validation validate_experiment(const std::string& name, const std::string& file) {
   const auto experiment = experiment::read_experiment(file).and_then(experiment::plan);
-  if (!experiment) {
-    complain_text(experiment.error());
-    return ExitCode::bad_input;
-  }
-  print(fmt::format("{}: valid, {} runs\n", name, experiment->levels.size() * experiment->seeds.count()));
-  return ExitCode::held;
+  if (!experiment) return {name, ExitCode::bad_input, experiment.error()};
+  return {name, ExitCode::held, {}, "runs", experiment->levels.size() * experiment->seeds.count()};
 }
 
 }  // namespace orrery::cli

@@ -1,7 +1,5 @@
 #include "tools/fuzz_output.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <filesystem>
 #include <utility>
@@ -10,9 +8,9 @@
 
 #include "core/json.h"
 #include "experiment/report.h"
-#include "experiment/slurm_commands.h"
 #include "fuzz/example_file.h"
 #include "kit/program_binding.h"
+#include "output/interrupt.h"
 
 namespace orrery::cli {
 
@@ -21,18 +19,13 @@ FuzzOutput::FuzzOutput(std::string_view command, const FuzzOptions& options, con
 
 tl::expected<void, std::string> FuzzOutput::check_destinations() {
   namespace fs = std::filesystem;
-  // The folder is created only when there is something to write.
-  std::error_code ignored;
-  fs::path nearest = fs::absolute(options_.out, ignored);
-  while (nearest.has_relative_path() && !fs::exists(nearest, ignored)) nearest = nearest.parent_path();
-  if (!fs::is_directory(nearest, ignored))
-    return tl::unexpected(fmt::format("--out: {} is not a folder", nearest.string()));
-  if (::access(nearest.c_str(), W_OK) != 0)
-    return tl::unexpected(fmt::format("--out: {} cannot be written", nearest.string()));
+  if (const auto checked = output::OutputFolder(options_.out).check(); !checked)
+    return tl::unexpected("--out: " + checked.error());
   if (options_.junit.empty()) return {};
+  std::error_code ignored;
   if (fs::absolute(options_.junit, ignored).parent_path() / "" == fs::absolute(options_.out, ignored) / "")
     fs::create_directories(options_.out, ignored);
-  auto file = OutputFile::open(options_.junit, text_.path);
+  auto file = open_output("--junit", options_.junit, {text_.path});
   if (!file) return tl::unexpected(file.error());
   junit_.emplace(*std::move(file));
   return {};
@@ -64,22 +57,26 @@ void FuzzOutput::show_shrinking(const fuzz::Failure& failure, std::size_t runs) 
   });
 }
 
-std::string FuzzOutput::path_of(const fuzz::VariantReport& variant, const fuzz::FailureGroup& group) const {
-  return std::filesystem::path(options_.out) / fuzz::example_name(text_, variant.variant, group.failure);
+std::string FuzzOutput::name_of(const fuzz::VariantReport& variant, const fuzz::FailureGroup& group) const {
+  return fuzz::example_name(text_, variant.variant, group.failure);
 }
 
 void FuzzOutput::save(const fuzz::VariantReport& variant, const fuzz::FailureGroup& group) {
   if (!group.example) return;
-  const std::string path = path_of(variant, group);
-  if (const auto written = fuzz::write_example(*group.example, path); !written) write_errors_[path] = written.error();
+  output::OutputFolder folder(options_.out);
+  const std::string name = name_of(variant, group);
+  saved_[name] = fuzz::add_example(folder, name, *group.example, binding_options()).and_then([&](const auto& path) {
+    return folder.commit().map([&] { return path; });
+  });
 }
 
 ExitCode FuzzOutput::conclude(const fuzz::Report& report) {
   line_.clear();
-  fuzz::ReportContext context{text_.name, options_.seed, command_ == "fuzz", experiment::is_interrupted()};
+  fuzz::ReportContext context{text_.name, options_.seed, command_ == "fuzz", output::is_interrupted()};
   context.file_of = [&](const fuzz::VariantReport& variant, const fuzz::FailureGroup& group) -> fuzz::ExampleFile {
-    const std::string path = path_of(variant, group);
-    if (!group.example || write_errors_.contains(path)) return {};
+    const auto saved = saved_.find(name_of(variant, group));
+    if (!group.example || saved == saved_.end() || !saved->second) return {};
+    const std::string path = saved->second->string();
     return {path, fmt::format("orrery run {}{} --seed {}", experiment::shell_word(path), binding_options(),
                               group.example->seed)};
   };
@@ -95,7 +92,8 @@ ExitCode FuzzOutput::conclude(const fuzz::Report& report) {
     for (const fuzz::FailureGroup& group : variant.failures)
       code = worse(code, group.failure.kind == fuzz::Failure::Kind::crash ? ExitCode::bug : ExitCode::failed);
   }
-  for (const auto& [path, error] : write_errors_) code = worse(code, refuse(command_, error));
+  for (const auto& [name, saved] : saved_)
+    if (!saved) code = worse(code, refuse(command_, saved.error()));
   if (junit_) {
     junit_->write(fuzz::report_junit(report, context));
     if (const auto written = junit_->finish(); !written) code = worse(code, refuse(command_, written.error()));

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <filesystem>
 #include <map>
 #include <optional>
 #include <string>
@@ -12,7 +13,7 @@
 
 #include "cli/command_fuzz.h"
 #include "fuzz/report.h"
-#include "tools/output_file.h"
+#include "tools/named_output.h"
 #include "tools/progress_line.h"
 
 namespace orrery::cli {
@@ -33,14 +34,14 @@ class FuzzOutput {
   ExitCode conclude(const fuzz::Report& report);
 
  private:
-  std::string path_of(const fuzz::VariantReport& variant, const fuzz::FailureGroup& group) const;
+  std::string name_of(const fuzz::VariantReport& variant, const fuzz::FailureGroup& group) const;
 
   const std::string_view command_;
   const FuzzOptions& options_;
   const ScenarioText& text_;
   ProgressLine line_;
-  std::map<std::string, std::string> write_errors_;  // by path
-  std::optional<OutputFile> junit_;
+  std::map<std::string, tl::expected<std::filesystem::path, std::string>> saved_;  // by name_of()
+  std::optional<output::OutputFile> junit_;
 };
 
 }  // namespace orrery::cli

@@ -56,32 +56,24 @@ void print_step(const lesson::Lesson& prepared, const lesson::Step& step) {
 
 }  // namespace
 
-std::vector<lesson::Entry> lessons_named(const std::string& what, std::string_view command) {
+tl::expected<std::vector<lesson::Entry>, std::string> lessons_named(const std::string& what, std::string_view command) {
   std::vector<lesson::Entry> entries = lesson::find_lessons(what);
   if (!entries.empty()) return entries;
   const std::vector<lesson::Entry> shipped = lesson::shipped_lessons();
   std::vector<std::string_view> names;
   names.reserve(shipped.size());
   for (const lesson::Entry& entry : shipped) names.push_back(entry.name);
-  complain(fmt::format("no such file or lesson: {}{}; `orrery list lessons` lists them", in_quotes(what),
-                       suggestion(what, names)),
-           command);
-  return {};
+  return tl::unexpected(fmt::format("orrery {}: no such file or lesson: {}{}; `orrery list lessons` lists them\n",
+                                    command, in_quotes(what), suggestion(what, names)));
 }
 
-std::optional<PreparedLesson> prepare_lesson(const lesson::Entry& entry, std::uint64_t seed) {
+tl::expected<PreparedLesson, std::string> prepare_lesson(const lesson::Entry& entry, std::uint64_t seed) {
   PreparedLesson prepared;
   const auto path = prepared.scratch.file(lesson::kPreparedFile);
-  if (!path) {
-    complain(path.error());
-    return std::nullopt;
-  }
+  if (!path) return tl::unexpected(fmt::format("orrery: {}\n", path.error()));
   prepared.folder = path->parent_path().string();
   auto result = lesson::prepare(entry, seed, prepared.folder);
-  if (!result) {
-    complain_text(result.error().str());
-    return std::nullopt;
-  }
+  if (!result) return tl::unexpected(result.error().str());
   prepared.lesson = *std::move(result);
   return prepared;
 }
@@ -90,9 +82,10 @@ ExitCode describe_lesson(const std::string& what, std::uint64_t seed) {
   if (lesson::is_course(what))
     return refuse("describe",
                   fmt::format("{} is a folder: name one lesson, or use `orrery list lessons`", in_quotes(what)));
-  const std::vector<lesson::Entry> entries = lessons_named(what, "describe");
-  const auto prepared = entries.empty() ? std::nullopt : prepare_lesson(entries.front(), seed);
-  if (!prepared) return ExitCode::bad_input;
+  const auto prepared = lessons_named(what, "describe").and_then([&](const auto& entries) {
+    return prepare_lesson(entries.front(), seed);
+  });
+  if (!prepared) return refuse_text(prepared.error());
   const lesson::Lesson& script = prepared->lesson;
   print(fmt::format("{}: a lesson, seed {}\n", script.name, seed));
   for (std::size_t i = 0; i < script.steps.size(); ++i) {
@@ -102,25 +95,23 @@ ExitCode describe_lesson(const std::string& what, std::uint64_t seed) {
   return ExitCode::held;
 }
 
-ExitCode validate_lessons(const std::string& what, const std::string& seeds) {
-  const std::vector<lesson::Entry> entries = lessons_named(what, "validate");
+void validate_lessons(const std::string& what, const std::string& seeds, const ReportValidation& report) {
+  const auto entries = lessons_named(what, "validate");
+  if (!entries) return report({what, ExitCode::bad_input, entries.error()});
   const experiment::Seeds range = experiment::read_seeds(seeds).value_or(experiment::Seeds());
-  ExitCode code = entries.empty() ? ExitCode::bad_input : ExitCode::held;
-  for (const lesson::Entry& entry : entries) {
-    std::size_t steps = 0;
-    std::uint64_t valid = 0;
-    for (; valid < range.count(); ++valid) {
-      const auto prepared = prepare_lesson(entry, range[valid]);
-      if (!prepared) break;
-      steps = prepared->lesson.steps.size();
+  for (const lesson::Entry& entry : *entries) {
+    Validation found{entry.name, ExitCode::held, {}, "steps"};
+    for (std::uint64_t i = 0; i < range.count() && found.code == ExitCode::held; ++i) {
+      const auto prepared = prepare_lesson(entry, range[i]);
+      if (prepared) {
+        found.count = prepared->lesson.steps.size();
+        continue;
+      }
+      found = {entry.name, ExitCode::bad_input, prepared.error()};
+      if (!seeds.empty()) found.messages += fmt::format("orrery validate: {} fails at seed {}\n", entry.name, range[i]);
     }
-    if (valid == range.count())
-      print(fmt::format("{}: valid, {} steps\n", entry.name, steps));
-    else
-      code = seeds.empty() ? ExitCode::bad_input
-                           : refuse("validate", fmt::format("{} fails at seed {}", entry.name, range[valid]));
+    report(found);
   }
-  return code;
 }
 
 }  // namespace orrery::cli

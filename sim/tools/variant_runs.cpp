@@ -23,7 +23,7 @@ tl::expected<RunResult, std::string> record_run(const Scenario& scenario, RunReq
 }
 
 RecordedRuns record_each(const tl::expected<std::vector<Scenario>, std::string>& variants, RunRequest request,
-                         const run_file::RunFile* recorded, experiment::ScratchFolder& folder) {
+                         const run_file::RunFile* recorded, output::ScratchFolder& folder) {
   if (!variants) {
     complain_text(variants.error());
     return tl::unexpected(ExitCode::bad_input);
@@ -56,12 +56,12 @@ RecordedRuns record_each(const tl::expected<std::vector<Scenario>, std::string>&
 
 }  // namespace
 
-RecordedRuns record_variants(const ExportOptions& options, experiment::ScratchFolder& folder) {
+RecordedRuns record_variants(const ExportOptions& options, output::ScratchFolder& folder) {
   const auto load_variants = [&](const ScenarioText& text) { return load_each(text, options.variant, options.set); };
   return record_each(read_text(options.scenario).and_then(load_variants), {}, nullptr, folder);
 }
 
-RecordedRuns record_other_variants(const run_file::RunFile& run, experiment::ScratchFolder& folder) {
+RecordedRuns record_other_variants(const run_file::RunFile& run, output::ScratchFolder& folder) {
   const run_file::Head& head = run.head();
   ScenarioText text = scenario_text_as(head.source, head.path.empty() ? head.scenario : head.path);
   text.name = head.scenario;

@@ -15,8 +15,8 @@ namespace orrery::cli {
 using RecordedRuns = tl::expected<std::vector<run_file::RunFile>, ExitCode>;
 
 // Every variant of the scenario that `options` names, or the one that it selects.
-RecordedRuns record_variants(const ExportOptions& options, experiment::ScratchFolder& folder);
+RecordedRuns record_variants(const ExportOptions& options, output::ScratchFolder& folder);
 // The other variants of a run's stored scenario, with the same seed, overrides and end.
-RecordedRuns record_other_variants(const run_file::RunFile& run, experiment::ScratchFolder& folder);
+RecordedRuns record_other_variants(const run_file::RunFile& run, output::ScratchFolder& folder);
 
 }  // namespace orrery::cli

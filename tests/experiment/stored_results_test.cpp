@@ -4,11 +4,11 @@
 #include <catch2/catch.hpp>
 
 #include "experiment/batch.h"
-#include "experiment/digest.h"
 #include "experiment/experiment_json.h"
 #include "experiment/plan.h"
 #include "experiment/report.h"
 #include "experiment/summary.h"
+#include "output/digest.h"
 #include "support/temporary_folder.h"
 
 using namespace orrery;
@@ -41,19 +41,19 @@ system:
     REQUIRE(run_batch(*experiment, *store, {2, {}, [](const Progress&, const Trial*) { return true; }}).has_value());
     REQUIRE(write_report(saved.path(), *experiment, summarise(*experiment, *store), *store, command).has_value());
   }
-  const auto page = file_content(saved.file(kReportFile));
-  const auto rows = file_content(saved.file("runs.csv"));
+  const auto page = output::file_content(saved.file(kReportFile));
+  const auto rows = output::file_content(saved.file("runs.csv"));
   for (const std::string& file : {question.scenario, folder.file("delays.csv"), saved.file(kReportFile)})
     REQUIRE(std::filesystem::remove(file));
-  const auto before = file_digest(folder.path() / kResultsFile);
+  const auto before = output::file_digest(folder.path() / kResultsFile);
 
   const auto reopened = open_results(folder.path());
   REQUIRE(reopened.has_value());
   CHECK(experiment_json(reopened->experiment) == experiment_json(*experiment));
   REQUIRE(save_results(folder.path(), saved.path()).has_value());
-  CHECK(file_content(saved.file(kReportFile)) == page);
-  CHECK(file_content(saved.file("runs.csv")) == rows);
+  CHECK(output::file_content(saved.file(kReportFile)) == page);
+  CHECK(output::file_content(saved.file("runs.csv")) == rows);
   CHECK(find_recorded(saved.path(), experiment->levels[3].name, 7).value().inputs.size() == 1);
   CHECK_THAT(save_results(folder.path(), saved.path()).error(), Catch::Contains("already holds results"));
-  CHECK(file_digest(folder.path() / kResultsFile) == before);
+  CHECK(output::file_digest(folder.path() / kResultsFile) == before);
 }

@@ -14,7 +14,7 @@ void fuzz_results(std::string_view input) {
   const std::uint64_t command = take(input, 1) % 6;
   damage("damaged/results.sqlite", input);
   if (command >= 3) {  // as the window does
-    experiment::ScratchFolder copies;
+    output::ScratchFolder copies;
     static_cast<void>(experiment::save_results("damaged", "saved"));
     static_cast<void>(experiment::load_stored_experiment("damaged", copies));
     return;

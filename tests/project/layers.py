@@ -8,7 +8,7 @@ ROOT = Path(__file__).resolve().parents[2]
 # A layer may include itself and the layers before it.
 LAYERS = """core faults kit services/protocol services/data services/calls services/clients services/server
     services/events services/coordination services/election services/metrics patterns scenario engine run
-    reference run_file cli presentation lesson experiment fuzz exercise export tools""".split()
+    reference run_file cli output presentation lesson experiment fuzz exercise export tools""".split()
 # The program `orrery` links these files of higher folders, so they belong to the layer cli.
 CATALOGS = re.compile(r"(lesson|experiment|fuzz|exercise|export)/catalog\.|experiment/seeds\.")
 # What generic code may include of the patterns.

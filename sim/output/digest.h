@@ -6,11 +6,11 @@
 #include <string>
 #include <string_view>
 
-namespace orrery::experiment {
+namespace orrery::output {
 
 std::string digest_of(std::string_view bytes);
 // Nothing if the path is not a readable regular file.
 std::optional<std::string> file_digest(const std::filesystem::path& path);
 std::optional<std::string> file_content(const std::filesystem::path& path);
 
-}  // namespace orrery::experiment
+}  // namespace orrery::output

@@ -1,4 +1,4 @@
-#include "experiment/digest.h"
+#include "output/digest.h"
 
 #include <fstream>
 #include <memory>
@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <xxhash.h>
 
-namespace orrery::experiment {
+namespace orrery::output {
 
 namespace {
 
@@ -43,4 +43,4 @@ std::optional<std::string> file_content(const std::filesystem::path& path) {
   return content;
 }
 
-}  // namespace orrery::experiment
+}  // namespace orrery::output

@@ -1,0 +1,31 @@
+// What a file, folder or library name on the command line stands for.
+#pragma once
+
+#include <cstdint>
+#include <initializer_list>
+#include <string>
+
+namespace orrery::cli {
+
+enum class FileKind : std::uint8_t {
+  unknown,  // also what does not exist; the command's own reader explains what is wrong
+  scenario,
+  experiment,
+  lesson,
+  course,  // a folder of lessons
+  exercise,
+  run_file,
+  results,
+  program,
+  table,
+  platform,
+};
+
+// By the content where possible. It reads no pipe or device.
+FileKind kind_of(const std::string& name);
+
+// Empty unless the name is of a known kind other than these. Otherwise one line that says what it is, what is needed
+// and which command takes it.
+std::string wrong_kind_error(const std::string& name, std::initializer_list<FileKind> accepted);
+
+}  // namespace orrery::cli

@@ -1,0 +1,104 @@
+#include "exercise/hand_out.h"
+
+#include <algorithm>
+#include <cctype>
+#include <map>
+
+#include <fmt/format.h>
+
+#include "experiment/inputs.h"
+#include "kit/program_binding.h"
+#include "output/digest.h"
+#include "output/output_folder.h"
+#include "scenario/library.h"
+
+namespace orrery::exercise {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+using Sources = std::map<fs::path, fs::path>;  // by their name in the student's folder
+
+// The path relative to the folder; empty if it lies outside.
+fs::path name_within(const fs::path& path, const fs::path& folder) {
+  const fs::path name =
+      fs::absolute(path).lexically_normal().lexically_relative(fs::absolute(folder).lexically_normal());
+  return name.empty() || *name.begin() == ".." ? fs::path() : name;
+}
+
+tl::expected<void, std::string> add_stage(const Exercise& exercise, const Stage& stage, Sources& sources) {
+  experiment::InputRecorder recorder;
+  load_scenario_text(stage.text);
+  auto files = recorder.take();
+  if (!files) return tl::unexpected(files.error());
+  files->push_back({.name = stage.file, .platform = {}, .path = exercise.folder / stage.file});
+  for (const experiment::InputFile& file : *files) {
+    // The student's copy of the stage finds these where they are.
+    if (fs::path(file.name).is_absolute()) continue;
+    const fs::path name = name_within(file.path, exercise.folder);
+    if (!name.empty())
+      sources[name] = file.path;
+    else if (name_within(file.path, library_directory()).empty() || file.name.starts_with(".."))
+      return tl::unexpected(fmt::format("the stage {} needs {}, which is outside {}; move it into that folder",
+                                        stage.id, file.name, exercise.folder.string()));
+  }
+  return {};
+}
+
+bool mentions(std::string_view text, std::string_view name) {
+  const auto is_in_name = [](unsigned char c) { return std::isalnum(c) != 0 || c == '-' || c == '_'; };
+  for (std::size_t at = text.find(name); at != std::string_view::npos; at = text.find(name, at + 1)) {
+    std::string_view before = text.substr(0, at);
+    if (before.ends_with("./")) before.remove_suffix(2);
+    const bool starts = before.empty() || (!is_in_name(before.back()) && before.back() != '/');
+    if (starts && (at + name.size() == text.size() || !is_in_name(text[at + name.size()]))) return true;
+  }
+  return false;
+}
+
+// Never a Python file: every task mentions solution.py, and a lecturer's folder may hold one.
+void add_mentioned(const fs::path& folder, const fs::path& page, const std::vector<fs::path>& names, Sources& sources) {
+  const std::string text = output::file_content(folder / page).value_or("");
+  for (const fs::path& name : names)
+    if (name.has_extension() && name.extension() != ".py" &&
+        mentions(text, page.has_parent_path() ? name.lexically_relative(page.parent_path()).string() : name.string()) &&
+        sources.emplace(name, folder / name).second && name.extension() == ".md")
+      add_mentioned(folder, name, names, sources);
+}
+
+}  // namespace
+
+tl::expected<HandedOut, std::string> hand_out(const Exercise& exercise, const fs::path& folder) try {
+  Sources sources{{python_library().filename(), python_library()},
+                  {kSolutionFile, exercise.folder / "skeleton.py"},
+                  {kExerciseFile, exercise_file(exercise.name)}};
+  if (!fs::is_regular_file(sources[kSolutionFile]))
+    return tl::unexpected(fmt::format("{} has no skeleton.py", exercise.folder.string()));
+  for (const Stage& stage : exercise.stages)
+    if (const auto added = add_stage(exercise, stage, sources); !added) return tl::unexpected(added.error());
+  std::vector<fs::path> names;
+  for (const fs::directory_entry& entry :
+       fs::recursive_directory_iterator(exercise.folder, fs::directory_options::skip_permission_denied))
+    if (entry.is_regular_file()) names.push_back(name_within(entry.path(), exercise.folder));
+  std::ranges::sort(names);
+  if (std::ranges::count(names, kTaskFile) > 0) sources[kTaskFile] = exercise.folder / kTaskFile;
+  add_mentioned(exercise.folder, kTaskFile, names, sources);
+
+  HandedOut handed;
+  for (const fs::path& name : names)
+    if (!name.has_parent_path() && !sources.contains(name) &&
+        (name.extension() == ".md" || name.extension() == ".yaml"))
+      handed.withheld.push_back(name);
+  output::OutputFolder out(folder);
+  if (const auto checked = out.check(); !checked) return tl::unexpected(checked.error());
+  for (const auto& [name, source] : sources) {
+    out.copy(name, source);
+    handed.written.push_back(name);
+  }
+  return out.commit().map([&] { return handed; });
+} catch (const fs::filesystem_error& error) {
+  return tl::unexpected(fmt::format("cannot read {}: {}", exercise.folder.string(), error.code().message()));
+}
+
+}  // namespace orrery::exercise

@@ -1,0 +1,23 @@
+// Gives a student the files of an exercise.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include <tl/expected.hpp>
+
+#include "exercise/exercise.h"
+
+namespace orrery::exercise {
+
+struct HandedOut {
+  std::vector<std::string> written;
+  std::vector<std::string> withheld;  // Markdown and YAML files beside the task that nothing refers to
+};
+
+// Writes the task and the files that it mentions, the stages and the files that they read, the Python library, and the
+// skeleton as the solution. If a file of the user's is in the way, it writes none. The error is one line.
+tl::expected<HandedOut, std::string> hand_out(const Exercise& exercise, const std::filesystem::path& folder);
+
+}  // namespace orrery::exercise
