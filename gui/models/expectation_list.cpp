@@ -6,6 +6,7 @@
 
 #include "presenters/run_session.h"
 #include "run/expectation_text.h"
+#include "run/fault_names.h"
 #include "run_file/sqlite.h"
 
 namespace orrery::gui {
@@ -48,6 +49,10 @@ ExpectationList expectationsOf(const RunSession& session, const std::optional<Sc
     for (const Expectation& one : scenario->expectations)
       if (one.variant.empty() || one.variant == session.file().head().variant)
         list.lines.push_back({std::nullopt, claim_text(one), bounds_text(one)});
+  }
+  if (scenario) {
+    const FaultNames faults({&*scenario, 1});
+    for (auto& line : list.lines) line.claim = faults.claim(line.claim);
   }
   return list;
 }

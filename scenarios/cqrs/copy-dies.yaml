@@ -9,8 +9,8 @@ story: >
   After the restart it resumes from its checkpoint, its saved position in the primary's log, and catches up. Watch the
   readers' successful requests drop to zero while the writer's continue.
 result: >
-  On average the primary served {goodput of buyer} and the replica {goodput of visitor}. At the primary, {success_rate
-  of buyer} of the requests succeeded.
+  On average the primary's goodput was {goodput of buyer} and the replica's {goodput of visitor}. At the primary,
+  {success_rate of buyer} of the requests succeeded.
 run_for: 10s
 network: { preset: lan }
 

@@ -12,8 +12,8 @@ story: >
   eleventh.
 result: >
   The modulo variant reassigned {modulo: moved_share of directory} of the data, and the ring variant
-  {ring: moved_share of directory}. Mean latency from 2 s to 14 s was {modulo: mean latency of user during 2s..14s} and
-  {ring: mean latency of user during 2s..14s} respectively.
+  {ring: moved_share of directory}. From 2 s to 14 s, while the modulo variant was copying data, mean latency was
+  {modulo: mean latency of user during 2s..14s} and {ring: mean latency of user during 2s..14s} respectively.
 run_for: 16s
 network: { preset: lan, bandwidth: 500Mbit/s }
 
@@ -64,4 +64,4 @@ expect:
   - { metric: moved_share, of: directory, at_least: 90%, variant: modulo }
   - { metric: moved_share, of: directory, at_most: 12%, variant: ring }
   - { event: resharding_ended, of: directory, after: added, within: 14s }
-  - { metric: latency, stat: mean, of: user, during: added..10s, at_least: 3 times ring, variant: modulo }
+  - { metric: latency, stat: mean, of: user, during: 2s..14s, at_least: 3 times ring, variant: modulo }

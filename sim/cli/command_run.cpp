@@ -110,12 +110,17 @@ std::string seeds_text(const RunOptions& options) {
   return options.seeds.empty() ? fmt::format("seed {}", options.seed) : fmt::format("seeds {}", options.seeds);
 }
 
+// Prose is wrapped in a pipe too. With --quiet and --verbose, a pipe gets one line for each item, for grep.
+Page run_page(const RunOptions& options) {
+  return {page().width, page().breaks || !(options.quiet || options.verbose)};
+}
+
 // The title and the identity of the run, on one line if they fit.
 std::string title_text(const Scenario& scenario, const RunOptions& options, const Paint& paint) {
   const std::string& title = scenario.title.empty() ? scenario.name : scenario.title;
   const std::string run = fmt::format("{}, {}{}", scenario.name, seeds_text(options), changes_text(options));
-  const auto [width, is_terminal] = page();
-  if (!is_terminal || title.size() + 2 + run.size() <= width)
+  const auto [width, breaks] = run_page(options);
+  if (!breaks || title.size() + 2 + run.size() <= width)
     return fmt::format("{}  {}\n", paint.bold(title), paint.faint(run));
   return paint.bold(wrapped(title, width, "")) + paint.faint(wrapped(run, width, ""));
 }
@@ -177,10 +182,11 @@ tl::expected<RunResult, RunError> run_in_child(const Scenario& scenario, const R
     RunRequest told = request;
     Heading title(options.quiet ? heading : heading + "\n");
     told.sinks.push_back(&title);
-    Narrator narrator(options.verbose ? Weight::detail : Weight::story, paint, page(), [](std::string_view text) {
-      print(text);
-      std::fflush(stdout);
-    });
+    Narrator narrator(options.verbose ? Weight::detail : Weight::story, paint, run_page(options),
+                      [](std::string_view text) {
+                        print(text);
+                        std::fflush(stdout);
+                      });
     if (!options.quiet) told.sinks.push_back(&narrator);
     return run_traced(scenario, told, trace);
   });
@@ -267,12 +273,13 @@ void print_json(const RunOptions& options, const Plan& plan, const Outline& outl
     if (worse(code, one) != code) verdict = found.finding.verdict;
     code = worse(code, one);
   }
-  const nlohmann::ordered_json json{{"scenario", plan.scenarios.front().name},
-                                    {"seed", options.seed},
-                                    {"verdict", verdict_text(verdict)},
-                                    {"result", sentence_text(outline.sentence, results, all_held(comparisons))},
-                                    {"runs", std::move(runs)},
-                                    {"comparisons", comparisons_json(comparisons)}};
+  const nlohmann::ordered_json json{
+      {"scenario", plan.scenarios.front().name},
+      {"seed", options.seed},
+      {"verdict", verdict_text(verdict)},
+      {"result", sentence_text(outline.sentence, results, all_held(comparisons), outline.faults)},
+      {"runs", std::move(runs)},
+      {"comparisons", comparisons_json(comparisons)}};
   print(with_key_aliases(dump_json(json, 2)) + "\n");
 }
 
@@ -299,7 +306,8 @@ ExitCode run(const RunOptions& asked) {
     auto result = run_in_child(scenario, request, options, trace, heading, paint);
     if (!result) return report_error(result.error(), options, scenario);
     report_programs(*result, options, scenario);
-    if (!options.json && options.metrics) print(report_text(*result, paint, page()));
+    if (!options.json) *result = outline.faults.reworded(*std::move(result));
+    if (!options.json && options.metrics) print(report_text(*result, paint, run_page(options)));
     code = worse(code, exit_code(verdict_of(*result)));
     if (!result->run_file_error.empty())
       code = worse(code, ExitCode::bad_input);
@@ -307,18 +315,21 @@ ExitCode run(const RunOptions& asked) {
       run_files += fmt::format("Run file     {}\n", trace);
     results.push_back(*std::move(result));
   }
-  const std::vector<ExpectationFinding> comparisons =
+  std::vector<ExpectationFinding> comparisons =
       several ? find_comparisons(plan->scenarios, results) : std::vector<ExpectationFinding>();
-  for (const ExpectationFinding& found : comparisons) code = worse(code, exit_code(found.finding.verdict));
+  for (ExpectationFinding& found : comparisons) {
+    code = worse(code, exit_code(found.finding.verdict));
+    if (!options.json) found.claim = outline.faults.claim(found.claim);
+  }
   if (options.json)
     print_json(options, *plan, outline, results, comparisons);
   else if (options.metrics)
-    print((several ? comparison_text(results, comparisons, paint, page()) : "") + run_files);
+    print((several ? comparison_text(results, comparisons, paint, run_page(options)) : "") + run_files);
   else if (options.quiet ||
            std::ranges::any_of(results, [](const RunResult& one) { return one.program_failure.has_value(); }))
-    print(short_end_text(results, comparisons, paint, page()) + run_files);
+    print(short_end_text(results, comparisons, paint, run_page(options)) + run_files);
   else
-    print(end_text(outline, results, comparisons, paint, page()) + run_files);
+    print(end_text(outline, results, comparisons, paint, run_page(options)) + run_files);
   for (const RunResult& result : results)
     if (!result.run_file_error.empty()) complain(result.run_file_error, "run");
   if (options.fingerprint.empty() || results.front().fingerprint == options.fingerprint) return code;

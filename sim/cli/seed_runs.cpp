@@ -133,8 +133,8 @@ std::vector<Tally::RowText> Tally::row_texts(const Paint& paint, const std::stri
                             : !row.undecided.empty() ? Verdict::undecided
                                                      : Verdict::held;
     const std::string count = fmt::format("held {} of {}", held, row.order < kBrokenOff ? row.judged : runs_);
-    std::string text = fmt::format("  {}  {}{}\n", paint.verdict(verdict, padded(count, 18)), row.claim,
-                                   variant.empty() ? "" : ", " + variant);
+    std::string text = fmt::format("  {}  {}{}\n", paint.verdict(verdict, padded(count, 18)),
+                                   FaultNames({&scenario_, 1}).claim(row.claim), variant.empty() ? "" : ", " + variant);
     const auto list = [&](std::string_view word, const std::vector<std::uint64_t>& seeds) {
       if (!seeds.empty()) text += wrapped(fmt::format("{}: {}", word, seeds_text(seeds)), page().width, "    ");
     };
@@ -236,8 +236,8 @@ std::string short_text(const SeedRuns& runs, const std::vector<Tally>& tallies, 
       std::none_of(medians.begin(), medians.end(), [](const Medians& one) { return one.is_empty(); });
   if (!runs.quiet && has_medians) {
     std::vector<RunResult> results;
-    for (const Medians& one : medians) results.push_back(one.result());
-    const std::string sentence = sentence_text(runs.outline.sentence, results, looked_at.empty());
+    for (const Medians& one : medians) results.push_back(runs.outline.faults.reworded(one.result()));
+    const std::string sentence = sentence_text(runs.outline.sentence, results, looked_at.empty(), runs.outline.faults);
     if (!sentence.empty())
       head = wrapped(fmt::format("Median of {} seeds: {}", seeds, sentence), page().width, "") + "\n";
     constexpr std::size_t kFigureLines = 8;

@@ -24,6 +24,20 @@ std::string relative_change(double difference, double reference) {
                      needs_decimals ? mean_text(MetricUnit::percent, share) : fmt::format("{:.0f}%", percent));
 }
 
+// A singular subject: "messages of server" -> "number of messages of server", "max hops" -> "max number of hops".
+std::string subject_of(const Measure& measure) {
+  std::string name = measure.name + " ";
+  const std::size_t head_end = std::min({name.find(" of "), name.find(" per "), name.find(" during ")});
+  const std::size_t plural = name.find("s ");
+  const bool is_plural = plural < head_end && plural > 0 && name[plural - 1] != 's';
+  if (!is_plural || (measure.unit != MetricUnit::count && !measure.is_quotient)) return measure.name;
+  const std::string first = name.substr(0, name.find(' '));
+  const bool is_statistic =
+      first == "min" || first == "max" || first == "mean" || first.find_first_of("0123456789") == 1;
+  name.pop_back();
+  return name.insert(is_statistic && first.size() < name.size() ? first.size() + 1 : 0, "number of ");
+}
+
 class Conclusion {
  public:
   Conclusion(const Experiment& experiment, const Summary& summary, std::size_t measure)
@@ -35,7 +49,7 @@ class Conclusion {
 
   std::string text() {
     if (count_levels([](const LevelFigures& level) { return level.runs > 0; }) == 0) {
-      say(fmt::format("No run gave a value for the {}.", measure_.name));
+      say(fmt::format("No run gave a value for the {}.", subject_of(measure_)));
       add_counts("Aborted", &LevelFigures::aborted);
       return text_;
     }
@@ -95,13 +109,13 @@ class Conclusion {
     const LevelFigures& level = levels_.front();
     const std::string mean = estimate_text(measure_.unit, level.finite_mean);
     if (level.finite == 0)
-      say(fmt::format("The {} has no finite value in any run.", measure_.name));
+      say(fmt::format("The {} has no finite value in any run.", subject_of(measure_)));
     else if (level.finite == 1)
-      say(fmt::format("The {} is {} in one run, which is too few for an interval.", measure_.name, mean));
+      say(fmt::format("The {} is {} in one run, which is too few for an interval.", subject_of(measure_), mean));
     else if (level.is_constant)
-      say(fmt::format("The {} is {}.", measure_.name, mean));
+      say(fmt::format("The {} is {}.", subject_of(measure_), mean));
     else
-      say(fmt::format("The {} is {} on average (95% interval: {}).", measure_.name, mean,
+      say(fmt::format("The {} is {} on average (95% interval: {}).", subject_of(measure_), mean,
                       interval_text(measure_.unit, level.finite_mean)));
   }
 
@@ -112,12 +126,12 @@ class Conclusion {
     for (const Pair& pair : pairs_) seeds = std::max(seeds, pair.comparison->seeds);
     const std::string basis = fmt::format("{} seed{}", seeds, seeds == 1 ? "" : "s");
     if (count_pairs(ComparisonResult::identical) == pairs_.size())
-      return say(fmt::format("The {} is identical for {} at each of {}.", measure_.name, levels, basis));
+      return say(fmt::format("The {} is identical for {} at each of {}.", subject_of(measure_), levels, basis));
     if (count_pairs(ComparisonResult::too_few_runs) > 0)
-      say(fmt::format("Too few runs to tell whether the {} differs between {} ({}); add seeds.", measure_.name, levels,
-                      basis));
+      say(fmt::format("Too few runs to tell whether the {} differs between {} ({}); add seeds.", subject_of(measure_),
+                      levels, basis));
     else
-      say(fmt::format("No difference in the {} was detected between {} ({}).", measure_.name, levels, basis));
+      say(fmt::format("No difference in the {} was detected between {} ({}).", subject_of(measure_), levels, basis));
     if (levels_.size() > 2) describe_range();
     describe_remaining_doubt();
     describe_coverage();
@@ -148,8 +162,9 @@ class Conclusion {
     const std::size_t other = comparison.other;
     const auto frequency = [&](std::string_view what, std::size_t LevelFigures::* count) {
       const bool is_more = share(levels_[pair.level], count) > share(levels_[other], count);
-      say(fmt::format("Runs in which the {} {} are significantly more frequent with {} than with {}.", measure_.name,
-                      what, name(is_more ? pair.level : other), name(is_more ? other : pair.level)));
+      say(fmt::format("Runs in which the {} {} are significantly more frequent with {} than with {}.",
+                      subject_of(measure_), what, name(is_more ? pair.level : other),
+                      name(is_more ? other : pair.level)));
     };
     if (comparison.never_differs) frequency("is \"never\"", &LevelFigures::never);
     if (comparison.missing_differs) frequency("has no value", &LevelFigures::missing);
@@ -168,7 +183,7 @@ class Conclusion {
       details += fmt::format(" (the same difference at all {} seeds)", comparison.finite_seeds);
     if (const std::string change = relative_change(difference.value, comparison.other_mean); !change.empty())
       details += ", " + change;
-    say(fmt::format("The {} is {} {} with {} than with {}{}.", measure_.name, format.distance(difference.value),
+    say(fmt::format("The {} is {} {} with {} than with {}{}.", subject_of(measure_), format.distance(difference.value),
                     direction(difference.value > 0), name(pair.level), name(other), details));
   }
 
@@ -181,8 +196,8 @@ class Conclusion {
     // Without a difference between the extremes, their order could be chance.
     const bool extremes_differ = std::ranges::any_of(pairs_, is_extreme);
     if (extremes_differ)
-      say(fmt::format("The {} is lowest with {} ({}) and highest with {} ({}).", measure_.name, name(ranked.front()),
-                      value_of(ranked.front()), name(ranked.back()), value_of(ranked.back())));
+      say(fmt::format("The {} is lowest with {} ({}) and highest with {} ({}).", subject_of(measure_),
+                      name(ranked.front()), value_of(ranked.front()), name(ranked.back()), value_of(ranked.back())));
     else
       describe_difference(*std::ranges::max_element(pairs_, {}, [](const Pair& pair) {
         const LevelComparison& one = *pair.comparison;

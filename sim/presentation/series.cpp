@@ -6,6 +6,7 @@
 #include "patterns/registry.h"
 #include "presentation/run_scenario.h"
 #include "run/expectation_text.h"
+#include "run/fault_names.h"
 #include "run/metrics.h"
 #include "run/summary_queries.h"
 #include "run_file/replay.h"
@@ -136,6 +137,7 @@ SeriesTable read(const run_file::RunFile& file, const Scenario& scenario, std::s
     if (!counts || expectation.kind != ExpectationKind::metric || !expectation.than.empty()) continue;
     auto bound = boundOf(file, expectation, result);
     if (!bound) continue;
+    bound->claim = FaultNames({&scenario, 1}).claim(bound->claim);
     bound->series = seriesFor(asked, scenario, expectation);
     table.bounds.push_back(*std::move(bound));
   }

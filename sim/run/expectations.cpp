@@ -56,13 +56,13 @@ bool allows(const Expectation& expectation, MetricUnit unit, double figure) {
 Finding find_violation(const InvariantFinding& invariant) {
   if (invariant.breach_count == 0)
     return {invariant.exercised == 0 ? Verdict::undecided : Verdict::failed,
-            fmt::format("not violated in {} checks", invariant.exercised)};
+            fmt::format("not violated in {}", checks_text(invariant))};
   const InvariantFinding::Breach& first = invariant.breaches.front();
   return {Verdict::held,
-          fmt::format("{} in {} checks, first at {}, {}{}",
+          fmt::format("{} in {}, {}at {}, {}",
                       invariant.breach_count == 1 ? "once" : fmt::format("{} times", invariant.breach_count),
-                      invariant.exercised, kTurnClock.text(first.time), first.node.empty() ? "" : first.node + ": ",
-                      first.text)};
+                      checks_text(invariant), invariant.breach_count == 1 ? "" : "first ", kTurnClock.text(first.time),
+                      breach_sentence(first))};
 }
 
 Finding find_invariants(const Expectation& expectation, const std::vector<InvariantFinding>& invariants) {
@@ -97,6 +97,15 @@ Finding find_invariants(const Expectation& expectation, const std::vector<Invari
 }
 
 }  // namespace
+
+std::string breach_sentence(const InvariantFinding::Breach& breach) {
+  const bool is_named = breach.node.empty() || breach.text.starts_with(breach.node + " ");
+  return is_named ? breach.text : breach.node + ": " + breach.text;
+}
+
+std::string checks_text(const InvariantFinding& invariant) {
+  return fmt::format("{} check{}", invariant.exercised, invariant.exercised == 1 ? "" : "s");
+}
 
 Window window_of(const Expectation& expectation, const InstantOf& instant_of) {
   if (expectation.after) {

@@ -56,6 +56,11 @@ struct InvariantFinding {
   }
 };
 
+// "page-1: a change was applied twice". The node is left out where the text begins with it.
+std::string breach_sentence(const InvariantFinding::Breach& breach);
+// "1 check", "24 checks"
+std::string checks_text(const InvariantFinding& invariant);
+
 struct ExpectationFinding {
   std::string claim;  // "leaderless_time of server from 2 s to 10 s"
   int line = 0;       // in the scenario file

@@ -8,7 +8,8 @@
 namespace orrery {
 
 Narrator::Narrator(Weight least, Paint paint, Page page, Writer writer, std::size_t line_limit)
-    : story_(least, [this](const StoryLine& line) { write_line(line); }),
+    : story_(least, [this](const StoryLine& line) { take_line(line); }),
+      folder_([this](const StoryLine& line, std::size_t count) { write_line(line, count); }),
       paint_(paint),
       page_(page),
       writer_(std::move(writer)),
@@ -27,6 +28,7 @@ void Narrator::on_start(const RunInfo& info) {
 
 void Narrator::on_batch(const RecordBatch& batch) {
   story_.on_batch(batch);
+  if (!batch.records.empty()) folder_.advance(batch.records.back().time);
   if (pending_.empty()) return;
   writer_(pending_);
   pending_.clear();
@@ -34,9 +36,10 @@ void Narrator::on_batch(const RecordBatch& batch) {
 
 void Narrator::on_finish(Instant end) {
   story_.on_finish(end);
-  if (line_limit_ != 0 && lines_ > line_limit_)
-    pending_ += fmt::format("  ... and {} more lines (--trace FILE records them, orrery log FILE prints them)\n",
-                            lines_ - line_limit_);
+  folder_.flush();
+  if (omitted_ > 0)
+    pending_ += fmt::format("  ... and {} more line{} (--trace FILE records all, orrery log FILE prints them)\n",
+                            omitted_, omitted_ == 1 ? "" : "s");
   pending_ += paint_.faint(time_text(end) + (end < planned_end_ ? "  the run aborts" : "  the run ends")) + '\n';
   writer_(pending_);
   pending_.clear();
@@ -47,18 +50,28 @@ std::string Narrator::time_text(Instant instant) const {
                     : fmt::format("{:>11}", kTurnClock.text(instant));
 }
 
-void Narrator::write_line(const StoryLine& line) {
-  // A warning is written even past the limit, and so is not one of the lines that are left out.
-  const bool is_past_limit = line_limit_ != 0 && lines_ >= line_limit_;
-  if (!is_past_limit || !line.is_warning) ++lines_;
-  if (is_past_limit && !line.is_warning) return;
+void Narrator::take_line(const StoryLine& line) {
+  if (tells_all_)
+    write_line(line, 1);
+  else if (!line.is_redundant)
+    folder_.add(line);
+}
+
+void Narrator::write_line(const StoryLine& line, std::size_t count) {
+  if (line_limit_ != 0 && lines_ >= line_limit_ && !line.is_warning) {
+    omitted_ += count;
+    return;
+  }
+  ++lines_;
   const std::string who = padded(line.who, who_width_);
   const bool is_detail = line.weight == Weight::detail;
   const std::string time = time_text(line.time);
   pending_ += paint_.faint(time) + "  " + (is_detail ? paint_.faint(who) : paint_.bold(who)) + "  ";
   const std::size_t used = columns(time) + 2 + columns(who) + 2;
   bool is_first = true;
-  for (const std::string& part : broken(line.text, used, page_)) {
+  // What a program printed stays on one line, where its author will search for it.
+  for (const std::string& part :
+       broken(line.text, used, {page_.width, page_.breaks && !is_program_output(line.text)})) {
     if (!std::exchange(is_first, false)) pending_ += std::string(used, ' ');
     pending_ += (is_detail && line.tone == Tone::plain ? paint_.faint(part) : paint_.tone(line.tone, part)) + '\n';
   }

@@ -1,7 +1,9 @@
 // Writes the story of a run, line by line as it happens:
 //
 //      2.000 s  fault     crash of server-3, the leader
-//      2.213 s  server-1  stands for election in term 2: it waited 213 ms and heard no leader
+//      2.213 s  server-1  starts an election for term 2 after 213 ms without a heartbeat
+//
+// Except with Weight::detail, it skips redundant lines and folds repetition.
 #pragma once
 
 #include <functional>
@@ -9,6 +11,7 @@
 #include <string_view>
 
 #include "run/story.h"
+#include "run/story_folder.h"
 #include "run/terminal.h"
 
 namespace orrery {
@@ -27,16 +30,19 @@ class Narrator final : public Sink {
   void on_finish(Instant end) override;
 
  private:
-  void write_line(const StoryLine& line);
+  void take_line(const StoryLine& line);
+  void write_line(const StoryLine& line, std::size_t count);
   std::string time_text(Instant instant) const;
 
   Story story_;
+  StoryFolder folder_;
   Paint paint_;
   Page page_;
   Writer writer_;
   bool tells_all_;
   std::size_t line_limit_;  // 0: none
   std::size_t lines_ = 0;
+  std::size_t omitted_ = 0;  // lines of the unfolded story
   std::size_t who_width_ = 0;
   Instant planned_end_;
   std::string pending_;  // written once a batch

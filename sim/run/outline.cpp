@@ -53,26 +53,23 @@ std::optional<Sentence> own_sentence(std::span<const Scenario> scenarios) {
   return sentence;
 }
 
-std::string claim_in_words(Expectation figure) {
+std::string claim_in_words(Expectation figure, const FaultNames& faults) {
   std::replace(figure.subject.begin(), figure.subject.end(), '_', ' ');
-  const std::string fault = figure.during ? figure.during->begin.text() : "";
-  if (!figure.during || figure.during->end.text() != fault + ".end") return claim_text(figure);
-  figure.during.reset();
-  return fmt::format("{} during \"{}\"", claim_text(figure), fault);
+  return faults.claim(claim_text(figure));
 }
 
 // Figures without any claim: "Lost messages of mailer: 31 (before) and 0 (after); lag of mailer: 2 (after)."
-Sentence figures_only(const std::vector<Expectation>& figures, bool names_variants) {
+Sentence figures_only(const std::vector<Expectation>& figures, bool names_variants, const FaultNames& faults) {
   if (figures.empty()) return {};
   const auto continues = [&](std::size_t i) {
-    return i > 0 && i < figures.size() && claim_in_words(figures[i]) == claim_in_words(figures[i - 1]);
+    return i > 0 && i < figures.size() && claim_in_words(figures[i], faults) == claim_in_words(figures[i - 1], faults);
   };
   Sentence sentence{{""}, figures};
   for (std::size_t i = 0; i < figures.size(); ++i) {
     if (continues(i))
       sentence.texts.back() += continues(i + 1) ? ", " : " and ";
     else
-      sentence.texts.back() += fmt::format("{}{}: ", i == 0 ? "" : "; ", claim_in_words(figures[i]));
+      sentence.texts.back() += fmt::format("{}{}: ", i == 0 ? "" : "; ", claim_in_words(figures[i], faults));
     sentence.texts.push_back(names_variants ? fmt::format(" ({})", figures[i].variant) : "");
   }
   sentence.texts.back() += ".";
@@ -84,7 +81,7 @@ std::optional<Sentence> variant_sentence(const Scenario& scenario) {
   std::vector<Expectation> figures = scenario.result.figures;
   std::erase_if(figures, [&](const Expectation& figure) { return figure.variant != scenario.variant; });
   if (figures.empty()) return std::nullopt;
-  return figures_only(figures, false);
+  return figures_only(figures, false, FaultNames({&scenario, 1}));
 }
 
 // The author's prose describes the scenario as written, and only its expectations vouch for it. A user who overrides
@@ -104,7 +101,7 @@ Sentence general_sentence(std::span<const Scenario> scenarios, const std::vector
       std::find_if(expected.begin(), expected.end(), [](const Expectation& figure) { return !figure.variant.empty(); });
   std::vector<Expectation> figures(scenarios.size(), telling == expected.end() ? expected.front() : *telling);
   for (std::size_t i = 0; i < scenarios.size(); ++i) figures[i].variant = scenarios[i].variant;
-  return figures_only(figures, scenarios.size() > 1);
+  return figures_only(figures, scenarios.size() > 1, FaultNames(scenarios));
 }
 
 // With at most so many decimals, and no 0 at the end of them.
@@ -168,6 +165,7 @@ Outline outline_of(std::span<const Scenario> scenarios) {
   ORRERY_CHECK(!scenarios.empty(), "a scenario to be told of");
   const std::vector<Expectation> expected = expected_figures(scenarios);
   Outline outline;
+  outline.faults = FaultNames(scenarios);
   std::optional<Sentence> own = own_sentence(scenarios);
   if (!own && scenarios.size() == 1) own = variant_sentence(scenarios.front());
   outline.sentence = own.value_or(general_sentence(scenarios, expected));
@@ -180,12 +178,13 @@ Outline outline_of(std::span<const Scenario> scenarios) {
   return outline;
 }
 
-std::string sentence_text(const Sentence& written, std::span<const RunResult> results, bool other_checks_held) {
+std::string sentence_text(const Sentence& written, std::span<const RunResult> results, bool other_checks_held,
+                          const FaultNames& faults) {
   const bool names_variants = std::any_of(written.figures.begin(), written.figures.end(),
                                           [](const Expectation& figure) { return !figure.variant.empty(); });
   const Sentence sentence = other_checks_held && std::all_of(results.begin(), results.end(), supports_claims)
                                 ? written
-                                : figures_only(written.figures, names_variants && results.size() > 1);
+                                : figures_only(written.figures, names_variants && results.size() > 1, faults);
   if (sentence.texts.empty()) return {};
   if (names_variants || results.size() == 1 || sentence.figures.empty()) return completed(sentence, results);
   std::string text;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "faults/fault_times.h"
+#include "run/fault_names.h"
 #include "run/metrics.h"
 #include "run/result.h"
 #include "scenario/scenario.h"
@@ -17,6 +18,7 @@ struct Outline {
   // The scenario's own, or one made of what it expects; without texts where it expects nothing of a metric.
   Sentence sentence;
   std::vector<Expectation> topics;  // metrics, each once, those of the sentence first; their windows count for nothing
+  FaultNames faults = {};
 };
 
 // A figure for prose, in about two digits. A percentage is never rounded to 0% or 100%.
@@ -29,7 +31,8 @@ Outline outline_of(std::span<const Scenario> scenarios);
 // not measured the sentence says that instead.
 // If a run was changed or cut short, or any check did not hold, the text has the figures only and none of the claims.
 // `other_checks_held` covers what `results` cannot show: comparisons between variants, and other seeds.
-std::string sentence_text(const Sentence& written, std::span<const RunResult> results, bool other_checks_held = true);
+std::string sentence_text(const Sentence& written, std::span<const RunResult> results, bool other_checks_held = true,
+                          const FaultNames& faults = {});
 
 // A sentence about several variants, of runs that were made one at a time. Empty where one of them is missing.
 std::string joined_sentence_text(const Sentence& sentence, std::span<const RunResult> alone);

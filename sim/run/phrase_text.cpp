@@ -53,6 +53,10 @@ std::string fill_phrase(std::string_view phrase, const GapText& gap_text) {
       const auto filled = text_for(gap, gap_text);
       if (!filled) bracket_is_whole = false;
       latest = filled.value_or("?");
+      if (constexpr std::string_view kOnly = " only "; latest == "0" && text.ends_with(kOnly)) {
+        text.resize(text.size() - kOnly.size() + 1);
+        latest = phrase.substr(at + 1).starts_with(" of ") ? "none" : "no";
+      }
       text += latest;
     } else {
       text += phrase[at];

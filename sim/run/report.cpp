@@ -50,7 +50,7 @@ std::string breaches_text(const std::vector<InvariantFinding::Breach>& breaches,
   constexpr std::size_t kTimeEnd = kFindingColumn + 9;
   std::string text;
   for (const InvariantFinding::Breach& breach : breaches) {
-    const std::string what = breach.node.empty() ? breach.text : breach.node + ": " + breach.text;
+    const std::string what = breach_sentence(breach);
     text += fmt::format("{:>{}}  {}\n", kTurnClock.text(breach.time), kTimeEnd, hanging(what, kTimeEnd + 2, page));
   }
   return text;
@@ -68,7 +68,7 @@ std::string invariants_text(const std::vector<InvariantFinding>& invariants, con
     const std::string tests = times_text(invariant.exercised);
     if (invariant.breach_count > 0)
       line(invariant.breach_is_expected ? Verdict::undecided : Verdict::failed, "violated", invariant.name,
-           fmt::format("violated {} in {} checks{}", times_text(invariant.breach_count), invariant.exercised,
+           fmt::format("violated {} in {}{}", times_text(invariant.breach_count), checks_text(invariant),
                        invariant.breach_is_expected ? ", as expected" : ""));
     else if (invariant.doubt_count > 0)
       line(Verdict::undecided, "undecided", invariant.name,

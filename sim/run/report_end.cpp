@@ -60,8 +60,7 @@ std::string Judged::text(std::size_t variant_count) const {
 }
 
 std::string breach_text(const InvariantFinding::Breach& breach) {
-  return fmt::format("at {}, {}{}", kTurnClock.text(breach.time), breach.node.empty() ? "" : breach.node + ": ",
-                     breach.text);
+  return fmt::format("at {}, {}", kTurnClock.text(breach.time), breach_sentence(breach));
 }
 
 std::string doubt_text(const InvariantFinding::Breach& doubt) {
@@ -187,6 +186,7 @@ std::string topics_text(std::span<const RunResult> results, std::size_t lines_ma
         const PhaseFinding& whole = results[i].topics[phase];
         PhaseFinding& part = shown[i].phases[phase];
         part.name = whole.name;
+        part.label = whole.label;
         part.begin = whole.begin;
         part.end = whole.end;
         part.metrics.push_back(whole.metrics[topic]);
@@ -202,7 +202,7 @@ std::string topics_text(std::span<const RunResult> results, std::size_t lines_ma
 std::string end_text(const Outline& outline, std::span<const RunResult> results,
                      std::span<const ExpectationFinding> comparisons, const Paint& paint, const Page& page) {
   std::string head;
-  std::string sentence = sentence_text(outline.sentence, results, all_held(comparisons));
+  std::string sentence = sentence_text(outline.sentence, results, all_held(comparisons), outline.faults);
   for (std::size_t at = 0; at < sentence.size();) {
     const std::size_t end = std::min(sentence.find('\n', at), sentence.size());
     head += wrapped(std::string_view(sentence).substr(at, end - at), page.width, "");

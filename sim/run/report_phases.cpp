@@ -74,7 +74,7 @@ TableRows phase_rows(std::span<const RunResult> results, std::size_t first, std:
   const bool has_variants = results.size() > 1;
   TableRows rows(2, std::vector<std::string>(is_stacked || !has_variants ? 1 : 2));
   for (std::size_t i = first; i < last; ++i) {
-    rows[0].push_back(phases[i].name);
+    rows[0].push_back(phases[i].heading());
     rows[1].push_back(fmt::format("{} to {}", moment_text(phases[i].begin), moment_text(phases[i].end)));
   }
   for (const MetricFinding& metric : told_metrics(results)) {
@@ -129,8 +129,11 @@ std::string stacked_text(const TableRows& rows) {
 }  // namespace
 
 std::string phases_text(std::span<const RunResult> results, const Page& page) {
-  const std::size_t count = results.front().phases.size();
+  std::size_t count = results.front().phases.size();
   if (count == 0 || !have_same_phases(results)) return {};
+  // A last column for the whole run is of no use where none of the metrics that are shown has a figure for it.
+  const bool ends_with_whole = count > 1 && results.front().phases.back().begin == Instant::start();
+  if (ends_with_whole && phase_rows(results, count - 1, count, false).size() == 2) --count;
   const TableRows whole = phase_rows(results, 0, count, false);
   if (whole.size() == 2) return {};
   if (!page.breaks || table_width(whole) <= page.width) return table_text(whole);
@@ -173,9 +176,9 @@ std::string variants_text(std::span<const RunResult> results, const Page& page) 
     for (std::size_t i = 0; i < phases.size(); ++i) {
       std::vector<std::string> row{is_named ? "" : name_text(metric)};
       if (phases.size() > 1)
-        row.push_back(is_same_everywhere ? fmt::format("{}, {} to {}", phases[i].name, moment_text(phases[i].begin),
-                                                       moment_text(phases[i].end))
-                                         : phases[i].name);
+        row.push_back(is_same_everywhere ? fmt::format("{}, {} to {}", phases[i].heading(),
+                                                       moment_text(phases[i].begin), moment_text(phases[i].end))
+                                         : phases[i].heading());
       bool has_figure = false;
       for (const RunResult& result : results) {
         const PhaseFinding* phase = find_phase(result, i);

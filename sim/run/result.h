@@ -27,6 +27,9 @@ struct PhaseFinding {
   std::string name;  // "before", the faults in force, "after"
   Instant begin, end;
   std::vector<MetricFinding> metrics;  // the same of every phase
+  std::string label = {};              // printed instead of the name; set by FaultNames, and not stored
+
+  const std::string& heading() const { return label.empty() ? name : label; }
 };
 
 // A breaker that left closed, until it closed again.

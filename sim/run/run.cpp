@@ -56,6 +56,15 @@ tl::expected<std::vector<std::string>, std::string> hosts_of(const Scenario& sce
   return hosts;
 }
 
+// "factor 50". The names of a few options do not read well before their values.
+std::string option_text(std::string_view option, const std::string& value) {
+  if (option == "what") return value + " only";
+  if (option == "how") return "by " + value;
+  if (option == "ppm") return value + " ppm";
+  if (option == "disk" && value == "lose") return "disk lost";
+  return fmt::format("{} {}", option, value);
+}
+
 // What the story says of a fault beside whom it hit: the link, and every option that is not at its default.
 RunInfo::FaultInfo info_of(const Fault& fault) {
   RunInfo::FaultInfo info;
@@ -64,8 +73,8 @@ RunInfo::FaultInfo info_of(const Fault& fault) {
   if (const auto* link = std::get_if<LinkSelector>(&fault.target)) info.link = link->text();
   for (const Parameter& option : fault.options.declared()) {
     if (!fault.options.has(option.path) || fault.options.text(option.path) == option.default_text) continue;
-    info.options += fmt::format("{}{} {}", info.options.empty() ? "" : ", ", option.path,
-                                in_prose(fault.options.text(option.path)));
+    info.options +=
+        (info.options.empty() ? "" : ", ") + option_text(option.path, in_prose(fault.options.text(option.path)));
   }
   for (const ConfigurationChange& change : fault.set)
     info.options += fmt::format("{}{} {}", info.options.empty() ? "" : ", ", change.path, in_prose(change.text));

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 #include <map>
+#include <set>
 #include <string_view>
 
 #include <fmt/format.h>
@@ -10,6 +11,7 @@
 #include "core/life_cycle.h"
 #include "faults/selector.h"
 #include "patterns/registry.h"
+#include "run/name_list.h"
 #include "run/phrase_text.h"
 #include "run/state_text.h"
 #include "services/calls/call_events.h"
@@ -36,6 +38,19 @@ std::optional<std::uint64_t> number_at(std::string_view text, std::size_t begin,
   for (const char digit : text.substr(begin, end - begin))
     number = number * 10 + static_cast<std::uint64_t>(digit - '0');
   return number;
+}
+
+// `text` with a list in place of the number from `begin` to `end`: "leads partitions 0 to 5", "marks api-1, api-3".
+std::string with_list(std::string_view text, std::size_t begin, std::size_t end, std::vector<std::string> numbers) {
+  std::string before(text.substr(0, begin));
+  if (before.ends_with('-')) {
+    const std::size_t node = before.find_last_of(" {(") + 1;
+    for (std::string& number : numbers) number.insert(0, before, node);
+    before.resize(node);
+  }
+  for (const std::string_view noun : {" partition ", " event ", " message "})
+    if (before.ends_with(noun)) before.insert(before.size() - 1, "s");
+  return fmt::format("{}{}{}", before, name_list(numbers), text.substr(end));
 }
 
 // Empty where there is no such item.
@@ -144,15 +159,20 @@ void Story::tell(const Record& record, const Description* description) {
                  fmt::format("{}{}", life_cycle::end_text(record.c),
                              record.b == 0   ? ""
                              : record.b == 1 ? " with 1 unsynced write"
-                                             : fmt::format(" with {} unsynced writes", record.b)));
+                                             : fmt::format(" with {} unsynced writes", record.b)),
+                 record.b == 0 && echoes_fault(record, {"crash", "kill"}));
     case RecordKind::restarted:
       return say(record, Tone::serving, Weight::story,
                  record.a == 1 ? "restarts from its disk" : "restarts with an empty disk");
-    case RecordKind::ordered: return say(record, Tone::plain, Weight::story, order_text(record, *info_));
-    case RecordKind::paused: return say(record, Tone::paused, Weight::story, "is paused");
+    case RecordKind::ordered:
+      return say(record, Tone::plain, Weight::story, order_text(record, *info_), echoes_fault(record));
+    case RecordKind::paused:
+      return say(record, Tone::paused, Weight::story, "is paused", echoes_fault(record, {"pause"}));
     case RecordKind::resumed:
       return say(record, Tone::serving, Weight::story,
-                 fmt::format("resumes{}", record.a == 0 ? "" : fmt::format(", with a backlog of {} events", record.a)));
+                 record.a == 0
+                     ? "resumes"
+                     : fmt::format("resumes with a backlog of {} event{}", record.a, record.a == 1 ? "" : "s"));
     default:
       if (least_ == Weight::detail) tell_detail(record, description);
   }
@@ -166,22 +186,28 @@ void Story::tell_start(const Record& record) {
   };
   // Neighbours that start with the run start as one: the first speaks for all.
   std::size_t last = index(record.node);
-  if (record.time == Instant::start() && !starts_late_[last]) {
+  const bool is_on_time = record.time == Instant::start() && !starts_late_[last];
+  if (is_on_time) {
     if (last > 0 && starts_with_run(last - 1)) return;
     while (starts_with_run(last + 1)) ++last;
   }
-  if (last == index(record.node)) return say(record, Tone::plain, Weight::story, fmt::format("starts ({})", node.kind));
-  hand_on({record.time, group.group, Tone::plain, Weight::story,
-           fmt::format("starts: {} to {} ({})", node.name, info_->nodes[last].name, node.kind)});
+  if (last == index(record.node))
+    return say(record, Tone::plain, Weight::story, fmt::format("starts ({})", node.kind),
+               is_on_time || echoes_fault(record, {"start"}));
+  hand_on({record.time,
+           group.group,
+           Tone::plain,
+           Weight::story,
+           fmt::format("starts: {} to {} ({})", node.name, info_->nodes[last].name, node.kind),
+           {},
+           false,
+           true});
 }
 
 void Story::tell_fault(const Record& record, const Description* whom) {
   const std::string_view verb = name(as_name(record.a));
   const auto known = faults_.find(record.name);
   const RunInfo::FaultInfo fault = known == faults_.end() ? RunInfo::FaultInfo() : *known->second;
-  // A name that nobody gave it, or that says no more than the verb, is left out.
-  const std::string_view id = name(record.name);
-  const bool is_named = id != verb && !id.starts_with("fault-") && !id.starts_with("break-");
   const FaultVerb* declared = find_fault_verb(verb);
   const std::string what = declared == nullptr || declared->told.empty() ? fmt::format("admin command {} for", verb)
                                                                          : std::string(declared->told);
@@ -193,11 +219,11 @@ void Story::tell_fault(const Record& record, const Description* whom) {
     text = fmt::format("{} has no effect: nothing matches {}", verb, fault.link.empty() ? fault.target : fault.link);
   else
     text += fmt::format("{} {}", what, whom != nullptr ? whom_text(*whom) : first_hit_text(record));
-  std::vector<std::string> asides;
-  if (record.kind == RecordKind::fault_began && !fault.options.empty()) asides.push_back(fault.options);
-  if (is_named) asides.push_back(fmt::format("\"{}\"", id));
-  if (!asides.empty()) text += fmt::format(" ({})", fmt::join(asides, "; "));
-  hand_on({record.time, "fault", Tone::fault, Weight::story, text, {}, !reason.empty()});
+  if (record.kind == RecordKind::fault_began && !fault.options.empty()) text += fmt::format(" ({})", fault.options);
+  // The nodes themselves say that they restart or resume.
+  const bool is_redundant = record.kind == RecordKind::fault_ended &&
+                            (verb == "crash" || verb == "kill" || verb == "stop" || verb == "pause");
+  hand_on({record.time, "fault", Tone::fault, Weight::story, text, {}, !reason.empty(), is_redundant});
 }
 
 void Story::tell_command(const Record& record, const Description& description) {
@@ -228,18 +254,14 @@ bool Story::leads(std::string_view node) const {
 }
 
 std::string Story::side_text(const Description& whom, std::string_view side) const {
-  constexpr std::size_t kShown = 9;
+  std::set<std::string_view> leaders;
+  for (std::size_t i = 0; i < leads_.size(); ++i)
+    if (leads_[i]) leaders.insert(info_->nodes[i].name);
   std::vector<std::string> names;
-  std::size_t more = 0;
-  for (const auto& [key, node] : whom.items()) {
-    if (key != side) continue;
-    if (names.size() == kShown)
-      ++more;
-    else
-      names.push_back(leads(node) ? node + " (leader)" : node);
-  }
-  if (names.size() == 1) return names.front();
-  return fmt::format("{{{}{}}}", fmt::join(names, ", "), more == 0 ? "" : fmt::format(" and {} more", more));
+  for (const auto& [key, node] : whom.items())
+    if (key == side) names.push_back(leaders.contains(node) ? node + " (leader)" : node);
+  const std::string list = name_list(names);
+  return list.find(',') == std::string::npos ? list : "{" + list + "}";
 }
 
 std::string Story::whom_text(const Description& whom) const {
@@ -277,7 +299,12 @@ void Story::tell_event(const Record& record) {
       return ago(*origin);
     return std::nullopt;
   };
-  say(record, event->tone, event->weight, fill_phrase(event->told, gap_text));
+  // At the first instant, nodes set to work and a node without peers takes charge of everything. Neither is news.
+  const bool is_alone = index(record.node) < group_of_.size() && leadership_[group_of_[index(record.node)]].size == 1;
+  const bool is_start_up = record.time == Instant::start() &&
+                           (event->tone == Tone::undecided || (event->tone == Tone::in_charge && is_alone));
+  const bool is_echo = record.name == life_cycle::kStopping.id() && echoes_fault(record, {"stop"});
+  say(record, event->tone, event->weight, fill_phrase(event->told, gap_text), is_start_up || is_echo);
 }
 
 std::optional<std::string> Story::breaker_text(const Record& record) const {
@@ -336,7 +363,14 @@ void Story::tell_leadership(Instant when) {
     if (led)
       text = group.ever_led ? fmt::format("has a leader again after {}", lasted)
                             : fmt::format("has its first leader after {}", lasted);
-    hand_on({when, group.group, led ? Tone::plain : Tone::failing, Weight::story, text});
+    hand_on({when,
+             group.group,
+             led ? Tone::plain : Tone::failing,
+             Weight::story,
+             text,
+             {},
+             false,
+             led && when == Instant::start()});
     group.ever_led = group.ever_led || led;
     group.told_as_led = led;
   }
@@ -380,18 +414,21 @@ void Story::hand_on(StoryLine line) {
   if (least_ == Weight::detail) return listener_(line);
   if (last_ && goes_on(line)) return;
   hand_on_last();
-  latest_ = {line.text, 0, {}};
+  latest_ = {line.text, 0, 0, {}};
   last_ = std::move(line);
 }
 
 void Story::hand_on_last() {
   if (!last_) return;
+  if (!latest_.items.empty()) last_->text = with_list(latest_.text, latest_.at, latest_.end, latest_.items);
   listener_(*last_);
   last_.reset();
 }
 
 bool Story::goes_on(const StoryLine& line) {
-  if (line.time != last_->time || line.who != last_->who || line.tone != last_->tone) return false;
+  if (line.time != last_->time || line.who != last_->who || line.tone != last_->tone ||
+      line.is_redundant != last_->is_redundant)
+    return false;
   const std::string &before = latest_.text, &now = line.text;
   const auto parting = std::mismatch(before.begin(), before.end(), now.begin(), now.end());
   auto begin = static_cast<std::size_t>(parting.second - now.begin());
@@ -403,26 +440,24 @@ bool Story::goes_on(const StoryLine& line) {
   const std::size_t end_before = end_in(before), end_now = end_in(now);
   const auto last = number_at(before, begin, end_before), next = number_at(now, begin, end_now);
   if (!last || !next || *next <= *last || before.substr(end_before) != now.substr(end_now)) return false;
-  if (!latest_.numbers.empty() && begin != latest_.at) return false;
-  const std::string number = now.substr(begin, end_now - begin);
-  std::string& numbers = latest_.numbers;
-  if (numbers.empty()) numbers = before.substr(begin, end_before - begin);
-  if (*next != *last + 1) {
-    numbers += ", " + number;
-  } else {
-    const std::string range = " to " + before.substr(begin, end_before - begin);
-    if (numbers.ends_with(range)) numbers.resize(numbers.size() - range.size());
-    numbers += " to " + number;
-  }
-  last_->text = now.substr(0, begin) + numbers + now.substr(end_now);
+  if (!latest_.items.empty() && begin != latest_.at) return false;
+  if (latest_.items.empty()) latest_.items.push_back(before.substr(begin, end_before - begin));
+  latest_.items.push_back(now.substr(begin, end_now - begin));
+  latest_.end = end_now;
   latest_.text = now;
   latest_.at = begin;
   return true;
 }
 
-void Story::say(const Record& record, Tone tone, Weight weight, std::string text) {
+void Story::say(const Record& record, Tone tone, Weight weight, std::string text, bool is_redundant) {
   if (weight > least_) return;
-  hand_on({record.time, node_name(record.node), tone, weight, std::move(text)});
+  hand_on({record.time, node_name(record.node), tone, weight, std::move(text), {}, false, is_redundant});
+}
+
+bool Story::echoes_fault(const Record& record, std::initializer_list<std::string_view> verbs) const {
+  const Record* origin = info_->recent->origin(record);
+  if (origin == nullptr || origin->kind != RecordKind::fault_began || origin->time != record.time) return false;
+  return verbs.size() == 0 || std::ranges::count(verbs, name(as_name(origin->a))) > 0;
 }
 
 const std::string& Story::node_name(NodeId node) const {

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <initializer_list>
 #include <map>
 #include <memory>
 #include <optional>
@@ -30,6 +31,8 @@ struct StoryLine {
   std::string text;    // goes on after `who`: "crashes"
   RecordId told_at{};  // the latest Record when it was told: the one it is about, where it is about one
   bool is_warning = false;  // an admin command did not take effect when it was given: shown even without the story
+  // It only repeats a neighbouring line or the scenario, as a node's start does. The log has it; the narrator skips it.
+  bool is_redundant = false;
 };
 
 // How the lines begin that tell what a user's program printed, and how it failed.
@@ -66,7 +69,8 @@ class Story final : public Sink {
   struct Numbered {
     std::string text;
     std::size_t at = 0;
-    std::string numbers;  // of all that became one line: "0 to 5, 7"; empty: of one alone
+    std::size_t end = 0;
+    std::vector<std::string> items;  // the numbers or nodes of all that became one line; empty: of one alone
   };
 
   void tell(const Record& record, const Description* description);
@@ -78,7 +82,7 @@ class Story final : public Sink {
   std::string whom_text(const Description& whom) const;
   // The same where no description says whom: all that the Record itself holds.
   std::string first_hit_text(const Record& record) const;
-  // The nodes or groups of one side: "server-1", "{server-1, server-2}".
+  // The nodes or groups of one side: "server-1", "{server-1, server-2}", "server-1 to server-5".
   std::string side_text(const Description& whom, std::string_view side) const;
   bool leads(std::string_view node) const;
   void tell_event(const Record& record);
@@ -98,10 +102,12 @@ class Story final : public Sink {
 
   void hand_on(StoryLine line);
   void hand_on_last();
-  // Whether the line says the same as the last one of a higher number, and has become one with it: "leads partition 0 to
-  // 5, 7".
+  // Whether the line says the same as the last one of a higher number, and has become one with it: "leads partitions 0
+  // to 5, 7".
   bool goes_on(const StoryLine& line);
-  void say(const Record& record, Tone tone, Weight weight, std::string text);
+  void say(const Record& record, Tone tone, Weight weight, std::string text, bool is_redundant = false);
+  // Whether the Record is the immediate effect of a fault with one of these verbs; of any fault, where none is given.
+  bool echoes_fault(const Record& record, std::initializer_list<std::string_view> verbs = {}) const;
   // "database": whom the breaker of an event is on; nothing where it is on several groups.
   std::optional<std::string> breaker_text(const Record& record) const;
   // "165 ms": since the instant that a Record holds in `a`.

@@ -39,6 +39,24 @@ const std::string& color_marker() {
   return marker;
 }
 
+// Whether the space at `at` is the one in "161 ms".
+bool precedes_unit(std::string_view line, std::size_t at) {
+  const std::string_view word = line.substr(at + 1, line.find_first_of(" ,.:;)", at + 1) - at - 1);
+  return at > 0 && line[at - 1] >= '0' && line[at - 1] <= '9' && (word == "s" || word == "ms" || word == "us");
+}
+
+// Moves a cut that is inside brackets to the space before them, if they then fit on one line.
+std::size_t before_brackets(std::string_view line, std::size_t cut, std::size_t room) {
+  for (const std::string_view pair : {"{}", "()"}) {
+    const std::size_t open = line.rfind(pair.front(), cut);
+    if (open == std::string_view::npos || open < 2 || line[open - 1] != ' ') continue;
+    const std::size_t close = line.find(pair.back(), open);
+    if (close != std::string_view::npos && close > cut && columns(line.substr(open, close - open)) < room)
+      return open - 1;
+  }
+  return cut;
+}
+
 }  // namespace
 
 std::string Paint::with(std::string_view codes, std::string_view text) const {
@@ -87,9 +105,10 @@ std::vector<std::string> broken(std::string_view line, std::size_t used, const P
     std::size_t cut = std::string_view::npos;
     for (std::size_t at = line.find(' '); at != std::string_view::npos; at = line.find(' ', at + 1)) {
       if (cut != std::string_view::npos && columns(line.substr(0, at)) > room) break;
-      cut = at;
+      if (!precedes_unit(line, at)) cut = at;
     }
     if (cut == std::string_view::npos) break;
+    cut = before_brackets(line, cut, room);
     parts.emplace_back(line.substr(0, line.find_last_not_of(' ', cut) + 1));
     line.remove_prefix(std::min(line.find_first_not_of(' ', cut), line.size()));
   }

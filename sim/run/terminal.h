@@ -13,7 +13,7 @@ namespace orrery {
 // How what is written is laid out.
 struct Page {
   std::size_t width = 96;  // columns, for text that is wrapped
-  bool breaks = false;     // whether lines of figures and of the story are broken too: on a terminal, not in a file
+  bool breaks = false;     // whether lines of figures and of the story are broken too: never where a script reads them
 };
 
 // Colours text, or leaves it alone where colour is off. Colour never says what the words do not. Coloured text must
@@ -39,6 +39,7 @@ std::string for_terminal(std::string_view text);
 std::string wrapped(std::string_view text, std::size_t width, std::string_view indent);
 // The parts in which a line that follows `used` columns is written, so that none but a long word exceeds the page; what
 // is between them is a space. One part where the page breaks nothing.
+// A time stays with its unit, and brackets stay on one line where they can.
 std::vector<std::string> broken(std::string_view line, std::size_t used, const Page& page);
 // The same as one text, each part but the first on a line of its own behind `used` spaces.
 std::string hanging(std::string_view line, std::size_t used, const Page& page);

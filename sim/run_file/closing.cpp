@@ -63,10 +63,10 @@ std::string closing_sentence(const RunFile& file, const Scenario& scenario, std:
   }
   if (all_held(find_comparisons(variants, all)))
     if (std::string joined = joined_sentence_text(scenario.result, all); !joined.empty()) return joined;
-  const Sentence sentence = outline_of({&scenario, 1}).sentence;
+  const Outline outline = outline_of({&scenario, 1});
   const bool is_of_this =
-      std::ranges::equal(sentence.figures, result->told, {}, &Expectation::subject, &MetricFinding::name);
-  return is_of_this ? sentence_text(sentence, {&*result, 1}) : "";
+      std::ranges::equal(outline.sentence.figures, result->told, {}, &Expectation::subject, &MetricFinding::name);
+  return is_of_this ? sentence_text(outline.sentence, {&*result, 1}, true, outline.faults) : "";
 } catch (const FailedCheck&) {
   return {};  // the stored result does not belong to the stored scenario
 }

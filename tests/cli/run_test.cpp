@@ -113,7 +113,7 @@ TEST_CASE("variants end together on one screen, and one alone tells its own figu
   const std::string out = orrery_command(run).out;
   check_golden_text(golden_path("endpoint-or-target-end"), out.substr(out.rfind("the run ends\n")));
   const Outcome one = orrery_command({run[0], run[1], "--variant", "per-endpoint"});
-  CHECK(has(one.out, "\nSuccess rate of user during \"bad-replica\": 99."));
+  CHECK(has(one.out, "\nSuccess rate of user during the outage: 99."));
   const Outcome json = orrery_command({run[0], run[1], "--json"});
   CHECK(has(folded(out), nlohmann::json::parse(json.out)["result"]));
 }
@@ -140,7 +140,7 @@ TEST_CASE("an early end leaves undecided what was not reached") {
   CHECK(outcome.exit_code == 4);
   CHECK(has(outcome.out, "The run ended too early to measure the leaderless time of server.\n"));
   CHECK(has(outcome.out, "the run ended at 1 s, before 10 s"));
-  CHECK(has(outcome.out, "within 1 s after leader-dies: the run ended at 1 s, before 3 s"));
+  CHECK(has(outcome.out, "within 1 s after the crash: the run ended"));
   CHECK(has(outcome.out, "leader-election/leader-crash, seed 1, until 1s\n"));
   CHECK(has(outcome.out, ", until 1 s)"));
 }

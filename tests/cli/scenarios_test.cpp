@@ -2,7 +2,9 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
+#include <regex>
 #include <set>
+#include <sstream>
 #include <string>
 
 #include <catch2/catch.hpp>
@@ -27,6 +29,28 @@ std::set<std::string> shipped() {
       names.insert(std::filesystem::relative(entry.path(), kFolder).replace_extension().string());
   REQUIRE_FALSE(names.empty());
   return names;
+}
+
+// Lines fit, and the story has no start-up lines, quoted ids, wrong plurals or long runs of one sentence.
+void check_readable(const std::string& out) {
+  static const std::regex kStoryLine(R"( +[0-9]+\.[0-9]{3} s  \S+ +(.*))");
+  static const std::regex kOdd(
+      R"re(^starts(:| \()|"|must wait|be served|only 0 |[^0-9.]1 (event|vote|write|time|operation)s\b)re");
+  static const std::regex kNumber("[0-9]+");
+  std::istringstream lines(out);
+  std::string previous;
+  int repeats = 0;
+  for (std::string line; std::getline(lines, line);) {
+    INFO(line);
+    CHECK(line.size() <= 100);
+    std::smatch match;
+    if (!std::regex_match(line, match, kStoryLine)) continue;
+    CHECK_FALSE(std::regex_search(match.str(1), kOdd));
+    const std::string masked = std::regex_replace(line.substr(13), kNumber, "#");
+    repeats = masked == previous ? repeats + 1 : 0;
+    previous = masked;
+    CHECK(repeats < 6);
+  }
 }
 
 }  // namespace
@@ -60,6 +84,7 @@ TEST_CASE("every shipped scenario holds what it expects, whatever the seed, and 
       const Outcome outcome = run_command(ORRERY_PROGRAM, {"run", name, "--seed", seed});
       INFO("orrery run " << name << " --seed " << seed << "\n" << outcome.out << outcome.err);
       CHECK(outcome.exit_code == 0);
+      check_readable(outcome.out);
       const std::string last_line_of_story = "  the run ends\n";
       const std::size_t at = outcome.out.rfind(last_line_of_story);
       REQUIRE(at != std::string::npos);

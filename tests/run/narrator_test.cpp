@@ -152,8 +152,8 @@ TEST_CASE("a fault that hits nothing is told at its place with whom it was aimed
   narrator.on_batch({run.records, {}});
   narrator.on_finish(Instant::at(1_s));
   CHECK(text ==
-        "    1.000 s  fault     crash has no effect: nothing matches leader of server (\"early\")\n"
-        "    1.000 s  fault     delay has no effect: nothing matches server -> client (by 20 ms; \"cut\")\n"
+        "    1.000 s  fault     crash has no effect: nothing matches leader of server\n"
+        "    1.000 s  fault     delay has no effect: nothing matches server -> client (by 20 ms)\n"
         "    1.000 s  the run aborts\n");
 }
 
@@ -164,7 +164,8 @@ TEST_CASE("an operator's order is told in the words of the fault that gives it")
   run.because().add(RecordKind::ordered, 0, "truncate-stream", 3'000'030);
   run.at(2_s).fault(RecordKind::fault_began, "weigh", "weigh", {"server-1"});
   run.because().add(RecordKind::ordered, 0, "weigh", 7);
-  const std::string story = narrated(run);
+  CHECK(narrated(run).find("receives") == std::string::npos);  // the fault's own line says as much
+  const std::string story = narrated(run, Weight::detail);
   CHECK(story.find("server-1  receives admin command truncate-stream (stream 3, keep 30)\n") != std::string::npos);
   CHECK(story.find("server-1  receives admin command weigh, 7\n") != std::string::npos);
 }
@@ -185,7 +186,10 @@ TEST_CASE("on a terminal no line of the story is wider than it, and no word is l
 
 TEST_CASE("a story that is too long is cut and says so, the full account is not") {
   HandMadeRun run(1);
-  for (int i = 0; i < 50; ++i) run.at(Duration::seconds(i)).add(RecordKind::paused, 0);
+  const std::string word(50, 'x');
+  // Each is of a new kind, so that none is folded.
+  for (std::size_t i = 0; i < 50; ++i)
+    run.at(Duration::seconds(static_cast<std::int64_t>(i))).event(0, Name(std::string_view(word).substr(0, i + 1)));
   const std::string cut = narrated(run, Weight::story, false, 10);
   CHECK(std::count(cut.begin(), cut.end(), '\n') == 12);
   CHECK(cut.find("40 more lines") != std::string::npos);
@@ -224,8 +228,7 @@ TEST_CASE("the story names the nodes on both sides of a fault on a link, and who
   narrator.on_start(run.info);
   narrator.on_batch({run.records, std::span(&whom, 1)});
   narrator.on_finish(Instant::at(2_s));
-  CHECK(text.find("partition on {server-2 (leader), server-4} <-> {server-1, server-3} (\"split\")\n") !=
-        std::string::npos);
+  CHECK(text.find("partition on {server-2 (leader), server-4} <-> {server-1, server-3}\n") != std::string::npos);
 }
 
 TEST_CASE("what is said of several numbers at one instant is one line") {
@@ -236,7 +239,7 @@ TEST_CASE("what is said of several numbers at one instant is one line") {
   run.event(2, "partition_led", 14, 2);
   run.at(2_s).event(2, "partition_led", 15, 2);
   CHECK(narrated(run) ==
-        "    1.000 s  broker-1  leads partition 8 to 11, 13 in epoch 1\n"
+        "    1.000 s  broker-1  leads partitions 8 to 11, 13 in epoch 1\n"
         "    1.000 s  broker-1  leads partition 14 in epoch 2\n"
         "    2.000 s  broker-1  leads partition 15 in epoch 2\n"
         "   10.000 s  the run ends\n");
@@ -265,4 +268,27 @@ TEST_CASE("that a breaker opens is told with the thresholds that were reached, a
         "reached the threshold, "
         "50%\n"
         "   10.000 s  the run ends\n");
+}
+
+TEST_CASE("the story leaves out starts and what only repeats a fault, but not a crash that loses writes") {
+  HandMadeRun run(2);
+  for (std::uint32_t node = 0; node < 2; ++node) run.add(RecordKind::started, node);
+  run.at(1_s).fault(RecordKind::fault_began, "first-gone", "crash", {"server-1"}).b = 1;
+  run.because().add(RecordKind::crashed, 0);
+  run.at(2_s).fault(RecordKind::fault_ended, "first-gone", "crash", {"server-1"}).b = 1;
+  run.because().add(RecordKind::restarted, 0, {}, 1);
+  run.at(3_s).fault(RecordKind::fault_began, "second-gone", "crash", {"server-2"}).b = 1;
+  run.because().add(RecordKind::crashed, 1, {}, 0, 2);
+  CHECK(narrated(run) ==
+        "    1.000 s  fault     crash of server-1\n"
+        "    2.000 s  server-1  restarts from its disk\n"
+        "    3.000 s  fault     crash of server-2\n"
+        "    3.000 s  server-2  crashes with 2 unsynced writes\n"
+        "   10.000 s  the run ends\n");
+}
+
+TEST_CASE("the lines that a cut story leaves out are counted unfolded") {
+  HandMadeRun run(1);
+  for (int i = 0; i < 50; ++i) run.at(Duration::milliseconds(i)).add(RecordKind::paused, 0);
+  CHECK_THAT(narrated(run, Weight::story, false, 1), Catch::Contains("and 49 more lines"));
 }

@@ -44,9 +44,9 @@ TEST_CASE("that a group's operations find no answer for long is told, and when o
   run.at(4100_ms).add(RecordKind::ok, 1, "get", 3);
   run.at(9_s).add(RecordKind::invoked, 1, "get", 4);
   CHECK(narrated(run) ==
-        "    2.300 s  client    must wait: no response since 2.000 s\n"
-        "    4.000 s  client    can be served again, after 2 s without a success\n"
-        "    9.300 s  client    must wait: no response since 9.000 s\n"
+        "    2.300 s  client    is stalled: no response since 2.000 s\n"
+        "    4.000 s  client    recovers after 2 s without a success\n"
+        "    9.300 s  client    is stalled: no response since 9.000 s\n"
         "   10.000 s  the run ends\n");
 }
 
@@ -58,10 +58,10 @@ TEST_CASE("that most operations of a group fail is told once that lasts, and so 
   operate(run, 6_s, 9_s, 0);
   operate(run, 9_s, 10_s, 1);
   CHECK(narrated(run) ==
-        "    2.300 s  client    cannot be served: no operation has succeeded since 2.000 s, and 15 failed\n"
-        "    4.501 s  client    cannot be served reliably: 33 of 46 operations failed in the last second\n"
-        "    6.581 s  client    can be served again: 10 of 50 operations failed in the last second\n"
-        "    9.300 s  client    cannot be served: no operation has succeeded since 9.000 s, and 15 failed\n"
+        "    2.300 s  client    has had no success since 2.000 s: 15 operations failed\n"
+        "    4.501 s  client    sees a high error rate: 33 of 46 operations failed in the last second\n"
+        "    6.581 s  client    recovers: 10 of 50 operations failed in the last second\n"
+        "    9.300 s  client    has had no success since 9.000 s: 15 operations failed\n"
         "   10.000 s  the run ends\n");
 }
 
@@ -71,8 +71,8 @@ TEST_CASE("answers among many failures do not make a group served, and few failu
   operate(run, 2_s, 5_s, 2);
   operate(run, 5_s, 10_s, 10);
   CHECK(narrated(run) ==
-        "    3.401 s  client    cannot be served reliably: 23 of 46 operations failed in the last second\n"
-        "    5.701 s  client    can be served again: 8 of 46 operations failed in the last second\n"
+        "    3.401 s  client    sees a high error rate: 23 of 46 operations failed in the last second\n"
+        "    5.701 s  client    recovers: 8 of 46 operations failed in the last second\n"
         "   10.000 s  the run ends\n");
 }
 
@@ -99,12 +99,12 @@ TEST_CASE("a service that is slow all the time is told as such once, and again w
   one_after_another(3_s, 5_s, 900_ms);
   one_after_another(9500_ms, 10_s, 400_ms);
   CHECK(narrated(run) ==
-        "    0.300 s  client    must wait: no response since 0.000 s\n"
-        "    0.400 s  client    can be served again, after 400 ms without a response\n"
-        "    3.800 s  client    must wait: no response since 3.000 s\n"
-        "    3.900 s  client    can be served again, after 900 ms without a response\n"
-        "    9.800 s  client    must wait: no response since 9.500 s\n"
-        "    9.900 s  client    can be served again, after 400 ms without a response\n"
+        "    0.300 s  client    is stalled: no response since 0.000 s\n"
+        "    0.400 s  client    recovers after 400 ms without a response\n"
+        "    3.800 s  client    is stalled: no response since 3.000 s\n"
+        "    3.900 s  client    recovers after 900 ms without a response\n"
+        "    9.800 s  client    is stalled: no response since 9.500 s\n"
+        "    9.900 s  client    recovers after 400 ms without a response\n"
         "   10.000 s  the run ends\n");
 }
 

@@ -10,6 +10,7 @@ namespace {
 
 std::string filled(std::string_view phrase) {
   return fill_phrase(phrase, [](std::string_view gap) -> std::optional<std::string> {
+    if (gap == "zero") return "0";
     if (gap == "one") return "1";
     if (gap == "two") return "2";
     return std::nullopt;
@@ -25,6 +26,12 @@ TEST_CASE("a part in brackets is left out where something in it is unknown") {
 }
 
 TEST_CASE("a plural has its s") { CHECK(filled("{one} vote{s} and {two} term{s}") == "1 vote and 2 terms"); }
+
+TEST_CASE("only zero is none") {
+  CHECK(filled("gives up: only {zero} probe{s} completed") == "gives up: no probes completed");
+  CHECK(filled("panics: only {zero} of {two}") == "panics: none of 2");
+  CHECK(filled("gives up: only {one} probe{s} completed") == "gives up: only 1 probe completed");
+}
 
 TEST_CASE("an unknown gap outside of brackets shows that it is unknown") { CHECK(filled("term {what}") == "term ?"); }
 

@@ -30,3 +30,11 @@ TEST_CASE("without colour text stays as it is") {
   CHECK(Paint(true).tone(Tone::plain, "x") == "x");
   CHECK(Paint(true).verdict(Verdict::held, "x") != "x");
 }
+
+TEST_CASE("a line is not broken between a time and its unit, nor inside brackets that fit on a line") {
+  CHECK(hanging("it has a leader after 161 ms, at last", 0, {26, true}) == "it has a leader after\n161 ms, at last");
+  CHECK(hanging("it restarts (and 3 more times)", 0, {26, true}) == "it restarts\n(and 3 more times)");
+  CHECK(hanging("cut of {a-1, a-2 (leader), a-3}", 0, {26, true}) == "cut of\n{a-1, a-2 (leader), a-3}");
+  CHECK(hanging("it (is far too long for one line of it)", 0, {26, true}) ==
+        "it (is far too long for\none line of it)");
+}

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "run/fault_names.h"
 #include "run/programs.h"
 #include "run/state_text.h"
 #include "run/tone_text.h"
@@ -99,10 +100,12 @@ Json story_json(const Source& source, std::span<const Source> all) {
     expectations.push_back({{"claim", "the program makes no error"},
                             {"figure", program_failure_text(*result)},
                             {"verdict", verdict_text(verdict_of(*result))}});
+  const FaultNames faults = source.scenario ? FaultNames({&*source.scenario, 1}) : FaultNames();
   if (const auto result = file.result())
     for (const ExpectationFinding& found : result->expectations)
-      expectations.push_back(
-          {{"claim", found.claim}, {"figure", found.finding.figure}, {"verdict", verdict_text(found.finding.verdict)}});
+      expectations.push_back({{"claim", faults.claim(found.claim)},
+                              {"figure", found.finding.figure},
+                              {"verdict", verdict_text(found.finding.verdict)}});
   return {{"label", label_of(source, all)},
           {"title", head.title.empty() ? head.scenario : head.title},
           {"story", head.story},

@@ -32,7 +32,7 @@ inline constexpr DomainEvent kSplitRefused{"split_refused", Tone::undecided, Wei
 // c: its size in MB.
 inline constexpr DomainEvent kJumboFound{
     "jumbo_chunk_found", Tone::failing, Weight::story,
-    "marks {peer}'s range {a}..{b} as jumbo: its {c} MB cannot be split, and are too much to migrate"};
+    "marks {peer}'s range {a}..{b} as jumbo: it cannot be split, and {c} MB is too large to migrate"};
 // a: pieces that are to move, b: of how many, c: the share in percent.
 inline constexpr DomainEvent kReshardingBegan{"resharding_began", Tone::undecided, Weight::story,
                                               "starts resharding: {a} of {b} chunks ({c}%) must migrate"};

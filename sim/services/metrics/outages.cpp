@@ -51,8 +51,9 @@ std::vector<Outages::Told> Outages::settle(Instant now) {
 
 std::string Outages::waits_text(const Group& group) const {
   const std::string since = clock_.text(*group.since);
-  if (group.failed == 0) return fmt::format("must wait: no response since {}", since);
-  return fmt::format("cannot be served: no operation has succeeded since {}, and {} failed", since, group.failed);
+  if (group.failed == 0) return fmt::format("is stalled: no response since {}", since);
+  return fmt::format("has had no success since {}: {} operation{} failed", since, group.failed,
+                     group.failed == 1 ? "" : "s");
 }
 
 std::optional<Outages::Told> Outages::follow(const Record& record) {
@@ -81,9 +82,9 @@ std::optional<Outages::Told> Outages::on_end(std::size_t position, const Record&
   const bool lasts = fails && record.time - std::max(*group.failing_since, group.waited_last) >= kLasts;
   std::optional<Told> told;
   if (lasts && !group.waits && !group.is_told_to_fail) {
-    told = {record.time, position, false,
-            fmt::format("cannot be served reliably: {} of {} operations failed in the last second", ends.failed,
-                        ends.all())};
+    told = {
+        record.time, position, false,
+        fmt::format("sees a high error rate: {} of {} operations failed in the last second", ends.failed, ends.all())};
     group.is_lost = group.is_told_to_fail = true;
   }
   // Who has no success goes on waiting for one.
@@ -95,7 +96,7 @@ std::optional<Outages::Told> Outages::on_end(std::size_t position, const Record&
   if (group.is_lost && ends.failed * kFewFail <= ends.all()) {
     group.is_lost = group.is_told_to_fail = false;
     told = {record.time, position, true,
-            "can be served again" + (group.waits ? wait_text(group, record.time) : failures_text(ends))};
+            "recovers" + (group.waits ? wait_text(group, record.time) : failures_text(ends))};
   }
   if (group.since && record.time - *group.since >= kLong) group.waited_long = record.time;
   if (group.waits) {
@@ -113,13 +114,13 @@ std::optional<Outages::Told> Outages::on_end(std::size_t position, const Record&
 }
 
 std::string Outages::wait_text(const Group& group, Instant now) const {
-  return fmt::format(", after {} without {}", clock_.between(*group.since, now),
+  return fmt::format(" after {} without {}", clock_.between(*group.since, now),
                      group.failed == 0 ? "a response" : "a success");
 }
 
 std::string Outages::failures_text(const Ends& ends) {
-  return fmt::format(": {} of {} operation{} failed in the last second", ends.failed, ends.all(),
-                     ends.all() == 1 ? "" : "s");
+  if (ends.failed == 0) return ": no operation failed in the last second";
+  return fmt::format(": {} of {} operations failed in the last second", ends.failed, ends.all());
 }
 
 }  // namespace orrery
