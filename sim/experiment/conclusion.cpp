@@ -25,7 +25,7 @@ std::string relative_change(double difference, double reference) {
 }
 
 // A singular subject: "messages of server" -> "number of messages of server", "max hops" -> "max number of hops".
-std::string subject_of(const Measure& measure) {
+std::string singular_name(const Measure& measure) {
   std::string name = measure.name + " ";
   const std::size_t head_end = std::min({name.find(" of "), name.find(" per "), name.find(" during ")});
   const std::size_t plural = name.find("s ");
@@ -49,7 +49,7 @@ class Conclusion {
 
   std::string text() {
     if (count_levels([](const LevelFigures& level) { return level.runs > 0; }) == 0) {
-      say(fmt::format("No run gave a value for the {}.", subject_of(measure_)));
+      say(fmt::format("No run gave a value for the {}.", singular_name(measure_)));
       add_counts("Aborted", &LevelFigures::aborted);
       return text_;
     }
@@ -109,13 +109,13 @@ class Conclusion {
     const LevelFigures& level = levels_.front();
     const std::string mean = estimate_text(measure_.unit, level.finite_mean);
     if (level.finite == 0)
-      say(fmt::format("The {} has no finite value in any run.", subject_of(measure_)));
+      say(fmt::format("The {} has no finite value in any run.", singular_name(measure_)));
     else if (level.finite == 1)
-      say(fmt::format("The {} is {} in one run, which is too few for an interval.", subject_of(measure_), mean));
+      say(fmt::format("The {} is {} in one run, which is too few for an interval.", singular_name(measure_), mean));
     else if (level.is_constant)
-      say(fmt::format("The {} is {}.", subject_of(measure_), mean));
+      say(fmt::format("The {} is {}.", singular_name(measure_), mean));
     else
-      say(fmt::format("The {} is {} on average (95% interval: {}).", subject_of(measure_), mean,
+      say(fmt::format("The {} is {} on average (95% interval: {}).", singular_name(measure_), mean,
                       interval_text(measure_.unit, level.finite_mean)));
   }
 
@@ -126,12 +126,12 @@ class Conclusion {
     for (const Pair& pair : pairs_) seeds = std::max(seeds, pair.comparison->seeds);
     const std::string basis = fmt::format("{} seed{}", seeds, seeds == 1 ? "" : "s");
     if (count_pairs(ComparisonResult::identical) == pairs_.size())
-      return say(fmt::format("The {} is identical for {} at each of {}.", subject_of(measure_), levels, basis));
+      return say(fmt::format("The {} is identical for {} at each of {}.", singular_name(measure_), levels, basis));
     if (count_pairs(ComparisonResult::too_few_runs) > 0)
-      say(fmt::format("Too few runs to tell whether the {} differs between {} ({}); add seeds.", subject_of(measure_),
-                      levels, basis));
+      say(fmt::format("Too few runs to tell whether the {} differs between {} ({}); add seeds.",
+                      singular_name(measure_), levels, basis));
     else
-      say(fmt::format("No difference in the {} was detected between {} ({}).", subject_of(measure_), levels, basis));
+      say(fmt::format("No difference in the {} was detected between {} ({}).", singular_name(measure_), levels, basis));
     if (levels_.size() > 2) describe_range();
     describe_remaining_doubt();
     describe_coverage();
@@ -163,7 +163,7 @@ class Conclusion {
     const auto frequency = [&](std::string_view what, std::size_t LevelFigures::* count) {
       const bool is_more = share(levels_[pair.level], count) > share(levels_[other], count);
       say(fmt::format("Runs in which the {} {} are significantly more frequent with {} than with {}.",
-                      subject_of(measure_), what, name(is_more ? pair.level : other),
+                      singular_name(measure_), what, name(is_more ? pair.level : other),
                       name(is_more ? other : pair.level)));
     };
     if (comparison.never_differs) frequency("is \"never\"", &LevelFigures::never);
@@ -183,8 +183,9 @@ class Conclusion {
       details += fmt::format(" (the same difference at all {} seeds)", comparison.finite_seeds);
     if (const std::string change = relative_change(difference.value, comparison.other_mean); !change.empty())
       details += ", " + change;
-    say(fmt::format("The {} is {} {} with {} than with {}{}.", subject_of(measure_), format.distance(difference.value),
-                    direction(difference.value > 0), name(pair.level), name(other), details));
+    say(fmt::format("The {} is {} {} with {} than with {}{}.", singular_name(measure_),
+                    format.distance(difference.value), direction(difference.value > 0), name(pair.level), name(other),
+                    details));
   }
 
   void describe_many_levels() {
@@ -196,7 +197,7 @@ class Conclusion {
     // Without a difference between the extremes, their order could be chance.
     const bool extremes_differ = std::ranges::any_of(pairs_, is_extreme);
     if (extremes_differ)
-      say(fmt::format("The {} is lowest with {} ({}) and highest with {} ({}).", subject_of(measure_),
+      say(fmt::format("The {} is lowest with {} ({}) and highest with {} ({}).", singular_name(measure_),
                       name(ranked.front()), value_of(ranked.front()), name(ranked.back()), value_of(ranked.back())));
     else
       describe_difference(*std::ranges::max_element(pairs_, {}, [](const Pair& pair) {

@@ -218,7 +218,7 @@ TEST_CASE("a fault that hits nothing breaks the story off at its place, and is b
   const Outcome outcome = orrery_command({"run", file.path()});
   CHECK(outcome.exit_code == 2);
   CHECK(has(outcome.out,
-            "    0.010 s  fault     crash has no effect: nothing matches leader of server (\"early\")\n"
+            "    0.010 s  fault     crash has no effect: nothing matches leader of server\n"
             "    0.010 s  the run aborts\n"));
   CHECK(outcome.err == file.path() +
                            ":8:35: error: the fault 'early' at 10 ms: 'leader of server' matches no node\n"

@@ -21,9 +21,9 @@ std::vector<LevelFigures> analysed(const Samples& samples) {
   return figures_of(levels);
 }
 
-std::string conclusion_of(const Samples& samples) {
+std::string conclusion_of(const Samples& samples, const std::string& name = "x") {
   Experiment experiment;
-  experiment.measures.push_back({"x", MetricUnit::count, false, "x"});
+  experiment.measures.push_back({"x", MetricUnit::count, false, name});
   experiment.levels.resize(samples.size());
   for (std::size_t i = 0; i < samples.size(); ++i)
     experiment.levels[i].name = std::string(1, static_cast<char>('A' + i));
@@ -64,6 +64,13 @@ TEST_CASE("never counts as a difference once there are enough seeds") {
   CHECK_THAT(at(8),
              Catch::Contains("significantly more frequent with A") && Catch::Contains("8 of 8 runs with A; 0 of 8"));
   CHECK_THAT(at(3), Catch::Matchers::StartsWith("Too few runs") && Catch::Contains("3 of 3 runs with A"));
+}
+
+TEST_CASE("a conclusion about a plural count speaks of its number") {
+  const auto about = [](const std::string& name) { return conclusion_of({{1, 5, 3}, {1, 5, 3}}, name); };
+  CHECK_THAT(about("messages"), Catch::Matchers::StartsWith("The number of messages is"));
+  CHECK_THAT(about("max events behind of page"), Catch::Matchers::StartsWith("The max number of events behind of"));
+  CHECK_THAT(about("lag of orders"), Catch::Matchers::StartsWith("The lag of orders is"));
 }
 
 TEST_CASE("a conclusion tells too few runs from no detected difference and from equal values") {
