@@ -94,14 +94,15 @@ void StoryFolder::flush() {
 
 void StoryFolder::close_instant() {
   if (!open_) return;
-  if (known_kinds_.insert(open_->kind).second) {
+  Entry entry = *std::move(open_);
+  open_.reset();
+  if (known_kinds_.insert(entry.kind).second) {
     release();
-    emit(*open_);
+    emit(entry);
   } else {
-    held_.push_back(*std::move(open_));
+    held_.push_back(std::move(entry));
     if (held_.size() == kMostHeld) release();
   }
-  open_.reset();
 }
 
 void StoryFolder::release() {

@@ -113,7 +113,7 @@ constexpr Key kSelector[] = {
 
 constexpr Key kFault[] = {
     shaped("id", Shape::fault_id,
-           "Name of the fault in the narration and in time expressions; by default fault-1, fault-2 ..."),
+           "Name of the fault in results and in time expressions; by default fault-1, fault-2 ..."),
     shaped("at", Shape::moment,
            "Time at which the fault starts; a window such as 1s..2s gives a random time within it"),
     value("every", duration, "", "1ns..",

@@ -108,7 +108,7 @@ TEST_CASE("the text equivalent of the stage says who leads, who is down and what
   CHECK(has(text, "At 2.500 s"));
   CHECK(has(text, "server-4 leader of term 2"));
   CHECK(has(text, "server-2 down"));
-  CHECK(has(text, "leader-dies"));
+  CHECK(has(text, "crash of server-2"));
   CHECK(has(crash.reader.describe(crash.node("server-2"), crash.session->frame()), "down since 2.000 s"));
 }
 

@@ -18,7 +18,7 @@ TEST_CASE("a fault is a span from when it strikes until it is over, with whom it
   CHECK(crash.from == Instant::at(2_s));
   CHECK(crash.to == Instant::at(5_s));
   CHECK(crash.hit == std::vector{*session->file().find_node("server-2")});
-  CHECK(crash.text.find("leader-dies") != std::string::npos);
+  CHECK(crash.text.find("crash of server-2") != std::string::npos);
   CHECK(marks.inForce(crash.began).size() == 1);
   CHECK(marks.inForce(*crash.ended).empty());
   CHECK(marks.inForce(RecordId{1}).empty());
@@ -49,7 +49,7 @@ TEST_CASE("changes of role and the sentences of the story are marks, in order") 
   };
   CHECK(says(MarkKind::role, "server-4: leader"));
   CHECK(says(MarkKind::note, "server-4 becomes leader of term 2"));
-  CHECK(says(MarkKind::fault, "leader-dies"));
+  CHECK(says(MarkKind::fault, "crash of server-2"));
   CHECK_FALSE(says(MarkKind::violation, ""));
   const Mark* last = marks.latestNote(session->last());
   REQUIRE(last != nullptr);

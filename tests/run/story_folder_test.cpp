@@ -19,6 +19,12 @@ StoryLine line_at(std::int64_t second, const std::string& who, const std::string
   return {Instant::at(Duration::seconds(second)), who, who == "fault" ? Tone::fault : Tone::plain, Weight::story, text};
 }
 
+std::vector<StoryLine> every_second(std::size_t count, const std::string& text) {
+  std::vector<StoryLine> lines(count);
+  for (std::size_t i = 0; i < count; ++i) lines[i] = line_at(static_cast<std::int64_t>(i), "a-1", text);
+  return lines;
+}
+
 Sentences folded(const std::vector<StoryLine>& lines) {
   Sentences sentences;
   StoryFolder folder([&](const StoryLine& line, std::size_t) { sentences.push_back(line.who + " " + line.text); });
@@ -42,8 +48,7 @@ TEST_CASE("a cycle of lines is told once, and then once more with its counts") {
 }
 
 TEST_CASE("no fold reaches across a distinct event or a warning") {
-  std::vector<StoryLine> lines;
-  for (std::int64_t i = 0; i < 13; ++i) lines.push_back(line_at(i, "a-1", "retries"));
+  std::vector<StoryLine> lines = every_second(13, "retries");
   lines[4].text = "gives up";
   lines[8].is_warning = true;
   CHECK(folded(lines) == Sentences{"a-1 retries", "a-1 retries (and 2 more times until 3.000 s)", "a-1 gives up",
@@ -64,8 +69,7 @@ TEST_CASE("steps of a rollout, settings of faults, other groups and a program's 
 }
 
 TEST_CASE("a loss is not folded into lines that report none") {
-  std::vector<StoryLine> lines;
-  for (std::int64_t i = 0; i < 9; ++i) lines.push_back(line_at(i, "a-1", "discards 0 writes"));
+  std::vector<StoryLine> lines = every_second(9, "discards 0 writes");
   lines[6].text = "discards 50 writes";
   CHECK(std::ranges::count(folded(lines), "a-1 discards 50 writes") == 1);
 }

@@ -71,9 +71,9 @@ inline constexpr DomainEvent kHostRestored{
 // So few hosts are in order that all are called again, or no longer. peer: an instance of the group, a: hosts in order,
 // b: of how many.
 inline constexpr DomainEvent kPanicBegan{"panic_began", Tone::failing, Weight::story,
-                                         "enters panic mode and uses all hosts: only {a} of {b} are healthy"};
+                                         "enters panic mode and uses all hosts: only {a} of {b} healthy"};
 inline constexpr DomainEvent kPanicEnded{"panic_ended", Tone::serving, Weight::story,
-                                         "leaves panic mode: {a} of {b} are healthy"};
+                                         "leaves panic mode: {a} of {b} healthy"};
 
 // The policies that calls begun from now on go by. a: the route's timeout in nanoseconds (0: none), b: attempts at
 // most, the first included; c: 0 when it starts, 1 when an operator has set them, and on top kBreakerChanged and

@@ -26,7 +26,7 @@ std::string_view condition_after(std::string_view verb) {
   return {};
 }
 
-// The story ends a fault's sentence with its id, which explains nothing here.
+// Older run files end a fault's sentence with its id, which explains nothing here.
 std::string without_id(const std::string& told, std::string_view id) {
   if (const std::string alone = fmt::format(" (\"{}\")", id); told.ends_with(alone))
     return told.substr(0, told.size() - alone.size());
