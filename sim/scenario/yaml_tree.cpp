@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <exception>
 #include <map>
+#include <set>
 #include <sstream>
 
 #include <fmt/format.h>
@@ -14,6 +15,7 @@
 #include "core/decimal.h"
 #include "core/text_encoding.h"
 #include "core/value_text.h"
+#include "core/words.h"
 #include "scenario/flow_mistake.h"
 #include "scenario/yaml_anchors.h"
 
@@ -57,6 +59,25 @@ bool is_prose_key(std::string_view key) {
   return key == "title" || key == "story" || key == "result" || key == "label" || key == "because" || key == "source";
 }
 
+// Where a line break is the author's choice, in any of Orrery's YAML files.
+bool keeps_line_breaks(std::string_view key) {
+  constexpr std::string_view kKeys =
+      "story result because source hint definition summary say notes question context explanation feedback";
+  return std::ranges::count(words(kKeys), key) > 0;
+}
+
+// The lines of a text, joined by single spaces.
+std::string joined_lines(std::string_view text) {
+  std::string joined;
+  while (!text.empty()) {
+    const std::size_t end = std::min(text.find_first_of("\r\n"), text.size());
+    if (const std::string_view line = ascii::trimmed(text.substr(0, end)); !line.empty())
+      joined.append(joined.empty() ? "" : " ").append(line);
+    text.remove_prefix(std::min(end + 1, text.size()));
+  }
+  return joined;
+}
+
 // Builds the tree from yaml-cpp's events.
 class TreeBuilder final : public YAML::EventHandler {
  public:
@@ -91,7 +112,7 @@ class TreeBuilder final : public YAML::EventHandler {
     refuse_second_document();
     auto node = anchors_.expand(anchor, place(mark), stack_.size());
     if (!node) refuse(place(mark), node.error());
-    add(*std::move(node));
+    add(*std::move(node), 0, block_anchors_.contains(anchor));
   }
   void OnScalar(const YAML::Mark& start, const std::string& tag, YAML::anchor_t anchor,
                 const std::string& value) override {
@@ -106,7 +127,10 @@ class TreeBuilder final : public YAML::EventHandler {
     node.place = place(mark);
     if (node.is_quoted) refuse_open_quote(mark);
     if (!node.is_quoted) check_split_number(mark, value);
-    add(std::move(node), anchor);
+    const char first = text_[offset_of(mark)];
+    const bool is_block = node.is_quoted && (first == '|' || first == '>');
+    if (is_block && anchor != 0) block_anchors_.insert(anchor);
+    add(std::move(node), anchor, is_block);
   }
   void OnSequenceStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                        YAML::EmitterStyle::value) override {
@@ -219,7 +243,16 @@ class TreeBuilder final : public YAML::EventHandler {
     add(std::move(closed.node), closed.anchor);
   }
 
-  void add(YamlNode node, YAML::anchor_t anchor = 0) {
+  // A block scalar means the same as its text on one line. Prose and a program's own settings keep inner line breaks.
+  void unwrap(std::string& text) const {
+    const bool is_for_program = stack_.size() > 1 && stack_[stack_.size() - 2].key == "settings";
+    if (is_for_program || keeps_line_breaks(stack_.back().key.value_or("")))
+      text.erase(text.find_last_not_of(" \r\n") + 1);
+    else
+      text = joined_lines(text);
+  }
+
+  void add(YamlNode node, YAML::anchor_t anchor = 0, bool is_block = false) {
     if (anchor != 0) {
       node.is_shared = true;
       anchors_.define(anchor, node);
@@ -229,6 +262,7 @@ class TreeBuilder final : public YAML::EventHandler {
       return;
     }
     Open& parent = stack_.back();
+    if (is_block) unwrap(node.text);
     if (parent.node.is_list()) {
       parent.node.items.push_back(std::move(node));
     } else if (!parent.key) {
@@ -263,6 +297,7 @@ class TreeBuilder final : public YAML::EventHandler {
   std::optional<YamlNode> root_;
   Place document_place_;
   YamlAnchors anchors_;
+  std::set<YAML::anchor_t> block_anchors_;
 };
 
 void report_syntax(const YAML::Exception& error, const FlowMistake& mistake, const TreeBuilder& builder,
