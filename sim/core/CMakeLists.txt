@@ -1,6 +1,6 @@
 orrery_library(core
   LINKS fmt::fmt tl::expected
-  PRIVATE_LINKS PkgConfig::sleef libcsv)
+  PRIVATE_LINKS PkgConfig::sleef libcsv ZLIB::ZLIB)
 
 set(version ${CMAKE_CURRENT_BINARY_DIR}/version.cpp)
 add_custom_target(orrery_version BYPRODUCTS ${version} VERBATIM

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/form.h"
+#include "core/trace_text.h"
 #include "core/value_words.h"
 
 namespace orrery {
@@ -32,6 +33,7 @@ class FormReader {
       if (!taken) return tl::unexpected(taken.error());
       at += *taken;
     }
+    if (const auto done = read_trace_file(); !done) return tl::unexpected(done.error());
     for (const std::string_view key : values_.missing()) return missing(key);
     const std::string contradiction = form_.contradiction == nullptr ? std::string() : form_.contradiction(values_);
     if (!contradiction.empty()) return tl::unexpected(ValueError{contradiction});
@@ -58,8 +60,22 @@ class FormReader {
     std::size_t taken = 1;
     if (argument->type == ParameterType::distribution)
       for (; taken < words.size() && goes_on(words[taken]); ++taken) value += fmt::format(" {}", words[taken]);
-    if (const auto done = values_.set(key, value, directory_); !done) return wrong("{}: {}", key, done.error().text);
+    if (argument->type == ParameterType::trace)
+      trace_file_ = {key, value};
+    else if (const auto done = values_.set(key, value, directory_); !done)
+      return wrong("{}: {}", key, done.error().text);
     return taken;
+  }
+  // A trace is read last, because the arguments `column` and `unit` say how.
+  tl::expected<void, ValueError> read_trace_file() {
+    const auto& [key, file] = trace_file_;
+    if (key.empty()) return {};
+    const auto option = [&](std::string_view name) {
+      return values_.has(name) && values_.text(name) != "auto" ? values_.text(name) : "";
+    };
+    const auto trace = read_trace_source({file, option("column"), option("unit")}, directory_);
+    if (!trace) return wrong("{}: {}", key, trace.error().text);
+    return values_.set_value(key, *trace, file);
   }
   std::vector<std::string_view> keys() const {
     std::vector<std::string_view> all;
@@ -81,6 +97,7 @@ class FormReader {
   const std::string_view directory_;
   ParameterValues values_;
   std::vector<std::string_view> given_;
+  std::pair<std::string_view, std::string> trace_file_;  // the argument's key and value
 };
 
 constexpr double kSumTolerance = 1e-9;  // a share has a rounded last digit; 100% in thirds is still an error

@@ -8,7 +8,7 @@
 
 #include "core/ascii.h"
 #include "core/decimal.h"
-#include "core/table.h"
+#include "core/log_table.h"
 #include "core/table_file.h"
 #include "core/table_values.h"
 #include "core/timestamp_text.h"
@@ -38,12 +38,11 @@ bool names_weights(const ColumnHeading& heading) {
   return std::ranges::count(kNames, heading.name()) > 0;
 }
 
-bool is_named(const ColumnHeading& heading, std::string_view column) {
-  return ascii::lower(heading.text) == ascii::lower(column) ||
-         (!heading.words.empty() && heading.name() == ColumnHeading(column).name());
-}
-
-Read<std::size_t> find_samples_column(const Table& table, std::string_view column) {
+Read<std::size_t> find_samples_column(const LogTable& log) {
+  const auto chosen = log.chosen_column();
+  if (!chosen) return tl::unexpected(chosen.error());
+  if (const auto column = *chosen ? *chosen : log.find(log.format->durations)) return *column;
+  const Table& table = log.table;
   const std::vector<ColumnHeading>& headings = table.headings();
   const auto matching = [&](const auto& fits) {
     std::vector<std::size_t> found;
@@ -51,17 +50,16 @@ Read<std::size_t> find_samples_column(const Table& table, std::string_view colum
       if (fits(i)) found.push_back(i);
     return found;
   };
-  const std::string columns = table.has_header()
-                                  ? "the columns are " + table.headings_text()
-                                  : fmt::format("the file has {} columns and no header", headings.size());
-  if (!column.empty()) {
-    auto found = matching([&](std::size_t i) { return headings[i].text == column; });
-    if (found.empty()) found = matching([&](std::size_t i) { return is_named(headings[i], column); });
-    if (found.empty()) found = matching([&](std::size_t i) { return std::to_string(i + 1) == column; });
-    if (found.size() == 1) return found.front();
-    return table.error(
-        table.header_line(),
-        fmt::format("there is {} column {}; {}", found.empty() ? "no" : "more than one", in_quotes(column), columns));
+  const std::string columns = columns_text(table);
+  if (!log.is_plain()) {
+    const auto named = matching([&](std::size_t i) { return names_durations(headings[i]); });
+    if (named.size() == 1) return named.front();
+    const bool is_access_log = log.format->syntax == LogSyntax::access_log && named.empty();
+    return log.refuse(
+        fmt::format("{}, or choose a column with column= and unit=; {}",
+                    is_access_log ? "it has no durations: append $request_time (nginx) or %D (Apache) to the log format"
+                                  : "cannot tell which column holds the durations: name it 'duration'",
+                    columns));
   }
   if (headings.size() == 1) return 0;
   if (const auto weights = std::ranges::find_if(headings, names_weights); weights != headings.end())
@@ -86,35 +84,54 @@ Read<std::size_t> find_samples_column(const Table& table, std::string_view colum
 }
 
 // The unit of the plain numbers in the column. A heading in doubt matters only if there is one.
-Read<TimeUnit> find_samples_unit(const Table& table, const ColumnHeading& heading, const TableColumn& column,
+Read<TimeUnit> find_samples_unit(LogTable& log, std::size_t position, const TableColumn& column,
                                  std::optional<TimeUnit> given) {
+  const Table& table = log.table;
+  const ColumnHeading& heading = table.headings()[position];
   const auto named = time_unit_of(table, heading);
-  if (!named && !given && std::ranges::any_of(column.cells, is_plain_number))
-    return table.error(table.header_line(), named.error() + ", or add unit=");
-  const std::optional<TimeUnit> unit = named.value_or(std::nullopt);
+  const std::optional<TimeUnit> unit = named.value_or(std::nullopt),
+                                usual = find_time_unit(log.unit_of(position, column));
   if (given && unit && given != unit)
     return table.error(table.header_line(), fmt::format("unit= contradicts the heading {}", in_quotes(heading.text)));
-  return given.value_or(unit.value_or(TimeUnit()));
+  if (given && usual && !unit && given != usual)
+    log.report.warnings.push_back(fmt::format("unit={} is used, but the unit of this format ({}) is {}",
+                                              time_unit_text(*given), log.format->name, time_unit_text(*usual)));
+  if (const auto known = given ? given : unit ? unit : usual) return *known;
+  if (std::ranges::none_of(column.cells, is_plain_number)) return TimeUnit();
+  if (!named) return table.error(table.header_line(), named.error() + ", or add unit=");
+  if (log.format->syntax == LogSyntax::table) return TimeUnit();
+  return log.refuse(
+      fmt::format("the unit of the column {}, with values such as {}, is unknown: add unit=us (as for "
+                  "Apache's %D), unit=ms or unit=s",
+                  in_quotes(heading.text), in_quotes(column.cells.front())));
 }
 
-Read<Distribution> parse_samples(const std::string& name, std::string bytes, std::string_view wanted,
-                                 std::optional<TimeUnit> given_unit) {
-  const auto table = Table::open(name, std::move(bytes), [&](const ColumnHeading& heading) {
-    return !heading.words.empty() && (is_named(heading, wanted) || names_durations(heading));
-  });
-  if (!table) return tl::unexpected(table.error());
-  if (table->first_row().cells.empty()) {
-    if (const auto nothing = table->read({}); !nothing) return tl::unexpected(nothing.error());
-    return tl::unexpected(ValueError{fmt::format("{} contains no values", in_quotes(name))});
+// A tool logs no value if a request did not get that far, as to the upstream server.
+void drop_missing_samples(TableColumn& column, InputReport& report) {
+  TableColumn kept;
+  for (std::size_t i = 0; i < column.cells.size(); ++i) {
+    if (is_missing_value(column.cells[i])) continue;
+    kept.cells.push_back(std::move(column.cells[i]));
+    kept.lines.push_back(column.lines[i]);
   }
-  const auto position = find_samples_column(*table, wanted);
+  if (const std::size_t missing = column.cells.size() - kept.cells.size(); missing > 0)
+    report.warnings.push_back(fmt::format("skipped {} without a duration", counted_noun(missing, "row")));
+  column = std::move(kept);
+}
+
+Read<std::vector<double>> read_samples_column(LogTable& log, std::optional<TimeUnit> given_unit) {
+  const auto position = find_samples_column(log);
   if (!position) return tl::unexpected(position.error());
-  auto columns = table->read(std::array{*position});
+  auto columns = log.read(std::array{*position});
   if (!columns) return tl::unexpected(columns.error());
   TableColumn& column = columns->front();
-  if (const auto done = normalize_numbers(*table, std::array{&column}); !done) return tl::unexpected(done.error());
-  const auto unit = find_samples_unit(*table, table->headings()[*position], column, given_unit);
+  if (!log.is_plain()) drop_missing_samples(column, log.report);
+  if (const auto done = normalize_numbers(log.table, std::array{&column}); !done) return tl::unexpected(done.error());
+  const auto unit = find_samples_unit(log, *position, column, given_unit);
   if (!unit) return tl::unexpected(unit.error());
+  log.report.input.column = log.table.headings()[*position].text;
+  log.report.input.unit =
+      std::ranges::any_of(column.cells, is_plain_number) ? time_unit_text(*unit) : "as in each value";
 
   std::vector<double> samples;
   samples.reserve(column.cells.size());
@@ -125,26 +142,58 @@ Read<Distribution> parse_samples(const std::string& name, std::string bytes, std
     if (seconds && *seconds > kTimestamp)
       seconds = because("it exceeds 30 years: is it a timestamp, or in another unit?");
     if (!seconds)
-      return table->error(
+      return log.table.error(
           column.lines[i],
           unexpected("one duration such as 5ms or a number of seconds", column.cells[i], seconds.error()).text);
     samples.push_back(*seconds);
   }
-  if (samples.empty()) return tl::unexpected(ValueError{fmt::format("{} contains no values", in_quotes(name))});
-  return Distribution::empirical(std::move(samples));
+  return samples;
+}
+
+struct ReadSamples {
+  Distribution distribution;
+  InputReport report;
+};
+
+Read<ReadSamples> parse_samples(const std::string& name, std::string bytes, std::string_view column,
+                                std::optional<TimeUnit> unit) {
+  const auto is_known = [](const ColumnHeading& heading) { return !heading.words.empty() && names_durations(heading); };
+  auto log = LogTable::open(name, std::move(bytes), "samples", column, is_known);
+  if (!log) return tl::unexpected(log.error());
+  const LogFormat& format = *log->format;
+  if (column.empty() && !format.no_samples.empty()) return log->refuse(format.no_samples);
+  const bool is_reconstructed = column.empty() && format.read_samples != nullptr;
+  if (is_reconstructed && unit && unit != find_time_unit(format.unit))
+    return log->refuse(fmt::format("its unit is {}: remove unit=", format.unit));
+  auto samples = log->table.first_row().cells.empty()
+                     ? log->table.read({}).map([](const auto&) { return std::vector<double>(); })
+                 : is_reconstructed ? format.read_samples(*log)
+                                    : read_samples_column(*log, unit);
+  if (!samples) return tl::unexpected(samples.error());
+  if (samples->empty()) return tl::unexpected(ValueError{fmt::format("{} contains no values", in_quotes(name))});
+  std::ranges::sort(*samples);
+  InputReport& report = log->report;
+  report.input.count = samples->size();
+  report.input.low = Duration::from_seconds(samples->front());
+  report.input.high = Duration::from_seconds(samples->back());
+  report.median = Duration::from_seconds((*samples)[(samples->size() - 1) / 2]);
+  return ReadSamples{Distribution::empirical(*std::move(samples)), std::move(report)};
 }
 
 }  // namespace
 
 Read<Distribution> read_samples(const SamplesSource& source, std::string_view directory) {
-  const std::optional<TimeUnit> unit = find_time_unit(source.unit);
-  if (!source.unit.empty() && !unit)
-    return tl::unexpected(ValueError{"unit: " + unexpected("one of ns, us, ms, s, min, h", source.unit).text});
+  const auto unit = read_unit_argument(source.unit);
+  if (!unit) return tl::unexpected(unit.error());
   const auto parse = [&](const std::string& name, std::string bytes) {
-    return parse_samples(name, std::move(bytes), source.column, unit);
+    return parse_samples(name, std::move(bytes), source.column, *unit);
   };
-  return read_table_file<Distribution>(directory, source.file, fmt::format("{}/{}", source.unit, source.column), parse)
-      .map_error([](const ValueError& error) { return ValueError{"file: " + error.text}; });
+  auto read =
+      read_table_file<ReadSamples>(directory, source.file, fmt::format("{}/{}", source.unit, source.column), parse);
+  if (!read) return tl::unexpected(ValueError{"file: " + read.error().text});
+  read->report.input.file = source.file;
+  InputCollector::add(std::move(read->report));
+  return read->distribution;
 }
 
 }  // namespace orrery

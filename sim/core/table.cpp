@@ -98,10 +98,13 @@ bool is_comment_row(const TableRow& row) {
   return first.starts_with("```") || (first.starts_with('#') && !is_missing_value(first));
 }
 
-// A number with or without a unit, a date or a time; not "95th percentile".
+// A number with or without a unit, a date or a time; not a heading such as "95th percentile", "50%" or "5xx".
 bool looks_like_data(std::string_view cell) {
   if (cell.starts_with('[')) cell.remove_prefix(1);
   if (!begins_with_number(cell)) return false;
+  const std::string_view rest =
+      ascii::trimmed(cell.substr(std::min(cell.find_first_not_of("0123456789."), cell.size())));
+  if (rest.starts_with('%') || rest.starts_with("th") || rest.starts_with("xx")) return false;
   constexpr std::ptrdiff_t kLettersMax = 8;
   return std::ranges::count_if(cell, ascii::is_letter) <= kLettersMax;
 }
@@ -123,6 +126,13 @@ std::size_t row_below(const std::vector<TableRow>& rows, std::size_t header) {
   return at;
 }
 
+// In "time,200,404", the numbers are headings too, because the column of the known heading has data below it.
+bool has_numbers_as_headings(const TableRow& row, std::size_t known, const TableRow& below) {
+  const auto may_be_heading = [](const std::string& cell) { return !looks_like_data(cell) || is_plain_number(cell); };
+  return row.cells.size() > 2 && below.cells.size() == row.cells.size() && !looks_like_data(row.cells[known]) &&
+         looks_like_data(below.cells[known]) && std::ranges::all_of(row.cells, may_be_heading);
+}
+
 // A row with a known heading, best one that has data of its own width below it; a title may look like a heading too.
 std::optional<std::size_t> find_known_header(const std::vector<TableRow>& rows, const Table::IsKnown& is_known) {
   std::optional<std::size_t> first;
@@ -131,8 +141,12 @@ std::optional<std::size_t> find_known_header(const std::vector<TableRow>& rows, 
     const auto number = split_number(rows[at].cells.front());
     if (number && (number->rest.empty() || is_unit_word(number->rest))) break;
     const auto names_column = [&](const std::string& cell) { return is_known(ColumnHeading(cell)); };
-    if (has_data(rows[at]) || std::ranges::none_of(rows[at].cells, names_column)) continue;
+    const auto known = std::ranges::find_if(rows[at].cells, names_column);
+    if (known == rows[at].cells.end()) continue;
     const std::size_t below = row_below(rows, at);
+    const auto column = static_cast<std::size_t>(known - rows[at].cells.begin());
+    if (has_data(rows[at]) && (below == rows.size() || !has_numbers_as_headings(rows[at], column, rows[below])))
+      continue;
     const bool is_above_data = below < rows.size() && has_data(rows[below]);
     if (is_above_data && width_of(rows[below]) <= width_of(rows[at])) return at;
     if (!first && !is_comment_row(rows[at])) first = at;
@@ -245,12 +259,15 @@ TableLayout layout_by_data(std::string_view text, std::string_view separators) {
 std::string why_not_text(std::string_view bytes) {
   if (bytes.starts_with("PK\x03\x04") || bytes.starts_with("\xD0\xCF\x11\xE0"))
     return "this is a spreadsheet or an archive, not a text file: save it as CSV";
-  if (bytes.starts_with("\x1F\x8B")) return "this file is compressed: unpack it first";
+  for (const std::string_view magic : {"\x1F\x8B", "\x28\xB5\x2F\xFD", "\xFD\x37zXZ", "BZh91AY"})
+    if (bytes.starts_with(magic)) return "this file is compressed, and not by one pass of gzip: unpack it first";
+  if (bytes.starts_with("<?xml") || bytes.starts_with("<!DOCTYPE"))
+    return "this is XML or HTML, but not a results file of JMeter: save the requests as CSV";
   if (bytes.substr(0, 4).find('\0') != std::string_view::npos || bytes.starts_with("PAR1") ||
       bytes.starts_with("\x93NUMPY") || bytes.starts_with("SQLite format"))
     return "this is not a text file: save it as CSV in UTF-8";
   if (bytes.starts_with('{') || bytes.starts_with("[{") || bytes.starts_with("[\n"))
-    return "this is JSON, not a table: save it as CSV";
+    return "this is JSON, not a table: save it as CSV, or with one object for each request on a line (k6: --out json)";
   return {};
 }
 
@@ -318,14 +335,14 @@ bool is_missing_value(std::string_view cell) {
   return is_spreadsheet_error || std::ranges::count(kMarks, cell) > 0;
 }
 
-Read<Table> Table::open(std::string name, std::string bytes, const IsKnown& is_known) {
+Read<Table> Table::open(std::string name, std::string bytes, const IsKnown& is_known, std::string separators) {
   Table table;
   table.name_ = std::move(name);
   bytes = decode_text(std::move(bytes));
   if (const std::string reason = why_not_text(bytes); !reason.empty()) return table.error(1, reason);
   table.text_ = with_plain_spaces(utf8_or_latin1(std::move(bytes)));
 
-  std::string separators = "\t;|,";
+  if (separators.empty()) separators = "\t;|,";
   // Excel's first line `sep=;` names the separator.
   if (const std::size_t at = table.text_.starts_with('"') ? 1 : 0; table.text_.compare(at, 4, "sep=") == 0) {
     separators = table.text_.substr(at + 4, 1);
@@ -350,6 +367,22 @@ Read<Table> Table::open(std::string name, std::string bytes, const IsKnown& is_k
   }
   table.set_layout(layout.rows, layout.header);
   return table;
+}
+
+Table Table::of_entries(std::string name, const std::vector<std::string>& headings, std::string text) {
+  Table table;
+  table.name_ = std::move(name);
+  table.text_ = std::move(text);
+  table.separator_ = '\t';
+  table.holds_entries_ = true;
+  for (const std::string& heading : headings) table.headings_.emplace_back(heading);
+  if (CsvRows reader(table.text_, '\t'); reader.next()) table.first_row_ = reader.row();
+  table.header_line_ = std::max(table.first_row_.line, 1);
+  return table;
+}
+
+void Table::name_columns(const std::vector<std::string_view>& names) {
+  for (std::size_t i = 0; i < std::min(names.size(), headings_.size()); ++i) headings_[i] = ColumnHeading(names[i]);
 }
 
 void Table::set_layout(const std::vector<TableRow>& rows, std::optional<std::size_t> header) {
@@ -377,8 +410,17 @@ void Table::set_layout(const std::vector<TableRow>& rows, std::optional<std::siz
   }
 }
 
-Read<std::vector<TableColumn>> Table::read(std::span<const std::size_t> columns) const {
+Read<std::vector<TableColumn>> Table::read(std::span<const std::size_t> columns,
+                                           const std::vector<bool>& selected) const {
   std::vector<TableColumn> out(columns.size());
+  std::size_t rows = 0;
+  const auto add = [&](const TableRow& row) {
+    if (rows < selected.size() && !selected[rows++]) return;
+    for (std::size_t i = 0; i < columns.size(); ++i) {
+      out[i].cells.push_back(columns[i] < row.cells.size() ? row.cells[columns[i]] : "");
+      out[i].lines.push_back(row.line);
+    }
+  };
   const auto is_header = [&](const TableRow& row) {
     return has_header_ && std::ranges::equal(row.cells, headings_, {}, {}, &ColumnHeading::text);
   };
@@ -386,6 +428,10 @@ Read<std::vector<TableColumn>> Table::read(std::span<const std::size_t> columns)
   TableRow summary;
   while (reader.next()) {
     const TableRow& row = reader.row();
+    if (holds_entries_) {
+      add(row);
+      continue;
+    }
     if (first_row_.cells.empty() || row.line < first_row_.line || is_header(row)) continue;
     // "#12,0.5" is a row with a label.
     if (is_comment_row(row) && (headings_.size() == 1 || row.cells.size() != headings_.size() ||
@@ -399,10 +445,7 @@ Read<std::vector<TableColumn>> Table::read(std::span<const std::size_t> columns)
     }
     const bool is_summary = is_summary_label(row.cells.front()) && std::ranges::count(columns, 0) == 0;
     summary = is_summary && !is_summary_label(first_row_.cells.front()) ? row : TableRow();
-    for (std::size_t i = 0; i < columns.size(); ++i) {
-      out[i].cells.push_back(row.cells[columns[i]]);
-      out[i].lines.push_back(row.line);
-    }
+    add(row);
   }
   if (reader.has_open_quote()) return error(reader.row().line, "a quote in this line is never closed");
   if (!summary.cells.empty())

@@ -43,8 +43,13 @@ class Table {
   using IsKnown = std::function<bool(const ColumnHeading&)>;
 
   // Finds the separator and the header, which is the first row with a heading that `is_known` accepts, or else the last
-  // row above the numbers. `name` is the file's name in errors.
-  static Read<Table> open(std::string name, std::string bytes, const IsKnown& is_known);
+  // row above the numbers. `name` is the file's name in errors. `separators` are the candidates, if the caller knows
+  // better.
+  static Read<Table> open(std::string name, std::string bytes, const IsKnown& is_known, std::string separators = {});
+  // The entries of a log, as tab-separated text without a header. A row may lack the last columns.
+  static Table of_entries(std::string name, const std::vector<std::string>& headings, std::string text);
+  // Names the first columns of a table that has no header.
+  void name_columns(const std::vector<std::string_view>& names);
 
   // One for each column. Without a header their texts are empty.
   const std::vector<ColumnHeading>& headings() const { return headings_; }
@@ -57,8 +62,9 @@ class Table {
   char separator() const { return separator_; }
 
   // The data of these columns. Empty rows, comments and repeated headers are skipped; any other row must fit the
-  // header.
-  Read<std::vector<TableColumn>> read(std::span<const std::size_t> columns) const;
+  // header. `selected`, unless it is empty, says for each row of data whether to return it.
+  Read<std::vector<TableColumn>> read(std::span<const std::size_t> columns,
+                                      const std::vector<bool>& selected = {}) const;
 
   // "FILE:LINE: text"
   tl::unexpected<ValueError> error(int line, std::string_view text) const;
@@ -73,6 +79,7 @@ class Table {
   char separator_ = ',';
   std::vector<ColumnHeading> headings_;
   bool has_header_ = false;
+  bool holds_entries_ = false;
   int header_line_ = 1;
   std::size_t titles_size_ = 0;
   TableRow first_row_;

@@ -108,6 +108,16 @@ std::optional<TimeUnit> find_time_unit(std::string_view word) {
   return std::nullopt;
 }
 
+std::string_view time_unit_text(TimeUnit unit) {
+  return words(std::ranges::find(kTimeUnitNames, unit, &TimeUnitNames::unit)->names).front();
+}
+
+Read<std::optional<TimeUnit>> read_unit_argument(std::string_view text) {
+  const std::optional<TimeUnit> unit = find_time_unit(text);
+  if (text.empty() || unit) return unit;
+  return tl::unexpected(ValueError{"unit: " + unexpected("one of ns, us, ms, s, min, h", text).text});
+}
+
 bool is_unit_word(std::string_view word) {
   return find_time_unit(word) ||
          is_listed(" b byte bytes bit bits kb mb gb kib mib gib kbytes kilobytes megabytes ", word);

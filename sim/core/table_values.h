@@ -20,6 +20,10 @@ struct TimeUnit {
 
 // Symbols and names in any case: ms, msec, Milliseconds.
 std::optional<TimeUnit> find_time_unit(std::string_view word);
+// The symbol of a unit that find_time_unit() returns: "ms".
+std::string_view time_unit_text(TimeUnit unit);
+// The value of unit=; nothing if it is empty.
+Read<std::optional<TimeUnit>> read_unit_argument(std::string_view text);
 // True for a unit of time or of size.
 bool is_unit_word(std::string_view word);
 

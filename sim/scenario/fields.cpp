@@ -114,9 +114,7 @@ std::optional<ParameterValue> read_any_keys(LoadContext& load, const Parameter& 
   return lines;
 }
 
-}  // namespace
-
-std::optional<ParameterValue> read_value(LoadContext& load, const Parameter& parameter, const YamlNode& node) {
+std::optional<ParameterValue> read_node_value(LoadContext& load, const Parameter& parameter, const YamlNode& node) {
   if (parameter.type == ParameterType::distribution && node.is_map() && node.entries.size() == 1 &&
       node.entries.front().key == "mixture")
     return read_mixture_node(load, node);
@@ -130,6 +128,15 @@ std::optional<ParameterValue> read_value(LoadContext& load, const Parameter& par
     return std::nullopt;
   }
   return std::move(*value);
+}
+
+}  // namespace
+
+std::optional<ParameterValue> read_value(LoadContext& load, const Parameter& parameter, const YamlNode& node) {
+  InputCollector files;
+  std::optional<ParameterValue> value = read_node_value(load, parameter, node);
+  for (const InputReport& report : files.reports()) load.inputs.emplace_back(node.place, report);
+  return value;
 }
 
 Fields::Fields(LoadContext& load, const YamlNode& node, const language::Section& section, std::string what, Place place,

@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "core/input_report.h"
 #include "core/parameters.h"
 #include "scenario/diagnostics.h"
 #include "scenario/language.h"
@@ -23,6 +24,7 @@ struct LoadContext {
   std::string directory;                               // of the scenario file: relative names in it start here
   bool is_changed = false;                             // by --set
   const std::vector<ReadVariant>* variants = nullptr;  // where they were read before
+  std::vector<std::pair<Place, InputReport>> inputs = {};  // the files of arrivals and samples that were read
 };
 
 class Fields {

@@ -9,6 +9,7 @@
 
 #include "core/value_text.h"
 #include "patterns/registry.h"
+#include "scenario/check_inputs.h"
 #include "scenario/fault_plan.h"
 #include "scenario/network.h"
 #include "scenario/read_choices.h"
@@ -118,6 +119,7 @@ Scenario read_scenario(LoadContext& load, const YamlNode& root, const std::strin
   const bool has_times = load.reporter.error_count() == errors_before_faults;
   if (!load.reporter.has_errors()) check_fault_totals(load, fields, references, out);
   const std::vector<Fault> named = named_faults(out.faults, out.nemesis);
+  out.inputs = check_inputs(load, run_for);
 
   ExpectedOf expected_of{references, has_checkers ? &checkers : nullptr, has_times ? &named : nullptr, {}, variant,
                          run_for};

@@ -8,6 +8,7 @@
 
 #include "core/network_spec.h"
 #include "core/parameters.h"
+#include "core/recognised_input.h"
 #include "core/time.h"
 #include "faults/fault.h"
 #include "faults/nemesis.h"
@@ -121,6 +122,7 @@ struct Scenario {
   std::vector<Expectation> expectations;
   Show show;
 
+  std::vector<RecognisedInput> inputs;  // its files of arrivals and samples
   Diagnostics warnings;  // what is allowed but hardly meant, such as a fault after the end of the run
 };
 

@@ -79,7 +79,8 @@ TEST_CASE("a mistake in a trace is told with its line") {
   CHECK(CsvFile("time,size\n1,2GiB\n").error().starts_with(":2: size: expected"));
   CHECK(CsvFile("time,operation\n1,Buy It\n").error().starts_with(":2: operation: expected a name"));
   CHECK(CsvFile("tiem\n1\n").error() == ":1: unknown column 'tiem' (did you mean 'time'?)");
-  CHECK(CsvFile("size\n1\n").error() == ":1: the column 'time' is missing; the columns are 'size'");
+  CHECK(CsvFile("size\n1\n").error() ==
+        ":1: the column 'time' is missing: choose another with column=NAME; the columns are 'size'");
   CHECK(CsvFile("time,time\n1,1\n").error() == ":1: duplicate column 'time'");
   CHECK(CsvFile("time\n").error() == "' contains no arrivals");
   CHECK(!read_trace("nowhere.csv", "."));

@@ -32,6 +32,9 @@ class Samples(InputCase):
             ("Time [us]\n125000\n50\n1250000\n",),
             ("# size latency\n7 0.125\n8   0.00005\n9 1.25\n",),
             ("elapsed,Latency\n125,1\n0.05,1\n1250,1\n", "column=elapsed unit=ms"),
+            ("name,50%,99.9%,95th pct,5xx,latency\na,1,2,3,4,0.125\nb,1,2,3,4,0.00005\nc,1,2,3,4,1.25\n",),
+            ("name,50%,95%\na,1,125\nb,1,0.05\nc,1,1250\n", "column=95% unit=ms"),
+            ("latency,200,404\n0.125,1,0\n0.00005,1,0\n1.25,0,1\n",),
             ("7,0.125\n8,0.00005\n9,1.25\n", "column=2"),
         ]:
             with self.subTest(table):
@@ -63,9 +66,26 @@ class Samples(InputCase):
 
 
 class Arrivals(InputCase):
-    def scenario(self, table):
+    def scenario(self, table, arguments=""):
         self.write("log.csv", table)
-        return changed(QUEUE, "poisson rate=5/s", "trace file=log.csv")
+        return changed(QUEUE, "poisson rate=5/s", f"trace file=log.csv {arguments}")
+
+    def test_column_and_unit(self):
+        plain = self.fingerprint(self.scenario("time\n0.5\n1.5\n"))
+        for table, arguments in [
+            ("time,Sent At\n7,0.5\n8,1.5\n", 'column="sent at"'),
+            ("a,500\nb,1500\n", "unit=ms column=2"),
+            ("job,end_time\na,1.5\nb,0.5\n", "column=end_time"),
+            ("app,func,end_timestamp,duration\na,f,1.5,1.25\na,f,0.5,0.125\n", "column=end_timestamp"),
+            ("app,func,end_timestamp,duration\na,f,2.5,2\na,f,1.75,0.25\n", ""),
+        ]:
+            with self.subTest(table):
+                self.assertEqual(self.fingerprint(self.scenario(table, arguments)), plain)
+        self.assertEqual(self.fingerprint(self.scenario("sent\n0.5\n1.5\n"), "--set",
+                                          "system.user.arrivals=trace column=sent file=log.csv"), plain)
+        self.assert_refused(self.scenario("time\n1\n", "column=sent"), "there is no column 'sent'")
+        self.assert_refused(self.scenario("gap\n2\n1\n", "column=gap"), "expected times in order")
+        self.assert_refused(self.scenario("time_ms\n1\n", "unit=s"), "unit= contradicts the heading")
 
     def test_forms_of_the_same_arrivals(self):
         plain = self.fingerprint(self.scenario("time,size,operation\n0,1200,get\n1.5,,post\n"))

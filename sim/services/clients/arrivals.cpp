@@ -51,8 +51,11 @@ const Forms arrival_forms{
           {"to", ParameterType::rate, "", kRateRange, "Arrival rate at the end of the ramp"},
           {"over", ParameterType::duration, "", "1us..8760h", "Time taken to reach the final arrival rate"}}},
         {"trace",
-         "Replay arrivals from a CSV file with a time column and optional size and operation columns",
-         {{"file", ParameterType::trace, "", "", "Path of the CSV file, relative to the scenario file"}}},
+         "Replay arrivals from a table with a time column, an access log, or the results of JMeter, k6 or Locust",
+         {{"file", ParameterType::trace, "", "", "Path of the file, relative to the scenario file"},
+          {"column", ParameterType::text, "auto", "",
+           "Heading or number of the column whose times are used as written"},
+          {"unit", ParameterType::choice, "auto", "auto|ns|us|ms|s|min|h", "Unit of times that are plain numbers"}}},
         {"sessions",
          "Users arrive at random times (a Poisson process). Each user issues several operations, pausing between them, "
          "and then leaves",
