@@ -67,6 +67,7 @@ ExitCode validate(const std::vector<std::string>& files, const std::string& less
       continue;
     }
     print(fmt::format("{}: valid\n", file));
+    for (const RecognisedInput& input : scenario->inputs) print(fmt::format("  {}\n", input_line(input)));
   }
   return code;
 }
