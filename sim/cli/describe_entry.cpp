@@ -132,7 +132,7 @@ void describe_invariant(const reference::Entry& invariant) {
 }
 
 void describe_event(const reference::Entry& event) {
-  print_heading(event, "an event of " + joined(event.owners));
+  print_heading(event, "an event of " + (event.owners.empty() ? "any node" : joined(event.owners)));
   if (!event.summary.empty()) print_paragraph("Narration: NODE " + event.summary);
   if (!event.synonyms.empty()) print_paragraph("Alias: " + joined(event.synonyms));
   print(fmt::format("\nExample\n  - {{ event: {}, of: any server, during: 0s..5s, at_least: 1 }}\n", event.name));

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/life_cycle.h"
 #include "faults/nemesis.h"
 #include "patterns/aliases.h"
 #include "patterns/registry.h"
@@ -46,6 +47,7 @@ class CatalogBuilder {
     entries_[Category::invariant] = invariant_entries();
     add_settings(call_policies, kCallOwner);
     for (const FaultVerb& fault : general_verbs()) add_fault(fault, {});
+    for (const DomainEvent& event : life_cycle::kEvents) add(Category::event, event.text(), phrase_outline(event.told));
     for (const Pattern* pattern : patterns()) add_pattern(*pattern);
     for (const Metric* metric : metrics()) add(Category::metric, metric->name, metric->help);
     for (const std::string_view name : kMetricStatistics) add(Category::statistic, name, kStatisticsHelp);

@@ -1,5 +1,6 @@
 #include "reference/invariants.h"
 
+#include "kit/program_report.h"
 #include "patterns/registry.h"
 #include "services/calls/policies.h"
 
@@ -50,6 +51,22 @@ void add_invariants(std::vector<Entry>& entries, const std::vector<std::unique_p
   }
 }
 
+// It has no checker: the run reports a program's failure under this name.
+Entry program_invariant() {
+  Entry entry{.category = Category::invariant,
+              .name = std::string(kProgramInvariant),
+              .summary =
+                  "A user's program raises no exception, follows the node protocol, stays within its limits and "
+                  "is deterministic. A violation ends the run",
+              .details = "failures only, so results list it only if the program fails"};
+  for (const NodeKind& kind : node_kinds())
+    if (kind.make_host != nullptr) {
+      add_once(entry.owners, kind.name);
+      add_once(entry.patterns, kind.pattern);
+    }
+  return entry;
+}
+
 }  // namespace
 
 std::vector<Entry> invariant_entries() {
@@ -64,6 +81,7 @@ std::vector<Entry> invariant_entries() {
           add_invariants(entries, pattern->make_checkers(group), kind, pattern->name);
     }
   }
+  entries.push_back(program_invariant());
   return entries;
 }
 

@@ -4,6 +4,8 @@
 
 #include <catch2/catch.hpp>
 
+#include "core/life_cycle.h"
+#include "kit/program_report.h"
 #include "patterns/aliases.h"
 #include "patterns/registry.h"
 #include "reference/help_text.h"
@@ -82,6 +84,17 @@ TEST_CASE("the catalog has every invariant that a variant of a shipped scenario 
       }
     }
   }
+}
+
+TEST_CASE("the catalog has the events of every node and the invariant of programs, which no kind declares") {
+  for (const DomainEvent& event : life_cycle::kEvents) {
+    INFO(event.text());
+    CHECK(lookup("event:" + std::string(event.text())).size() == 1);
+  }
+  const Entries found = lookup(kProgramInvariant);
+  REQUIRE(found.size() == 1);
+  CHECK(found.front()->category == Category::invariant);
+  CHECK(found.front()->owners == std::vector<std::string>{"program"});
 }
 
 TEST_CASE("an event's outline spells out choices and placeholders") {
