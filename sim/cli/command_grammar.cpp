@@ -48,6 +48,7 @@ constexpr ScriptCommand kScriptCommands[] = {
      "Arguments: --only PART, --trials N (elections per experiment), --seed N (first seed), --set PATH=VALUE (a custom "
      "election experiment; repeatable). Once the program is built, --help lists the parts and paths."},
     {"bench", "Run the benchmarks", "Arguments are passed to Google Benchmark, such as --benchmark_filter=phold."},
+    {"pictures", "Retake the pictures of the manual", "Arguments: FILE... (default: all files in docs/pictures)."},
     {"setup", "Install the build dependencies and build the command", "It takes no arguments."},
 };
 

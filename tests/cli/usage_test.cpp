@@ -130,7 +130,7 @@ TEST_CASE("the script answers help and slips without a build, and knows the comm
     CHECK(orrery_command({"help", name}).exit_code == 0);
     CHECK(ask({"help", name}).exit_code == 0);
   }
-  CHECK(known == 28);
+  CHECK(known == 29);
   CHECK(ask({"sweep", "--help"}).out == help.out);
   const std::vector<std::pair<std::vector<std::string>, std::string>> slips = {
       {{"rum"}, "orrery: unknown command 'rum'\n"},
@@ -138,6 +138,7 @@ TEST_CASE("the script answers help and slips without a build, and knows the comm
       {{"sweep", "--shw", "3"}, "orrery: sweep: unknown option '--shw'\n"},
       {{"test", "--hlp"}, "orrery: test: unknown option '--hlp'\n"},
       {{"published", "--trails=3"}, "orrery: published: unknown option '--trails=3'\n"},
+      {{"pictures", "--all"}, "orrery: pictures: unknown option '--all'\n"},
       {{"setup", "all"}, "orrery: setup: unexpected argument 'all'\n"}};
   for (const auto& [arguments, expected] : slips) {
     const Outcome outcome = ask(arguments);

@@ -10,7 +10,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 BUILD = Path(os.environ["ORRERY_BUILD"])
 HAS_WINDOW = os.environ["ORRERY_GUI"] == "1"
-SOURCE_COMMANDS = "test lint sweep published bench setup install package".split()
+SOURCE_COMMANDS = "test lint sweep published bench pictures setup install package".split()
 
 
 class Installation(unittest.TestCase):

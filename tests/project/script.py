@@ -42,7 +42,7 @@ class Script(unittest.TestCase):
     def test_refuses_before_it_builds(self):
         for arguments, advice in [(["gui"], "--screenshot"), (["install", "--prefix"], "needs a folder"),
                                   (["install", "--prefix=orrery/x"], "cannot write"), (["install", "x"], "'x'"),
-                                  (["package", "x"], "'x'")]:
+                                  (["package", "x"], "'x'"), (["pictures", "--all"], "'--all'")]:
             with self.subTest(arguments):
                 done = self.orrery(*arguments)
                 self.assertEqual(done.returncode, 2)
@@ -111,6 +111,13 @@ class Script(unittest.TestCase):
     def test_images_need_no_display(self):
         for options in (["--screenshot", "a.png"], ["--screenshot=a.png"], ["--gif", "a.gif"]):
             self.assertIn("reached the build", self.orrery("gui", *options).stderr)
+
+    def test_pictures_builds_the_window_and_passes_the_files_on(self):
+        self.mock("cmake", 'echo "$@" >> calls')
+        self.mock("python3", 'echo "$@"')
+        done = self.orrery("pictures", "window.png")
+        self.assertIn("--target orrery_window", (self.home / "calls").read_text())
+        self.assertRegex(done.stdout, r"/tests/project/pictures.py \S+/build/release window.png\n")
 
 
 if __name__ == "__main__":

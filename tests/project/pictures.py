@@ -1,0 +1,83 @@
+"""Retakes the pictures of the manual, without a display.
+
+Usage: pictures.py BUILD_DIRECTORY [FILE...]. `./orrery pictures` builds the window and calls it.
+"""
+import shlex
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+FOLDER = ROOT / "docs/pictures"
+SYSTEMS = shlex.quote(str(ROOT / "scenarios/lessons/systems"))
+
+# The arguments of `orrery run` for each run file that a picture opens.
+RUNS = {
+    "one-crash.orrery": "leader-election/leader-crash",
+    "two-crashes.orrery": "leader-election/leader-crash --set 'faults.second={ at: 3s, crash: server-4, for: 2s }'",
+}
+
+WINDOW = "--size 1600x900"
+PATTERN = "--size 1280x800 --no-narration"
+
+# The arguments of `orrery gui` for each file in FOLDER.
+PICTURES = {
+    "window.png": f"leader-election/leader-crash --seek 2.1605s {WINDOW}",
+    "compared.png": "one-crash.orrery --compare two-crashes.orrery --seek 4.5s --size 1600x1150",
+    "editor.png": f"circuit-breaker/first-trip --seek 3s --view editor {WINDOW}",
+    "lesson.png": "lessons/sharding --step 9 --size 1366x768",
+    "ambassador.png": f"ambassador/first-retry --seek 5.5s --view ambassador {PATTERN}",
+    "circuit-breaker.png": f"{SYSTEMS}/breaker.yaml --set 'faults.down={{ during: 2s..7s, outage: reviews }}' "
+                           f"--seek 5.3s --view breaker {PATTERN}",
+    "cqrs.png": f"cqrs/first-stale-read --seek 6.5s --view cqrs {PATTERN}",
+    "event-sourcing.png": f"event-sourcing/first-replay --seek 8s --view events {PATTERN}",
+    "leader-election.png": f"{SYSTEMS}/replicated-writes.yaml "
+                           f"--set 'faults.down={{ at: 3s, crash: leader of server }}' "
+                           f"--seek 6s --view election {PATTERN}",
+    "publish-subscribe.png": f"publish-subscribe/first-fan-out --seek 7.5s --view topics {PATTERN}",
+    "sharding.gif": "sharding/first-rebalance --seek 2.6s --until 7.6s --view stage --size 900x380",
+    "strangler-fig.gif": "strangler-fig/first-migration --seek 0.5s --until 18s --view stage --diagram-only "
+                         "--size 660x400",
+}
+
+
+def retake(build, names):
+    """Replaces a picture only by a complete one."""
+    with tempfile.TemporaryDirectory() as scratch:
+        # The window's own settings, such as its theme, must not be the user's.
+        environment = {"PATH": "/usr/local/bin:/usr/bin:/bin", "HOME": scratch, "XDG_RUNTIME_DIR": scratch,
+                       "LC_ALL": "C.UTF-8"}
+
+        def call(*command):
+            subprocess.run(command, cwd=scratch, env=environment, capture_output=True, text=True, check=True)
+
+        for name in names:
+            arguments = shlex.split(PICTURES[name])
+            for run in RUNS.keys() & arguments:
+                call(build / "sim/cli/orrery", "run", *shlex.split(RUNS[run]), "--trace", run)
+            is_animation = name.endswith(".gif")
+            call(build / "gui/orrery-window", *arguments, "--gif" if is_animation else "--screenshot", name)
+            if not is_animation:  # a palette more than halves the file
+                call("pngquant", "--nofs", "--strip", "--force", "--output", name, name)
+            shutil.copyfile(Path(scratch, name), FOLDER / name)
+            print(FOLDER / name, flush=True)
+
+
+def main(build, *files):
+    names = [Path(file).name for file in files] or list(PICTURES)
+    for name in names:
+        if name not in PICTURES:
+            print(f"orrery: pictures: unknown picture '{name}'; there are {', '.join(PICTURES)}", file=sys.stderr)
+            return 2
+    try:
+        retake(Path(build).resolve(), names)
+    except subprocess.CalledProcessError as error:
+        print(f"{error.stderr}orrery: pictures: failed: {shlex.join(map(str, error.cmd))}", file=sys.stderr)
+        return 3
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main(*sys.argv[1:]))
