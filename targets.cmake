@@ -1,4 +1,4 @@
-# How Orrery's libraries and programs are compiled. docs/performance.md gives the reasons.
+# How Orrery's libraries and programs are compiled. docs/project/architecture.md gives the reasons.
 
 # orrery_profile(NAME OPTIMISE FLAG HEADERS HEADER... [LINKS LIBRARY...]): a level of optimisation for release builds,
 # with a precompiled header for it. List no header of sim/services or of a pattern: a change would rebuild everything.

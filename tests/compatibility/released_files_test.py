@@ -11,7 +11,7 @@ from harness import RELEASES, ProgramTest
 
 ROOT = Path(__file__).resolve().parents[2]
 
-# Each file exited with 0 in its release. These now differ, by a correction that docs/formats.md lists.
+# Each file exited with 0 in its release. These now differ, by a correction that docs/reference/files.md lists.
 EXIT_CODES = {
     ("b23dc4a", "circuit-breaker/hung-probes"): 1,
     ("f0f4e28", "circuit-breaker/hung-probes"): 1,
@@ -55,7 +55,8 @@ class ReleasedFiles(ProgramTest):
     def check_exercises(self, release, folder):
         for exercise in sorted(file.parent for file in folder.glob("*/exercise.yaml")):
             solution = folder.parent.parent / "tests/exercises/solutions" / f"{exercise.name.replace('-', '_')}.py"
-            if exercise.name == "circuit-breaker" or self.needs_run(release, [solution, *exercise.iterdir()]):
+            graded = [file for file in exercise.iterdir() if file.suffix != ".md"]
+            if exercise.name == "circuit-breaker" or self.needs_run(release, [solution, *graded]):
                 with self.subTest(release=release, exercise=exercise.name):
                     self.orrery("grade", exercise, solution, "--no-sandbox", "--out", f"{release}-{exercise.name}")
         for program in sorted(folder.glob("examples/*.py")):

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from harness import ProgramTest
 
-MANUAL = Path(__file__).resolve().parents[2] / "docs" / "lessons.md"
+MANUAL = Path(__file__).resolve().parents[2] / "docs/teaching/lesson-files.md"
 HEAD = """lesson: 1
 title: Test
 runs:

@@ -1,4 +1,4 @@
-// The planted bugs that measure the power of `orrery fuzz` (docs/fuzzing-power.md).
+// The planted bugs that measure the power of `orrery fuzz` (results/planted-bugs.md).
 #pragma once
 
 #include <functional>

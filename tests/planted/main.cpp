@@ -1,4 +1,4 @@
-// Measures the fuzzer on the planted bugs and prints the table of docs/fuzzing-power.md.
+// Measures the fuzzer on the planted bugs and prints the table of results/planted-bugs.md.
 #include <algorithm>
 #include <cstdio>
 #include <exception>

@@ -1,4 +1,4 @@
-"""Checks the rules of docs/architecture.md on the source text. Each rule is also shown to catch a planted violation."""
+"""Checks the rules of docs/project/architecture.md on the source text. Each is shown to catch a planted violation."""
 import re
 import unittest
 from pathlib import Path

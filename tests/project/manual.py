@@ -6,8 +6,11 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import pictures
+
 ROOT = Path(__file__).resolve().parents[2]
-PAGES = [*ROOT.glob("*.md"), *ROOT.glob("results/*.md"), *ROOT.glob("docs/**/*.md")]
+PAGES = [*ROOT.glob("*.md"), *ROOT.glob("results/*.md"), *ROOT.glob("docs/**/*.md"),
+         ROOT / "tests/hostile/sweep/README.md"]
 BLOCK = re.compile(r"^```(\w*) ?(\S*)\n(.*?)^```", re.M | re.S)
 
 
@@ -43,6 +46,29 @@ class Manual(unittest.TestCase):
                 linked = {target for target, _ in links(ROOT / f"docs/patterns/{folder.name}.md")}
                 self.assertFalse(set(folder.glob("*.yaml")) - linked)
 
+    def test_the_readme_links_every_written_page(self):
+        written = {page for page in ROOT.glob("docs/**/*.md") if "<!-- Generated. " not in page.read_text()}
+        self.assertFalse(written - {target for target, _ in links(ROOT / "README.md")})
+
+    def test_pages_that_other_files_name_exist(self):
+        files = [ROOT / "orrery", *ROOT.glob("*.cmake"),
+                 *(file for folder in ("sim", "gui", "tests", "scenarios") for file in (ROOT / folder).rglob("*")
+                   if file.suffix in (".h", ".cpp", ".py", ".md", ".txt", ".yaml"))]
+        missing = [f"{file}: {page}" for file in files
+                   for page in re.findall(r"\bdocs/[\w/-]+\.md", file.read_text(errors="replace"))
+                   if not (ROOT / page).exists()]
+        self.assertFalse(missing)
+
+    def test_every_picture_has_a_row_that_retakes_it(self):
+        self.assertEqual({file.name for file in pictures.FOLDER.iterdir()}, set(pictures.PICTURES))
+
+    def test_every_export_format_is_described(self):
+        command = [os.environ["ORRERY_PROGRAM"], "complete", "export", "run.orrery", "--to", ""]
+        formats = subprocess.run(command, capture_output=True, text=True).stdout.split()
+        self.assertIn("html", formats)
+        table = (ROOT / "docs/guide/export.md").read_text().partition("\n## ")[0]
+        self.assertFalse({name for name in formats if f"`{name}`" not in table})
+
     def follow(self, page):
         """A block `yaml FILE` is appended to FILE, and a block `python FILE` replaces FILE. In a `console` block, each
         command must print the lines below it, and exit with 0 unless a comment `# exits N` says otherwise."""
@@ -65,13 +91,16 @@ class Manual(unittest.TestCase):
         self.assertGreater(commands, 0)
 
     def test_getting_started(self):
-        self.follow("docs/getting-started.md")
+        self.follow("docs/start/getting-started.md")
 
-    def test_tutorial(self):
-        self.follow("docs/tutorial.md")
+    def test_first_scenario(self):
+        self.follow("docs/start/first-scenario.md")
 
-    def test_exercise_tutorial(self):
-        self.follow("docs/exercise-tutorial.md")
+    def test_first_node(self):
+        self.follow("docs/start/first-node.md")
+
+    def test_exporting(self):
+        self.follow("docs/guide/export.md")
 
 
 if __name__ == "__main__":

@@ -1,5 +1,7 @@
 #include "reference/manual.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "faults/nemesis.h"
@@ -65,11 +67,14 @@ std::string by_pattern(Category category, const std::string& head, std::string (
   return text;
 }
 
+std::string scenario_link(const Entry& scenario, std::string_view label) {
+  return fmt::format("[{}](../../scenarios/{}.yaml)", label, scenario.name);
+}
+
 std::string glossary_row(const Entry& entry) {
   std::vector<std::string> links;
   for (const Entry* scenario : scenarios_of(entry))
-    links.push_back(
-        fmt::format("[{}](../scenarios/{}.yaml)", scenario->name.substr(scenario->name.find('/') + 1), scenario->name));
+    links.push_back(scenario_link(*scenario, scenario->name.substr(scenario->name.find('/') + 1)));
   for (const std::string& name : entry.see)
     if (const Entry* target = resolve(entry, name)) links.push_back(target->is_glossary() ? target->name : code(name));
   const std::string synonyms = entry.synonyms.empty() ? "" : fmt::format(" Also: {}.", fmt::join(entry.synonyms, ", "));
@@ -80,7 +85,7 @@ std::string glossary_page() {
   std::string text =
       "\nTerms are grouped by pattern, followed by [products](#products), [product settings](#product-settings) and\n"
       "concepts that are [not modelled](#not-modelled). `orrery describe TERM` prints any entry. Links lead to\n"
-      "scenarios; names in code font are in the [reference](reference.md).\n";
+      "scenarios; names in code font are in the [reference](README.md).\n";
   text += by_pattern(Category::term, table_head({"Term", "Definition", "See"}), glossary_row);
   const auto add_section = [&](Category category, const char* title, const char* links) {
     text += fmt::format("\n## {}\n{}", title, table_head({"Name", "Description", links}));
@@ -165,8 +170,8 @@ std::string metric_row(const Entry& entry) {
 std::string table_with_kinds(Category category, const std::string& description) {
   std::string text = table_head({"Name", description, "Node kinds"});
   for (const Entry* entry : entries_of(category))
-    text +=
-        table_row({code(entry->name), summary_with_aliases(*entry), fmt::format("{}", fmt::join(entry->owners, ", "))});
+    text += table_row({code(entry->name), summary_with_aliases(*entry),
+                       entry->owners.empty() ? "all" : fmt::format("{}", fmt::join(entry->owners, ", "))});
   return text;
 }
 
@@ -198,10 +203,9 @@ std::map<std::string, std::string> manual_pages() {
   std::map<std::string, std::string> pages;
   std::string contents = table_head({"Page", "Contents"});
   const auto add_page = [&](const char* name, const char* title, const char* about, const std::string& body) {
-    const std::string path = fmt::format("reference/{}.md", name);
-    contents += table_row({fmt::format("[{}]({})", title, path), about});
-    pages[path] =
-        generated_page(title, fmt::format("\n{}. Part of the [reference](../reference.md).\n{}", about, body));
+    contents += table_row({fmt::format("[{}]({}.md)", title, name), about});
+    pages[fmt::format("reference/{}.md", name)] =
+        generated_page(title, fmt::format("\n{}. Part of the [reference](README.md).\n{}", about, body));
   };
   add_page("language", "Scenario language", "Sections, expressions and value types of scenario and experiment files",
            language_page());
@@ -218,9 +222,28 @@ std::map<std::string, std::string> manual_pages() {
            table_with_kinds(Category::invariant, "Property"));
   add_page("events", "Events", "Events that nodes record and that expectations can count",
            table_with_kinds(Category::event, "Narration"));
-  pages["reference.md"] = generated_page("Reference", contents + kLookupHelp);
-  pages["glossary.md"] = generated_page("Glossary", glossary_page());
+  pages["reference/README.md"] = generated_page("Reference", contents + kLookupHelp);
+  pages["reference/glossary.md"] = generated_page("Glossary", glossary_page());
   return pages;
+}
+
+std::string with_scenario_table(std::string_view pattern, const std::string& page) {
+  const std::string heading = "\n## Scenarios\n";
+  const std::size_t begin = std::min(page.find(heading), page.size());
+  Entries scenarios = pointers_to(library_scenarios());
+  std::erase_if(scenarios, [&](const Entry* scenario) { return !contains(scenario->patterns, pattern); });
+  std::ranges::stable_sort(scenarios, {},
+                           [&](const Entry* scenario) { return page.find("/" + scenario->name + ".yaml)", begin); });
+  std::string text = page.substr(0, begin) + heading +
+                     "\n<!-- Generated, like the reference. Only the order of the rows is kept. -->\n"
+                     "\nIn teaching order:\n" +
+                     table_head({"Scenario", "Title"});
+  const std::string folder = std::string(pattern) + "/";
+  for (const Entry* scenario : scenarios) {
+    const std::string label = scenario->name.substr(scenario->name.starts_with(folder) ? folder.size() : 0);
+    text += table_row({scenario_link(*scenario, label), scenario->summary});
+  }
+  return text;
 }
 
 }  // namespace orrery::reference

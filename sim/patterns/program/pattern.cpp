@@ -1,4 +1,4 @@
-// Nodes that users write, in a program of their own (docs/programs.md).
+// Nodes that users write, in a program of their own (docs/guide/programs.md).
 #include <fmt/format.h>
 
 #include "faults/command_offers.h"

@@ -1,6 +1,6 @@
 """The violations that are true behaviour: a setting or a fault of the scenario gives up the guarantee.
 
-A rule explains the invariants that it names, and no others. docs/validation.md lists the same rules.
+A rule explains the invariants that it names, and no others. The classification is model-labelled.
 """
 from typing import Callable, NamedTuple
 

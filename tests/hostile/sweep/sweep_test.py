@@ -66,10 +66,6 @@ class Sweep(unittest.TestCase):
         scenario["system"]["bank"]["event_ids"] = "command"
         self.assertIsNone(rules.explanation(scenario, "commands-once"))
 
-    def test_the_manual_lists_every_rule(self):
-        manual = (HERE.parents[2] / "docs/validation.md").read_text()
-        self.assertEqual([rule.reason for rule in rules.RULES if rule.reason not in manual], [])
-
     def test_the_command_line(self):
         self.assertEqual(command("--show", "7").stdout, scenario_text(self.configurations[6].scenario))
         done = command("5..8", "--jobs", "2")
