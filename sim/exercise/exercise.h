@@ -1,4 +1,4 @@
-// An exercise: a folder with a task, a skeleton, and a scenario for each stage (docs/exercises.md).
+// An exercise: a folder with a task, a skeleton, and a scenario for each stage (docs/teaching/exercises.md).
 #pragma once
 
 #include <cstdint>
