@@ -1,6 +1,7 @@
 #include "stage_options.h"
 
 #include "models/qt_text.h"
+#include "scenario/picture_name.h"
 #include "views/compare/compare_room.h"
 #include "views/stage/stage.h"
 #include "views/window/main_window.h"
@@ -12,10 +13,10 @@ namespace orrery::gui {
 QString applyStageOptions(Stage& stage, RunSession& session, const WindowCommand& command) {
   if (!command.diagram.isEmpty() && !stage.showDiagram(command.diagram.toStdString())) {
     QStringList ids;
-    for (const auto& one : stage.diagrams().offered()) ids << qt(one.id);
+    for (const auto& one : stage.diagrams().offered()) ids << qt(diagram_name(one.id));
     ids << QLatin1String(DiagramPane::kNone);
-    return QObject::tr("--diagram: this run has no diagram '%1'; available: %2")
-        .arg(command.diagram, ids.join(QLatin1String(", ")));
+    return QObject::tr("this run has no diagram '%1'; available: %2")
+        .arg(qt(diagram_name(command.diagram.toStdString())), ids.join(QLatin1String(", ")));
   }
   if (command.isDiagramOnly && !stage.diagrams().isShown()) return QObject::tr("--diagram-only: no diagram is shown");
   if (command.isDiagramOnly) stage.setEnlarged(true);

@@ -16,9 +16,12 @@
 #include "lesson/catalog.h"
 #include "models/batch_results.h"
 #include "models/file_kind.h"
+#include "models/qt_text.h"
 #include "patterns/aliases.h"
 #include "run/programs.h"
 #include "run_file/run_file.h"
+#include "scenario/language.h"
+#include "scenario/picture_name.h"
 #include "views/panels/panel.h"
 
 namespace orrery::gui {
@@ -61,10 +64,28 @@ QSize readSize(const std::string& text) {
   return {static_cast<int>(width), static_cast<int>(height)};
 }
 
-std::vector<std::string_view> viewNames(std::vector<std::string>& storage) {
-  storage = {"stage", "gallery", "editor"};
-  for (const Panel& panel : panels()) storage.push_back(panel.id.toStdString());
-  return {storage.begin(), storage.end()};
+// A diagram is shown on the stage. Returns what is wrong with the name; empty where nothing is.
+std::string readView(const std::string& name, WindowCommand& command) {
+  std::vector<std::string> known{"stage", "gallery", "editor"};
+  for (const Panel& panel : panels()) known.push_back(panel_name(panel.id.toStdString()));
+  if (std::ranges::count(known, panel_name(name)) > 0) {
+    command.view = qt(panel_id(name));
+    return {};
+  }
+  for (const QString& picture : qt(language::show.find("picture")->parameter.range).split(u'|'))
+    if (const std::string one = diagram_name(picture.toStdString()); std::ranges::count(known, one) == 0)
+      known.push_back(one);
+  // "sharding:orders" is one of several diagrams of a pattern.
+  if (std::ranges::count(known, diagram_name(name.substr(0, name.find(':')))) == 0) {
+    const std::vector<std::string_view> names(known.begin(), known.end());
+    return fmt::format("--view needs {}, found {}{}", one_of(names, names.size()), in_quotes(name),
+                       suggestion(name, names));
+  }
+  if (command.subject.isEmpty()) return fmt::format("--view {} requires a scenario or a run file", name);
+  if (!command.diagram.isEmpty()) return fmt::format("--view {} and --diagram cannot be combined", name);
+  command.view = QStringLiteral("stage");
+  command.diagram = qt(diagram_id(name));
+  return {};
 }
 
 struct Texts {
@@ -86,7 +107,7 @@ void declare(CLI::App& app, Texts& texts, WindowCommand& command) {
       ->take_all();
   app.add_option("--compare", texts.compare, "Show this second run file side by side with the first")->type_name("RUN");
   app.add_option("--seek", texts.seek, "Show this moment of the run, such as 3.2s")->type_name("TIME");
-  app.add_option("--view", texts.view, "Bring this view to the front")->type_name("NAME");
+  app.add_option("--view", texts.view, "Bring this panel or diagram, the stage or the editor to the front")->type_name("NAME");
   app.add_option("--screenshot", texts.screenshot, "Write a PNG of the window, or an SVG of the stage, and exit")
       ->type_name("FILE");
   app.add_option("--gif", texts.gif, "Write an animation of the window, or of --view, from --seek to --until, and exit")
@@ -215,7 +236,7 @@ tl::expected<WindowCommand, CommandError> readCommand(const std::vector<std::str
   if (command.isDiagramOnly && !texts.follow.empty()) return refusal("--diagram-only and --follow cannot be combined");
   if (command.isNarrationHidden && !texts.compare.empty())
     return refusal("--no-narration and --compare cannot be combined");
-  command.diagram = QString::fromStdString(texts.diagram);
+  command.diagram = qt(diagram_id(texts.diagram));
   command.follow = QString::fromStdString(texts.follow);
   command.compare = QString::fromStdString(texts.compare);
   command.variant = QString::fromStdString(texts.variant);
@@ -239,14 +260,8 @@ tl::expected<WindowCommand, CommandError> readCommand(const std::vector<std::str
       return refusal(fmt::format("--size needs WIDTHxHEIGHT such as 1920x1080, each from {} to {}, found {}",
                                  kLeastPixels, kMostPixels, in_quotes(texts.size)));
   }
-  if (!texts.view.empty()) {
-    std::vector<std::string> storage;
-    const std::vector<std::string_view> known = viewNames(storage);
-    if (std::find(known.begin(), known.end(), texts.view) == known.end())
-      return refusal(fmt::format("--view needs {}, found {}{}", one_of(known), in_quotes(texts.view),
-                                 suggestion(texts.view, known)));
-    command.view = QString::fromStdString(texts.view);
-  }
+  if (const std::string wrong = texts.view.empty() ? "" : readView(texts.view, command); !wrong.empty())
+    return refusal(wrong);
   const bool isPicture = texts.screenshot.ends_with(".png") || texts.screenshot.ends_with(".svg");
   if (!texts.screenshot.empty() && !isPicture)
     return refusal(

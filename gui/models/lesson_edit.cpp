@@ -9,6 +9,7 @@
 
 #include "models/setting_field.h"
 #include "models/yaml_extent.h"
+#include "scenario/picture_name.h"
 
 namespace orrery::gui {
 
@@ -73,8 +74,9 @@ std::vector<std::string> stepEntries(const run_file::Head& head, const MomentSte
   if (!step.title.empty()) entries.push_back("title: " + lessonScalar(step.title));
   entries.push_back("run: " + runInPlace(head, step.scenario));
   entries.push_back("stop: " + step.stop);
-  const std::string picture = step.diagram.empty() ? "stage" : yamlScalar(step.diagram);
-  entries.push_back(step.panel.empty() ? "view: " + picture : fmt::format("view: [{}, panel {}]", picture, step.panel));
+  const std::string picture = step.diagram.empty() ? "stage" : yamlScalar(diagram_name(step.diagram));
+  entries.push_back(step.panel.empty() ? "view: " + picture
+                                       : fmt::format("view: [{}, {}]", picture, panel_name(step.panel)));
   if (!step.node.empty()) marked.push_back("nodes: " + lessonScalar(step.node));
   if (!step.label.empty()) marked.push_back("labels: " + lessonScalar(step.label));
   if (!step.event.empty()) marked.push_back("event: " + step.event);

@@ -205,7 +205,7 @@ steps:
 
   - title: Configure the sidecar
     run: sidecar
-    view: ambassador
+    view: ambassador-diagram
     say: >-
       A healthy backend needs {first.latency}, and the application waits {setting system.app.calls.sidecar.timeout}.
       Make every request succeed while one backend is slow.

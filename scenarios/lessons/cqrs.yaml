@@ -98,7 +98,7 @@ steps:
     notes: We slow everything down and follow one price. The seller writes it, and the visitor reads it.
 
   - title: A command
-    view: cqrs
+    view: cqrs-diagram
     highlight: { nodes: write-model }
     say: >-
       The write model stores the new price as version {write-1.version}, shown as v{write-1.version}, and confirms it.

@@ -224,7 +224,7 @@ steps:
 
   - title: Modulo or ring?
     compare: [modulo, ring]
-    view: sharding
+    view: sharding-diagram
     stop: done
     figures: { Chunks moved: "{count move}", Time to rebalance: "{time from plan to done}" }
     say: >-

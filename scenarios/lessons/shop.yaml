@@ -100,7 +100,7 @@ steps:
       the version of the shard map.
 
   - title: "Ambassador: the way in"
-    view: ambassador
+    view: ambassador-diagram
     stop: served
     say: The order first reaches a sidecar proxy. If the shop does not respond, the proxy will retry.
     notes: The order carries a unique id, so a retry cannot place it twice.
@@ -170,7 +170,7 @@ steps:
     notes: Ask why the order service does not publish it itself. It could crash between storing and publishing.
 
   - title: "CQRS: the order page"
-    view: cqrs
+    view: cqrs-diagram
     stop: shown
     say: >-
       The page is a read model that subscribes to the topic. For {time from confirmed to shown} after the confirmation,
@@ -231,7 +231,7 @@ steps:
 
   - title: Patterns need each other
     compare: [no-retries, retries]
-    view: ambassador
+    view: ambassador-diagram
     from: crash
     stop: end
     figures: { Orders failed: "{count late-failure}", Slowest success: "{max latency of browser}" }
@@ -246,7 +246,7 @@ steps:
       scenario: systems/shop.yaml
       set: { system.browser.arrivals: closed think=100ms, run_for: 9500ms }
       faults: [{ at: 4200ms, start: browser }, { id: crash, at: 5s, crash: leader of shard }]
-    view: ambassador
+    view: ambassador-diagram
     say: Both leaders crash at {crash.time}. Make sure that no order fails after that.
     figures: { Orders failed: "{count late-failure}", New leader after: "{time from crash to successor}" }
     try:
@@ -262,7 +262,7 @@ steps:
 
   - title: The relay crashes
     run: relay
-    view: cqrs
+    view: cqrs-diagram
     from: { at: crash, minus: 500ms }
     stop: { at: crash.end, minus: 1ms }
     say: >-

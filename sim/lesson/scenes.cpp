@@ -9,6 +9,7 @@
 #include "lesson/highlight.h"
 #include "presentation/glyphs.h"
 #include "presentation/marks.h"
+#include "scenario/picture_name.h"
 
 namespace orrery::lesson {
 
@@ -36,8 +37,9 @@ void choose_view(Scene& scene, const RecordedRun& run, const std::vector<const Y
   bool has_main = false;
   scene.panel.clear();
   for (const YamlNode* node : view) {
-    const std::string& id = node->text;
-    const std::string panel = id.starts_with("panel ") ? id.substr(6) : id;
+    const std::string& name = node->text;
+    const std::string id = name == "nodes" ? "stage" : diagram_id(name);
+    const std::string panel = panel_id(name.starts_with("panel ") ? name.substr(6) : name);
     const bool is_main = id == "stage" || offered(run.diagrams, id) != nullptr;
     if (is_main && !has_main) {
       scene.diagram = id == "stage" ? "" : id;
@@ -46,9 +48,9 @@ void choose_view(Scene& scene, const RecordedRun& run, const std::vector<const Y
       scene.panel = panel;
     } else {
       std::vector<std::string> known{"stage"};
-      for (const auto& one : run.diagrams) known.push_back(one.id);
-      for (const auto& one : run.panels) known.push_back("panel " + one.id);
-      throw Mistake{node->place, fmt::format("cannot show the view {}", in_quotes(id)),
+      for (const auto& one : run.diagrams) known.push_back(diagram_name(one.id));
+      for (const auto& one : run.panels) known.push_back(panel_name(one.id));
+      throw Mistake{node->place, fmt::format("cannot show the view {}", in_quotes(name)),
                     fmt::format("this run has {}; a step shows the stage or one diagram, and at most one panel",
                                 one_of({known.begin(), known.end()}))};
     }

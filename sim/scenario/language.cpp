@@ -178,7 +178,7 @@ constexpr Key kShow[] = {
     value("picture", choice, "",
           "nodes|ambassador|cqrs|event-sourcing|publish-subscribe|sharding|strangler-fig|ambassador-panel|cqrs-panel|"
           "sharding-panel|breaker|election|events|migration|topics|spacetime|states|charts|circuit-breaker|"
-          "leader-election",
+          "leader-election|ambassador-diagram|cqrs-diagram|sharding-diagram",
           "Pattern diagram or panel that the window and a presentation open with; `nodes` shows no diagram"),
 };
 

@@ -7,6 +7,7 @@
 
 #include "core/value_text.h"
 #include "patterns/aliases.h"
+#include "scenario/picture_name.h"
 #include "services/calls/breaker/counting_breaker.h"
 
 namespace orrery {
@@ -144,10 +145,15 @@ std::vector<std::string> texts(std::vector<std::pair<std::string, Place>> words)
 // What the scenario lacks for the picture to exist; empty if it lacks nothing.
 std::string missing_for_picture(std::string_view picture, const std::vector<Group>& groups) {
   constexpr std::pair<std::string_view, std::string_view> kPatternOf[] = {
-      {"ambassador", "ambassador"},   {"ambassador-panel", "ambassador"},   {"cqrs", "cqrs"},
-      {"cqrs-panel", "cqrs"},         {"event-sourcing", "event-sourcing"}, {"events", "event-sourcing"},
-      {"sharding", "sharding"},       {"sharding-panel", "sharding"},       {"strangler-fig", "strangler-fig"},
-      {"migration", "strangler-fig"}, {"topics", "publish-subscribe"},      {"publish-subscribe", "publish-subscribe"}};
+      {"ambassador", "ambassador"},
+      {"cqrs", "cqrs"},
+      {"event-sourcing", "event-sourcing"},
+      {"events", "event-sourcing"},
+      {"sharding", "sharding"},
+      {"strangler-fig", "strangler-fig"},
+      {"migration", "strangler-fig"},
+      {"topics", "publish-subscribe"},
+      {"publish-subscribe", "publish-subscribe"}};
   const auto has = [&](auto is_wanted) {
     return std::ranges::any_of(groups, [&](const Group& group) { return group.kind != nullptr && is_wanted(group); });
   };
@@ -197,13 +203,13 @@ Show read_show(LoadContext& load, const Fields& scenario, const std::vector<Grou
   if (!fields.is_map()) return {};
   std::vector<std::string> events = texts(fields.words("slow_motion"));
   for (std::string& event : events) event = declared_name(NameCategory::event, event);
-  std::string picture = fields.value<std::string>("picture").value_or("");
+  const std::string picture = fields.value<std::string>("picture").value_or("");
   if (!load.reporter.has_errors())
-    if (const std::string missing = missing_for_picture(picture, groups); !missing.empty())
+    if (const std::string missing = missing_for_picture(panel_id(diagram_id(picture)), groups); !missing.empty())
       load.reporter.error(fields.place_of("picture"),
                           fmt::format("show.picture: {} needs {}", in_quotes(picture), missing));
   return {fields.value<std::string>("layout").value_or(""), texts(fields.words("hide")), std::move(events),
-          std::move(picture)};
+          diagram_id(picture)};
 }
 
 }  // namespace orrery

@@ -12,6 +12,12 @@ target_compile_definitions(gui_tests PRIVATE
   ORRERY_QT_PLATFORM="offscreen" ORRERY_WINDOW="$<TARGET_FILE:orrery_window>")
 orrery_tests_need(orrery_window)
 
+# Random input and object lifetimes. A program of its own, so that it is quick to build with sanitizers.
+orrery_tests(gui_input PROFILE window_test
+  SOURCES gui_main.cpp input/lifetime_test.cpp input/random_input_test.cpp input/random_user.cpp
+  LINKS orrery_gui Qt6::Test)
+target_compile_definitions(gui_input_tests PRIVATE ORRERY_QT_PLATFORM="offscreen")
+
 # The same window on a real X server, driven by keyboard and mouse; xvfb-run makes one where there is no display.
 add_executable(gui_drive drive/display.cpp drive/drive_test.cpp drive/lessons_test.cpp drive/operate_test.cpp gui_main.cpp)
 target_link_libraries(gui_drive PRIVATE orrery_test_main orrery_gui Qt6::Test)

@@ -76,6 +76,13 @@ class LessonFile(ProgramTest):
         self.assertGreater(second["time_ns"], 5e9)
         self.assertEqual((back["from_ns"], back["time_ns"]), (3e9, 3e9))
 
+    def test_all_spellings_of_a_view(self):
+        expected = {"sharding": ("sharding", ""), "sharding-diagram": ("sharding", ""), "nodes": ("", ""),
+                    "sharding-panel": ("", "sharding"), "[stage, panel sharding]": ("", "sharding"),
+                    "[sharding-panel, sharding-diagram]": ("sharding", "sharding")}
+        scenes = [step["scenes"][0] for step in self.steps(*(f"run: ring, view: {view}" for view in expected))]
+        self.assertEqual([(scene["diagram"], scene["panel"]) for scene in scenes], list(expected.values()))
+
     def test_choices(self):
         stale, keys, number = self.steps(
             "run: cqrs, ask: { question: q, explanation: e, choices: [{ text: fresh, when: otherwise }, "

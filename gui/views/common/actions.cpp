@@ -3,6 +3,7 @@
 #include <QPainter>
 #include <QPainterPath>
 
+#include "views/common/later.h"
 #include "views/common/look.h"
 
 namespace orrery::gui {
@@ -81,7 +82,7 @@ QAction* makeAction(QWidget& widget, const QString& text, const QString& tip, co
   action->setToolTip(key.isEmpty() ? tip : QStringLiteral("%1 (%2)").arg(tip, key));
   action->setStatusTip(tip);
   widget.addAction(action);
-  QObject::connect(action, &QAction::triggered, &widget, [act = std::move(act)] { act(); });
+  QObject::connect(action, &QAction::triggered, &widget, [&widget, act = std::move(act)] { afterDialogs(widget, act); });
   return action;
 }
 

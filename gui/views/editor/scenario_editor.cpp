@@ -14,6 +14,7 @@
 
 #include "views/common/command_menu.h"
 #include "views/common/knob_form.h"
+#include "views/common/later.h"
 #include "views/common/local_commands.h"
 #include "views/common/look.h"
 #include "views/editor/build_menus.h"
@@ -108,7 +109,9 @@ ScenarioEditor::ScenarioEditor(const QString& subject, const QString& text, cons
   runPause_.setSingleShot(true);
   runPause_.setInterval(kRunPauseMs);
   connect(&runPause_, &QTimer::timeout, this, [this] {
-    if (draft_->isChecked() && draft_->check().isValid()) run();
+    afterDialogs(*this, [this] {
+      if (draft_->isChecked() && draft_->check().isValid()) run();
+    });
   });
   connect(code_, &QPlainTextEdit::textChanged, this, [this] {
     // Colours change nothing of the text.

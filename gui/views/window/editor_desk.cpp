@@ -81,7 +81,9 @@ void EditorDesk::makeActions() {
       if (!isOpen_ && room_ == nullptr) return offerStarters();
       if (!isOpen_) open();
       // Once the editor has its place.
-      QTimer::singleShot(0, editor_, [this, which] { editor_->openBuildMenu(which); });
+      QTimer::singleShot(0, editor_, [editor = editor_, which] {
+        if (editor->isVisible()) editor->openBuildMenu(which);
+      });
     });
   };
   building(tr("Add a group…"), tr("Add a group of nodes to the scenario"), Qt::Key_A, ScenarioEditor::Build::add);
@@ -217,7 +219,11 @@ void EditorDesk::close() {
 
 void EditorDesk::drop() {
   close();
-  if (editor_ != nullptr) editor_->deleteLater();
+  if (editor_ != nullptr) {
+    // Its timers run until it is deleted.
+    disconnect(editor_, nullptr, this, nullptr);
+    editor_->deleteLater();
+  }
   editor_ = nullptr;
   width_ = 0;
   showState();

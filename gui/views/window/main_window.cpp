@@ -24,6 +24,7 @@
 #include "scenario/loader.h"
 #include "views/common/actions.h"
 #include "views/common/failure_note.h"
+#include "views/common/later.h"
 #include "views/common/look.h"
 #include "views/compare/batch_room.h"
 #include "views/compare/compare_room.h"
@@ -56,8 +57,8 @@ MainWindow::MainWindow(QString program)
   column->setContentsMargins(0, 0, 0, 0);
   column->setSpacing(0);
   banner_ = new FailureNote(centre);
-  connect(banner_, &FailureNote::mendWanted, this, [this] {
-    if (failed_) openDraft(*failed_, {});
+  connectAfterDialogs(banner_, &FailureNote::mendWanted, [this] {
+    if (const auto order = failed_; order && mayDropBranches() && desk_->mayLeave()) openDraft(*order, {});
   });
   // How far the child has come is not known before it has begun.
   starting_->setRange(0, 0);
@@ -78,7 +79,12 @@ MainWindow::MainWindow(QString program)
 }
 
 MainWindow::~MainWindow() {
-  disconnect(rooms_, nullptr, this, nullptr);
+  // QWidget deletes the children after this class's members, and they can still emit signals: a QProcess does.
+  for (const QObject* child : findChildren<QObject*>()) disconnect(child, nullptr, this, nullptr);
+  // These refer to the branches.
+  desk_->detach();
+  delete std::exchange(compareRoom_, nullptr);
+  delete std::exchange(room_, nullptr);
   Look::instance().setPictureScale(1);
 }
 
@@ -239,9 +245,10 @@ void MainWindow::leaveRoom() {
   if (room_ == nullptr) return;
   desk_->detach();
   room_->saveLayout();
+  // A field that loses the focus would ask for a run.
+  disconnect(room_, nullptr, this, nullptr);
   rooms_->removeWidget(room_);
-  delete room_;
-  room_ = nullptr;
+  delete std::exchange(room_, nullptr);
 }
 
 void MainWindow::showGallery(const QString& course) {

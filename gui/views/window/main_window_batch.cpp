@@ -8,6 +8,7 @@
 #include "presenters/branches.h"
 #include "presenters/program_choices.h"
 #include "views/common/failure_note.h"
+#include "views/common/later.h"
 #include "views/compare/batch_room.h"
 #include "views/compare/compare_room.h"
 #include "views/window/editor_desk.h"
@@ -99,7 +100,7 @@ int MainWindow::branchFor(const RunOrder& order) {
   for (int branch = 0; branch < batchTree_->count(); ++branch)
     if (batchTree_->order(branch) == order && batchTree_->progress(branch) != Branches::Progress::failed) return branch;
   starting_->show();
-  if (!order.results.isEmpty() || batchTree_ != branches_.get()) return batchTree_->run(order);
+  if (!order.results.isEmpty() || batchTree_ != branches_.get() || room_ == nullptr) return batchTree_->run(order);
   const QString change = Branches::changeText(room_->order(), order, room_->textAsRun());
   return branches_->branchOff(room_->branch(), order, room_->withLabels(change), std::nullopt);
 }
@@ -122,7 +123,9 @@ void MainWindow::runPair(const RunOrder& a, const RunOrder& b) {
                        [&](int branch) { return tree->progress(branch) == Branches::Progress::ended; });
   };
   const auto show = [this, tree, pair] {
-    if (tree != branches_.get()) return;
+    // A return to the lesson keeps the branches, but not their room.
+    if (room_ == nullptr) enter(*tree, pair[0]);
+    if (tree != branches_.get() || room_ == nullptr) return;
     compare(pair[0], pair[1]);
     isPairOfBatch_ = true;
     if (compareRoom_ != nullptr) compareRoom_->goToParting();
@@ -130,11 +133,11 @@ void MainWindow::runPair(const RunOrder& a, const RunOrder& b) {
   if (haveEnded()) return show();
   auto* waiting = new QObject(tree);
   // Later: a branch that has just begun is entered first.
-  const auto look = [waiting, show, haveEnded, isOver = false]() mutable {
+  const auto look = [tree, waiting, show, haveEnded, isOver = false]() mutable {
     if (isOver || !haveEnded()) return;
     isOver = true;
     waiting->deleteLater();
-    show();
+    afterDialogs(*tree, show);
   };
   connect(tree, &Branches::dataChanged, waiting, look, Qt::QueuedConnection);
 }

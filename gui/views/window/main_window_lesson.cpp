@@ -19,6 +19,7 @@
 #include "views/common/actions.h"
 #include "views/common/elided_label.h"
 #include "views/common/failure_note.h"
+#include "views/common/later.h"
 #include "views/common/look.h"
 #include "views/lesson/add_moment.h"
 #include "views/lesson/lesson_room.h"
@@ -66,7 +67,7 @@ QWidget* MainWindow::makeLessonBar() {
   row->addWidget(lessonStatus_, 1);
   auto* back = new QPushButton(tr("Back to the lesson (Esc)"), lessonBar_);
   back->setFocusPolicy(Qt::TabFocus);
-  connect(back, &QPushButton::clicked, this, &MainWindow::showLesson);
+  connect(back, &QPushButton::clicked, this, [this] { afterDialogs(*this, [this] { showLesson(); }); });
   row->addWidget(back);
   lessonBar_->hide();
   connect(rooms_, &QStackedWidget::currentChanged, this, &MainWindow::fitToLesson);
@@ -97,19 +98,14 @@ void MainWindow::openLesson(const QString& subject, std::uint64_t seed, std::siz
   comingLesson_ = std::make_unique<LessonExport>(program_, subject, seed);
   starting_->show();
   fitToLesson();
-  connect(comingLesson_.get(), &LessonExport::failed, this, [this](const QString& why) {
-    comingLesson_.release()->deleteLater();
+  connectLater(comingLesson_.get(), &LessonExport::failed, [this](const QString& why) {
+    comingLesson_.reset();
     starting_->hide();
     fitToLesson();
     showFailure(why);
   });
   // Later: entering may drop the export that is emitting.
-  connect(
-      comingLesson_.get(), &LessonExport::prepared, this,
-      [this, step, sent = comingLesson_.get()] {
-        if (sent == comingLesson_.get()) enterLesson(step);
-      },
-      Qt::QueuedConnection);
+  connectLater(comingLesson_.get(), &LessonExport::prepared, [this, step] { enterLesson(step); });
 }
 
 void MainWindow::enterLesson(std::size_t step) {
@@ -123,7 +119,7 @@ void MainWindow::enterLesson(std::size_t step) {
   lessonSeed_ = prepared->lesson().seed;
   const std::unique_ptr<LessonRoom> previous(std::exchange(lesson_, new LessonRoom(std::move(prepared), this)));
   rooms_->addWidget(lesson_);
-  connect(lesson_, &LessonRoom::resized, this, &MainWindow::fitToLesson, Qt::QueuedConnection);
+  connectLater(lesson_, &LessonRoom::resized, [this] { fitToLesson(); });
   connect(lesson_, &LessonRoom::failed, this, [this](const QString& why) { showFailure(why); });
   connect(lesson_, &LessonRoom::exploreWanted, this, &MainWindow::exploreLesson);
   connect(lesson_, &LessonRoom::returnWanted, this, &MainWindow::showLesson);

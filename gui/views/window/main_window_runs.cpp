@@ -13,6 +13,7 @@
 #include "presenters/branches.h"
 #include "presenters/lesson_export.h"
 #include "scenario/loader.h"
+#include "views/common/later.h"
 #include "views/common/look.h"
 #include "views/compare/compare_room.h"
 #include "views/editor/scenario_editor.h"
@@ -34,13 +35,18 @@ bool hasMistakes(const RunOrder& order) {
 }  // namespace
 
 void MainWindow::watch(Branches& branches) {
-  connect(&branches, &Branches::opened, this, [this, &branches](int branch) { enter(branches, branch); });
-  connect(&branches, &Branches::warned, this,
-          [this](const QString& text) { banner_->tell(text, {}, tr("⚠ Warning")); });
-  connect(&branches, &Branches::failed, this, [this, &branches](int branch, const QString& why) {
+  connectAfterDialogs(&branches, &Branches::opened, [this, &branches](int branch) {
+    // A tree whose first run failed is about to be deleted.
+    if (&branches == coming_.get() || &branches == branches_.get()) enter(branches, branch);
+  });
+  connectAfterDialogs(&branches, &Branches::warned,
+                      [this](const QString& text) { banner_->tell(text, {}, tr("⚠ Warning")); });
+  connectAfterDialogs(&branches, &Branches::failed, [this, &branches](int branch, const QString& why) {
     starting_->setVisible(branches.isAnyStarting());
-    // Of a run that can be seen the room tells what becomes of it.
-    if (!branches.path(branch).isEmpty()) return;
+    if (!branches.path(branch).isEmpty()) {
+      if (room_ != nullptr && &room_->branches() == &branches && room_->branch() == branch) room_->showFailure(why);
+      return;
+    }
     const RunOrder order = branches.order(branch);
     const bool isNew = &branches == coming_.get();
     if (isNew) coming_.release()->deleteLater();
@@ -139,30 +145,23 @@ void MainWindow::offerNext() {
 
 void MainWindow::tellRoom() {
   // Later: a moment is being shown.
-  connect(room_, &RunRoom::ended, this, &MainWindow::offerNext,
-          Qt::ConnectionType(Qt::QueuedConnection | Qt::UniqueConnection));
-  connect(
-      room_, &RunRoom::nextWanted, this,
-      [this](const RunOrder& order) {
-        if (order.variant.isEmpty()) return runScenario(order);
-        runAgain(order);
-        seekTo_.reset();
-      },
-      Qt::QueuedConnection);
+  connectLater(room_, &RunRoom::ended, [this] { offerNext(); });
+  connectLater(room_, &RunRoom::nextWanted, [this](const RunOrder& order) {
+    if (order.variant.isEmpty()) return runScenario(order);
+    runAgain(order);
+    seekTo_.reset();
+  });
   connect(room_, &RunRoom::runWanted, this, [this](const RunOrder& order) { runAgain(desk_->ordered(order)); });
   connect(room_, &RunRoom::variationWanted, this, &MainWindow::vary);
   connect(room_, &RunRoom::breakWanted, this, &MainWindow::branchOff);
   connect(room_, &RunRoom::comparisonWanted, this, &MainWindow::compare);
   connect(room_, &RunRoom::saveWanted, this, &MainWindow::saveBranch);
   // Later: the room that asks is left.
-  connect(
-      room_, &RunRoom::branchChosen, this,
-      [this](int branch) {
-        if (branch == room_->branch() || branches_->path(branch).isEmpty()) return;
-        seekTo_ = room_->session().time();
-        enter(*branches_, branch);
-      },
-      Qt::QueuedConnection);
+  connectLater(room_, &RunRoom::branchChosen, [this](int branch) {
+    if (branch == room_->branch() || branches_->path(branch).isEmpty()) return;
+    seekTo_ = room_->session().time();
+    enter(*branches_, branch);
+  });
 }
 
 // A run that is still written may not be there yet.
@@ -204,7 +203,7 @@ void MainWindow::compare(int a, int b) {
     return areVariants ? branches_->order(branch).variant : branches_->name(branch);
   };
   compareRoom_ = new CompareRoom(*std::move(comparison), nameOf(a), nameOf(b), this);
-  connect(compareRoom_, &CompareRoom::left, this, &MainWindow::leaveComparison, Qt::QueuedConnection);
+  connectLater(compareRoom_, &CompareRoom::left, [this] { leaveComparison(); });
   rooms_->addWidget(compareRoom_);
   rooms_->setCurrentWidget(compareRoom_);
   resetRoomMenus();

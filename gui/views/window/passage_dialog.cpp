@@ -7,6 +7,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMessageBox>
+#include <QProgressBar>
 #include <QProgressDialog>
 #include <QPushButton>
 
@@ -81,8 +82,10 @@ void filmPassage(QWidget& view, RunSession& session, Playback& playback, std::op
   progress->setMinimumDuration(0);
   auto* film = new PassageFilm(session, playback, {passage->first, passage->second, path, picture});
   film->setParent(progress);
-  QObject::connect(film, &PassageFilm::progressed, progress,
-                   [progress](double share) { progress->setValue(static_cast<int>(share * kProgressSteps)); });
+  // QProgressDialog::setValue() would process events in the middle of a frame.
+  auto* bar = progress->findChild<QProgressBar*>();
+  QObject::connect(film, &PassageFilm::progressed, bar,
+                   [bar](double share) { bar->setValue(static_cast<int>(share * kProgressSteps)); });
   QObject::connect(progress, &QProgressDialog::canceled, film, [progress, film] {
     film->cancel();
     progress->close();
@@ -91,6 +94,7 @@ void filmPassage(QWidget& view, RunSession& session, Playback& playback, std::op
     if (!error.isEmpty()) QMessageBox::warning(view.window(), QObject::tr("Error"), error);
     progress->close();
   });
+  progress->show();
   film->start();
 }
 

@@ -104,7 +104,6 @@ RunRoom::RunRoom(std::unique_ptr<RunSession> session, Branches& branches, int br
     fitLeft();
     arrangeEditor();
   });
-  if (child() != nullptr) connect(child(), &ChildRun::failed, this, &RunRoom::showFailure);
   showSentence();
 }
 

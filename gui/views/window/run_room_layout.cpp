@@ -9,9 +9,11 @@
 #include <QTabWidget>
 #include <QVBoxLayout>
 
+#include "models/qt_text.h"
 #include "models/room_plan.h"
 #include "presenters/branches.h"
 #include "presenters/shared_axis.h"
+#include "scenario/picture_name.h"
 #include "views/common/actions.h"
 #include "views/common/look.h"
 #include "views/common/verdict_button.h"
@@ -108,11 +110,10 @@ void RunRoom::showPanel(int panel) {
 }
 
 void RunRoom::openChosenPanel() {
-  QString id = QString::fromStdString(show_.picture);
+  const QString id = qt(panel_id(show_.picture));
   if (id.isEmpty() || id == QLatin1String(DiagramPane::kNone)) return;
   for (const auto& diagram : stage_->diagrams().offered())
     if (diagram.id.starts_with(show_.picture)) return;
-  id.remove(QStringLiteral("-panel"));
   if (!bringToFront(id)) showFailure(tr("show.picture: %1").arg(missingViewText(id)));
 }
 
@@ -274,7 +275,11 @@ void RunRoom::restore(const Sight& sight) {
 }
 
 QString RunRoom::missingViewText(const QString& view) const {
-  return tr("this run has no view '%1'; available views: %2").arg(view, views().join(QStringLiteral(", ")));
+  QStringList names;
+  for (const QString& id : views()) names << qt(panel_name(id.toStdString()));
+  for (const auto& diagram : stage_->diagrams().offered()) names << qt(diagram_name(diagram.id));
+  return tr("this run has no view '%1'; available views: %2")
+      .arg(qt(panel_name(view.toStdString())), names.join(QStringLiteral(", ")));
 }
 
 bool RunRoom::bringToFront(const QString& view) {

@@ -10,7 +10,7 @@ export function followAddress(fragment) {
   const named = page.runs.findIndex(run => run.variant === variant);
   pause();
   view.isNarrated = options.get("narration") !== "off";
-  view.diagram = options.get("diagram") ?? view.diagram;
+  view.diagram = options.get("diagram")?.replace(/-diagram$/, "") ?? view.diagram;
   view.panel = options.get("panel") ?? view.panel;
   if (variant && (named >= 0 || page.runs[+variant - 1])) showRun(named >= 0 ? named : +variant - 1);
   const time = parseFloat(moment) * (moment.endsWith("ms") ? 1e6 : 1e9), position = +moment - view.run.first;

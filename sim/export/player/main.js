@@ -20,8 +20,9 @@ const shownTabs = {};
 /** Undefined for the space-time diagram. */
 function currentPanel() {
   const { panels, picture } = view.run;
-  if (view.panel === SPACE_TIME) return undefined;
-  return panels.find(one => one.id === view.panel) ?? panels.find(one => one.id === picture) ?? panels[0];
+  if (view.panel === SPACE_TIME || (view.panel || picture) === "spacetime") return undefined;
+  const named = (/** @type {string | undefined} */ name) => panels.find(one => one.id === name?.replace(/-panel$/, ""));
+  return named(view.panel) ?? named(picture) ?? panels[0];
 }
 
 /** @param {number} index */
