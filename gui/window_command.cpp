@@ -107,7 +107,8 @@ void declare(CLI::App& app, Texts& texts, WindowCommand& command) {
       ->take_all();
   app.add_option("--compare", texts.compare, "Show this second run file side by side with the first")->type_name("RUN");
   app.add_option("--seek", texts.seek, "Show this moment of the run, such as 3.2s")->type_name("TIME");
-  app.add_option("--view", texts.view, "Bring this panel or diagram, the stage or the editor to the front")->type_name("NAME");
+  app.add_option("--view", texts.view, "Bring this panel or diagram, the stage or the editor to the front")
+      ->type_name("NAME");
   app.add_option("--screenshot", texts.screenshot, "Write a PNG of the window, or an SVG of the stage, and exit")
       ->type_name("FILE");
   app.add_option("--gif", texts.gif, "Write an animation of the window, or of --view, from --seek to --until, and exit")

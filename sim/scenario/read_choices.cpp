@@ -144,16 +144,15 @@ std::vector<std::string> texts(std::vector<std::pair<std::string, Place>> words)
 
 // What the scenario lacks for the picture to exist; empty if it lacks nothing.
 std::string missing_for_picture(std::string_view picture, const std::vector<Group>& groups) {
-  constexpr std::pair<std::string_view, std::string_view> kPatternOf[] = {
-      {"ambassador", "ambassador"},
-      {"cqrs", "cqrs"},
-      {"event-sourcing", "event-sourcing"},
-      {"events", "event-sourcing"},
-      {"sharding", "sharding"},
-      {"strangler-fig", "strangler-fig"},
-      {"migration", "strangler-fig"},
-      {"topics", "publish-subscribe"},
-      {"publish-subscribe", "publish-subscribe"}};
+  constexpr std::pair<std::string_view, std::string_view> kPatternOf[] = {{"ambassador", "ambassador"},
+                                                                          {"cqrs", "cqrs"},
+                                                                          {"event-sourcing", "event-sourcing"},
+                                                                          {"events", "event-sourcing"},
+                                                                          {"sharding", "sharding"},
+                                                                          {"strangler-fig", "strangler-fig"},
+                                                                          {"migration", "strangler-fig"},
+                                                                          {"topics", "publish-subscribe"},
+                                                                          {"publish-subscribe", "publish-subscribe"}};
   const auto has = [&](auto is_wanted) {
     return std::ranges::any_of(groups, [&](const Group& group) { return group.kind != nullptr && is_wanted(group); });
   };

@@ -43,8 +43,9 @@ TEST_CASE("every picture has one name in show.picture, in a lesson and in --view
   const test::TemporaryFolder folder;
   std::string text = "lesson: 1\ntitle: Pictures\nsteps:\n";
   for (const NamedPicture& one : kNamedPictures)
-    text += fmt::format("  - {{ run: {{ scenario: {0}, {2}set: {{ show.picture: {1} }} }}, view: {1}, stop: start, say: Look }}\n",
-                        one.scenario, one.name, one.scenario.starts_with("sharding") ? "variant: ring, " : "");
+    text += fmt::format(
+        "  - {{ run: {{ scenario: {0}, {2}set: {{ show.picture: {1} }} }}, view: {1}, stop: start, say: Look }}\n",
+        one.scenario, one.name, one.scenario.starts_with("sharding") ? "variant: ring, " : "");
   const test::Outcome exported = test::run_command(
       ORRERY_PROGRAM, {"export", folder.write("lesson.yaml", text), "--to", "runs", "-o", folder.file("runs")});
   INFO(exported.err);
@@ -94,7 +95,8 @@ TEST_CASE("an id that a diagram and a panel share keeps its meanings") {
   CHECK(read({"--view", "cqrs"}).value().diagram.isEmpty());
   CHECK(read({"--view", "nodes"}).value().diagram == "nodes");
   for (const char* name : {"cqrs", "cqrs-diagram"}) CHECK(read({"--diagram", name}).value().diagram == "cqrs");
-  CHECK_THAT(read({"--view", "cqrs-diagram", "--diagram", "nodes"}).error().text, Catch::Contains("cannot be combined"));
+  CHECK_THAT(read({"--view", "cqrs-diagram", "--diagram", "nodes"}).error().text,
+             Catch::Contains("cannot be combined"));
   CHECK_THAT(read({"--view", "cqrs-diagam"}).error().text, Catch::Contains("did you mean 'cqrs-diagram'?"));
   CHECK_THAT(readCommand({"--view", "cqrs-diagram"}).error().text, Catch::Contains("requires a scenario"));
 }

@@ -82,7 +82,8 @@ QAction* makeAction(QWidget& widget, const QString& text, const QString& tip, co
   action->setToolTip(key.isEmpty() ? tip : QStringLiteral("%1 (%2)").arg(tip, key));
   action->setStatusTip(tip);
   widget.addAction(action);
-  QObject::connect(action, &QAction::triggered, &widget, [&widget, act = std::move(act)] { afterDialogs(widget, act); });
+  QObject::connect(action, &QAction::triggered, &widget,
+                   [&widget, act = std::move(act)] { afterDialogs(widget, act); });
   return action;
 }
 

@@ -98,7 +98,8 @@ TEST_CASE("a run that finishes behind a dialog is shown when the dialog has clos
     bool wasKept = false;
     QTimer closing;
     QObject::connect(&closing, &QTimer::timeout, [&] {
-      if (branches.progress(coming) != Branches::Progress::ended || QApplication::activeModalWidget() == nullptr) return;
+      if (branches.progress(coming) != Branches::Progress::ended || QApplication::activeModalWidget() == nullptr)
+        return;
       wasKept = room != nullptr;
       QApplication::activeModalWidget()->close();
     });

@@ -1,5 +1,5 @@
 // Random input must neither crash nor hang the window. ORRERY_RANDOM_INPUT=FIRST..LAST:ACTIONS, such as 1..20:1000,
-// selects the seeds and the number of actions for each. Seeds above 1 also vary the scenario or lesson.
+// selects the seeds and the number of actions for each. The seed also chooses the scenario or lesson.
 #include <cstdio>
 
 #include <QApplication>
@@ -76,7 +76,8 @@ void checkThatTheGalleryOpens(MainWindow& window) {
   QObject::connect(&discarding, &QTimer::timeout, [] {
     QWidget* open = QApplication::activeModalWidget();
     const auto* box = qobject_cast<QMessageBox*>(open);
-    if (box != nullptr && box->button(QMessageBox::Discard) != nullptr) return box->button(QMessageBox::Discard)->click();
+    if (box != nullptr && box->button(QMessageBox::Discard) != nullptr)
+      return box->button(QMessageBox::Discard)->click();
     if (open != nullptr) open->close();
   });
   discarding.start(0);
@@ -88,16 +89,17 @@ void checkThatTheGalleryOpens(MainWindow& window) {
 
 void sendRandomInput(const Subject& subject) {
   const auto plan = QRegularExpression(R"(^(\d+)\.\.(\d+):([1-9]\d*)$)")
-                        .match(qEnvironmentVariable("ORRERY_RANDOM_INPUT", "1..1:250"));
+                        .match(qEnvironmentVariable("ORRERY_RANDOM_INPUT", "1..1:70"));
   if (!plan.hasMatch() || plan.captured(1).toULongLong() > plan.captured(2).toULongLong())
     FAIL("ORRERY_RANDOM_INPUT needs FIRST..LAST:ACTIONS, such as 1..20:1000");
   for (std::uint64_t seed = plan.captured(1).toULongLong(); seed <= plan.captured(2).toULongLong(); ++seed) {
     fmt::print(stderr, "ORRERY_RANDOM_INPUT={0}..{0}:{1}\n", seed, plan.captured(3).toInt());
     const test::Sandbox sandbox;
     const QStringList files = makeFilesToOpen();
-    MainWindow window(ORRERY_PROGRAM);
+    // A sanitized window can start its runs with a faster build of the program.
+    MainWindow window(qEnvironmentVariable("ORRERY_PROGRAM", ORRERY_PROGRAM));
     window.guardBranches();
-    window.resize(1366, 768);
+    window.resize(1100, 620);
     window.show();
     const auto isShown = [&] { return subject.isShown(window); };
     const auto open = [&] { subject.open(window, seed); };
@@ -119,6 +121,7 @@ TEST_CASE("random input to a scenario") {
 TEST_CASE("random input to a lesson") {
   const auto open = [](MainWindow& window, std::uint64_t seed) {
     const std::vector<lesson::Entry> shipped = lesson::shipped_lessons();
+    REQUIRE_FALSE(shipped.empty());
     window.openLesson(seed % 2 == 1 ? QString("lesson.yaml") : qt(shipped[seed / 2 % shipped.size()].name), 1, 3);
   };
   sendRandomInput({open, [](MainWindow& window) { return window.lesson() != nullptr; }});

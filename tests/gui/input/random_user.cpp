@@ -33,16 +33,17 @@ constexpr unsigned kHangSeconds = 120;
 
 QString nameOf(const QWidget& widget) {
   const auto* button = qobject_cast<const QAbstractButton*>(&widget);
-  const QString label = button != nullptr ? button->text() : widget.accessibleName() + widget.windowTitle();
-  return QStringLiteral("%1 '%2'").arg(QLatin1String(widget.metaObject()->className()).toString().section(u':', -1), label);
+  const QString title = widget.parentWidget() != nullptr ? widget.windowTitle() : QString();
+  const QString label = button != nullptr ? button->text() : widget.accessibleName() + title;
+  return QStringLiteral("%1 '%2'").arg(QLatin1String(widget.metaObject()->className()).toString().section(u':', -1),
+                                       label);
 }
 
 template <class Widget>
 QList<Widget*> usableIn(QWidget& top) {
   QList<Widget*> all = top.findChildren<Widget*>();
-  all.removeIf([&](const QWidget* one) {
-    return one->window() != &top || !one->isEnabled() || one->visibleRegion().isEmpty();
-  });
+  all.removeIf(
+      [&](const QWidget* one) { return one->window() != &top || !one->isEnabled() || one->visibleRegion().isEmpty(); });
   return all;
 }
 
@@ -157,13 +158,18 @@ void RandomUser::chooseIn(QWidget& top) {
       for (int x = -8; x <= 0; ++x) queueMouse(*menu, at + QPoint(x, 0), QEvent::MouseMove, Qt::NoButton);
       return queueClick(*menu, at);
     }
-  if (&top != &window_ && chance(35)) return chance(60) ? clickButton(top) : queueKey(top, Qt::Key_Escape);
+  if (&top != &window_ && chance(45))
+    return top.windowType() != Qt::Popup && chance(70) ? clickButton(top) : queueKey(top, Qt::Key_Escape);
+  // Objects are deleted when the page changes, so every third stretch of actions does little else.
+  constexpr int kStretch = 25;
+  if (&top == &window_ && done_ / kStretch % 3 == 0) return changePage();
   const int kind = below(100);
   if (kind < 25) return pressShortcut(top);
   if (kind < 50) return pressKey(top);
   if (kind < 56) return typeText(top);
   if (kind < 84) return useMouse(top);
   if (kind < 92) return clickButton(top);
+  if (top.windowType() == Qt::Popup) return pressKey(top);
   if (kind < 98 && &top == &window_ && QApplication::activeModalWidget() == nullptr) return chooseFromMenuBar();
   resize(top);
 }
@@ -190,23 +196,35 @@ void RandomUser::pressShortcut(QWidget& top) {
   actions.isEmpty() ? pressKey(top) : queueKey(top, pick(actions)->shortcut()[0]);
 }
 
+void RandomUser::changePage() {
+  const QStringList keys = window_.showsLesson() ? QStringList{"X", "X", "X", "End", "PgDown", "Shift+R"}
+                           : window_.showsBatch()
+                               ? QStringList{"Esc", "Right", "Down", "Return", "Shift+Return"}
+                               : QStringList{"Esc", "Esc", "Esc",     "End",    "End",         "R",
+                                             "K",   "E",   "Shift+N", "Ctrl+R", "Ctrl+Return", "Ctrl+Shift+E"};
+  queueKey(window_, QKeySequence(pick(keys))[0]);
+}
+
 void RandomUser::pressKey(QWidget& top) {
-  const auto key = pick<Qt::Key>({Qt::Key_Escape, Qt::Key_Escape, Qt::Key_Escape, Qt::Key_Return, Qt::Key_Return,
-                                  Qt::Key_Space, Qt::Key_Tab, Qt::Key_Left, Qt::Key_Right, Qt::Key_Right, Qt::Key_Up,
-                                  Qt::Key_Down, Qt::Key_Home, Qt::Key_End, Qt::Key_End, Qt::Key_PageUp,
-                                  Qt::Key_PageDown, Qt::Key_PageDown, Qt::Key_Backspace, Qt::Key_Delete, Qt::Key_X,
-                                  Qt::Key_X, Qt::Key_1, Qt::Key_2});
-  const Qt::KeyboardModifier modifier = chance(85) ? Qt::NoModifier : pick<Qt::KeyboardModifier>({Qt::ShiftModifier, Qt::ControlModifier});
+  const auto key = pick<Qt::Key>({Qt::Key_Escape, Qt::Key_Escape,   Qt::Key_Escape,   Qt::Key_Return,    Qt::Key_Return,
+                                  Qt::Key_Space,  Qt::Key_Tab,      Qt::Key_Left,     Qt::Key_Right,     Qt::Key_Right,
+                                  Qt::Key_Up,     Qt::Key_Down,     Qt::Key_Home,     Qt::Key_End,       Qt::Key_End,
+                                  Qt::Key_PageUp, Qt::Key_PageDown, Qt::Key_PageDown, Qt::Key_Backspace, Qt::Key_Delete,
+                                  Qt::Key_X,      Qt::Key_X,        Qt::Key_1,        Qt::Key_2});
+  const Qt::KeyboardModifier modifier =
+      chance(85) ? Qt::NoModifier : pick<Qt::KeyboardModifier>({Qt::ShiftModifier, Qt::ControlModifier});
   queueKey(top, QKeyCombination(modifier, key));
 }
 
 void RandomUser::typeText(QWidget& top) {
-  const auto text = pick<QString>({"2", "0", "-1", "1s", "3, 5", ": ", "- ", "{", "\"", "#", "<b>", "é", "count", "raft"});
+  const auto text =
+      pick<QString>({"2", "0", "-1", "1s", "3, 5", ": ", "- ", "{", "\"", "#", "<b>", "é", "count", "raft"});
   for (const QChar letter : text) queueKey(top, static_cast<Qt::Key>(letter.toUpper().unicode()), letter);
 }
 
 QPoint RandomUser::aimAt(QWidget& widget) {
-  if (auto* stage = qobject_cast<gui::Stage*>(&widget); stage != nullptr && !stage->scene().shown().empty() && chance(50))
+  if (auto* stage = qobject_cast<gui::Stage*>(&widget);
+      stage != nullptr && !stage->scene().shown().empty() && chance(50))
     if (const auto node = stage->scene().pixelsOf(stage->scene().shown()[below(std::ssize(stage->scene().shown()))]))
       return node->toPoint();
   if (const auto* chart = qobject_cast<gui::RunsChart*>(&widget); chart != nullptr && chance(80))
@@ -222,14 +240,17 @@ void RandomUser::useMouse(QWidget& top) {
   QWidget* chosen = chance(50) ? pick(usableIn<QWidget>(top) << &top) : top.childAt(aimAt(top));
   QWidget& widget = chosen != nullptr ? *chosen : top;
   const QPoint at = aimAt(widget), global = widget.mapToGlobal(at);
-  const auto modifier = chance(75) ? Qt::NoModifier : pick<Qt::KeyboardModifier>({Qt::ShiftModifier, Qt::ControlModifier});
-  const auto gesture = pick<QString>({"click", "click", "click", "right-click", "right-click", "double-click", "drag", "scroll", "hover"});
+  const auto modifier =
+      chance(75) ? Qt::NoModifier : pick<Qt::KeyboardModifier>({Qt::ShiftModifier, Qt::ControlModifier});
+  const auto gesture = pick<QString>(
+      {"click", "click", "click", "right-click", "right-click", "double-click", "drag", "scroll", "hover"});
   log(QStringLiteral("%1%2 %3 at %4,%5")
           .arg(QKeySequence(QKeyCombination(modifier, Qt::Key_A)).toString().chopped(1), gesture, nameOf(widget))
           .arg(at.x())
           .arg(at.y()));
   queueMouse(widget, at, QEvent::MouseMove, Qt::NoButton);
-  if (gesture.endsWith("click")) queueClick(widget, at, gesture == "right-click" ? Qt::RightButton : Qt::LeftButton, modifier);
+  if (gesture.endsWith("click"))
+    queueClick(widget, at, gesture == "right-click" ? Qt::RightButton : Qt::LeftButton, modifier);
   if (gesture == "double-click") queueClick(widget, at);
   if (gesture == "drag") {
     const QPoint to = at + QPoint(below(600) - 300, below(400) - 200);
@@ -270,7 +291,7 @@ void RandomUser::resize(QWidget& top) {
 // QTest's functions for windows call these two qt_handle functions, and then process all pending events.
 void RandomUser::queueKey(QWidget& top, QKeyCombination key, const QString& text) {
   log(QStringLiteral("press %1 in %2").arg(QKeySequence(key).toString(), nameOf(top)));
-  const bool isCharacter = key.key() < 0x7f && !key.keyboardModifiers().testFlag(Qt::ControlModifier);
+  const bool isCharacter = key.key() <= Qt::Key_AsciiTilde && !key.keyboardModifiers().testFlag(Qt::ControlModifier);
   const QString typed = text.isEmpty() && isCharacter ? QString(QChar(key.key()).toLower()) : text;
   for (const QEvent::Type type : {QEvent::KeyPress, QEvent::KeyRelease})
     events_.emplace_back([window = QPointer(top.windowHandle()), type, key, typed] {
@@ -298,7 +319,8 @@ void RandomUser::queueClick(QWidget& widget, QPoint at, Qt::MouseButton button, 
 }
 
 void RandomUser::log(const QString& action) const {
-  const QWidget* page = window_.centralWidget()->findChild<QStackedWidget*>(QString(), Qt::FindDirectChildrenOnly)->currentWidget();
+  const QWidget* page =
+      window_.centralWidget()->findChild<QStackedWidget*>(QString(), Qt::FindDirectChildrenOnly)->currentWidget();
   std::fprintf(stderr, "%d [%s] %s\n", done_ + 1, page != nullptr ? qPrintable(nameOf(*page).section(u' ', 0, 0)) : "",
                qPrintable(action));
 }

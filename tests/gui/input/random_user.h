@@ -45,6 +45,7 @@ class RandomUser {
 
   void answer(QFileDialog& dialog);
   void pressShortcut(QWidget& top);
+  void changePage();
   void pressKey(QWidget& top);
   void typeText(QWidget& top);
   void useMouse(QWidget& top);
