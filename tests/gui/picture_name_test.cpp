@@ -1,6 +1,9 @@
+#include "scenario/loader.h"
 #include "scenario/picture_name.h"
 
 #include <set>
+
+#include <QRegularExpression>
 
 #include "gui/gallery_window.h"
 #include "gui/run_files.h"
@@ -42,10 +45,13 @@ const std::vector<NamedPicture> kNamedPictures{
 TEST_CASE("every picture has one name in show.picture, in a lesson and in --view") {
   const test::TemporaryFolder folder;
   std::string text = "lesson: 1\ntitle: Pictures\nsteps:\n";
-  for (const NamedPicture& one : kNamedPictures)
-    text += fmt::format(
-        "  - {{ run: {{ scenario: {0}, {2}set: {{ show.picture: {1} }} }}, view: {1}, stop: start, say: Look }}\n",
-        one.scenario, one.name, one.scenario.starts_with("sharding") ? "variant: ring, " : "");
+  for (const NamedPicture& one : kNamedPictures) {
+    QString scenario = qt(read_scenario_text(one.scenario).value().text);
+    scenario.remove(QRegularExpression("^show:.*$", QRegularExpression::MultilineOption));
+    folder.write(one.name + ".yaml", fmt::format("{}show: {{ picture: {} }}\n", scenario.toStdString(), one.name));
+    text += fmt::format("  - {{ run: {{ scenario: {0}.yaml{1} }}, view: {0}, stop: end, say: Look }}\n", one.name,
+                        scenario.contains("\nvariants:") ? ", variant: ring" : "");
+  }
   const test::Outcome exported = test::run_command(
       ORRERY_PROGRAM, {"export", folder.write("lesson.yaml", text), "--to", "runs", "-o", folder.file("runs")});
   INFO(exported.err);
@@ -54,7 +60,7 @@ TEST_CASE("every picture has one name in show.picture, in a lesson and in --view
   for (std::size_t i = 0; i < kNamedPictures.size(); ++i) {
     const NamedPicture& picture = kNamedPictures[i];
     INFO(picture.name);
-    const lesson::Scene& scene = prepared->steps.at(i).scenes.at(0);
+    const lesson::Scene& scene = prepared->steps.at(i + 1).scenes.at(0);  // after the title card
     CHECK(scene.panel == picture.panel);
     if (picture.panel.empty()) CHECK(scene.diagram == picture.diagram);
 

@@ -1,6 +1,7 @@
 #include "views/editor/scenario_editor.h"
 
 #include <algorithm>
+#include <functional>
 
 #include <QAbstractSpinBox>
 #include <QCheckBox>
@@ -185,7 +186,7 @@ void ScenarioEditor::makeBuildRow() {
     button->setFocusPolicy(Qt::TabFocus);
     connect(button, &QToolButton::clicked, this, [this, button, fill] {
       auto* menu = new QMenu(this);
-      (build_->*fill)(*menu);
+      std::invoke(fill, build_, *menu);
       popUpMenu(menu, button->mapToGlobal(button->rect().bottomLeft()));
     });
     row->addWidget(button);

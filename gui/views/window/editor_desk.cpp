@@ -152,6 +152,8 @@ void EditorDesk::detach() {
     // It outlives the room.
     editor_->setParent(&window_);
     editor_->hide();
+    // Or the room would take it back with its next layout.
+    if (room_ != nullptr) room_->placeEditor(nullptr);
   }
   room_ = nullptr;
 }

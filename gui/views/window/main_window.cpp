@@ -243,8 +243,8 @@ void MainWindow::leaveRoom() {
   // Also without a room: the menus may hold a lesson's commands.
   resetRoomMenus();
   if (room_ == nullptr) return;
-  desk_->detach();
   room_->saveLayout();
+  desk_->detach();
   // A field that loses the focus would ask for a run.
   disconnect(room_, nullptr, this, nullptr);
   rooms_->removeWidget(room_);

@@ -12,6 +12,7 @@
 #include "presenters/branches.h"
 #include "views/common/later.h"
 #include "views/compare/batch_room.h"
+#include "views/editor/scenario_editor.h"
 #include "views/window/editor_desk.h"
 #include "views/window/hand_out.h"
 #include "views/window/run_room.h"
@@ -138,6 +139,17 @@ TEST_CASE("runs of a batch open after a return to the lesson has closed their ro
     REQUIRE(QTest::qWaitFor([&] { return one.window.compareRoom() != nullptr; }, test::kPatienceMs));
     CHECK(one.window.failure().isEmpty());
   }
+}
+
+TEST_CASE("the editor outlives a room that is left while a lesson waits") {
+  LessonWindow one;
+  emit one.room().exploreWanted();
+  one.window.desk().open();
+  const QPointer editor(one.window.desk().editor());
+  one.window.runAgain(one.window.room()->order());
+  REQUIRE(QTest::qWaitFor([&] { return one.window.room()->branch() == 1; }, test::kPatienceMs));
+  REQUIRE(editor != nullptr);
+  CHECK(one.window.room()->isAncestorOf(editor));
 }
 
 TEST_CASE("an export that outlasts the window reports nothing") {
