@@ -1,15 +1,17 @@
-#include "scenario/loader.h"
 #include "scenario/picture_name.h"
 
 #include <set>
 
 #include <QRegularExpression>
 
+#include <fmt/format.h>
+
 #include "gui/gallery_window.h"
 #include "gui/run_files.h"
 #include "lesson/lesson.h"
 #include "models/qt_text.h"
 #include "scenario/language.h"
+#include "scenario/loader.h"
 #include "stage_options.h"
 #include "support/temporary_folder.h"
 #include "views/stage/stage.h"

@@ -10,6 +10,8 @@
 #include <QSpinBox>
 #include <QTimer>
 
+#include <fmt/format.h>
+
 #include "gui/input/random_user.h"
 #include "gui/input/sandbox.h"
 #include "gui/lesson_window.h"
