@@ -1,6 +1,7 @@
 #include "views/editor/scenario_editor.h"
 
 #include <algorithm>
+#include <functional>
 
 #include <QAbstractSpinBox>
 #include <QCheckBox>
@@ -14,6 +15,7 @@
 
 #include "views/common/command_menu.h"
 #include "views/common/knob_form.h"
+#include "views/common/later.h"
 #include "views/common/local_commands.h"
 #include "views/common/look.h"
 #include "views/editor/build_menus.h"
@@ -108,7 +110,9 @@ ScenarioEditor::ScenarioEditor(const QString& subject, const QString& text, cons
   runPause_.setSingleShot(true);
   runPause_.setInterval(kRunPauseMs);
   connect(&runPause_, &QTimer::timeout, this, [this] {
-    if (draft_->isChecked() && draft_->check().isValid()) run();
+    afterDialogs(*this, [this] {
+      if (draft_->isChecked() && draft_->check().isValid()) run();
+    });
   });
   connect(code_, &QPlainTextEdit::textChanged, this, [this] {
     // Colours change nothing of the text.
@@ -182,7 +186,7 @@ void ScenarioEditor::makeBuildRow() {
     button->setFocusPolicy(Qt::TabFocus);
     connect(button, &QToolButton::clicked, this, [this, button, fill] {
       auto* menu = new QMenu(this);
-      (build_->*fill)(*menu);
+      std::invoke(fill, build_, *menu);
       popUpMenu(menu, button->mapToGlobal(button->rect().bottomLeft()));
     });
     row->addWidget(button);
