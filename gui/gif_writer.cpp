@@ -1,15 +1,14 @@
 #include "gif_writer.h"
 
-#include <unistd.h>
-
 #include <array>
 #include <vector>
 
 #include <gif_lib.h>
 
-#include <QFile>
 #include <QObject>
 #include <QRect>
+
+#include "output/output_file.h"
 
 namespace orrery::gui {
 
@@ -32,9 +31,9 @@ struct GifWriter::Impl {
   QString path;
   QSize size;
   Palette palette;
+  output::OutputFile output;
   std::unique_ptr<GifFileType, CloseGif> file;
   QString error;
-  bool isFinished = false;
   Pixels shown;    // what the frames written so far come to
   Pixels pending;  // the latest frame, which is written when the next one differs
   int pendingTicks = 0;
@@ -124,21 +123,20 @@ struct GifWriter::Impl {
 
 GifWriter::GifWriter(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 
-GifWriter::~GifWriter() {
-  impl_->file.reset();
-  if (!impl_->isFinished) QFile::remove(impl_->path);
-}
+GifWriter::~GifWriter() = default;
 
 tl::expected<std::unique_ptr<GifWriter>, QString> GifWriter::create(const QString& path, QSize size, Palette palette) {
-  // Opened by Qt: giflib's own would be readable for its owner alone.
-  QFile made(path);
+  auto opened = output::OutputFile::open(path.toStdString());
+  if (!opened) return tl::unexpected(QString::fromStdString(opened.error()));
+  auto impl = std::make_unique<Impl>(Impl{path, size, std::move(palette), *std::move(opened), {}, {}, {}, {}, 0});
+  const auto write = [](GifFileType* file, const GifByteType* bytes, int count) {
+    static_cast<output::OutputFile*>(file->UserData)
+        ->write({reinterpret_cast<const char*>(bytes), static_cast<std::size_t>(count)});
+    return count;
+  };
   int failure = 0;
-  GifFileType* file = made.open(QIODevice::WriteOnly | QIODevice::Truncate)
-                          ? EGifOpenFileHandle(::dup(made.handle()), &failure)
-                          : nullptr;
-  if (file == nullptr) return tl::unexpected(QObject::tr("%1 cannot be written").arg(path));
-  auto impl = std::make_unique<Impl>(Impl{path, size, std::move(palette), {}, {}, false, {}, {}, 0});
-  impl->file.reset(file);
+  impl->file.reset(EGifOpen(&impl->output, write, &failure));
+  if (impl->file == nullptr) return tl::unexpected(QObject::tr("%1 cannot be written").arg(path));
   std::unique_ptr<GifWriter> writer(new GifWriter(std::move(impl)));
   if (!writer->impl_->begin()) return tl::unexpected(writer->error());
   return writer;
@@ -170,8 +168,9 @@ bool GifWriter::finish() {
     impl_->error = QObject::tr("%1 cannot be written").arg(impl_->path);
     return false;
   }
-  impl_->isFinished = true;
-  return true;
+  const auto finished = impl_->output.finish();
+  if (!finished) impl_->error = QString::fromStdString(finished.error());
+  return finished.has_value();
 }
 
 const QString& GifWriter::error() const { return impl_->error; }

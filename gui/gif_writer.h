@@ -17,9 +17,9 @@ class GifWriter {
   // GIF counts time in these.
   static constexpr int kTicksInSecond = 100;
 
-  // The error is one line that names the file. What is there is replaced.
+  // The error is one line that names the file.
   static tl::expected<std::unique_ptr<GifWriter>, QString> create(const QString& path, QSize size, Palette palette);
-  // Without finish() nothing is left of the file.
+  // Only finish() replaces the file.
   ~GifWriter();
 
   // `ticks`: for how long it is shown. Frames are of the size given. False where it cannot be written: see error().

@@ -6,6 +6,7 @@
 #include <QTimer>
 
 #include "cli/console.h"
+#include "models/save_file.h"
 #include "views/lesson/lesson_room.h"
 #include "views/lesson/notes_window.h"
 #include "views/lesson/scene_deck.h"
@@ -25,9 +26,9 @@ bool saveLessonPicture(MainWindow& window, const QString& path) {
     QTimer::singleShot(room.notes() != nullptr ? 100 : 5, &loop, &QEventLoop::quit);
     loop.exec();
   } while (!std::ranges::all_of(room.deck().shown(), &SceneView::isReady));
-  if ((room.notes() != nullptr ? room.notes()->grab() : window.grab()).save(path)) return true;
-  cli::complain(QStringLiteral("%1 cannot be written").arg(path).toStdString(), "gui");
-  return false;
+  const QString error = saveImage(path, room.notes() != nullptr ? room.notes()->grab() : window.grab());
+  if (!error.isEmpty()) cli::complain(error.toStdString(), "gui");
+  return error.isEmpty();
 }
 
 }  // namespace

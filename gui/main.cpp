@@ -9,6 +9,7 @@
 #include <QTimer>
 
 #include "cli/console.h"
+#include "output/temporary.h"
 #include "presenters/child_run.h"
 #include "screenshot.h"
 #include "stage_options.h"
@@ -46,6 +47,9 @@ int main(int argc, char** argv) {
   const bool isPicture = command->isPicture();
   // A picture needs no display, and is the same with one.
   if (isPicture) qputenv("QT_QPA_PLATFORM", "offscreen");
+  // The temporary files of the window and of the commands that it starts are all in one folder, which Ctrl-C removes.
+  output::ScratchFolder scratch;
+  if (const auto inside = scratch.file("file")) qputenv("TMPDIR", inside->parent_path().c_str());
   int nothing = 1;
   qInstallMessageHandler(exitWithoutDisplay);
   QApplication application(nothing, argv);

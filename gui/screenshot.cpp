@@ -8,6 +8,7 @@
 #include "cli/console.h"
 #include "lesson/catalog.h"
 #include "lesson_options.h"
+#include "models/save_file.h"
 #include "presentation/run_scenario.h"
 #include "presenters/passage.h"
 #include "presenters/run_session.h"
@@ -59,8 +60,8 @@ int write(MainWindow& window, const WindowCommand& command) {
     error = window.room() == nullptr
                 ? QStringLiteral("an SVG screenshot shows the stage: specify a scenario or run file")
                 : window.room()->stage().exportPicture(command.screenshot);
-  } else if (!window.grab().save(command.screenshot)) {
-    error = QStringLiteral("%1 cannot be written").arg(command.screenshot);
+  } else {
+    error = saveImage(command.screenshot, window.grab());
   }
   if (error.isEmpty()) return 0;
   cli::complain(error.toStdString(), "gui");

@@ -101,7 +101,8 @@ void declare(CLI::App& app, Texts& texts, WindowCommand& command) {
       ->type_name("PATH=VALUE")
       ->expected(1)
       ->take_all();
-  app.add_option("--node", texts.nodes, "Run your program as the nodes of a group of kind program; may be repeated")
+  app.add_option("--program,--node", texts.nodes,
+                 "Run your program as the nodes of a group of kind program; may be repeated")
       ->type_name("GROUP=FILE")
       ->expected(1)
       ->take_all();
@@ -222,9 +223,12 @@ tl::expected<WindowCommand, CommandError> readCommand(const std::vector<std::str
   }
   if (const std::string empty = cli::find_empty_value(app); !empty.empty()) return refusal(empty);
 
+  for (const std::string& wrong :
+       {wrongKindError(texts.subject), cli::wrong_kind_error(texts.compare, {FileKind::run_file})})
+    if (!wrong.empty()) return tl::unexpected(CommandError{fmt::format("orrery gui: {}\n", wrong), kBadInput});
   command.subject = QString::fromStdString(texts.subject);
   const FileKind kind = texts.subject.empty() ? FileKind::scenario : kindOf(texts.subject);
-  command.isRunFile = kind == FileKind::runFile;
+  command.isRunFile = kind == FileKind::run_file;
   command.isBatch = kind == FileKind::results || kind == FileKind::experiment;
   command.isLesson = kind == FileKind::lesson;
   if (const std::string wrong = readLessonOptions(app, texts, command); !wrong.empty()) return refusal(wrong);

@@ -1,15 +1,19 @@
 // What a name on the command line, in the file dialog or in a drop stands for.
 #pragma once
 
-#include <cstdint>
-
 #include <string>
+
+#include "cli/file_kind.h"
 
 namespace orrery::gui {
 
-enum class FileKind : std::uint8_t { scenario, runFile, results, experiment, lesson };
+using cli::FileKind;
 
-// By the content where possible. Whatever is unknown counts as a scenario, whose loader explains what is wrong.
+// A course counts as a lesson. What is missing or damaged gets the kind that its name suggests, whose reader then
+// explains what is wrong.
 FileKind kindOf(const std::string& name);
+
+// One line if the name stands for something that only another command takes; otherwise empty.
+std::string wrongKindError(const std::string& name);
 
 }  // namespace orrery::gui

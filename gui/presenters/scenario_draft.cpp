@@ -6,8 +6,8 @@
 #include <QCoreApplication>
 #include <QFileInfo>
 #include <QRegularExpression>
-#include <QSaveFile>
 
+#include "models/save_file.h"
 #include "scenario/library.h"
 #include "scenario/text_file.h"
 
@@ -149,10 +149,7 @@ void ScenarioDraft::finishCheck() {
 QString ScenarioDraft::saveTo(const QString& path) {
   QString text = text_;
   if (hasCarriageReturns_) text.replace(QLatin1Char('\n'), QLatin1String("\r\n"));
-  QSaveFile file(path);
-  const QByteArray bytes = text.toUtf8();
-  if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit())
-    return tr("%1 cannot be written: %2").arg(path, file.errorString());
+  if (QString error = saveFile(path, text.toUtf8()); !error.isEmpty()) return error;
   onDisk_ = text_;
   if (QFileInfo(path) != QFileInfo(fileName())) {
     subject_ = path;

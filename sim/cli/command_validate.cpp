@@ -41,11 +41,24 @@ Validation validate_scenario(const std::string& file) {
   if (const std::string error = find_platform_error(*scenario); !error.empty())
     return {file, ExitCode::bad_input, warnings + error};
   const auto begun = begin_run(*scenario);
-  if (begun) return {file, ExitCode::held, warnings};
+  if (begun) return {file, ExitCode::held, warnings, {}, 0, scenario->inputs};
   const RunError& error = begun.error();
   return {
       file, error.kind == RunError::Kind::died ? ExitCode::bug : ExitCode::bad_input,
       warnings + (error.kind == RunError::Kind::input ? error.text : fmt::format("orrery validate: {}\n", error.text))};
+}
+
+nlohmann::ordered_json input_json(const RecognisedInput& input) {
+  return {{"file", input.file},
+          {"use", input.use},
+          {"format", input.format},
+          {"rows", input.rows},
+          {"count", input.count},
+          {"low_ns", input.low.nanoseconds()},
+          {"high_ns", input.high.nanoseconds()},
+          {"column", input.column},
+          {"unit", input.unit},
+          {"notes", input.notes}};
 }
 
 // The inverse of Diagnostic::str(). The readers pass their findings on as text, some of it without a location.
@@ -96,9 +109,11 @@ ExitCode validate(const std::vector<std::string>& files, const std::string& less
     complain_text(found.messages);
     list.push_back({{"file", found.name}, {"valid", is_valid}, {"diagnostics", diagnostics_json(found.messages)}});
     if (!found.counted.empty()) list.back()[std::string(found.counted)] = found.count;
+    for (const RecognisedInput& input : found.inputs) list.back()["inputs"].push_back(input_json(input));
     if (!is_valid || json) return;
     print(fmt::format("{}: valid{}\n", found.name,
                       found.counted.empty() ? "" : fmt::format(", {} {}", found.count, found.counted)));
+    for (const RecognisedInput& input : found.inputs) print(fmt::format("  {}\n", input_line(input)));
   };
   for (const std::string& file : files) {
     if (kind_of(file) == FileKind::exercise)

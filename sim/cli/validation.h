@@ -5,8 +5,10 @@
 #include <functional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "cli/exit_code.h"
+#include "core/recognised_input.h"
 
 namespace orrery::cli {
 
@@ -16,6 +18,7 @@ struct Validation {
   std::string messages = {};      // errors and warnings as text to show, with its final newline
   std::string_view counted = {};  // what a valid file has `count` of, such as "steps"
   std::uint64_t count = 0;
+  std::vector<RecognisedInput> inputs = {};
 };
 
 using ReportValidation = std::function<void(const Validation&)>;

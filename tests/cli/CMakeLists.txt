@@ -3,7 +3,7 @@ orrery_tests(cli
   SOURCES ${sources}
   LINKS orrery_tools orrery_reference orrery_run_file nlohmann_json::nlohmann_json)
 
-foreach(name damaged_run process text)
+foreach(name consistency damaged_run output process text)
   orrery_python_test("cli: ${name}" ${name}_test.py)
 endforeach()
 foreach(folder ${scenario_folders})

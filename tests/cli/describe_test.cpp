@@ -82,7 +82,7 @@ TEST_CASE("what a nemesis draws is described for a seed") {
 }
 
 TEST_CASE("everything that is listed can be described") {
-  const Outcome all = orrery_command({"list"});
+  const Outcome all = orrery_command({"list", "--all"});
   CHECK(all.exit_code == 0);
   orrery::cli::set_up_tools(orrery::cli::all_tools());
   // Read once here, and inherited by each child.

@@ -96,8 +96,6 @@ TEST_CASE("the file that is read is never written, whatever it is called", "[exp
   check(run.directory.file("link"));
   fs::create_hard_link(run.run, run.directory.file("twin"));
   check(run.directory.file("twin"));
-  fs::create_hard_link(run.run, run.directory.file("twin2.part"));
-  check(run.directory.file("twin2"));
 }
 
 TEST_CASE("the settings of a call go to the file that -o names, and not to their scenario's", "[export]") {

@@ -126,7 +126,8 @@ TEST_CASE("the script answers help and slips without a build, and knows the comm
   for (std::string name; std::getline(commands, name); ++known) {
     INFO(name);
     CHECK(has(help.out, "./orrery " + name + " "));
-    CHECK(has(orrery_command({"--help"}).out, "\n  " + name + " "));
+    CHECK(has(orrery_command({"--help"}).out, " " + name));
+    CHECK(has(orrery_command({"help", "--all"}).out, "\n  " + name + " "));
     CHECK(orrery_command({"help", name}).exit_code == 0);
     CHECK(ask({"help", name}).exit_code == 0);
   }

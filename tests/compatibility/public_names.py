@@ -35,7 +35,7 @@ class PublicNames(ProgramTest):
 
     def command_names(self):
         yield from (f"topic {name}" for name in self.orrery("complete", "list", "").stdout.split())
-        for command in self.listed("help"):
+        for command in self.listed("help", "--all"):
             yield f"command {command}"
             text = self.orrery("help", command).stdout
             for flags in re.findall(r"^  (-[-\w,]+)", text, re.MULTILINE):

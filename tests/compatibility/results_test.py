@@ -34,10 +34,21 @@ class Results(ProgramTest):
         self.assertEqual(self.sql(OLD, "PRAGMA user_version"), [(2,)])
         self.assertEqual(self.released_rows(), before)
         self.assertCountEqual(self.sql(OLD, "SELECT * FROM results WHERE level LIKE '% (#_)'"),
-                              [(f"{level} (#{1 if level == '3' else 2})", *rest) for level, *rest in self.stored])
+                              [(f"{level} (#{1 if level == '3' else 2})", *rest) for level, *rest in self.stored
+                               if rest[0] <= 2])
         self.assertEqual(self.sql(OLD, "SELECT version FROM versions"), [(self.version(),)] * 4)
         self.assertEqual(len(self.csv("old/runs.csv")), 4)
         self.assertIn("0.1.0 (f0f4e28)", self.orrery("rerun", "old", "--level", "3 (#1)", codes=(1,)).stderr)
+
+    def test_added_seeds_join_the_levels_of_the_release(self):
+        for seeds in ("6..6", "7..7"):
+            self.batch(self.text, "--seeds", seeds, "--out", "old")
+        self.assertEqual(self.sql(OLD, "SELECT name FROM levels"), [("3",), ("5",)] * 2)
+        self.assertCountEqual(self.sql(OLD, "SELECT * FROM results WHERE seed < 6"), self.stored)
+        self.assertEqual(self.sql(OLD, "SELECT DISTINCT seed FROM results WHERE level = '3' ORDER BY seed"),
+                         [(seed,) for seed in range(1, 8)])
+        self.assertIn("0.1.0 (f0f4e28)", self.orrery("rerun", "old", "--level", 3, "--seed", 4, codes=(1,)).stderr)
+        self.orrery("rerun", "old", "--level", 3, "--seed", 6)
 
     def test_merging_names_the_version_of_a_released_part_and_leaves_it_unchanged(self):
         before = (self.folder / OLD).read_bytes()

@@ -1,4 +1,5 @@
 """`orrery exercise` and `orrery grade`, apart from the sandbox."""
+import random
 import re
 import shlex
 import unittest
@@ -17,6 +18,24 @@ class Exercises(ExerciseTest):
         self.assertIn("nothing was written", self.orrery("exercise", "circuit-breaker", "my work", codes=(2,)).stderr)
         self.assertEqual((self.folder / "my work/solution.py").read_text(), "mine")
         self.assertFalse((self.folder / "my work/task.md").exists())
+
+    def test_the_handout_has_what_the_stages_read_and_the_task_mentions(self):
+        stage = (self.folder / "task/calm.yaml").read_text() + "network: { latency: empirical file=data/d.csv }\n"
+        files = {"exercise.yaml": EXERCISE.replace("calm.yaml", "stages/calm.yaml"), "stages/calm.yaml": stage,
+                 "stages/data/d.csv": "latency\n1ms\n2ms\n", "skeleton.py": "pass", "figure.png": "",
+                 "task.md": "Edit solution.py. See [hints](hints.md).", "hints.md": "![](./figure.png)"}
+        for name, text in (files | {"ANSWERS.md": "secret", "solution.py": "secret"}).items():
+            self.write(f"task/{name}", text)
+        done = self.orrery("exercise", "task", "mine")
+        self.assertIn("ANSWERS.md", done.stderr)
+        handed = {str(path.relative_to(self.folder / "mine")): path.read_text()
+                  for path in (self.folder / "mine").rglob("*.*")}
+        self.assertLessEqual(files.keys() - {"skeleton.py"}, handed.keys())
+        self.assertNotIn("secret", handed.values())
+        self.orrery("validate", "mine", re.search(r"orrery run (\S+)", done.stdout)[1])
+        self.write("d.csv", files["stages/data/d.csv"])
+        self.write("task/stages/calm.yaml", stage.replace("data/d.csv", "../../d.csv"))
+        self.assertIn("outside", self.orrery("exercise", "task", "other", codes=(2,)).stderr)
 
     def test_mistakes_in_an_exercise_are_located(self):
         self.assertIn("did you mean 'sharding'", self.orrery("exercise", "shardin", codes=(2,)).stderr)
@@ -67,6 +86,53 @@ class Grades(ExerciseTest):
         names = ["class/folder", "class/copier.py", "class/link.py", "class/missing.py"]
         self.orrery("grade", "task", *names, "--out", "out", "--no-sandbox", codes=(1,))
         self.assertEqual([row["points"] for row in self.csv("out/grades.csv")], ["10", "0", "0", "0"])
+
+    def test_an_environment_beside_the_solution_is_no_part_of_it(self):
+        self.write("a/solution.py", proxy())
+        self.write("a/env/pyvenv.cfg", "")
+        for name in (".venv/lib/big.py", "env/lib/big.py"):
+            with open(self.folder / self.write(f"a/{name}", ""), "w", encoding="utf-8") as file:
+                file.truncate(40 << 20)
+        self.assertEqual(self.json("grade", "task", "a", "--no-sandbox")["submissions"][0]["points"], 10)
+
+    def test_grading_again_updates_only_those_rows(self):
+        """A dictionary of each student's latest attempt is the second method."""
+        draw, latest, together = random.Random(1), {}, set()
+        attempts = {"10": proxy(), "0": None}
+        for _ in range(10):
+            students = draw.sample(["a/x", "a/y", "b/x", "b/failures"], draw.choice([1, 1, 2]))
+            for student in students:
+                latest[student] = draw.choice(["0", "0", "10"])
+                self.write(f"{student}/solution.py", attempts[latest[student]] or "")
+                if latest[student] == "0":
+                    (self.folder / student / "solution.py").unlink()
+            together |= set(students) if len(students) > 1 else set()
+            spelt = [draw.choice(["{}", "./{}/", "{}/solution.py" if latest[name] == "10" else "{}"]).format(name)
+                     for name in students]
+            self.orrery("grade", "task", *spelt, "--no-sandbox", "--out", "out", codes=(0, 1))
+            rows = self.csv("out/grades.csv")
+            self.assertEqual([(row["program"], row["points"]) for row in rows],
+                             [(f"../{name}/solution.py", points) for name, points in latest.items()])
+            for name, row in zip(latest, rows):
+                self.assertEqual(row["results"].startswith("./"), name in together)
+                if row["results"]:
+                    self.assertEqual(str(self.results(row["results"])["score"]), row["points"])
+
+    def test_a_failure_goes_when_its_stage_passes(self):
+        self.grade({"a.py": proxy(backends=1)}, "--no-sandbox")
+        self.assertTrue((self.folder / "out/failures/crash.yaml").exists())
+        self.grade({"a.py": proxy()}, "--no-sandbox", codes=(0,))
+        self.assertFalse((self.folder / "out/failures").exists())
+
+    def test_a_table_of_the_release_keeps_its_rows_and_a_copy(self):
+        old = ("submission,status,points,points_max,stage_calm,stage_crash,first_failure\n"
+               'class/a.py,failed,0,10,0,0,"a, ""b"""\nclass/b.py,failed,0,10,0,0,\n')
+        self.write("out/grades.csv", old)
+        self.orrery("grade", "task", self.write("class/b.py", proxy()), "--no-sandbox", "--out", "out")
+        self.assertEqual([(row["points"], row["first_failure"]) for row in self.csv("out/grades.csv")],
+                         [("0", 'a, "b"'), ("10", "")])
+        self.assertEqual(self.results("b")["score"], 10)
+        self.assertEqual((self.folder / "out/grades.csv.old").read_text(), old)
 
     def test_without_a_sandbox_it_refuses(self):
         self.write("bin/bwrap", "#!/bin/sh\necho 'no namespaces here' >&2\nexit 1\n")

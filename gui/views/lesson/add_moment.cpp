@@ -10,12 +10,12 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QSaveFile>
-#include <QTemporaryFile>
 
 #include "lesson/highlight.h"
 #include "lesson/stop_text.h"
 #include "models/qt_text.h"
+#include "models/save_file.h"
+#include "output/digest.h"
 #include "scenario/library.h"
 #include "scenario/loader.h"
 #include "views/common/look.h"
@@ -25,13 +25,6 @@
 namespace orrery::gui {
 
 namespace {
-
-// The error is one line; empty on success.
-QString saveWhole(const QString& path, const QByteArray& bytes) {
-  QSaveFile file(path);
-  if (file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit()) return {};
-  return QObject::tr("%1 cannot be written: %2").arg(path, file.errorString());
-}
 
 // A message or a domain event as a lesson's moment; empty for other events.
 std::string momentOfEvent(const run_file::RunFile& file, const Record& record) {
@@ -151,7 +144,7 @@ tl::expected<QString, QString> AddMomentDialog::nameScenario() {
       if (isUnchanged(path.toStdString())) return name;
       continue;
     }
-    if (const QString error = saveWhole(path, QByteArray::fromStdString(head_.source)); !error.isEmpty())
+    if (const QString error = saveFile(path, QByteArray::fromStdString(head_.source)); !error.isEmpty())
       return tl::unexpected(error);
     savedScenario_ = path;
     return name;
@@ -178,29 +171,31 @@ void AddMomentDialog::accept() {
   step.say = say_->text().trimmed().toStdString();
   step.notes = notes_->text().trimmed().toStdString();
   if (panel_ != nullptr && !panel_->isChecked()) step.panel.clear();
-  const auto edited = withLessonStep(existing.isOpen() ? existing.readAll().toStdString() : std::string(),
-                                     target.completeBaseName().toStdString(), head_, step);
+  original_ = existing.isOpen() ? existing.readAll().toStdString() : std::string();
+  const auto edited = withLessonStep(original_, target.completeBaseName().toStdString(), head_, step);
   if (!edited) return refuse(QStringLiteral("%1: %2").arg(path_, qt(edited.error())));
   text_ = QByteArray::fromStdString(*edited);
   // Beside the lesson, because its scenarios have relative paths.
-  QTemporaryFile candidate(target.dir().filePath(QStringLiteral(".lesson-XXXXXX.yaml")));
-  if (!candidate.open() || candidate.write(text_) != text_.size() || !candidate.flush())
-    return refuse(tr("%1 cannot be written: %2").arg(path_, candidate.errorString()));
-  candidate.setAutoRemove(false);
-  candidate_ = candidate.fileName();
+  auto candidate = output::Temporary::file(target.absolutePath().toStdString(), output::kStagingPrefix);
+  if (!candidate) return refuse(tr("%1 cannot be written: %2").arg(path_, qt(candidate.error())));
+  candidate_ = *std::move(candidate);
+  if (const QString error = saveFile(qt(candidate_.path().string()), text_); !error.isEmpty()) return refuse(error);
   add_->setEnabled(false);
   add_->setText(tr("Checking…"));
-  validation_.start(program_, {QStringLiteral("validate"), candidate_});
+  validation_.start(program_, {QStringLiteral("validate"), qt(candidate_.path().string())});
 }
 
 void AddMomentDialog::commit(int exitCode, QProcess::ExitStatus status) {
   if (isHidden()) return;  // cancelled
   if (status != QProcess::NormalExit || exitCode != 0) {
     const QString said = QString::fromUtf8(validation_.readAll());
-    return refuse(tr("The step was not added, because the lesson would not be valid:\n\n%1")
-                      .arg(QString(said).replace(QFileInfo(candidate_).fileName(), QFileInfo(path_).fileName())));
+    return refuse(
+        tr("The step was not added, because the lesson would not be valid:\n\n%1")
+            .arg(QString(said).replace(qt(candidate_.path().filename().string()), QFileInfo(path_).fileName())));
   }
-  if (const QString error = saveWhole(path_, text_); !error.isEmpty()) return refuse(error);
+  if (output::file_content(path_.toStdString()).value_or("") != original_)
+    return refuse(tr("%1 changed on disk meanwhile. Add the step again.").arg(path_));
+  if (const QString error = saveFile(path_, text_); !error.isEmpty()) return refuse(error);
   savedScenario_.clear();
   removeDrafts();
   QDialog::accept();
@@ -216,8 +211,8 @@ void AddMomentDialog::refuse(const QString& why) {
 }
 
 void AddMomentDialog::removeDrafts() {
-  for (QString* path : {&candidate_, &savedScenario_})
-    if (!path->isEmpty()) QFile::remove(std::exchange(*path, {}));
+  candidate_ = {};
+  if (!savedScenario_.isEmpty()) QFile::remove(std::exchange(savedScenario_, {}));
 }
 
 }  // namespace orrery::gui

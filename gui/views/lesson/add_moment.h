@@ -5,6 +5,7 @@
 #include <QProcess>
 
 #include "models/lesson_edit.h"
+#include "output/temporary.h"
 
 class QCheckBox;
 class QLineEdit;
@@ -41,7 +42,10 @@ class AddMomentDialog final : public QDialog {
   run_file::Head head_;
   MomentStep step_;
   QString panelTitle_;
-  QString path_, candidate_, savedScenario_;  // the last two are removed unless the step is added
+  QString path_;
+  QString savedScenario_;  // removed unless the step is added
+  std::string original_;   // the lesson before the step
+  output::Temporary candidate_;
   QByteArray text_;
   QProcess validation_;
   QLineEdit *file_ = nullptr, *title_ = nullptr, *say_ = nullptr, *notes_ = nullptr;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include <QBuffer>
 #include <QHelpEvent>
 #include <QMouseEvent>
 #include <QSettings>
@@ -10,6 +11,7 @@
 #include <QWheelEvent>
 
 #include "models/qt_text.h"
+#include "models/save_file.h"
 #include "presenters/playback.h"
 #include "presenters/run_session.h"
 #include "run_file/sqlite.h"
@@ -128,11 +130,10 @@ void Stage::guarded(const std::function<void()>& body) {
 void Stage::resizeEvent(QResizeEvent*) { arrange(); }
 
 QString Stage::exportPicture(const QString& path) {
-  if (!path.endsWith(QLatin1String(".svg"))) {
-    return grab().save(path) ? QString() : tr("%1 cannot be written").arg(path);
-  }
+  if (!path.endsWith(QLatin1String(".svg"))) return saveImage(path, grab());
+  QBuffer bytes;
   QSvgGenerator svg;
-  svg.setFileName(path);
+  svg.setOutputDevice(&bytes);
   svg.setSize(size());
   svg.setViewBox(rect());
   svg.setTitle(QString::fromStdString(session_.file().head().title));
@@ -140,7 +141,7 @@ QString Stage::exportPicture(const QString& path) {
   QPainter painter;
   if (!painter.begin(&svg)) return tr("%1 cannot be written").arg(path);
   paintAll(painter, true);
-  return painter.end() ? QString() : tr("%1 cannot be written").arg(path);
+  return painter.end() ? saveFile(path, bytes.data()) : tr("%1 cannot be written").arg(path);
 }
 
 void Stage::fit() {

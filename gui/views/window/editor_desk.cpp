@@ -5,7 +5,6 @@
 #include <QAction>
 #include <QApplication>
 #include <QDir>
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QLayout>
 #include <QMenu>
@@ -17,6 +16,7 @@
 #include "presenters/explanation.h"
 #include "views/common/actions.h"
 #include "views/common/command_menu.h"
+#include "views/common/save_dialog.h"
 #include "views/editor/code_edit.h"
 #include "views/editor/scenario_editor.h"
 #include "views/window/run_room.h"
@@ -30,8 +30,7 @@ const QString kFolder = QStringLiteral("editor/folder");
 EditorDesk::Questions questionsOf(QWidget& window) {
   EditorDesk::Questions questions;
   questions.fileName = [&window](const QString& suggested) {
-    return QFileDialog::getSaveFileName(&window, QObject::tr("Save the scenario"), suggested,
-                                        QObject::tr("Scenarios (*.yaml)"));
+    return askSavePath(window, QObject::tr("Save the scenario"), suggested, QObject::tr("Scenarios (*.yaml)"));
   };
   questions.unsaved = [&window](const QString& file) {
     const auto answer =

@@ -1,12 +1,12 @@
 #include "views/window/hand_out.h"
 
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QProcess>
 
 #include "presenters/branches.h"
 #include "presenters/program_choices.h"
 #include "run_file/closing.h"
+#include "views/common/save_dialog.h"
 
 namespace orrery::gui {
 
@@ -26,11 +26,9 @@ void handOut(QWidget& window, const QString& program, const run_file::RunFile& r
   const QString name = QFileInfo(QString::fromStdString(run.head().scenario)).completeBaseName();
   const RunOrder order = orderOf(run.head());
   QString chosen;
-  QString path =
-      QFileDialog::getSaveFileName(&window, QObject::tr("Export the run as HTML"), name + QStringLiteral(".html"),
+  const QString path = askSavePath(window, QObject::tr("Export the run as HTML"), name + QStringLiteral(".html"),
                                    filters.join(QStringLiteral(";;")), &chosen);
   if (path.isEmpty()) return;
-  if (QFileInfo(path).suffix().isEmpty()) path += QStringLiteral(".html");
   QStringList more;
   if (chosen == withVariants)
     more << QStringLiteral("--all-variants") << ProgramChoices::instance().argumentsFor(order);

@@ -278,8 +278,10 @@ void MainWindow::showGallery(const QString& course) {
 
 void MainWindow::open(const QString& subject) {
   if (subject.isEmpty()) return;
+  if (const std::string wrong = wrongKindError(subject.toStdString()); !wrong.empty())
+    return showFailure(QString::fromStdString(wrong));
   const FileKind kind = kindOf(subject.toStdString());
-  if (kind == FileKind::runFile) return openRunFile(subject);
+  if (kind == FileKind::run_file) return openRunFile(subject);
   if (kind == FileKind::lesson) return openLesson(subject);
   if (kind == FileKind::scenario) return runScenario({subject, 1, {}, {}});
   openBatch(subject, kind == FileKind::experiment);

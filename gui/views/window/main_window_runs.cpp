@@ -1,20 +1,20 @@
 // The runs that the window has: how a branch begins, is entered, compared with another and saved.
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QMenu>
 #include <QMessageBox>
 #include <QProgressBar>
-#include <QSaveFile>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
 #include "models/branch_scenario.h"
 #include "models/gallery_model.h"
+#include "models/save_file.h"
 #include "presenters/branches.h"
 #include "presenters/lesson_export.h"
 #include "scenario/loader.h"
 #include "views/common/later.h"
 #include "views/common/look.h"
+#include "views/common/save_dialog.h"
 #include "views/compare/compare_room.h"
 #include "views/editor/scenario_editor.h"
 #include "views/stage/stage.h"
@@ -251,15 +251,10 @@ bool MainWindow::saveBranch(int branch) {
   const auto text = scenarioOfBranch(run->head());
   if (!text) return fail(QString::fromStdString(text.error()));
   const QString name = QFileInfo(QString::fromStdString(run->head().scenario)).completeBaseName();
-  QString path =
-      QFileDialog::getSaveFileName(this, tr("Save the branch \"%1\" as a scenario").arg(branches_->name(branch)),
+  const QString path = askSavePath(*this, tr("Save the branch \"%1\" as a scenario").arg(branches_->name(branch)),
                                    name + tr("-branch.yaml"), tr("Scenarios (*.yaml)"));
   if (path.isEmpty()) return false;
-  if (QFileInfo(path).suffix().isEmpty()) path += QStringLiteral(".yaml");
-  QSaveFile file(path);
-  const QByteArray bytes = QByteArray::fromStdString(*text);
-  if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit())
-    return fail(tr("%1 cannot be written: %2").arg(path, file.errorString()));
+  if (const QString error = saveFile(path, QByteArray::fromStdString(*text)); !error.isEmpty()) return fail(error);
   branches_->setSaved(branch);
   remember(path);
   return true;

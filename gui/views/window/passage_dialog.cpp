@@ -2,7 +2,6 @@
 
 #include <QDialog>
 #include <QDialogButtonBox>
-#include <QFileDialog>
 #include <QFormLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -15,6 +14,7 @@
 #include "presenters/passage.h"
 #include "presenters/playback.h"
 #include "presenters/run_session.h"
+#include "views/common/save_dialog.h"
 
 namespace orrery::gui {
 
@@ -69,8 +69,7 @@ void filmPassage(QWidget& view, RunSession& session, Playback& playback, std::op
   playback.pause();
   const auto passage = askPassage(view, proposedPassage(session, playback, marked));
   if (!passage) return;
-  const QString path =
-      QFileDialog::getSaveFileName(view.window(), QObject::tr("Save the GIF"), QStringLiteral("recording.gif"),
+  const QString path = askSavePath(*view.window(), QObject::tr("Save the GIF"), QStringLiteral("recording.gif"),
                                    QObject::tr("GIF animations (*.gif)"));
   if (path.isEmpty()) return;
   auto* progress =

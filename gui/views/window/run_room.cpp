@@ -1,6 +1,5 @@
 #include "views/window/run_room.h"
 
-#include <QFileDialog>
 #include <QLabel>
 #include <QMenu>
 #include <QPainter>
@@ -23,6 +22,7 @@
 #include "views/common/failure_note.h"
 #include "views/common/look.h"
 #include "views/common/playback_actions.h"
+#include "views/common/save_dialog.h"
 #include "views/common/timeline.h"
 #include "views/common/transport.h"
 #include "views/common/verdict_button.h"
@@ -386,8 +386,8 @@ void RunRoom::showFailure(const QString& why) { failure_->tell(why); }
 void RunRoom::showDone(const QString& what) { failure_->tellDone(what); }
 
 void RunRoom::savePicture() {
-  const QString path = QFileDialog::getSaveFileName(this, tr("Save an image of the stage"), QStringLiteral("stage.png"),
-                                                    tr("Images (*.png *.svg)"));
+  const QString path =
+      askSavePath(*this, tr("Save an image of the stage"), QStringLiteral("stage.png"), tr("Images (*.png *.svg)"));
   if (path.isEmpty()) return;
   if (const QString error = stage_->exportPicture(path); !error.isEmpty()) showFailure(error);
 }
