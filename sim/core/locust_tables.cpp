@@ -17,7 +17,7 @@ bool is_locust_total(const std::string& type, const std::string& name) {
 Read<double> locust_number(const LogTable& log, const TableColumn& column, std::size_t row) {
   constexpr double kLargest = 4e9;  // also a Unix time in seconds
   const auto number = read_number(column.cells[row]);
-  if (number && *number >= 0 && *number <= kLargest) return number;
+  if (number && *number >= 0 && *number <= kLargest) return *number;
   return log.table.error(column.lines[row], unexpected("a number from 0 to 4e9", column.cells[row]).text);
 }
 
@@ -128,6 +128,7 @@ Read<std::vector<double>> read_locust_percentiles(LogTable& log) {
   if (points.size() < 3 || points.front().first != 0 || points.back().first != 1)
     return log.refuse("it needs the columns Min Response Time and Max Response Time, and percentiles such as 95%");
   std::vector<std::size_t> positions;
+  positions.reserve(points.size() + 1);
   for (const auto& point : points) positions.push_back(point.second);
   const auto average = log.find("averageresponsetime");
   if (average) positions.push_back(*average);

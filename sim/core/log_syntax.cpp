@@ -119,7 +119,8 @@ LogSyntax line_syntax(std::string_view text) {
       ++objects;
     else if (!read_access_line(line).empty())
       ++requests;
-    return ++lines < kHeadLines && objects < lines;
+    ++lines;
+    return lines < kHeadLines && objects < lines;
   });
   return 2 * objects > lines ? LogSyntax::json_lines : requests > 0 ? LogSyntax::access_log : LogSyntax::table;
 }
@@ -131,7 +132,7 @@ Table jmeter_xml_table(const std::string& name, std::string_view text) {
       {"lt", "Latency"},   {"ct", "Connect"}, {"sc", "SampleCount"}, {"tn", "threadName"}};
   EntryWriter writer;
   int depth = 0, line = 1;
-  const char* counted = text.data();
+  const auto* counted = text.begin();
   for (XmlTags tags(text); tags.next();) {
     if (tags.name() == "/httpSample" || tags.name() == "/sample") --depth;
     if (tags.name() != "httpSample" && tags.name() != "sample") continue;
@@ -139,8 +140,8 @@ Table jmeter_xml_table(const std::string& name, std::string_view text) {
     for (const auto& [attribute, heading] : kAttributes)
       fields.push_back({heading, std::string(tags.value(attribute))});
     fields.push_back({"depth", std::to_string(depth)});
-    line += static_cast<int>(std::count(counted, tags.name().data(), '\n'));
-    counted = tags.name().data();
+    line += static_cast<int>(std::count(counted, tags.name().begin(), '\n'));
+    counted = tags.name().begin();
     writer.add(line, fields);
     if (!tags.text().ends_with("/>")) ++depth;
   }

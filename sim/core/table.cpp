@@ -415,7 +415,8 @@ Read<std::vector<TableColumn>> Table::read(std::span<const std::size_t> columns,
   std::vector<TableColumn> out(columns.size());
   std::size_t rows = 0;
   const auto add = [&](const TableRow& row) {
-    if (rows < selected.size() && !selected[rows++]) return;
+    const std::size_t position = rows++;
+    if (position < selected.size() && !selected[position]) return;
     for (std::size_t i = 0; i < columns.size(); ++i) {
       out[i].cells.push_back(columns[i] < row.cells.size() ? row.cells[columns[i]] : "");
       out[i].lines.push_back(row.line);
