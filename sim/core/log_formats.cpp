@@ -1,4 +1,4 @@
-// The formats of servers and load generators. docs/input-files.md describes them.
+// The formats of servers and load generators. docs/reference/input-files.md describes them.
 #include <algorithm>
 #include <map>
 #include <set>

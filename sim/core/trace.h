@@ -21,9 +21,9 @@ struct Trace {
   std::vector<Arrival> arrivals;
 };
 
-// A table with the column `time`, and `size` and `operation` where they were recorded; docs/input-files.md lists the
-// accepted forms. Timestamps become times since the earliest one. An empty size or operation was not recorded.
-// Errors say file and line.
+// A table with the column `time`, and `size` and `operation` where they were recorded; docs/reference/input-files.md
+// lists the accepted forms. Timestamps become times since the earliest one. An empty size or operation was not
+// recorded. Errors say file and line.
 Read<std::shared_ptr<const Trace>> read_trace(std::string_view file, std::string_view directory);
 
 }  // namespace orrery

@@ -3,8 +3,12 @@ orrery_tests(cli
   SOURCES ${sources}
   LINKS orrery_tools orrery_reference orrery_run_file nlohmann_json::nlohmann_json)
 
+if(ORRERY_GUI)
+  set(window ORRERY_WINDOW=$<TARGET_FILE:orrery_window>)
+  orrery_tests_need(orrery_window)
+endif()
 foreach(name consistency damaged_run output process text)
-  orrery_python_test("cli: ${name}" ${name}_test.py)
+  orrery_python_test("cli: ${name}" ${name}_test.py ENVIRONMENT ${window})
 endforeach()
 foreach(folder ${scenario_folders})
   orrery_test_part("cli: the shipped scenarios of ${folder} keep their fingerprints" cli_tests fingerprints ${folder})
