@@ -105,4 +105,13 @@ std::string batch_text(const Experiment& experiment, const Summary& summary, con
   return text + fmt::format("Report       {}\n", (folder / experiment::kReportFile).string());
 }
 
+std::string level_warnings(const experiment::Experiment& experiment) {
+  constexpr std::size_t kMost = 10;  // a warning may quote a value that differs at every level
+  std::vector<Diagnostic> warnings;
+  for (const experiment::Level& level : experiment.levels)
+    for (const Diagnostic& warning : level.scenario.warnings)
+      if (warnings.size() < kMost && std::ranges::count(warnings, warning) == 0) warnings.push_back(warning);
+  return Diagnostics(std::move(warnings)).str();
+}
+
 }  // namespace orrery::cli

@@ -17,4 +17,7 @@ std::string batch_heading(const experiment::Experiment& experiment, const Paint&
 std::string batch_text(const experiment::Experiment& experiment, const experiment::Summary& summary,
                        const std::filesystem::path& folder, bool is_short, const Paint& paint);
 
+// The warnings about the levels' scenarios, each once, as text to show.
+std::string level_warnings(const experiment::Experiment& experiment);
+
 }  // namespace orrery::cli

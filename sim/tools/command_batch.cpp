@@ -202,6 +202,7 @@ ExitCode batch(const BatchOptions& options) {
     complain_text(bound.error());
     return ExitCode::bad_input;
   }
+  complain_text(level_warnings(*experiment));
   const output::DeferredSignals signals;
   const ExitCode code = run_experiment(options, *experiment);
   std::fflush(stdout);

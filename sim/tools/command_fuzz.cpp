@@ -225,6 +225,8 @@ ExitCode with_input(const FuzzOptions& options, const Work& work) {
     complain_text(input.error());
     return ExitCode::bad_input;
   }
+  // With --progress, standard error holds JSON Lines.
+  if (!options.progress) complain_text(input->variants.front().warnings.str());
   const output::DeferredSignals signals;
   const ExitCode code = work(*input);
   std::fflush(stdout);
