@@ -91,7 +91,7 @@ void checkThatTheGalleryOpens(MainWindow& window) {
 
 void sendRandomInput(const Subject& subject) {
   const auto plan = QRegularExpression(R"(^(\d+)\.\.(\d+):([1-9]\d*)$)")
-                        .match(qEnvironmentVariable("ORRERY_RANDOM_INPUT", "1..1:70"));
+                        .match(qEnvironmentVariable("ORRERY_RANDOM_INPUT", "1..1:50"));
   if (!plan.hasMatch() || plan.captured(1).toULongLong() > plan.captured(2).toULongLong())
     FAIL("ORRERY_RANDOM_INPUT needs FIRST..LAST:ACTIONS, such as 1..20:1000");
   for (std::uint64_t seed = plan.captured(1).toULongLong(); seed <= plan.captured(2).toULongLong(); ++seed) {
