@@ -104,6 +104,13 @@ ExitCode list_overview(const ListOptions& options) {
       if (const auto found = find_scenario(name))
         first.rows.push_back({found->name, read_library_entry(found->path).title});
   }
+  if (!options.all && !options.json) {
+    std::vector<std::string_view> names;
+    for (const CatalogEntry& pattern : listings.front().rows) names.push_back(pattern.name);
+    print(fmt::format("{}\n{}\n", listings.front().heading,
+                      wrapped(fmt::format("{}", fmt::join(names, ", ")), page().width, "  ")));
+    listings.erase(listings.begin());
+  }
   print_listings(listings, options);
   if (options.json) return ExitCode::held;
   print("\n");

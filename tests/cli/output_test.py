@@ -23,7 +23,7 @@ system:
 faults: [{ at: 1s, crash: db, for: 500ms }]
 expect: [{ metric: success_rate, of: app, at_least: 99% }]
 """
-LESSON = f"lesson: 1\ntitle: T\nruns: {{ one: {SCENARIO} }}\nsteps: [{{ run: one, stop: end, say: Done. }}]\n"
+LESSON = f"lesson: 1\ntitle: T\nsteps: [{{ run: {{ scenario: {SCENARIO} }}, stop: end, say: Done. }}]\n"
 GRADE = ("grade", "task", "--no-sandbox")
 # Commands that choose the names of their files in the folder `out`.
 INTO_FOLDERS = {
@@ -127,14 +127,15 @@ class Replacing(OutputTest):
 
 class Interrupting(OutputTest):
     def interrupt(self, command, is_under_way, number=signal.SIGINT, program=None):
-        with subprocess.Popen([program or self.program, *command], cwd=self.folder, env=self.environment, text=True,
-                              stdout=subprocess.PIPE, stderr=subprocess.PIPE, start_new_session=True,
-                              preexec_fn=lambda: signal.signal(number, signal.SIG_DFL)) as process:
+        with open(self.folder / "printed", "wb") as printed, subprocess.Popen(
+                [program or self.program, *command], cwd=self.folder, env=self.environment, stdout=printed,
+                stderr=printed, start_new_session=True,
+                preexec_fn=lambda: signal.signal(number, signal.SIG_DFL)) as process:
             while not is_under_way():
                 self.assertIsNone(process.poll(), command)
                 time.sleep(0.01)
             os.killpg(process.pid, number)
-            output = "".join(process.communicate())
+        output = (self.folder / "printed").read_text()
         self.assertEqual(process.returncode, -number, output)
         self.assertFalse(self.temporary_files(), command)
         return output

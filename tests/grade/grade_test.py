@@ -20,7 +20,7 @@ class Exercises(ExerciseTest):
         self.assertFalse((self.folder / "my work/task.md").exists())
 
     def test_the_handout_has_what_the_stages_read_and_the_task_mentions(self):
-        stage = (self.folder / "task/calm.yaml").read_text() + "network: { latency: empirical file=data/d.csv }\n"
+        stage = (self.folder / "task/calm.yaml").read_text().replace("1ms", "empirical file=data/d.csv")
         files = {"exercise.yaml": EXERCISE.replace("calm.yaml", "stages/calm.yaml"), "stages/calm.yaml": stage,
                  "stages/data/d.csv": "latency\n1ms\n2ms\n", "skeleton.py": "pass", "figure.png": "",
                  "task.md": "Edit solution.py. See [hints](hints.md).", "hints.md": "![](./figure.png)"}

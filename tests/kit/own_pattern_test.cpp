@@ -41,7 +41,7 @@ TEST_CASE("a pattern that only its own table knows has its story, metrics and in
 }
 
 TEST_CASE("it is listed, described and part of the schema") {
-  CHECK(has(with_lanterns({"list"}).out, "It burns for a while and goes out."));
+  CHECK(has(with_lanterns({"list", "--all"}).out, "It burns for a while and goes out."));
   const Outcome pattern = with_lanterns({"describe", "lantern"});
   for (const char* part :
        {"lantern: a pattern", "times_lit", "lights-in-turn", "a node kind of lantern", "how long it burns"})
