@@ -149,7 +149,7 @@ TEST_CASE("settings without --call are told which calls there are", "[export]") 
   const ShortRun run;
   const Outcome file = orrery_command({"export", run.run, "--to", "envoy"});
   CHECK(file.exit_code == 2);
-  CHECK_THAT(file.err, Catch::Contains("settings of one call of a scenario: name it with --call CALLER.TARGET"));
+  CHECK_THAT(file.err, Catch::Contains("is a run file, not a scenario"));
 }
 
 TEST_CASE("the settings of a proxy's call have what is set of the proxy itself", "[export]") {

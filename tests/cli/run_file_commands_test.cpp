@@ -131,7 +131,7 @@ TEST_CASE("what is asked wrongly of a run file is answered with what was meant",
   check({"state", "--at", "11s"}, "--at 11s is after the end of the recording (10.000 s)");
   check({"state", "--at", "soon"}, "--at needs a simulated time such as 2.5s, found 'soon'");
   check({"log", "--kind", "delivred"}, "(did you mean 'delivered'?)");
-  check({"log", "--from", "3s", "--to", "2s"}, "--to is before --from");
+  check({"log", "--from", "3s", "--to", "2s"}, "is before the start");
   check({"export", "--to", "shivi"}, "(did you mean 'shiviz'?)");
   check({"export", "--to", "csv", "--since", "11s"}, "there are no events in that time range");
   for (const char* command : {"log", "state"}) {
@@ -142,7 +142,7 @@ TEST_CASE("what is asked wrongly of a run file is answered with what was meant",
   const Outcome scenario =
       orrery_command({"log", std::string(ORRERY_SOURCE_DIR) + "/scenarios/leader-election/leader-crash.yaml"});
   CHECK(scenario.exit_code == 2);
-  CHECK_THAT(scenario.err, Catch::Contains("is not a run file"));
+  CHECK_THAT(scenario.err, Catch::Contains("is a scenario, not a run file"));
 }
 
 TEST_CASE("each variant has a run file of its own, and many seeds have none", "[run-file]") {

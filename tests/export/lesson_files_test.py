@@ -101,7 +101,7 @@ class CourseTest(ProgramTest):
             self.write(f"mine/{name}.yaml", sample_lesson(steps=[{"points": ["One"], "notes": NOTES}]))
         self.write("site/other.txt", "kept")
         self.orrery("export", "mine", "--to", "html", "-o", "site")
-        pages = {path.name: path.read_text() for path in (self.folder / "site").iterdir()}
+        pages = {path.name: path.read_text() for path in (self.folder / "site").glob("[!.]*")}
         self.assertEqual(pages.pop("other.txt"), "kept")
         self.assertEqual(len(pages), 7)
         self.assertEqual(set(re.findall('href="(.*?)"', pages["index.html"])), set(pages) - {"index.html"})
@@ -127,9 +127,9 @@ class CourseTest(ProgramTest):
             ("good/a.yaml --to html -o missing/a.html", "cannot be written"),
             ("good --to html", "-o"),
             ("good --to runs -o runs", "one lesson"),
-            ("good --to html -o site/a.html", "is a file"),
+            ("good --to html -o site/a.html", "is not a folder"),
             ("good --to html -o site", "index.html"),
-            ("bad --to html -o site", "b.yaml:"),
+            ("bad --to html -o good", "b.yaml:"),
             ("bad --to html -o new/site/", "b.yaml:"),
             ("bad/b.yaml --to html -o site/a.html", "b.yaml:"),
             ("bad --to gift --seeds 1..2 -o a.gift", "b.yaml:"),

@@ -34,7 +34,7 @@ TEST_CASE("a pattern that only its own table knows has its story, metrics and in
   INFO(run.out << run.err);
   CHECK(run.exit_code == 0);
   CHECK(has(run.out, "lamp-1  is lit for the time after 1"));
-  CHECK(has(run.out, "lamp-2  goes out"));
+  CHECK(has(run.out, "lamp-1  goes out (also lamp-2)"));
   CHECK(has(folded(run.out), "times_lit of lamp 6"));
   CHECK(has(folded(run.out), "burning_time of lamp p50 3.00 s"));
   CHECK(has(run.out, "lights-in-turn"));

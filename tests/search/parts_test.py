@@ -32,7 +32,8 @@ class Parts(SearchTest):
         arguments = ("fuzz", *SEARCH, "--runs", 8, "--jobs", 3, "--out", "it's 50%", "--json")
         on_slurm = self.orrery(*arguments, "--launcher", "slurm", codes=(1,))
         self.assertEqual(on_slurm.stderr.count("3 tasks submitted to Slurm"), 2)
-        self.assertEqual({path.suffix for path in (self.folder / "it's 50%").iterdir()}, {".yaml"})
+        self.assertEqual({path.suffix or path.name for path in (self.folder / "it's 50%").iterdir()},
+                         {".yaml", ".orrery-files"})
         self.assertEqual(on_slurm.stdout, self.orrery(*arguments, codes=(1,)).stdout)
 
 
