@@ -55,6 +55,12 @@ std::string subfolder_in(const std::string& cell) {
   return cell.starts_with("./") && cell.find_first_of("./", 2) == std::string::npos ? cell.substr(2) : "";
 }
 
+// "ID.yaml" or "ID-2.yaml". The folder may also hold what `orrery fuzz` found.
+bool is_failure_of(const Stage& stage, std::string_view name) {
+  const std::size_t end = name.find_first_not_of("-0123456789", stage.id.size());
+  return name.starts_with(stage.id) && end != std::string_view::npos && name.substr(end) == ".yaml";
+}
+
 }  // namespace
 
 GradeFolder::GradeFolder(const Exercise& exercise, const fs::path& path, std::vector<std::string> submissions)
@@ -132,8 +138,9 @@ tl::expected<void, std::string> GradeFolder::save(std::size_t position, Grade& g
   std::set<fs::path> folders{subfolder_in(row["results"])};
   if (submissions_.size() == 1) folders.emplace();
   const auto remove_failures = [&](const fs::path& folder) {
-    for (const fs::path& failures : {folder / kFailuresFolder / "data", folder / kFailuresFolder})
-      out.remove(failures, [](std::string_view) { return true; });
+    out.remove(folder / kFailuresFolder, [this](std::string_view name) {
+      return std::ranges::any_of(exercise_.stages, [&](const Stage& stage) { return is_failure_of(stage, name); });
+    });
   };
   for (const fs::path& folder : folders) {
     out.add(folder / kGradescopeFile, gradescope_json(exercise_, graded));

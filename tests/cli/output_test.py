@@ -115,6 +115,13 @@ class Replacing(OutputTest):
             self.assertIn(f"{example.stem}-2.yaml", self.orrery(*INTO_FOLDERS["shrink"], codes=(1,)).stdout)
         self.assertEqual(len(self.files("out")), 2)
 
+    def test_commands_that_share_a_folder_keep_the_files_of_the_others(self):
+        self.orrery("shrink", "failing.yaml", "--shrink-runs=0", "--out=out/failures", codes=(1,))
+        for name in ("batch", "grade", "course", "batch"):
+            before = self.files("out").keys()
+            self.orrery(*INTO_FOLDERS[name], codes=(0, 1))
+            self.assertLessEqual(before, self.files("out").keys(), name)
+
     def test_a_course_from_before_manifests_is_replaced_and_kept(self):
         self.orrery(*INTO_FOLDERS["course"])
         (self.folder / "out/.orrery-files").unlink()
