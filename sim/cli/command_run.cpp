@@ -271,12 +271,13 @@ void print_results(const RunOptions& options, const Plan& plan, const Outline& o
     if (worse(code, one) != code) verdict = found.finding.verdict;
     code = worse(code, one);
   }
-  nlohmann::ordered_json json{{"scenario", plan.scenarios.front().name},
-                              {"seed", options.seed},
-                              {"verdict", verdict_text(verdict)},
-                              {"result", sentence_text(outline.sentence, results, all_held(comparisons), outline.faults)},
-                              {"runs", std::move(runs)},
-                              {"comparisons", comparisons_json(comparisons)}};
+  nlohmann::ordered_json json{
+      {"scenario", plan.scenarios.front().name},
+      {"seed", options.seed},
+      {"verdict", verdict_text(verdict)},
+      {"result", sentence_text(outline.sentence, results, all_held(comparisons), outline.faults)},
+      {"runs", std::move(runs)},
+      {"comparisons", comparisons_json(comparisons)}};
   if (!options.fingerprint.empty()) json["reproduced"] = results.front().fingerprint == options.fingerprint;
   print_json(json);
 }

@@ -21,7 +21,7 @@ inline constexpr const char* kTaskFile = "task.md";
 struct Stage {
   std::string id, title;
   std::int64_t points = 0;
-  experiment::Seeds seeds;  // the public ones
+  experiment::Seeds seeds;     // the public ones
   std::filesystem::path file;  // the scenario, relative to the exercise's folder
   ScenarioText text;
   Scenario scenario;

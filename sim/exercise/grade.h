@@ -23,7 +23,7 @@ struct StageGrade {
   // Of the first seed that does not hold:
   std::optional<std::uint64_t> seed = {};
   bool is_private = false;
-  std::string reason = {};             // its first line is a summary
+  std::string reason = {};  // its first line is a summary
   std::optional<fuzz::Shrunk> example = {};
   std::filesystem::path example_file = {};  // set by save_grade()
 

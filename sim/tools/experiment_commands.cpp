@@ -38,7 +38,8 @@ ExitCode describe_experiment(const std::string& name, const std::string& file) {
 Validation validate_experiment(const std::string& name, const std::string& file) {
   const auto experiment = experiment::read_experiment(file).and_then(experiment::plan);
   if (!experiment) return {name, ExitCode::bad_input, experiment.error()};
-  return {name, ExitCode::held, level_warnings(*experiment), "runs", experiment->levels.size() * experiment->seeds.count()};
+  return {name, ExitCode::held, level_warnings(*experiment), "runs",
+          experiment->levels.size() * experiment->seeds.count()};
 }
 
 }  // namespace orrery::cli

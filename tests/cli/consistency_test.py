@@ -63,7 +63,7 @@ class Consistency(ProgramTest):
 
     def test_both_spellings_of_an_option_give_the_same_output(self):
         self.record()
-        for old, new in [("log run.orrery --all --from 0.2s --to 0.3s", "log run.orrery --all --since 0.2s --until 0.3s"),
+        for old, new in [("log run.orrery --from 0.1s --to 0.3s", "log run.orrery --since 0.1s --until 0.3s"),
                          (f"fuzz {SCENARIO} --seed 5 --runs 3 --json", f"fuzz {SCENARIO} --seeds 5..7 --json"),
                          (f"run {SCENARIO} --node a=b", f"run {SCENARIO} --program a=b")]:
             outputs = [self.orrery(*shlex.split(command), codes=(0, 2)) for command in (old, new)]

@@ -165,9 +165,10 @@ class LessonFile(ProgramTest):
         # Each names the one before three times, which would take 3^60 steps without remembering the results.
         chain = "".join(f'  m{n}: {{ message: any, after: m{n - 1}, '
                         f'nth: "{{m{n - 1}.a - m{n - 1}.a + 1}}" }}\n' for n in range(1, 61))
-        text = HEAD.replace("  loop:", "  m0: { message: any }\n" + chain + "  direct: { message: any, nth: 61 }\n  loop:")
-        said = self.orrery("describe", self.write("chain.yaml", text + "".join(
-            f'  - {{ run: raft, stop: {name}, say: "<{{{name}.time}} {{{name}.node}}>" }}\n' for name in ("m60", "direct"))))
+        head = HEAD.replace("  loop:", f"  m0: {{ message: any }}\n{chain}  nth: {{ message: any, nth: 61 }}\n  loop:")
+        steps = "".join(f'  - {{ run: raft, stop: {name}, say: "<{{{name}.time}} {{{name}.node}}>" }}\n'
+                        for name in ("m60", "nth"))
+        said = self.orrery("describe", self.write("chain.yaml", head + steps))
         self.assertEqual(*re.findall("<.*>", said.stdout))
 
     def test_a_circular_moment_an_unknown_exercise_and_a_newer_format_are_refused(self):
