@@ -24,7 +24,7 @@ PATTERN = "--size 1280x800 --no-narration"
 
 # The arguments of `orrery gui` for each file in FOLDER.
 PICTURES = {
-    "window.png": f"leader-election/leader-crash --seek 2.1605s {WINDOW}",
+    "window.png": f"leader-election/leader-crash --seek 3.3s {WINDOW}",
     "compared.png": "one-crash.orrery --compare two-crashes.orrery --seek 4.5s --size 1600x1150",
     "editor.png": f"circuit-breaker/first-trip --seek 3s --view editor {WINDOW}",
     "lesson.png": "lessons/sharding --step 9 --size 1366x768",
