@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "composition/kind_traits.h"
 #include "patterns/registry.h"
 
 namespace orrery::test {
@@ -158,7 +159,7 @@ Endpoint ExampleSystem::add(const NodeKind& kind, const std::string& name, std::
   const bool needs_directory = example.settings.find("TARGET-directory") != std::string::npos;
   if (needs_directory && groups_.find("  " + behind.name + "-directory:") == std::string::npos)
     lines.emplace_back("TARGET-directory: { kind: shard-directory, shards: TARGET, chunks: 8, items: 0 }");
-  const bool names_operation = !kind.serves && !source_key(kind).empty();
+  const bool names_operation = !traits::serves(kind) && !source_key(kind).empty();
   const std::string call =
       fmt::format("TARGET: {{ timeout: 200ms, deadline: 1s, retry: {{ max_attempts: 10, backoff: 20ms..100ms }}{}{} }}",
                   behind.has_leader && !needs_directory ? ", balance: leader" : "",
@@ -172,17 +173,17 @@ Endpoint ExampleSystem::add(const NodeKind& kind, const std::string& name, std::
   faults_ += replaced(example.fault, "@", name);
 
   const bool keeps_accounts = data != nullptr && data->default_text == "accounts";
-  return {name, keeps_accounts ? "deposit" : behind.write, can_lead(kind), behind.serves_reads && !kind.is_broker,
-          behind.serves_writes && !kind.is_read_replica};
+  return {name, keeps_accounts ? "deposit" : behind.write, can_lead(kind),
+          behind.serves_reads && !traits::is_broker(kind), behind.serves_writes && !traits::is_read_replica(kind)};
 }
 
 void ExampleSystem::fill(const NodeKind& kind, const Endpoint& group) {
-  if (kind.is_broker) {
+  if (traits::is_broker(kind)) {
     add_line(fmt::format("{0}-publisher: {{ kind: publisher, publishes_to: {0}, arrivals: poisson rate=50/s }}",
                          group.name));
-  } else if (kind.serves) {
+  } else if (traits::serves(kind)) {
     add(*find_node_kind("client"), group.name + "-client", group);
-  } else if (kind.has_event_log) {
+  } else if (traits::has_event_log(kind)) {
     add_line(fmt::format("{0}-handler: {{ kind: command-handler, store: {0} }}", group.name));
     fill(*find_node_kind("command-handler"), {group.name + "-handler", "deposit"});
   }
@@ -191,7 +192,8 @@ void ExampleSystem::fill(const NodeKind& kind, const Endpoint& group) {
 void ExampleSystem::drive(const NodeKind& kind, const Endpoint& group) {
   if (example_of(kind).is_driven) return;
   fill(kind, group);
-  if (kind.is_broker || kind.has_event_log) add(*find_node_kind("read-model"), group.name + "-reader", {}, group.name);
+  if (traits::is_broker(kind) || traits::has_event_log(kind))
+    add(*find_node_kind("read-model"), group.name + "-reader", {}, group.name);
 }
 
 std::string ExampleSystem::text(std::string_view faults) const {

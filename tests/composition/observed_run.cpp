@@ -2,6 +2,10 @@
 
 #include <sys/mman.h>
 
+#include <map>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <catch2/catch.hpp>
 
 #include "kit/program_binding.h"
@@ -71,12 +75,17 @@ class Watcher final : public Sink {
 
 }  // namespace
 
-ObservedRun observe(const std::string& text, const std::string& from, const std::string& to) {
+tl::expected<Scenario, Diagnostics> load_contract(const std::string& text) {
   ScenarioText source;
   source.text = text;
   source.shown_name = source.name = "contract.yaml";
+  return load_scenario_text(source, {});
+}
+
+ObservedRun observe(const std::string& text, const std::string& from, const std::string& to) {
   ObservedRun run;
-  const auto scenario = load_scenario_text(source, {});
+  const auto scenario = load_contract(text);
+  run.diagnostics = diagnostic_lines(scenario ? scenario->warnings : scenario.error());
   if (!scenario) {
     run.refusal = scenario.error().str();
     return run;
@@ -108,6 +117,33 @@ std::string verdict_details(const RunResult& result) {
     for (const auto* breaches : {&invariant.breaches, &invariant.doubts})
       if (!breaches->empty()) text += invariant.name + ": " + breaches->front().text + "\n";
   return text;
+}
+
+std::string diagnostic_lines(const Diagnostics& diagnostics) {
+  std::string text;
+  for (const Diagnostic& one : diagnostics)
+    text += fmt::format("{}: {}{}\n", one.severity == Diagnostic::Severity::error ? "refused" : "warning", one.text,
+                        one.note.empty() ? "" : " (" + one.note + ")");
+  return text;
+}
+
+std::string outcome_text(const ObservedRun& run) {
+  if (!run.refusal.empty()) return run.diagnostics;
+  std::map<std::string_view, std::vector<std::string>> names_by_state;
+  std::string reasons;
+  for (const InvariantFinding& invariant : run.result.invariants) {
+    names_by_state[invariant.state_text()].push_back(invariant.name);
+    if (!invariant.unpromised.empty()) reasons += fmt::format("{}: {}\n", invariant.name, invariant.unpromised);
+    for (const auto* breaches : {&invariant.breaches, &invariant.doubts})
+      if (!breaches->empty()) reasons += fmt::format("{}: {}\n", invariant.name, breaches->front().text);
+  }
+  std::string text = fmt::format("works, verdict {}\n{}", verdict_text(verdict_of(run.result)), run.diagnostics);
+  for (const auto& [state, names] : names_by_state) text += fmt::format("{}: {}\n", state, fmt::join(names, ", "));
+  return text + reasons;
+}
+
+std::string golden_path(const std::string& name) {
+  return ORRERY_SOURCE_DIR "/tests/composition/golden/" + name + ".txt";
 }
 
 }  // namespace orrery::test

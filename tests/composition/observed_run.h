@@ -4,7 +4,10 @@
 #include <cstdint>
 #include <string>
 
+#include <tl/expected.hpp>
+
 #include "run/result.h"
+#include "scenario/loader.h"
 
 namespace orrery::test {
 
@@ -22,13 +25,22 @@ struct Observation {
 struct ObservedRun {
   std::string refusal;  // the errors of validation; the run has not taken place then
   std::string warnings;
+  std::string diagnostics;  // both, as diagnostic_lines
   RunResult result;
   Observation seen;
 };
+
+tl::expected<Scenario, Diagnostics> load_contract(const std::string& text);
 
 // Fails the test if a valid scenario does not run to its end.
 ObservedRun observe(const std::string& text, const std::string& from = {}, const std::string& to = {});
 
 std::string verdict_details(const RunResult& result);
+
+// "refused: TEXT (NOTE)" or "warning: TEXT" for each. Positions are left out, because they depend on the examples.
+std::string diagnostic_lines(const Diagnostics& diagnostics);
+// The refusal, or the verdict and the state of each invariant with its reason.
+std::string outcome_text(const ObservedRun& run);
+std::string golden_path(const std::string& name);
 
 }  // namespace orrery::test
