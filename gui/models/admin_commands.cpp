@@ -11,7 +11,6 @@
 #include "patterns/registry.h"
 #include "scenario/loader.h"
 #include "scenario/read_configuration.h"
-#include "scenario/replica_sets.h"
 #include "services/calls/policies.h"
 
 namespace orrery::gui {
@@ -19,15 +18,15 @@ namespace orrery::gui {
 namespace {
 
 bool receivesCommand(const GroupSpec& group, const FaultVerb& verb) {
-  return verb.order == Name() ? has_caller(*group.kind) : std::ranges::count(group.kind->orders, verb.order.text()) > 0;
+  return verb.order == Name() ? has_all_policies(*group.kind)
+                              : std::ranges::count(group.kind->orders, verb.order.text()) > 0;
 }
 
 // The groups that its settings name, such as a migration's facades.
 SystemGraph::Groups groupsNamedBy(const GroupSpec& group) {
   SystemGraph::Groups named;
-  for (const Parameter& parameter : group.values.declared())
-    if (parameter.type == ParameterType::group_name && group.values.has(parameter.path))
-      if (const GroupSpec* other = system_of(group.values).linked(group.values, parameter.path)) named.push_back(other);
+  for (const Link& link : group.links)
+    if (link.call == nullptr && link.names_group) named.push_back(link.to);
   return named;
 }
 
@@ -73,7 +72,7 @@ class CommandFinder {
     return state.up && !state.paused;
   }
   static std::size_t setSize(const GroupSpec& group) {
-    return static_cast<std::size_t>(replica_set_size(group.values));
+    return static_cast<std::size_t>(replica_set_size(*group.kind, group.values));
   }
   static std::size_t setOf(const GroupSpec& group, NodeId node) {
     return (index(node) - index(group.nodes.front())) / setSize(group);
@@ -279,8 +278,10 @@ class CommandFinder {
   // On a consumer, and on the source that it reads. A consumer that is called would be missed before it starts.
   void addConsumer() {
     for (const GroupSpec& group : system_.groups()) {
-      const GroupSpec* source = system_.source_of(group.values);
-      if (source == nullptr || group.kind->serves || (group_ != &group && group_ != source)) continue;
+      const GroupSpec* source = event_source(group.values);
+      if (source == nullptr || group.kind->server || group.kind->has_operations ||
+          (group_ != &group && group_ != source))
+        continue;
       AdminCommand command{fmt::format("Add a consumer to {}", group.name)};
       enlarge(command, group);
       addIfValid(std::move(command));

@@ -19,7 +19,7 @@ constexpr int kSlowFactor = 10;
 
 std::string joined(const std::vector<std::string>& names) { return fmt::format("{}", fmt::join(names, " and ")); }
 
-bool answersCalls(const NodeKind* kind) { return kind != nullptr && kind->serves; }
+bool answersCalls(const NodeKind* kind) { return kind != nullptr && kind->server; }
 
 bool hasDisk(const NodeKind* kind) { return kind != nullptr && kind->parameters->find("disk.sync") != nullptr; }
 

@@ -135,10 +135,10 @@ std::vector<GroupLink> SystemBuilder::possibleLinks(const std::string& from) con
   const GroupSpec own = specOf(from);
   for (const std::string& to : groups()) {
     if (to == from) continue;
-    if (kind->calls && kindOf(to)->serves) consider({from, {}, to});
+    if (kind->caller && kindOf(to)->server) consider({from, {}, to});
     const GroupSpec target = specOf(to);
     std::vector<std::string> names;
-    for (const std::string& topic : target.kind->is_broker ? topics_of(target) : std::vector<std::string>())
+    for (const std::string& topic : is_broker(*target.kind) ? topics_of(target) : std::vector<std::string>())
       names.push_back(fmt::format("{}/{}", to, topic));
     if (names.empty()) names.push_back(to);
     for (const Parameter& parameter : *kind->parameters)

@@ -60,7 +60,7 @@ void describe_kind(const reference::Entry& entry) {
   const reference::KindSettings settings = reference::settings_of(kind);
   print_entries("Main settings", summary_rows(settings.main));
   print_entries(settings.main.empty() ? "Settings" : "Other settings", summary_rows(settings.other));
-  if (kind.calls)
+  if (kind.caller)
     print_entries("Calls", {{"calls",
                              "The groups that these nodes call, each with its policies, for example "
                              "{ backend: { timeout: 500ms } } (orrery describe call)"}});

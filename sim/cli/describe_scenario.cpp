@@ -49,7 +49,7 @@ std::string fault_text(const Fault& fault) {
 void describe_call(const Group& group, const Call& call) {
   std::vector<CatalogEntry> entries;
   // The client of a replicated store asks the leader: nothing balances its calls.
-  const bool balances = has_caller(*group.kind);
+  const bool balances = has_all_policies(*group.kind);
   for (const StackEntry& entry : effective_stack(call.policies))
     if (balances || entry.policy != "balance") entries.push_back({entry.policy, entry.settings});
   print_entries(fmt::format("Policies on calls from {} to {}, outermost first", group.name, call.target), entries);

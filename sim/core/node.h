@@ -23,7 +23,7 @@ class Node {
   virtual void on_work_done(Context&, WorkId, bool /*done*/) {}
   // An operator's order: one that the node's kind declares.
   virtual void on_order(Context&, const Order&) {}
-  // An operator changes the configuration of a node whose kind has_caller(). Each change is valid by itself.
+  // An operator changes the configuration of a node whose kind has_all_policies(). Each change is valid by itself.
   virtual void on_configure(Context&, std::span<const ConfigurationChange>) {}
   // Faults have changed the load that the node is to offer, from `before` to Context::load(). Comes also while the node
   // is paused: its users go on.

@@ -58,6 +58,20 @@ struct DurationRange {
   friend constexpr bool operator==(DurationRange, DurationRange) = default;
 };
 
+// What a group has to do with another group that it names (kit/system_graph.h).
+enum class LinkType : std::uint8_t {
+  none,
+  calls,         // sends requests to a server
+  writes_to,     // of the groups that it calls, this one gets the writes
+  stores_in,     // executes operations, but keeps their data in this store
+  synced_by,     // this group copies data among the groups that it calls
+  reads,         // consumes the events of a source
+  publishes,     // sends messages to a broker
+  dead_letters,  // sends the events that it gives up on to a broker
+  connects,      // has a session with a broker; later text settings of type `reads` or `publishes` name its topics
+  uses,          // anything else, such as a directory or a coordinator; the default of ParameterType::group_name
+};
+
 struct Parameter {
   std::string_view path;  // "election_timeout"; a dot opens a group: "disk.sync"
   ParameterType type;
@@ -65,7 +79,13 @@ struct Parameter {
   std::string_view range;  // allowed values: "1ms..1h" (both ends included, either may be empty); words for a choice
   std::string_view help;   // one line, no full stop
   const Forms* forms = nullptr;  // of ParameterType::form
+  LinkType link = LinkType::none;
 };
+
+constexpr Parameter as_link(LinkType type, Parameter setting) {
+  setting.link = type;
+  return setting;
+}
 
 // As the range of a text: it is a map with keys of the user's choice. Its value has one line "key=value" for each.
 inline constexpr std::string_view kAnyKeys = "any keys";
@@ -127,7 +147,9 @@ tl::expected<void, ValueError> check_range(const Parameter& parameter, const Par
 std::vector<std::string_view> choice_words(const Parameter& parameter);
 
 struct Call;
-class SystemGraph;  // kit/system_graph.h
+// kit/system_graph.h
+class SystemGraph;
+struct GroupSpec;
 
 // The values of all the parameters of one declaration, and the calls of a node to others. Reading one that was not
 // declared, or as another type, is a bug. Copies share one memory until one of them is changed: every node of a group
@@ -172,9 +194,13 @@ class ParameterValues {
   std::span<const Call> calls() const;
   void add_call(Call call);
 
-  // The scenario that the values of a group belong to; nullptr outside one.
+  // The scenario that the values belong to, and their group in it; nullptr outside a scenario.
   const SystemGraph* system() const { return content_->system.get(); }
-  void set_system(std::shared_ptr<const SystemGraph> system) { own().system = std::move(system); }
+  const GroupSpec* group() const { return content_->group; }
+  void set_system(std::shared_ptr<const SystemGraph> system, const GroupSpec* group) {
+    own().system = std::move(system);
+    content_->group = group;
+  }
 
   const Parameters& declared() const { return content_->declared; }
 
@@ -189,6 +215,7 @@ class ParameterValues {
     std::vector<Entry> entries;
     std::vector<Call> calls;
     std::shared_ptr<const SystemGraph> system = {};
+    const GroupSpec* group = nullptr;
   };
   // The content, to be changed: no other copy sees it.
   Content& own();

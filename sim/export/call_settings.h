@@ -21,6 +21,7 @@ struct ExportedCall {
   // Of a facade's route: the steps of its migration's plan, such as "shadow", "5%" and "primary".
   std::vector<std::string> steps = {};
   std::vector<std::string> old_endpoints = {};  // of a facade's route: the instances of the old system
+  std::string_view kind = {};                   // of the caller
 };
 
 // A system whose settings can be written.

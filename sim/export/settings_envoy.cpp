@@ -38,13 +38,9 @@ std::string envoy_duration(std::string_view setting, Duration duration, Settings
   return protobuf_duration(notes.milliseconds(setting, duration, 1));
 }
 
-bool has_limits(const ExportedCall& call) {
-  return call.own != nullptr && call.own->declared().find("limits.requests") != nullptr;
-}
+bool has_limits(const ExportedCall& call) { return call.kind == "ambassador"; }
 
-bool has_health_check(const ExportedCall& call) {
-  return call.own != nullptr && call.own->declared().find("health_check") != nullptr && call.own->has("health_check");
-}
+bool has_health_check(const ExportedCall& call) { return has_limits(call) && call.own->has("health_check"); }
 
 void balance(const ParameterValues& policies, Json& cluster, SettingsNotes& notes) {
   const FormValue& balance = policies.form("balance");

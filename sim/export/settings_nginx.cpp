@@ -89,7 +89,7 @@ std::string proxying(const std::string& upstream, const ParameterValues& policie
 std::string nginx_routes(const std::vector<ExportedCall>& calls) {
   SettingsNotes notes("nginx");
   const ExportedCall& first = calls.front();
-  const bool is_facade = first.own != nullptr && first.own->declared().find("shadow.copies") != nullptr;
+  const bool is_facade = first.kind == "facade";
   const std::string old = is_facade && !first.own->calls().empty() ? first.own->calls().front().target : first.target;
   const bool is_split = old != first.target;
   if (first.own != nullptr && !is_facade) notes.add_missing(*first.own, all_but_timeout(*first.own));

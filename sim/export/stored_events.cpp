@@ -7,7 +7,7 @@ namespace orrery::run_file {
 std::vector<NodeId> event_stores(const RunFile& run) {
   std::vector<NodeId> stores;
   for (std::uint32_t i = 0; i < run.info().nodes.size(); ++i)
-    if (const NodeKind* kind = find_node_kind(run.info().nodes[i].kind); kind != nullptr && kind->has_event_log)
+    if (const NodeKind* kind = find_node_kind(run.info().nodes[i].kind); kind != nullptr && has_event_log(*kind))
       stores.push_back(NodeId{i});
   return stores;
 }

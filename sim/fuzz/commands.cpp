@@ -38,7 +38,7 @@ class CommandWriter {
   std::vector<std::pair<YamlNode, CommandRisk>> write() && {
     for (const FaultVerb& verb : fault_verbs())
       for (const GroupSpec& group : system_.groups()) {
-        const bool accepts = verb.order == Name() ? has_caller(*group.kind)
+        const bool accepts = verb.order == Name() ? has_all_policies(*group.kind)
                                                   : std::ranges::count(group.kind->orders, verb.order.text()) > 0;
         if (verb.offers == nullptr || !accepts) continue;
         for (const CommandOffer& offer : verb.offers->all())

@@ -13,10 +13,6 @@ namespace {
 
 constexpr std::uint64_t kLeastBeats = 5;  // fewer in a period say nothing about a rate
 
-const GroupSpec& spec_of(const Scenario& scenario, std::size_t group) {
-  return system_of(scenario.groups[group].values).groups()[group];
-}
-
 // Longer durations are retention periods and lifetimes, which no recovery waits for.
 Duration longest_timeout(const ParameterValues& values) {
   Duration longest;
@@ -36,7 +32,7 @@ Duration longest_timeout(const ParameterValues& values) {
 Activity::Activity(const Scenario& scenario)
     : scenario_(scenario), kinds_(scenario), operations_(scenario.placements.size()) {
   for (const Group& group : scenario.groups) {
-    const bool consumes = system_of(group.values).source_of(group.values) != nullptr;
+    const bool consumes = !group.kind->has_operations && event_source(group.values) != nullptr;
     is_consumer_.insert(is_consumer_.end(), static_cast<std::size_t>(group.count), consumes);
   }
 }
@@ -59,7 +55,7 @@ void Activity::on_record(const Record& record) {
 
 Activity::Operations Activity::operations_of(std::size_t group) const {
   Operations sum;
-  for (const NodeId node : spec_of(scenario_, group).nodes) {
+  for (const NodeId node : spec_of(scenario_.groups[group].values).nodes) {
     sum.succeeded += operations_[index(node)].succeeded;
     sum.ended += operations_[index(node)].ended;
   }

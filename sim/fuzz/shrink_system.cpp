@@ -75,7 +75,7 @@ std::vector<std::string> groups_in_order(const Draft& draft) {
   std::erase_if(groups, [](const YamlEntry& group) { return !group.value.is_map(); });
   std::ranges::stable_partition(groups, [](const YamlEntry& group) {
     const NodeKind* kind = find_node_kind(text_at(group.value, "kind"));
-    return kind != nullptr && kind->has_operations && !kind->serves;
+    return kind != nullptr && kind->has_operations;
   });
   std::vector<std::string> names;
   names.reserve(groups.size());

@@ -13,7 +13,6 @@
 #include "fuzz/catalog.h"
 #include "patterns/registry.h"
 #include "scenario/fault_reach.h"
-#include "scenario/replica_sets.h"
 
 namespace orrery::fuzz {
 
@@ -31,7 +30,7 @@ T pick(RandomStream& random, std::initializer_list<T> values) {
 bool is_affected(const FaultVerb& verb, const Group& group, std::size_t nodes) {
   if (verb.name == Name("slow")) return true;  // its options are chosen to fit
   if (verb.needs_load && !group.kind->has_operations) return false;
-  if (verb.needs_calls && !group.kind->serves) return false;
+  if (verb.needs_calls && !group.kind->server) return false;
   if (verb.name == Name("bridge")) return group.count >= 3;
   if (verb.takes != nullptr) return group.count >= 2;
   if (nodes < 2 && (verb.target == FaultTarget::link || verb.name == kIsolateVerb)) return false;
@@ -94,7 +93,7 @@ Swarm::Swarm(const Scenario& scenario, const std::vector<FaultKind>& kinds, bool
   loses_disks_ = random.chance(0.5) && destructive;
   group_weights_.reserve(scenario.groups.size());
   for (const Group& group : scenario.groups) {
-    const bool is_client = group.kind->has_operations && !group.kind->serves;
+    const bool is_client = group.kind->has_operations;
     group_weights_.push_back(pick<std::uint64_t>(random, {1, 1, 8}) * (is_client ? 1 : 4));
   }
 }
@@ -181,14 +180,15 @@ std::string Swarm::name_or_role(const Victim& victim, RandomStream& random, cons
   for (const Field& field : group.kind->fields)
     for (const Word& word : field.words)
       if (field.name == kRoleField && word.standing == Standing::in_charge)
-        return fmt::format("{}{} of {}", replica_set_size(group.values) > 1 ? "any " : "", word.text(), group.name);
+        return fmt::format("{}{} of {}", replica_set_size(*group.kind, group.values) > 1 ? "any " : "", word.text(),
+                           group.name);
   return name_of(victim);
 }
 
 // The victim and others of its replica set, or of its group if that has no sets.
 std::string Swarm::several_with(const Victim& victim, std::int64_t most, RandomStream& random) const {
   const Group& group = scenario_.groups[victim.group];
-  const std::int64_t set_size = replica_set_size(group.values);
+  const std::int64_t set_size = replica_set_size(*group.kind, group.values);
   const std::int64_t size = set_size > 1 ? set_size : group.count;
   const std::int64_t first = (victim.number - 1) / size * size + 1;
   std::set<std::int64_t> numbers{victim.number};

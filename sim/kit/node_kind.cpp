@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/check.h"
+
 namespace orrery {
 
 std::vector<std::string_view> words_of(const Field& field) {
@@ -14,6 +16,11 @@ std::vector<std::string_view> roles_of(const NodeKind& kind) {
   const auto role =
       std::find_if(kind.fields.begin(), kind.fields.end(), [](const Field& field) { return field.name == kRoleField; });
   return role == kind.fields.end() ? std::vector<std::string_view>() : words_of(*role);
+}
+
+const SourceRole& as_source(const GroupSpec& group) {
+  if (!group.kind->source) check_failed("a group with the role of an event source", __FILE__, __LINE__);
+  return *group.kind->source;
 }
 
 bool can_lead(const NodeKind& kind) {

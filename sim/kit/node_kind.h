@@ -4,6 +4,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -15,23 +16,17 @@
 #include "core/parameters.h"
 #include "kit/checker.h"
 #include "kit/client_records.h"
+#include "kit/roles.h"
 #include "kit/system_graph.h"
 
 namespace orrery {
 
-// services/events/event_reader.h and topic_writer.h
-class EventReader;
-class EventSink;
-class TopicWriter;
-class WriterOwner;
-struct ReaderSettings;
-struct WriterSettings;
 // kit/program_host.h and program_binding.h
 class ProgramHost;
 struct BoundProgram;
 
-// What the nodes of a kind use of their machine, and therefore which faults affect them. A group with `data: none` and
-// no event source uses neither disk nor wall clock.
+// What the nodes of a kind use of their machine, and therefore which faults affect them. A store with `data: none` does
+// not use its disk.
 struct Uses {
   bool service_time = false;  // it multiplies its own processing time by Context::service_slowness()
   bool disk = false;
@@ -49,10 +44,11 @@ struct CheckedGroup {
   std::vector<NodeId> origins = {};
   // Whether each operation of theirs comes to it as one call, and is answered by it alone: no cache, no fallback.
   bool has_plain_ways = true;
-  // Of a kind that `chooses` the nodes of the groups that it calls: it hears of what they do, too.
+  // With Routing::own_rule, the nodes of the groups that it calls: it hears of what they do, too.
   std::vector<NodeId> called = {};
   // The nodes of the groups that its parameters of ParameterType::group_name name, by parameter. It hears of them too.
   std::map<std::string, std::vector<NodeId>, std::less<>> ties = {};
+  const NodeKind* kind = nullptr;
 };
 
 // A real product that a kind models. `describe` and the reference print it.
@@ -76,46 +72,22 @@ struct NodeKind {
   std::function<std::vector<std::unique_ptr<Checker>>(const CheckedGroup&)> make_checkers = nullptr;
   // What no single parameter's range can say: an empty text where the values agree with one another.
   std::function<std::string(const ParameterValues&)> contradiction = nullptr;
-  // The same of a group that a parameter of ParameterType::group_name names.
-  std::function<std::string(std::string_view parameter, const ParameterValues& named)> tie_contradiction = nullptr;
   // The same of the group's place in the system (system_of). Asked once all groups are valid by themselves.
   std::function<std::string(const GroupSpec& group)> misfit = nullptr;
-  bool has_operations = false;  // whether its nodes record client operations
-  bool serves = false;          // it answers requests, and so can be called
-  // Some of its answers come from copies that may be behind: readers are promised less than linearizability.
-  bool weakens_reads = false;
-  bool calls = false;  // it calls other groups: `calls` stands beside its parameters
-  // It supports only some call policies, which `configure` cannot change, and does not record `attempted`.
-  bool calls_by_own_rules = false;
-  // Whether it calls one of its groups for each operation, by the key (KeyShare), instead of all of them.
-  std::function<bool(const ParameterValues&)> divides_keys = nullptr;
-  // It hands each operation to one of its groups, by rules of its own, or writes to them itself: none of them answers
-  // for the history of those who call it.
-  bool chooses = false;
-  // The operations that it carries out; empty, or no function: whatever it is asked.
-  std::function<std::vector<Name>(const ParameterValues&)> answers = nullptr;
-  // Of a kind that originates requests and records them in the history: their operations, on a call that names none.
-  std::function<std::vector<Name>(const ParameterValues&, const Call&)> sends = nullptr;
-  // Of an event source: the adapter through which any consumer reads it.
-  std::unique_ptr<EventReader> (*make_reader)(const ReaderSettings&, EventSink&) = nullptr;
-  // Of a broker: the adapter through which any producer publishes to it.
-  std::unique_ptr<TopicWriter> (*make_writer)(const WriterSettings&, WriterOwner&) = nullptr;
-  bool is_broker = false;                     // its events are those that other groups publish
-  bool has_any_topic = false;                 // of a broker: topics need not be declared
-  std::vector<std::string_view> orders = {};  // an operator's, that its on_order carries out
-  bool is_single = false;                     // a group has exactly one node
-  std::string_view calls_only = {};           // the only kind that it can call; empty: any kind that serves
-  bool is_read_replica = false;               // it serves reads from data that it receives asynchronously
-  bool has_event_log = false;                 // `orrery replay` can fold the events that it records
-  bool migrates_routes = false;               // its first call goes to the legacy system, the others to replacements
-  // The steps ("shadow", "5%") during which it has the group `router` use both the legacy and the new system.
-  std::vector<std::string> (*rollout_steps)(const ParameterValues& values, std::string_view router) = nullptr;
-  std::vector<std::string_view> main_settings = {};  // parameter paths that `describe` lists first
-  std::span<const FollowedProduct> follows = {};
   // As `misfit`, once the nodes are placed: `zones` has Context::zone of each node of the group.
   std::string (*placement_misfit)(const ParameterValues& values, std::span<const std::string_view> zones) = nullptr;
-  // Whether calls to it can name a consistency level.
-  bool (*has_consistency_levels)(const ParameterValues& values) = nullptr;
+
+  bool has_operations = false;  // its nodes are clients: they generate load and record a history
+  std::optional<ServerRole> server = {};
+  std::optional<CallerRole> caller = {};
+  std::optional<StoreRole> store = {};
+  std::optional<SourceRole> source = {};
+  std::optional<ConsumerRole> consumer = {};
+
+  std::vector<std::string_view> orders = {};         // an operator's, that its on_order carries out
+  bool is_single = false;                            // a group has exactly one node
+  std::vector<std::string_view> main_settings = {};  // parameter paths that `describe` lists first
+  std::span<const FollowedProduct> follows = {};
   // Of a kind whose handlers run in a user's program. `make` then gives idle nodes, for validation.
   std::unique_ptr<ProgramHost> (*make_host)(const GroupSpec& group, const BoundProgram& program) = nullptr;
 };
@@ -132,7 +104,61 @@ std::vector<std::string_view> roles_of(const NodeKind& kind);
 
 bool can_lead(const NodeKind& kind);  // it has the role leader
 
-// It calls through a Caller: with every policy, and with the events of services/calls/call_events.h.
-inline bool has_caller(const NodeKind& kind) { return kind.calls && !kind.calls_by_own_rules; }
+inline bool is_program(const NodeKind& kind) { return kind.make_host != nullptr; }
+
+// The fields of the roles, for any kind: without the role, the result is false or empty.
+inline std::vector<Name> operations_of(const NodeKind& kind, const ParameterValues& values) {
+  return kind.server ? kind.server->operations(values) : std::vector<Name>();
+}
+inline bool executes_operations(const GroupSpec& group) { return !group.operations.empty(); }
+inline bool is_proxy(const NodeKind& kind) { return kind.server && kind.server->is_proxy; }
+inline bool serves_copies(const GroupSpec& group) {
+  return group.kind->server && group.kind->server->serves_copies(group.values);
+}
+
+inline Routing routing_of(const GroupSpec& group) {
+  return group.kind->caller ? group.kind->caller->routing(group.values) : Routing::each_call;
+}
+// A proxy that shifts requests among several systems, by rules that Orrery knows.
+inline bool splits_traffic(const GroupSpec& group) {
+  return is_proxy(*group.kind) && routing_of(group) == Routing::own_rule && !is_program(*group.kind);
+}
+inline bool has_all_policies(const NodeKind& kind) { return kind.caller && kind.caller->has_all_policies; }
+inline bool originates_requests(const NodeKind& kind) { return kind.caller && kind.caller->sends != nullptr; }
+inline std::vector<Name> operations_sent(const GroupSpec& group, const Call& call) {
+  const std::optional<CallerRole>& caller = group.kind->caller;
+  return caller && caller->sends != nullptr ? caller->sends(group.values, call) : std::vector<Name>();
+}
+
+inline bool is_view(const NodeKind& kind) { return kind.store && kind.store->form == StoreRole::Form::view; }
+inline bool has_event_log(const NodeKind& kind) { return kind.store && kind.store->form == StoreRole::Form::event_log; }
+inline bool has_table(const NodeKind& kind) { return kind.store && kind.store->form == StoreRole::Form::table; }
+// The kind can have a table, but the group has `data: none`.
+inline bool is_without_data(const NodeKind& kind, const ParameterValues& values) {
+  return has_table(kind) && operations_of(kind, values).empty();
+}
+inline StoreRole::Replication replication_of(const NodeKind& kind) {
+  return kind.store ? kind.store->replication : StoreRole::Replication::none;
+}
+// 1 unless the replication is StoreRole::Replication::sets.
+inline std::int64_t replica_set_size(const NodeKind& kind, const ParameterValues& values) {
+  return replication_of(kind) == StoreRole::Replication::sets ? values.integer("replication_factor") : 1;
+}
+
+inline SourceRole::Topics topics_offered(const NodeKind& kind) {
+  return kind.source ? kind.source->topics : SourceRole::Topics::none;
+}
+inline bool is_broker(const NodeKind& kind) { return topics_offered(kind) != SourceRole::Topics::none; }
+// The group must be a source, as validation ensures for the target of a link that reads or publishes.
+const SourceRole& as_source(const GroupSpec& group);
+inline bool can_replay(const GroupSpec& source) { return as_source(source).can_replay; }
+inline bool has_outbox_table(const GroupSpec& source) { return as_source(source).has_outbox_table; }
+
+inline ConsumerRole::Effect effect_of(const NodeKind& kind) {
+  return kind.consumer ? kind.consumer->effect : ConsumerRole::Effect::none;
+}
+inline bool shares_work(const NodeKind& kind, const ParameterValues& values) {
+  return kind.consumer && kind.consumer->shares_work(values);
+}
 
 }  // namespace orrery

@@ -15,33 +15,58 @@ bool add_once(SystemGraph::Groups& groups, const GroupSpec* group) {
   return true;
 }
 
-std::vector<Name> operations_of(const GroupSpec& group) {
-  return group.kind->answers ? group.kind->answers(group.values) : std::vector<Name>();
-}
-
 std::string_view word_if_set(const ParameterValues& values, std::string_view path) {
   if (!values.has(path) || values.word(path) == "none") return {};
   return values.word(path);
 }
 
-std::string topic_or_first(const GroupSpec& broker, std::string_view topic) {
-  const std::vector<std::string> topics = topics_of(broker);
-  return topic.empty() && !topics.empty() ? topics.front() : std::string(topic);
-}
-
-std::string_view source_parameter(const ParameterValues& consumer) {
-  return consumer.has("follows") ? "follows" : "subscribes_to";
-}
-
 }  // namespace
+
+bool Link::publishes() const {
+  return type == LinkType::publishes || type == LinkType::dead_letters || (call != nullptr && is_broker(*to->kind));
+}
+
+const Link& GroupSpec::link(LinkType type) const {
+  static const Link none;
+  const auto found = std::ranges::find(links, type, &Link::type);
+  return found == links.end() ? none : *found;
+}
 
 SystemGraph::SystemGraph(std::vector<GroupSpec> groups) : groups_(std::move(groups)) {
   std::uint32_t next = 0;
   for (GroupSpec& group : groups_) {
     for (NodeId& node : group.nodes) node = NodeId{next++};
     // Not owning: the graph owns these values.
-    group.values.set_system(std::shared_ptr<const SystemGraph>(std::shared_ptr<void>(), this));
+    group.values.set_system(std::shared_ptr<const SystemGraph>(std::shared_ptr<void>(), this), &group);
+    group.operations = operations_of(*group.kind, group.values);
+    add_links(group);
   }
+  for (GroupSpec& group : groups_) add_reach(group);
+}
+
+void SystemGraph::add_links(GroupSpec& group) const {
+  const ParameterValues& values = group.values;
+  const auto add = [&](const Link& link) {
+    if (link.to != nullptr) group.links.push_back(link);
+  };
+  for (const Call& call : values.calls())
+    add({LinkType::calls, &group, find(call.target), &call, "calls", topic_of(call)});
+  for (const Parameter& setting : values.declared()) {
+    const std::string_view path = setting.path;
+    if (setting.type == ParameterType::group_name) {
+      const LinkType type = setting.link == LinkType::none ? LinkType::uses : setting.link;
+      add({type, &group, linked(values, path), nullptr, path, topic_of(values, path)});
+    } else if (setting.link != LinkType::none && !word_if_set(values, path).empty()) {
+      add({setting.link, &group, group.linked(LinkType::connects), nullptr, path, values.word(path), false});
+    }
+  }
+}
+
+void SystemGraph::add_reach(GroupSpec& group) {
+  if (!group.reach.empty()) return;
+  for (const Link& link : group.links)
+    if (link.carries_requests()) add_reach(groups_[static_cast<std::size_t>(link.to - groups_.data())]);
+  group.reach = compute_reach(group);
 }
 
 const GroupSpec* SystemGraph::find(std::string_view name) const {
@@ -59,80 +84,47 @@ const GroupSpec* SystemGraph::linked(const ParameterValues& values, std::string_
   return values.has(parameter) ? find(values.word(parameter)) : nullptr;
 }
 
-SystemGraph::Groups SystemGraph::stores_behind(std::string_view group) const {
-  Groups reached, stores;
-  add_once(reached, find(group));
-  for (std::size_t next = 0; next < reached.size(); ++next) {
-    const GroupSpec* at = reached[next];
-    if (!operations_of(*at).empty()) {
-      stores.push_back(at);
-      continue;
-    }
-    // A broker's own calls are not made on behalf of its callers.
-    if (at->kind->is_broker) continue;
-    for (const Call& call : at->values.calls())
-      if (operation_of(call).empty()) add_once(reached, find(call.target));
-  }
-  return stores;
-}
-
-bool SystemGraph::supports(std::string_view group, Name operation) const {
-  const Groups stores = stores_behind(group);
-  return !stores.empty() && std::ranges::all_of(stores, [&](const GroupSpec* store) {
-    return std::ranges::count(operations_of(*store), operation) > 0;
-  });
-}
-
-const GroupSpec* SystemGraph::source_of(const ParameterValues& consumer) const {
-  return linked(consumer, source_parameter(consumer));
-}
-
-SystemGraph::Groups SystemGraph::consumers_of(const GroupSpec& source) const {
-  Groups consumers;
+SystemGraph::Groups SystemGraph::linked_to(const GroupSpec& target, LinkType type) const {
+  Groups groups;
   for (const GroupSpec& group : groups_)
-    if (source_of(group.values) == &source) consumers.push_back(&group);
-  return consumers;
+    for (const Link& link : group.links)
+      if (link.type == type && link.to == &target) add_once(groups, &group);
+  return groups;
 }
 
 SystemGraph::Groups SystemGraph::publishers_to(const GroupSpec& broker, std::string_view topic) const {
-  const auto is_wanted = [&](std::string_view named) {
-    return topic.empty() || topics_of(broker).empty() || topic_or_first(broker, named) == topic;
-  };
+  const bool is_any_topic = topic.empty() || topics_of(broker).empty();
   Groups publishers;
-  for (const GroupSpec& group : groups_) {
-    for (const std::string_view link : {"publishes_to", "dead_letters_to"})
-      if (linked(group.values, link) == &broker && is_wanted(topic_of(group.values, link)))
+  for (const GroupSpec& group : groups_)
+    for (const Link& link : group.links)
+      if (link.to == &broker && link.publishes() && (is_any_topic || topic_or_first(broker, link.topic) == topic))
         add_once(publishers, &group);
-    for (const Call& call : group.values.calls())
-      if (call.target == broker.name && is_wanted(topic_of(call))) add_once(publishers, &group);
-    if (linked(group.values, "connects_to") == &broker && !word_if_set(group.values, "topic").empty())
-      add_once(publishers, &group);
-  }
   return publishers;
 }
 
-SystemGraph::Groups SystemGraph::producers_for(const ParameterValues& consumer) const {
-  Groups producers, relays;
-  const auto visit = [&](const ParameterValues& reader) {
-    const GroupSpec* source = source_of(reader);
-    if (source == nullptr) return;
-    if (!source->kind->is_broker) {
-      add_once(producers, source);
-      return;
+SystemGraph::Groups SystemGraph::producers_for(const GroupSpec& consumer) const {
+  Groups producers, readers{&consumer};
+  // The loop appends to `readers`.
+  for (std::size_t next = 0; next < readers.size();) {
+    const Link& source = readers[next++]->link(LinkType::reads);
+    if (source.to == nullptr || !is_broker(*source.to->kind)) {
+      add_once(producers, source.to);
+      continue;
     }
-    const std::string topic = topic_or_first(*source, topic_of(reader, source_parameter(reader)));
-    for (const GroupSpec* publisher : publishers_to(*source, topic))
-      add_once(source_of(publisher->values) != nullptr ? relays : producers, publisher);
-  };
-  visit(consumer);
-  // Visiting appends to `relays`.
-  for (std::size_t next = 0; next < relays.size();) visit(relays[next++]->values);
+    for (const GroupSpec* publisher : publishers_to(*source.to, topic_or_first(*source.to, source.topic)))
+      add_once(effect_of(*publisher->kind) != ConsumerRole::Effect::none ? readers : producers, publisher);
+  }
   return producers;
 }
 
 const SystemGraph& system_of(const ParameterValues& values) {
   static const SystemGraph none;
   return values.system() != nullptr ? *values.system() : none;
+}
+
+const GroupSpec& spec_of(const ParameterValues& values) {
+  static const GroupSpec none{};
+  return values.group() != nullptr ? *values.group() : none;
 }
 
 std::string_view topic_of(const ParameterValues& values, std::string_view parameter) {
@@ -145,11 +137,18 @@ std::string_view topic_of(const Call& call) { return word_if_set(call.policies, 
 
 std::string_view operation_of(const Call& call) { return word_if_set(call.policies, "operation"); }
 
+bool is_after_commit(const Call& call) { return word_if_set(call.policies, "when") == "after-commit"; }
+
 std::vector<std::string> topics_of(const GroupSpec& broker) {
   std::string text(word_if_set(broker.values, "topics"));
   std::ranges::replace(text, ',', ' ');
   const std::vector<std::string_view> names = words(text);
   return {names.begin(), names.end()};
+}
+
+std::string topic_or_first(const GroupSpec& broker, std::string_view topic) {
+  const std::vector<std::string> topics = topics_of(broker);
+  return topic.empty() && !topics.empty() ? topics.front() : std::string(topic);
 }
 
 TopicSlot slot_of(const GroupSpec& broker, std::string_view topic) {

@@ -33,10 +33,10 @@ std::span<const NodeKind> node_kinds() {
     std::vector<NodeKind> all;
     for (const Pattern* pattern : patterns()) append(all, pattern->kinds);
     for (NodeKind& kind : all)
-      if (has_caller(kind) && std::ranges::count(kind.fields, kUpdatesRejected.id(), &Field::id) == 0)
+      if (has_all_policies(kind) && std::ranges::count(kind.fields, kUpdatesRejected.id(), &Field::id) == 0)
         kind.fields.push_back(kUpdatesRejected);
     for (NodeKind& kind : all)
-      if (has_caller(kind)) config::add_config_watching(kind);
+      if (has_all_policies(kind)) config::add_config_watching(kind);
     return all;
   }();
   return kinds;
@@ -49,7 +49,8 @@ const NodeKind* find_node_kind(std::string_view name) {
   return nullptr;
 }
 
-std::vector<std::unique_ptr<Checker>> make_checkers(const NodeKind& kind, const CheckedGroup& group) {
+std::vector<std::unique_ptr<Checker>> make_checkers(const NodeKind& kind, CheckedGroup group) {
+  group.kind = &kind;
   std::vector<std::unique_ptr<Checker>> checkers;
   if (kind.make_checkers) checkers = kind.make_checkers(group);
   for (const Pattern* pattern : patterns()) {

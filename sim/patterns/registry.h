@@ -13,7 +13,7 @@ const Pattern* find_pattern(std::string_view name);  // nullptr where there is n
 std::span<const NodeKind> node_kinds();
 const NodeKind* find_node_kind(std::string_view name);
 // Those of the kind and those of the patterns.
-std::vector<std::unique_ptr<Checker>> make_checkers(const NodeKind& kind, const CheckedGroup& group);
+std::vector<std::unique_ptr<Checker>> make_checkers(const NodeKind& kind, CheckedGroup group);
 // The general verbs, then the patterns' orders.
 std::span<const FaultVerb> fault_verbs();
 const FaultVerb* find_fault_verb(std::string_view name);

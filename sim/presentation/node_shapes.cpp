@@ -14,7 +14,7 @@ namespace {
 // One consensus group, unlike a store whose replica sets elect leaders.
 bool isElectionPeer(const NodeKind& kind) {
   const auto isVote = [](const MessageType* message) { return message->look == MessageLook::vote; };
-  return std::ranges::any_of(kind.messages, isVote) && kind.parameters->find("replication_factor") == nullptr;
+  return std::ranges::any_of(kind.messages, isVote) && replication_of(kind) != StoreRole::Replication::sets;
 }
 
 // The boundary of a convex region around the origin.
@@ -63,14 +63,13 @@ NodeShape queueShape() {
 }  // namespace
 
 NodeRole roleOf(const NodeKind& kind, const ParameterValues* values) {
-  if (kind.is_broker) return NodeRole::broker;
-  if (kind.has_operations && !kind.serves) return NodeRole::client;
-  if (kind.is_read_replica || kind.has_event_log) return NodeRole::store;
-  if (!kind.serves || isElectionPeer(kind)) return NodeRole::service;
-  if (!kind.calls) return kind.uses.disk || !kind.uses.service_time ? NodeRole::store : NodeRole::service;
-  if (!kind.answers) return NodeRole::proxy;
-  const bool isDatabase = values != nullptr && values->calls().empty() && !kind.answers(*values).empty();
-  return isDatabase && kind.uses.disk ? NodeRole::store : NodeRole::service;
+  if (is_broker(kind)) return NodeRole::broker;
+  if (kind.has_operations) return NodeRole::client;
+  if (is_proxy(kind)) return NodeRole::proxy;
+  if (!kind.store || isElectionPeer(kind)) return NodeRole::service;
+  if (!kind.caller || is_view(kind)) return NodeRole::store;
+  const bool isDatabase = values != nullptr && values->calls().empty() && !is_without_data(kind, *values);
+  return isDatabase ? NodeRole::store : NodeRole::service;
 }
 
 std::vector<NodeRole> rolesOf(const run_file::RunFile& file) {

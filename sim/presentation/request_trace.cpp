@@ -179,7 +179,7 @@ class RequestTracer {
   bool isBroker(NodeId node) const {
     const auto& nodes = file_.info().nodes;
     const NodeKind* kind = index(node) < nodes.size() ? find_node_kind(nodes[index(node)].kind) : nullptr;
-    return kind != nullptr && kind->is_broker;
+    return kind != nullptr && is_broker(*kind);
   }
 
   // The last thing that the receiver does with the request, other than sending it on, completes the hop's text.

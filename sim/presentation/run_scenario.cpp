@@ -4,20 +4,30 @@
 #include <map>
 
 #include "patterns/registry.h"
-#include "scenario/replica_sets.h"
 
 namespace orrery::gui {
 
 namespace {
 
-// By what the run file calls it: "calls", "peers", or the name of the parameter that names the other group.
-LayoutLink linkOf(const std::string& from, const std::string& to, std::string_view what) {
-  if (what == "calls") return {from, to, LayoutLink::What::calls};
-  if (what.starts_with("peers")) return {from, to, LayoutLink::What::peers};
-  // What one is told by stands before one, as a publisher does.
-  const bool isTold = what == "subscribes_to" || what == "follows";
-  const bool isStream = isTold || what == "publishes_to" || what == "dead_letters_to" || what == "connects_to";
-  return {isTold ? to : from, isTold ? from : to, isStream ? LayoutLink::What::feeds : LayoutLink::What::knows};
+LayoutLink linkOf(const std::string& from, const std::string& to, LinkType type) {
+  switch (type) {
+    case LinkType::calls: return {from, to, LayoutLink::What::calls};
+    case LinkType::reads: return {to, from, LayoutLink::What::feeds};  // the source comes first, as a publisher does
+    case LinkType::publishes:
+    case LinkType::dead_letters:
+    case LinkType::connects: return {from, to, LayoutLink::What::feeds};
+    default: return {from, to, LayoutLink::What::knows};
+  }
+}
+
+// A run file calls a link "calls", "peers" or by its setting.
+LayoutLink linkOf(const run_file::RunFile& file, const run_file::Link& link) {
+  if (link.what.starts_with("peers")) return {link.from, link.to, LayoutLink::What::peers, setSizeOf(link)};
+  if (link.what == "calls") return linkOf(link.from, link.to, LinkType::calls);
+  const auto node = std::ranges::find(file.info().nodes, link.from, &RunInfo::NodeInfo::group);
+  const NodeKind* kind = node != file.info().nodes.end() ? find_node_kind(node->kind) : nullptr;
+  const Parameter* setting = kind != nullptr ? kind->parameters->find(link.what) : nullptr;
+  return linkOf(link.from, link.to, setting != nullptr ? setting->link : LinkType::uses);
 }
 
 }  // namespace
@@ -27,7 +37,7 @@ std::vector<std::string> crowdedGroups(const run_file::RunFile& file) {
   std::map<std::string, std::size_t> sizes;
   for (const RunInfo::NodeInfo& node : file.info().nodes) {
     const NodeKind* kind = find_node_kind(node.kind);
-    if (kind != nullptr && kind->has_operations && !kind->serves) ++sizes[node.group];
+    if (kind != nullptr && kind->has_operations) ++sizes[node.group];
   }
   std::vector<std::string> crowded;
   for (const auto& [group, size] : sizes)
@@ -47,7 +57,7 @@ SlowMotion slowMotionOf(const run_file::RunFile& file, const Show& show) {
 std::vector<FacadeSystems> facadesIn(const Scenario& scenario) {
   std::vector<FacadeSystems> facades;
   for (const Group& group : scenario.groups) {
-    if (!group.kind->migrates_routes) continue;
+    if (!splits_traffic(spec_of(group.values))) continue;
     FacadeSystems& facade = facades.emplace_back();
     facade.group = group.name;
     for (const Call& call : group.values.calls()) facade.systems.push_back(call.target);
@@ -64,10 +74,7 @@ LayoutInput layoutInputOf(const run_file::RunFile& file, const std::string& wish
   for (const RunInfo::NodeInfo& node : file.info().nodes)
     input.nodes.push_back({node.name, node.group, node.host, zones[node.host]});
   for (const run_file::Link& link : file.links())
-    if (link.what != "zones") {
-      input.links.push_back(linkOf(link.from, link.to, link.what));
-      input.links.back().setSize = setSizeOf(link);
-    }
+    if (link.what != "zones") input.links.push_back(linkOf(file, link));
   return input;
 }
 
@@ -80,11 +87,9 @@ LayoutInput layoutInputOf(const Scenario& scenario, double aspect) {
   for (const Scenario::Placement& node : scenario.placements)
     input.nodes.push_back({node.node, node.group, node.host, zones[node.host]});
   for (const Group& group : scenario.groups) {
-    for (const Call& call : group.values.calls()) input.links.push_back(linkOf(group.name, call.target, "calls"));
-    for (const Parameter& parameter : group.values.declared())
-      if (parameter.type == ParameterType::group_name && group.values.has(parameter.path))
-        input.links.push_back(linkOf(group.name, group.values.word(parameter.path), parameter.path));
-    const std::int64_t replicas = replica_set_size(group.values);
+    for (const Link& link : spec_of(group.values).links)
+      if (link.names_group) input.links.push_back(linkOf(group.name, link.to->name, link.type));
+    const std::int64_t replicas = replica_set_size(*group.kind, group.values);
     const bool hasSets = replicas > 1;
     const std::int64_t size = hasSets ? replicas : 0;
     if (hasSets || (!roles_of(*group.kind).empty() && group.count > 1))

@@ -27,7 +27,7 @@ std::vector<std::string> probe_values(const Parameter& setting, const ParameterV
 
 std::vector<ParameterValues> probe_configurations(const NodeKind& kind) {
   ParameterValues defaults(*kind.parameters);
-  if (has_caller(kind))
+  if (has_all_policies(kind))
     defaults.add_call({"group", ParameterValues(call_policies, {{"timeout", "1s"}, {"breaker.per", "caller"}})});
   std::vector<ParameterValues> configurations{defaults};
   for (const Parameter& setting : *kind.parameters)

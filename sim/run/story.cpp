@@ -91,13 +91,13 @@ void Story::on_start(const RunInfo& info) {
     group_of_.push_back(group->second);
     ++leadership_[group->second].size;
     const NodeKind* its_kind = find_node_kind(node.kind);
-    is_consumer_.push_back(its_kind != nullptr && its_kind->sends && !its_kind->has_operations);
+    is_consumer_.push_back(its_kind != nullptr && originates_requests(*its_kind) && !its_kind->has_operations);
   }
   outages_.emplace(group_of_, clock_);
   retries_.emplace(info, group_of_);
   const auto is_copy = [](const RunInfo::NodeInfo& node) {
     const NodeKind* kind = find_node_kind(node.kind);
-    return kind != nullptr && kind->is_read_replica;
+    return kind != nullptr && is_view(*kind);
   };
   if (std::any_of(info.nodes.begin(), info.nodes.end(), is_copy)) read_ages_.emplace();
   missed_.assign(leadership_.size(), 0);

@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 
 #include "core/parameters.h"
-#include "scenario/replica_sets.h"
 
 namespace orrery::run_file {
 
@@ -24,11 +23,9 @@ void write_platform(Database& database, const Scenario& scenario) {
   };
   for (const ZoneLinkSpec& zones : scenario.platform.links) link(zones.from, zones.to, "zones");
   for (const Group& group : scenario.groups) {
-    for (const Call& call : group.values.calls()) link(group.name, call.target, "calls");
-    for (const Parameter& parameter : group.values.declared())
-      if (parameter.type == ParameterType::group_name && group.values.has(parameter.path))
-        link(group.name, group.values.word(parameter.path), parameter.path);
-    if (const std::int64_t replicas = replica_set_size(group.values); replicas > 1)
+    for (const orrery::Link& one : spec_of(group.values).links)
+      if (one.names_group) link(group.name, one.to->name, one.key);
+    if (const std::int64_t replicas = replica_set_size(*group.kind, group.values); replicas > 1)
       link(group.name, group.name, fmt::format("peers of {}", replicas));
     else if ((!roles_of(*group.kind).empty() || group.kind->make_host != nullptr) && group.count > 1)
       link(group.name, group.name, "peers");

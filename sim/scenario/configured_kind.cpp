@@ -1,5 +1,6 @@
 #include "scenario/configured_kind.h"
 
+#include <algorithm>
 #include <map>
 
 #include "core/value_text.h"
@@ -31,7 +32,7 @@ const NodeKind* configured_kind(const NodeKind* kind, const YamlNode& group) {
   static const std::map<std::string_view, NodeKind> unelected = [] {
     std::map<std::string_view, NodeKind> kinds;
     for (const NodeKind& one : node_kinds()) {
-      if (one.parameters->find("election.coordinator") == nullptr) continue;
+      if (std::ranges::count(one.fields, election::kFencingToken.id(), &Field::id) == 0) continue;
       std::erase_if(kinds.emplace(one.name, one).first->second.fields, [](const Field& field) {
         return field.id() == election::kCandidateRole.id() || field.id() == election::kFencingToken.id();
       });

@@ -14,11 +14,6 @@ bool is_set_to(const Group& group, std::string_view path, std::string_view text)
   return group.kind->parameters->find(path) != nullptr && group.values.text(path) == text;
 }
 
-// See Uses.
-bool is_stateless(const Group& group) {
-  return is_set_to(group, "data", "none") && !has_setting(group, "follows") && !has_setting(group, "subscribes_to");
-}
-
 // A change feed and its readers use the wall clock only to time gaps.
 bool reads_wall_clock(const Group& group) {
   return group.kind->uses.wall_clock && !is_set_to(group, "feed.numbers", "at-commit") &&
@@ -28,7 +23,7 @@ bool reads_wall_clock(const Group& group) {
 std::string why_disk_unaffected(const Group& group) {
   if (!group.kind->uses.disk) return "does not use its disk";
   if (is_set_to(group, "persistence", "false")) return "uses its disk only with persistence: true";
-  return is_stateless(group) ? "has no data, and so does not use its disk" : "";
+  return is_without_data(*group.kind, group.values) ? "has no data, and so does not use its disk" : "";
 }
 
 std::string why_not_slowed(const ParameterValues& options, const Group& group) {
@@ -54,7 +49,7 @@ std::string why_unaffected(const Fault& fault, const Group& group) {
   if (verb == Name("skew"))
     return reads_wall_clock(group) ? "" : "does not read its wall clock; 'drift' changes the clock of its timers";
   // Without settings and calls there is no duration to wait for.
-  if (verb == kDriftVerb) return group.kind->parameters->empty() && !group.kind->calls ? "sets no timers" : "";
+  if (verb == kDriftVerb) return group.kind->parameters->empty() && !group.kind->caller ? "sets no timers" : "";
   if (verb == Name("duplicate") || verb == Name("reorder"))
     return is_set_to(group, "transport", "datagram")
                ? ""

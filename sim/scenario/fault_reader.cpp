@@ -36,8 +36,8 @@ std::vector<const YamlEntry*> verbs_of(const YamlNode& item) {
 
 bool can_be_hit(const NodeKind& kind, const FaultVerb& verb) {
   if (verb.needs_load) return kind.has_operations;
-  if (verb.needs_configuration && verb.order == Name()) return has_caller(kind);
-  if (verb.needs_calls) return kind.serves;
+  if (verb.needs_configuration && verb.order == Name()) return has_all_policies(kind);
+  if (verb.needs_calls) return kind.server.has_value();
   return verb.order == Name() ||
          std::find(kind.orders.begin(), kind.orders.end(), verb.order.text()) != kind.orders.end();
 }
@@ -238,7 +238,7 @@ void FaultReader::read_route() {
   const std::string& service = fault_.options.word("route");
   std::vector<std::string_view> known;
   for (const ReadGroup& group : groups_)
-    if (group.group.kind == nullptr || group.group.kind->serves) known.push_back(group.group.name);
+    if (group.group.kind == nullptr || group.group.kind->server) known.push_back(group.group.name);
   if (std::find(known.begin(), known.end(), service) == known.end())
     load_.reporter.error(route->value.place,
                          fmt::format("route: there is no service '{}'{}", service, suggestion(service, known)));

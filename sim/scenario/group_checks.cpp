@@ -25,16 +25,15 @@ bool has_checker(const Checkers& checkers, const std::string& name) {
 
 CheckedGroup checked_group(const SystemGraph& system, const GroupSpec& group, const Ways& ways) {
   CheckedGroup checked{group.name, group.nodes, &group.values};
+  checked.kind = group.kind;
   checked.has_plain_ways = ways.are_plain();
   for (const Observer& observer : ways.observers) add_nodes(checked.origins, *observer.group);
-  for (const GroupSpec& other : system.groups()) {
-    if (std::ranges::count(other.values.calls(), group.name, &Call::target) > 0) add_nodes(checked.clients, other);
-    if (group.kind->chooses && std::ranges::count(group.values.calls(), other.name, &Call::target) > 0)
-      add_nodes(checked.called, other);
-  }
-  for (const Parameter& parameter : group.values.declared())
-    if (parameter.type == ParameterType::group_name && group.values.has(parameter.path))
-      checked.ties.emplace(parameter.path, system.linked(group.values, parameter.path)->nodes);
+  for (const GroupSpec* caller : system.linked_to(group, LinkType::calls)) add_nodes(checked.clients, *caller);
+  if (routing_of(group) == Routing::own_rule)
+    for (const GroupSpec& other : system.groups())
+      if (std::ranges::count(group.values.calls(), other.name, &Call::target) > 0) add_nodes(checked.called, other);
+  for (const Link& link : group.links)
+    if (link.call == nullptr && link.names_group) checked.ties.emplace(link.key, link.to->nodes);
   return checked;
 }
 
@@ -59,23 +58,23 @@ void add_version_checker(GroupChecks& checks, bool all_reads_may_be_stale = fals
 }  // namespace
 
 GroupChecks checks_of(const SystemGraph& system, const GroupSpec& group) {
-  const Ways ways = group.kind->serves ? ways_to(system, group) : Ways();
+  const Ways ways = group.kind->server ? ways_to(system, group) : Ways();
   GroupChecks checks{checked_group(system, group, ways), ways.observers, {}, {}};
   checks.checkers = make_checkers(*group.kind, checks.group);
   if (group.kind->make_host != nullptr) return checks;  // the scenario chooses its invariants
 
   const Linearizability strongest({});
-  const bool is_store = system.stores_behind(group.name) == SystemGraph::Groups{&group};
+  const bool is_store = executes_operations(group);
   const bool is_observed = !ways.observers.empty();
-  if (!is_store && !group.kind->chooses) return checks;
+  if (!is_store && routing_of(group) != Routing::own_rule) return checks;
   if (is_observed && has_checker(checks.checkers, strongest.name())) return checks;
 
   const bool is_linearizable = has_checker(direct_checkers(group, true), strongest.name());
   if (is_store && is_linearizable && is_observed) add_version_checker(checks);
   // A change capture keeps each key's version, so the two stores count as one. A cache may also lie behind the facade.
-  const bool joins_stores = group.kind->migrates_routes && group.values.has("captures");
+  const bool joins_stores = group.linked(LinkType::synced_by) != nullptr;
   if (joins_stores && is_observed && ways.hidden_writes.empty()) add_version_checker(checks, true);
-  if (!is_linearizable && is_observed && system.supports(group.name, client_history::kPut) && is_store)
+  if (!is_linearizable && is_observed && supports(group, client_history::kPut) && is_store)
     checks.omitted.push_back({strongest.name(), strongest.claim(),
                               fmt::format("the replication of {} does not guarantee it", group.name), false});
 

@@ -24,11 +24,16 @@ const NodeKind* kind_named(const std::vector<const YamlEntry*>& groups, std::str
   return group != groups.end() && (*group)->value.is_map() ? kind_of(**group) : nullptr;
 }
 
+// A server that makes each of its calls, and can have data of its own.
+bool can_publish_writes(const Group& group) {
+  return group.kind != nullptr && has_table(*group.kind) && group.kind->caller &&
+         group.kind->caller->routing(group.values) == Routing::each_call;
+}
+
 // The default for a store that calls a broker: only a committed write has a version to publish.
 void publish_after_commit(const NodeKind* target, const Group& caller, Call& call) {
-  const ParameterValues& values = caller.values;
-  const bool is_store = values.has("data") && values.word("data") != "none";
-  if (target != nullptr && target->is_broker && is_store && values.has("calling") && values.word("calling") != "by-key")
+  if (target != nullptr && is_broker(*target) && can_publish_writes(caller) &&
+      !is_without_data(*caller.kind, caller.values))
     ORRERY_CHECK(call.policies.set("when", "after-commit").has_value(), "a valid setting");
 }
 
@@ -36,12 +41,10 @@ void publish_after_commit(const NodeKind* target, const Group& caller, Call& cal
 // or names no broker, it stays, and later checks report it.
 void add_publishing_call(LoadContext& load, const Fields& fields, const std::vector<const YamlEntry*>& groups,
                          Group& group) {
-  if (!group.values.has("publishes_to") || !group.values.has("data") || !group.values.has("calling") ||
-      group.values.word("calling") == "by-key")
-    return;
+  if (!can_publish_writes(group) || !group.values.has("publishes_to")) return;
   const std::string target = group.values.word("publishes_to");
   const NodeKind* broker = kind_named(groups, target);
-  if (broker == nullptr || !broker->is_broker) return;
+  if (broker == nullptr || !is_broker(*broker)) return;
   if (std::ranges::count(group.values.calls(), target, &Call::target) > 0) {
     load.reporter.error(fields.place_of("publishes_to"),
                         fmt::format("publishes_to: '{}' is also under 'calls': remove one of the two", target));
@@ -90,13 +93,13 @@ class CallReader {
     const auto target =
         std::find_if(groups_.begin(), groups_.end(), [&](const YamlEntry* group) { return group->key == entry_.key; });
     const NodeKind* const called = target != groups_.end() ? kind_of(**target) : nullptr;
-    if (called != nullptr && called->serves && is_asked_in_vain(*called)) return;
-    if (target != groups_.end() && (called == nullptr || called->serves)) return;
+    if (called != nullptr && called->server && is_asked_in_vain(*called)) return;
+    if (target != groups_.end() && (called == nullptr || called->server)) return;
     std::vector<std::string_view> names, serving;
     for (const YamlEntry* group : groups_) {
       names.push_back(group->key);
       const NodeKind* kind = kind_of(*group);
-      if (kind != nullptr && kind->serves && group->key != group_.name) serving.push_back(group->key);
+      if (kind != nullptr && kind->server && group->key != group_.name) serving.push_back(group->key);
     }
     const std::string who_serves = serving.empty() ? "this scenario has no group that can be called"
                                                    : "groups that can be called: " + one_of(serving);
@@ -112,12 +115,11 @@ class CallReader {
   }
 
   bool is_asked_in_vain(const NodeKind& called) {
-    if (group_.kind == nullptr || group_.kind->calls_only.empty() || called.name == group_.kind->calls_only)
-      return false;
-    load_.reporter.error(
-        entry_.key_place,
-        fmt::format("a {} can only call a group of kind {}; '{}' is of kind {}", group_.kind->name,
-                    group_.kind->calls_only, entry_.key, called.name));
+    if (group_.kind == nullptr || !group_.kind->caller) return false;
+    const std::string_view allowed = group_.kind->caller->target_kind;
+    if (allowed.empty() || called.name == allowed) return false;
+    load_.reporter.error(entry_.key_place, fmt::format("a {} can only call a group of kind {}; '{}' is of kind {}",
+                                                       group_.kind->name, allowed, entry_.key, called.name));
     return true;
   }
 
@@ -142,7 +144,7 @@ class CircleSearch {
   void visit(const YamlEntry& group) {
     if (!met_.insert(group.key).second) return;
     const NodeKind* kind = group.value.is_map() ? kind_of(group) : nullptr;
-    if (kind == nullptr || !kind->calls || !kind->serves) return;
+    if (kind == nullptr || !kind->caller || !kind->server) return;
     path_.push_back(group.key);
     const YamlEntry* calls = group.value.find("calls");
     if (calls != nullptr && calls->value.is_map())
@@ -173,7 +175,7 @@ void check_circles(LoadContext& load, const std::vector<const YamlEntry*>& group
 }
 
 void read_calls(LoadContext& load, const Fields& fields, const std::vector<const YamlEntry*>& groups, Group& group) {
-  if (fields.has("calls") && group.kind != nullptr && !group.kind->calls) {
+  if (fields.has("calls") && group.kind != nullptr && !group.kind->caller) {
     load.reporter.error(fields.place_of("calls"),
                         fmt::format("nodes of kind '{}' make no calls: remove 'calls'", group.kind->name));
     return;

@@ -309,7 +309,7 @@ Json kind_schema(const NodeKind& kind) {
     schema["properties"]["kind"].erase("const");
     add_spellings(schema["properties"]["kind"]["enum"], NameCategory::kind, kind.name);
   }
-  if (!kind.calls) schema["properties"].erase("calls");
+  if (!kind.caller) schema["properties"].erase("calls");
   add_parameters(schema, *kind.parameters);
   for (const std::string_view scope : {kind.name, language::group.name}) add_setting_aliases(schema, scope);
   return schema;

@@ -10,7 +10,6 @@
 #include "scenario/check_links.h"
 #include "scenario/configured_kind.h"
 #include "scenario/read_calls.h"
-#include "scenario/replica_sets.h"
 
 namespace orrery {
 namespace {
@@ -249,7 +248,7 @@ class GroupReader {
   }
   // Sets of replicas are made of a group's nodes in their order.
   static std::string contradiction_of_sets(const Group& group) {
-    const std::int64_t replicas = replica_set_size(group.values);
+    const std::int64_t replicas = replica_set_size(*group.kind, group.values);
     if (group.count % replicas == 0) return {};
     return fmt::format("count: {} nodes cannot be divided into sets of {} replicas", group.count, replicas);
   }
@@ -366,14 +365,7 @@ void check_ties(LoadContext& load, const std::vector<const YamlEntry*>& entries,
                           std::find(kinds.begin(), kinds.end(), other.kind->name) != kinds.end();
         if (fits && other.name != read.group.name) fitting.push_back(other.name);
       }
-      if (std::find(fitting.begin(), fitting.end(), named) != fitting.end()) {
-        const auto its = std::find_if(system.groups.begin(), system.groups.end(),
-                                      [&](const ReadGroup& other) { return other.group.name == named; });
-        if (its == system.groups.end() || its->group.kind == nullptr || !read.group.kind->tie_contradiction) continue;
-        const std::string contradiction = read.group.kind->tie_contradiction(parameter.path, its->group.values);
-        if (!contradiction.empty()) load.reporter.error(place_of(read, parameter.path), contradiction);
-        continue;
-      }
+      if (std::ranges::count(fitting, named) > 0) continue;
       load.reporter.error(place_of(read, parameter.path),
                           fmt::format("{}: expected another group{}, found {}; {}", parameter.path,
                                       kinds.empty() ? "" : fmt::format(" of kind {}", one_of(kinds)), in_quotes(named),
@@ -388,7 +380,7 @@ void link_groups(LoadContext& load, const std::vector<const YamlEntry*>& entries
   for (const ReadGroup& read : groups)
     specs.push_back({read.group.name, read.group.kind, read.group.values, std::vector<NodeId>(read.group.count)});
   const auto system = std::make_shared<const SystemGraph>(std::move(specs));
-  for (ReadGroup& read : groups) read.group.values.set_system(system);
+  for (ReadGroup& read : groups) read.group.values.set_system(system, system->find(read.group.name));
   for (const auto& [group, text] : link_errors(*system)) {
     const auto position = static_cast<std::size_t>(group - system->groups().data());
     load.reporter.error(culprit_place(entries[position]->value, text.substr(0, text.find(':')), groups[position].place),

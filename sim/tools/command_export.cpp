@@ -5,7 +5,7 @@
 #include "cli/loading.h"
 #include "core/value_text.h"
 #include "core/words.h"
-#include "export/call_settings.h"
+#include "export/exported_calls.h"
 #include "kit/program_binding.h"
 #include "tools/commands.h"
 #include "tools/lesson_commands.h"
@@ -53,47 +53,8 @@ std::string missing_call(const ExportOptions& options) {
   return fmt::format("{}; the calls are {}", needed, fmt::join(names_of(calls), ", "));
 }
 
-// Of the facade's routes, as a migration goes through them.
-std::vector<std::string> steps_of_plan(const Scenario& scenario, std::string_view facade) {
-  std::vector<std::string> steps;
-  for (const Group& group : scenario.groups) {
-    if (group.kind->rollout_steps == nullptr) continue;
-    for (std::string& step : group.kind->rollout_steps(group.values, facade)) steps.push_back(std::move(step));
-  }
-  return steps;
-}
-
-std::vector<std::string> nodes_of(const Scenario& scenario, std::string_view group) {
-  std::vector<std::string> nodes;
-  for (const Scenario::Placement& placement : scenario.placements)
-    if (placement.group == group) nodes.push_back(placement.node);
-  return nodes;
-}
-
-ExportedCall exported_call(const ExportOptions& options, const Scenario& scenario, const Group& caller,
-                           const Call& call) {
-  ExportedCall exported{options.scenario, caller.name, call.target, {}, &call.policies, &caller.values};
-  if (!options.variant.empty()) exported.scenario += ", variant " + options.variant;
-  exported.endpoints = nodes_of(scenario, call.target);
-  exported.steps = steps_of_plan(scenario, caller.name);
-  exported.old_endpoints = nodes_of(scenario, caller.values.calls().front().target);
-  return exported;
-}
-
-// None where the scenario has no facade, or several.
-std::vector<ExportedCall> routes_of_facade(const ExportOptions& options, const Scenario& scenario) {
-  std::vector<ExportedCall> routes;
-  const Group* facade = nullptr;
-  for (const Group& group : scenario.groups) {
-    if (!group.kind->migrates_routes) continue;
-    if (facade != nullptr) return {};
-    facade = &group;
-  }
-  if (facade == nullptr) return {};
-  const auto calls = facade->values.calls();
-  for (std::size_t route = 1; route < calls.size(); ++route)
-    routes.push_back(exported_call(options, scenario, *facade, calls[route]));
-  return routes;
+std::string shown_name(const ExportOptions& options) {
+  return options.variant.empty() ? options.scenario : options.scenario + ", variant " + options.variant;
 }
 
 ExitCode write_settings(const ExportOptions& options, const Scenario& scenario, const std::string& text) {
@@ -119,7 +80,7 @@ ExitCode export_settings(const ExportOptions& options) {
     return ExitCode::bad_input;
   }
   if (options.call.empty()) {
-    const std::vector<ExportedCall> routes = routes_of_facade(options, *scenario);
+    const std::vector<ExportedCall> routes = routes_of_facade(shown_name(options), *scenario);
     return routes.empty() ? refuse("export", missing_call(options))
                           : write_settings(options, *scenario, format->text_of_routes(routes));
   }
@@ -133,7 +94,8 @@ ExitCode export_settings(const ExportOptions& options) {
                                         fmt::join(names, ", "), options.call, suggestion(options.call, names)));
   }
   const auto& [caller, call] = asked->second;
-  return write_settings(options, *scenario, format->text(exported_call(options, *scenario, *caller, *call)));
+  return write_settings(options, *scenario,
+                        format->text(exported_call(shown_name(options), *scenario, *caller, *call)));
 }
 
 }  // namespace

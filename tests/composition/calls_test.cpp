@@ -3,7 +3,6 @@
 #include <catch2/catch.hpp>
 
 #include "composition/examples.h"
-#include "composition/kind_traits.h"
 #include "composition/observed_run.h"
 #include "patterns/registry.h"
 #include "support/golden_blocks.h"
@@ -27,10 +26,10 @@ TEST_CASE("every kind has a valid example that holds its invariants") {
 TEST_CASE("every calling kind calls every serving kind, or the pair is refused") {
   GoldenBlocks golden;
   for (const NodeKind& caller : node_kinds()) {
-    if (!traits::calls(caller)) continue;
+    if (!caller.caller) continue;
     int working = 0;
     for (const NodeKind& server : node_kinds()) {
-      if (!traits::serves(server)) continue;
+      if (!server.server) continue;
       ExampleSystem system;
       const Endpoint target = system.add(server, "server");
       system.drive(caller, system.add(caller, "caller", target));
@@ -48,7 +47,8 @@ TEST_CASE("every calling kind calls every serving kind, or the pair is refused")
       CHECK(verdict_of(run.result) != Verdict::failed);
       CHECK(run.seen.requests > 0);
       // The failures of a client show in its history, and a change capture expects its echoes to be turned down.
-      if (!traits::records_history(caller) && !traits::routes_by_own_rule(caller))
+      const GroupSpec defaults{"caller", &caller, ParameterValues(*caller.parameters)};
+      if (!caller.has_operations && routing_of(defaults) != Routing::own_rule)
         CHECK(run.seen.given_up * 10 <= run.seen.requests);
       CHECK(run.seen.failed * 10 <= run.seen.succeeded);
     }
@@ -61,7 +61,7 @@ TEST_CASE("every calling kind calls every serving kind, or the pair is refused")
 TEST_CASE("every serving kind passes health checks, and fails them and its requests during an outage") {
   GoldenBlocks golden;
   for (const NodeKind& server : node_kinds()) {
-    if (!traits::serves(server)) continue;
+    if (!server.server) continue;
     ExampleSystem system;
     Endpoint target = system.add(server, "server");
     system.add_line(fmt::format(

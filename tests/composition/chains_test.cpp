@@ -7,7 +7,6 @@
 #include <catch2/catch.hpp>
 
 #include "composition/examples.h"
-#include "composition/kind_traits.h"
 #include "composition/observed_run.h"
 #include "patterns/registry.h"
 #include "scenario/group_checks.h"
@@ -51,9 +50,9 @@ TEST_CASE("every chain of three kinds is refused or gets its invariants") {
   for (const std::string head : {"client", "consumer"}) {
     GoldenBlocks golden;
     for (const NodeKind& middle : node_kinds()) {
-      if (!traits::serves(middle) || !traits::calls(middle)) continue;
+      if (!middle.server || !middle.caller) continue;
       for (const NodeKind& server : node_kinds()) {
-        if (!traits::serves(server)) continue;
+        if (!server.server) continue;
         ExampleSystem system;
         const Endpoint last = system.add(server, "server");
         system.add(*find_node_kind(head), "head", system.add(middle, "middle", last));

@@ -3,7 +3,6 @@
 #include <catch2/catch.hpp>
 
 #include "composition/examples.h"
-#include "composition/kind_traits.h"
 #include "composition/observed_run.h"
 #include "patterns/registry.h"
 #include "support/golden_blocks.h"
@@ -27,7 +26,7 @@ TEST_CASE("every consumer reads every kind of group, or the pair is refused") {
       if (!run.refusal.empty()) {
         INFO(run.refusal);
         CHECK(run.refusal.find(key) != std::string::npos);
-        CHECK_FALSE((reads_any_source && traits::is_event_source(source)));
+        CHECK_FALSE((reads_any_source && source.source));
         continue;
       }
       INFO(verdict_details(run.result));
@@ -54,12 +53,12 @@ TEST_CASE("every publishing kind publishes to every broker, or the pair is refus
   for (const NodeKind& publisher : node_kinds()) {
     if (publisher.parameters->find("publishes_to") == nullptr) continue;
     for (const NodeKind& broker : node_kinds()) {
-      if (!traits::is_broker(broker)) continue;
+      if (!is_broker(broker)) continue;
       ExampleSystem system;
       system.add(broker, "broker");
       system.add(*find_node_kind("read-model"), "reader", {}, "broker");
       const Endpoint group = system.add(publisher, "publisher", {}, {}, "broker");
-      if (traits::serves(publisher) && source_key(publisher).empty()) system.fill(publisher, group);
+      if (publisher.server && source_key(publisher).empty()) system.fill(publisher, group);
       INFO(system.text());
       const ObservedRun run = observe(system.text(), "reader", "broker");
       golden.add(fmt::format("{} publishes to {}", publisher.name, broker.name), outcome_text(run));

@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "composition/kind_traits.h"
 #include "patterns/registry.h"
 
 namespace orrery::test {
@@ -159,7 +158,7 @@ Endpoint ExampleSystem::add(const NodeKind& kind, const std::string& name, std::
   const bool needs_directory = example.settings.find("TARGET-directory") != std::string::npos;
   if (needs_directory && groups_.find("  " + behind.name + "-directory:") == std::string::npos)
     lines.emplace_back("TARGET-directory: { kind: shard-directory, shards: TARGET, chunks: 8, items: 0 }");
-  const bool names_operation = !traits::serves(kind) && !source_key(kind).empty();
+  const bool names_operation = !kind.server && !source_key(kind).empty();
   const std::string call =
       fmt::format("TARGET: {{ timeout: 200ms, deadline: 1s, retry: {{ max_attempts: 10, backoff: 20ms..100ms }}{}{} }}",
                   behind.has_leader && !needs_directory ? ", balance: leader" : "",
@@ -173,17 +172,17 @@ Endpoint ExampleSystem::add(const NodeKind& kind, const std::string& name, std::
   faults_ += replaced(example.fault, "@", name);
 
   const bool keeps_accounts = data != nullptr && data->default_text == "accounts";
-  return {name, keeps_accounts ? "deposit" : behind.write, can_lead(kind),
-          behind.serves_reads && !traits::is_broker(kind), behind.serves_writes && !traits::is_read_replica(kind)};
+  return {name, keeps_accounts ? "deposit" : behind.write, can_lead(kind), behind.serves_reads && !is_broker(kind),
+          behind.serves_writes && !is_view(kind)};
 }
 
 void ExampleSystem::fill(const NodeKind& kind, const Endpoint& group) {
-  if (traits::is_broker(kind)) {
+  if (is_broker(kind)) {
     add_line(fmt::format("{0}-publisher: {{ kind: publisher, publishes_to: {0}, arrivals: poisson rate=50/s }}",
                          group.name));
-  } else if (traits::serves(kind)) {
+  } else if (kind.server) {
     add(*find_node_kind("client"), group.name + "-client", group);
-  } else if (traits::has_event_log(kind)) {
+  } else if (has_event_log(kind)) {
     add_line(fmt::format("{0}-handler: {{ kind: command-handler, store: {0} }}", group.name));
     fill(*find_node_kind("command-handler"), {group.name + "-handler", "deposit"});
   }
@@ -192,7 +191,7 @@ void ExampleSystem::fill(const NodeKind& kind, const Endpoint& group) {
 void ExampleSystem::drive(const NodeKind& kind, const Endpoint& group) {
   if (example_of(kind).is_driven) return;
   fill(kind, group);
-  if (traits::is_broker(kind) || traits::has_event_log(kind))
+  if (is_broker(kind) || has_event_log(kind))
     add(*find_node_kind("read-model"), group.name + "-reader", {}, group.name);
 }
 

@@ -190,7 +190,8 @@ TEST_CASE("a proxy's limits and health checks are Envoy's thresholds and health 
                                                {"health_check.unhealthy", "2"},
                                                {"health_check.healthy", "4"}});
   const ParameterValues policies(call_policies, {{"timeout", "500ms"}, {"bulkhead.max_concurrent", "5"}});
-  const std::string text = envoy_settings({"ambassador/panic", "ambassador", "backend", {}, &policies, &own});
+  const std::string text =
+      envoy_settings({"ambassador/panic", "ambassador", "backend", {}, &policies, &own, {}, {}, "ambassador"});
   const YAML::Node cluster = YAML::Load(text)["static_resources"]["clusters"][0];
   const YAML::Node threshold = cluster["circuit_breakers"]["thresholds"][0];
   CHECK(threshold["max_connections"].as<int>() == 5);
@@ -285,7 +286,8 @@ TEST_CASE("a facade's route is written as nginx's split_clients and mirror") {
                                                                                          &policies,
                                                                                          &facade,
                                                                                          {"shadow", "5%", "25%"},
-                                                                                         {"old-shop"}}));
+                                                                                         {"old-shop"},
+                                                                                         "facade"}));
 }
 
 TEST_CASE("nginx has users of a header first, and splits groups of users") {
@@ -299,7 +301,8 @@ TEST_CASE("nginx has users of a header first, and splits groups of users") {
                                            &policies,
                                            &facade,
                                            {"5%"},
-                                           {"old-shop-1", "old-shop-2"}});
+                                           {"old-shop-1", "old-shop-2"},
+                                           "facade"});
   CHECK_THAT(text, Catch::Contains("map $http_x_new_system $id_for_new_cart {\n    \"\"      $cookie_group;\n"));
   CHECK_THAT(text, Catch::Contains("split_clients \"$id_for_new_cart\" $system_of_new_cart {\n    5%     new-cart;\n"));
   CHECK_THAT(text, Catch::Contains("max_fails=0;  # old-shop-2"));
@@ -312,7 +315,8 @@ TEST_CASE("all routes of a facade stand in one file of nginx, each with its own 
   for (const char* target : {"shop", "cart", "search"}) facade.add_call({target, policies});
   std::vector<ExportedCall> routes;
   for (const char* target : {"cart", "search"})
-    routes.push_back({"shop", "facade", target, {std::string(target) + "-1"}, &policies, &facade, {"5%"}, {"shop-1"}});
+    routes.push_back(
+        {"shop", "facade", target, {std::string(target) + "-1"}, &policies, &facade, {"5%"}, {"shop-1"}, "facade"});
   const std::string text = nginx_routes(routes);
   CHECK_THAT(text, Catch::Contains("The call from facade to cart, search in shop"));
   CHECK_THAT(text, Catch::Contains("server 127.0.0.1:8081 max_fails=0;  # shop-1"));

@@ -99,7 +99,7 @@ SeedReport run_seed(std::uint64_t seed, const NodeKind* server) {
   }
   if (server != nullptr)
     for (Group& group : scenario->groups)
-      if (group.kind->serves) group.kind = server;
+      if (group.kind->server) group.kind = server;
   RunRequest request;
   request.seed = seed;
   const auto result = launch([&] { return run_scenario(*scenario, request); });

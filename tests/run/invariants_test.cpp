@@ -45,7 +45,7 @@ NodeKind client_kind() {
   NodeKind kind{};
   kind.name = "client-kind";
   kind.parameters = &kNone;
-  kind.calls = true;
+  kind.caller = CallerRole{};
   return kind;
 }
 
@@ -70,7 +70,8 @@ const Scenario& linked(Scenario& scenario) {
   std::vector<GroupSpec> groups;
   for (const Group& group : scenario.groups)
     groups.push_back({group.name, group.kind, group.values, std::vector<NodeId>(group.count)});
-  scenario.groups.front().values.set_system(std::make_shared<const SystemGraph>(std::move(groups)));
+  const auto system = std::make_shared<const SystemGraph>(std::move(groups));
+  for (Group& group : scenario.groups) group.values.set_system(system, system->find(group.name));
   return scenario;
 }
 

@@ -59,7 +59,8 @@ class EndpointMeasure final : public Measure {
 
 }  // namespace
 
-constinit const MetricFamily endpoint_metrics{"requests from proxies", [](const NodeKind& kind) { return kind.serves; },
+constinit const MetricFamily endpoint_metrics{"requests from proxies",
+                                              [](const NodeKind& kind) { return kind.server.has_value(); },
                                               kOfEndpoints, make_measure<EndpointMeasure>};
 
 }  // namespace orrery

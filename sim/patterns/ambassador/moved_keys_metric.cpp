@@ -18,7 +18,7 @@ constexpr Metric kOfMovedKeys[] = {
 
 }  // namespace
 
-constinit const MetricFamily moved_keys_metrics{"calls to services", has_caller, kOfMovedKeys,
+constinit const MetricFamily moved_keys_metrics{"calls to services", has_all_policies, kOfMovedKeys,
                                                 make_measure<MovedKeysMeasure>, true};
 
 namespace {

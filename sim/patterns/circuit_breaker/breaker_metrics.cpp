@@ -49,7 +49,7 @@ constexpr Metric kOfBreakers[] = {
 
 }  // namespace
 
-constinit const MetricFamily breaker_metrics{"calls to services", has_caller, kOfBreakers,
+constinit const MetricFamily breaker_metrics{"calls to services", has_all_policies, kOfBreakers,
                                              make_measure<BreakersMeasure>, true};
 
 namespace {

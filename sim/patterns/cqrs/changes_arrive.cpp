@@ -27,9 +27,8 @@ bool has_word(const ParameterValues& values, std::string_view path, std::string_
 
 bool loses_at_crashes(const EventPath& path, const ParameterValues& consumer) {
   return has_word(consumer, "projection.checkpoint", "before-view") ||
-         std::ranges::any_of(path.stores, [](const GroupSpec* group) {
-           return group->values.has("feed.outbox") && !group->values.boolean("feed.outbox");
-         });
+         std::ranges::any_of(path.stores,
+                             [](const GroupSpec* group) { return !as_source(*group).is_atomic(group->values); });
 }
 
 std::string producer_names(const EventPath& path) {
@@ -43,11 +42,10 @@ std::string producer_names(const EventPath& path) {
 
 ChangesArrive::ChangesArrive(const CheckedGroup& group)
     : group_(group.name),
-      is_of_relays_(group.values->declared().find("shares") != nullptr),
-      is_of_handlers_(group.values->declared().find("begins_at") != nullptr),
-      // Event handlers divide the keys of the whole source, so they count as one reader.
-      path_(*group.values, is_of_handlers_ ? 1 : group.nodes.size()),
-      shares_work_(is_of_relays_ ? !path_.is_paired : is_of_handlers_ || group.values->boolean("partitioned")),
+      is_of_relays_(effect_of(*group.kind) == ConsumerRole::Effect::relay),
+      is_of_handlers_(effect_of(*group.kind) == ConsumerRole::Effect::calls),
+      path_(*group.values, group.nodes.size()),
+      shares_work_(is_of_relays_ ? !path_.is_paired : shares_work(*group.kind, *group.values)),
       keeps_key_order_(!has_word(*group.values, "shares", "messages") &&
                        std::ranges::none_of(
                            path_.carriers,
@@ -74,7 +72,7 @@ std::vector<NodeId> ChangesArrive::also_observes() const {
   std::vector<NodeId> nodes = health_.nodes();
   if (!path_.has_publishers) return nodes;
   for (const GroupSpec& group : path_.system->groups())
-    if (group.kind->has_operations || group.kind->sends)
+    if (group.kind->has_operations || originates_requests(*group.kind))
       nodes.insert(nodes.end(), group.nodes.begin(), group.nodes.end());
   return nodes;
 }

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "kit/node_kind.h"
 #include "kit/store_operations.h"
 #include "patterns/cqrs/cqrs_events.h"
 #include "services/protocol/store_events.h"
@@ -14,20 +15,6 @@ namespace {
 
 // A replica records a commit shortly after it has responded, at the latest.
 constexpr Duration kCommitGrace = Duration::seconds(1);
-
-// Whether each successful write to `group` has been sent to `store` exactly once.
-bool always_writes_to(const SystemGraph& system, const GroupSpec& group, const GroupSpec& store) {
-  if (&group == &store) return true;
-  const auto writes = [&](const Call& call) {
-    return operation_of(call).empty() && !call.policies.has("fallback") && call.policies.integer("times") == 1 &&
-           call.policies.word("when") != "after-commit" && always_writes_to(system, *system.find(call.target), store);
-  };
-  const NodeKind& kind = *group.kind;
-  const auto calls = group.values.calls();
-  if (kind.is_broker || kind.is_read_replica || calls.empty()) return false;
-  if (kind.chooses || (kind.divides_keys && kind.divides_keys(group.values))) return std::ranges::all_of(calls, writes);
-  return std::ranges::count_if(calls, writes) == 1;
-}
 
 std::vector<NodeId> nodes_in(const SystemGraph::Groups& groups) {
   std::vector<NodeId> nodes;
@@ -46,15 +33,18 @@ std::unique_ptr<Checker> EndToEnd::make(const CheckedGroup& group) {
   const EventPath path(values, group.nodes.size());
   // Outside a scenario, only the name and the claim are wanted.
   if (values.system() == nullptr) return std::make_unique<EndToEnd>(group, path, std::vector<NodeId>());
-  const auto is_relay = [](const GroupSpec* carrier) { return carrier->values.has("shares"); };
+  const auto is_relay = [](const GroupSpec* carrier) {
+    return effect_of(*carrier->kind) == ConsumerRole::Effect::relay;
+  };
   if (path.stores.size() != 1 || path.has_publishers || has_outbox_table(*path.stores.front()) ||
       has_independent_instances(*path.stores.front()) || !std::ranges::all_of(path.carriers, is_relay))
     return nullptr;
   SystemGraph::Groups clients;
-  for (const GroupSpec& client : path.system->groups())
-    if (client.kind->has_operations && !client.kind->chooses &&
-        always_writes_to(*path.system, client, *path.stores.front()))
-      clients.push_back(&client);
+  for (const GroupSpec& client : path.system->groups()) {
+    if (!client.kind->has_operations || routing_of(client) == Routing::own_rule) continue;
+    const Reach* store = find_reach(client, *path.stores.front());
+    if (store != nullptr && store->is_written_on_success && store->writes_max == 1) clients.push_back(&client);
+  }
   return clients.empty() ? nullptr : std::make_unique<EndToEnd>(group, path, nodes_in(clients));
 }
 

@@ -6,9 +6,6 @@
 #include "patterns/cqrs/cqrs_events.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_adapters.h"
 #include "patterns/publish_subscribe/mqtt/topic_filter.h"
-#include "services/data/outbox.h"
-#include "services/events/event_reader.h"
-#include "services/protocol/store_events.h"
 
 namespace orrery {
 
@@ -29,40 +26,23 @@ bool is_same_topic(const GroupSpec& broker, std::string_view read, std::string_v
 }  // namespace
 
 bool has_independent_instances(const GroupSpec& source) {
-  return source.nodes.size() > 1 && !source.kind->is_broker &&
-         std::ranges::count(source.kind->events, store::kCommitted.id(), &DomainEvent::id) == 0;
-}
-
-bool has_outbox_table(const GroupSpec& source) {
-  return std::ranges::count(source.kind->messages, &message_type<Unsent>) > 0;
-}
-
-bool can_replay(const GroupSpec& source) {
-  struct NoSink final : EventSink {
-    void on_events(Context&, const EventBatch&) override {}
-  } sink;
-  return source.kind->make_reader({.source = &source}, sink)->can_replay();
+  return source.nodes.size() > 1 && source.kind->store && replication_of(*source.kind) == StoreRole::Replication::none;
 }
 
 bool is_paired(const ParameterValues& consumer, std::size_t instances) {
-  const GroupSpec* source = system_of(consumer).source_of(consumer);
-  const bool shares_work = consumer.has("shares") ? consumer.word("shares") != "nothing"
-                                                  : consumer.has("partitioned") && consumer.boolean("partitioned");
-  return source != nullptr && has_independent_instances(*source) && !shares_work && instances >= source->nodes.size();
+  const GroupSpec* source = event_source(consumer);
+  return source != nullptr && has_independent_instances(*source) && !shares_work(*spec_of(consumer).kind, consumer) &&
+         instances >= source->nodes.size();
 }
 
 std::shared_ptr<const GroupSpec> source_of_instance(const ParameterValues& consumer, std::size_t instances,
                                                     std::size_t position) {
-  const GroupSpec* source = system_of(consumer).source_of(consumer);
+  const GroupSpec* source = event_source(consumer);
   // Not owning: the graph owns the group.
   if (!is_paired(consumer, instances)) return {std::shared_ptr<void>(), source};
   auto paired = std::make_shared<GroupSpec>(*source);
   paired->nodes = {source->nodes[position % source->nodes.size()]};
   return paired;
-}
-
-std::string source_topic(const ParameterValues& consumer) {
-  return std::string(topic_of(consumer, consumer.has("follows") ? "follows" : "subscribes_to"));
 }
 
 EventPath::EventPath(const ParameterValues& consumer, std::size_t instances)
@@ -74,9 +54,9 @@ EventPath::EventPath(const ParameterValues& consumer, std::size_t instances)
 }
 
 void EventPath::add_source(const ParameterValues& consumer) {
-  const GroupSpec* source = system->source_of(consumer);
+  const GroupSpec* source = event_source(consumer);
   if (source == nullptr) return;
-  if (!source->kind->is_broker) {
+  if (!is_broker(*source->kind)) {
     add_group(stores, source);
     return;
   }
@@ -87,26 +67,22 @@ void EventPath::add_source(const ParameterValues& consumer) {
     if (!is_same && topics_of(*source).empty()) topics.back().is_filtered = true;
     return is_same;
   };
-  for (const GroupSpec* publisher : system->publishers_to(*source)) {
-    const ParameterValues& values = publisher->values;
-    const auto is_linked = [&](std::string_view link) {
-      return system->linked(values, link) == source && is_read(topic_of(values, link));
-    };
-    if (is_linked("publishes_to") && system->source_of(values) != nullptr)
-      add_group(carriers, publisher);
-    else if (is_linked("publishes_to"))
-      has_publishers = true;
-    if (values.has("connects_to") && values.word("topic") != "none")
-      for (std::size_t position = 0; position < publisher->nodes.size(); ++position)
-        if (is_read(pubsub::topic_of_instance(values.word("topic"), position))) has_publishers = true;
-    if (is_linked("dead_letters_to")) has_publishers = true;
-    for (const Call& call : values.calls()) {
-      if (call.target != source->name || !is_read(topic_of(call))) continue;
-      has_publishers = true;
-      const bool has_data = values.has("data") && values.word("data") != "none";
-      if (has_data && call.policies.word("when") == "after-commit") add_group(stores, publisher);
+  for (const GroupSpec* publisher : system->publishers_to(*source))
+    for (const Link& link : publisher->links) {
+      if (link.to != source || !link.publishes()) continue;
+      if (!link.names_group) {
+        for (std::size_t position = 0; position < publisher->nodes.size(); ++position)
+          if (is_read(pubsub::topic_of_instance(std::string(link.topic), position))) has_publishers = true;
+      } else if (!is_read(link.topic)) {
+        continue;
+      } else if (link.type == LinkType::publishes && publisher->linked(LinkType::reads) != nullptr) {
+        add_group(carriers, publisher);
+      } else {
+        has_publishers = true;
+        const bool is_commit = link.call != nullptr && is_after_commit(*link.call) && executes_operations(*publisher);
+        if (is_commit) add_group(stores, publisher);
+      }
     }
-  }
 }
 
 void EventPath::record_origins(Context& ctx) const {

@@ -6,15 +6,12 @@
 #include <vector>
 
 #include "core/context.h"
-#include "kit/system_graph.h"
+#include "kit/node_kind.h"
 
 namespace orrery {
 
 // Each instance of the group has data and entity versions of its own.
 bool has_independent_instances(const GroupSpec& source);
-bool has_outbox_table(const GroupSpec& source);
-// False for a broker that deletes what a consumer has acknowledged.
-bool can_replay(const GroupSpec& source);
 
 // Instance n of the consumer reads only instance n of its source, modulo the source's size. This applies where the
 // instances of the source are independent, and the consumer has enough instances that do not share their work.
@@ -22,8 +19,6 @@ bool is_paired(const ParameterValues& consumer, std::size_t instances);
 // What one instance of the consumer reads: the source group, reduced to one node if they are paired.
 std::shared_ptr<const GroupSpec> source_of_instance(const ParameterValues& consumer, std::size_t instances,
                                                     std::size_t position);
-// The topic that `follows` or `subscribes_to` names.
-std::string source_topic(const ParameterValues& consumer);
 
 // Empty for values made outside a scenario.
 struct EventPath {

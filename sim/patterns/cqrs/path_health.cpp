@@ -6,6 +6,7 @@
 #include "kit/node_kind.h"
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/handout_events.h"
+#include "services/data/log_capture.h"
 
 namespace orrery {
 
@@ -37,16 +38,14 @@ PathHealth::PathHealth(const EventPath& path, const ParameterValues& consumer, c
   for (const GroupSpec* group : groups) add_delays(group->values);
 
   const auto add = [&](const GroupSpec* group) {
-    if (group != nullptr && std::ranges::count(groups, group) == 0) groups.push_back(group);
+    if (std::ranges::count(groups, group) == 0) groups.push_back(group);
   };
   for (std::size_t next = 0; next < groups.size();) {
     const GroupSpec& group = *groups[next++];
     nodes_.insert(group.nodes.begin(), group.nodes.end());
     add_timeouts(group.values);
-    if (group.kind->is_broker || !has_outbox_table(group) || group.values.has("failover.after")) failover_ = kFailover;
-    for (const Call& call : group.values.calls()) add(path.system->find(call.target));
-    for (const Parameter& link : group.values.declared())
-      if (link.type == ParameterType::group_name) add(path.system->linked(group.values, link.path));
+    if (!group.kind->source || !has_outbox_table(group) || has_replication_slots(group)) failover_ = kFailover;
+    for (const Link& link : group.links) add(link.to);
   }
   if (!path.topics.empty() || consumer.has("publishes_to")) {
     failover_ = kFailover;
@@ -55,10 +54,9 @@ PathHealth::PathHealth(const EventPath& path, const ParameterValues& consumer, c
   if (const GroupSpec* coordinator = path.system->linked(consumer, "election.coordinator"))
     nodes_.insert(coordinator->nodes.begin(), coordinator->nodes.end());
   // The broker at the end of a relay's path, and its controller.
-  if (const GroupSpec* broker = path.system->linked(consumer, "publishes_to")) {
+  if (const GroupSpec* broker = spec_of(consumer).linked(LinkType::publishes)) {
     nodes_.insert(broker->nodes.begin(), broker->nodes.end());
-    for (const Call& call : broker->values.calls())
-      for (const NodeId node : path.system->find(call.target)->nodes) nodes_.insert(node);
+    for (const Link& link : broker->links) nodes_.insert(link.to->nodes.begin(), link.to->nodes.end());
   }
   down_ = nodes_;
 }

@@ -57,13 +57,13 @@ Projector::Projector(Rules rules, std::int32_t number, const GroupSpec& source, 
       log_(kLogs[number % 2]),
       cell_(kCells[number % 2]),
       source_(source.nodes.front()),
-      reader_(source.kind->make_reader({.source = &source,
-                                        .topic = std::move(topic),
-                                        .batch = rules_.batch,
-                                        .wait = kNewsWait,
-                                        .number = number,
-                                        .holes = rules_.holes},
-                                       *this)) {}
+      reader_(as_source(source).make_reader({.source = &source,
+                                             .topic = std::move(topic),
+                                             .batch = rules_.batch,
+                                             .wait = kNewsWait,
+                                             .number = number,
+                                             .holes = rules_.holes},
+                                            *this)) {}
 
 void Projector::start(Context& ctx) {
   const FeedHoles holes = recover(ctx);

@@ -76,7 +76,6 @@ class Projector final : private EventSink {
   std::int64_t position() const;  // their sum
   std::int64_t behind() const;
   std::size_t hole_count() const { return reader_->hole_count(); }
-  bool can_replay() const { return reader_->can_replay(); }
   bool is_writing() const { return step_ == Step::writing_first || step_ == Step::writing_second; }
 
  private:

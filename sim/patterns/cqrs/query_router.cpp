@@ -16,9 +16,10 @@ bool is_command(const Operation& operation) { return operation.what != client_hi
 }  // namespace
 
 const Parameters QueryRouter::parameters{
-    {"primary", ParameterType::group_name, "", "",
-     "Group that executes commands (the write model). The router's `calls` must list this group and the group of read "
-     "models"},
+    as_link(LinkType::writes_to, {"primary", ParameterType::group_name, "", "",
+                                  "Group that executes commands (the write model). The router's `calls` must list this "
+                                  "group and the group of read "
+                                  "models"}),
     {"reads", ParameterType::choice, "copies", "copies|primary",
      "Where queries are sent. copies: to the read models; primary: to the write model"},
     {"on_stale", ParameterType::choice, "another", "any|wait|another|primary",

@@ -18,14 +18,18 @@ constexpr Name kTooLate{"version-too-late"};
 constexpr Name kWhich{"which-view"};
 
 constexpr Parameter kRows[] = {
-    {"follows", ParameterType::group_name, "none", "",
-     "Group whose changes the read model applies: a service that stores data (its `data` setting), a database, an "
-     "event store, a "
-     "Raft group or shards. Set either this or `subscribes_to`"},
-    {"subscribes_to", ParameterType::group_name, "none", "",
-     "Broker whose topic delivers changes to the read model. GROUP/TOPIC selects one of several topics. Set either "
-     "this "
-     "or `follows`"},
+    as_link(
+        LinkType::reads,
+        {"follows", ParameterType::group_name, "none", "",
+         "Group whose changes the read model applies: a service that stores data (its `data` setting), a database, an "
+         "event store, a "
+         "Raft group or shards. Set either this or `subscribes_to`"}),
+    as_link(
+        LinkType::reads,
+        {"subscribes_to", ParameterType::group_name, "none", "",
+         "Broker whose topic delivers changes to the read model. GROUP/TOPIC selects one of several topics. Set either "
+         "this "
+         "or `follows`"}),
     {"projection.time", ParameterType::distribution, "100us", "0ns..1h",
      "Time that the read model takes to apply one change to its copy of the data"},
     {"projection.batch", ParameterType::integer, "100", "1..100000",
@@ -119,9 +123,9 @@ std::string ReadModel::contradiction(const ParameterValues& values) {
 // Released scenarios may set projection.gaps for a Kafka topic, where it has no effect.
 std::string ReadModel::misfit(const GroupSpec& group) {
   const ParameterValues& values = group.values;
-  const GroupSpec& source = *system_of(values).source_of(values);
+  const GroupSpec& source = *event_source(values);
   const bool may_have_gaps =
-      (has_outbox_table(source) && !has_replication_slots(source)) || (source.kind->is_broker && can_replay(source));
+      (has_outbox_table(source) && !has_replication_slots(source)) || (is_broker(*source.kind) && can_replay(source));
   for (const std::string_view path : {"projection.gaps", "projection.gap_timeout", "projection.gap_clock"})
     if (!may_have_gaps && values.has(path) && values.text(path) != values.declared().find(path)->default_text)
       return fmt::format("{}: the changes of '{}' have no gaps; remove the setting", path, source.name);
@@ -219,7 +223,7 @@ bool ReadModel::has_drained() const {
 void ReadModel::on_order(Context& ctx, const Order& order) {
   if (order.what != kRebuild) return Service::on_order(ctx, order);
   if (rebuilt_) return ctx.reject_order("it is already rebuilding its view");
-  if (!served_->can_replay()) return ctx.reject_order("its source cannot replay acknowledged messages");
+  if (!can_replay(*source_)) return ctx.reject_order("its source cannot replay acknowledged messages");
   which_.is_rebuilding = true;
   ctx.storage().write(kWhich, which_);
   rebuilt_ = make_projector(which_.served + 1);

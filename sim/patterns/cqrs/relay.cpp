@@ -27,12 +27,13 @@ constexpr Name kPositionCell{"relay-position"};
 constexpr Duration kFeedWait = Duration::milliseconds(500);
 
 constexpr Parameter kRelayRows[] = {
-    {"follows", ParameterType::group_name, "", "",
-     "Group whose changes the relay publishes: a service that stores data (its `data` setting), a database, an event "
-     "store, a Raft "
-     "group, shards or a broker. The relay reads all instances and partitions"},
-    {"publishes_to", ParameterType::group_name, "", "",
-     "Broker that the relay publishes to. GROUP/TOPIC selects one of several topics"},
+    as_link(LinkType::reads, {"follows", ParameterType::group_name, "", "",
+                              "Group whose changes the relay publishes: a service that stores data (its `data` "
+                              "setting), a database, an event "
+                              "store, a Raft "
+                              "group, shards or a broker. The relay reads all instances and partitions"}),
+    as_link(LinkType::publishes, {"publishes_to", ParameterType::group_name, "", "",
+                                  "Broker that the relay publishes to. GROUP/TOPIC selects one of several topics"}),
     {"reads", ParameterType::choice, "auto", "auto|outbox|capture",
      "How the relay finds changes to publish. outbox: poll the store's table of unsent messages; capture: read the "
      "store's log as it grows (change data capture); auto: outbox if the source has such a table, as services, "
@@ -101,11 +102,11 @@ std::string Relay::contradiction(const ParameterValues& values) {
 
 std::string Relay::misfit(const GroupSpec& group) {
   const ParameterValues& values = group.values;
-  const GroupSpec& source = *system_of(values).source_of(values);
+  const GroupSpec& source = *event_source(values);
   const auto is_set = [&](std::string_view path) {
     return values.has(path) && values.text(path) != values.declared().find(path)->default_text;
   };
-  if (source.values.has("feed.outbox") && !source.values.boolean("feed.outbox"))
+  if (!as_source(source).is_atomic(source.values))
     return "follows: the source group has no outbox to relay; set its `feed.outbox` to true";
   if (std::ranges::count(EventPath(values, group.nodes.size()).carriers, &group) > 0)
     return "publishes_to: the relay would read its own messages again; publish to another topic";
@@ -116,7 +117,7 @@ std::string Relay::misfit(const GroupSpec& group) {
                        source.name);
   for (const std::string_view path : {"on_missing_offset", "on_lost_position"}) {
     if (!is_set(path)) continue;
-    if (!has_replication_slots(source) && !source.values.has("feed.outbox"))
+    if (!has_outbox_table(source) || has_event_log(*source.kind))
       return fmt::format("{}: '{}' keeps no position for a relay; follow a database or a service", path, source.name);
     if (polls_outbox(values, source)) return fmt::format("{} requires reads: capture", path);
   }
@@ -179,15 +180,15 @@ void Relay::start_reading(Context& ctx) {
 
   read_ = relayed_ = saved_ = resume_from(saved_);
   const bool starts_at_latest = has_restarted_ && values_.word("on_missing_offset") == "latest";
-  reader_ = source_->kind->make_reader({.source = source_.get(),
-                                        .topic = source_topic(values_),
-                                        .batch = values_.integer("batch"),
-                                        .wait = kFeedWait,
-                                        .starts_at_latest = starts_at_latest,
-                                        .stops_at_deleted = !source_->kind->is_broker},
-                                       *this);
+  reader_ = as_source(*source_).make_reader({.source = source_.get(),
+                                             .topic = source_topic(values_),
+                                             .batch = values_.integer("batch"),
+                                             .wait = kFeedWait,
+                                             .starts_at_latest = starts_at_latest,
+                                             .stops_at_deleted = !is_broker(*source_->kind)},
+                                            *this);
   reader_->start(ctx, saved_, FeedHoles({}));
-  if (reader_->can_replay()) save_due_ = ctx.set_timer(kSaveDue, values_.duration("save_every"));
+  if (can_replay(*source_)) save_due_ = ctx.set_timer(kSaveDue, values_.duration("save_every"));
   if (values_.has("confirm_every")) confirm_due_ = ctx.set_timer(kConfirmDue, values_.duration("confirm_every"));
 }
 
@@ -196,7 +197,7 @@ void Relay::start_writer(Context& ctx) {
   ParameterValues settings = values_;
   settings.set("delivery_timeout", "24h");
   const GroupSpec* broker = system_of(values_).linked(values_, "publishes_to");
-  writer_ = broker->kind->make_writer({broker, std::string(topic_of(values_, "publishes_to")), settings}, *this);
+  writer_ = as_source(*broker).make_writer({broker, std::string(topic_of(values_, "publishes_to")), settings}, *this);
   writer_->start(ctx);
 }
 
@@ -362,7 +363,7 @@ void Relay::end_handler(Context& ctx) {
 }
 
 void Relay::save_positions(Context& ctx) {
-  if (!reader_->can_replay() || relayed_ == (saving_.empty() ? saved_ : saving_.back().positions)) return;
+  if (!can_replay(*source_) || relayed_ == (saving_.empty() ? saved_ : saving_.back().positions)) return;
   ctx.storage().write(kPositionCell, relayed_, static_cast<Bytes>(relayed_.size() * sizeof(std::int64_t)));
   saving_.push_back({ctx.storage().sync(), relayed_});
 }

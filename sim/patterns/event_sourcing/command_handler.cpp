@@ -23,7 +23,8 @@ constexpr std::int64_t kResetDoublingsMax = 20;
 }  // namespace
 
 const Parameters CommandHandler::parameters{
-    {"store", ParameterType::group_name, "", "event-store", "Event store group that holds the event streams"},
+    as_link(LinkType::stores_in,
+            {"store", ParameterType::group_name, "", "event-store", "Event store group that holds the event streams"}),
     {"timeout", ParameterType::duration, "1s", "1us..24h",
      "Time to wait for an event store response before retrying the request"},
     {"max_attempts", ParameterType::integer, "5", "1..1000000",

@@ -5,97 +5,33 @@
 #include <fmt/format.h>
 
 #include "kit/client_records.h"
+#include "kit/node_kind.h"
 #include "patterns/event_sourcing/event_sourcing_events.h"
-#include "patterns/event_sourcing/sagas.h"
 #include "services/calls/call_events.h"
 
 namespace orrery {
 
-namespace {
-
-bool routes_by_key(const GroupSpec& group) {
-  return group.kind->divides_keys && group.kind->divides_keys(group.values);
-}
-
-std::int64_t times_of(const Call& call) { return call.policies.has("times") ? call.policies.integer("times") : 1; }
-
-// The request paths that end at the command handlers of one event store. Calls never form a cycle.
-class CommandPaths {
- public:
-  CommandPaths(const SystemGraph& system, const GroupSpec& store)
-      : system_(system), handlers_(event_sourcing::writers_of(store)) {}
-
-  const SystemGraph::Groups& handlers() const { return handlers_; }
-
-  // An upper bound on the commands that one operation of the group, or one request to it, sends to the store.
-  std::int64_t commands_max(const GroupSpec& group) {
-    if (is_handler(group)) return 1;
-    if (const auto known = commands_max_.find(&group); known != commands_max_.end()) return known->second;
-    // A consumer starts a new operation for each call.
-    const bool is_consumer = system_.source_of(group.values) != nullptr && !group.kind->serves;
-    std::int64_t most = 0;
-    for (const Call& call : group.values.calls()) {
-      const std::int64_t commands = commands_max(*system_.find(call.target)) * (is_consumer ? 1 : times_of(call));
-      most = is_consumer || routes_by_key(group) ? std::max(most, commands) : most + commands;
-    }
-    return commands_max_[&group] = std::min(most, kCommandsCap);
-  }
-
-  // Whether a write on this call can succeed only if the store has it.
-  bool stores_writes(const Call& call) {
-    return operation_of(call).empty() && !call.policies.has("fallback") && times_of(call) > 0 &&
-           stores_writes(*system_.find(call.target));
-  }
-  bool stores_writes(const GroupSpec& group) {
-    if (is_handler(group)) return true;
-    if (const auto known = stores_writes_.find(&group); known != stores_writes_.end()) return known->second;
-    const auto calls = group.values.calls();
-    const auto stores = [&](const Call& call) { return stores_writes(call); };
-    const GroupSpec* primary = system_.linked(group.values, "primary");
-    bool result = false;
-    if (calls.empty() || (group.kind->answers && !group.kind->answers(group.values).empty()))
-      result = false;
-    else if (primary != nullptr)
-      result =
-          std::ranges::any_of(calls, [&](const Call& call) { return call.target == primary->name && stores(call); });
-    else if (group.kind->name == "service" && !routes_by_key(group))
-      result = std::ranges::any_of(calls, stores);
-    else
-      result = std::ranges::all_of(calls, stores);
-    return stores_writes_[&group] = result;
-  }
-
- private:
-  static constexpr std::int64_t kCommandsCap = 1'000'000'000;  // keeps the products from overflowing
-
-  bool is_handler(const GroupSpec& group) const { return std::ranges::count(handlers_, &group) > 0; }
-
-  const SystemGraph& system_;
-  const SystemGraph::Groups handlers_;
-  std::map<const GroupSpec*, std::int64_t> commands_max_;
-  std::map<const GroupSpec*, bool> stores_writes_;
-};
-
-}  // namespace
-
 CommandsOnce::Parties CommandsOnce::parties_of(const CheckedGroup& group) {
   const SystemGraph& system = system_of(*group.values);
-  const GroupSpec* store = system.linked(*group.values, "store");
+  const GroupSpec* store = spec_of(*group.values).linked(LinkType::stores_in);
   if (store == nullptr) return {};
-  CommandPaths paths(system, *store);
   Parties parties;
-  for (const GroupSpec* handlers : paths.handlers())
+  for (const GroupSpec* handlers : system.linked_to(*store, LinkType::stores_in))
     parties.handlers.insert(parties.handlers.end(), handlers->nodes.begin(), handlers->nodes.end());
   for (const GroupSpec& origin : system.groups()) {
-    const std::int64_t commands_max = paths.commands_max(origin);
-    if (commands_max == 0 || origin.values.calls().empty()) continue;
+    const Reach* reach = find_reach(origin, *store);
+    if (reach == nullptr || origin.values.calls().empty()) continue;
     // A consumer's history does not say which call an operation belongs to.
-    const bool is_client = origin.kind->has_operations && system.source_of(origin.values) == nullptr;
-    if (!is_client && commands_max == 1) continue;
-    Client client{{is_client && paths.stores_writes(origin)}, commands_max};
-    if (is_client && routes_by_key(origin)) {
+    const bool is_client = origin.kind->has_operations;
+    if (!is_client && reach->requests_max == 1) continue;
+    Client client{{is_client && reach->is_written_on_success}, reach->requests_max};
+    if (is_client && routing_of(origin) == Routing::by_key) {
       client.must_store.clear();
-      for (const Call& call : origin.values.calls()) client.must_store.push_back(paths.stores_writes(call));
+      for (const Link& link : origin.links)
+        if (link.call != nullptr) {
+          const Reach over_call = reach_over(link, *store);
+          client.must_store.push_back(over_call.group != nullptr && over_call.is_written_on_success);
+        }
     }
     for (const NodeId node : origin.nodes) parties.clients[node] = client;
   }

@@ -20,8 +20,8 @@ bool is_credit(const StoredEvent& event) {
 bool ConservedMoney::needs_history(const ParameterValues& handler) {
   return std::ranges::any_of(handler.calls(), [&](const Call& call) {
     return event_sourcing::saga_of(handler, call) == &event_domain("accounts") &&
-           std::ranges::none_of(system_of(handler).stores_behind(call.target),
-                                [](const GroupSpec* store) { return store->kind->name == "command-handler"; });
+           std::ranges::none_of(stores_behind(*system_of(handler).find(call.target)),
+                                [](const GroupSpec* store) { return store->linked(LinkType::stores_in) != nullptr; });
   });
 }
 
@@ -29,16 +29,16 @@ ConservedMoney::Parties ConservedMoney::parties_in(const SystemGraph& system) {
   Parties parties;
   for (const GroupSpec& group : system.groups()) {
     const auto join = [&](std::set<NodeId>& party) { party.insert(group.nodes.begin(), group.nodes.end()); };
-    if (group.kind->has_event_log) join(parties.stores);
-    if (group.values.calls().empty() || system.source_of(group.values) == nullptr) continue;
+    if (has_event_log(*group.kind)) join(parties.stores);
+    if (group.values.calls().empty() || group.linked(LinkType::reads) == nullptr) continue;
     if (group.kind->name != "event-handler") {
       join(parties.unlinked);
       continue;
     }
     join(parties.handlers);
     if (needs_history(group.values)) join(parties.crediting);
-    if (std::ranges::any_of(system.producers_for(group.values),
-                            [](const GroupSpec* producer) { return !producer->kind->has_event_log; }))
+    if (std::ranges::any_of(system.producers_for(group),
+                            [](const GroupSpec* producer) { return !has_event_log(*producer->kind); }))
       join(parties.debiting);
   }
   return parties;

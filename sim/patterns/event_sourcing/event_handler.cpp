@@ -23,12 +23,12 @@ using namespace event_sourcing;
 
 namespace {
 
-const GroupSpec& source_of_handler(const ParameterValues& values) { return *system_of(values).source_of(values); }
+const GroupSpec& source_of_handler(const ParameterValues& values) { return *event_source(values); }
 
 std::unique_ptr<EventInbox> make_inbox(const ParameterValues& values) {
   const GroupSpec& source = source_of_handler(values);
-  return source.kind->has_event_log ? make_subscription_inbox(values, source.nodes.front())
-                                    : make_reader_inbox(values, source);
+  return has_event_log(*source.kind) ? make_subscription_inbox(values, source.nodes.front())
+                                     : make_reader_inbox(values, source);
 }
 
 bool differs_from_default(const ParameterValues& values, std::string_view path) {
@@ -38,11 +38,14 @@ bool differs_from_default(const ParameterValues& values, std::string_view path) 
 }  // namespace
 
 const Parameters EventHandler::parameters{
-    {"follows", ParameterType::group_name, "none", "",
-     "Group whose events the handler processes: an event store, or any other store. Set either this or "
-     "`subscribes_to`"},
-    {"subscribes_to", ParameterType::group_name, "none", "",
-     "Broker whose messages the handler processes, written GROUP or GROUP/TOPIC. Set either this or `follows`"},
+    as_link(LinkType::reads,
+            {"follows", ParameterType::group_name, "none", "",
+             "Group whose events the handler processes: an event store, or any other store. Set either this or "
+             "`subscribes_to`"}),
+    as_link(
+        LinkType::reads,
+        {"subscribes_to", ParameterType::group_name, "none", "",
+         "Broker whose messages the handler processes, written GROUP or GROUP/TOPIC. Set either this or `follows`"}),
     {"start_from", ParameterType::choice, "earliest", "earliest|latest",
      "Start position of a new subscription. earliest: the first event in the log; latest: the next event appended "
      "(KurrentDB: startFrom)"},
@@ -111,9 +114,8 @@ std::string EventHandler::contradiction(const ParameterValues& values) {
 std::string EventHandler::misfit(const GroupSpec& group) {
   const ParameterValues& values = group.values;
   const GroupSpec& source = source_of_handler(values);
-  if (source.kind->make_reader == nullptr)
-    return fmt::format("'{}' has no events to read; name a store or a broker", source.name);
-  if (source.kind->has_event_log) {
+  if (!source.kind->source) return fmt::format("'{}' has no events to read; name a store or a broker", source.name);
+  if (has_event_log(*source.kind)) {
     for (const std::string_view setting : {"max_attempts", "retry_backoff"})
       if (differs_from_default(values, setting))
         return fmt::format("{0} does not apply, because the event store retries events; set delivery.{0} on '{1}'",
@@ -124,10 +126,9 @@ std::string EventHandler::misfit(const GroupSpec& group) {
     if (differs_from_default(values, setting))
       return fmt::format("{} applies only to the subscriptions of an event-store, and '{}' is of kind {}; remove it",
                          setting, source.name, source.kind->name);
-  if (values.has("election") && !offers_past_events(source))
+  if (values.has("election") && !can_replay(source))
     return fmt::format("election: '{}' keeps no messages for a handler that takes over later", source.name);
-  if (values.duration("begins_at") > Duration() && values.word("start_from") == "earliest" &&
-      !offers_past_events(source))
+  if (values.duration("begins_at") > Duration() && values.word("start_from") == "earliest" && !can_replay(source))
     return fmt::format(
         "'{}' keeps no messages for a handler that subscribes later; with begins_at, set start_from: "
         "latest",

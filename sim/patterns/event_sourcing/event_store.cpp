@@ -239,7 +239,7 @@ void EventStore::on_await(Context& ctx, NodeId from, const AwaitHandlers& await)
 bool EventStore::awaits_subscription(Context& ctx) const {
   const SystemGraph& system = system_of(values_);
   const GroupSpec* self = system.group_of(ctx.self());
-  return self != nullptr && std::ranges::any_of(system.consumers_of(*self), [&](const GroupSpec* group) {
+  return self != nullptr && std::ranges::any_of(system.linked_to(*self, LinkType::reads), [&](const GroupSpec* group) {
            return group->kind->name == "event-handler" &&
                   group->values.duration("begins_at") <= ctx.clock().since_start() &&
                   !subscriptions_.contains(index(group->nodes.front()));

@@ -52,8 +52,8 @@ std::vector<std::unique_ptr<Checker>> checkers_of_event_handlers(const CheckedGr
                                                                   : Start::with_the_run;
   checkers.push_back(std::make_unique<EffectsOnce>(tied(group, values.has("follows") ? "follows" : "subscribes_to"),
                                                    group.nodes, start));
-  const GroupSpec* source = system_of(values).source_of(values);
-  if (!is_latest && (source == nullptr || !source->kind->has_event_log))
+  const GroupSpec* source = event_source(values);
+  if (!is_latest && (source == nullptr || !has_event_log(*source->kind)))
     checkers.push_back(std::make_unique<ChangesArrive>(group));
   if (ConservedMoney::needs_history(values))
     checkers.push_back(std::make_unique<ConservedMoney>(group.nodes, ConservedMoney::parties_in(system_of(values))));
@@ -93,9 +93,9 @@ const std::vector<NodeKind>& kinds() {
        .make = EventStore::make,
        .make_checkers = checkers_of_store,
        .misfit = event_store_misfit,
-       .make_reader = make_feed_reader,
+       .store = StoreRole{.form = StoreRole::Form::event_log},
+       .source = SourceRole{.make_reader = make_feed_reader, .has_outbox_table = true},
        .orders = EventStore::orders,
-       .has_event_log = true,
        .main_settings = {"read_time", "history", "delivery.deadline", "delivery.max_attempts", "delivery.ordering"},
        .follows = kEventStoreFollows},
       {.name = "command-handler",
@@ -110,12 +110,11 @@ const std::vector<NodeKind>& kinds() {
        .make = CommandHandler::make,
        .make_checkers = checkers_of_command_handlers,
        .contradiction = CommandHandler::contradiction,
-       .serves = true,
-       .answers =
-           [](const ParameterValues& values) {
-             const auto operations = event_domain(values.word("data")).operations;
-             return std::vector<Name>(operations.begin(), operations.end());
-           },
+       .server = ServerRole{.operations =
+                                [](const ParameterValues& values) {
+                                  const auto operations = event_domain(values.word("data")).operations;
+                                  return std::vector<Name>(operations.begin(), operations.end());
+                                }},
        .orders = CommandHandler::orders,
        .main_settings = {"store", "data", "expects", "conflicts", "event_ids", "snapshot_every"}},
       with_election(
@@ -134,8 +133,8 @@ const std::vector<NodeKind>& kinds() {
            .make_checkers = checkers_of_event_handlers,
            .contradiction = EventHandler::contradiction,
            .misfit = EventHandler::misfit,
-           .calls = true,
-           .sends = EventHandler::sends,
+           .caller = CallerRole{.sends = EventHandler::sends},
+           .consumer = ConsumerRole{},
            .orders = EventHandler::orders,
            .main_settings = {"follows", "start_from", "service_time", "max_in_flight", "idempotent", "compensates"},
            .follows = kEventHandlerFollows})};

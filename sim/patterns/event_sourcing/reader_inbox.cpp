@@ -24,11 +24,8 @@ class ReaderInbox final : public EventInbox, private EventSink {
         starts_at_latest_(values.word("start_from") == "latest"),
         is_elected_(values.has("election")),
         policy_(FailurePolicy::of(values)),
-        reader_(source.kind->make_reader(
-            {.source = &source,
-             .topic = std::string(topic_of(values, values.has("follows") ? "follows" : "subscribes_to")),
-             .starts_at_latest = starts_at_latest_},
-            *this)) {}
+        reader_(as_source(source).make_reader(
+            {.source = &source, .topic = source_topic(values), .starts_at_latest = starts_at_latest_}, *this)) {}
 
   void start(Context& ctx) override {
     if (!is_elected_)
@@ -189,13 +186,6 @@ class ReaderInbox final : public EventInbox, private EventSink {
 
 std::unique_ptr<EventInbox> make_reader_inbox(const ParameterValues& values, const GroupSpec& source) {
   return std::make_unique<ReaderInbox>(values, source);
-}
-
-bool offers_past_events(const GroupSpec& source) {
-  struct NoSink final : EventSink {
-    void on_events(Context&, const EventBatch&) override {}
-  } sink;
-  return source.kind->make_reader({.source = &source}, sink)->can_replay();
 }
 
 }  // namespace orrery::event_sourcing

@@ -12,7 +12,5 @@ namespace orrery::event_sourcing {
 // `values` are the event handler's.
 std::unique_ptr<EventInbox> make_reader_inbox(const ParameterValues& values, const GroupSpec& source);
 
-// Whether a new reader can read the events that the source received earlier.
-bool offers_past_events(const GroupSpec& source);
 
 }  // namespace orrery::event_sourcing

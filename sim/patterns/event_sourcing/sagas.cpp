@@ -15,8 +15,8 @@ bool may_produce(const GroupSpec& producer, const EventDomain& domain) {
   const auto has_domain = [&](const GroupSpec* group) {
     return group->values.has("data") && group->values.word("data") == domain.name;
   };
-  if (!producer.kind->has_event_log) return has_domain(&producer);
-  const SystemGraph::Groups writers = writers_of(producer);
+  if (!has_event_log(*producer.kind)) return has_domain(&producer);
+  const SystemGraph::Groups writers = system_of(producer.values).linked_to(producer, LinkType::stores_in);
   return writers.empty() || std::ranges::any_of(writers, has_domain);
 }
 
@@ -32,21 +32,15 @@ std::vector<Name> saga_commands(const EventDomain& domain) {
 
 const EventDomain* saga_of(const ParameterValues& handler, const Call& call) {
   if (!operation_of(call).empty()) return nullptr;
-  const auto is_supported = [&](Name command) { return system_of(handler).supports(call.target, command); };
+  const GroupSpec* target = system_of(handler).find(call.target);
+  const auto is_supported = [&](Name command) { return target != nullptr && supports(*target, command); };
   for (const EventDomain& domain : event_domains())
     if (std::ranges::all_of(saga_commands(domain), is_supported)) return &domain;
   return nullptr;
 }
 
-SystemGraph::Groups writers_of(const GroupSpec& store) {
-  SystemGraph::Groups writers;
-  for (const GroupSpec& group : system_of(store.values).groups())
-    if (group.kind->name == "command-handler" && group.values.word("store") == store.name) writers.push_back(&group);
-  return writers;
-}
-
 std::string saga_misfit(const ParameterValues& handler) {
-  const SystemGraph::Groups producers = system_of(handler).producers_for(handler);
+  const SystemGraph::Groups producers = system_of(handler).producers_for(spec_of(handler));
   for (const Call& call : handler.calls()) {
     const EventDomain* domain = saga_of(handler, call);
     if (domain == nullptr) continue;

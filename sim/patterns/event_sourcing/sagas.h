@@ -15,9 +15,6 @@ std::vector<Name> saga_commands(const EventDomain& domain);
 // The domain whose saga commands the call's target supports. nullptr if there is none, or the call names an operation.
 const EventDomain* saga_of(const ParameterValues& handler, const Call& call);
 
-// The command handler groups that write to the event store.
-SystemGraph::Groups writers_of(const GroupSpec& store);
-
 // The reason why a saga call of the handler could never send a command; empty if all can.
 std::string saga_misfit(const ParameterValues& handler);
 

@@ -79,9 +79,10 @@ const std::vector<NodeKind>& kinds() {
         .make = Raft::make,
         .make_checkers = raft_checkers,
         .contradiction = Raft::contradiction,
-        .serves = true,
-        .answers = [](const ParameterValues& values) { return machine_operations(data_of(values)); },
-        .make_reader = make_raft_reader,
+        .server =
+            ServerRole{.operations = [](const ParameterValues& values) { return machine_operations(data_of(values)); }},
+        .store = StoreRole{.replication = StoreRole::Replication::consensus, .checks_fencing_tokens = true},
+        .source = SourceRole{.make_reader = make_raft_reader},
         .orders = Raft::orders,
         .main_settings = {"election_timeout", "heartbeat", "pre_vote", "check_quorum", "reads", "disk.sync",
                           "snapshot_after"},

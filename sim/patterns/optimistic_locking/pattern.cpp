@@ -21,8 +21,11 @@ const std::vector<NodeKind>& kinds() {
        .events = {VersionedRow::kWriteConflicted, service::kErrorAnswered},
        .messages = message_types<ServiceAnswer, HealthReport>(),
        .make = [](const ParameterValues&) { return std::make_unique<VersionedRow>(); },
-       .serves = true,
-       .answers = [](const ParameterValues&) { return std::vector<Name>{KeyValueStore::kGet, KeyValueStore::kPut}; }},
+       .server = ServerRole{.operations =
+                                [](const ParameterValues&) {
+                                  return std::vector<Name>{KeyValueStore::kGet, KeyValueStore::kPut};
+                                }},
+       .store = StoreRole{}},
       {.name = "row-writer",
        .pattern = "optimistic-locking",
        .help = "Client that reads one row and writes it back on condition that the row is unchanged; retries if "
@@ -34,12 +37,11 @@ const std::vector<NodeKind>& kinds() {
        .contradiction = RowWriter::contradiction,
        .misfit = RowWriter::misfit,
        .has_operations = true,
-       .calls = true,
-       .calls_by_own_rules = true,
-       .chooses = true,
-       .sends = [](const ParameterValues&, const Call&) {
-         return std::vector<Name>{KeyValueStore::kGet, KeyValueStore::kPut};
-       }}};
+       .caller =
+           CallerRole{.routing = Routing::own_rule,
+                      .sends = [](const ParameterValues&,
+                                  const Call&) { return std::vector<Name>{KeyValueStore::kGet, KeyValueStore::kPut}; },
+                      .has_all_policies = false}}};
   return kinds;
 }
 

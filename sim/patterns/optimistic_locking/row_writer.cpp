@@ -49,9 +49,10 @@ std::string RowWriter::contradiction(const ParameterValues& values) {
 std::string RowWriter::misfit(const GroupSpec& group) {
   const SystemGraph& system = system_of(group.values);
   const GroupSpec& target = *system.find(group.values.calls().front().target);
-  const auto is_leaderless = [](const GroupSpec* store) { return store->kind->name == "quorum-store"; };
-  if (!target.kind->is_read_replica && std::ranges::none_of(system.stores_behind(target.name), is_leaderless))
-    return {};
+  const auto is_leaderless = [](const GroupSpec* store) {
+    return replication_of(*store->kind) == StoreRole::Replication::leaderless;
+  };
+  if (!is_view(*target.kind) && std::ranges::none_of(stores_behind(target), is_leaderless)) return {};
   return fmt::format("calls: '{}' does not support conditional writes", target.name);
 }
 

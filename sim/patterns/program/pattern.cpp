@@ -94,10 +94,8 @@ const Pattern& program_pattern() {
        .make_checkers = program_checkers,
        .contradiction = policy_contradiction,
        .misfit = program_checks_misfit,
-       .serves = true,
-       .calls = true,
-       .calls_by_own_rules = true,
-       .chooses = true,
+       .server = ServerRole{.is_proxy = true},
+       .caller = CallerRole{.routing = Routing::own_rule, .has_all_policies = false},
        .orders = {kProgramOrder.text()},
        .main_settings = {"settings", "checks", "transport", "disk.sync"},
        .make_host = [](const GroupSpec& group, const BoundProgram& bound) -> std::unique_ptr<ProgramHost> {

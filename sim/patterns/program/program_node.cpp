@@ -203,7 +203,7 @@ void ProgramNode::call(Context& ctx, const Action& action) {
                               called.kind->make_host != nullptr ? ": send it a message" : ""));
   const Operation operation{group_.name(action.text(4)), action.integer(5), action.integer(6),
                             action.has(7) ? action.integer(7) : kAnyVersion};
-  const std::vector<Name> supported = called.kind->answers ? called.kind->answers(called.values) : std::vector<Name>();
+  const std::vector<Name>& supported = called.operations;
   if (!supported.empty() && std::ranges::count(supported, operation.what) == 0) {
     std::vector<std::string_view> names(supported.size());
     std::ranges::transform(supported, names.begin(), &Name::text);

@@ -2,11 +2,9 @@
 
 #include "patterns/publish_subscribe/cloud_pubsub/subscriber.h"
 #include "patterns/publish_subscribe/cloud_pubsub/subscription_filter.h"
-#include "patterns/publish_subscribe/cloud_pubsub/subscription_reader.h"
 #include "patterns/publish_subscribe/delivery_checkers.h"
 #include "patterns/publish_subscribe/followed_products.h"
 #include "patterns/publish_subscribe/kafka/consumer.h"
-#include "patterns/publish_subscribe/kafka/kafka_reader.h"
 #include "services/events/topic_links.h"
 
 namespace orrery {
@@ -76,8 +74,8 @@ NodeKind consumer_kind() {
           .make_checkers = consumer_checkers,
           .contradiction = Consumer::contradiction,
           .misfit = Consumer::misfit,
-          .calls = true,
-          .sends = EventCalls::sends,
+          .caller = CallerRole{.sends = EventCalls::sends},
+          .consumer = ConsumerRole{},
           .orders = Consumer::orders,
           .main_settings = {"subscribes_to", "start_from", "service_time", "commit", "assignor", "max_attempts",
                             "dead_letters_to"},
@@ -99,22 +97,14 @@ NodeKind subscriber_kind() {
           .make_checkers = subscriber_checkers,
           .contradiction = Subscriber::contradiction,
           .misfit = subscriber_misfit,
-          .calls = true,
-          .sends = EventCalls::sends,
+          .caller = CallerRole{.sends = EventCalls::sends},
+          .consumer =
+              ConsumerRole{
+                  .shares_work = [](const ParameterValues& values) { return values.word("subscription") != "own"; }},
           .orders = Subscriber::orders,
           .main_settings = {"subscribes_to", "service_time", "max_outstanding", "ack_deadline", "max_attempts",
                             "dead_letters_to", "ordering", "filter"},
           .follows = kSubscriberFollows};
-}
-
-NodeKind with_kafka_reader(NodeKind broker) {
-  broker.make_reader = make_kafka_reader;
-  return broker;
-}
-
-NodeKind with_subscription_reader(NodeKind topic) {
-  topic.make_reader = make_subscription_reader;
-  return topic;
 }
 
 }  // namespace orrery

@@ -10,11 +10,13 @@
 #include "patterns/leader_election/raft.h"
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/cloud_pubsub/handout_topic.h"
+#include "patterns/publish_subscribe/cloud_pubsub/subscription_reader.h"
 #include "patterns/publish_subscribe/delivery_checkers.h"
 #include "patterns/publish_subscribe/followed_products.h"
 #include "patterns/publish_subscribe/handout_events.h"
 #include "patterns/publish_subscribe/kafka/broker.h"
 #include "patterns/publish_subscribe/kafka/cluster_machine.h"
+#include "patterns/publish_subscribe/kafka/kafka_reader.h"
 #include "patterns/publish_subscribe/kafka/producer_writer.h"
 #include "patterns/publish_subscribe/kinds.h"
 #include "patterns/publish_subscribe/publisher.h"
@@ -39,7 +41,7 @@ std::vector<std::unique_ptr<Checker>> broker_checkers(const CheckedGroup& group)
 std::string controller_misfit(const GroupSpec& controller) {
   for (const GroupSpec& group : system_of(controller.values).groups())
     for (const Call& call : group.values.calls())
-      if (call.target == controller.name && group.kind->calls_only != controller.kind->name)
+      if (call.target == controller.name && group.kind->name != "broker")
         return fmt::format(
             "only brokers can call a controller, but '{}' is of kind {}; call the broker group to publish, or a group "
             "of kind raft to store data",
@@ -53,7 +55,9 @@ NodeKind controller_kind() {
   NodeKind kind = raft;
   kind.name = "controller";
   kind.parameters = &Raft::parameters;
-  kind.make_reader = nullptr;
+  kind.server = ServerRole{};  // no client can use its data
+  kind.store.reset();
+  kind.source.reset();
   kind.pattern = "publish-subscribe";
   kind.help =
       "Member of a Raft group that monitors brokers and elects partition leaders, like a Kafka KRaft controller";
@@ -67,7 +71,6 @@ NodeKind controller_kind() {
     servers.has_plain_ways = false;
     return raft.make_checkers(servers);
   };
-  kind.answers = nullptr;  // it is no store: the requests that reach a broker end there
   kind.misfit = controller_misfit;
   kind.follows = kControllerFollows;
   return kind;
@@ -75,32 +78,29 @@ NodeKind controller_kind() {
 
 const std::vector<NodeKind>& kinds() {
   static const std::vector<NodeKind> kinds{
-      with_kafka_reader(
-          {.name = "broker",
-           .pattern = "publish-subscribe",
-           .help =
-               "Kafka-style broker. A group of brokers stores topics as replicated partitions and coordinates their "
+      {.name = "broker",
+       .pattern = "publish-subscribe",
+       .help = "Kafka-style broker. A group of brokers stores topics as replicated partitions and coordinates their "
                "consumers. A call to it publishes a message",
-           .parameters = &Broker::parameters,
-           .uses = {.disk = true},
-           .fields = Broker::fields,
-           .events = Broker::events,
-           .messages = message_types<AskMetadata, Metadata, Produced, FetchedMessages, CopyLog, CopiedLog, JoinedGroup,
-                                     GroupAnswer, CommittedOffsets, TransactionAnswer, WriteMarker, MarkerWritten,
-                                     LeadersChanged, ServiceCall, ServiceAnswer, HealthReport>(),
-           .make = Broker::make,
-           .make_checkers = broker_checkers,
-           .contradiction = Broker::contradiction,
-           .misfit = Broker::misfit,
-           .serves = true,
-           .calls = true,
-           .make_writer = make_producer_writer,
-           .is_broker = true,
-           .orders = Broker::orders,
-           .calls_only = "controller",
-           .main_settings = {"topics", "partitions", "replication_factor", "min_in_sync", "unclean_election",
-                             "retention"},
-           .follows = kBrokerFollows}),
+       .parameters = &Broker::parameters,
+       .uses = {.disk = true},
+       .fields = Broker::fields,
+       .events = Broker::events,
+       .messages = message_types<AskMetadata, Metadata, Produced, FetchedMessages, CopyLog, CopiedLog, JoinedGroup,
+                                 GroupAnswer, CommittedOffsets, TransactionAnswer, WriteMarker, MarkerWritten,
+                                 LeadersChanged, ServiceCall, ServiceAnswer, HealthReport>(),
+       .make = Broker::make,
+       .make_checkers = broker_checkers,
+       .contradiction = Broker::contradiction,
+       .misfit = Broker::misfit,
+       .server = ServerRole{},
+       .caller = CallerRole{.routing = Routing::internal, .target_kind = "controller"},
+       .source = SourceRole{.make_reader = make_kafka_reader,
+                            .make_writer = make_producer_writer,
+                            .topics = SourceRole::Topics::declared},
+       .orders = Broker::orders,
+       .main_settings = {"topics", "partitions", "replication_factor", "min_in_sync", "unclean_election", "retention"},
+       .follows = kBrokerFollows},
       {.name = "publisher",
        .pattern = "publish-subscribe",
        .help = "Producer that publishes keyed messages to a topic, with batching, retries and optional transactions",
@@ -115,24 +115,25 @@ const std::vector<NodeKind>& kinds() {
        .follows = kPublisherFollows},
       consumer_kind(),
       controller_kind(),
-      with_subscription_reader(
-          {.name = "topic",
-           .pattern = "publish-subscribe",
-           .help = "Topic that delivers each message to every subscription and redelivers it until acknowledged, like "
-                   "Google Cloud Pub/Sub",
-           .parameters = &HandoutTopic::parameters,
-           .uses = {.disk = true},
-           .fields = HandoutTopic::fields,
-           .events = HandoutTopic::events,
-           .messages = message_types<Metadata, Produced, Deliver, Confirmed, Produce, AskMetadata, ServiceAnswer,
-                                     HealthReport>(),
-           .make = HandoutTopic::make,
-           .serves = true,
-           .make_writer = make_producer_writer,
-           .is_broker = true,
-           .is_single = true,
-           .main_settings = {"memory", "disk.sync"},
-           .follows = kTopicFollows}),
+      {.name = "topic",
+       .pattern = "publish-subscribe",
+       .help = "Topic that delivers each message to every subscription and redelivers it until acknowledged, like "
+               "Google Cloud Pub/Sub",
+       .parameters = &HandoutTopic::parameters,
+       .uses = {.disk = true},
+       .fields = HandoutTopic::fields,
+       .events = HandoutTopic::events,
+       .messages =
+           message_types<Metadata, Produced, Deliver, Confirmed, Produce, AskMetadata, ServiceAnswer, HealthReport>(),
+       .make = HandoutTopic::make,
+       .server = ServerRole{},
+       .source = SourceRole{.make_reader = make_subscription_reader,
+                            .make_writer = make_producer_writer,
+                            .topics = SourceRole::Topics::one,
+                            .can_replay = false},
+       .is_single = true,
+       .main_settings = {"memory", "disk.sync"},
+       .follows = kTopicFollows},
       subscriber_kind(),
       mqtt_broker_kind(),
       mqtt_client_kind()};

@@ -29,8 +29,9 @@ std::vector<Parameter> with_producer(std::vector<Parameter> own) {
 }  // namespace
 
 const Parameters Publisher::parameters{with_producer({
-    {"publishes_to", ParameterType::group_name, "", "",
-     "Destination of the messages: a group of kind broker, topic or mqtt-broker. GROUP/TOPIC names one of its topics"},
+    as_link(LinkType::publishes, {"publishes_to", ParameterType::group_name, "", "",
+                                  "Destination of the messages: a group of kind broker, topic or mqtt-broker. "
+                                  "GROUP/TOPIC names one of its topics"}),
     {"arrivals", ParameterType::form, "poisson rate=100/s", "",
      "Arrival process that determines when messages are published", &arrival_forms},
     {"keys", ParameterType::form, "uniform items=1000", "",
@@ -69,7 +70,7 @@ std::string Publisher::misfit(const GroupSpec& group) {
   if (group.values.duration("transaction") > Duration())
     return fmt::format("transaction requires a Kafka broker, but '{}' is of kind {}; remove the setting", target->name,
                        target->kind->name);
-  if (target->kind->make_writer == make_producer_writer) return {};
+  if (as_source(*target).make_writer == make_producer_writer) return {};
   for (const std::string_view path : {"metadata_age", "transaction_timeout"})
     if (group.values.text(path) != parameters.find(path)->default_text)
       return fmt::format("{} does not apply to '{}', which is of kind {}; remove the setting", path, target->name,
@@ -94,7 +95,7 @@ void Publisher::on_start(Context& ctx) {
     producer_->use_transactions(broker->name, values_.duration("transaction_timeout"));
     producer_->start(ctx, ctx.group(broker->name));
   } else {
-    writer_ = broker->kind->make_writer({broker, topic, values_}, *this);
+    writer_ = as_source(*broker).make_writer({broker, topic, values_}, *this);
     writer_->start(ctx);
   }
   serial_ = ctx.clock().nanoseconds();

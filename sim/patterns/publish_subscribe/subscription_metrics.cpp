@@ -200,7 +200,7 @@ class SubscriptionMeasure final : public Measure {
 };
 
 // Released scenarios may ask for these metrics of a read model.
-bool subscribes(const NodeKind& kind) { return processes_messages(kind) || kind.is_read_replica; }
+bool subscribes(const NodeKind& kind) { return processes_messages(kind) || is_view(kind); }
 
 }  // namespace
 

@@ -13,15 +13,14 @@ namespace {
 
 bool holds_data(const GroupSpec& group) {
   const NodeKind& kind = *group.kind;
-  const bool is_store = kind.make_reader != nullptr && kind.answers && !kind.answers(group.values).empty();
-  return is_store || kind.is_broker || (kind.serves && can_lead(kind)) ||
-         std::ranges::count(kind.orders, sharding::kAddShard.text()) > 0;
+  return (kind.source && executes_operations(group)) || is_broker(kind) || (kind.server && can_lead(kind)) ||
+         replication_of(kind) != StoreRole::Replication::none;
 }
 
 }  // namespace
 
 bool stores_shards(const GroupSpec* group) {
-  return group != nullptr && (group->kind->name == "shard" || group->kind->name == "replica-shard");
+  return group != nullptr && replication_of(*group->kind) == StoreRole::Replication::sets;
 }
 
 std::string misfit_of_shards(const GroupSpec& group) {
@@ -46,12 +45,12 @@ std::string ShardDirectory::misfit(const GroupSpec& group) {
     return fmt::format("shards: '{}' uses the directory '{}': a group of shards has only one", shards.name,
                        shards.values.word("directory"));
   }
-  if (!shards.kind->serves || holds_data(shards))
+  if (!shards.kind->server || holds_data(shards))
     return fmt::format(
         "shards: '{}' (kind {}) {}: name a group of kind shard or replica-shard, or a stateless group that serves "
         "requests",
         shards.name, shards.kind->name,
-        shards.kind->serves ? "holds data that a directory cannot move" : "does not serve requests");
+        shards.kind->server ? "holds data that a directory cannot move" : "does not serve requests");
   const auto moves_nothing = [&](std::string_view remedy) {
     return fmt::format("'{}' is stateless, so its keys never move: remove {}", shards.name, remedy);
   };

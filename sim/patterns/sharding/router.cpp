@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "kit/client_records.h"
+#include "kit/node_kind.h"
 #include "kit/store_operations.h"
 #include "patterns/sharding/directory.h"
 #include "patterns/sharding/shard_fence.h"
@@ -66,8 +67,9 @@ std::string ShardRouter::misfit(const GroupSpec& group) {
   if (group.values.calls().front().target != shards)
     return fmt::format("calls: '{}' places keys on '{}', not on '{}': call that group, or name another directory",
                        directory.name, shards, group.values.calls().front().target);
-  const ParameterValues& called = system_of(group.values).find(shards)->values;
-  if (group.values.has("topology_refresh") && !(called.has("hand_over") && called.word("hand_over") == "redis"))
+  const GroupSpec& called = *system_of(group.values).find(shards);
+  if (group.values.has("topology_refresh") &&
+      !(called.kind->name == "shard" && called.values.word("hand_over") == "redis"))
     return fmt::format("topology_refresh: '{}' is not a Redis Cluster: it requires shards with hand_over: redis",
                        shards);
   return {};

@@ -30,9 +30,7 @@ std::vector<NodeId> directories_of(const CheckedGroup& group) {
 bool may_read_many(const SystemGraph& system) {
   for (const GroupSpec& group : system.groups())
     for (const Call& call : group.values.calls())
-      if (group.kind->sends &&
-          std::ranges::count(group.kind->sends(group.values, call), store_operations::kGetMany) > 0)
-        return true;
+      if (std::ranges::count(operations_sent(group, call), store_operations::kGetMany) > 0) return true;
   return system.groups().empty();
 }
 

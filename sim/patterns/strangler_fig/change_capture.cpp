@@ -115,12 +115,12 @@ void ChangeCapture::make_sources(Context& ctx) {
     source.node = ctx.group(call.target).front();
     const GroupSpec* store = systems[number].stores.front();
     if (has_replication_slots(*store)) source.replicas = store->nodes;
-    source.reader = store->kind->make_reader({.source = store,
-                                              .batch = kBatch,
-                                              .wait = kWait,
-                                              .number = static_cast<std::int32_t>(number),
-                                              .stops_at_deleted = !source.replicas.empty()},
-                                             *this);
+    source.reader = as_source(*store).make_reader({.source = store,
+                                                   .batch = kBatch,
+                                                   .wait = kWait,
+                                                   .number = static_cast<std::int32_t>(number),
+                                                   .stops_at_deleted = !source.replicas.empty()},
+                                                  *this);
     source.services = systems[number].services;
     if (number == 0 && store->values.has("data_size"))
       route_size_ = std::max<Bytes>(1, store->values.size("data_size") / static_cast<Bytes>(services()));

@@ -76,9 +76,10 @@ const Parameters Facade::parameters{
      "write is not repaired"},
     {"noise", ParameterType::percent, "0%", "",
      "Probability that two correct responses to one request differ, for example in a timestamp"},
-    {"captures", ParameterType::group_name, "none", "change-capture",
-     "Group of change-capture nodes that copies data between the legacy system and the new services. If unset, users "
-     "switch systems without waiting for their data to be copied"},
+    as_link(LinkType::synced_by, {"captures", ParameterType::group_name, "none", "change-capture",
+                                  "Group of change-capture nodes that copies data between the legacy system and the "
+                                  "new services. If unset, users "
+                                  "switch systems without waiting for their data to be copied"}),
     {"fencing", ParameterType::boolean, "true", "",
      "Attach the version number of the routing rule to each request (a fencing token), so that stores reject requests "
      "from a facade with an outdated rule. Applies only when `captures` is set"},

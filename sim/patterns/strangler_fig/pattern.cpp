@@ -48,15 +48,6 @@ std::vector<std::unique_ptr<Checker>> facade_checkers(const CheckedGroup& group)
   return checkers;
 }
 
-std::vector<std::string> rollout_steps(const ParameterValues& values, std::string_view router) {
-  std::vector<std::string> steps;
-  if (values.word("facades") != router) return steps;
-  const auto plan = read_plan(values.word("plan")).value();
-  steps.reserve(plan.size());
-  for (const Step& step : plan) steps.push_back(to_text(step));
-  return steps;
-}
-
 constexpr FollowedProduct kFacadeFollows[] = {
     {.product = "split_clients of nginx 1.22.1",
      .checked = "recorded traces",
@@ -82,11 +73,9 @@ const std::vector<NodeKind>& kinds() {
        .make_checkers = facade_checkers,
        .contradiction = Facade::contradiction,
        .misfit = facade_misfit,
-       .serves = true,
-       .calls = true,
-       .chooses = true,
+       .server = ServerRole{.is_proxy = true},
+       .caller = CallerRole{.routing = Routing::own_rule},
        .orders = Facade::orders,
-       .migrates_routes = true,
        .main_settings = {"captures", "dual_writes", "shadow.copies", "shadow.sample", "fencing"},
        .follows = kFacadeFollows},
       {.name = "migration",
@@ -101,7 +90,6 @@ const std::vector<NodeKind>& kinds() {
        .contradiction = Migration::contradiction,
        .orders = Migration::orders,
        .is_single = true,
-       .rollout_steps = rollout_steps,
        .main_settings = {"plan", "interval", "max_concurrent", "guards.requests", "guards.errors", "guards.latency",
                          "guards.metrics"},
        .follows = kMigrationFollows},
@@ -117,8 +105,8 @@ const std::vector<NodeKind>& kinds() {
        .make = ChangeCapture::make,
        .contradiction = ChangeCapture::contradiction,
        .misfit = capture_misfit,
-       .calls = true,
-       .chooses = true,
+       .caller = CallerRole{.routing = Routing::own_rule},
+       .consumer = ConsumerRole{.effect = ConsumerRole::Effect::relay},
        .orders = ChangeCapture::orders,
        .is_single = true,
        .main_settings = {"lag", "reverse", "backfill.batch", "backfill.pause"}},
@@ -132,8 +120,7 @@ const std::vector<NodeKind>& kinds() {
        .make = Reconciler::make,
        .contradiction = Reconciler::contradiction,
        .misfit = reconciler_misfit,
-       .calls = true,
-       .chooses = true,
+       .caller = CallerRole{.routing = Routing::own_rule},
        .orders = Reconciler::orders,
        .main_settings = {"entities", "every", "repair", "recheck_after"}}};
   return kinds;

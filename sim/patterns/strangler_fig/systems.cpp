@@ -13,47 +13,35 @@ namespace orrery::strangler {
 
 namespace {
 
-std::vector<Name> operations_of(const GroupSpec& group) {
-  return group.kind->answers ? group.kind->answers(group.values) : std::vector<Name>();
-}
-
 bool is_service(const GroupSpec& group) { return group.kind->name == "service"; }
 
-void explore(const SystemGraph& system, const Call& call, std::int64_t services, SystemBehind& behind) {
-  const GroupSpec* group = system.find(call.target);
-  if (group == nullptr || group->kind->is_broker || !operation_of(call).empty()) return;
-  if (group->kind->is_read_replica) {
-    behind.has_stale_reads = true;
-    return;
+SystemBehind system_behind(const Link& call) {
+  SystemBehind behind;
+  if (!operation_of(*call.call).empty()) return behind;
+  for (const Reach& reach : call.to->reach) {
+    if (!reach.is_forwarded) continue;
+    if (serves_copies(*reach.group)) behind.has_stale_reads = true;
+    if (!executes_operations(*reach.group)) continue;
+    behind.stores.push_back(reach.group);
+    behind.services = reach.derivations;
+    if (reach_over(call, *reach.group).stale_at != nullptr) behind.has_stale_reads = true;
   }
-  const std::size_t known = behind.stores.size();
-  if (operations_of(*group).empty()) {
-    for (const Call& next : group->values.calls())
-      explore(system, next, services + (is_service(*group) ? 1 : 0), behind);
-  } else if (std::ranges::count(behind.stores, group) == 0) {
-    behind.stores.push_back(group);
-    behind.services = services;
-    if (has_replication_slots(*group) && group->values.word("reads") == "any") behind.has_stale_reads = true;
-  }
-  if (behind.stores.size() > known && (call.policies.has("cache") || call.policies.has("fallback")))
-    behind.has_stale_reads = true;
+  return behind;
 }
 
 std::string_view data_of(const GroupSpec& store) {
-  const std::vector<Name> operations = operations_of(store);
+  const std::vector<Name>& operations = store.operations;
   if (std::ranges::count(operations, accounts::kDeposit) > 0) return "accounts";
   return std::ranges::count(operations, orders::kPlace) > 0 ? "orders" : "key-value";
 }
 
-// The group of shards that the call reaches without passing a router; nullptr if there is none.
-const GroupSpec* unrouted_shards(const SystemGraph& system, const Call& call) {
-  const GroupSpec* group = system.find(call.target);
-  if (group == nullptr) return nullptr;
-  const bool is_store = !operations_of(*group).empty();
-  if (group->values.has("directory")) return is_store ? group : nullptr;
-  if (is_store) return nullptr;
-  for (const Call& next : group->values.calls())
-    if (const GroupSpec* shards = unrouted_shards(system, next)) return shards;
+// A group of shards that `caller` forwards to without passing a router; nullptr if there is none.
+const GroupSpec* unrouted_shards(const GroupSpec& caller) {
+  for (const Reach& reach : caller.reach) {
+    if (!reach.is_forwarded || executes_operations(*reach.group) || reach.group->kind->name == "shard-router") continue;
+    for (const Link& link : reach.group->links)
+      if (link.call != nullptr && replication_of(*link.to->kind) == StoreRole::Replication::sets) return link.to;
+  }
   return nullptr;
 }
 
@@ -87,50 +75,40 @@ std::string stores_misfit(const GroupSpec& group, const std::vector<SystemBehind
 
 std::vector<SystemBehind> systems_behind(const ParameterValues& caller) {
   std::vector<SystemBehind> systems;
-  for (const Call& call : caller.calls()) explore(system_of(caller), call, 0, systems.emplace_back());
+  for (const Link& link : spec_of(caller).links)
+    if (link.call != nullptr) systems.push_back(system_behind(link));
+  systems.resize(caller.calls().size());
   return systems;
 }
 
 EffectsBehind effects_behind(const ParameterValues& facade) {
   constexpr std::size_t kPathsMax = 1000;  // paths multiply where calls part and meet again
-  using Path = std::pair<const GroupSpec*, std::vector<std::int64_t>>;
-  std::vector<Path> paths;
-  const auto add = [&](const Call& call, std::vector<std::int64_t> numbers) {
-    const Path path{system_of(facade).find(call.target), std::move(numbers)};
-    if (path.first != nullptr && paths.size() < kPathsMax && std::ranges::count(paths, path) == 0)
-      paths.push_back(path);
-  };
-  for (const Call& call : facade.calls()) add(call, {});
+  // For each group, the numbers on the paths to it.
+  std::map<const GroupSpec*, std::set<std::vector<std::int64_t>>> paths;
+  paths[&spec_of(facade)].emplace();
   EffectsBehind effects;
-  std::size_t next = 0;
-  while (next < paths.size()) {
-    const auto [group, numbers] = paths[next++];
-    if (!is_service(*group)) {
-      for (const Call& call : group->values.calls()) add(call, numbers);
-      continue;
+  for (const Reach& reach : spec_of(facade).reach) {
+    const GroupSpec& group = *reach.group;
+    if (is_service(group) && group.values.boolean("effects")) {
+      for (const auto& numbers : paths[&group]) effects.derivations.emplace(group.nodes.front(), numbers);
+      for (const NodeId node : group.nodes) effects.groups.emplace(node, group.nodes.front());
     }
-    if (group->values.boolean("effects")) {
-      effects.derivations.emplace(group->nodes.front(), numbers);
-      for (const NodeId node : group->nodes) effects.groups.emplace(node, group->nodes.front());
-    }
-    // Of a call that is made several times, the first shows the effect.
-    std::set<std::size_t> called;
-    for (const CallPlan::Step& step : CallPlan(group->values).steps) {
-      if (!called.insert(step.caller).second) continue;
-      std::vector<std::int64_t> derived = numbers;
-      derived.push_back(step.number);
-      add(group->values.calls()[step.caller], std::move(derived));
+    const auto steps = is_service(group) ? CallPlan(group.values).steps : std::vector<CallPlan::Step>();
+    for (std::size_t caller = 0; caller < group.values.calls().size(); ++caller) {
+      // Of a call that is made several times, the first shows the effect.
+      const auto step = std::ranges::find(steps, caller, &CallPlan::Step::caller);
+      auto& onward = paths[group.links[caller].to];
+      for (std::vector<std::int64_t> numbers : paths[&group]) {
+        if (step != steps.end()) numbers.push_back(step->number);
+        if (onward.size() < kPathsMax) onward.insert(std::move(numbers));
+      }
     }
   }
   return effects;
 }
 
 SystemGraph::Groups facades_of(const GroupSpec& capture) {
-  const SystemGraph& system = system_of(capture.values);
-  SystemGraph::Groups facades;
-  for (const GroupSpec& group : system.groups())
-    if (system.linked(group.values, "captures") == &capture) facades.push_back(&group);
-  return facades;
+  return system_of(capture.values).linked_to(capture, LinkType::synced_by);
 }
 
 bool migrates_through_calls(const GroupSpec* capture) {
@@ -139,8 +117,8 @@ bool migrates_through_calls(const GroupSpec* capture) {
     return std::ranges::any_of(caller->values.calls(), [&](const Call& call) {
       const GroupSpec& target = *system_of(capture->values).find(call.target);
       // A bulk copy bypasses the change feed, which the consumers of a new service must see in full.
-      const bool is_followed =
-          &call != caller->values.calls().data() && !system_of(capture->values).consumers_of(target).empty();
+      const bool is_followed = &call != caller->values.calls().data() &&
+                               !system_of(capture->values).linked_to(target, LinkType::reads).empty();
       return !is_service(target) || target.values.word("data") != "key-value" || is_followed;
     });
   };
@@ -155,7 +133,7 @@ std::string facade_misfit(const GroupSpec& facade) {
         if (std::ranges::count(routed[0].stores, store) > 0)
           return fmt::format("dual_writes would apply each write twice to '{}', which both systems share: remove it",
                              store->name);
-  const GroupSpec* capture = system_of(facade.values).linked(facade.values, "captures");
+  const GroupSpec* capture = facade.linked(LinkType::synced_by);
   if (capture == nullptr) return {};
   const auto is_same = [](const SystemBehind& a, const SystemBehind& b) {
     return a.stores == b.stores && a.services == b.services;
@@ -170,15 +148,14 @@ std::string capture_misfit(const GroupSpec& capture) {
   if (std::string reason = stores_misfit(capture, systems); !reason.empty()) return reason;
   for (const SystemBehind& system : systems) {
     const GroupSpec& store = *system.stores[0];
-    if (store.kind->make_reader == nullptr)
+    if (!store.kind->source)
       return fmt::format(
           "calls: '{}' (kind {}) has no change feed to capture: use a service with `data`, a database, Raft or shards",
           store.name, store.kind->name);
   }
-  for (const Call& call : capture.values.calls())
-    if (const GroupSpec* shards = unrouted_shards(system_of(capture.values), call))
-      return fmt::format("calls: a cutover must fence every shard of '{}': call them through a shard-router",
-                         shards->name);
+  if (const GroupSpec* shards = unrouted_shards(capture))
+    return fmt::format("calls: a cutover must fence every shard of '{}': call them through a shard-router",
+                       shards->name);
   const auto has_slots = [](const SystemBehind& system) { return has_replication_slots(*system.stores[0]); };
   if (capture.values.word("on_lost_position") != "snapshot" && std::ranges::none_of(systems, has_slots))
     return "on_lost_position: only a group of kind database can lose the position; remove the setting";

@@ -18,22 +18,12 @@ namespace {
 
 // The brokers that a group reads; nullptr if it reads none.
 const GroupSpec* brokersOf(const Group& group) {
-  const SystemGraph& system = system_of(group.values);
-  if (const GroupSpec* source = system.source_of(group.values)) return source->kind->is_broker ? source : nullptr;
-  // An MQTT client without a topic filter only publishes.
-  const bool hasFilter = group.values.has("filter") && group.values.word("filter") != "none";
-  return hasFilter && group.values.has("connects_to") ? system.linked(group.values, "connects_to") : nullptr;
-}
-
-std::string_view topicReadBy(const Group& group) {
-  return topic_of(group.values, group.values.has("subscribes_to") ? "subscribes_to" : "follows");
+  const GroupSpec* source = event_source(group.values);
+  return source != nullptr && is_broker(*source->kind) ? source : nullptr;
 }
 
 std::string topicNameOf(const Group& group, const GroupSpec& brokers) {
-  const std::vector<std::string> declared = topics_of(brokers);
-  std::string topic(topicReadBy(group));
-  if (group.values.has("connects_to")) topic = group.values.word("filter");
-  if (topic.empty() && !declared.empty()) topic = declared.front();
+  const std::string topic = topic_or_first(brokers, source_topic(group.values));
   return topic.empty() ? brokers.name : brokers.name + "/" + topic;
 }
 
@@ -57,7 +47,7 @@ TopicHistory::TopicHistory(const run_file::RunFile& file)
     Subscription& one = add(group.name);
     one.topic = brokers->name;
     one.topicName = topicNameOf(group, *brokers);
-    one.slot = slot_of(*brokers, topicReadBy(group));
+    one.slot = slot_of(*brokers, source_topic(group.values));
     one.recordsStarts = kindRecords(*group.kind, kMessageBegun.id());
     const bool hasAcknowledgements = kindRecords(*brokers->kind, kAcknowledged.id());
     one.hasBacklog = one.recordsStarts || hasAcknowledgements || kindShows(*group.kind, cqrs::kBehind);
@@ -143,7 +133,7 @@ void TopicHistory::follow(const Record& record) {
   } else if (record.name == kMessageStored.id()) {
     ends_[group][partition_in(record.b)] = offset_in(record.b) + 1;
     const NodeKind* kind = find_node_kind(nodes[index(record.node)].kind);
-    const bool queuesBySession = kind != nullptr && kind->has_any_topic;
+    const bool queuesBySession = kind != nullptr && topics_offered(*kind) == SourceRole::Topics::any;
     for (const Subscription& one : subscriptions_)
       if (one.topic == group && handedOut_.contains(one.group) && !queuesBySession) ++handedOut_[one.group];
   } else if (record.name == kMessageBegun.id() && handedOut_.contains(group)) {

@@ -18,9 +18,9 @@ ViewHistory::ViewHistory(const run_file::RunFile& file)
   const auto scenario = run_file::scenario_of(file);
   if (!scenario) return;
   for (const Group& group : scenario->groups) {
-    if (!group.kind->is_read_replica) continue;
+    if (!is_view(*group.kind)) continue;
     const SystemGraph& system = system_of(group.values);
-    const SystemGraph::Groups producers = system.producers_for(group.values);
+    const SystemGraph::Groups producers = system.producers_for(spec_of(group.values));
     const GroupSpec* views = system.find(group.name);
     if (views == nullptr || producers.size() != 1 || producers.front()->nodes.empty()) continue;
     for (const NodeId view : views->nodes) producers_[view] = producers.front()->nodes.front();

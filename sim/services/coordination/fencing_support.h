@@ -8,20 +8,17 @@
 
 namespace orrery {
 
-// True if the group is such a store, or forwards only to such stores. These are the stores with a change feed, except
-// an event store, which keeps streams instead.
+// True if the group is such a store, or forwards only to such stores.
 inline bool checks_fencing_tokens(const SystemGraph& system, std::string_view name) {
   const GroupSpec* group = system.find(name);
-  if (group == nullptr) return false;
-  const NodeKind& kind = *group->kind;
-  if (system.stores_behind(name) == SystemGraph::Groups{group})
-    return kind.make_reader != nullptr && !kind.has_event_log && !kind.is_read_replica;
-  // During a data migration, a facade replaces the token with the epoch of its route.
-  if (kind.migrates_routes && group->values.has("captures")) return false;
-  return !system.stores_behind(name).empty() && std::ranges::all_of(group->values.calls(), [&](const Call& call) {
-    return !operation_of(call).empty() || system.stores_behind(call.target).empty() ||
-           checks_fencing_tokens(system, call.target);
-  });
+  return group != nullptr && !stores_behind(*group).empty() &&
+         std::ranges::all_of(group->reach, [](const Reach& reach) {
+           const GroupSpec& reached = *reach.group;
+           if (!reach.is_forwarded) return true;
+           // During a data migration, a facade replaces the token with the epoch of its route.
+           if (!executes_operations(reached)) return reached.linked(LinkType::synced_by) == nullptr;
+           return reached.kind->store && reached.kind->store->checks_fencing_tokens;
+         });
 }
 
 }  // namespace orrery

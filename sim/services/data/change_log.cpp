@@ -11,10 +11,10 @@ namespace orrery {
 bool is_followed(const SystemGraph& system, const GroupSpec* store) {
   if (store == nullptr) return false;
   const auto captures = [&](const GroupSpec& group) {
-    return group.kind->chooses && !group.kind->serves &&
-           std::ranges::count(system.stores_behind(group.name), store) > 0;
+    return routing_of(group) == Routing::own_rule && !group.kind->server &&
+           std::ranges::count(stores_behind(group), store) > 0;
   };
-  return !system.consumers_of(*store).empty() || std::ranges::any_of(system.groups(), captures);
+  return !system.linked_to(*store, LinkType::reads).empty() || std::ranges::any_of(system.groups(), captures);
 }
 
 const StoredEvent& ChangeLog::at(std::int64_t position) const {

@@ -4,7 +4,7 @@
 #include <span>
 
 #include "core/context.h"
-#include "kit/system_graph.h"
+#include "kit/node_kind.h"
 
 namespace orrery {
 
@@ -24,9 +24,11 @@ inline constexpr DomainEvent kLogPositionReset{
     "finds that the log of {peer} starts at {b}, after position {a}, and {c|continues there|takes a snapshot}"};
 
 // The group is a primary with standbys: one log on several nodes, with a replication slot for each capturing reader.
-inline bool has_replication_slots(const GroupSpec& store) { return store.values.has("slots.failover"); }
+inline bool has_replication_slots(const GroupSpec& store) {
+  return replication_of(*store.kind) == StoreRole::Replication::primary;
+}
 // The group's nodes capture the log of their source, if they fetch from it at all.
-inline bool captures_log(const GroupSpec& reader) { return reader.values.has("on_lost_position"); }
+inline bool captures_log(const GroupSpec& reader) { return effect_of(*reader.kind) == ConsumerRole::Effect::relay; }
 
 // Only the primary among the `replicas` acts on it.
 template <Message M>

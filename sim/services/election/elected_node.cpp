@@ -104,7 +104,7 @@ NodeKind with_election(NodeKind kind) {
   using namespace election;
   std::vector<Parameter> rows(kind.parameters->begin(), kind.parameters->end());
   rows.insert(rows.end(), parameters().begin(), parameters().end());
-  if (kind.calls) rows.push_back(kFencingRow);
+  if (kind.caller) rows.push_back(kFencingRow);
   // `make` owns the parameters, so they live as long as any copy of the kind.
   const auto owned = std::make_shared<const Parameters>(std::move(rows));
   kind.parameters = owned.get();
@@ -123,7 +123,7 @@ NodeKind with_election(NodeKind kind) {
   kind.fields.insert(kind.fields.end(), {kCandidateRole, kFencingToken});
   kind.events.insert(kind.events.end(), {kCandidateQueued, kCandidateWoken, kTakeoverStarted, kLeadershipAcquired,
                                          kLeaseRenewed, kLeadershipLost});
-  if (kind.calls) kind.events.insert(kind.events.end(), {kLeaderWrote, kLateWriteAccepted, kWriteFenced});
+  if (kind.caller) kind.events.insert(kind.events.end(), {kLeaderWrote, kLateWriteAccepted, kWriteFenced});
   kind.messages.push_back(&message_type<coordination::Request>);
   return kind;
 }

@@ -25,15 +25,12 @@ std::int64_t value_for(Name operation, std::int64_t value) {
 }  // namespace
 
 EventCalls::Target EventCalls::target_of(const ParameterValues& values, const Call& call) {
-  const SystemGraph& system = system_of(values);
-  SystemGraph::Groups stores = system.stores_behind(call.target);
-  if (const GroupSpec* group = system.find(call.target); group != nullptr && group->kind->is_broker) stores = {group};
-  const bool is_broker =
-      !stores.empty() && std::ranges::all_of(stores, [](const GroupSpec* store) { return store->kind->is_broker; });
-  if (const std::string_view named = operation_of(call); !named.empty()) return {Name(named), true, is_broker};
-  if (is_broker) return {store_operations::kPublish, false, true};
+  const GroupSpec* group = system_of(values).find(call.target);
+  const bool publishes = group != nullptr && is_broker(*group->kind);
+  if (const std::string_view named = operation_of(call); !named.empty()) return {Name(named), true, publishes};
+  if (publishes) return {store_operations::kPublish, false, true};
   // A key-value event holds the new value, also that of an `add`.
-  return {stores.empty() ? Name() : client_history::kPut};
+  return {group == nullptr || stores_behind(*group).empty() ? Name() : client_history::kPut};
 }
 
 std::vector<Name> EventCalls::sends(const ParameterValues& values, const Call& call) {

@@ -66,7 +66,6 @@ class EventReader {
   // Cloud Pub/Sub or MQTT, redelivers until then. Its positions only number the deliveries, and it cannot be read
   // again.
   virtual void acknowledge(Context&, std::int32_t /*partition*/, std::int64_t /*next*/) {}
-  virtual bool can_replay() const { return true; }
 
   // Positions that were passed and are still expected.
   virtual std::size_t hole_count() const { return 0; }

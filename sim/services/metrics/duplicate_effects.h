@@ -2,8 +2,6 @@
 // carry a new key: a client operation also has no more effects at a group than its request paths to that group.
 #pragma once
 
-#include <map>
-
 #include "core/flat_table.h"
 #include "kit/system_graph.h"
 #include "services/protocol/service_call.h"
@@ -19,13 +17,9 @@ class DuplicateEffects {
   bool is_duplicate(NodeId node, const Origin& origin, IdempotencyKey effect);
 
  private:
-  // How many requests to `to` result from one request to `from`, without retries.
-  std::int64_t requests(const GroupSpec& from, const GroupSpec& to);
-
   const SystemGraph* system_ = nullptr;
   FlatTable<bool> keys_;
   FlatTable<std::int64_t> counts_;  // by a digest of operation and group
-  std::map<std::pair<const GroupSpec*, const GroupSpec*>, std::int64_t> requests_;
 };
 
 }  // namespace orrery

@@ -239,11 +239,12 @@ class QueuesMeasure final : public Measure {
   std::int64_t waited_ = 0;
 };
 
-bool serves_calls(const NodeKind& kind) { return kind.serves && !can_lead(kind); }
+bool serves_calls(const NodeKind& kind) { return kind.server && !can_lead(kind); }
 
 }  // namespace
 
-constinit const MetricFamily call_metrics{"calls to services", has_caller, kOfCalls, make_measure<CallsMeasure>, true};
+constinit const MetricFamily call_metrics{"calls to services", has_all_policies, kOfCalls, make_measure<CallsMeasure>,
+                                          true};
 constinit const MetricFamily arrival_metrics{"incoming requests", serves_calls, kOfArrivals,
                                              make_measure<ArrivalsMeasure>};
 constinit const MetricFamily request_metrics{"incoming requests", serves_calls, kOfRequests,

@@ -36,13 +36,6 @@ constexpr Metric kOfStaleness[] = {
              "read started"},
 };
 
-bool leads_to_data(const SystemGraph& system, const GroupSpec& group) {
-  if (group.kind->is_broker) return false;
-  return group.kind->weakens_reads || !system.stores_behind(group.name).empty() ||
-         std::ranges::any_of(group.values.calls(),
-                             [&](const Call& call) { return system.find(call.target)->kind->weakens_reads; });
-}
-
 }  // namespace
 
 constinit const MetricFamily staleness_metrics{
@@ -57,13 +50,10 @@ void StalenessMeasure::on_system(const SystemGraph& system) {
     sharing.union_set(static_cast<std::size_t>(&one - groups.data()), static_cast<std::size_t>(other - groups.data()));
   };
   for (const GroupSpec& group : groups) {
-    if (group.kind->is_broker) continue;
-    for (const Call& call : group.values.calls())
-      if (const GroupSpec* target = system.find(call.target); leads_to_data(system, *target)) join(group, target);
-    if (const GroupSpec* store = group.kind->serves ? system.linked(group.values, "store") : nullptr)
-      join(group, store);
-    if (group.kind->is_read_replica)
-      for (const GroupSpec* producer : system.producers_for(group.values)) join(group, producer);
+    for (const Link& link : group.links)
+      if (link.type == LinkType::stores_in || (link.call != nullptr && leads_to_data(*link.to))) join(group, link.to);
+    if (is_view(*group.kind))
+      for (const GroupSpec* producer : system.producers_for(group)) join(group, producer);
   }
   histories_.resize(groups.size());
   for (std::size_t i = 0; i < groups.size(); ++i)

@@ -66,7 +66,7 @@ class StoredKeysMeasure final : public Measure {
 };
 
 bool stores_keys(const NodeKind& kind) {
-  return !kind.is_read_replica &&
+  return !is_view(kind) &&
          std::ranges::count(kind.events, store::kStored.id(), [](const DomainEvent& event) { return event.id(); }) > 0;
 }
 

@@ -53,9 +53,10 @@ const Parameters Service::parameters{
      "How long the service remembers a request's id (idempotency key) to recognise repeats. Applies only if "
      "`idempotent` is true"},
     {"answer_size", ParameterType::size, "128B", "1B..1GiB", "Size of a response on the network, including headers"},
-    {"publishes_to", ParameterType::group_name, "none", "",
-     "Broker, written GROUP or GROUP/TOPIC, to which the service publishes each successful write before it responds. "
-     "Short for an entry under `calls` with a 1s timeout and 5 attempts"},
+    as_link(LinkType::publishes, {"publishes_to", ParameterType::group_name, "none", "",
+                                  "Broker, written GROUP or GROUP/TOPIC, to which the service publishes each "
+                                  "successful write before it responds. "
+                                  "Short for an entry under `calls` with a 1s timeout and 5 attempts"}),
     {"data", ParameterType::choice, "none", "none|key-value|accounts|orders",
      "Storage model: none is stateless; key-value, accounts and orders give each instance its own store of that type "
      "on disk, and it responds only once writes are durable. For a primary with standbys, use kind: database"},
@@ -96,6 +97,10 @@ const std::vector<std::string_view> Service::orders = calls::orders_with({});
 std::vector<Name> Service::answers(const ParameterValues& values) {
   if (values.word("data") == "none") return {};
   return machine_operations(values.word("data"));
+}
+
+Routing Service::routing(const ParameterValues& values) {
+  return values.word("calling") == "by-key" ? Routing::by_key : Routing::each_call;
 }
 
 std::unique_ptr<Node> Service::make(const ParameterValues& values) { return std::make_unique<Service>(values); }

@@ -34,6 +34,7 @@
 #include "core/parameters.h"
 #include "core/ring.h"
 #include "core/slab.h"
+#include "kit/roles.h"
 #include "services/calls/caller_set.h"
 #include "services/data/store_copy.h"
 #include "services/server/call_plan.h"
@@ -49,6 +50,7 @@ class Service : public Node, private CallOwner {
   static const std::vector<DomainEvent> events;  // service_events.h and call_events.h say what each holds
   static const std::vector<std::string_view> orders;
   static std::vector<Name> answers(const ParameterValues& values);  // as of NodeKind
+  static Routing routing(const ParameterValues& values);
   static std::unique_ptr<Node> make(const ParameterValues& values);
   // Empty where the values agree; otherwise what must hold between which.
   static std::string contradiction(const ParameterValues& values);

@@ -32,11 +32,12 @@ std::function<std::unique_ptr<Node>()> maker(
   if constexpr (std::is_same_v<Kind, ChangeCapture>) {
     const NodeKind* service = find_node_kind("service");
     const ParameterValues store(*service->parameters, {{"data", "key-value"}});
-    values.set_system(std::make_shared<const SystemGraph>(
+    const auto system = std::make_shared<const SystemGraph>(
         std::vector<GroupSpec>{{"others", service, store, std::vector<NodeId>(index(kShop))},
                                {"shop", service, store, {kShop}},
                                {"cart", service, store, {kCart}},
-                               {"capture", find_node_kind("change-capture"), values, {kCapture}}}));
+                               {"capture", find_node_kind("change-capture"), values, {kCapture}}});
+    values.set_system(system, system->find("capture"));
   }
   return [values] { return Kind::make(values); };
 }

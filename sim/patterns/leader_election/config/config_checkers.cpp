@@ -148,7 +148,7 @@ class ConfigConvergence final : public VersionChecker {
 Duration convergence_bound(const ParameterValues& watchers, const GroupSpec& servers) {
   const Duration election = commit_liveness_bound(servers.values.duration_range("election_timeout"));
   if (election == Duration::max()) return election;
-  const Duration tick = servers.values.has("tick_time") ? servers.values.duration("tick_time") : Duration();
+  const Duration tick = servers.kind->name == "zookeeper" ? servers.values.duration("tick_time") : Duration();
   return election + std::max(watchers.duration("config.keepalive"), tick) * 2 +
          Duration::seconds(2) * std::ssize(servers.nodes);
 }

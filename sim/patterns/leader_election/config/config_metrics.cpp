@@ -132,7 +132,7 @@ class ConfigMeasure final : public Measure {
 }  // namespace
 
 constinit const MetricFamily config_metrics{"a watched configuration",
-                                            [](const NodeKind& kind) { return has_caller(kind); }, kConfigMetrics,
+                                            [](const NodeKind& kind) { return has_all_policies(kind); }, kConfigMetrics,
                                             make_measure<ConfigMeasure>};
 
 }  // namespace orrery::config

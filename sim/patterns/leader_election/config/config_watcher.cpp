@@ -39,10 +39,6 @@ void add_config_watching(NodeKind& kind) {
     const std::string text = own ? own(values) : std::string();
     return text.empty() ? contradiction_of_key(values) : text;
   };
-  if (kind.tie_contradiction)
-    kind.tie_contradiction = [own = kind.tie_contradiction](std::string_view parameter, const ParameterValues& named) {
-      return parameter == "config.from" ? std::string() : own(parameter, named);
-    };
 }
 
 Watcher::Watcher(const ParameterValues& values, std::unique_ptr<Node> node)

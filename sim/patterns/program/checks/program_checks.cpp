@@ -33,7 +33,7 @@ std::unique_ptr<Checker> make_linearizability(const CheckedGroup& group) {
   std::erase_if(clients, [&](NodeId node) {
     const GroupSpec* client = system_of(*group.values).group_of(node);
     return client != nullptr &&
-           client->kind->sends(client->values, client->values.calls().front()) == std::vector<Name>{kGetVersion};
+           operations_sent(*client, client->values.calls().front()) == std::vector<Name>{kGetVersion};
   });
   return std::make_unique<Linearizability>(std::move(clients));
 }

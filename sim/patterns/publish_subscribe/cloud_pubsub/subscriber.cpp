@@ -33,8 +33,8 @@ DurationRange extension_range(const ParameterValues& values) {
 }  // namespace
 
 const Parameters Subscriber::parameters{
-    {"subscribes_to", ParameterType::group_name, "", "topic",
-     "Topic to receive messages from (RabbitMQ: a fanout exchange; AWS: an SNS topic)"},
+    as_link(LinkType::reads, {"subscribes_to", ParameterType::group_name, "", "topic",
+                              "Topic to receive messages from (RabbitMQ: a fanout exchange; AWS: an SNS topic)"}),
     {"subscription", ParameterType::choice, "shared", "shared|own",
      "How the subscriber's instances divide the messages. shared: each message goes to one instance; own: each has its "
      "own subscription and receives every message"},
@@ -89,9 +89,11 @@ const Parameters Subscriber::parameters{
      "0, there is no limit (Cloud Pub/Sub: 5..100; RabbitMQ: delivery-limit; SQS: maxReceiveCount)"},
     FailurePolicy::kOnFailure,
     FailurePolicy::kRestartAfter,
-    {"dead_letters_to", ParameterType::group_name, "none", "topic",
-     "Topic that receives messages whose delivery has failed `max_attempts` times (the dead-letter topic). If unset, "
-     "those messages are discarded (RabbitMQ: dead-letter exchange; SQS: dead-letter queue)"},
+    as_link(LinkType::dead_letters,
+            {"dead_letters_to", ParameterType::group_name, "none", "topic",
+             "Topic that receives messages whose delivery has failed `max_attempts` times (the dead-letter topic). If "
+             "unset, "
+             "those messages are discarded (RabbitMQ: dead-letter exchange; SQS: dead-letter queue)"}),
     {"retention", ParameterType::duration, "168h", "1ms..744h",
      "Time after publishing at which the subscription deletes a message, even if it is unacknowledged (Cloud Pub/Sub: "
      "168h, 7 days; RabbitMQ: message TTL; SQS: MessageRetentionPeriod, 96h)"},

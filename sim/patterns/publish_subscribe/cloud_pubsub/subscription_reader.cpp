@@ -46,7 +46,6 @@ class SubscriptionReader final : public EventReader {
       unacknowledged_.pop_front();
     }
   }
-  bool can_replay() const override { return false; }
 
  private:
   // The defaults of Cloud Pub/Sub and its client libraries.

@@ -30,8 +30,9 @@ Assignor assignor_of(const std::string& word) {
 }  // namespace
 
 const Parameters Consumer::parameters{
-    {"subscribes_to", ParameterType::group_name, "", "broker",
-     "Broker group that hosts the topic to consume, or GROUP/TOPIC if the brokers have several topics"},
+    as_link(LinkType::reads,
+            {"subscribes_to", ParameterType::group_name, "", "broker",
+             "Broker group that hosts the topic to consume, or GROUP/TOPIC if the brokers have several topics"}),
     {"start_from", ParameterType::choice, "latest", "earliest|latest",
      "Where a consumer starts reading a partition if its group has no valid saved position (committed offset). "
      "earliest: the oldest retained message; latest: the next new message (Kafka's auto.offset.reset: latest)"},
@@ -44,9 +45,11 @@ const Parameters Consumer::parameters{
     {"commit_every", ParameterType::duration, "0ms", "0ms..1h",
      "Interval at which the consumer saves its position (commits its offset); used only with `commit: after`. With "
      "0ms, the consumer commits after every batch (Kafka's auto.commit.interval.ms: 5s)"},
-    {"publishes_to", ParameterType::group_name, "none", "",
-     "Broker group, or GROUP/TOPIC, to which the consumer publishes one result per processed message. If unset, no "
-     "results are published"},
+    as_link(
+        LinkType::publishes,
+        {"publishes_to", ParameterType::group_name, "none", "",
+         "Broker group, or GROUP/TOPIC, to which the consumer publishes one result per processed message. If unset, no "
+         "results are published"}),
     {"transaction_timeout", ParameterType::duration, "60s", "1ms..15min",
      "Time after which the brokers abort a transaction that is still open (Kafka's transaction.timeout.ms: 60s)"},
     {"poll_max", ParameterType::integer, "500", "1..1000000",
@@ -76,9 +79,11 @@ const Parameters Consumer::parameters{
     FailurePolicy::kRetryBackoff,
     FailurePolicy::kOnFailure,
     FailurePolicy::kRestartAfter,
-    {"dead_letters_to", ParameterType::group_name, "none", "",
-     "Broker group, or GROUP/TOPIC, that receives messages whose processing has failed `max_attempts` times (the "
-     "dead-letter topic). If unset, those messages are discarded"},
+    as_link(
+        LinkType::dead_letters,
+        {"dead_letters_to", ParameterType::group_name, "none", "",
+         "Broker group, or GROUP/TOPIC, that receives messages whose processing has failed `max_attempts` times (the "
+         "dead-letter topic). If unset, those messages are discarded"}),
     {"request_timeout", ParameterType::duration, "30s", "1ms..1h",
      "Time to wait for a broker's response (Kafka's request.timeout.ms: 30s)"},
     {"metadata_age", ParameterType::duration, "5min", "1ms..24h",
@@ -112,7 +117,7 @@ std::string Consumer::misfit(const GroupSpec& group) {
   const ParameterValues& values = group.values;
   const SystemGraph& system = system_of(values);
   if (values.word("commit") == "with-results" &&
-      system.linked(values, "publishes_to")->kind != system.source_of(values)->kind)
+      system.linked(values, "publishes_to")->kind != event_source(values)->kind)
     return "publishes_to must name a group of kind broker, because commit: with-results needs Kafka's transactions; "
            "use commit: after for other kinds";
   return topic_clash(group);
@@ -137,8 +142,7 @@ Consumer::Consumer(const ParameterValues& values)
       failure_policy_(FailurePolicy::of(values)),
       calls_(values, *this),
       view_(request_timeout_, values.duration("metadata_age")) {
-  if (const GroupSpec* brokers = system_of(values).source_of(values))
-    topic_ = slot_of(*brokers, topic_of(values, "subscribes_to"));
+  if (const GroupSpec* brokers = event_source(values)) topic_ = slot_of(*brokers, topic_of(values, "subscribes_to"));
 }
 
 void Consumer::on_start(Context& ctx) {

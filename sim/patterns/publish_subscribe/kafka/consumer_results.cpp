@@ -15,7 +15,7 @@ void Consumer::start_writers(Context& ctx) {
   const auto start_writer = [&](std::string_view link) -> std::unique_ptr<TopicWriter> {
     const GroupSpec* broker = system.linked(values_, link);
     if (broker == nullptr) return nullptr;
-    auto writer = broker->kind->make_writer({broker, std::string(topic_of(values_, link)), values_}, *this);
+    auto writer = as_source(*broker).make_writer({broker, std::string(topic_of(values_, link)), values_}, *this);
     writer->start(ctx);
     return writer;
   };

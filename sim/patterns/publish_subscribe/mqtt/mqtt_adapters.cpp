@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "kit/node_kind.h"
 #include "patterns/publish_subscribe/kafka/producer.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_connection.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_events.h"
@@ -82,7 +83,6 @@ class MqttReader final : public EventReader, private MqttConnection::Owner {
   bool on_message(Context& ctx, const Envelope& envelope) override { return connection_.on_message(ctx, envelope); }
   bool on_timer(Context& ctx, TimerId timer) override { return connection_.on_timer(ctx, timer); }
   void on_reset(Context& ctx, NodeId peer) override { connection_.on_reset(ctx, peer); }
-  bool can_replay() const override { return false; }
 
   void acknowledge(Context& ctx, std::int32_t, std::int64_t next) override {
     for (; !unacknowledged_.empty() && unacknowledged_.front().position < next; unacknowledged_.pop_front()) {
@@ -137,22 +137,25 @@ std::string mqtt_topic_misfit(const GroupSpec& publisher, std::string_view topic
 
 std::string mqtt_publisher_misfit(const GroupSpec& publisher, const GroupSpec& broker) {
   const ParameterValues& values = publisher.values;
-  for (const Call& call : values.calls())
-    if (std::string text = mqtt_topic_misfit(publisher, topic_of(call)); call.target == broker.name && !text.empty())
-      return text;
-  if (system_of(values).linked(values, "publishes_to") != &broker) return {};
-  // A consumer has settings of the same names for its own purposes, and none of the producer's `acks`.
+  for (const Link& link : publisher.links)
+    if (link.to == &broker && link.call != nullptr)
+      if (std::string text = mqtt_topic_misfit(publisher, link.topic); !text.empty()) return text;
+  const Link& link = publisher.link(LinkType::publishes);
+  if (link.to != &broker || !link.names_group) return {};
+  // A consumer has settings of the same names for its own purposes.
+  if (effect_of(*publisher.kind) == ConsumerRole::Effect::calls) return mqtt_topic_misfit(publisher, link.topic);
   for (const Parameter& setting : Producer::parameters())
-    if (values.has("acks") && values.has(setting.path) && values.text(setting.path) != setting.default_text)
+    if (values.has(setting.path) && values.text(setting.path) != setting.default_text)
       return fmt::format("'{}' sets {}, which does not apply to MQTT: it publishes at QoS 1; remove the setting",
                          publisher.name, setting.path);
-  return mqtt_topic_misfit(publisher, topic_of(values, "publishes_to"));
+  return mqtt_topic_misfit(publisher, link.topic);
 }
 
 std::string mqtt_consumer_misfit(const GroupSpec& consumer) {
-  const std::string_view filter =
-      topic_of(consumer.values, consumer.values.has("follows") ? "follows" : "subscribes_to");
-  if (filter.empty()) return {};
+  const Link& link = consumer.link(LinkType::reads);
+  const std::string_view filter = link.topic;
+  // An MQTT client validates its own filter.
+  if (filter.empty() || !link.names_group) return {};
   if (!is_valid_filter(filter))
     return fmt::format(
         "'{}' subscribes to the invalid filter '{}': + must be a whole level, and # must be the whole "
@@ -179,7 +182,7 @@ std::string mqtt_link_misfit(const GroupSpec& broker) {
   const SystemGraph& system = system_of(broker.values);
   for (const GroupSpec* publisher : system.publishers_to(broker))
     if (std::string text = mqtt_publisher_misfit(*publisher, broker); !text.empty()) return text;
-  for (const GroupSpec* consumer : system.consumers_of(broker))
+  for (const GroupSpec* consumer : system.linked_to(broker, LinkType::reads))
     if (std::string text = mqtt_consumer_misfit(*consumer); !text.empty()) return text;
   return {};
 }

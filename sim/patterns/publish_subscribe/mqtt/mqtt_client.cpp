@@ -23,18 +23,23 @@ constexpr std::int64_t kSaysOffline = 0, kSaysOnline = 1;
 }  // namespace
 
 const Parameters MqttClient::parameters{
-    {"connects_to", ParameterType::group_name, "", "mqtt-broker", "MQTT broker to connect to"},
-    {"topic", ParameterType::text, "none", "",
-     "Topic to publish to, in which `{n}` stands for the client's instance number. If unset, the client does not "
-     "publish"},
+    as_link(LinkType::connects,
+            {"connects_to", ParameterType::group_name, "", "mqtt-broker", "MQTT broker to connect to"}),
+    as_link(
+        LinkType::publishes,
+        {"topic", ParameterType::text, "none", "",
+         "Topic to publish to, in which `{n}` stands for the client's instance number. If unset, the client does not "
+         "publish"}),
     {"arrivals", ParameterType::form, "poisson rate=1/s", "",
      "Arrival process that determines when the client publishes to its topic", &arrival_forms},
     {"retain", ParameterType::boolean, "false", "",
      "Whether the broker retains the last message on the client's topic and sends it to each new subscriber"},
-    {"filter", ParameterType::text, "none", "",
-     "Topics to subscribe to. In home/+/door, + matches one level of a topic name; in home/#, # matches all remaining "
-     "levels. Clients that use $share/group/jobs divide the messages of the topic jobs. If unset, the client does not "
-     "subscribe"},
+    as_link(LinkType::reads, {"filter", ParameterType::text, "none", "",
+                              "Topics to subscribe to. In home/+/door, + matches one level of a topic name; in home/#, "
+                              "# matches all remaining "
+                              "levels. Clients that use $share/group/jobs divide the messages of the topic jobs. If "
+                              "unset, the client does not "
+                              "subscribe"}),
     {"qos", ParameterType::integer, "1", "0..2",
      "Quality of service between client and broker. 0: at most once; 1: at least once; 2: exactly once"},
     {"clean_start", ParameterType::boolean, "false", "",

@@ -5,6 +5,7 @@
 #include "patterns/publish_subscribe/mqtt/mqtt_adapters.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_broker.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_client.h"
+#include "patterns/publish_subscribe/mqtt/topic_filter.h"
 #include "services/protocol/health_probe.h"
 
 namespace orrery {
@@ -36,11 +37,11 @@ NodeKind mqtt_broker_kind() {
           .make = MqttBroker::make,
           .contradiction = MqttBroker::contradiction,
           .misfit = mqtt_link_misfit,
-          .serves = true,
-          .make_reader = make_mqtt_reader,
-          .make_writer = make_mqtt_writer,
-          .is_broker = true,
-          .has_any_topic = true,
+          .server = ServerRole{},
+          .source = SourceRole{.make_reader = make_mqtt_reader,
+                               .make_writer = make_mqtt_writer,
+                               .topics = SourceRole::Topics::any,
+                               .can_replay = false},
           .is_single = true,
           .main_settings = {"max_queued", "persistence"},
           .follows = kMqttBrokerFollows};
@@ -58,6 +59,11 @@ NodeKind mqtt_client_kind() {
           .make_checkers = mqtt_checkers,
           .contradiction = MqttClient::contradiction,
           .has_operations = true,
+          .consumer = ConsumerRole{.effect = ConsumerRole::Effect::none,
+                                   .shares_work =
+                                       [](const ParameterValues& values) {
+                                         return !split_shared(values.word("filter")).group.empty();
+                                       }},
           .main_settings = {"connects_to", "topic", "filter", "qos", "retain", "session_expiry"},
           .follows = kMqttClientFollows};
 }

@@ -231,19 +231,20 @@ NodeKind quorum_store_kind() {
           },
           .make_checkers = quorum_checkers,
           .contradiction = quorum_contradiction,
-          .serves = true,
-          .answers =
-              [](const ParameterValues&) {
-                return std::vector<Name>{client_history::kGet, client_history::kPut, store_operations::kDelete};
-              },
-          .orders = {sharding::kAddShard.text(), sharding::kRemoveShard.text()},
-          .main_settings = {"like", "replication_factor", "reads", "writes", "grace", "repair"},
-          .follows = kQuorumProducts,
           .placement_misfit =
               [](const ParameterValues& values, std::span<const std::string_view> zones) {
                 return Replication::read(values).value().misfit(zones);
               },
-          .has_consistency_levels = is_like_cassandra};
+          .server = ServerRole{.operations =
+                                   [](const ParameterValues&) {
+                                     return std::vector<Name>{client_history::kGet, client_history::kPut,
+                                                              store_operations::kDelete};
+                                   },
+                               .has_consistency_levels = is_like_cassandra},
+          .store = StoreRole{.replication = StoreRole::Replication::leaderless},
+          .orders = {sharding::kAddShard.text(), sharding::kRemoveShard.text()},
+          .main_settings = {"like", "replication_factor", "reads", "writes", "grace", "repair"},
+          .follows = kQuorumProducts};
 }
 
 }  // namespace orrery

@@ -111,7 +111,7 @@ EventSourcingDiagram::EventSourcingDiagram(const DiagramInput& input, const Grou
   for (const GroupSpec& group : system().groups()) {
     if (is_kind(group, "command-handler") && system().linked(group.values, "store") == &store)
       handlers_.insert(handlers_.end(), group.nodes.begin(), group.nodes.end());
-    if (is_kind(store, "event-store") && is_kind(group, "event-handler") && system().source_of(group.values) == &store)
+    if (is_kind(store, "event-store") && is_kind(group, "event-handler") && event_source(group.values) == &store)
       readers_.push_back({&group});
   }
   if (handlers_.empty()) handlers_ = store.nodes;
@@ -326,7 +326,7 @@ std::vector<NamedDiagram> event_sourcing_diagrams(const DiagramInput& input) {
   std::vector<NamedDiagram> made;
   for (const GroupSpec& group : input.system->groups()) {
     // A replicated or sharded store records its commits only if it has consumers.
-    const bool records_commits = is_kind(group, "service") || !input.system->consumers_of(group).empty();
+    const bool records_commits = is_kind(group, "service") || !input.system->linked_to(group, LinkType::reads).empty();
     if (is_kind(group, "event-store") || (domain_of(group) != nullptr && records_commits))
       made.push_back({group.name, std::make_unique<EventSourcingDiagram>(input, group)});
   }

@@ -14,7 +14,6 @@
 #include "patterns/sharding/sharding_events.h"
 #include "presentation/patterns/diagrams/key_map.h"
 #include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "scenario/replica_sets.h"
 #include "services/calls/call_events.h"
 
 namespace orrery::picture::diagrams {
@@ -117,9 +116,10 @@ ShardingDiagram::ShardingDiagram(const DiagramInput& input, const GroupSpec& pla
       is_quorum_(&placer == &store),
       placement_(is_quorum_ ? "ring" : placer.values.form("placement").name),
       is_salted_(!is_quorum_ && placer.values.word("hash") == "seeded"),
-      replicas_(is_quorum_ ? 1
-                           : std::clamp<std::size_t>(static_cast<std::size_t>(replica_set_size(store.values)), 1,
-                                                     store.nodes.size())),
+      replicas_(is_quorum_
+                    ? 1
+                    : std::clamp<std::size_t>(static_cast<std::size_t>(replica_set_size(*store.kind, store.values)), 1,
+                                              store.nodes.size())),
       keyspace_(is_quorum_ ? sharding::Keyspace{.pieces = 1} : keyspace_of(placer.values)),
       unit_(is_quorum_              ? "range"
             : placement_ == "slots" ? "slot"

@@ -246,7 +246,7 @@ void StranglerDiagram::draw_rollback(Canvas& canvas, const RouteState& route, co
 std::vector<NamedDiagram> strangler_diagrams(const DiagramInput& input) {
   std::vector<NamedDiagram> made;
   for (const GroupSpec& group : input.system->groups())
-    if (group.kind->migrates_routes && group.values.calls().size() > 1)
+    if (splits_traffic(group) && group.values.calls().size() > 1)
       made.push_back({group.name, std::make_unique<StranglerDiagram>(input, group)});
   return made;
 }

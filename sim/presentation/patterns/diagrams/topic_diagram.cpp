@@ -64,22 +64,13 @@ TopicDiagram::TopicDiagram(const DiagramInput& input, const GroupSpec& broker, s
       topic_(std::move(topic)),
       has_offsets_(is_kind(broker, "broker")),
       progress_(system(), broker, topic_) {
-  const SystemGraph::Groups publishers = system().publishers_to(broker, topic_);
-  for (const GroupSpec& group : system().groups()) {
-    const bool is_mqtt = system().linked(group.values, "connects_to") == &broker && group.values.has("topic") &&
-                         group.values.word("topic") != "none";
-    const bool sends_dead_letters =
-        system().linked(group.values, "dead_letters_to") == &broker &&
-        (!has_offsets_ ||
-         slot_of(broker, topic_of(group.values, "dead_letters_to")).index == slot_of(broker, topic_).index);
-    if (!is_mqtt && !sends_dead_letters && std::ranges::count(publishers, &group) == 0) continue;
-    publishers_.push_back(group.name);
-    publisher_nodes_.insert(publisher_nodes_.end(), group.nodes.begin(), group.nodes.end());
+  for (const GroupSpec* group : system().publishers_to(broker, topic_)) {
+    publishers_.push_back(group->name);
+    publisher_nodes_.insert(publisher_nodes_.end(), group->nodes.begin(), group->nodes.end());
   }
   for (const Reader& reader : progress_.readers())
-    if (const GroupSpec* queue = system().linked(reader.group->values, "dead_letters_to")) {
-      const std::string_view named = topic_of(reader.group->values, "dead_letters_to");
-      const std::string name = named.empty() ? queue->name : std::string(named);
+    if (const Link& queue = reader.group->link(LinkType::dead_letters); queue.to != nullptr) {
+      const std::string name = queue.topic.empty() ? queue.to->name : std::string(queue.topic);
       if (std::ranges::count(dead_letter_topics_, name) == 0) dead_letter_topics_.push_back(name);
     }
 }

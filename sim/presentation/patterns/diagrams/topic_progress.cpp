@@ -28,13 +28,11 @@ TopicProgress::TopicProgress(const SystemGraph& system, const GroupSpec& broker,
   const std::int64_t partitions = protocol_ == Protocol::offsets ? broker.values.integer("partitions") : 1;
   for (std::int32_t partition = 0; partition < partitions; ++partition) partitions_[partition].set({}, {});
   for (const GroupSpec& group : system.groups()) {
-    const bool is_mqtt = is_kind(group, "mqtt-client");
-    if (system.linked(group.values, is_mqtt ? "connects_to" : "subscribes_to") != &broker) continue;
-    if (is_mqtt && (!group.values.has("filter") || group.values.word("filter") == "none")) continue;
-    if (protocol_ == Protocol::offsets && slot_of(broker, topic_of(group.values, "subscribes_to")).index != slot_.index)
-      continue;
-    const bool is_each_alone = is_mqtt || is_kind(group, "read-model") ||
-                               (group.values.has("subscription") && group.values.word("subscription") == "own");
+    const Link& link = group.link(LinkType::reads);
+    if (link.to != &broker || link.key == "follows") continue;
+    if (protocol_ == Protocol::offsets && slot_of(broker, link.topic).index != slot_.index) continue;
+    const bool is_each_alone =
+        effect_of(*group.kind) != ConsumerRole::Effect::calls || !shares_work(*group.kind, group.values);
     for (std::size_t n = 0; n < group.nodes.size(); ++n) {
       if (n == 0 || is_each_alone)
         readers_.push_back(

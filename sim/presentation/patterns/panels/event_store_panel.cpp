@@ -22,8 +22,7 @@ class EventStorePanel final : public PanelSource {
     for (const NodeId store : stores_of(file)) stores_.emplace_back(file, store);
     if (const auto scenario = run_file::scenario_of(file))
       for (const Group& group : scenario->groups)
-        if (const GroupSpec* source = system_of(group.values).source_of(group.values))
-          sources_[group.name] = source->name;
+        if (const GroupSpec* source = event_source(group.values)) sources_[group.name] = source->name;
   }
 
   static bool applies(const run_file::RunFile& file) { return !stores_of(file).empty(); }
@@ -142,7 +141,7 @@ class EventStorePanel final : public PanelSource {
   static std::vector<NodeId> stores_of(const run_file::RunFile& file) {
     std::vector<NodeId> stores;
     for (std::uint32_t i = 0; i < file.info().nodes.size(); ++i)
-      if (const NodeKind* kind = find_node_kind(file.info().nodes[i].kind); kind != nullptr && kind->has_event_log)
+      if (const NodeKind* kind = find_node_kind(file.info().nodes[i].kind); kind != nullptr && has_event_log(*kind))
         stores.push_back(NodeId{i});
     return stores;
   }

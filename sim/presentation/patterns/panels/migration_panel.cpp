@@ -85,7 +85,7 @@ class MigrationPanel final : public PanelSource {
   static constexpr Colour kBackfilled{Ink::serving, 0, 0.35};
 
   static std::vector<std::string> facades_of(const run_file::RunFile& file) {
-    return gui::groupsWhoseKind(file, [](const NodeKind& kind) { return kind.migrates_routes; });
+    return gui::groupsWhoseKind(file, [](const NodeKind& kind) { return kind.name == "facade"; });
   }
 
   static double rate(std::uint32_t part, std::uint32_t whole) {

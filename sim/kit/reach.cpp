@@ -1,0 +1,187 @@
+#include "kit/reach.h"
+
+#include <algorithm>
+#include <unordered_map>
+
+#include "kit/node_kind.h"
+
+namespace orrery {
+
+namespace {
+
+constexpr std::int64_t kRequestsCap = 1'000'000'000;  // keeps the products from overflowing
+
+bool responds_by_itself(const GroupSpec& group) { return executes_operations(group) || is_view(*group.kind); }
+
+void follow_result(const Link& link, Reach& reach) {
+  const GroupSpec& caller = *link.from;
+  const Call& call = *link.call;
+  if (!returns_result(link)) {
+    const bool only_reads = operation_of(call) == client_history::kGet.text();
+    const bool may_read = only_reads || (operation_of(call).empty() && !is_after_commit(call));
+    // What a program makes of a result is unknown.
+    const bool has_clients =
+        caller.kind->server && routing_of(caller) != Routing::internal && !is_program(*caller.kind);
+    reach.result_paths.clear();
+    reach.stale_at = nullptr;
+    reach.split_by = nullptr;
+    reach.hidden_write_at = only_reads ? nullptr : &link;
+    reach.hidden_read_at = has_clients && may_read ? &link : nullptr;
+    return;
+  }
+  const auto calls = caller.values.calls();
+  if (routing_of(caller) == Routing::by_key && calls.size() > 1)
+    for (KeyPath& path : reach.result_paths) path.push_back({std::ssize(calls), &call - calls.data()});
+  const bool reads_copies = serves_copies(caller) && !reach.result_paths.empty();
+  if (reads_copies || call.policies.has("fallback") || call.policies.has("cache")) reach.stale_at = &link;
+  if (call.policies.integer("times") != 1) reach.hidden_write_at = &link;
+}
+
+// Turns what the link's target reaches into what the link reaches.
+Reach extended(const Link& link, Reach reach) {
+  const GroupSpec& caller = *link.from;
+  ++reach.depth;
+  if (link.call == nullptr) {
+    reach.is_forwarded = reach.gets_reads = reach.gets_writes = false;
+    return reach;
+  }
+  const Call& call = *link.call;
+  // Any other caller starts a new operation each time.
+  const std::int64_t times = caller.kind->server ? call.policies.integer("times") : 1;
+  const bool only_reads = operation_of(call) == client_history::kGet.text();
+  reach.requests_max = std::min(kRequestsCap, reach.requests_max * times);
+  reach.writes_max = only_reads ? 0 : std::min(kRequestsCap, reach.writes_max * times);
+
+  const bool keeps_operation = operation_of(call).empty();
+  const bool does_work = caller.kind->server && !is_proxy(*caller.kind);
+  reach.is_forwarded = reach.is_forwarded && keeps_operation && !responds_by_itself(caller);
+  reach.derivations = reach.is_forwarded ? reach.derivations + (does_work ? 1 : 0) : 0;
+
+  const bool is_known = keeps_operation && !is_program(*caller.kind);
+  const bool publishes_only_writes = does_work || routing_of(caller) == Routing::by_operation;
+  const bool only_writes = is_after_commit(call) || (is_broker(*link.to->kind) && publishes_only_writes);
+  reach.gets_reads = reach.gets_reads && is_known && !only_writes;
+  reach.gets_writes = reach.gets_writes && is_known;
+  reach.is_written_on_success = reach.is_written_on_success && keeps_operation && !is_view(*caller.kind) &&
+                                !call.policies.has("fallback") && !is_after_commit(call);
+  follow_result(link, reach);
+  return reach;
+}
+
+// What several links of one group reach of the same target.
+struct Merged {
+  Reach reach;
+  std::size_t writing_links = 0, returning_links = 0;
+};
+
+void merge(Reach& into, const Reach& more, bool takes_one_link) {
+  const auto total = [&](std::int64_t a, std::int64_t b) {
+    return takes_one_link ? std::max(a, b) : std::min(kRequestsCap, a + b);
+  };
+  into.depth = std::max(into.depth, more.depth);
+  into.requests_max = total(into.requests_max, more.requests_max);
+  into.writes_max = total(into.writes_max, more.writes_max);
+  into.is_forwarded = into.is_forwarded || more.is_forwarded;
+  into.derivations = std::max(into.derivations, more.derivations);
+  into.gets_reads = into.gets_reads || more.gets_reads;
+  into.gets_writes = into.gets_writes || more.gets_writes;
+  for (const KeyPath& path : more.result_paths)
+    if (std::ranges::count(into.result_paths, path) == 0) into.result_paths.push_back(path);
+  for (const auto place : {&Reach::stale_at, &Reach::hidden_write_at, &Reach::hidden_read_at})
+    if (into.*place == nullptr) into.*place = more.*place;
+  if (into.split_by == nullptr) into.split_by = more.split_by;
+}
+
+}  // namespace
+
+bool is_data_call(const Link& link) {
+  return link.call != nullptr && operation_of(*link.call).empty() && !is_after_commit(*link.call) &&
+         leads_to_data(*link.to);
+}
+
+const Link* first_data_call(const GroupSpec& server) {
+  for (const Link& link : server.links)
+    if (is_data_call(link)) return &link;
+  return nullptr;
+}
+
+bool returns_result(const Link& link) {
+  const GroupSpec& caller = *link.from;
+  const Routing routing = routing_of(caller);
+  if (is_program(*caller.kind) || routing == Routing::internal) return false;
+  if (!caller.kind->server) return originates_requests(*caller.kind) && routing != Routing::own_rule;
+  if (responds_by_itself(caller) || !operation_of(*link.call).empty() || is_after_commit(*link.call)) return false;
+  const Link* data_call = routing == Routing::each_call ? first_data_call(caller) : nullptr;
+  return data_call == nullptr || data_call == &link;
+}
+
+std::vector<Reach> compute_reach(const GroupSpec& group) {
+  std::vector<Reach> all{{.group = &group}};
+  const Routing routing = routing_of(group);
+  if (routing == Routing::internal) return all;
+  const bool picks_link = routing == Routing::by_key || routing == Routing::own_rule;
+  const GroupSpec* primary = group.linked(LinkType::writes_to);
+
+  std::vector<Merged> targets;
+  std::unordered_map<const GroupSpec*, std::size_t> positions;
+  for (const Link& link : group.links) {
+    if (!link.carries_requests()) continue;
+    const bool takes_writes = primary == nullptr || link.to == primary;
+    for (const Reach& behind : link.to->reach) {
+      Reach reach = extended(link, behind);
+      if (!takes_writes) reach.writes_max = 0;
+      const auto [position, is_new] = positions.try_emplace(reach.group, targets.size());
+      Merged& target = is_new ? targets.emplace_back(Merged{reach}) : targets[position->second];
+      if (!is_new) merge(target.reach, reach, picks_link || !group.kind->server);
+      if (takes_writes && reach.is_written_on_success) ++target.writing_links;
+      if (!reach.result_paths.empty()) ++target.returning_links;
+    }
+  }
+  const std::size_t calls = group.values.calls().size();
+  all.reserve(1 + targets.size());
+  for (auto& [reach, writing_links, returning_links] : targets) {
+    reach.is_written_on_success = picks_link ? writing_links == calls : writing_links > 0;
+    if (routing == Routing::own_rule && returning_links > 0 && returning_links < calls) reach.split_by = &group;
+    all.push_back(std::move(reach));
+  }
+  std::ranges::stable_sort(all, {}, &Reach::depth);
+  return all;
+}
+
+const Reach* find_reach(const GroupSpec& from, const GroupSpec& target) {
+  const auto found = std::ranges::find(from.reach, &target, &Reach::group);
+  return found == from.reach.end() ? nullptr : &*found;
+}
+
+Reach reach_over(const Link& call, const GroupSpec& target) {
+  const Reach* behind = find_reach(*call.to, target);
+  return behind != nullptr ? extended(call, *behind) : Reach();
+}
+
+std::vector<const GroupSpec*> stores_behind(const GroupSpec& group) {
+  std::vector<const GroupSpec*> stores;
+  for (const Reach& reach : group.reach)
+    if (reach.is_forwarded && executes_operations(*reach.group)) stores.push_back(reach.group);
+  return stores;
+}
+
+bool supports(const GroupSpec& group, Name operation) {
+  const std::vector<const GroupSpec*> stores = stores_behind(group);
+  return !stores.empty() && std::ranges::all_of(stores, [&](const GroupSpec* store) {
+    return std::ranges::count(store->operations, operation) > 0;
+  });
+}
+
+bool leads_to_data(const GroupSpec& group) {
+  return std::ranges::any_of(group.reach,
+                             [](const Reach& reach) { return reach.is_forwarded && responds_by_itself(*reach.group); });
+}
+
+bool leads_to_brokers(const GroupSpec& group) {
+  return !group.reach.empty() && std::ranges::all_of(group.reach, [](const Reach& reach) {
+    const GroupSpec& reached = *reach.group;
+    return is_broker(*reached.kind) || (is_proxy(*reached.kind) && !reached.values.calls().empty());
+  });
+}
+
+}  // namespace orrery
