@@ -147,6 +147,8 @@ class FakeContext final : public Context {
   }
   double load() const override { return load_factor; }
   double outage() const override { return outage_share; }
+  double service_slowness() const override { return slowness; }
+  bool is_stopping() const override { return is_shutting_down; }
   bool was_refused() const override { return is_refusal; }
 
   using Context::expose;
@@ -164,7 +166,10 @@ class FakeContext final : public Context {
     effects.emplace_back(Recorded{event, peer, a, b, c});
   }
   std::int64_t invoke(Name operation, std::int64_t key, std::int64_t value) override {
-    emit(RecordKind::invoked, operation, kNoNode, ++last_operation_, key, value);
+    return invoke_on(kNoNode, operation, key, value);
+  }
+  std::int64_t invoke_on(NodeId target, Name operation, std::int64_t key, std::int64_t value) override {
+    emit(RecordKind::invoked, operation, target, ++last_operation_, key, value);
     return last_operation_;
   }
   void complete(std::int64_t operation_number, Outcome outcome, std::int64_t value, std::int64_t version) override {
@@ -196,6 +201,8 @@ class FakeContext final : public Context {
   std::map<std::string, std::vector<NodeId>, std::less<>> groups;
   double load_factor = 1;
   double outage_share = 0;
+  double slowness = 1;
+  bool is_shutting_down = false;
   bool is_refusal = false;  // of the resets from now on
   std::map<NameId, std::int64_t> fields;
   std::vector<PendingTimer> timers;
