@@ -1,9 +1,9 @@
 # Installation and Debian packages, in the components cli and gui. The folders are fixed, because the programs find each
-# other and the scenarios by relative paths (sim/core/installation.h).
+# other and the scenarios by relative paths (sim/input/installation.h).
 install(TARGETS orrery DESTINATION bin COMPONENT cli)
 install(TARGETS orrery-tools DESTINATION libexec COMPONENT cli)
 install(DIRECTORY scenarios DESTINATION share/orrery COMPONENT cli)
-install(FILES sim/patterns/program/orrery.py DESTINATION share/orrery/python COMPONENT cli)
+install(FILES sim/program/orrery.py DESTINATION share/orrery/python COMPONENT cli)
 install(DIRECTORY docs DESTINATION share/orrery COMPONENT cli)
 install(FILES LICENSE DESTINATION share/orrery COMPONENT cli)
 install(FILES sim/package/copyright DESTINATION share/doc/orrery COMPONENT cli)

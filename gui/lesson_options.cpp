@@ -5,7 +5,7 @@
 #include <QEventLoop>
 #include <QTimer>
 
-#include "cli/console.h"
+#include "frontend/console.h"
 #include "models/save_file.h"
 #include "views/lesson/lesson_room.h"
 #include "views/lesson/notes_window.h"

@@ -8,7 +8,7 @@
 #include <QTemporaryDir>
 #include <QTimer>
 
-#include "cli/console.h"
+#include "frontend/console.h"
 #include "output/temporary.h"
 #include "presenters/child_run.h"
 #include "screenshot.h"

@@ -5,7 +5,7 @@
 
 #include <QTimer>
 
-#include "cli/console.h"
+#include "frontend/console.h"
 #include "lesson/catalog.h"
 #include "lesson_options.h"
 #include "models/save_file.h"

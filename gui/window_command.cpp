@@ -7,11 +7,11 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
-#include "cli/help_formatter.h"
-#include "cli/loading.h"
-#include "cli/usage_error.h"
 #include "core/value_text.h"
-#include "experiment/experiment_file.h"
+#include "experiment/planning/experiment_file.h"
+#include "frontend/help_formatter.h"
+#include "frontend/loading.h"
+#include "frontend/usage_error.h"
 #include "kit/program_binding.h"
 #include "lesson/catalog.h"
 #include "models/batch_results.h"
@@ -20,7 +20,7 @@
 #include "patterns/aliases.h"
 #include "run/programs.h"
 #include "run_file/run_file.h"
-#include "scenario/language.h"
+#include "scenario/language/language.h"
 #include "scenario/picture_name.h"
 #include "views/panels/panel.h"
 

@@ -12,8 +12,8 @@
 
 #include <tl/expected.hpp>
 
-#include "cli/exit_code.h"
 #include "core/time.h"
+#include "frontend/exit_code.h"
 
 namespace orrery::gui {
 

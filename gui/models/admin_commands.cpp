@@ -9,9 +9,9 @@
 #include "faults/command_offers.h"
 #include "faults/heal.h"
 #include "patterns/registry.h"
+#include "scenario/faults/read_configuration.h"
 #include "scenario/loader.h"
-#include "scenario/read_configuration.h"
-#include "scenario/replica_sets.h"
+#include "scenario/system/replica_sets.h"
 #include "services/calls/policies.h"
 
 namespace orrery::gui {

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "experiment/stored_results.h"
+#include "experiment/storage/stored_results.h"
 
 namespace orrery::gui {
 

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "models/knob_values.h"
-#include "scenario/yaml_tree.h"
+#include "scenario/document/yaml_tree.h"
 
 namespace orrery::gui {
 

@@ -8,7 +8,7 @@
 #include "core/form.h"
 #include "models/qt_text.h"
 #include "patterns/registry.h"
-#include "scenario/language.h"
+#include "scenario/language/language.h"
 #include "services/calls/policies.h"
 
 namespace orrery::gui {

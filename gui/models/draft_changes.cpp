@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "scenario/yaml_tree.h"
+#include "scenario/document/yaml_tree.h"
 
 namespace orrery::gui {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "cli/file_kind.h"
+#include "frontend/file_kind.h"
 
 namespace orrery::gui {
 

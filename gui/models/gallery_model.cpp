@@ -11,8 +11,8 @@
 #include "reference/catalog.h"
 #include "reference/search.h"
 #include "reference/starters.h"
+#include "scenario/document/text_file.h"
 #include "scenario/loader.h"
-#include "scenario/text_file.h"
 
 namespace orrery::gui {
 

@@ -1,10 +1,10 @@
 #include "models/knob_values.h"
 
 #include "models/setting_field.h"
-#include "scenario/read_faults.h"
-#include "scenario/setting_argument.h"
-#include "scenario/settings.h"
-#include "scenario/yaml_tree.h"
+#include "scenario/document/yaml_tree.h"
+#include "scenario/faults/read_faults.h"
+#include "scenario/language/setting_argument.h"
+#include "scenario/language/settings.h"
 
 namespace orrery::gui {
 

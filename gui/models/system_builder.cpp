@@ -8,8 +8,8 @@
 #include "core/value_text.h"
 #include "models/knob_values.h"
 #include "patterns/registry.h"
-#include "scenario/check_links.h"
-#include "scenario/language.h"
+#include "scenario/checks/check_links.h"
+#include "scenario/language/language.h"
 #include "services/calls/policies.h"
 
 namespace orrery::gui {

@@ -10,7 +10,7 @@
 
 #include <tl/expected.hpp>
 
-#include "scenario/yaml_tree.h"
+#include "scenario/document/yaml_tree.h"
 
 namespace orrery::gui {
 

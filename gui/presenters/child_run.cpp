@@ -5,7 +5,7 @@
 #include <QFileInfo>
 #include <QPointer>
 
-#include "core/installation.h"
+#include "input/installation.h"
 #include "presenters/program_choices.h"
 #include "run_file/run_file.h"
 
@@ -14,7 +14,7 @@ namespace orrery::gui {
 namespace {
 
 constexpr int kPollMs = 30;
-// The exit codes of `orrery run` that mean that there was a run: held, failed, undecided (cli/exit_code.h).
+// The exit codes of `orrery run` that mean that there was a run: held, failed, undecided (frontend/exit_code.h).
 bool isVerdict(int exitCode) { return exitCode == 0 || exitCode == 1 || exitCode == 4; }
 
 }  // namespace

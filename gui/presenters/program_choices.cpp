@@ -5,10 +5,10 @@
 
 #include <QFileInfo>
 
-#include "core/installation.h"
-#include "experiment/experiment_file.h"
-#include "experiment/plan.h"
-#include "experiment/stored_results.h"
+#include "experiment/planning/experiment_file.h"
+#include "experiment/planning/plan.h"
+#include "experiment/storage/stored_results.h"
+#include "input/installation.h"
 #include "kit/program_binding.h"
 #include "models/qt_text.h"
 #include "presenters/child_run.h"

@@ -8,8 +8,8 @@
 #include <QRegularExpression>
 
 #include "models/save_file.h"
+#include "scenario/document/text_file.h"
 #include "scenario/library.h"
-#include "scenario/text_file.h"
 
 namespace orrery::gui {
 

@@ -8,8 +8,8 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 
-#include "cli/exit_code.h"
-#include "experiment/stored_results.h"
+#include "experiment/storage/stored_results.h"
+#include "frontend/exit_code.h"
 #include "models/qt_text.h"
 #include "presenters/program_choices.h"
 

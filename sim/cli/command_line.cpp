@@ -6,12 +6,12 @@
 
 #include <fmt/format.h>
 
-#include "cli/argument_kinds.h"
-#include "cli/command_grammar.h"
-#include "cli/option_values.h"
+#include "cli/grammar/argument_kinds.h"
+#include "cli/grammar/command_grammar.h"
+#include "cli/grammar/option_values.h"
 #include "cli/tools.h"
-#include "cli/usage_error.h"
 #include "core/value_text.h"
+#include "frontend/usage_error.h"
 #include "kit/program_binding.h"
 #include "patterns/aliases.h"
 

@@ -12,7 +12,7 @@
 #include "cli/commands.h"
 #include "cli/tools.h"
 #include "core/check.h"
-#include "core/installation.h"
+#include "input/installation.h"
 
 namespace orrery::cli {
 

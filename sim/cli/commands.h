@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "cli/console.h"
-#include "cli/exit_code.h"
+#include "frontend/console.h"
+#include "frontend/exit_code.h"
 
 namespace orrery::cli {
 

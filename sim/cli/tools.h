@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "cli/catalog.h"
-#include "cli/command_fuzz.h"
 #include "cli/commands.h"
-#include "cli/exercise_commands.h"
-#include "cli/validation.h"
+#include "cli/describe/catalog.h"
+#include "cli/grammar/command_fuzz.h"
+#include "cli/grammar/exercise_commands.h"
+#include "cli/runs/validation.h"
 #include "scenario/key_table.h"
 
 namespace orrery::cli {

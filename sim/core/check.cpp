@@ -4,7 +4,7 @@
 #include <cstdlib>
 
 #include "core/recoverable_checks.h"
-#include "core/safe_text.h"
+#include "text/safe_text.h"
 
 namespace orrery {
 

@@ -9,9 +9,9 @@
 
 #include <fmt/format.h>
 
-#include "core/samples_text.h"
 #include "core/value_text.h"
 #include "core/value_words.h"
+#include "input/samples_text.h"
 
 namespace orrery {
 

@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 
 #include "core/form.h"
-#include "core/trace_text.h"
 #include "core/value_words.h"
+#include "input/trace_text.h"
 
 namespace orrery {
 

@@ -7,9 +7,9 @@
 
 #include <fmt/format.h>
 
-#include "core/ascii.h"
-#include "core/decimal.h"
-#include "core/text_encoding.h"
+#include "text/ascii.h"
+#include "text/decimal.h"
+#include "text/text_encoding.h"
 
 namespace orrery {
 

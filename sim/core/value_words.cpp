@@ -1,7 +1,7 @@
 #include "core/value_words.h"
 
-#include "core/ascii.h"
-#include "core/words.h"
+#include "text/ascii.h"
+#include "text/words.h"
 
 namespace orrery {
 namespace {

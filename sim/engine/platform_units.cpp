@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-#include "core/xml_tags.h"
+#include "input/xml_tags.h"
 
 namespace orrery {
 namespace {

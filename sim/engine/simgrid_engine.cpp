@@ -13,10 +13,10 @@
 #include <utility>
 
 #include "core/check.h"
-#include "core/platform_text.h"
-#include "core/text_encoding.h"
 #include "engine/platform_check.h"
 #include "engine/simgrid_version.h"
+#include "input/platform_text.h"
+#include "text/text_encoding.h"
 
 namespace orrery {
 namespace {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/value_text.h"
-#include "core/words.h"
+#include "text/words.h"
 
 namespace orrery {
 namespace {

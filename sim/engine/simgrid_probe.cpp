@@ -22,12 +22,12 @@
 #include <simgrid/s4u.hpp>
 
 #include "core/check.h"
-#include "core/platform_text.h"
-#include "core/text_encoding.h"
 #include "engine/platform_units.h"
 #include "engine/simgrid_engine.h"
 #include "engine/simgrid_message.h"
 #include "engine/simgrid_version.h"
+#include "input/platform_text.h"
+#include "text/text_encoding.h"
 
 namespace orrery {
 namespace {

@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "scenario/document/text_file.h"
 #include "scenario/key_table.h"
 #include "scenario/library.h"
-#include "scenario/text_file.h"
 
 namespace orrery::exercise {
 

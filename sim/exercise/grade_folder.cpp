@@ -7,11 +7,11 @@
 
 #include <fmt/format.h>
 
-#include "core/safe_text.h"
 #include "exercise/grade_report.h"
 #include "fuzz/example_file.h"
 #include "output/digest.h"
 #include "output/output_folder.h"
+#include "text/safe_text.h"
 
 namespace orrery::exercise {
 

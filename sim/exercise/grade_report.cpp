@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "core/json.h"
-#include "experiment/report.h"
+#include "experiment/report/report.h"
+#include "text/json.h"
 
 namespace orrery::exercise {
 

@@ -5,8 +5,8 @@
 
 #include <csv.h>
 
-#include "core/safe_text.h"
 #include "exercise/grade_report.h"
+#include "text/safe_text.h"
 
 namespace orrery::exercise {
 

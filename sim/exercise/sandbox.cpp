@@ -11,8 +11,8 @@
 
 #include <fmt/format.h>
 
-#include "core/installation.h"
-#include "experiment/report.h"
+#include "experiment/report/report.h"
+#include "input/installation.h"
 #include "kit/program_binding.h"
 
 namespace orrery::exercise {

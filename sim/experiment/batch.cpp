@@ -8,8 +8,8 @@
 
 #include <fmt/format.h>
 
+#include "experiment/analysis/statistics.h"
 #include "experiment/program_inputs.h"
-#include "experiment/statistics.h"
 #include "output/interrupt.h"
 #include "run/launch.h"
 

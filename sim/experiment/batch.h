@@ -11,7 +11,7 @@
 #include <tl/expected.hpp>
 
 #include "experiment/experiment.h"
-#include "experiment/store.h"
+#include "experiment/storage/store.h"
 #include "experiment/trial.h"
 
 namespace orrery::experiment {

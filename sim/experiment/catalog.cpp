@@ -5,9 +5,9 @@
 #include <system_error>
 
 #include "patterns/aliases.h"
+#include "scenario/document/text_file.h"
+#include "scenario/document/yaml_tree.h"
 #include "scenario/library.h"
-#include "scenario/text_file.h"
-#include "scenario/yaml_tree.h"
 
 namespace orrery::experiment {
 

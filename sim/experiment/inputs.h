@@ -13,7 +13,7 @@
 
 #include <tl/expected.hpp>
 
-#include "core/input_files.h"
+#include "input/input_files.h"
 #include "output/temporary.h"
 
 namespace orrery::experiment {

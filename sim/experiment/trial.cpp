@@ -9,7 +9,7 @@
 #include "run/metrics.h"
 #include "run/outline.h"
 #include "run/run.h"
-#include "scenario/fault_plan.h"
+#include "scenario/faults/fault_plan.h"
 
 namespace orrery::experiment {
 

@@ -1,8 +1,8 @@
 #include <fmt/format.h>
 
-#include "core/safe_text.h"
 #include "export/run_formats.h"
 #include "run_file/output_aliases.h"
+#include "text/safe_text.h"
 
 namespace orrery {
 

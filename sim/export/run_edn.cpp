@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "core/safe_text.h"
 #include "export/run_formats.h"
+#include "text/safe_text.h"
 
 namespace orrery {
 

@@ -4,13 +4,13 @@
 
 #include <fmt/format.h>
 
-#include "core/safe_text.h"
 #include "export/run_formats.h"
 #include "run/state_text.h"
 #include "run_file/event_text.h"
 #include "run_file/frame.h"
 #include "run_file/json_text.h"
 #include "run_file/looks.h"
+#include "text/safe_text.h"
 
 namespace orrery {
 

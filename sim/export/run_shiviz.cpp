@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
-#include "core/safe_text.h"
 #include "export/run_formats.h"
 #include "run_file/event_text.h"
+#include "text/safe_text.h"
 
 namespace orrery {
 

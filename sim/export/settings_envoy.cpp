@@ -5,13 +5,13 @@
 #include <fmt/format.h>
 
 #include "core/time.h"
-#include "core/words.h"
 #include "export/call_settings.h"
 #include "export/settings_notes.h"
 #include "export/yaml_text.h"
 #include "services/calls/policies.h"
 #include "services/calls/policies/balancer.h"
 #include "services/calls/policies/outlier_detection.h"
+#include "text/words.h"
 
 namespace orrery {
 

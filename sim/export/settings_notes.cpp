@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "core/safe_text.h"
 #include "core/time.h"
 #include "core/value_text.h"
+#include "text/safe_text.h"
 
 namespace orrery {
 

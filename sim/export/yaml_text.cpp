@@ -5,7 +5,7 @@
 
 #include <yaml-cpp/yaml.h>
 
-#include "core/json.h"
+#include "text/json.h"
 
 namespace orrery {
 

@@ -9,12 +9,12 @@
 #include "core/value_text.h"
 #include "fuzz/yaml_writer.h"
 #include "patterns/registry.h"
-#include "scenario/fault_plan.h"
-#include "scenario/language.h"
-#include "scenario/multiple.h"
+#include "scenario/expectations/multiple.h"
+#include "scenario/faults/fault_plan.h"
+#include "scenario/faults/read_faults.h"
+#include "scenario/language/language.h"
+#include "scenario/language/settings.h"
 #include "scenario/read_choices.h"
-#include "scenario/read_faults.h"
-#include "scenario/settings.h"
 
 namespace orrery::fuzz {
 

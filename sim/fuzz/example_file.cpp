@@ -7,11 +7,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/input_files.h"
-#include "core/words.h"
-#include "experiment/report.h"
+#include "experiment/report/report.h"
 #include "fuzz/yaml_writer.h"
+#include "input/input_files.h"
 #include "output/digest.h"
+#include "text/words.h"
 
 namespace orrery::fuzz {
 

@@ -9,11 +9,11 @@
 #include <fmt/ranges.h>
 
 #include "core/value_text.h"
-#include "core/words.h"
 #include "fuzz/shrink_steps.h"
 #include "fuzz/yaml_writer.h"
 #include "kit/program_binding.h"
 #include "patterns/registry.h"
+#include "text/words.h"
 
 namespace orrery::fuzz {
 

@@ -5,10 +5,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/installation.h"
-#include "experiment/report.h"
-#include "experiment/slurm_commands.h"
+#include "experiment/report/report.h"
+#include "experiment/slurm/slurm_commands.h"
 #include "fuzz/parts.h"
+#include "input/installation.h"
 #include "output/digest.h"
 #include "output/interrupt.h"
 #include "output/output_file.h"

@@ -12,7 +12,7 @@
 #include "fuzz/yaml_writer.h"
 #include "run/invariants.h"
 #include "run/run.h"
-#include "scenario/fault_plan.h"
+#include "scenario/faults/fault_plan.h"
 
 namespace orrery::fuzz {
 

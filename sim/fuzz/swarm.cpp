@@ -12,8 +12,8 @@
 #include "core/check.h"
 #include "fuzz/catalog.h"
 #include "patterns/registry.h"
-#include "scenario/fault_reach.h"
-#include "scenario/replica_sets.h"
+#include "scenario/faults/fault_reach.h"
+#include "scenario/system/replica_sets.h"
 
 namespace orrery::fuzz {
 

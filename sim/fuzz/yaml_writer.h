@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "scenario/yaml_tree.h"
+#include "scenario/document/yaml_tree.h"
 
 namespace orrery::fuzz {
 

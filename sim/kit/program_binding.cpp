@@ -12,10 +12,10 @@
 #include <fmt/format.h>
 #include <xxhash.h>
 
-#include "core/installation.h"
-#include "core/shell_word.h"
 #include "core/value_text.h"
-#include "core/words.h"
+#include "input/installation.h"
+#include "text/shell_word.h"
+#include "text/words.h"
 
 namespace orrery {
 
@@ -182,7 +182,7 @@ const tl::expected<fs::path, std::string>& python_interpreter() {
 }
 
 fs::path python_library() {
-  return shipped_scenarios().parent_path() / (is_installed() ? "python/orrery.py" : "sim/patterns/program/orrery.py");
+  return shipped_scenarios().parent_path() / (is_installed() ? "python/orrery.py" : "sim/program/orrery.py");
 }
 
 }  // namespace orrery

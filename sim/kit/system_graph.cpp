@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "core/words.h"
 #include "kit/node_kind.h"
+#include "text/words.h"
 
 namespace orrery {
 

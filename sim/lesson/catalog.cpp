@@ -6,9 +6,9 @@
 #include <tuple>
 
 #include "core/value_text.h"
+#include "scenario/document/text_file.h"
 #include "scenario/key_table.h"
 #include "scenario/library.h"
-#include "scenario/text_file.h"
 
 namespace orrery::lesson {
 

@@ -14,8 +14,8 @@
 #include "lesson/scenes.h"
 #include "patterns/registry.h"
 #include "reference/check_terms.h"
+#include "scenario/document/text_file.h"
 #include "scenario/library.h"
-#include "scenario/text_file.h"
 
 namespace orrery::lesson {
 

@@ -4,8 +4,8 @@
 
 #include "core/value_text.h"
 #include "lesson/format.h"
-#include "scenario/read_faults.h"
-#include "scenario/settings.h"
+#include "scenario/faults/read_faults.h"
+#include "scenario/language/settings.h"
 
 namespace orrery::lesson {
 

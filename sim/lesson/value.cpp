@@ -8,7 +8,7 @@
 
 #include "core/value_text.h"
 #include "run/outline.h"
-#include "scenario/read_expectations.h"
+#include "scenario/expectations/read_expectations.h"
 
 namespace orrery::lesson {
 

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "core/value_text.h"
-#include "core/words.h"
+#include "text/words.h"
 
 namespace orrery {
 

@@ -9,7 +9,7 @@
 #include "faults/fault_effects.h"
 #include "kit/measure_traffic.h"
 #include "patterns/aliases.h"
-#include "patterns/leader_election/config/config_watcher.h"
+#include "services/coordination/config_watcher.h"
 
 namespace orrery {
 

@@ -4,7 +4,7 @@
 #include <map>
 
 #include "patterns/registry.h"
-#include "scenario/replica_sets.h"
+#include "scenario/system/replica_sets.h"
 
 namespace orrery::gui {
 

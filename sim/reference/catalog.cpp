@@ -12,7 +12,7 @@
 #include "reference/help_text.h"
 #include "reference/invariants.h"
 #include "reference/words.h"
-#include "scenario/short_forms.h"
+#include "scenario/language/short_forms.h"
 #include "services/calls/policies.h"
 
 namespace orrery::reference {

@@ -2,7 +2,7 @@
 
 #include "reference/catalog.h"
 #include "reference/lookup.h"
-#include "scenario/yaml_tree.h"
+#include "scenario/document/yaml_tree.h"
 
 namespace orrery::reference {
 

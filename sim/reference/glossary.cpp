@@ -1,6 +1,6 @@
 #include "reference/glossary.h"
 
-#include "scenario/yaml_tree.h"
+#include "scenario/document/yaml_tree.h"
 
 namespace orrery::reference {
 

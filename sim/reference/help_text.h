@@ -7,7 +7,7 @@
 #include "core/parameters.h"
 #include "faults/fault.h"
 #include "kit/metric.h"
-#include "scenario/language.h"
+#include "scenario/language/language.h"
 
 namespace orrery::reference {
 

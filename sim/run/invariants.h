@@ -9,7 +9,7 @@
 #include "kit/checked_nodes.h"
 #include "kit/checker.h"
 #include "run/expectations.h"
-#include "scenario/group_checks.h"
+#include "scenario/checks/group_checks.h"
 #include "scenario/scenario.h"
 
 namespace orrery {

@@ -22,7 +22,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/check.h"
-#include "core/json.h"
+#include "text/json.h"
 
 namespace orrery {
 

@@ -11,7 +11,7 @@
 
 #include "core/sink.h"
 #include "kit/metric_guards.h"
-#include "scenario/metric_guard_text.h"
+#include "scenario/expectations/metric_guard_text.h"
 
 namespace orrery {
 

@@ -23,7 +23,7 @@
 #include "run/programs.h"
 #include "run/story.h"
 #include "run/summary_queries.h"
-#include "scenario/fault_plan.h"
+#include "scenario/faults/fault_plan.h"
 
 namespace orrery {
 

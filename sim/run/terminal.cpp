@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "core/safe_text.h"
+#include "text/safe_text.h"
 
 namespace orrery {
 

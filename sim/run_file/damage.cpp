@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "core/json.h"
 #include "core/value_text.h"
+#include "text/json.h"
 
 namespace orrery::run_file {
 

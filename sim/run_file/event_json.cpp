@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
-#include "core/safe_text.h"
 #include "run_file/json_text.h"
 #include "run_file/output_aliases.h"
+#include "text/safe_text.h"
 
 namespace orrery {
 

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "core/json.h"
+#include "text/json.h"
 
 namespace orrery::run_file {
 

@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "core/json.h"
 #include "patterns/aliases.h"
+#include "text/json.h"
 
 namespace orrery {
 

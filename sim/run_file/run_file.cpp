@@ -11,8 +11,6 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "core/json.h"
-#include "core/safe_text.h"
 #include "core/value_text.h"
 #include "run/tone_text.h"
 #include "run_file/damage.h"
@@ -23,6 +21,8 @@
 #include "run_file/sqlite.h"
 #include "run_file/statements.h"
 #include "run_file/versions.h"
+#include "text/json.h"
+#include "text/safe_text.h"
 
 namespace orrery::run_file {
 

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/parameters.h"
-#include "scenario/replica_sets.h"
+#include "scenario/system/replica_sets.h"
 
 namespace orrery::run_file {
 

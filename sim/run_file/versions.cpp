@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "core/installation.h"
 #include "core/value_text.h"
+#include "input/installation.h"
 
 namespace orrery::run_file {
 

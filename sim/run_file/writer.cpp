@@ -9,8 +9,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "core/installation.h"
-#include "core/json.h"
+#include "input/installation.h"
 #include "run/story.h"
 #include "run_file/background.h"
 #include "run_file/format.h"
@@ -20,6 +19,7 @@
 #include "run_file/run_rows.h"
 #include "run_file/sqlite.h"
 #include "run_file/target_file.h"
+#include "text/json.h"
 
 namespace orrery::run_file {
 

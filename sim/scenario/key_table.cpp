@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "core/json.h"
 #include "core/value_text.h"
-#include "scenario/fields.h"
+#include "scenario/language/fields.h"
+#include "text/json.h"
 
 namespace orrery::key_table {
 

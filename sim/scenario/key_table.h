@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "scenario/diagnostics.h"
-#include "scenario/yaml_tree.h"
+#include "scenario/document/yaml_tree.h"
 
 namespace orrery::key_table {
 

@@ -7,11 +7,11 @@
 
 #include <fmt/format.h>
 
-#include "core/installation.h"
 #include "core/value_text.h"
+#include "input/installation.h"
 #include "patterns/aliases.h"
-#include "scenario/text_file.h"
-#include "scenario/yaml_tree.h"
+#include "scenario/document/text_file.h"
+#include "scenario/document/yaml_tree.h"
 
 namespace orrery {
 namespace {

@@ -8,12 +8,12 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "scenario/language.h"
+#include "scenario/document/text_file.h"
+#include "scenario/language/language.h"
+#include "scenario/language/settings.h"
 #include "scenario/library.h"
 #include "scenario/read_choices.h"
 #include "scenario/read_scenario.h"
-#include "scenario/settings.h"
-#include "scenario/text_file.h"
 
 namespace orrery {
 namespace {

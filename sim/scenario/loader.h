@@ -10,8 +10,8 @@
 #include <tl/expected.hpp>
 
 #include "scenario/diagnostics.h"
+#include "scenario/document/yaml_tree.h"
 #include "scenario/scenario.h"
-#include "scenario/yaml_tree.h"
 
 namespace orrery {
 

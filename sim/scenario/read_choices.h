@@ -5,9 +5,9 @@
 #include <utility>
 #include <vector>
 
-#include "scenario/fields.h"
+#include "scenario/language/fields.h"
+#include "scenario/language/settings.h"
 #include "scenario/scenario.h"
-#include "scenario/settings.h"
 
 namespace orrery {
 

@@ -1,5 +1,5 @@
 #include "scenario/read_scenario.h"
-#include "scenario/group_checks.h"
+#include "scenario/checks/group_checks.h"
 
 #include <algorithm>
 #include <map>
@@ -9,17 +9,17 @@
 
 #include "core/value_text.h"
 #include "patterns/registry.h"
-#include "scenario/check_inputs.h"
-#include "scenario/fault_plan.h"
-#include "scenario/network.h"
+#include "scenario/checks/check_inputs.h"
+#include "scenario/checks/totals.h"
+#include "scenario/expectations/read_expectations.h"
+#include "scenario/expectations/read_sentence.h"
+#include "scenario/faults/fault_plan.h"
+#include "scenario/faults/read_faults.h"
+#include "scenario/faults/read_nemesis.h"
+#include "scenario/language/references.h"
 #include "scenario/read_choices.h"
-#include "scenario/read_expectations.h"
-#include "scenario/read_faults.h"
-#include "scenario/read_nemesis.h"
-#include "scenario/read_sentence.h"
-#include "scenario/references.h"
-#include "scenario/system.h"
-#include "scenario/totals.h"
+#include "scenario/system/network.h"
+#include "scenario/system/system.h"
 
 namespace orrery {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenario/fields.h"
+#include "scenario/language/fields.h"
 #include "scenario/scenario.h"
 
 namespace orrery {

@@ -8,11 +8,11 @@
 
 #include "core/network_spec.h"
 #include "core/parameters.h"
-#include "core/recognised_input.h"
 #include "core/time.h"
 #include "faults/fault.h"
 #include "faults/nemesis.h"
 #include "faults/selector.h"
+#include "input/recognised_input.h"
 #include "kit/node_kind.h"
 #include "scenario/diagnostics.h"
 

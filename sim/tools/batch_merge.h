@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cli/commands.h"
-#include "experiment/store.h"
+#include "experiment/storage/store.h"
 
 namespace orrery::cli {
 

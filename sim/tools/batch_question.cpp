@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "experiment/experiment_file.h"
-#include "experiment/report.h"
+#include "experiment/planning/experiment_file.h"
+#include "experiment/report/report.h"
 #include "kit/program_binding.h"
 #include "scenario/loader.h"
 

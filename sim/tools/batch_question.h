@@ -6,7 +6,7 @@
 #include <tl/expected.hpp>
 
 #include "cli/commands.h"
-#include "experiment/plan.h"
+#include "experiment/planning/plan.h"
 
 namespace orrery::cli {
 

@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "cli/console.h"
-#include "experiment/report.h"
+#include "experiment/report/report.h"
+#include "frontend/console.h"
 #include "run/text_table.h"
 
 namespace orrery::cli {

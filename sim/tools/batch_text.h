@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <string>
 
+#include "experiment/analysis/summary.h"
 #include "experiment/experiment.h"
-#include "experiment/summary.h"
 #include "run/terminal.h"
 
 namespace orrery::cli {

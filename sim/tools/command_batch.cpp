@@ -9,15 +9,15 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "experiment/analysis/summary.h"
 #include "experiment/batch.h"
-#include "experiment/plan.h"
+#include "experiment/planning/plan.h"
 #include "experiment/program_inputs.h"
-#include "experiment/report.h"
-#include "experiment/report_files.h"
-#include "experiment/results_folder.h"
-#include "experiment/slurm.h"
-#include "experiment/slurm_job.h"
-#include "experiment/summary.h"
+#include "experiment/report/report.h"
+#include "experiment/report/report_files.h"
+#include "experiment/slurm/slurm.h"
+#include "experiment/slurm/slurm_job.h"
+#include "experiment/storage/results_folder.h"
 #include "output/interrupt.h"
 #include "run/launch.h"
 #include "run/metrics.h"

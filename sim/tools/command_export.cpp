@@ -2,11 +2,11 @@
 
 #include <fmt/format.h>
 
-#include "cli/loading.h"
 #include "core/value_text.h"
-#include "core/words.h"
 #include "export/call_settings.h"
+#include "frontend/loading.h"
 #include "kit/program_binding.h"
+#include "text/words.h"
 #include "tools/commands.h"
 #include "tools/lesson_commands.h"
 #include "tools/named_output.h"

@@ -6,14 +6,14 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "cli/console.h"
-#include "cli/run_queries.h"
+#include "cli/runs/run_queries.h"
 #include "core/value_text.h"
-#include "core/words.h"
 #include "export/lesson/lesson_gift.h"
 #include "export/lesson/lesson_page.h"
+#include "frontend/console.h"
 #include "lesson/prepare.h"
 #include "output/output_folder.h"
+#include "text/words.h"
 #include "tools/lesson_commands.h"
 #include "tools/named_output.h"
 

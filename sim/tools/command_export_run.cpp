@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "cli/run_queries.h"
+#include "cli/runs/run_queries.h"
 #include "core/value_text.h"
 #include "export/run_html.h"
 #include "kit/program_binding.h"

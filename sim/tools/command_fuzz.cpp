@@ -7,11 +7,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "cli/loading.h"
 #include "core/value_text.h"
 #include "experiment/inputs.h"
-#include "experiment/report.h"
-#include "experiment/stored_levels.h"
+#include "experiment/report/report.h"
+#include "experiment/storage/stored_levels.h"
+#include "frontend/loading.h"
 #include "fuzz/parts.h"
 #include "kit/program_binding.h"
 #include "output/digest.h"

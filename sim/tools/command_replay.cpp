@@ -8,14 +8,14 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "cli/run_queries.h"
-#include "core/json.h"
+#include "cli/runs/run_queries.h"
 #include "core/value_text.h"
-#include "experiment/report.h"
+#include "experiment/report/report.h"
 #include "export/stored_events.h"
 #include "patterns/event_sourcing/time_travel.h"
 #include "run/text_table.h"
 #include "run_file/output_aliases.h"
+#include "text/json.h"
 #include "tools/commands.h"
 
 namespace orrery::cli {

@@ -1,7 +1,7 @@
 #include <fmt/format.h>
 
 #include "experiment/program_inputs.h"
-#include "experiment/stored_results.h"
+#include "experiment/storage/stored_results.h"
 #include "tools/commands.h"
 
 namespace orrery::cli {

@@ -6,14 +6,14 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
-#include "cli/catalog.h"
-#include "cli/console.h"
+#include "cli/describe/catalog.h"
 #include "exercise/grade_folder.h"
 #include "exercise/grade_report.h"
 #include "exercise/hand_out.h"
-#include "experiment/report.h"
+#include "experiment/report/report.h"
+#include "frontend/console.h"
 #include "run/launch.h"
-#include "scenario/text_file.h"
+#include "scenario/document/text_file.h"
 #include "tools/commands.h"
 
 namespace orrery::cli {

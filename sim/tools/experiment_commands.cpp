@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "experiment/experiment_file.h"
-#include "experiment/plan.h"
+#include "experiment/planning/experiment_file.h"
+#include "experiment/planning/plan.h"
 #include "run/terminal.h"
 #include "tools/batch_text.h"
 #include "tools/commands.h"

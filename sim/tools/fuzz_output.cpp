@@ -6,11 +6,11 @@
 
 #include <fmt/format.h>
 
-#include "core/json.h"
-#include "experiment/report.h"
+#include "experiment/report/report.h"
 #include "fuzz/example_file.h"
 #include "kit/program_binding.h"
 #include "output/interrupt.h"
+#include "text/json.h"
 
 namespace orrery::cli {
 

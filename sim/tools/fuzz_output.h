@@ -11,7 +11,7 @@
 
 #include <tl/expected.hpp>
 
-#include "cli/command_fuzz.h"
+#include "cli/grammar/command_fuzz.h"
 #include "fuzz/report.h"
 #include "tools/named_output.h"
 #include "tools/progress_line.h"

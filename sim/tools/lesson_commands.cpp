@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "cli/catalog.h"
+#include "cli/describe/catalog.h"
 #include "core/value_text.h"
 #include "lesson/prepare.h"
 

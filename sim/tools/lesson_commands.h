@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "cli/commands.h"
-#include "cli/validation.h"
+#include "cli/runs/validation.h"
 #include "experiment/seeds.h"
 #include "lesson/catalog.h"
 #include "lesson/lesson.h"

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "cli/console.h"
+#include "frontend/console.h"
 
 namespace orrery::cli {
 

@@ -2,7 +2,7 @@
 
 #include <unistd.h>
 
-#include "cli/console.h"
+#include "frontend/console.h"
 
 namespace orrery::cli {
 

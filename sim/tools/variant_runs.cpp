@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "cli/loading.h"
+#include "frontend/loading.h"
 #include "run/launch.h"
 #include "run/programs.h"
 #include "run/run.h"

@@ -9,11 +9,11 @@
 
 #include "bench/side_by_side.h"
 #include "core/check.h"
+#include "experiment/analysis/summary.h"
 #include "experiment/batch.h"
-#include "experiment/plan.h"
-#include "experiment/report.h"
-#include "experiment/store.h"
-#include "experiment/summary.h"
+#include "experiment/planning/plan.h"
+#include "experiment/report/report.h"
+#include "experiment/storage/store.h"
 #include "support/temporary_folder.h"
 
 namespace orrery::bench {

@@ -5,7 +5,7 @@
 #include <catch2/catch.hpp>
 
 #include "patterns/registry.h"
-#include "scenario/setting_aliases.h"
+#include "scenario/language/setting_aliases.h"
 
 namespace orrery {
 namespace {

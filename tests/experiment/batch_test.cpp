@@ -11,9 +11,9 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "experiment/plan.h"
-#include "experiment/stored_results.h"
-#include "experiment/summary.h"
+#include "experiment/analysis/summary.h"
+#include "experiment/planning/plan.h"
+#include "experiment/storage/stored_results.h"
 #include "run/run.h"
 #include "scenario/loader.h"
 #include "support/temporary_folder.h"

@@ -4,7 +4,7 @@
 #include <catch2/catch.hpp>
 
 #include "core/random.h"
-#include "experiment/summary.h"
+#include "experiment/analysis/summary.h"
 
 using namespace orrery;
 using namespace orrery::experiment;

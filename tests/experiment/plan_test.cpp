@@ -1,11 +1,11 @@
-#include "experiment/plan.h"
+#include "experiment/planning/plan.h"
 
 #include <fstream>
 
 #include <catch2/catch.hpp>
 
-#include "experiment/experiment_file.h"
-#include "experiment/summary.h"
+#include "experiment/analysis/summary.h"
+#include "experiment/planning/experiment_file.h"
 #include "support/temporary_folder.h"
 
 using namespace orrery;

@@ -1,4 +1,4 @@
-#include "experiment/statistics.h"
+#include "experiment/analysis/statistics.h"
 
 #include <algorithm>
 #include <cmath>

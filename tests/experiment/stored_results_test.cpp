@@ -1,13 +1,13 @@
 // Results are reopened and saved from the database alone, as the window does it.
-#include "experiment/stored_results.h"
+#include "experiment/storage/stored_results.h"
 
 #include <catch2/catch.hpp>
 
+#include "experiment/analysis/summary.h"
 #include "experiment/batch.h"
-#include "experiment/experiment_json.h"
-#include "experiment/plan.h"
-#include "experiment/report.h"
-#include "experiment/summary.h"
+#include "experiment/planning/plan.h"
+#include "experiment/report/report.h"
+#include "experiment/storage/experiment_json.h"
 #include "output/digest.h"
 #include "support/temporary_folder.h"
 

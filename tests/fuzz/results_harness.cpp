@@ -1,7 +1,7 @@
 #include <cstdlib>
 
 #include "damage.h"
-#include "experiment/stored_results.h"
+#include "experiment/storage/stored_results.h"
 #include "harnesses.h"
 #include "tools/commands.h"
 

@@ -1,7 +1,7 @@
 // The window with aliases and with runs recorded by other versions.
-#include "core/installation.h"
 #include "gui/patience.h"
 #include "gui/run_files.h"
+#include "input/installation.h"
 #include "models/knob_values.h"
 #include "presenters/branches.h"
 #include "run_file/sqlite.h"

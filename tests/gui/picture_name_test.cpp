@@ -10,7 +10,7 @@
 #include "gui/run_files.h"
 #include "lesson/lesson.h"
 #include "models/qt_text.h"
-#include "scenario/language.h"
+#include "scenario/language/language.h"
 #include "scenario/loader.h"
 #include "stage_options.h"
 #include "support/temporary_folder.h"

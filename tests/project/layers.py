@@ -93,7 +93,7 @@ class Layers(unittest.TestCase):
             ("sim/run/x.cpp", '#include "patterns/cqrs/relay.h"'),
             ("gui/models/x.cpp", '#include "patterns/key_space.h"'),
             ("sim/run/x.cpp", "#include <simgrid/s4u.hpp>"),
-            ("sim/cli/x.cpp", '#include "experiment/plan.h"'),
+            ("sim/cli/x.cpp", '#include "experiment/planning/plan.h"'),
             ("sim/lesson/catalog.cpp", '#include "lesson/format.h"'),
             ("sim/cli/x.cpp", "#include <QString>"),
             ("sim/run/x.cpp", 'if (node.kind == "kv-client")'),

@@ -8,7 +8,7 @@
 #include <boost/algorithm/string/replace.hpp>
 #include <catch2/catch.hpp>
 
-#include "experiment/experiment_file.h"
+#include "experiment/planning/experiment_file.h"
 #include "published/measurement.h"
 #include "support/command.h"
 #include "support/golden_text.h"

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "experiment/plan.h"
+#include "experiment/planning/plan.h"
 #include "published/measurement.h"
 
 namespace orrery::published {

@@ -3,7 +3,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "experiment/experiment_file.h"
+#include "experiment/planning/experiment_file.h"
 #include "published/measurement.h"
 #include "support/command.h"
 #include "support/test_part.h"

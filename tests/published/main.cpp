@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
-#include "experiment/experiment_file.h"
+#include "experiment/planning/experiment_file.h"
 #include "published/custom_election.h"
 #include "published/measurement.h"
 #include "support/run_tests.h"

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "experiment/batch.h"
-#include "experiment/experiment_file.h"
+#include "experiment/planning/experiment_file.h"
 #include "support/temporary_folder.h"
 
 namespace orrery::published {

@@ -6,7 +6,7 @@
 
 #include <tl/expected.hpp>
 
-#include "experiment/summary.h"
+#include "experiment/analysis/summary.h"
 
 namespace orrery::published {
 

@@ -10,7 +10,7 @@
 #include "reference/help_text.h"
 #include "reference/lookup.h"
 #include "reference/products.h"
-#include "scenario/short_forms.h"
+#include "scenario/language/short_forms.h"
 #include "services/calls/products.h"
 
 namespace orrery::reference {

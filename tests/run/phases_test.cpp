@@ -4,7 +4,7 @@
 #include <catch2/catch.hpp>
 
 #include "run/report_phases.h"
-#include "scenario/fault_plan.h"
+#include "scenario/faults/fault_plan.h"
 #include "scenario/loader.h"
 
 using namespace orrery;

@@ -4,8 +4,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "patterns/leader_election/election_events.h"
 #include "services/calls/breaker/breaker_events.h"
+#include "services/election/election_events.h"
 
 namespace orrery::run_file {
 

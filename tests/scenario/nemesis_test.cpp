@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
-#include "scenario/fault_plan.h"
+#include "scenario/faults/fault_plan.h"
 #include "scenario/load.h"
 
 namespace orrery {

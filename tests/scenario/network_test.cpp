@@ -1,4 +1,4 @@
-#include "scenario/network.h"
+#include "scenario/system/network.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -8,7 +8,7 @@
 #include <catch2/catch.hpp>
 
 #include "scenario/load.h"
-#include "scenario/regions.h"
+#include "scenario/system/regions.h"
 
 namespace orrery {
 namespace {

@@ -1,4 +1,4 @@
-#include "scenario/schema.h"
+#include "scenario/language/schema.h"
 
 #include <regex>
 #include <set>
@@ -9,11 +9,11 @@
 
 #include "faults/fault.h"
 #include "patterns/registry.h"
-#include "scenario/language.h"
+#include "scenario/document/text_file.h"
+#include "scenario/document/yaml_tree.h"
+#include "scenario/language/language.h"
 #include "scenario/library.h"
 #include "scenario/load.h"
-#include "scenario/text_file.h"
-#include "scenario/yaml_tree.h"
 
 namespace orrery {
 namespace {

@@ -1,5 +1,5 @@
 // What `describe` shows of the language is the language.
-#include "scenario/short_forms.h"
+#include "scenario/language/short_forms.h"
 
 #include <catch2/catch.hpp>
 

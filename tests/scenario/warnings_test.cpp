@@ -4,7 +4,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "scenario/knob_check.h"
+#include "scenario/checks/knob_check.h"
 #include "scenario/load.h"
 
 namespace orrery {

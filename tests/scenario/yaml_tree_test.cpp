@@ -1,9 +1,9 @@
-#include "scenario/yaml_tree.h"
+#include "scenario/document/yaml_tree.h"
 
 #include <catch2/catch.hpp>
 
 #include "core/random.h"
-#include "scenario/text_file.h"
+#include "scenario/document/text_file.h"
 
 namespace orrery {
 namespace {

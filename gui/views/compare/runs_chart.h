@@ -7,7 +7,7 @@
 
 #include <QWidget>
 
-#include "experiment/summary.h"
+#include "experiment/analysis/summary.h"
 #include "views/common/text_equivalent.h"
 
 namespace orrery::gui {

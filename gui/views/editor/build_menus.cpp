@@ -5,7 +5,7 @@
 
 #include "models/qt_text.h"
 #include "patterns/registry.h"
-#include "scenario/language.h"
+#include "scenario/language/language.h"
 #include "views/common/settings_dialog.h"
 #include "views/editor/scenario_editor.h"
 

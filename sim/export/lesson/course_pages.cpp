@@ -6,11 +6,11 @@
 
 #include <fmt/format.h>
 
-#include "core/safe_text.h"
 #include "export/lesson/lesson_page.h"
 #include "export/lesson/page_parts.h"
 #include "export/player_page.h"
 #include "reference/catalog.h"
+#include "text/safe_text.h"
 
 namespace orrery {
 

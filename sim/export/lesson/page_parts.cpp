@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "core/safe_text.h"
 #include "reference/lookup.h"
+#include "text/safe_text.h"
 
 namespace orrery::page {
 

@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "core/words.h"
 #include "kit/node_kind.h"
 #include "patterns/ambassador/connection_events.h"
+#include "text/words.h"
 
 namespace orrery::ambassador {
 

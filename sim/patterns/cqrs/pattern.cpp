@@ -6,7 +6,6 @@
 #include "patterns/cqrs/changes_arrive.h"
 #include "patterns/cqrs/cqrs_events.h"
 #include "patterns/cqrs/cqrs_metrics.h"
-#include "patterns/cqrs/database/database_kind.h"
 #include "patterns/cqrs/end_to_end.h"
 #include "patterns/cqrs/query_router.h"
 #include "patterns/cqrs/read_model.h"
@@ -16,6 +15,7 @@
 #include "patterns/publish_subscribe/cloud_pubsub/handout_messages.h"
 #include "patterns/publish_subscribe/kafka/broker_messages.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_messages.h"
+#include "services/database/database_kind.h"
 #include "services/election/elected_node.h"
 #include "services/protocol/health_probe.h"
 

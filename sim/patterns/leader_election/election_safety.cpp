@@ -1,6 +1,6 @@
 #include "patterns/leader_election/election_safety.h"
 
-#include "patterns/leader_election/election_events.h"
+#include "services/election/election_events.h"
 
 namespace orrery {
 

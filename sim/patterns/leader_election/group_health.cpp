@@ -4,8 +4,8 @@
 #include <bit>
 
 #include "faults/fault.h"
-#include "patterns/leader_election/election_events.h"
 #include "patterns/leader_election/log_events.h"
+#include "services/election/election_events.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
 #include "patterns/leader_election/leader_completeness.h"
 
-#include "patterns/leader_election/election_events.h"
 #include "patterns/leader_election/log_events.h"
+#include "services/election/election_events.h"
 
 namespace orrery {
 

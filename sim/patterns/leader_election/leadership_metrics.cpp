@@ -6,7 +6,7 @@
 #include "faults/selector.h"
 #include "kit/node_kind.h"
 #include "patterns/leader_election/classic/classic_events.h"
-#include "patterns/leader_election/election_events.h"
+#include "services/election/election_events.h"
 
 namespace orrery {
 

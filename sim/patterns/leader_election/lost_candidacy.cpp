@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "patterns/leader_election/election_events.h"
+#include "services/election/election_events.h"
 
 namespace orrery {
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/context.h"
-#include "patterns/leader_election/election_events.h"
 #include "patterns/leader_election/log_events.h"
+#include "services/election/election_events.h"
 
 namespace orrery::raft {
 

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "core/words.h"
+#include "text/words.h"
 
 namespace orrery::pubsub {
 

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "core/words.h"
+#include "text/words.h"
 
 namespace orrery::sharding {
 

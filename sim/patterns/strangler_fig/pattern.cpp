@@ -1,7 +1,6 @@
 // Strangler fig: a system is replaced part by part, while people use it.
 #include <algorithm>
 
-#include "core/words.h"
 #include "faults/command_offers.h"
 #include "kit/linearizability.h"
 #include "kit/pattern.h"
@@ -17,6 +16,7 @@
 #include "patterns/strangler_fig/systems.h"
 #include "services/data/log_capture.h"
 #include "services/protocol/health_probe.h"
+#include "text/words.h"
 
 namespace orrery {
 

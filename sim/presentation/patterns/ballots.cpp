@@ -6,10 +6,10 @@
 
 #include <fmt/format.h>
 
-#include "patterns/leader_election/election_events.h"
 #include "patterns/leader_election/log_events.h"
 #include "patterns/registry.h"
 #include "run_file/looks.h"
+#include "services/election/election_events.h"
 
 namespace orrery::gui {
 

@@ -6,7 +6,6 @@
 
 #include "core/check.h"
 #include "core/value_text.h"
-#include "core/words.h"
 #include "services/calls/breaker/breaker_settings.h"
 #include "services/calls/policies/adaptive_throttle.h"
 #include "services/calls/policies/balancer.h"
@@ -20,6 +19,7 @@
 #include "services/calls/policies/retry_budget.h"
 #include "services/calls/policies/rows.h"
 #include "services/calls/policy_order.h"
+#include "text/words.h"
 
 namespace orrery {
 

@@ -1,7 +1,7 @@
 // Planted bugs in configuration watching, and fencing tokens in stores.
 #include <algorithm>
 
-#include "patterns/leader_election/config/config_watcher.h"
+#include "services/coordination/config_watcher.h"
 #include "services/data/data.h"
 #include "services/data/key_value.h"
 #include "services/protocol/fencing_token.h"

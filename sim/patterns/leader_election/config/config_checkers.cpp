@@ -6,8 +6,8 @@
 
 #include "kit/checked_nodes.h"
 #include "patterns/leader_election/commit_liveness.h"
-#include "patterns/leader_election/config/config_events.h"
 #include "patterns/leader_election/group_health.h"
+#include "services/coordination/config_events.h"
 #include "services/coordination/config_settings.h"
 
 namespace orrery::config {

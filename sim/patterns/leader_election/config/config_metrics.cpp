@@ -6,8 +6,8 @@
 
 #include "kit/measure.h"
 #include "kit/node_kind.h"
-#include "patterns/leader_election/config/config_events.h"
 #include "services/calls/call_events.h"
+#include "services/coordination/config_events.h"
 
 namespace orrery::config {
 

@@ -6,9 +6,9 @@
 
 #include "faults/fault_effects.h"
 #include "kit/system_graph.h"
-#include "patterns/leader_election/config/config_document.h"
-#include "patterns/leader_election/config/config_events.h"
 #include "patterns/leader_election/raft_events.h"
+#include "services/coordination/config_document.h"
+#include "services/coordination/config_events.h"
 #include "services/coordination/config_settings.h"
 
 namespace orrery::config {

@@ -1,9 +1,9 @@
 #include "patterns/leader_election/coordination/coordination_kinds.h"
 
-#include "patterns/leader_election/config/config_events.h"
 #include "patterns/leader_election/coordination/coordinator.h"
 #include "patterns/leader_election/coordination/etcd_backend.h"
 #include "patterns/leader_election/coordination/zookeeper_backend.h"
+#include "services/coordination/config_events.h"
 #include "services/election/candidate_events.h"
 
 namespace orrery::coordination {

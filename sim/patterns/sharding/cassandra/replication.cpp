@@ -7,7 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "core/value_text.h"
-#include "core/words.h"
+#include "text/words.h"
 
 namespace orrery::cassandra {
 

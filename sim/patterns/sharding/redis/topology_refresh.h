@@ -9,7 +9,7 @@
 
 #include "core/parameters.h"
 #include "core/value_text.h"
-#include "core/words.h"
+#include "text/words.h"
 
 namespace orrery::sharding {
 

@@ -14,7 +14,7 @@
 #include "patterns/sharding/sharding_events.h"
 #include "presentation/patterns/diagrams/key_map.h"
 #include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "scenario/replica_sets.h"
+#include "scenario/system/replica_sets.h"
 #include "services/calls/call_events.h"
 
 namespace orrery::picture::diagrams {

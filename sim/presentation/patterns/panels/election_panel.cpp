@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include "patterns/leader_election/classic/classic_events.h"
-#include "patterns/leader_election/election_events.h"
 #include "presentation/patterns/candidacies.h"
 #include "presentation/patterns/election.h"
 #include "presentation/patterns/panels/outage_spans.h"
@@ -16,6 +15,7 @@
 #include "presentation/run_scenario.h"
 #include "run/state_text.h"
 #include "services/election/candidate_events.h"
+#include "services/election/election_events.h"
 
 namespace orrery::picture::panels {
 

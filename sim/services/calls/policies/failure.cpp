@@ -8,7 +8,7 @@
 
 #include "core/check.h"
 #include "core/value_text.h"
-#include "core/words.h"
+#include "text/words.h"
 
 namespace orrery {
 

@@ -1,0 +1,36 @@
+// The options of `orrery exercise` and `orrery grade`.
+#include "cli/grammar/command_grammar.h"
+#include "cli/tools.h"
+
+namespace orrery::cli {
+
+void CommandGrammar::add_exercises() {
+  constexpr const char* kGroup = "Learn and teach";
+  constexpr const char* kWhich = "An exercise's name, or a folder with an exercise.yaml";
+  ExerciseOptions& options = asked_.exercise;
+  CLI::App& exercise = add(kGroup, "exercise", "List the programming exercises, or write one's task and skeleton",
+                           [this] { return tools().exercise(asked_.exercise); });
+  exercise.add_option("name", options.exercise, kWhich);
+  exercise.add_option("folder", options.folder,
+                      "Where to write it; your own files and edits are never overwritten. Without it, print the task");
+  exercise.footer("Examples:\n  orrery exercise\n  orrery exercise circuit-breaker my-breaker");
+
+  CLI::App& grade = add(kGroup, "grade", "Grade solutions of an exercise in a sandbox",
+                        [this] { return tools().grade(asked_.exercise); });
+  grade.add_option("exercise", options.exercise, kWhich)->required();
+  grade.add_option("submission", options.submissions, "Programs, or folders with a solution.py")->required();
+  grade.add_option("--private-seeds", options.private_seeds, "Seeds to run after the public ones, such as 7001..7020")
+      ->type_name("A..B");
+  grade.add_option("-o,--out,--output", options.folder, "Folder for the results (default results/grades/EXERCISE)")
+      ->type_name("DIR");
+  grade.add_option("--jobs", asked_.jobs_text, "Number of parallel runs (default: one per processor)")->type_name("N");
+  grade.add_flag("--json", options.json, "Print the grades as one JSON document");
+  grade.add_flag("--no-sandbox", options.no_sandbox, "Run submissions with your own rights; only for code you trust");
+  grade.footer(
+      "Examples:\n"
+      "  orrery grade circuit-breaker my-breaker/solution.py\n"
+      "  orrery grade sharding class/* --private-seeds 7001..7020 --out grades\n\n"
+      "Exit codes: 0 all stages passed, 1 a stage failed, 2 bad input or no sandbox, 4 undecided.");
+}
+
+}  // namespace orrery::cli

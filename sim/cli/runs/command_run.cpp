@@ -1,0 +1,339 @@
+#include <algorithm>
+#include <csignal>
+#include <cstdio>
+#include <filesystem>
+#include <memory>
+#include <optional>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "cli/commands.h"
+#include "cli/runs/seed_runs.h"
+#include "core/value_text.h"
+#include "frontend/loading.h"
+#include "kit/program_binding.h"
+#include "run/comparisons.h"
+#include "run/launch.h"
+#include "run/narrator.h"
+#include "run/programs.h"
+#include "run/report.h"
+#include "run/report_end.h"
+#include "run/run.h"
+#include "run_file/versions.h"
+#include "run_file/writer.h"
+#include "text/shell_word.h"
+
+namespace orrery::cli {
+
+namespace {
+
+struct Plan {
+  std::vector<Scenario> scenarios;  // one a variant; where there are none, one
+  RunRequest request;
+};
+
+// "expected a duration such as 150ms, found '5'" -> "--until needs a duration such as 150ms, found '5'"
+std::string in_our_words(std::string_view option, std::string_view error) {
+  constexpr std::string_view kExpected = "expected ";
+  if (error.starts_with(kExpected)) error.remove_prefix(kExpected.size());
+  return fmt::format("{} needs {}", option, error);
+}
+
+// An end that is later than the scenario's has no effect, and whoever asks for it should know. True where it is.
+bool note_late_end(const Plan& plan) {
+  Duration latest;
+  for (const Scenario& scenario : plan.scenarios) latest = std::max(latest, scenario.run_for);
+  if (!plan.request.until || *plan.request.until <= Instant::at(latest)) return false;
+  complain(fmt::format("note: --until {} changes nothing, the run ends at {} (--set run_for={} makes it longer)",
+                       exact_text(plan.request.until->since_start()), exact_text(latest),
+                       duration_text(plan.request.until->since_start())),
+           "run");
+  return true;
+}
+
+// Everything that can be found wrong before anything runs. Errors are complained about.
+std::optional<Plan> make_plan(const RunOptions& options) {
+  Plan plan;
+  plan.request.seed = options.seed;
+  plan.request.replays_programs = true;
+  if (!options.until.empty()) {
+    const auto until = read_duration(options.until);
+    if (!until || *until < Duration()) {
+      complain(until ? fmt::format("--until needs a simulated time such as 2.5s, found {}", in_quotes(options.until))
+                     : in_our_words("--until", until.error().text),
+               "run");
+      return std::nullopt;
+    }
+    plan.request.until = Instant::at(*until);
+  }
+  const auto text =
+      options.text.empty() ? read_text(options.scenario, options.as) : scenario_text_as(options.text, options.scenario);
+  if (!text) {
+    complain_text(text.error());
+    return std::nullopt;
+  }
+  auto scenarios = options.text.empty() || !options.variant.empty()
+                       ? load_each(*text, options.variant, options.set)
+                       : load(*text, {}, options.set).map([](const Scenario& one) { return std::vector{one}; });
+  if (!scenarios) {
+    complain_text(scenarios.error());
+    return std::nullopt;
+  }
+  complain_text(scenarios->front().warnings.str());
+  if (const std::string error = binding_error(*scenarios); !error.empty()) {
+    complain_text(error);
+    return std::nullopt;
+  }
+  plan.scenarios = *std::move(scenarios);
+  return plan;
+}
+
+std::string variant_title(const Scenario& scenario) {
+  for (const Variant& variant : scenario.variants)
+    if (variant.id == scenario.variant)
+      return variant.title.empty() ? variant.id : fmt::format("{}: {}", variant.id, variant.title);
+  return scenario.variant;
+}
+
+// What makes the run another than the scenario's own: ", system.server.count=7, until 2s".
+std::string changes_text(const RunOptions& options) {
+  std::string text;
+  for (const std::string& change : options.set) text += ", " + change;
+  if (!options.until.empty()) text += ", until " + options.until;
+  return text;
+}
+
+std::string seeds_text(const RunOptions& options) {
+  return options.seeds.empty() ? fmt::format("seed {}", options.seed) : fmt::format("seeds {}", options.seeds);
+}
+
+// Prose is wrapped in a pipe too. With --quiet and --verbose, a pipe gets one line for each item, for grep.
+Page run_page(const RunOptions& options) {
+  return {page().width, page().breaks || !(options.quiet || options.verbose)};
+}
+
+// The title and the identity of the run, on one line if they fit.
+std::string title_text(const Scenario& scenario, const RunOptions& options, const Paint& paint) {
+  const std::string& title = scenario.title.empty() ? scenario.name : scenario.title;
+  const std::string run = fmt::format("{}, {}{}", scenario.name, seeds_text(options), changes_text(options));
+  const auto [width, breaks] = run_page(options);
+  if (!breaks || title.size() + 2 + run.size() <= width)
+    return fmt::format("{}  {}\n", paint.bold(title), paint.faint(run));
+  return paint.bold(wrapped(title, width, "")) + paint.faint(wrapped(run, width, ""));
+}
+
+std::string heading_text(const Scenario& scenario, bool is_first, const RunOptions& options, const Paint& paint) {
+  std::string text;
+  if (options.quiet && !options.metrics) return text;
+  if (is_first) {
+    text += title_text(scenario, options, paint);
+    if (!options.quiet) text += wrapped(scenario.story, page().width, "  ");
+  }
+  if (!scenario.variant.empty()) text += fmt::format("\n{}\n", paint.bold("Variant " + variant_title(scenario)));
+  return text;
+}
+
+// Says what runs once it is certain that it does: a platform that SimGrid refuses leaves standard output empty.
+class Heading final : public Sink {
+ public:
+  explicit Heading(std::string text) : text_(std::move(text)) {}
+  void on_start(const RunInfo&) override { print(text_); }
+  void on_batch(const RecordBatch&) override {}
+
+ private:
+  std::string text_;
+};
+
+// Where the run of one variant is kept, of several of them: "out-variant.orrery".
+std::string trace_path(const RunOptions& options, const Scenario& scenario, bool several) {
+  if (options.trace.empty() || !several) return options.trace;
+  const std::filesystem::path whole(options.trace);
+  std::filesystem::path path = whole;
+  path.replace_filename(whole.stem().string() + "-" + scenario.variant + whole.extension().string());
+  return path.string();
+}
+
+// Runs with a run file that takes everything down, or without one where `trace` is empty.
+tl::expected<RunResult, std::string> run_traced(const Scenario& scenario, RunRequest request,
+                                                const std::string& trace) {
+  if (trace.empty()) return run_scenario(scenario, request);
+  auto writer = run_file::Writer::create(trace, scenario, request.seed);
+  if (!writer) return tl::unexpected(fmt::format("orrery run: {}\n", writer.error()));
+  request.sinks.push_back(writer->get());
+  auto result = run_scenario(scenario, request);
+  if (!result)
+    (*writer)->break_off(result.error());
+  else if ((*writer)->has_cut_run())
+    return tl::unexpected(fmt::format("orrery run: {}\n", (*writer)->error()));
+  else if (!(*writer)->conclude(*result))
+    result->run_file_error = (*writer)->error();
+  return result;
+}
+
+// Narrates while it runs, unless only the result is wanted.
+tl::expected<RunResult, RunError> run_in_child(const Scenario& scenario, const RunRequest& request,
+                                               const RunOptions& options, const std::string& trace,
+                                               const std::string& heading, const Paint& paint) {
+  return launch([&]() -> tl::expected<RunResult, std::string> {
+    if (options.json) return run_traced(scenario, request, trace);
+    RunRequest told = request;
+    Heading title(options.quiet ? heading : heading + "\n");
+    told.sinks.push_back(&title);
+    Narrator narrator(options.verbose ? Weight::detail : Weight::story, paint, run_page(options),
+                      [](std::string_view text) {
+                        print(text);
+                        std::fflush(stdout);
+                      });
+    if (!options.quiet) told.sinks.push_back(&narrator);
+    return run_traced(scenario, told, trace);
+  });
+}
+
+std::string quoted_argument(const std::string& text) {
+  const std::string word = shell_word(text);
+  return word == text ? "'" + text + "'" : word;
+}
+
+std::string replay_command(const RunOptions& options, const Scenario& scenario, std::uint64_t seed) {
+  std::string command = "orrery run " + shell_word(options.scenario) + binding_options();
+  if (!options.as.empty()) command += " --as " + quoted_argument(options.as);
+  command += fmt::format(" --seed {}", seed);
+  if (!scenario.variant.empty()) command += " --variant " + scenario.variant;
+  for (const std::string& change : options.set) command += " --set " + quoted_argument(change);
+  if (!options.until.empty()) command += " --until " + shell_word(options.until);
+  return command;
+}
+
+ExitCode report_error(const RunError& error, const RunOptions& options, const Scenario& scenario) {
+  switch (error.kind) {
+    case RunError::Kind::input: complain_text(error.text); return ExitCode::bad_input;
+    case RunError::Kind::output_closed:
+      // Whoever read the story has had enough of it: end as any program does whose output is closed.
+      std::signal(SIGPIPE, SIG_DFL);
+      std::raise(SIGPIPE);
+      return ExitCode::bad_input;
+    case RunError::Kind::stopped: complain(error.text); return ExitCode::bad_input;
+    case RunError::Kind::died:
+      complain(error.text);
+      complain(
+          fmt::format("this is a bug in Orrery; to reproduce it: {}", replay_command(options, scenario, options.seed)));
+      return ExitCode::bug;
+  }
+  return ExitCode::bug;
+}
+
+// On standard error, like other diagnostics, so that it also accompanies --json.
+void report_programs(const RunResult& result, const RunOptions& options, const Scenario& scenario) {
+  if (result.programs.empty()) return;
+  std::fflush(stdout);
+  complain_text(program_warnings_text(result));
+  if (!result.program_failure) return;
+  complain_text("\n" + program_failure_text(result));
+  if (options.text.empty())  // a rerun has no scenario file to name
+    complain_text(fmt::format("\nTo see it again: {}\n", replay_command(options, scenario, options.seed)));
+}
+
+ExitCode run_every_seed(const RunOptions& options, const Plan& plan, const Paint& paint) {
+  const Scenario& scenario = plan.scenarios.front();
+  const experiment::Seeds seeds = experiment::read_seeds(options.seeds).value_or(experiment::Seeds());
+  if (const auto allowed = experiment::check_total_runs(plan.scenarios.size(), seeds.count()); !allowed)
+    return cli::refuse("run", allowed.error());
+  if (!options.json && (!options.quiet || options.metrics)) print(title_text(scenario, options, paint) + "\n");
+  const auto replay = [&options](const Scenario& one, std::uint64_t seed) {
+    return replay_command(options, one, seed);
+  };
+  const Outline outline = outline_of(plan.scenarios);
+  return run_seeds({seeds, options.jobs, plan.scenarios, plan.request, outline, options.json, options.metrics,
+                    options.quiet, replay},
+                   paint);
+}
+
+nlohmann::ordered_json comparisons_json(const std::vector<ExpectationFinding>& comparisons) {
+  nlohmann::ordered_json list = nlohmann::ordered_json::array();
+  for (const ExpectationFinding& found : comparisons) list.push_back(to_json(found));
+  return list;
+}
+
+void print_results(const RunOptions& options, const Plan& plan, const Outline& outline,
+                   const std::vector<RunResult>& results, const std::vector<ExpectationFinding>& comparisons) {
+  nlohmann::ordered_json runs = nlohmann::ordered_json::array();
+  ExitCode code = ExitCode::held;
+  Verdict verdict = Verdict::held;
+  for (const RunResult& result : results) {
+    const Verdict one = verdict_of(result);
+    if (worse(code, exit_code(one)) != code) verdict = one;
+    code = worse(code, exit_code(one));
+    runs.push_back(to_json(result));
+  }
+  for (const ExpectationFinding& found : comparisons) {
+    const ExitCode one = exit_code(found.finding.verdict);
+    if (worse(code, one) != code) verdict = found.finding.verdict;
+    code = worse(code, one);
+  }
+  nlohmann::ordered_json json{
+      {"scenario", plan.scenarios.front().name},
+      {"seed", options.seed},
+      {"verdict", verdict_text(verdict)},
+      {"result", sentence_text(outline.sentence, results, all_held(comparisons), outline.faults)},
+      {"runs", std::move(runs)},
+      {"comparisons", comparisons_json(comparisons)}};
+  if (!options.fingerprint.empty()) json["reproduced"] = results.front().fingerprint == options.fingerprint;
+  print_json(json);
+}
+
+}  // namespace
+
+ExitCode run(const RunOptions& asked) {
+  const std::optional<Plan> plan = make_plan(asked);
+  if (!plan) return ExitCode::bad_input;
+  RunOptions options = asked;
+  if (note_late_end(*plan)) options.until.clear();
+  const Paint paint(!options.json && wants_color(options.color));
+  if (!options.seeds.empty()) return run_every_seed(options, *plan, paint);
+  const bool several = plan->scenarios.size() > 1;
+
+  const Outline outline = outline_of(plan->scenarios);
+  RunRequest request = plan->request;
+  request.outline = &outline;
+  ExitCode code = ExitCode::held;
+  std::vector<RunResult> results;
+  std::string run_files;
+  for (const Scenario& scenario : plan->scenarios) {
+    const std::string heading = heading_text(scenario, results.empty(), options, paint);
+    const std::string trace = trace_path(options, scenario, several);
+    auto result = run_in_child(scenario, request, options, trace, heading, paint);
+    if (!result) return report_error(result.error(), options, scenario);
+    report_programs(*result, options, scenario);
+    if (!options.json) *result = outline.faults.reworded(*std::move(result));
+    if (!options.json && options.metrics) print(report_text(*result, paint, run_page(options)));
+    code = worse(code, exit_code(verdict_of(*result)));
+    if (!result->run_file_error.empty())
+      code = worse(code, ExitCode::bad_input);
+    else if (!trace.empty())
+      run_files += fmt::format("Run file     {}\n", trace);
+    results.push_back(*std::move(result));
+  }
+  std::vector<ExpectationFinding> comparisons =
+      several ? find_comparisons(plan->scenarios, results) : std::vector<ExpectationFinding>();
+  for (ExpectationFinding& found : comparisons) {
+    code = worse(code, exit_code(found.finding.verdict));
+    if (!options.json) found.claim = outline.faults.claim(found.claim);
+  }
+  if (options.json)
+    print_results(options, *plan, outline, results, comparisons);
+  else if (options.metrics)
+    print((several ? comparison_text(results, comparisons, paint, run_page(options)) : "") + run_files);
+  else if (options.quiet ||
+           std::ranges::any_of(results, [](const RunResult& one) { return one.program_failure.has_value(); }))
+    print(short_end_text(results, comparisons, paint, run_page(options)) + run_files);
+  else
+    print(end_text(outline, results, comparisons, paint, run_page(options)) + run_files);
+  for (const RunResult& result : results)
+    if (!result.run_file_error.empty()) complain(result.run_file_error, "run");
+  if (options.fingerprint.empty() || results.front().fingerprint == options.fingerprint) return code;
+  complain(run_file::not_reproduced_text(options.recorded_by, options.fingerprint), "rerun");
+  return worse(code, ExitCode::failed);
+}
+
+}  // namespace orrery::cli

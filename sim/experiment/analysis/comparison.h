@@ -1,0 +1,46 @@
+// Compares two levels seed by seed. A run has a finite value, the value "never", or no value. Finite values are
+// compared with a paired t-test, and the frequencies of the other two outcomes with exact McNemar tests.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+
+#include "experiment/analysis/statistics.h"
+
+namespace orrery::experiment {
+
+// A run that reached its end.
+struct Observation {
+  std::uint64_t seed = 0;
+  std::optional<double> value = {};  // infinite: never
+};
+
+struct LevelComparison {
+  enum class Result : std::uint8_t {
+    too_few_runs,
+    not_detected,
+    identical,    // both levels have the same value at each seed
+    constant,     // the levels differ, but neither varies with the seed, so there is nothing to test
+    significant,  // in at least one of the three tests
+  };
+  std::size_t other = 0;  // the level whose values are subtracted
+  Result result = Result::too_few_runs;
+  std::size_t seeds = 0, finite_seeds = 0;  // with a run at both levels; with a finite value at both
+  std::optional<Estimate> difference = {};  // mean over the finite seeds
+  double other_mean = 0;                    // over the same seeds
+  double confidence = kConfidence;          // of the interval of the difference
+  bool mean_differs = false, never_differs = false, missing_differs = false;
+
+  bool differs() const { return result == Result::significant || result == Result::constant; }
+};
+
+// Both samples are in the order of their seeds. `alpha` is this pair's share of the family-wise error rate; it is
+// divided among the tests that apply. The caller sets `other`.
+LevelComparison compare_levels(std::span<const Observation> level, std::span<const Observation> other, double alpha);
+
+// Equal apart from rounding errors.
+bool is_same_value(double a, double b);
+
+}  // namespace orrery::experiment

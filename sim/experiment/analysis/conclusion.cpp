@@ -1,0 +1,306 @@
+// The sentences that state the result of a batch.
+#include <algorithm>
+#include <cmath>
+#include <span>
+#include <tuple>
+
+#include <fmt/format.h>
+
+#include "experiment/analysis/summary.h"
+
+namespace orrery::experiment {
+
+namespace {
+
+using ComparisonResult = LevelComparison::Result;
+
+std::string relative_change(double difference, double reference) {
+  if (reference <= 0) return {};
+  const double share = std::fabs(difference) / reference;
+  if (share >= 9) return fmt::format("{:.0f} times as much", 1 + share);
+  const double percent = 100 * share;
+  const bool needs_decimals = percent < 9.5 || (percent > 99 && percent < 100);
+  return fmt::format("a relative change of {}{}", difference < 0 ? "-" : "+",
+                     needs_decimals ? mean_text(MetricUnit::percent, share) : fmt::format("{:.0f}%", percent));
+}
+
+// A singular subject: "messages of server" -> "number of messages of server", "max hops" -> "max number of hops".
+std::string singular_name(const Measure& measure) {
+  std::string name = measure.name + " ";
+  const std::size_t head_end = std::min({name.find(" of "), name.find(" per "), name.find(" during ")});
+  const std::size_t plural = name.find("s ");
+  const bool is_plural = plural < head_end && plural > 0 && name[plural - 1] != 's';
+  if (!is_plural || (measure.unit != MetricUnit::count && !measure.is_quotient)) return measure.name;
+  const std::string first = name.substr(0, name.find(' '));
+  const bool is_statistic =
+      first == "min" || first == "max" || first == "mean" || first.find_first_of("0123456789") == 1;
+  name.pop_back();
+  return name.insert(is_statistic && first.size() < name.size() ? first.size() + 1 : 0, "number of ");
+}
+
+class Conclusion {
+ public:
+  Conclusion(const Experiment& experiment, const Summary& summary, std::size_t measure)
+      : experiment_(experiment), levels_(summary.figures[measure]), measure_(experiment.measures[measure]) {
+    if (measure < summary.effects.size()) effects_ = summary.effects[measure];
+    for (std::size_t level = 0; level < levels_.size(); ++level)
+      for (const LevelComparison& comparison : levels_[level].comparisons) pairs_.push_back({level, &comparison});
+  }
+
+  std::string text() {
+    if (count_levels([](const LevelFigures& level) { return level.runs > 0; }) == 0) {
+      say(fmt::format("No run gave a value for the {}.", singular_name(measure_)));
+      add_counts("Aborted", &LevelFigures::aborted);
+      return text_;
+    }
+    if (levels_.size() == 1)
+      describe_only_level();
+    else if (std::ranges::none_of(pairs_, [](const Pair& pair) { return pair.comparison->differs(); }))
+      describe_no_difference();
+    else if (levels_.size() == 2)
+      describe_difference(pairs_.front());
+    else
+      describe_many_levels();
+    describe_effects();
+    add_counts("Never (the awaited event did not occur)", &LevelFigures::never);
+    add_counts("No value", &LevelFigures::missing);
+    add_counts("Aborted", &LevelFigures::aborted);
+    if (count_levels([](const LevelFigures& level) { return level.finite > 0 && level.finite < level.total(); }) > 0)
+      say("Means leave those runs out.");
+    describe_constant_levels();
+    return text_;
+  }
+
+ private:
+  struct Pair {
+    std::size_t level;
+    const LevelComparison* comparison;
+  };
+  static constexpr std::size_t kListed = 4;  // levels that one sentence names
+
+  void say(const std::string& sentence) { text_ += (text_.empty() ? "" : " ") + sentence; }
+  std::string name(std::size_t level) const { return experiment_.levels[level].label(); }
+  template <class Test>
+  std::size_t count_levels(const Test& test) const {
+    return static_cast<std::size_t>(std::ranges::count_if(levels_, test));
+  }
+  std::size_t count_pairs(ComparisonResult result) const {
+    return static_cast<std::size_t>(
+        std::ranges::count(pairs_, result, [](Pair pair) { return pair.comparison->result; }));
+  }
+  std::string_view direction(bool is_greater) const {
+    if (measure_.unit == MetricUnit::duration) return is_greater ? "longer" : "shorter";
+    return is_greater ? "higher" : "lower";
+  }
+  std::string value_of(std::size_t index) const {
+    const LevelFigures& level = levels_[index];
+    if (level.never > 0) return fmt::format("never in {} of {} runs", level.never, level.total());
+    return level.finite > 0 ? estimate_text(measure_.unit, level.finite_mean) : "no value";
+  }
+  std::string interval_of(const LevelComparison& comparison, const Estimate& difference) const {
+    return fmt::format("{}95% interval: {}{}", comparison.confidence > kConfidence + 1e-9 ? "corrected " : "",
+                       interval_text(measure_.unit, difference, true),
+                       comparison.finite_seeds < comparison.seeds
+                           ? fmt::format(", from the {} seeds with a finite value at both", comparison.finite_seeds)
+                           : "");
+  }
+
+  void describe_only_level() {
+    const LevelFigures& level = levels_.front();
+    const std::string mean = estimate_text(measure_.unit, level.finite_mean);
+    if (level.finite == 0)
+      say(fmt::format("The {} has no finite value in any run.", singular_name(measure_)));
+    else if (level.finite == 1)
+      say(fmt::format("The {} is {} in one run, which is too few for an interval.", singular_name(measure_), mean));
+    else if (level.is_constant)
+      say(fmt::format("The {} is {}.", singular_name(measure_), mean));
+    else
+      say(fmt::format("The {} is {} on average (95% interval: {}).", singular_name(measure_), mean,
+                      interval_text(measure_.unit, level.finite_mean)));
+  }
+
+  void describe_no_difference() {
+    const std::string levels =
+        levels_.size() == 2 ? fmt::format("{} and {}", name(0), name(1)) : fmt::format("the {} levels", levels_.size());
+    std::size_t seeds = 0;
+    for (const Pair& pair : pairs_) seeds = std::max(seeds, pair.comparison->seeds);
+    const std::string basis = fmt::format("{} seed{}", seeds, seeds == 1 ? "" : "s");
+    if (count_pairs(ComparisonResult::identical) == pairs_.size())
+      return say(fmt::format("The {} is identical for {} at each of {}.", singular_name(measure_), levels, basis));
+    if (count_pairs(ComparisonResult::too_few_runs) > 0)
+      say(fmt::format("Too few runs to tell whether the {} differs between {} ({}); add seeds.",
+                      singular_name(measure_), levels, basis));
+    else
+      say(fmt::format("No difference in the {} was detected between {} ({}).", singular_name(measure_), levels, basis));
+    if (levels_.size() > 2) describe_range();
+    describe_remaining_doubt();
+    describe_coverage();
+  }
+
+  // How large a difference the data still allow.
+  void describe_remaining_doubt() {
+    double bound = 0;
+    for (const Pair& pair : pairs_) {
+      const std::optional<Estimate>& difference = pair.comparison->difference;
+      if (!difference || !difference->interval || is_same_value(difference->interval->low, difference->interval->high))
+        continue;
+      bound = std::max({bound, -difference->interval->low, difference->interval->high});
+      if (levels_.size() == 2)
+        return say(fmt::format("The estimated difference is {} ({}).",
+                               NumberFormat(measure_.unit, *difference).difference(difference->value),
+                               interval_of(*pair.comparison, *difference)));
+    }
+    if (bound > 0)
+      say(fmt::format("The intervals allow differences of up to {}.",
+                      NumberFormat(measure_.unit, {bound, std::nullopt}).distance(bound)));
+    else if (levels_.size() == 2)
+      say(fmt::format("Observed: {} with {}, {} with {}.", value_of(0), name(0), value_of(1), name(1)));
+  }
+
+  void describe_difference(const Pair& pair) {
+    const LevelComparison& comparison = *pair.comparison;
+    const std::size_t other = comparison.other;
+    const auto frequency = [&](std::string_view what, std::size_t LevelFigures::* count) {
+      const bool is_more = share(levels_[pair.level], count) > share(levels_[other], count);
+      say(fmt::format("Runs in which the {} {} are significantly more frequent with {} than with {}.",
+                      singular_name(measure_), what, name(is_more ? pair.level : other),
+                      name(is_more ? other : pair.level)));
+    };
+    if (comparison.never_differs) frequency("is \"never\"", &LevelFigures::never);
+    if (comparison.missing_differs) frequency("has no value", &LevelFigures::missing);
+    if (!comparison.difference || !(comparison.mean_differs || comparison.result == ComparisonResult::constant)) {
+      for (const std::size_t level : {other, pair.level})
+        if (levels_[level].finite > 0)
+          say(fmt::format("With {} it is {} on average.", name(level),
+                          estimate_text(measure_.unit, levels_[level].finite_mean)));
+      return;
+    }
+    const Estimate& difference = *comparison.difference;
+    const NumberFormat format(measure_.unit, difference);
+    std::string details;
+    if (format.has_interval()) details += fmt::format(" ({})", interval_of(comparison, difference));
+    if (!format.has_interval() && comparison.result != ComparisonResult::constant)
+      details += fmt::format(" (the same difference at all {} seeds)", comparison.finite_seeds);
+    if (const std::string change = relative_change(difference.value, comparison.other_mean); !change.empty())
+      details += ", " + change;
+    say(fmt::format("The {} is {} {} with {} than with {}{}.", singular_name(measure_),
+                    format.distance(difference.value), direction(difference.value > 0), name(pair.level), name(other),
+                    details));
+  }
+
+  void describe_many_levels() {
+    const std::vector<std::size_t> ranked = ranked_levels(levels_);
+    const auto is_extreme = [&](const Pair& pair) {
+      return pair.comparison->differs() &&
+             std::minmax(pair.level, pair.comparison->other) == std::minmax(ranked.front(), ranked.back());
+    };
+    // Without a difference between the extremes, their order could be chance.
+    const bool extremes_differ = std::ranges::any_of(pairs_, is_extreme);
+    if (extremes_differ)
+      say(fmt::format("The {} is lowest with {} ({}) and highest with {} ({}).", singular_name(measure_),
+                      name(ranked.front()), value_of(ranked.front()), name(ranked.back()), value_of(ranked.back())));
+    else
+      describe_difference(*std::ranges::max_element(pairs_, {}, [](const Pair& pair) {
+        const LevelComparison& one = *pair.comparison;
+        return std::tuple(one.differs(), one.never_differs, std::fabs(one.difference.value_or(Estimate()).value));
+      }));
+    if (!extremes_differ) describe_range();
+    std::vector<std::string> counts;
+    for (const auto& [result, words] : {std::pair{ComparisonResult::significant, "significant difference"},
+                                        {ComparisonResult::constant, "constant difference"},
+                                        {ComparisonResult::identical, "identical values"},
+                                        {ComparisonResult::not_detected, "no difference detected"},
+                                        {ComparisonResult::too_few_runs, "too few runs"}})
+      if (count_pairs(result) > 0) counts.push_back(fmt::format("{} in {}", words, count_pairs(result)));
+    say(fmt::format("Of {} pairs of levels: {}.", pairs_.size(), fmt::join(counts, ", ")));
+    describe_coverage();
+  }
+
+  void describe_range() {
+    const std::vector<std::size_t> ranked = ranked_levels(levels_);
+    if (ranked.size() > 1)
+      say(fmt::format("The observed means range from {} ({}) to {} ({}).", value_of(ranked.front()),
+                      name(ranked.front()), value_of(ranked.back()), name(ranked.back())));
+  }
+
+  void describe_effects() {
+    std::vector<std::string> names;
+    const auto has_significant = [](const LevelFigures& value) {
+      return std::ranges::count(value.comparisons, ComparisonResult::significant, &LevelComparison::result) > 0;
+    };
+    for (const FactorEffect& effect : effects_)
+      if (std::ranges::any_of(effect.values, has_significant)) names.push_back(experiment_.factors[effect.factor].name);
+    if (!names.empty()) say(fmt::format("Factors with a significant main effect: {}.", fmt::join(names, ", ")));
+  }
+
+  void describe_coverage() {
+    if (levels_.size() > kMaxLevelsForAllPairs)
+      say(
+          fmt::format("With more than {} levels, each is compared only with the baseline, the lowest, the highest and "
+                      "its neighbours in rank.",
+                      kMaxLevelsForAllPairs));
+  }
+
+  static double share(const LevelFigures& level, std::size_t LevelFigures::* count) {
+    return static_cast<double>(level.*count) / static_cast<double>(std::max<std::size_t>(level.total(), 1));
+  }
+
+  void add_counts(std::string_view what, std::size_t LevelFigures::* count) {
+    const std::size_t affected = count_levels([&](const LevelFigures& level) { return level.*count > 0; });
+    if (affected == 0) return;
+    std::vector<std::string> parts;
+    std::size_t sum = 0, total = 0;
+    for (std::size_t i = 0; i < levels_.size(); ++i) {
+      sum += levels_[i].*count;
+      total += levels_[i].total();
+      if (affected <= kListed && (levels_[i].*count > 0 || levels_.size() == 2))
+        parts.push_back(fmt::format("{} of {} runs{}", levels_[i].*count, levels_[i].total(),
+                                    levels_.size() == 1 ? "" : " with " + name(i)));
+    }
+    if (parts.empty()) parts.push_back(fmt::format("{} of {} runs, at {} levels", sum, total, affected));
+    say(fmt::format("{}: {}.", what, fmt::join(parts, "; ")));
+  }
+
+  void describe_constant_levels() {
+    std::vector<std::string> names;
+    for (std::size_t i = 0; i < levels_.size(); ++i)
+      if (levels_[i].is_constant) names.push_back(name(i));
+    if (names.empty()) return;
+    const bool is_all = names.size() == levels_.size();
+    const std::string where = is_all                    ? (levels_.size() == 1 ? "" : " at each level")
+                              : names.size() <= kListed ? fmt::format(" with {}", fmt::join(names, " and with "))
+                                                        : fmt::format(" at {} of the levels", names.size());
+    say(fmt::format("Every seed gave the same value{}{}.", where,
+                    is_all ? ", so there is no interval and no test of significance" : ""));
+    if (is_all) suggest_seeded_setting();
+  }
+
+  // A choice with the word `seeded` makes a part of the model follow the seed.
+  void suggest_seeded_setting() {
+    const bool names_group = measure_.text.find(" of ") != std::string::npos;
+    for (const Level& level : experiment_.levels)
+      for (const Group& group : level.scenario.groups) {
+        if (names_group && measure_.text.find(" of " + group.name) == std::string::npos) continue;
+        for (const Parameter& parameter : group.values.declared())
+          if (parameter.type == ParameterType::choice && std::ranges::count(choice_words(parameter), "seeded") > 0 &&
+              group.values.word(parameter.path) != "seeded")
+            return say(fmt::format("The {1} of {0} is fixed; --set system.{0}.{1}=seeded draws it from the seed.",
+                                   group.name, parameter.path));
+      }
+  }
+
+  const Experiment& experiment_;
+  const std::span<const LevelFigures> levels_;
+  const Measure& measure_;
+  std::span<const FactorEffect> effects_;
+  std::vector<Pair> pairs_;
+  std::string text_;
+};
+
+}  // namespace
+
+std::string answer_text(const Experiment& experiment, const Summary& summary, std::size_t measure) {
+  return Conclusion(experiment, summary, measure).text();
+}
+
+}  // namespace orrery::experiment

@@ -1,0 +1,240 @@
+#include "experiment/analysis/summary.h"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+#include <utility>
+
+#include "experiment/planning/levels.h"
+#include "experiment/program_inputs.h"
+
+namespace orrery::experiment {
+
+namespace {
+
+using Sample = std::vector<Observation>;  // in the order of the seeds
+
+// `ended` are the seeds of the runs that reached their end.
+Sample sample_of(const std::vector<SeedFigure>& figures, const std::vector<std::uint64_t>& ended) {
+  Sample sample;
+  sample.reserve(ended.size());
+  auto figure = figures.begin();
+  for (const std::uint64_t seed : ended) {
+    while (figure != figures.end() && figure->seed < seed) ++figure;
+    sample.push_back({seed});
+    if (figure != figures.end() && figure->seed == seed) sample.back().value = figure->figure;
+  }
+  return sample;
+}
+
+// Student's interval ignores that a value cannot be negative, or a share above 100%. `sorted` is not empty.
+Estimate bounded_mean(std::span<const double> sorted, MetricUnit unit) {
+  Estimate mean = mean_of(sorted);
+  if (!mean.interval) return mean;
+  if (sorted.front() >= 0) mean.interval->low = std::max(mean.interval->low, 0.0);
+  if (unit == MetricUnit::percent && sorted.back() <= 1) mean.interval->high = std::min(mean.interval->high, 1.0);
+  return mean;
+}
+
+LevelFigures figures_of_level(const Sample& sample, MetricUnit unit) {
+  LevelFigures figures;
+  std::vector<double> values;
+  std::vector<std::uint64_t> seeds;
+  for (const Observation& one : sample) {
+    if (!one.value) continue;
+    values.push_back(*one.value);
+    seeds.push_back(one.seed);
+  }
+  figures.runs = values.size();
+  figures.missing = sample.size() - values.size();
+  if (values.empty()) return figures;
+  figures.mean = mean_of(values);
+  for (const std::size_t far : outliers_of(values)) figures.outliers.push_back({seeds[far], values[far]});
+  std::vector<double> sorted = values;
+  std::ranges::sort(sorted);
+  figures.median = quantile_of(sorted, 0.5);
+  figures.p90 = quantile_of(sorted, 0.9);
+  figures.p99 = quantile_of(sorted, 0.99);
+  figures.least = sorted.front();
+  figures.most = sorted.back();
+  figures.never = std::erase_if(sorted, [](double value) { return std::isinf(value); });
+  figures.finite = sorted.size();
+  if (!sorted.empty()) figures.finite_mean = bounded_mean(sorted, unit);
+  figures.is_constant =
+      sample.size() > 1 && figures.finite == sample.size() && is_same_value(figures.least, figures.most);
+  figures.median_seed =
+      seeds[static_cast<std::size_t>(std::ranges::find(values, figures.median.value) - values.begin())];
+  return figures;
+}
+
+// Pairs without the baseline, as (later level, earlier level).
+std::set<std::pair<std::size_t, std::size_t>> other_pairs(const std::vector<LevelFigures>& levels,
+                                                          std::size_t baseline) {
+  std::set<std::pair<std::size_t, std::size_t>> pairs;
+  const auto add = [&](std::size_t a, std::size_t b) {
+    if (a != b && a != baseline && b != baseline) pairs.emplace(std::max(a, b), std::min(a, b));
+  };
+  if (levels.size() <= kMaxLevelsForAllPairs) {
+    for (std::size_t a = 0; a < levels.size(); ++a)
+      for (std::size_t b = 0; b < a; ++b) add(a, b);
+    return pairs;
+  }
+  const std::vector<std::size_t> ranked = ranked_levels(levels);
+  for (std::size_t rank = 1; rank < ranked.size(); ++rank)
+    for (const std::size_t other : {ranked.front(), ranked[rank - 1], ranked.back()}) add(ranked[rank], other);
+  return pairs;
+}
+
+std::vector<LevelFigures> analyse(const std::vector<Sample>& samples, std::size_t baseline, MetricUnit unit) {
+  std::vector<LevelFigures> levels;
+  levels.reserve(samples.size());
+  for (const Sample& sample : samples) levels.push_back(figures_of_level(sample, unit));
+  // Also where only some pairs are compared, because the data choose them.
+  const auto count = static_cast<double>(samples.size());
+  const double alpha = (1 - kConfidence) / std::max(1.0, count * (count - 1) / 2);
+  const auto add = [&](std::size_t level, std::size_t other) {
+    levels[level].comparisons.emplace_back(compare_levels(samples[level], samples[other], alpha)).other = other;
+  };
+  for (std::size_t level = 0; level < levels.size(); ++level) {
+    if (level == baseline) continue;
+    add(level, baseline);
+    levels[level].difference = levels[level].comparisons.front().difference;
+  }
+  for (const auto& [level, other] : other_pairs(levels, baseline)) add(level, other);
+  return levels;
+}
+
+std::vector<FactorEffect> effects_of(const Experiment& experiment, const std::vector<Sample>& samples,
+                                     const std::vector<LevelFigures>& levels, MetricUnit unit) {
+  const auto varies = [](const Dimension& factor) { return factor.values.size() > 1; };
+  const auto is_complete = [&](const LevelFigures& level) { return level.finite == experiment.seeds.count(); };
+  if (std::ranges::count_if(experiment.factors, varies) < 2 || !std::ranges::all_of(levels, is_complete)) return {};
+  std::vector<FactorEffect> effects;
+  for (std::size_t factor = 0; factor < experiment.factors.size(); ++factor) {
+    if (!varies(experiment.factors[factor])) continue;
+    std::vector<Sample> means(experiment.factors[factor].values.size(), Sample(samples.front().size()));
+    const double weight = static_cast<double>(means.size()) / static_cast<double>(samples.size());
+    for (std::size_t level = 0; level < samples.size(); ++level) {
+      Sample& mean = means[coordinate_of(experiment, level, factor)];
+      for (std::size_t i = 0; i < mean.size(); ++i)
+        mean[i] = {samples[level][i].seed, mean[i].value.value_or(0) + weight * samples[level][i].value.value_or(0)};
+    }
+    const std::size_t baseline = coordinate_of(experiment, experiment.baseline, factor);
+    effects.push_back({factor, baseline, analyse(means, baseline, unit)});
+  }
+  return effects;
+}
+
+WindowFigures figures_of_window(const std::vector<SeedFigure>& figures, std::size_t ended, MetricUnit unit) {
+  std::vector<double> sorted;
+  for (const SeedFigure& one : figures)
+    if (std::isfinite(one.figure)) sorted.push_back(one.figure);
+  WindowFigures window{sorted.size(), figures.size() - sorted.size(), ended - std::min(ended, figures.size())};
+  if (sorted.empty()) return window;
+  std::ranges::sort(sorted);
+  window.mean = bounded_mean(sorted, unit);
+  window.p10 = quantile_of(sorted, 0.1).value;
+  window.median = quantile_of(sorted, 0.5).value;
+  window.p90 = quantile_of(sorted, 0.9).value;
+  return window;
+}
+
+void count_outcomes(Summary& summary, std::size_t level, const std::vector<KeptRun>& runs) {
+  summary.runs += runs.size();
+  std::size_t held = 0;
+  for (const KeptRun& run : runs) {
+    if (run.outcome == Trial::Outcome::held)
+      ++held;
+    else if (!has_ended(run.outcome))
+      summary.broken.push_back({level, run});
+    else if (is_program_failure(run.why) && (summary.failed.empty() || !is_program_failure(summary.failed[0].run.why)))
+      summary.failed.insert(summary.failed.begin(), {level, run});  // however many others have failed
+    else if (summary.failed.size() < kFailedRunsKept)
+      summary.failed.push_back({level, run});
+  }
+  summary.held.push_back(held);
+}
+
+double statistic_of(const LevelFigures& figures, const std::string& statistic) {
+  if (statistic == "p50") return figures.median.value;
+  if (statistic == "p90") return figures.p90.value;
+  if (statistic == "p99") return figures.p99.value;
+  if (statistic == "min") return figures.least;
+  return statistic == "max" ? figures.most : figures.mean.value;
+}
+
+}  // namespace
+
+bool Compared::holds() const {
+  // What was published has as many digits as it has: equal to the twelfth is equal.
+  const double slack = 1e-12 * std::fabs(published->value);
+  if (!ours) return false;
+  if (published->relation == Published::Relation::at_most) return *ours <= published->value + slack;
+  if (published->relation == Published::Relation::at_least) return *ours >= published->value - slack;
+  return std::fabs(*ours - published->value) <= published->tolerance + slack;
+}
+
+std::vector<Compared> compare(const Experiment& experiment, const Summary& summary) {
+  std::vector<Compared> all;
+  for (const Published& published : experiment.published) {
+    const LevelFigures& figures = summary.figures[published.measure][published.level];
+    all.push_back({&published, {}});
+    const double divisor =
+        published.baseline ? statistic_of(summary.figures[published.measure][*published.baseline], published.statistic)
+                           : 1;
+    if (figures.runs > 0 && divisor != 0) all.back().ours = statistic_of(figures, published.statistic) / divisor;
+  }
+  return all;
+}
+
+std::vector<LevelFigures> figures_of(const std::vector<std::vector<SeedFigure>>& levels, std::size_t baseline) {
+  std::vector<Sample> samples(levels.size());
+  for (std::size_t level = 0; level < levels.size(); ++level)
+    for (const SeedFigure& one : levels[level]) samples[level].push_back({one.seed, one.figure});
+  return analyse(samples, baseline, MetricUnit::ratio);
+}
+
+std::vector<std::size_t> ranked_levels(std::span<const LevelFigures> levels) {
+  std::vector<std::size_t> ranked;
+  for (std::size_t level = 0; level < levels.size(); ++level)
+    if (levels[level].runs > 0) ranked.push_back(level);
+  std::ranges::stable_sort(ranked, {}, [&](std::size_t index) {
+    const LevelFigures& level = levels[index];
+    return std::pair(static_cast<double>(level.never) / static_cast<double>(level.runs), level.finite_mean.value);
+  });
+  return ranked;
+}
+
+Summary summarise(const Experiment& experiment, const Store& store) {
+  Summary summary;
+  const std::size_t levels = experiment.levels.size();
+  std::vector<std::vector<std::uint64_t>> ended(levels);
+  std::vector<std::size_t> aborted(levels);
+  for (std::size_t level = 0; level < levels; ++level) {
+    const std::vector<KeptRun> runs = store.runs(level, experiment.seeds);
+    count_outcomes(summary, level, runs);
+    for (const KeptRun& run : runs)
+      if (has_ended(run.outcome)) ended[level].push_back(run.seed);
+    aborted[level] = runs.size() - ended[level].size();
+  }
+  for (std::size_t measure = 0; measure < experiment.scalar_measures(); ++measure) {
+    const MetricUnit unit = experiment.measures[measure].unit;
+    std::vector<Sample> samples;
+    samples.reserve(levels);
+    for (std::size_t level = 0; level < levels; ++level)
+      samples.push_back(sample_of(store.figures(level, measure, experiment.seeds), ended[level]));
+    std::vector<LevelFigures>& figures = summary.figures.emplace_back(analyse(samples, experiment.baseline, unit));
+    for (std::size_t level = 0; level < levels; ++level) figures[level].aborted = aborted[level];
+    summary.effects.push_back(effects_of(experiment, samples, figures, unit));
+  }
+  for (const TimeSeries& series : experiment.series) {
+    auto& by_level = summary.series.emplace_back(levels);
+    for (std::size_t level = 0; level < levels; ++level)
+      for (std::size_t i = 0; i < series.windows.size(); ++i)
+        by_level[level].push_back(figures_of_window(store.figures(level, series.first + i, experiment.seeds),
+                                                    ended[level].size(), experiment.measures[series.first].unit));
+  }
+  return summary;
+}
+
+}  // namespace orrery::experiment

@@ -1,0 +1,114 @@
+// The results of an experiment: for each measure the statistics of every level, and the comparisons between levels.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "experiment/analysis/comparison.h"
+#include "experiment/analysis/number_text.h"
+#include "experiment/analysis/statistics.h"
+#include "experiment/experiment.h"
+#include "experiment/storage/store.h"
+
+namespace orrery::experiment {
+
+// A run whose figure is far from all others of its level.
+struct Outlier {
+  std::uint64_t seed = 0;
+  double figure = 0;
+};
+
+struct LevelFigures {
+  std::size_t runs = 0;  // that gave a figure; 0: the rest says nothing
+  Estimate mean, median, p90, p99;
+  double least = 0, most = 0;
+  std::size_t never = 0;  // runs in which what was waited for did not come: their figures are infinite
+  std::size_t finite = 0;                // runs - never
+  std::size_t missing = 0, aborted = 0;  // other runs: those that ended without a value, and those that did not end
+  // Mean of the finite values, for display. Its interval is cut at 0, and for percentages at 100%.
+  Estimate finite_mean = {};
+  bool is_constant = false;  // there are several runs, and all have the same finite value
+  // Each pair of levels appears at one of its two levels. A comparison with the baseline is the other level's first.
+  // All intervals of one measure hold together with 95% (Bonferroni over all pairs).
+  std::vector<LevelComparison> comparisons = {};
+  std::optional<Estimate> difference;  // from the baseline, over the seeds at which both are finite
+  std::uint64_t median_seed = 0;       // of the run whose figure is the median
+  std::vector<Outlier> outliers;       // the furthest first
+
+  std::size_t total() const { return runs + missing + aborted; }
+};
+
+// Up to this number, all pairs of levels are compared. Above it, a number of pairs that grows linearly.
+inline constexpr std::size_t kMaxLevelsForAllPairs = 100;
+
+// One window of a time series at one level.
+struct WindowFigures {
+  std::size_t finite = 0, never = 0, missing = 0;
+  Estimate mean = {};  // this and the quantiles are of the finite values
+  double p10 = 0, median = 0, p90 = 0;
+};
+
+// The main effect of a factor: for each of its values, the mean over all values of the other factors, seed by seed.
+struct FactorEffect {
+  std::size_t factor = 0, baseline = 0;  // the latter among the factor's values
+  std::vector<LevelFigures> values = {};
+};
+
+struct BrokenRun {
+  std::size_t level = 0;
+  KeptRun run;
+};
+
+struct Summary {
+  std::vector<std::vector<LevelFigures>> figures;  // by scalar measure, then by level
+  // By scalar measure. Empty with fewer than two factors, or if some run has no finite value.
+  std::vector<std::vector<FactorEffect>> effects = {};
+  std::vector<std::vector<std::vector<WindowFigures>>> series = {};  // by time series, level and window
+  std::size_t runs = 0;
+  std::vector<std::size_t> held;  // by level: runs in which every expectation and invariant held
+  std::vector<BrokenRun> failed;  // the others that came to their end, undecided ones among them; the first few
+  std::vector<BrokenRun> broken;  // that did not; all of them
+};
+inline constexpr std::size_t kFailedRunsKept = 100;
+
+Summary summarise(const Experiment& experiment, const Store& store);
+// Of one measure, level by level; the figures of each are in the order of their seeds.
+std::vector<LevelFigures> figures_of(const std::vector<std::vector<SeedFigure>>& levels, std::size_t baseline = 0);
+// The levels that have values, from the lowest to the highest: by their share of "never", then by their mean.
+std::vector<std::size_t> ranked_levels(std::span<const LevelFigures> levels);
+
+// A published figure beside ours.
+struct Compared {
+  const Published* published = nullptr;
+  std::optional<double> ours;
+  bool holds() const;  // within the tolerance
+};
+std::vector<Compared> compare(const Experiment& experiment, const Summary& summary);
+
+// The cells of one row of a comparison table.
+struct ComparedText {
+  std::string level;
+  std::string statistic;  // "median", or with several measures "median, time without a leader"
+  std::string published, simulated, tolerance;
+  std::string result;  // "met" or "missed"
+};
+ComparedText compared_text(const Experiment& experiment, const Compared& compared);
+// All comparisons as a plain-text table.
+std::string comparison_table(const Experiment& experiment, const Summary& summary);
+
+// The conclusion for one measure, with every caveat: runs without a finite value, too few runs, constant values.
+std::string answer_text(const Experiment& experiment, const Summary& summary, std::size_t measure);
+
+// Tables for the terminal and the report, with a header row. A cell may have a second part after a line feed.
+using TextTable = std::vector<std::vector<std::string>>;
+TextTable level_table(const Experiment& experiment, const Summary& summary, std::size_t measure, bool has_p99);
+TextTable pair_table(const Experiment& experiment, const Summary& summary, std::size_t measure);
+// Empty if the summary has no effects.
+TextTable effect_table(const Experiment& experiment, const Summary& summary, std::size_t measure);
+// "significant", "not detected", "too few runs", "identical" or "constant".
+std::string_view result_text(LevelComparison::Result result);
+
+}  // namespace orrery::experiment

@@ -1,0 +1,153 @@
+#include "experiment/planning/experiment_file.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include <fmt/format.h>
+
+#include "core/value_text.h"
+#include "scenario/document/text_file.h"
+#include "scenario/language/fields.h"
+#include "scenario/language/language.h"
+
+namespace orrery::experiment {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+class QuestionReader {
+ public:
+  QuestionReader(LoadContext& load, const YamlNode& root, std::string file)
+      : load_(load), file_(std::move(file)), fields_(load, root, language::experiment, "this experiment", root.place) {}
+
+  Question read() {
+    if (!fields_.is_map()) return {};
+    check_version();
+    out_.title = text("title");
+    out_.story = text("story");
+    while (out_.story.ends_with('\n')) out_.story.pop_back();
+    out_.source = text("source");
+    while (out_.source.ends_with('\n')) out_.source.pop_back();
+    out_.scenario = scenario_beside(load_.directory, text("scenario"));
+    out_.file = file_;
+    out_.baseline = text("baseline");
+    if (const auto every = fields_.value<Duration>("every")) out_.every = duration_text(*every);
+    out_.variant = text("variant");
+    out_.precision = fields_.value<double>("precision");
+    out_.is_judged = fields_.value<bool>("judged").value_or(true);
+    for (const auto& [word, place] : fields_.words("measures")) out_.measures.push_back(word);
+    for (const YamlEntry* entry : fields_.entries("set")) out_.set.emplace_back(entry->key, flow_text(entry->value));
+    read_seeds_key();
+    for (const YamlNode* item : fields_.items("vary")) read_factor_item(*item);
+    for (const YamlNode* item : fields_.items("published")) read_published(*item);
+    return std::move(out_);
+  }
+
+ private:
+  std::string text(std::string_view key) const { return fields_.value<std::string>(key).value_or(""); }
+
+  void check_version() {
+    const auto version = fields_.value<std::int64_t>("experiment");
+    if (version && *version != language::kVersion)
+      load_.reporter.error(
+          fields_.place_of("experiment"),
+          fmt::format("this file has format version {}; this program reads version {}", *version, language::kVersion));
+  }
+
+  void read_seeds_key() {
+    std::string given;
+    for (const auto& [word, place] : fields_.words("seeds")) given += (given.empty() ? "" : ",") + word;
+    if (fields_.node("seeds") == nullptr) given = "1..100";
+    if (const auto seeds = experiment::read_seeds(given))
+      out_.seeds = *seeds;
+    else
+      load_.reporter.error(fields_.place_of("seeds"),
+                           fmt::format("seeds: expected {}, found {}", kSeedsForm, in_quotes(given)));
+  }
+
+  // `{ system.server.count: [3, 5, 7] }`; of several paths, the values that stand in one place belong together.
+  void read_factor_item(const YamlNode& item) {
+    if (!item.is_map() || item.entries.empty())
+      return load_.reporter.error(
+          item.place,
+          fmt::format("vary: expected a map such as {{ system.server.count: [3, 5, 7] }}, found {}", found_text(item)));
+    if (levels_ > kMaxLevels) return;  // already reported
+    Factor factor;
+    factor.directory = load_.directory;
+    for (const YamlEntry& entry : item.entries) {
+      const std::vector<std::string> values = read_values(entry);
+      if (values.empty()) return;
+      if (factor.paths.empty()) factor.rows.resize(values.size());
+      if (values.size() != factor.rows.size())
+        return load_.reporter.error(entry.key_place,
+                                    fmt::format("{} has {} values but {} has {}; paths in one item need equally many",
+                                                entry.key, values.size(), factor.paths.front(), factor.rows.size()),
+                                    "to run every combination, put each path in a separate item");
+      factor.paths.push_back(entry.key);
+      for (std::size_t i = 0; i < values.size(); ++i) factor.rows[i].push_back(values[i]);
+    }
+    levels_ *= factor.rows.size();
+    if (const auto allowed = check_totals(levels_, 1); !allowed) load_.reporter.error(item.place, allowed.error());
+    out_.vary.push_back(std::move(factor));
+  }
+
+  // Reports, and gives nothing, where there is none.
+  std::vector<std::string> read_values(const YamlEntry& entry) {
+    std::vector<YamlNode> given = entry.value.items;
+    if (entry.value.is_text()) given.push_back(entry.value);
+    std::vector<std::string> values;
+    for (const YamlNode& one : given) {
+      if (const auto added = append_values(values, one.is_text() ? one.text : flow_text(one)); !added) {
+        load_.reporter.error(one.place, added.error());
+        return {};
+      }
+    }
+    if (values.empty())
+      load_.reporter.error(entry.value.place, fmt::format("{}: expected a list of values such as [3, 5, 7], found {}",
+                                                          entry.key, found_text(entry.value)));
+    return values;
+  }
+
+  void read_published(const YamlNode& item) {
+    const Fields fields(load_, item, language::published, "this published figure", item.place);
+    if (!fields.is_map()) return;
+    const auto word = [&](std::string_view key) { return fields.value<std::string>(key).value_or(""); };
+    const auto bound = [&](std::string_view key) {
+      const YamlNode* node = fields.node(key);
+      return node == nullptr ? std::string() : read_scalar(load_, *node, "a value", key).value_or("");
+    };
+    out_.published.push_back({word("level"), word("measure"), word("stat"), bound("is"), bound("within"),
+                              word("because"), fmt::format("{}:{}:{}", file_, item.place.line, item.place.column)});
+  }
+
+  LoadContext& load_;
+  const std::string file_;
+  const Fields fields_;
+  Question out_;
+  std::uint64_t levels_ = 1;
+};
+
+}  // namespace
+
+tl::expected<Question, std::string> read_experiment(const std::string& path) {
+  const auto text = read_text_file(path);
+  if (!text) {
+    const TextFault& fault = text.error();
+    return tl::unexpected(fmt::format(
+        "{}{}: error: {}\n", path, fault.line > 0 ? fmt::format(":{}:{}", fault.line, fault.column) : "", fault.text));
+  }
+  Reporter reporter;
+  reporter.add_source(path, *text);
+  const auto root = parse_yaml(*text, reporter);
+  if (!root) return tl::unexpected(reporter.errors().str());
+  const fs::path parent = fs::path(path).parent_path();
+  LoadContext load{reporter, parent.empty() ? "." : parent.string()};
+  Question question = QuestionReader(load, *root, path).read();
+  if (reporter.has_errors()) return tl::unexpected(reporter.errors().str());
+  const fs::path stem = fs::path(path).stem();
+  question.name = (stem.extension() == ".experiment" ? stem.stem() : stem).string();
+  return question;
+}
+
+}  // namespace orrery::experiment

@@ -1,0 +1,17 @@
+// Experiment files: a question to a scenario, with all that is needed to ask it again. `orrery describe experiment` has
+// their keys.
+#pragma once
+
+#include <string>
+
+#include <tl/expected.hpp>
+
+#include "experiment/catalog.h"
+#include "experiment/planning/plan.h"
+
+namespace orrery::experiment {
+
+// Every mistake is named, as the text to show.
+tl::expected<Question, std::string> read_experiment(const std::string& path);
+
+}  // namespace orrery::experiment

@@ -1,0 +1,150 @@
+#include "experiment/planning/levels.h"
+
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "core/value_text.h"
+#include "scenario/diagnostics.h"
+
+namespace orrery::experiment {
+
+namespace {
+
+// The shortest end of a path that no other path has: "count", or "a.timeout" beside "b.timeout".
+std::string short_name(const std::string& path, const std::vector<std::string>& paths) {
+  std::size_t at = path.rfind('.');
+  const auto is_shared = [&] {
+    return std::ranges::any_of(
+        paths, [&](const std::string& other) { return other != path && other.ends_with(path.substr(at)); });
+  };
+  while (at != std::string::npos && at > 0 && is_shared()) at = path.rfind('.', at - 1);
+  return at == std::string::npos ? path : path.substr(at + 1);
+}
+
+// The values of the first path, or of all paths if those alone do not tell the rows apart.
+tl::expected<std::vector<std::string>, std::string> row_names(const Factor& factor) {
+  std::set<std::vector<std::string>> rows;
+  std::set<std::string> firsts;
+  for (const std::vector<std::string>& row : factor.rows) {
+    if (!rows.insert(row).second)
+      return tl::unexpected(fmt::format("{} has the value {} twice", factor.paths.front(), in_quotes(row.front())));
+    firsts.insert(row.front());
+  }
+  std::vector<std::string> names;
+  names.reserve(factor.rows.size());
+  for (const std::vector<std::string>& row : factor.rows)
+    names.push_back(firsts.size() == rows.size() ? row.front() : fmt::format("{}", fmt::join(row, " / ")));
+  return names;
+}
+
+// A lower bound that needs no scenario to be loaded.
+std::uint64_t varied_nodes(const std::vector<Factor>& factors, std::uint64_t levels) {
+  std::uint64_t nodes = 0;
+  for (const Factor& factor : factors)
+    for (std::size_t i = 0; i < factor.paths.size(); ++i) {
+      const std::string& path = factor.paths[i];
+      if (!path.starts_with("system.") || !path.ends_with(".count") || std::ranges::count(path, '.') != 2) continue;
+      for (const std::vector<std::string>& row : factor.rows)
+        if (const auto count = read_integer(row[i]); count && *count > 0 && *count <= std::int64_t{kMaxLevelNodes})
+          nodes += static_cast<std::uint64_t>(*count) * (levels / factor.rows.size());
+    }
+  return nodes;
+}
+
+// `part` is "5", "count 5", "count=5" or "system.server.count=5".
+std::optional<std::size_t> find_value(const Dimension& factor, std::string_view part) {
+  const auto position = [&](std::string_view text) -> std::optional<std::size_t> {
+    auto found = std::ranges::find(factor.values, text);
+    if (found == factor.values.end())
+      found = std::ranges::find_if(factor.values, [&](const std::string& one) { return is_same_setting(one, text); });
+    if (found == factor.values.end()) return std::nullopt;
+    return static_cast<std::size_t>(found - factor.values.begin());
+  };
+  for (const std::string& prefix : {factor.path + "=", factor.name + "=", factor.name + " "})
+    if (const auto found = part.starts_with(prefix) ? position(part.substr(prefix.size())) : std::nullopt) return found;
+  return position(part);
+}
+
+}  // namespace
+
+tl::expected<void, std::string> check_totals(std::uint64_t levels, std::uint64_t seeds, std::uint64_t measures) {
+  if (levels > kMaxLevels)
+    return tl::unexpected(fmt::format("too many levels: at least {}; the limit is {}", levels, kMaxLevels));
+  if (auto allowed = check_total_runs(levels, seeds); !allowed) return allowed;
+  const std::uint64_t runs = levels * seeds;
+  const auto too_many = [&](std::uint64_t count, std::string_view what, std::uint64_t limit) {
+    return tl::unexpected(
+        fmt::format("too many values: {} {} with {} measures and time windows each are {}; the limit is {}", count,
+                    what, measures, count * measures, limit));
+  };
+  if (runs * measures > kMaxValues) return too_many(runs, "runs", kMaxValues);
+  if (levels * measures > kMaxLevelMeasures) return too_many(levels, "levels", kMaxLevelMeasures);
+  return {};
+}
+
+tl::expected<void, std::string> check_total_nodes(std::uint64_t nodes) {
+  if (nodes <= kMaxLevelNodes) return {};
+  return tl::unexpected(
+      fmt::format("too many nodes: the levels together have at least {}; the limit is {}", nodes, kMaxLevelNodes));
+}
+
+tl::expected<void, std::string> add_levels(Experiment& experiment, const std::vector<Factor>& factors) {
+  std::uint64_t count = 1;
+  for (const Factor& factor : factors) {
+    if (count <= kMaxLevels) count *= factor.rows.size();
+    experiment.paths.insert(experiment.paths.end(), factor.paths.begin(), factor.paths.end());
+  }
+  if (auto allowed = check_totals(count, experiment.seeds.count()); !allowed) return allowed;
+  if (auto allowed = check_total_nodes(varied_nodes(factors, count)); !allowed) return allowed;
+  for (const Factor& factor : factors) {
+    auto names = row_names(factor);
+    if (!names) return tl::unexpected(names.error());
+    const std::string& path = factor.paths.front();
+    experiment.factors.push_back({path, short_name(path, experiment.paths), *std::move(names)});
+  }
+  experiment.levels.resize(count);
+  for (std::size_t index = 0; index < count; ++index) {
+    Level& level = experiment.levels[index];
+    if (factors.empty()) level.name = kDefaultLevel;
+    for (std::size_t i = 0; i < factors.size(); ++i) {
+      const std::size_t row = coordinate_of(experiment, index, i);
+      const Dimension& factor = experiment.factors[i];
+      level.values.insert(level.values.end(), factors[i].rows[row].begin(), factors[i].rows[row].end());
+      level.name += factors.size() == 1 ? factor.values[row]
+                                        : fmt::format("{}{} {}", i == 0 ? "" : ", ", factor.name, factor.values[row]);
+    }
+  }
+  return {};
+}
+
+tl::expected<std::size_t, std::string> find_level(const Experiment& experiment, const std::string& text) {
+  std::vector<std::string_view> names;
+  names.reserve(experiment.levels.size());
+  for (const Level& level : experiment.levels) {
+    if (level.name == text || level.label() == text) return names.size();
+    names.push_back(level.name);
+  }
+  const std::vector<std::string_view> parts = split_values(text);
+  std::size_t level = 0, matched = 0;
+  for (; parts.size() == experiment.factors.size() && matched < parts.size(); ++matched) {
+    const auto value = find_value(experiment.factors[matched], parts[matched]);
+    if (!value) break;
+    level = level * experiment.factors[matched].values.size() + *value;
+  }
+  if (matched == parts.size()) return level;
+  std::vector<std::string> quoted;
+  quoted.reserve(names.size());
+  for (const std::string_view name : names) quoted.push_back(in_quotes(name));
+  return tl::unexpected(
+      fmt::format("there is no level {}; expected {}", in_quotes(text), one_of({quoted.begin(), quoted.end()})));
+}
+
+std::size_t coordinate_of(const Experiment& experiment, std::size_t level, std::size_t factor) {
+  for (std::size_t later = factor + 1; later < experiment.factors.size(); ++later)
+    level /= experiment.factors[later].values.size();
+  return level % experiment.factors[factor].values.size();
+}
+
+}  // namespace orrery::experiment

@@ -1,0 +1,40 @@
+// The grid of levels: which combinations there are, what they are called, and how many are allowed.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include <tl/expected.hpp>
+
+#include "experiment/experiment.h"
+#include "experiment/planning/values.h"
+
+namespace orrery::experiment {
+
+// Limits on the totals of one batch. kMaxLevels, kMaxSeeds and kMaxRuns apply as well.
+inline constexpr std::uint64_t kMaxValues = 100'000'000;     // runs times measures
+inline constexpr std::uint64_t kMaxLevelMeasures = 500'000;  // levels times measures
+inline constexpr std::uint64_t kMaxLevelNodes = 1'000'000;   // summed over the levels, which are all kept in memory
+
+// Paths that are varied together: the first values of all paths, then the second ones, and so on.
+struct Factor {
+  std::vector<std::string> paths;  // settings of the scenario; `variant` and `scenario` stand for themselves
+  std::vector<std::vector<std::string>> rows;  // a value of each path
+  std::string directory = {};                  // where files under `scenario` are looked for first
+};
+
+// All errors are phrases.
+tl::expected<void, std::string> check_totals(std::uint64_t levels, std::uint64_t seeds, std::uint64_t measures = 1);
+tl::expected<void, std::string> check_total_nodes(std::uint64_t nodes);
+
+// Fills in the experiment's paths, factors and levels, without their scenarios. Checks the totals first.
+tl::expected<void, std::string> add_levels(Experiment& experiment, const std::vector<Factor>& factors);
+
+// By its name, or by its values in the order of the factors: "5,20ms" or "count=5,heartbeat=20ms".
+tl::expected<std::size_t, std::string> find_level(const Experiment& experiment, const std::string& text);
+
+// The position of a level's value among the values of a factor.
+std::size_t coordinate_of(const Experiment& experiment, std::size_t level, std::size_t factor);
+
+}  // namespace orrery::experiment

@@ -1,0 +1,143 @@
+#include "experiment/planning/measures.h"
+
+#include <algorithm>
+#include <set>
+#include <span>
+
+#include <fmt/format.h>
+
+#include "core/value_text.h"
+#include "patterns/registry.h"
+
+namespace orrery::experiment {
+
+namespace {
+
+constexpr std::string_view kQuotientWord = " per ";
+
+// Removes the word and what follows it, and returns the latter.
+std::optional<std::string> take_clause(std::string& text, std::string_view word) {
+  const std::size_t at = text.find(word);
+  if (at == std::string::npos) return std::nullopt;
+  std::string clause = text.substr(at + word.size());
+  text.resize(at);
+  return clause;
+}
+
+std::size_t figure_count(const AskedMeasure& measure) {
+  return measure.text.find(kQuotientWord) == std::string::npos ? 1 : 2;
+}
+
+std::string joined_request(std::span<const Expectation> figures) {
+  return figures.size() == 1
+             ? figure_request(figures[0])
+             : fmt::format("{}{}{}", figure_request(figures[0]), kQuotientWord, figure_request(figures[1]));
+}
+
+std::string window_request(std::span<const Expectation> figures, const TimeSeries::Window& window) {
+  std::vector<Expectation> narrowed(figures.begin(), figures.end());
+  for (Expectation& figure : narrowed)
+    figure.during = WindowExpression{{{}, false, window.begin}, {{}, false, window.end}};
+  return joined_request(narrowed);
+}
+
+// The time of a fault may depend on the seed, so only fixed times narrow a series.
+TimeSeries::Window series_span(const Expectation& figure, const SeriesOptions& options) {
+  if (options.covers_whole_run || !figure.during || !figure.during->begin.fault.empty() ||
+      !figure.during->end.fault.empty())
+    return {Duration(), options.run_for};
+  return {figure.during->begin.offset, std::min(figure.during->end.offset, options.run_for)};
+}
+
+}  // namespace
+
+tl::expected<Duration, std::string> read_window_length(const std::string& text) {
+  const auto length = read_duration(text);
+  if (length && *length > Duration()) return *length;
+  return tl::unexpected(fmt::format("every: expected a positive duration such as 500ms, found {}", in_quotes(text)));
+}
+
+tl::expected<AskedMeasure, std::string> read_measure(std::string text) {
+  AskedMeasure measure;
+  measure.name = take_clause(text, " as ").value_or("");
+  if (const auto every = take_clause(text, " every ")) {
+    const auto length = read_window_length(*every);
+    if (!length) return tl::unexpected(length.error());
+    measure.every = *length;
+  }
+  measure.text = std::move(text);
+  return measure;
+}
+
+std::string figure_request(const Expectation& figure) {
+  std::string text = figure.subject;
+  if (!figure.statistic.empty()) text = fmt::format("{} {}", figure.statistic, text);
+  if (figure.of) text += " of " + figure.of->text();
+  if (figure.during) text += fmt::format(" during {}..{}", figure.during->begin.text(), figure.during->end.text());
+  return text;
+}
+
+std::vector<std::string> figure_requests(const std::vector<AskedMeasure>& measures) {
+  std::vector<std::string> requests;
+  for (const AskedMeasure& measure : measures) {
+    std::string dividend = measure.text;
+    const auto divisor = take_clause(dividend, kQuotientWord);
+    requests.push_back(std::move(dividend));
+    if (divisor) requests.push_back(*divisor);
+  }
+  return requests;
+}
+
+std::vector<Measure> measures_of(const std::vector<AskedMeasure>& asked, const std::vector<Expectation>& figures) {
+  std::vector<Measure> measures;
+  measures.reserve(asked.size());
+  std::size_t next = 0;
+  for (const AskedMeasure& one : asked) {
+    const auto own = std::span(figures).subspan(next, figure_count(one));
+    next += own.size();
+    const std::string text = joined_request(own);
+    measures.push_back({text, own.size() == 1 ? find_metric(own[0].subject)->unit : MetricUnit::ratio, own.size() == 2,
+                        one.name.empty() ? measure_in_words(text) : one.name});
+  }
+  return measures;
+}
+
+tl::expected<void, std::string> add_series(Experiment& experiment, std::vector<AskedMeasure>& asked,
+                                           const std::vector<Expectation>& figures, const SeriesOptions& options) {
+  const std::size_t scalars = asked.size();
+  std::set<std::string> added;  // measures that differ only in `during` can have the same series
+  for (std::size_t measure = 0, next = 0; measure < scalars; ++measure) {
+    const AskedMeasure one = asked[measure];
+    const auto own = std::span(figures).subspan(next, figure_count(one));
+    next += own.size();
+    const std::optional<Duration> every = one.every ? one.every : options.every;
+    if (!every) continue;
+    if (std::ranges::any_of(own, [](const Expectation& figure) { return find_metric(figure.subject)->is_final; })) {
+      std::string why = fmt::format("{} is measured at the end of the run and cannot be plotted over time", one.text);
+      if (one.every || scalars == 1) return tl::unexpected(why);
+      experiment.notes.push_back(std::move(why));
+      continue;
+    }
+    const TimeSeries::Window span = series_span(own[0], options);
+    const std::int64_t count = (span.end - span.begin).nanoseconds() / every->nanoseconds();
+    if (count < 2 || count > kMaxWindows)
+      return tl::unexpected(fmt::format("every {} divides {}..{} into {} windows; a time series needs 2 to {}",
+                                        duration_text(*every), duration_text(span.begin), duration_text(span.end),
+                                        std::max<std::int64_t>(count, 0), kMaxWindows));
+    if (!added.insert(window_request(own, span) + duration_text(*every)).second) continue;
+    TimeSeries& series = experiment.series.emplace_back(TimeSeries{measure, asked.size()});
+    for (Duration begin = span.begin; std::ssize(series.windows) < count; begin = begin + *every)
+      asked.push_back({window_request(own, series.windows.emplace_back(TimeSeries::Window{begin, begin + *every}))});
+    if (const Duration end = series.windows.back().end; end < span.end)
+      experiment.notes.push_back(fmt::format("the time series of {} ends at {}, because the rest is shorter than {}",
+                                             one.text, duration_text(end), duration_text(*every)));
+  }
+  return {};
+}
+
+std::string measure_in_words(std::string measure) {
+  std::replace(measure.begin(), measure.end(), '_', ' ');
+  return measure;
+}
+
+}  // namespace orrery::experiment

@@ -1,0 +1,53 @@
+// From a question, as the command line or an experiment file asks it, to an experiment whose every level is a scenario
+// that can be run.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include <tl/expected.hpp>
+
+#include "experiment/experiment.h"
+#include "experiment/planning/levels.h"
+
+namespace orrery::experiment {
+
+// A figure that was published, as a file has it.
+struct PublishedText {
+  std::string level, measure, statistic;  // empty: the first
+  std::string is, within;
+  std::string because;
+  std::string place;  // "raft.yaml:12:5", for messages
+};
+
+struct Question {
+  std::string name;                  // of the results; empty: that of the scenario
+  std::string title, story, source;  // may be empty
+  std::string scenario;              // a name of the library or a file
+  std::string variant;               // empty: all of them, or the scenario as it stands where something else is varied
+  std::vector<std::pair<std::string, std::string>> set;  // at every level
+  std::vector<Factor> vary;                              // every combination of their rows is a level
+  std::vector<std::string> measures;  // "p99 latency of client as delay"; empty: the figures of the scenario's sentence
+  Seeds seeds;
+  std::optional<double> precision;  // as Experiment has them
+  bool is_judged = true;
+  std::vector<PublishedText> published;
+  std::string baseline = {};  // a level; empty: the first
+  std::string every = {};     // a duration: every measure is also recorded in windows of this length
+  std::string file = {};      // the experiment file, for messages
+};
+
+// The error is the text to show, with its final newline.
+tl::expected<Experiment, std::string> plan(const Question& question);
+
+// The path of the scenario if the directory has such a file; otherwise the name unchanged.
+std::string scenario_beside(const std::string& directory, const std::string& scenario);
+
+// "PATH=VALUE,VALUE,..." as --vary takes it; a value may be several, as expand_values() has them. The error is a
+// phrase.
+tl::expected<Factor, std::string> read_factor(std::string_view text);
+
+}  // namespace orrery::experiment

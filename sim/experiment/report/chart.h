@@ -1,0 +1,67 @@
+// The charts of a report, as SVG. Values are in base units. A chart without anything to show is an empty string.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "experiment/analysis/statistics.h"
+#include "kit/metric.h"
+
+namespace orrery::experiment {
+
+// A published quantile: x is its value, y its share of the runs.
+struct PublishedMark {
+  double x = 0, y = 0;
+};
+
+// The cumulative distribution of each level.
+struct SpreadCurve {
+  std::string name;
+  std::vector<double> sorted;  // ascending
+  std::vector<PublishedMark> marks;
+};
+struct SpreadChart {
+  std::string title;  // of the x axis: "leaderless time of server"
+  MetricUnit unit = MetricUnit::count;
+  std::vector<SpreadCurve> curves;
+};
+std::string svg_of(const SpreadChart& chart);
+
+// A mean over seeds.
+struct ChartMean {
+  std::optional<Estimate> mean = {};  // nothing: no run has a finite value
+  bool is_partial = false;            // some runs have no finite value
+  std::string note = {};              // what became of those: "never", "35 without value"
+  std::optional<double> published = {};
+  std::optional<Interval> spread = {};  // of the single runs
+};
+
+struct ChartRow {
+  std::string name;
+  std::vector<ChartMean> means = {};
+};
+
+// One row for each level, with one mean.
+struct MeansChart {
+  std::string title;
+  MetricUnit unit = MetricUnit::count;
+  std::vector<ChartRow> rows = {};
+};
+std::string svg_of(const MeansChart& chart);
+
+// A mean for each row and column: a line for each row, or a heat map.
+struct GridChart {
+  std::string title;
+  MetricUnit unit = MetricUnit::count;
+  std::string column_title = {}, column_unit = {};
+  std::vector<std::string> columns = {};
+  std::vector<double> positions = {};  // of the columns, ascending; empty if they are not numbers
+  std::vector<ChartRow> rows = {};
+  bool is_time = false;
+};
+inline constexpr std::size_t kMaxBands = 7;  // more lines have no bands
+std::string line_chart(const GridChart& chart);
+std::string heat_map(const GridChart& chart);
+
+}  // namespace orrery::experiment

@@ -1,0 +1,199 @@
+#include "experiment/report/report.h"
+
+#include <algorithm>
+#include <span>
+
+#include <fmt/format.h>
+
+#include "experiment/report/report_charts.h"
+#include "experiment/report/report_csv.h"
+#include "input/installation.h"
+#include "kit/program_binding.h"
+#include "text/safe_text.h"
+
+namespace orrery::experiment {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr const char* kStyle = R"(
+body { background:#FAFAF8; color:#1F2430; font:15px/1.55 Inter, Helvetica, Arial, sans-serif; margin:0; }
+main { max-width:900px; overflow-wrap:anywhere; margin:0 auto; padding:40px 20px 64px; }
+h1 { font-size:26px; line-height:1.25; margin:0 0 4px; font-weight:650; letter-spacing:-0.01em; }
+h2 { font-size:16px; margin:40px 0 6px; font-weight:650; }
+p { margin:8px 0; } .quiet, figcaption, th { color:#6B7280; } .lead { font-size:17px; line-height:1.5; margin:18px 0 6px; }
+figure { margin:14px 0 18px; } figure svg { display:block; width:100%; height:auto; border:1px solid #E3E5E8; border-radius:6px; }
+figcaption { font-size:13px; margin-top:8px; }
+table { border-collapse:collapse; width:100%; font-size:13.5px; font-variant-numeric:tabular-nums; margin:10px 0; }
+th { font-weight:500; overflow-wrap:break-word; vertical-align:bottom; text-align:right; padding:4px 0 4px 14px; border-bottom:1px solid #1F2430; }
+td small { display:block; color:#6B7280; }
+td { text-align:right; vertical-align:top; white-space:nowrap; padding:4px 0 4px 14px; border-bottom:1px solid #E3E5E8; }
+th:first-child, td:first-child { text-align:left; padding-left:0; white-space:normal; min-width:10em; } td.words { text-align:left; white-space:normal; }
+code { font:12.5px/1.5 "JetBrains Mono", ui-monospace, monospace; } pre { background:#FFFFFF; border:1px solid #E3E5E8;
+  border-radius:6px; padding:10px 12px; white-space:pre-wrap; margin:8px 0; } .off { color:#A84A00; font-weight:600; }
+details { border-bottom:1px solid #E3E5E8; padding:5px 0; font-size:13.5px; } summary { cursor:pointer; }
+@media (max-width:860px) { table { display:block; overflow-x:auto; } }
+@media print { body { background:#FFFFFF; } main { padding:0; } }
+)";
+
+std::string cell(const std::string& text) { return fmt::format("<td>{}</td>", xml_text(text)); }
+std::string head(const std::string& text) { return fmt::format("<th>{}</th>", xml_text(text)); }
+std::string paragraph(const std::string& text, const char* looks = "") {
+  return text.empty() ? "" : fmt::format("<p{}>{}</p>\n", looks, xml_text(text));
+}
+
+// The second part of a cell goes below the first, in small type.
+std::string html_table(const TextTable& rows) {
+  if (rows.empty()) return {};
+  std::string html = "<table><tr>";
+  for (const std::string& text : rows.front()) html += head(text);
+  for (const std::vector<std::string>& row : std::span(rows).subspan(1)) {
+    html += "</tr>\n<tr>" + cell(row.front());
+    for (const std::string_view text : std::span(row).subspan(1)) {
+      const std::size_t split = text.find('\n');
+      html +=
+          fmt::format("<td>{}{}</td>", xml_text(text.substr(0, split)),
+                      split == std::string_view::npos ? "" : "<small>" + xml_text(text.substr(split + 1)) + "</small>");
+    }
+  }
+  return html + "</tr>\n</table>\n";
+}
+
+// With two levels, the table of levels already has the only pair.
+std::string pairs_section(const Experiment& experiment, const Summary& summary, std::size_t measure) {
+  constexpr std::size_t kMaxLevelsListed = 20;
+  if (experiment.levels.size() <= 2) return {};
+  if (experiment.levels.size() > kMaxLevelsListed)
+    return paragraph("The comparisons between pairs of levels are in comparisons.csv.", " class=\"quiet\"");
+  return "<details><summary>All pairs of levels</summary>" + html_table(pair_table(experiment, summary, measure)) +
+         "</details>\n";
+}
+
+std::string published_section(const Experiment& experiment, const Summary& summary) {
+  if (experiment.published.empty()) return {};
+  std::string html = "<h2>Comparison with published values</h2>\n" + paragraph(experiment.source) + "<table><tr>" +
+                     head("") + head("") + head("published") + head("simulated") + head("tolerance") + head("") +
+                     "</tr>\n";
+  for (const Compared& one : compare(experiment, summary)) {
+    const ComparedText row = compared_text(experiment, one);
+    html += "<tr>" + cell(row.level) + fmt::format("<td class=\"words\">{}</td>", xml_text(row.statistic)) +
+            cell(row.published) + cell(row.simulated) + cell(row.tolerance) +
+            fmt::format("<td class=\"{}\">{}</td></tr>\n", one.holds() ? "quiet" : "off", row.result);
+    if (!one.published->because.empty())
+      html +=
+          fmt::format("<tr><td class=\"words quiet\" colspan=\"6\">{}</td></tr>\n", xml_text(one.published->because));
+  }
+  return html + "</table>\n";
+}
+
+std::string code(const std::string& text) { return fmt::format("<pre><code>{}</code></pre>\n", xml_text(text)); }
+
+// Of each level the run that is furthest from the others, beside the one in the middle; and what did not hold.
+std::string runs_section(const fs::path& folder, const Experiment& experiment, const Summary& summary) {
+  std::string html;
+  for (std::size_t measure = 0; measure < experiment.scalar_measures(); ++measure)
+    for (std::size_t level = 0; level < experiment.levels.size(); ++level) {
+      const LevelFigures& figures = summary.figures[measure][level];
+      if (figures.outliers.empty()) continue;
+      const auto& [asked, unit, is_quotient, name] = experiment.measures[measure];
+      const Outlier& far = figures.outliers.front();
+      html += fmt::format(
+          "<details><summary>{}: {} of {} runs. The most extreme is seed {} with {}; the median is seed {} with "
+          "{}</summary>{}</details>\n",
+          xml_text(experiment.scalar_measures() > 1 ? fmt::format("{}, {}", experiment.levels[level].label(), name)
+                                                    : experiment.levels[level].label()),
+          figures.outliers.size(), figures.runs, far.seed, mean_text(unit, far.figure), figures.median_seed,
+          mean_text(unit, figures.median.value),
+          code(fmt::format("{} --trace outlier.orrery\n{} --trace median.orrery\norrery gui outlier.orrery "
+                           "--compare median.orrery",
+                           rerun_command(folder, experiment, level, far.seed),
+                           rerun_command(folder, experiment, level, figures.median_seed))));
+    }
+  if (!html.empty())
+    html =
+        paragraph(
+            "Some runs are outliers within their level. Expand a line for the commands that compare the most extreme "
+            "run with the median run.") +
+        html;
+  constexpr std::size_t kShown = 5;
+  const auto list = [&](const std::string& title, const std::vector<BrokenRun>& runs) {
+    if (runs.empty()) return;
+    html += paragraph(title);
+    for (std::size_t i = 0; i < std::min(runs.size(), kShown); ++i)
+      html += paragraph(fmt::format("{}, seed {}: {}", experiment.levels[runs[i].level].label(), runs[i].run.seed,
+                                    runs[i].run.why),
+                        " class=\"quiet\"") +
+              code(rerun_command(folder, experiment, runs[i].level, runs[i].run.seed));
+  };
+  list(fmt::format("{} runs were aborted and have no measurements, for example:", summary.broken.size()),
+       summary.broken);
+  if (experiment.is_judged)
+    list("Runs with a failed or undecided expectation or invariant, for example:", summary.failed);
+  return html.empty() ? "" : "<h2>Runs to inspect</h2>\n" + html;
+}
+
+std::string page(const fs::path& folder, const Experiment& experiment, const Summary& summary,
+                 const std::vector<std::vector<ReportChart>>& charts, const std::string& command) {
+  std::string html = fmt::format(
+      "<!DOCTYPE html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" "
+      "content=\"width=device-width, "
+      "initial-scale=1\">\n<title>{0}</title>\n<style>{1}</style>\n<main>\n<h1>{0}</h1>\n",
+      xml_text(experiment.title), kStyle);
+  html += paragraph(fmt::format("{}, {} runs, seeds {}, Orrery {}", experiment.levels.front().scenario.name,
+                                summary.runs, seeds_text(experiment.seeds),
+                                experiment.recorded_by.empty() ? program_version() : experiment.recorded_by),
+                    " class=\"quiet\"");
+  html += paragraph(answer_text(experiment, summary, 0), " class=\"lead\"");
+  html += paragraph(experiment.story);
+  for (const std::string& note : experiment.notes) html += paragraph("Note: " + note + ".", " class=\"quiet\"");
+  std::size_t figure = 0;
+  for (std::size_t measure = 0; measure < charts.size(); ++measure) {
+    const Measure& own = experiment.measures[measure];
+    html += fmt::format("<h2>{}</h2>\n", xml_text(own.name));
+    if (own.name != own.text)
+      html += fmt::format("<p class=\"quiet\">Measured in each run: <code>{}</code></p>\n", xml_text(own.text));
+    if (measure > 0) html += paragraph(answer_text(experiment, summary, measure));
+    for (const ReportChart& chart : charts[measure])
+      html += fmt::format("<figure>{}<figcaption>Figure {}. {}</figcaption></figure>\n", chart.svg, ++figure,
+                          xml_text(chart.caption));
+    html += html_table(level_table(experiment, summary, measure, true));
+    html += html_table(effect_table(experiment, summary, measure));
+    html += pairs_section(experiment, summary, measure);
+  }
+  html += published_section(experiment, summary);
+  html += runs_section(folder, experiment, summary);
+  html += "<h2>Reproducing this report</h2>\n" + code(command);
+  html += paragraph(
+      "A run is determined by its scenario, settings and seed. Intervals are 95% confidence intervals: Student's t for "
+      "means, order statistics for quantiles. All levels use the same seeds, so differences are paired by seed. Finite "
+      "values are compared with a paired t-test, and the counts of \"never\" and of missing values with exact McNemar "
+      "tests. The tests and intervals of one measure are Bonferroni-corrected for all pairs of levels. A difference "
+      "that "
+      "is not detected may still exist, up to the ends of its interval.",
+      " class=\"quiet\"");
+  return html + "</main>\n</html>\n";
+}
+
+}  // namespace
+
+std::string rerun_command(const fs::path& folder, const Experiment& experiment, std::size_t level, std::uint64_t seed) {
+  return fmt::format(
+      "orrery rerun {}{} --seed {}{}", shell_word(folder.string()), binding_options(), seed,
+      experiment.levels.size() == 1 ? "" : fmt::format(" --level {}", shell_word(experiment.levels[level].name)));
+}
+
+tl::expected<void, std::string> write_report(const fs::path& folder, const Experiment& experiment,
+                                             const Summary& summary, const Store& store, const std::string& command) {
+  ReportFiles files(folder);
+  std::vector<std::vector<ReportChart>> charts;
+  std::size_t figure = 0;
+  for (std::size_t measure = 0; measure < experiment.scalar_measures(); ++measure)
+    for (const ReportChart& chart : charts.emplace_back(charts_of(experiment, summary, store, measure)))
+      files.add(fmt::format("figure-{}.svg", ++figure), chart.svg);
+  files.add(kReportFile, page(folder, experiment, summary, charts, command));
+  add_csv_files(files, experiment, summary, store);
+  return files.commit();
+}
+
+}  // namespace orrery::experiment

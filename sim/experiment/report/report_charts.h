@@ -1,0 +1,18 @@
+// Chooses the charts for a measure.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "experiment/analysis/summary.h"
+
+namespace orrery::experiment {
+
+struct ReportChart {
+  std::string svg, caption;
+};
+
+std::vector<ReportChart> charts_of(const Experiment& experiment, const Summary& summary, const Store& store,
+                                   std::size_t measure);
+
+}  // namespace orrery::experiment

@@ -1,0 +1,25 @@
+// Turns logs that are not CSV into tables: access logs, JSON lines and JMeter's XML.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "input/table.h"
+
+namespace orrery {
+
+enum class LogSyntax : std::uint8_t { table, access_log, json_lines, xml };
+
+struct ConvertedLog {
+  LogSyntax syntax = LogSyntax::table;
+  Table table;
+  std::vector<int> skipped_lines = {};  // that are not entries of the log
+};
+
+// Nothing if the text has none of these syntaxes. `name` is the file's name in errors.
+std::optional<ConvertedLog> convert_log(const std::string& name, std::string_view text);
+
+}  // namespace orrery

@@ -1,0 +1,36 @@
+#include "program/checks/stored_values.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "kit/client_records.h"
+#include "services/server/data_audit.h"
+
+namespace orrery {
+
+void StoredValues::on_backend(const Record& record, std::size_t) {
+  if (record.kind == RecordKind::event && record.name == service::kValueStored.id())
+    stored_.emplace(std::pair(record.a, record.b), record);
+}
+
+void StoredValues::on_success(const Record& invoked, const Record& ok) {
+  exercise();
+  const bool is_read = invoked.name == client_history::kGet.id();
+  if (is_read && ok.b == 0 && ok.c == 0) return;  // the key before its first write
+  const auto report = [&](const std::string& reason) {
+    violate(ok, fmt::format("{} returned {} as version {}, but {}", operation_text(invoked), ok.c, ok.b, reason));
+  };
+  const auto [first, last] = stored_.equal_range({invoked.b, ok.b});
+  if (first == last) return report("no store has written that version");
+  const auto same = std::find_if(first, last, [&](const auto& write) { return write.second.c == ok.c; });
+  if (same == last)
+    return report(fmt::format("{} wrote {} as that version", backends().name(first->second.node), first->second.c));
+  if (is_read) return;
+  const bool is_own = invoked.name == client_history::kPut.id()
+                          ? ok.c == invoked.c
+                          : std::any_of(same, last, [&](const auto& write) { return write.second.id > invoked.id; });
+  if (!is_own) report("that version belongs to another write");
+}
+
+}  // namespace orrery

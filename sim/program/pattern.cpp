@@ -1,0 +1,110 @@
+// Nodes that users write, in a program of their own (docs/guide/programs.md).
+#include <fmt/format.h>
+
+#include "faults/command_offers.h"
+#include "faults/fault_effects.h"
+#include "kit/pattern.h"
+#include "program/checks/program_checks.h"
+#include "program/program_node.h"
+#include "services/calls/policies.h"
+#include "services/protocol/handshake.h"
+#include "services/protocol/health_probe.h"
+#include "services/protocol/service_events.h"
+
+namespace orrery {
+
+namespace program {
+namespace {
+
+const Parameters kProgramParameters{
+    {"settings", ParameterType::text, "none", kAnyKeys,
+     "Values for the program, such as { threshold: 5, wait: 2s }. Durations arrive as seconds, percentages as "
+     "fractions"},
+    kChecksParameter,
+    {"elects_leader", ParameterType::boolean, "false", "",
+     "Whether the program shows the fields `role` and `term`. This enables selectors such as `leader of` and the "
+     "metrics of elections"},
+    {"transport", ParameterType::choice, "datagram", "datagram|stream",
+     "For messages between program nodes. datagram: they can be lost, duplicated and reordered, as with UDP; stream: "
+     "they arrive in order until the connection breaks, as with TCP"},
+    {"storage", ParameterType::choice, "all", "all|log|none",
+     "What the program may write to its disk: named values and a log, only the log, or nothing"},
+    {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min", "Time that one disk sync takes"},
+    {"max_steps", ParameterType::integer, "1000000", "1..100000000",
+     "Number of handler calls, and of messages, after which the program fails. It counts all nodes of the group"}};
+
+// Stands in for the program where nothing may be started.
+class IdleNode final : public Node {
+ public:
+  void on_start(Context&) override {}
+  void on_message(Context&, const Envelope&) override {}
+  void on_timer(Context&, TimerId) override {}
+};
+
+std::string policy_contradiction(const ParameterValues& values) {
+  for (const Call& call : values.calls())
+    for (const Parameter& policy : call_policies)
+      if (policy.path != "timeout" && call.policies.has(policy.path) &&
+          call.policies.text(policy.path) != policy.default_text)
+        return fmt::format("a program applies its own policies, so its calls take only a timeout: remove '{}'",
+                           policy.path.substr(0, policy.path.find('.')));
+  return {};
+}
+
+const Parameters kOrderOptions{
+    {"name", ParameterType::name, "", "", "Name of the command, which the program interprets"},
+    {"value", ParameterType::integer, "0", "", "Number that the program receives with the command"}};
+
+FaultUndo strike_program_order(FaultEffects& effects, const FaultHit& hit, const ParameterValues& options) {
+  for (const NodeId node : hit.nodes)
+    effects.world().order(node, {Name(std::string_view(options.word("name"))), kNoNode, options.integer("value")});
+  return {};
+}
+
+constexpr Name kProgramOrder{"order"};
+constexpr CommandOffers kProgramOrderOffers{{.label = "Send a command to the program of {name}"}};
+constexpr FaultVerb kProgramOrders[] = {
+    {.name = kProgramOrder,
+     .target = FaultTarget::nodes,
+     .lasting = false,
+     .options = &kOrderOptions,
+     .help = "Admin command: pass a `name` and a `value` to nodes of kind program (in Python: on_order)",
+     .strike = strike_program_order,
+     .may_draw = runs,
+     .order = kProgramOrder,
+     .example = "my-program",
+     .offers = &kProgramOrderOffers}};
+
+}  // namespace
+}  // namespace program
+
+const Pattern& program_pattern() {
+  using namespace program;
+  static const NodeKind kinds[] = {
+      {.name = "program",
+       .pattern = "programs",
+       .help = "Node whose handlers you write, in Python or any other language. Choose the program with "
+               "--node GROUP=FILE; a scenario cannot name one",
+       .parameters = &kProgramParameters,
+       .uses = {.disk = true, .wall_clock = true},
+       .fields = {kState, election::kRole, election::kTerm},
+       .events = {service::kErrorAnswered},
+       .messages = message_types<Body, ServiceCall, ServiceAnswer, HealthReport, HandshakeReply>(),
+       .make = [](const ParameterValues&) { return std::make_unique<IdleNode>(); },
+       .make_checkers = program_checkers,
+       .contradiction = policy_contradiction,
+       .misfit = program_checks_misfit,
+       .serves = true,
+       .calls = true,
+       .calls_by_own_rules = true,
+       .chooses = true,
+       .orders = {kProgramOrder.text()},
+       .main_settings = {"settings", "checks", "transport", "disk.sync"},
+       .make_host = [](const GroupSpec& group, const BoundProgram& bound) -> std::unique_ptr<ProgramHost> {
+         return std::make_unique<ProgramGroup>(group, bound);
+       }}};
+  static const Pattern pattern{.name = "programs", .kinds = kinds, .orders = kProgramOrders};
+  return pattern;
+}
+
+}  // namespace orrery

@@ -1,0 +1,177 @@
+#include "scenario/checks/check_links.h"
+
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "core/value_text.h"
+#include "kit/node_kind.h"
+#include "patterns/registry.h"
+#include "scenario/diagnostics.h"
+#include "scenario/expectations/metric_guard_text.h"
+
+namespace orrery {
+
+namespace {
+
+std::string topic_error(std::string_view key, const GroupSpec& target, std::string_view topic) {
+  if (topic.empty()) return {};
+  if (!target.kind->is_broker) return fmt::format("{}: '{}' is not a broker and has no topics", key, target.name);
+  if (target.kind->has_any_topic) return {};
+  const std::vector<std::string> topics = topics_of(target);
+  if (std::ranges::count(topics, topic) > 0) return {};
+  if (target.values.declared().find("topics") == nullptr)
+    return fmt::format("{}: '{}' is a single topic: remove {}", key, target.name, in_quotes(topic));
+  if (topics.empty())
+    return fmt::format("{}: '{}' has no topic {}: list it in its `topics`", key, target.name, in_quotes(topic));
+  return fmt::format("{}: '{}' has no topic {}; its topics are: {}", key, target.name, in_quotes(topic),
+                     fmt::join(topics, ", "));
+}
+
+template <class Test>
+std::string kinds_where(const Test& test) {
+  std::vector<std::string_view> names;
+  for (const NodeKind& kind : node_kinds())
+    if (test(kind)) names.push_back(kind.name);
+  return one_of(names, names.size());
+}
+
+std::string call_error(const GroupSpec& group, const Call& call, const GroupSpec& target) {
+  const NodeKind& kind = *group.kind;
+  const bool is_service = kind.serves && group.values.has("data");
+  if (call.policies.word("when") == "after-commit" && !is_service)
+    return fmt::format("when: kind {} has no commit of its own: remove 'when' from the call to '{}'", kind.name,
+                       call.target);
+  if (kind.is_read_replica && target.kind->is_broker && operation_of(call).empty())
+    return fmt::format("calls: kind {} serves only queries, which are not published to '{}'; set `operation: publish`",
+                       kind.name, call.target);
+  if (const std::string_view operation = operation_of(call); !operation.empty()) {
+    if (kind.has_operations || kind.chooses || kind.is_broker)
+      return fmt::format("operation: the calls of kind {} cannot name an operation: remove it from the call to '{}'",
+                         kind.name, call.target);
+    if (const auto name = read_name(operation); !name && operation != "take_back")
+      return fmt::format("operation: {}", name.error().text);
+  }
+  if (std::string error = consistency_error(kind, call, target); !error.empty()) return error;
+  return topic_error("topic", target, topic_of(call));
+}
+
+// Follows one operation along the calls that forward it, to the first store that does not support it.
+class OperationTrace {
+ public:
+  OperationTrace(const SystemGraph& system, Name operation) : system_(system), operation_(operation) {}
+
+  const GroupSpec* refusing(const GroupSpec& group) {
+    if (!visited_.insert(&group).second || group.kind->make_host != nullptr) return nullptr;
+    const bool is_read = operation_ == client_history::kGet;
+    if (group.kind->is_broker) return is_read ? &group : nullptr;
+    const std::vector<Name> supported = supported_by(group);
+    if (!supported.empty() && std::ranges::count(supported, operation_) == 0) return &group;
+    for (const Call& call : group.values.calls()) {
+      const GroupSpec& target = *system_.find(call.target);
+      // A service publishes only writes, and a query router sends only writes to its primary.
+      const bool is_for_writes = call.policies.word("when") == "after-commit" ||
+                                 (target.kind->is_broker && (group.values.has("calling") || group.kind->weakens_reads));
+      if (!operation_of(call).empty() || (is_read && is_for_writes)) continue;
+      if (const GroupSpec* found = refusing(target)) return found;
+    }
+    return nullptr;
+  }
+
+  static std::vector<Name> supported_by(const GroupSpec& group) {
+    return group.kind->answers ? group.kind->answers(group.values) : std::vector<Name>();
+  }
+
+ private:
+  const SystemGraph& system_;
+  const Name operation_;
+  std::set<const GroupSpec*> visited_;
+};
+
+std::string operation_error(const SystemGraph& system, const GroupSpec& group, const Call& call) {
+  std::vector<Name> sent;
+  if (!operation_of(call).empty())
+    sent.emplace_back(operation_of(call));
+  else if (group.kind->sends)
+    sent = group.kind->sends(group.values, call);
+  for (const Name operation : sent) {
+    const GroupSpec* store = OperationTrace(system, operation).refusing(*system.find(call.target));
+    if (store == nullptr) continue;
+    if (store->kind->is_broker)
+      return fmt::format("calls: its reads reach the broker '{}', which only accepts messages", store->name);
+    std::vector<std::string_view> supported;
+    for (const Name name : OperationTrace::supported_by(*store)) supported.push_back(name.text());
+    const bool has_mix = group.values.has("mix");
+    if (!has_mix && group.values.declared().find("mix") != nullptr && std::ranges::count(supported, "put") > 0)
+      return fmt::format(
+          "it lacks the key 'mix': its operations reach '{}', which supports {}; give their percentages, such as "
+          "{{ get: 90%, put: 10% }}",
+          store->name, one_of(supported));
+    const bool can_name = operation_of(call).empty() && !group.kind->has_operations;
+    return fmt::format("{}: its operations reach '{}', which supports {}, found {}{}",
+                       has_mix ? "mix" : (can_name ? "calls" : "operation"), store->name, one_of(supported),
+                       in_quotes(operation.text()),
+                       can_name ? fmt::format("; set `operation` on the call to '{}'", call.target) : "");
+  }
+  return {};
+}
+
+}  // namespace
+
+std::string tie_error(const GroupSpec& group, const Parameter& link, const GroupSpec& target) {
+  const auto is_source = [](const NodeKind& kind) { return kind.make_reader != nullptr; };
+  const auto is_sink = [](const NodeKind& kind) { return kind.make_writer != nullptr; };
+  const bool reads = link.path == "follows" || link.path == "subscribes_to";
+  const bool writes = link.path == "publishes_to" || link.path == "dead_letters_to";
+  if (link.range.empty() && reads && !is_source(*target.kind))
+    return fmt::format("{}: '{}' is of kind {}, which has no change feed or topic; expected a group of kind {}",
+                       link.path, target.name, target.kind->name, kinds_where(is_source));
+  if (link.range.empty() && writes && !is_sink(*target.kind))
+    return fmt::format("{}: '{}' is of kind {}, which has no topic; expected a group of kind {}", link.path,
+                       target.name, target.kind->name, kinds_where(is_sink));
+  if (reads && target.values.has("data") && target.values.word("data") == "none")
+    return fmt::format("{}: the source group stores no data; set its `data`", link.path);
+  if (!reads && !writes && !topic_of(group.values, link.path).empty())
+    return fmt::format("{}: expected a group without a topic, found {}", link.path,
+                       in_quotes(group.values.text(link.path)));
+  return topic_error(link.path, target, topic_of(group.values, link.path));
+}
+
+std::string consistency_error(const NodeKind& caller, const Call& call, const GroupSpec& target) {
+  for (const std::string_view policy : {"consistency", "write_consistency"}) {
+    if (call.policies.word(policy) == "none") continue;
+    if (!has_caller(caller)) return fmt::format("{}: kind {} does not support it", policy, caller.name);
+    if (target.kind->has_consistency_levels == nullptr || !target.kind->has_consistency_levels(target.values))
+      return fmt::format(
+          "{}: '{}' has no consistency levels: set it on a call that goes directly to a quorum-store with like: "
+          "cassandra",
+          policy, target.name);
+  }
+  return {};
+}
+
+std::vector<LinkError> link_errors(const SystemGraph& system) {
+  std::vector<LinkError> errors;
+  const auto add = [&](const GroupSpec& group, std::string text) {
+    if (!text.empty()) errors.push_back({&group, std::move(text)});
+  };
+  for (const GroupSpec& group : system.groups()) {
+    for (const Parameter& link : group.values.declared())
+      if (link.type == ParameterType::group_name && group.values.has(link.path))
+        add(group, tie_error(group, link, *system.linked(group.values, link.path)));
+    for (const Call& call : group.values.calls()) add(group, call_error(group, call, *system.find(call.target)));
+  }
+  // The kinds' own checks may rely on the links.
+  if (!errors.empty()) return errors;
+  for (const GroupSpec& group : system.groups()) {
+    if (group.kind->misfit) add(group, group.kind->misfit(group));
+    if (const auto guards = metric_guards_of(group); !guards) add(group, guards.error());
+  }
+  if (!errors.empty()) return errors;
+  for (const GroupSpec& group : system.groups())
+    for (const Call& call : group.values.calls()) add(group, operation_error(system, group, call));
+  return errors;
+}
+
+}  // namespace orrery

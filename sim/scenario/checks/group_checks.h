@@ -1,0 +1,29 @@
+// The invariants of one group in its system: those that are checked, and why the others are not.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "kit/node_kind.h"
+#include "scenario/checks/ways.h"
+
+namespace orrery {
+
+// An invariant that the group would have on a direct request path.
+struct OmittedInvariant {
+  std::string name, claim;
+  std::string reason;
+  bool is_promised = false;  // true: it applies, but cannot be checked
+};
+
+struct GroupChecks {
+  CheckedGroup group;
+  std::vector<Observer> observers;  // select the operations of group.origins that the checkers see
+  std::vector<std::unique_ptr<Checker>> checkers;
+  std::vector<OmittedInvariant> omitted;
+};
+
+GroupChecks checks_of(const SystemGraph& system, const GroupSpec& group);
+
+}  // namespace orrery

@@ -1,0 +1,89 @@
+#include "scenario/expectations/metric_guard_text.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "kit/metric_guards.h"
+#include "patterns/aliases.h"
+#include "patterns/registry.h"
+#include "scenario/diagnostics.h"
+#include "scenario/expectations/read_expectations.h"
+#include "text/words.h"
+
+namespace orrery {
+
+namespace {
+
+using GuardError = tl::unexpected<std::string>;
+
+tl::expected<const Metric*, std::string> guarded_metric(std::string_view name, std::string_view statistic) {
+  const Metric* metric = find_metric(declared_name(NameCategory::metric, name));
+  if (metric == nullptr) {
+    std::vector<std::string_view> known;
+    for (const Metric* declared : metrics()) known.push_back(declared->name);
+    const std::string nearest = did_you_mean(name, known);
+    return GuardError(fmt::format("unknown metric {}; {}", in_quotes(name),
+                                  nearest.empty() ? "`orrery list metrics` shows them all" : nearest));
+  }
+  if (metric->form == MetricForm::figure && !statistic.empty())
+    return GuardError(fmt::format("the metric '{}' is a single value: remove {}", name, in_quotes(statistic)));
+  if (metric->form == MetricForm::histogram && std::ranges::count(kMetricStatistics, statistic) == 0)
+    return GuardError(fmt::format("the metric '{}' has many samples: put one of {} before it", name,
+                                  one_of({std::begin(kMetricStatistics), std::end(kMetricStatistics)})));
+  return metric;
+}
+
+// `name` is a group or one of its instances.
+tl::expected<std::vector<NodeId>, std::string> guarded_nodes(const SystemGraph& system, std::string_view name,
+                                                             const Metric& metric) {
+  std::vector<std::string_view> groups;
+  for (const GroupSpec& group : system.groups()) {
+    groups.push_back(group.name);
+    std::vector<NodeId> nodes;
+    for (std::size_t i = 0; i < group.nodes.size(); ++i)
+      if (name == group.name || name == fmt::format("{}-{}", group.name, i + 1)) nodes.push_back(group.nodes[i]);
+    if (nodes.empty()) continue;
+    if (family_of(metric).concerns(*group.kind)) return nodes;
+    return GuardError(fmt::format("the metric '{}' needs nodes with {}: {} has none", metric.name, family_of(metric).of,
+                                  in_quotes(name)));
+  }
+  return GuardError(fmt::format("there is no group or node {}; groups are: {}", in_quotes(name), one_of(groups)));
+}
+
+tl::expected<MetricGuard, std::string> read_metric_guard(const SystemGraph& system, std::string_view text) {
+  const std::size_t sign = std::min(text.find_first_of("<>"), text.size());
+  const bool is_strict = !text.substr(std::min(sign + 1, text.size())).starts_with('=');
+  const std::vector<std::string_view> subject = words(text.substr(0, sign));
+  const std::vector<std::string_view> limit = words(text.substr(std::min(sign + (is_strict ? 1 : 2), text.size())));
+  const std::size_t count = subject.size();
+  if (limit.size() != 1 || count < 3 || count > 4 || subject[count - 2] != "of")
+    return GuardError(
+        fmt::format("expected a bound such as 'max replication_lag of db <= 500ms', found {}", in_quotes(text)));
+  const std::string_view statistic = count == 4 ? subject[0] : std::string_view();
+  const auto metric = guarded_metric(subject[count - 3], statistic);
+  if (!metric) return GuardError(metric.error());
+  auto nodes = guarded_nodes(system, subject.back(), **metric);
+  if (!nodes) return GuardError(nodes.error());
+  const auto bound = read_metric_bound((*metric)->unit, limit.front());
+  if (!bound) return GuardError(bound.error().text);
+  return MetricGuard{*metric, std::string(statistic), *std::move(nodes), text[sign] == '<', is_strict, *bound};
+}
+
+}  // namespace
+
+tl::expected<std::vector<MetricGuard>, std::string> metric_guards_of(const GroupSpec& group) {
+  std::vector<MetricGuard> guards;
+  if (!group.values.has(kMetricGuardsSetting) || group.values.word(kMetricGuardsSetting) == "none") return guards;
+  const std::string_view text = group.values.word(kMetricGuardsSetting);
+  for (std::size_t begin = 0; begin <= text.size();) {
+    const std::size_t end = std::min(text.find(',', begin), text.size());
+    auto guard = read_metric_guard(system_of(group.values), text.substr(begin, end - begin));
+    if (!guard) return GuardError(fmt::format("{}: {}", kMetricGuardsSetting, guard.error()));
+    guards.push_back(*std::move(guard));
+    begin = end + 1;
+  }
+  return guards;
+}
+
+}  // namespace orrery

@@ -1,0 +1,37 @@
+// What must hold in a run: `expect:`.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenario/language/references.h"
+#include "scenario/scenario.h"
+
+namespace orrery {
+
+// What expectations are held against.
+struct ExpectedOf {
+  const References& references;
+  // The names of the system's invariants; nullptr where they are not known.
+  const std::vector<std::string>* checkers = nullptr;
+  // Sound ones; nullptr where they are not.
+  const std::vector<Fault>* faults = nullptr;
+  std::vector<std::string> variants;
+  std::string variant;  // the one that is read
+  Duration run_for;
+};
+
+// Reads those that hold for the variant at hand; of the others, only that there is such a variant: what they name may
+// be missing here.
+std::vector<Expectation> read_expectations(LoadContext& load, const Fields& scenario, const ExpectedOf& expected_of);
+
+// The figure of a sentence: a metric without bounds, as a map with the keys of an expectation.
+std::optional<Expectation> read_figure(LoadContext& load, const YamlNode& item, const ExpectedOf& expected_of);
+// Reports where there is no variant of this name, and returns false.
+bool check_variant(LoadContext& load, const YamlNode& variant, const ExpectedOf& expected_of);
+
+// A figure with the unit of a metric, such as 500ms or 99%, in its base unit.
+tl::expected<double, ValueError> read_metric_bound(MetricUnit unit, std::string_view text);
+
+}  // namespace orrery

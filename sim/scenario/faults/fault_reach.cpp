@@ -1,0 +1,65 @@
+#include "scenario/faults/fault_reach.h"
+
+#include <string_view>
+
+namespace orrery {
+
+namespace {
+
+bool has_setting(const Group& group, std::string_view path) {
+  return group.kind->parameters->find(path) != nullptr && group.values.has(path);
+}
+
+bool is_set_to(const Group& group, std::string_view path, std::string_view text) {
+  return group.kind->parameters->find(path) != nullptr && group.values.text(path) == text;
+}
+
+// See Uses.
+bool is_stateless(const Group& group) {
+  return is_set_to(group, "data", "none") && !has_setting(group, "follows") && !has_setting(group, "subscribes_to");
+}
+
+// A change feed and its readers use the wall clock only to time gaps.
+bool reads_wall_clock(const Group& group) {
+  return group.kind->uses.wall_clock && !is_set_to(group, "feed.numbers", "at-commit") &&
+         !is_set_to(group, "projection.gap_clock", "reader");
+}
+
+std::string why_disk_unaffected(const Group& group) {
+  if (!group.kind->uses.disk) return "does not use its disk";
+  if (is_set_to(group, "persistence", "false")) return "uses its disk only with persistence: true";
+  return is_stateless(group) ? "has no data, and so does not use its disk" : "";
+}
+
+std::string why_not_slowed(const ParameterValues& options, const Group& group) {
+  const std::string& what = options.word("what");
+  if (what == "disk") return why_disk_unaffected(group);
+  if (what == "cpu") {
+    const bool computes = has_setting(group, "work") && !is_set_to(group, "work", "0");
+    return computes ? "" : "runs no computation on its host's CPU; 'what: service' slows its request processing";
+  }
+  const bool speeds_up = what == "service" && options.number("factor") < 1;
+  return speeds_up && !group.kind->uses.service_time ? "has no processing time that a factor below 1 could shorten"
+                                                     : "";
+}
+
+}  // namespace
+
+std::string why_unaffected(const Fault& fault, const Group& group) {
+  const Name verb = fault.verb->name;
+  if (verb == Name("slow")) return why_not_slowed(fault.options, group);
+  if (verb == Name("stall")) return why_disk_unaffected(group);
+  if (fault.verb->needs_load)
+    return has_setting(group, "arrivals") ? "" : "has no 'arrivals' that a surge could multiply";
+  if (verb == Name("skew"))
+    return reads_wall_clock(group) ? "" : "does not read its wall clock; 'drift' changes the clock of its timers";
+  // Without settings and calls there is no duration to wait for.
+  if (verb == kDriftVerb) return group.kind->parameters->empty() && !group.kind->calls ? "sets no timers" : "";
+  if (verb == Name("duplicate") || verb == Name("reorder"))
+    return is_set_to(group, "transport", "datagram")
+               ? ""
+               : "sends over TCP-like streams, which deliver each message once and in order";
+  return {};
+}
+
+}  // namespace orrery

@@ -1,0 +1,291 @@
+#include "scenario/language/language.h"
+
+namespace orrery::language {
+namespace {
+
+using enum ParameterType;
+
+constexpr Key value(std::string_view name, ParameterType type, std::string_view default_text, std::string_view range,
+                    std::string_view help) {
+  return {{name, type, default_text, range, help}, false, Shape::value, nullptr};
+}
+constexpr Key required_value(std::string_view name, ParameterType type, std::string_view range, std::string_view help) {
+  return {{name, type, "", range, help}, true, Shape::value, nullptr};
+}
+constexpr Key shaped(std::string_view name, Shape shape, std::string_view help, const Section* section = nullptr) {
+  return {{name, text, "", "", help}, false, shape, section};
+}
+constexpr Key required_shaped(std::string_view name, Shape shape, std::string_view help,
+                              const Section* section = nullptr) {
+  return {{name, text, "", "", help}, true, shape, section};
+}
+
+constexpr Key kStream[] = {
+    value("retransmit_after", duration, "200ms", "1us..1h",
+          "Initial retransmission timeout; doubles after each consecutive loss (RFC 6298, with Linux's minimum)"),
+    value("retransmit_limit", duration, "120s", "1us..1h",
+          "Maximum retransmission timeout; a stream can stay silent this long after a long partition heals"),
+    value("reset_after", duration, "15s", "1ms..24h",
+          "Time without a successful delivery after which a stream is reset"),
+};
+
+constexpr Key kCondition[] = {
+    required_shaped("link", Shape::link,
+                    "Affected link, between groups or instances, optionally restricted to a region or zone"),
+    value("loss", percent, "", "", "Probability that a message is lost"),
+    value("duplicate", percent, "", "", "Probability that a datagram is delivered twice"),
+    value("reorder", percent, "", "", "Probability that a datagram is delayed, so that later ones can overtake it"),
+    value("reorder_by", distribution, "uniform 1ms..10ms", "0ns..", "Extra delay of a reordered datagram"),
+    value("delay", distribution, "", "0ns..", "Extra latency added to every message"),
+    value("bandwidth", bandwidth, "", "1B/s..", "Bandwidth limit of the link"),
+    value("cut", boolean, "false", "", "Block all messages on the link"),
+};
+
+constexpr std::string_view kUplinkLatency =
+    "One-way latency between a host and its switch; a message between hosts crosses two such uplinks";
+constexpr std::string_view kUplinkBandwidth = "Bandwidth of a host's uplink in each direction";
+constexpr std::string_view kSpeed = "Processor speed of a host, in Gflop/s";
+constexpr std::string_view kDisk = "Read and write bandwidth of a host's disk";
+
+constexpr Key kZone[] = {
+    value("hosts", integer, "", "0..100000",
+          "Number of hosts, named ZONE-1, ZONE-2 ...; by default one for each node placed in the zone"),
+    value("latency", duration, "", "0ns..1h", kUplinkLatency),
+    value("bandwidth", bandwidth, "", "1B/s..", kUplinkBandwidth),
+    value("speed", number, "", "0.000001..1000000", kSpeed),
+    value("disk", bandwidth, "", "1B/s..", kDisk),
+};
+
+constexpr Key kHost[] = {
+    value("zone", name, "", "", "Zone of the host; optional if there is only one zone"),
+    value("latency", duration, "", "0ns..1h", kUplinkLatency),
+    value("bandwidth", bandwidth, "", "1B/s..", kUplinkBandwidth),
+    value("speed", number, "", "0.000001..1000000", kSpeed),
+    value("disk", bandwidth, "", "1B/s..", kDisk),
+};
+
+constexpr Key kZoneLink[] = {
+    required_shaped("between", Shape::zone_pair, "The two zones that the link connects"),
+    required_value("latency", duration, "0ns..1h", "One-way latency of the link"),
+    required_value("bandwidth", bandwidth, "1B/s..", "Bandwidth in each direction, shared by all traffic on the link"),
+};
+
+constexpr Key kNetwork[] = {
+    value("preset", choice, "", "lan|wan",
+          "Built-in topology. lan: all hosts on one switch; wan: distant cloud regions"),
+    shaped("regions", Shape::words, "Regions of the wan preset; by default us-east, us-west and eu-west"),
+    value("platform", text, "", "", "SimGrid platform file (XML), relative to the scenario file"),
+    shaped("zones", Shape::section_map, "Zones of a custom network, by name; each zone has one switch", &zone),
+    shaped("links", Shape::section_list, "Links between the zones", &zone_link),
+    shaped("hosts", Shape::section_map, "Hosts of a custom network, by name", &host),
+    value("latency", duration, "50us", "0ns..1h", kUplinkLatency),
+    value("bandwidth", bandwidth, "10Gbit/s", "1B/s..", kUplinkBandwidth),
+    value("speed", number, "10", "0.000001..1000000", kSpeed),
+    value("disk", bandwidth, "500MB/s", "1B/s..", kDisk),
+    value(
+        "messages", choice, "fabric", "fabric|flow",
+        "Network model. fabric: small messages use Orrery's faster event queue; flow: every message is a SimGrid flow"),
+    shaped("stream", Shape::section, "Timeouts of the ordered, reliable (TCP-like) transport", &stream),
+    shaped("conditions", Shape::section_list,
+           "Loss, delay and other link conditions that apply from the start of the run", &condition),
+};
+
+constexpr Key kGroup[] = {
+    required_value("kind", name, "", "Node kind of the group's instances; `orrery list kinds` shows the choices"),
+    value("count", integer, "1", "1..100000", "Number of instances, named GROUP-1, GROUP-2 ..."),
+    shaped("on", Shape::words,
+           "Zones, regions or hosts on which instances are placed round-robin; by default all of them"),
+    value("beside", name, "", "",
+          "Group of the same size whose hosts this group shares, instance by instance, like a sidecar"),
+    value("per_host", integer, "1", "1..100000", "Number of instances per host, when hosts are created automatically"),
+    shaped("calls", Shape::section_map,
+           "Groups that this group calls, each with its call policies (timeout, retry, breaker ...)", &call),
+};
+
+constexpr Key kSelector[] = {
+    required_value("group", text, "", "Name of a group or of one instance"),
+    value("role", text, "", "", "Select only nodes in this role"),
+    value("region", text, "", "", "Select only instances in this region of the wan preset"),
+    value("zone", text, "", "", "Select only instances in this zone, or on this host, of a custom network"),
+    value("pick", text, "", "",
+          "Which of the matching nodes to select: any, each, a number, most FIELD or least FIELD"),
+};
+
+constexpr Key kFault[] = {
+    shaped("id", Shape::fault_id,
+           "Name of the fault in results and in time expressions; by default fault-1, fault-2 ..."),
+    shaped("at", Shape::moment,
+           "Time at which the fault starts; a window such as 1s..2s gives a random time within it"),
+    value("every", duration, "", "1ns..",
+          "Interval at which the fault repeats; the first occurrence is after one interval"),
+    shaped("during", Shape::window, "Time window in which the fault is active"),
+    value("for", duration, "", "1ns..", "Duration of the fault; by default until the end of the run"),
+    shaped("set", Shape::settings, "Call policies that a configure fault changes, as calls.TARGET.POLICY: VALUE"),
+    value("optional", boolean, "false", "", "Allow the fault to match no node; otherwise that is an error"),
+};
+
+constexpr Key kNemesis[] = {
+    value("profile", choice, "rough", "calm|rough|hostile",
+          "Preset for the types, frequency and severity of the random faults, from calm (mildest) to hostile"),
+    required_shaped("during", Shape::window,
+                    "Time window in which faults are injected; all of them are reverted at its end"),
+    required_shaped("of", Shape::selector, "Target groups or instances, optionally restricted to a region or zone"),
+    shaped("kinds", Shape::words, "Fault types to choose from with equal probability; by default those of the profile"),
+    value("down", integer, "", "0..100000",
+          "Maximum number of nodes per group that the nemesis takes down at the same time; by default a minority"),
+};
+
+constexpr Key kVariant[] = {
+    required_value("id", name, "", "Name of the variant; --variant ID runs only this variant"),
+    value("title", text, "", "", "One-line description of the variant"),
+    shaped("set", Shape::settings,
+           "Settings that the variant overrides, as PATH: VALUE; the value none removes an optional setting"),
+};
+
+constexpr Key kKnob[] = {
+    required_shaped("path", Shape::path, "Path of the setting that the knob changes"),
+    value("label", text, "", "", "Label of the knob in the window; by default the path"),
+    shaped("values", Shape::values, "Values that the knob offers"),
+    shaped("range", Shape::range, "Minimum and maximum value of the knob"),
+};
+
+constexpr Key kExpectation[] = {
+    value("invariants", text, "", "",
+          "Invariant that must never be violated, or all; with `is: violated`, the run must violate it"),
+    value("metric", text, "", "", "Metric whose value must be within the bounds"),
+    value("event", text, "", "", "Event that the selected nodes must record"),
+    value("state", text, "", "", "State field that must satisfy the bounds throughout the window"),
+    shaped("of", Shape::selector,
+           "Nodes to check. any GROUP: at least one node; each GROUP: every node; GROUP: the aggregate"),
+    shaped("during", Shape::window, "Time window to check; by default the whole run"),
+    shaped("after", Shape::instant, "Start of the period in which the event must occur; requires `within`"),
+    value("within", duration, "", "1ns..", "Length of the period in which the event must occur; requires `after`"),
+    value("stat", choice, "", "mean|p50|p90|p99|p99.9|min|max",
+          "Statistic to check, for a metric with many samples such as latency"),
+    shaped("at_least", Shape::bound,
+           "Lower bound; for a metric, `3 times VARIANT` means three times its value in that variant"),
+    shaped("at_most", Shape::bound,
+           "Upper bound; for a metric, `0.5 times VARIANT` means half its value in that variant"),
+    shaped("is", Shape::bound, "Exact value required"),
+    value("variant", name, "", "", "Check the expectation only in this variant"),
+    value("hint", text, "", "", "Explanation that is shown with the result unless the expectation holds"),
+};
+
+constexpr Key kShow[] = {
+    value("layout", choice, "", "ring|row|grid|layers|map", "Arrangement of the nodes in the window"),
+    shaped("hide", Shape::words, "Groups and message types that the window does not draw"),
+    shaped("slow_motion", Shape::words, "Events at which playback slows down"),
+    value("picture", choice, "",
+          "nodes|ambassador|cqrs|event-sourcing|publish-subscribe|sharding|strangler-fig|ambassador-panel|cqrs-panel|"
+          "sharding-panel|breaker|election|events|migration|topics|spacetime|states|charts|circuit-breaker|"
+          "leader-election|ambassador-diagram|cqrs-diagram|sharding-diagram",
+          "Pattern diagram or panel that the window and a presentation open with; `nodes` shows no diagram"),
+};
+
+constexpr Key kScenario[] = {
+    required_value("orrery", integer, "", "Version of the file format; must be 1"),
+    required_value("title", text, "", "One-line title of the scenario"),
+    shaped("patterns", Shape::words, "Patterns that the scenario demonstrates"),
+    shaped("terms", Shape::words, "Glossary terms that the scenario teaches; search finds it by them"),
+    value("story", text, "", "", "Introduction for the reader: what happens in the scenario and what to watch"),
+    shaped("result", Shape::sentence,
+           "Sentence printed after the run; each {METRIC of GROUP} is replaced by the measured value"),
+    required_value("run_for", duration, "1ns..2222h", "Length of the run in simulated time"),
+    shaped("network", Shape::section, "Network topology and link conditions; by default the lan preset", &network),
+    required_shaped("system", Shape::section_map, "Groups of nodes, by name", &group),
+    shaped("faults", Shape::section_list, "Scheduled faults and admin commands", &fault),
+    shaped("nemesis", Shape::section, "Random fault injection", &nemesis),
+    shaped("variants", Shape::section_list, "Alternative settings that are run and compared side by side", &variant),
+    shaped("knobs", Shape::section_list, "Settings that the window offers as controls", &knob),
+    shaped("expect", Shape::section_list, "Conditions that must hold for the run to pass", &expectation),
+    shaped("show", Shape::section, "Display options for the window; they do not affect the run", &show),
+};
+
+constexpr Key kPublished[] = {
+    value("level", text, "", "", "Name of the level that the published value applies to; by default the first level"),
+    value("measure", text, "", "", "Measure that the published value applies to; by default the first measure"),
+    value("stat", choice, "mean", "mean|p50|p90|p99|min|max",
+          "Statistic over all runs that is compared with the published value"),
+    required_shaped("is", Shape::bound,
+                    "Published value, or a bound such as 'at most 5%', 'at least 10s' or 'at most 0.1 times LEVEL'"),
+    shaped("within", Shape::bound,
+           "Tolerance, as a percentage or an absolute value; by default the values must be equal"),
+    value("because", text, "", "", "Explanation of a known miss; the miss is reported but does not fail the batch"),
+};
+
+constexpr Key kExperiment[] = {
+    required_value("experiment", integer, "", "Version of the file format; must be 1"),
+    value("title", text, "", "", "One-line title of the experiment; by default the scenario's title"),
+    value("story", text, "", "", "Introduction for the reader: what the experiment compares and why"),
+    required_value("scenario", text, "",
+                   "Scenario to run: a shipped scenario's name, or a path relative to the experiment file"),
+    shaped("set", Shape::settings, "Settings overridden at every level, as PATH: VALUE"),
+    value("variant", name, "", "", "Run only this variant of the scenario"),
+    shaped("vary", Shape::factors,
+           "Factors to vary: values for settings, `variant` or `scenario`. Each combination is one level; paths in the "
+           "same list item change together. By default the scenario's variants are compared"),
+    value("baseline", text, "", "", "Level that the tables compare the others with; by default the first"),
+    shaped("seeds", Shape::seeds,
+           "Seeds, such as 1..300 or [1, 5, 10..20]; every level is run once per seed. By default 1..100"),
+    value("every", duration, "", "1ns..", "Also plot each measure over time, in windows of this length"),
+    value("precision", percent, "", "",
+          "Stop adding seeds when, at every level, the 95% confidence interval of the first measure is within this "
+          "percentage of its mean"),
+    shaped(
+        "measures", Shape::words,
+        "Values to measure in each run, such as 'p99 latency of client during 3s..10s' or 'requests of database per "
+        "operations of client'; append 'as NAME' for a label. By default the values in the scenario's result sentence"),
+    value("judged", boolean, "true", "",
+          "Check the scenario's expectations in every run; false skips the checks and is faster"),
+    value("source", text, "", "", "Citation for the published values"),
+    shaped("published", Shape::section_list, "Published values to compare the results with", &published),
+};
+
+}  // namespace
+
+constinit const Section experiment{
+    "experiment", "Experiment file: runs a scenario with several configurations (levels), each with many seeds",
+    kExperiment};
+constinit const Section published{"published", "Published value to compare with one level of an experiment",
+                                  kPublished};
+constinit const Section scenario{"scenario", "Top-level keys of a scenario file", kScenario};
+constinit const Section network{"network", "Network topology and link conditions", kNetwork};
+constinit const Section zone{"zone", "Hosts connected to one switch", kZone};
+constinit const Section zone_link{"link", "Bidirectional link between two zones", kZoneLink};
+constinit const Section host{"host", "Machine on which nodes run", kHost};
+constinit const Section stream{"stream", "Ordered, reliable (TCP-like) transport", kStream};
+constinit const Section condition{"condition", "Loss, duplication, reordering or extra delay on a link", kCondition};
+constinit const Section group{"group", "Nodes of one kind; the kind's own settings go in the same map as these keys",
+                              kGroup};
+constinit const Section call{"call", "Policies for calls from one group to another, listed outermost first", {}};
+constinit const Section selector{"selector", "Node selector written as a map", kSelector};
+constinit const Section fault{
+    "fault", "Fault: a schedule, one fault type with its target, and the options of that type", kFault};
+constinit const Section nemesis{
+    "nemesis", "Random fault injection; settings that override the profile go in the same map as these keys", kNemesis};
+constinit const Section variant{"variant", "Named set of overrides, run and compared with the other variants",
+                                kVariant};
+constinit const Section knob{"knob", "Setting that the window offers as a control", kKnob};
+constinit const Section expectation{"expectation", "Condition that must hold for the run to pass", kExpectation};
+constinit const Section show{"show", "Display options for the window; they do not affect the run", kShow};
+
+const Key* Section::find(std::string_view key) const {
+  for (const Key& known : keys)
+    if (known.name() == key) return &known;
+  return nullptr;
+}
+
+std::span<const Section* const> sections() {
+  static constexpr const Section* kAll[] = {&scenario,  &network, &zone,        &zone_link, &host,       &stream,
+                                            &condition, &group,   &call,        &selector,  &fault,      &nemesis,
+                                            &variant,   &knob,    &expectation, &show,      &experiment, &published};
+  return kAll;
+}
+
+const Section* find_section(std::string_view name) {
+  for (const Section* known : sections())
+    if (known->name == name) return known;
+  return nullptr;
+}
+
+}  // namespace orrery::language

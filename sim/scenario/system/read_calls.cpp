@@ -1,0 +1,207 @@
+#include "scenario/system/read_calls.h"
+
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "core/check.h"
+#include "core/value_text.h"
+#include "patterns/registry.h"
+#include "scenario/system/system.h"
+#include "services/calls/policies.h"
+
+namespace orrery {
+namespace {
+
+const NodeKind* kind_of(const YamlEntry& group) {
+  const YamlEntry* kind = group.value.find("kind");
+  return kind != nullptr ? find_node_kind(kind->value.text) : nullptr;
+}
+
+const NodeKind* kind_named(const std::vector<const YamlEntry*>& groups, std::string_view name) {
+  const auto group = std::ranges::find(groups, name, &YamlEntry::key);
+  return group != groups.end() && (*group)->value.is_map() ? kind_of(**group) : nullptr;
+}
+
+// The default for a store that calls a broker: only a committed write has a version to publish.
+void publish_after_commit(const NodeKind* target, const Group& caller, Call& call) {
+  const ParameterValues& values = caller.values;
+  const bool is_store = values.has("data") && values.word("data") != "none";
+  if (target != nullptr && target->is_broker && is_store && values.has("calling") && values.word("calling") != "by-key")
+    ORRERY_CHECK(call.policies.set("when", "after-commit").has_value(), "a valid setting");
+}
+
+// On a service, `publishes_to` is short for a call to the broker, which replaces it. Where the setting does not apply
+// or names no broker, it stays, and later checks report it.
+void add_publishing_call(LoadContext& load, const Fields& fields, const std::vector<const YamlEntry*>& groups,
+                         Group& group) {
+  if (!group.values.has("publishes_to") || !group.values.has("data") || !group.values.has("calling") ||
+      group.values.word("calling") == "by-key")
+    return;
+  const std::string target = group.values.word("publishes_to");
+  const NodeKind* broker = kind_named(groups, target);
+  if (broker == nullptr || !broker->is_broker) return;
+  if (std::ranges::count(group.values.calls(), target, &Call::target) > 0) {
+    load.reporter.error(fields.place_of("publishes_to"),
+                        fmt::format("publishes_to: '{}' is also under 'calls': remove one of the two", target));
+    return;
+  }
+  Call call{target, ParameterValues(call_policies, {{"timeout", "1s"}, {"retry.max_attempts", "5"}})};
+  if (const std::string_view topic = topic_of(group.values, "publishes_to"); !topic.empty())
+    ORRERY_CHECK(call.policies.set("topic", topic).has_value(), "any text to be a valid setting");
+  publish_after_commit(broker, group, call);
+  group.values.add_call(std::move(call));
+  ORRERY_CHECK(group.values.set("publishes_to", "none").has_value(), "an optional setting");
+}
+
+class CallReader {
+ public:
+  CallReader(LoadContext& load, const std::vector<const YamlEntry*>& groups, const YamlEntry& entry, Group& group)
+      : load_(load),
+        groups_(groups),
+        entry_(entry),
+        group_(group),
+        what_(fmt::format("the call from '{}' to '{}'", group.name, entry.key)) {}
+
+  void read() {
+    const std::size_t errors_before = load_.reporter.error_count();
+    check_target();
+    if (!entry_.value.is_map()) {
+      const Place place = entry_.value.kind == YamlNode::Kind::nothing ? entry_.key_place : entry_.value.place;
+      load_.reporter.error(place, fmt::format("{}: expected a map such as {{ timeout: 500ms }}, found {}", what_,
+                                              found_text(entry_.value)));
+      return;
+    }
+    const std::vector<std::string_view> known = top_keys(call_policies);
+    const Fields unknown_keys_are_reported(load_, entry_.value, language::call, what_, entry_.key_place, known);
+    Call call{entry_.key, ParameterValues(call_policies)};
+    read_parameters(load_, entry_.value, what_, entry_.key_place, call.policies);
+    if (load_.reporter.error_count() != errors_before) return;
+    if (entry_.value.find("when") == nullptr) publish_after_commit(kind_named(groups_, entry_.key), group_, call);
+    if (const std::string contradiction = contradiction_of_policies(call.policies); !contradiction.empty())
+      load_.reporter.error(culprit_place(entry_.value, contradiction, entry_.key_place),
+                           fmt::format("{}: {}", what_, contradiction));
+    group_.values.add_call(std::move(call));
+  }
+
+ private:
+  void check_target() {
+    const auto target =
+        std::find_if(groups_.begin(), groups_.end(), [&](const YamlEntry* group) { return group->key == entry_.key; });
+    const NodeKind* const called = target != groups_.end() ? kind_of(**target) : nullptr;
+    if (called != nullptr && called->serves && is_asked_in_vain(*called)) return;
+    if (target != groups_.end() && (called == nullptr || called->serves)) return;
+    std::vector<std::string_view> names, serving;
+    for (const YamlEntry* group : groups_) {
+      names.push_back(group->key);
+      const NodeKind* kind = kind_of(*group);
+      if (kind != nullptr && kind->serves && group->key != group_.name) serving.push_back(group->key);
+    }
+    const std::string who_serves = serving.empty() ? "this scenario has no group that can be called"
+                                                   : "groups that can be called: " + one_of(serving);
+    if (target == groups_.end()) {
+      load_.reporter.error(entry_.key_place,
+                           fmt::format("there is no group {}; groups are: {}", in_quotes(entry_.key), one_of(names)),
+                           did_you_mean(entry_.key, names));
+      return;
+    }
+    load_.reporter.error(entry_.key_place,
+                         fmt::format("group '{}' cannot be called: nodes of kind '{}' serve no requests; {}",
+                                     entry_.key, called->name, who_serves));
+  }
+
+  bool is_asked_in_vain(const NodeKind& called) {
+    if (group_.kind == nullptr || group_.kind->calls_only.empty() || called.name == group_.kind->calls_only)
+      return false;
+    load_.reporter.error(
+        entry_.key_place,
+        fmt::format("a {} can only call a group of kind {}; '{}' is of kind {}", group_.kind->name,
+                    group_.kind->calls_only, entry_.key, called.name));
+    return true;
+  }
+
+  LoadContext& load_;
+  const std::vector<const YamlEntry*>& groups_;
+  const YamlEntry& entry_;
+  Group& group_;
+  const std::string what_;
+};
+
+// Follows calls from group to group, in the order of the file, and meets each group once. Only groups that both call
+// and can be called may stand in a circle.
+class CircleSearch {
+ public:
+  CircleSearch(LoadContext& load, const std::vector<const YamlEntry*>& groups) : load_(load), groups_(groups) {}
+
+  void search() {
+    for (const YamlEntry* group : groups_) visit(*group);
+  }
+
+ private:
+  void visit(const YamlEntry& group) {
+    if (!met_.insert(group.key).second) return;
+    const NodeKind* kind = group.value.is_map() ? kind_of(group) : nullptr;
+    if (kind == nullptr || !kind->calls || !kind->serves) return;
+    path_.push_back(group.key);
+    const YamlEntry* calls = group.value.find("calls");
+    if (calls != nullptr && calls->value.is_map())
+      for (const YamlEntry& call : calls->value.entries) follow(call);
+    path_.pop_back();
+  }
+  void follow(const YamlEntry& call) {
+    const auto begin = std::find(path_.begin(), path_.end(), call.key);
+    if (begin != path_.end()) {
+      load_.reporter.error(
+          call.key_place, fmt::format("calls form a cycle: {} -> {}", fmt::join(begin, path_.end(), " -> "), call.key));
+      return;
+    }
+    for (const YamlEntry* group : groups_)
+      if (group->key == call.key) return visit(*group);
+  }
+
+  LoadContext& load_;
+  const std::vector<const YamlEntry*>& groups_;
+  std::set<std::string_view> met_;
+  std::vector<std::string_view> path_;  // from group to group, to the one that is visited
+};
+
+}  // namespace
+
+void check_circles(LoadContext& load, const std::vector<const YamlEntry*>& groups) {
+  CircleSearch(load, groups).search();
+}
+
+void read_calls(LoadContext& load, const Fields& fields, const std::vector<const YamlEntry*>& groups, Group& group) {
+  if (fields.has("calls") && group.kind != nullptr && !group.kind->calls) {
+    load.reporter.error(fields.place_of("calls"),
+                        fmt::format("nodes of kind '{}' make no calls: remove 'calls'", group.kind->name));
+    return;
+  }
+  if (fields.has("calls"))
+    for (const YamlEntry* entry : fields.entries("calls")) CallReader(load, groups, *entry, group).read();
+  add_publishing_call(load, fields, groups, group);
+}
+
+void check_own(LoadContext& load, const std::vector<const YamlEntry*>& groups, const std::vector<KnownGroup>& known) {
+  const auto count_of = [&](std::string_view name) -> std::optional<int> {
+    for (const KnownGroup& group : known)
+      if (group.name == name) return group.count;
+    return std::nullopt;
+  };
+  for (const YamlEntry* group : groups) {
+    const YamlEntry* calls = group->value.find("calls");
+    if (calls == nullptr || !calls->value.is_map()) continue;
+    for (const YamlEntry& call : calls->value.entries) {
+      const YamlEntry* balance = call.value.find("balance");
+      if (balance == nullptr || !balance->value.is_text() || balance->value.text != "own") continue;
+      const auto callers = count_of(group->key), targets = count_of(call.key);
+      if (!callers || !targets || *callers == *targets) continue;
+      load.reporter.error(balance->value.place,
+                          fmt::format("balance: own requires '{}' and '{}' to have the same count, found {} and {}",
+                                      call.key, group->key, *targets, *callers));
+    }
+  }
+}
+
+}  // namespace orrery

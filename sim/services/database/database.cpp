@@ -1,0 +1,314 @@
+#include "services/database/database.h"
+
+#include <algorithm>
+
+#include "services/data/machines.h"
+#include "services/protocol/fence.h"
+
+namespace orrery::database {
+
+namespace {
+// Records that take less than this together are replayed in one step.
+constexpr Duration kReplayStep = Duration::milliseconds(1);
+}  // namespace
+
+Database::Database(const ParameterValues& values)
+    : values_(values), operations_(machine_operations(values.word("data"))), pool_(values) {
+  if (values.word("data") == "key-value") operations_.push_back(kRaise);
+}
+
+void Database::initialize(Context& ctx) {
+  started_ = ctx.clock();
+  replica_ = std::make_unique<Replica>(values_, ctx.peers().size());
+  failover_ = std::make_unique<Failover>(*replica_);
+}
+
+void Database::on_start(Context& ctx) {
+  initialize(ctx);
+  replica_->set_control(ctx, {1, ctx.position() == 0, false});
+  if (ctx.position() == 0) {
+    become_primary(ctx, Primary::Beginning::first_start);
+  } else {
+    upstream_ = ctx.peers().front();
+    failover_->on_primary_heard(ctx, 0);
+  }
+  end_handler(ctx);
+}
+
+// A standby may have answered a heartbeat just before its crash, so it waits as if it had.
+void Database::on_restart(Context& ctx) {
+  initialize(ctx);
+  replica_->recover(ctx);
+  const WriteAheadLog& log = replica_->log;
+  const Duration delay = replica_->control().is_primary ? Duration() : replica_->settings.replay_delay;
+  std::int64_t recovered = log.length();
+  while (delay > Duration() && recovered > 0 && ctx.clock() - log.at(recovered - 1)->written < delay) --recovered;
+  replica_->replay_to(recovered);
+  if (ctx.peers().size() == 1 && !replica_->control().is_primary) replica_->set_control(ctx, {1, true, false});
+  if (replica_->control().is_primary)
+    become_primary(ctx, Primary::Beginning::restart);
+  else
+    failover_->on_primary_heard(ctx, 0);
+  end_handler(ctx);
+}
+
+void Database::become_primary(Context& ctx, Primary::Beginning beginning) {
+  upstream_ = kNoNode;
+  ctx.cancel_timer(std::exchange(replay_due_, {}));
+  failover_->on_promoted(ctx);
+  primary_ = std::make_unique<Primary>(ctx, *replica_, server_, system_of(values_), beginning);
+  tick_ = ctx.set_timer(kTick, replica_->settings.heartbeat);
+}
+
+void Database::promote(Context& ctx, std::optional<Promotion> how) {
+  if (!how) return;
+  const std::int64_t timeline = replica_->control().timeline + (how == Promotion::forced ? 1 : 0);
+  const std::int64_t length = replica_->log.length();
+  // A former primary that nobody has replaced still has its own slots.
+  replica_->slots.take_over(replica_->settings.slots_fail_over || has_own_slots_, length);
+  replica_->save_slots(ctx);
+  replica_->set_control(ctx, {timeline, true, false});
+  ctx.record(kPromoted, ctx.peers().front(), timeline, static_cast<std::int64_t>(*how),
+             replica_->log.changes_before(length));
+  become_primary(ctx, how == Promotion::forced ? Primary::Beginning::forced_promotion : Primary::Beginning::promotion);
+}
+
+void Database::demote(Context& ctx, Demotion reason) {
+  const std::int64_t timeline = replica_->control().timeline;
+  ctx.record(kDemoted, kNoNode, timeline, static_cast<std::int64_t>(reason));
+  primary_->fail_waiting(ctx);
+  primary_.reset();
+  has_own_slots_ = true;
+  ctx.cancel_timer(std::exchange(tick_, {}));
+  replica_->set_control(ctx, {timeline, false, false});
+  failover_->on_demoted(ctx);
+}
+
+void Database::on_order(Context& ctx, const Order& order) {
+  if (order.what == kSwitchover)
+    switch_over(ctx, order.peer);
+  else if (primary_)
+    ctx.reject_order("it is already the primary");
+  else
+    promote(ctx, Promotion::forced);
+  end_handler(ctx);
+}
+
+void Database::switch_over(Context& ctx, NodeId target) {
+  if (!primary_) return ctx.reject_order("it is not the primary");
+  if (primary_->switchover_target() != kNoNode) return ctx.reject_order("a switchover is already in progress");
+  if (target == kNoNode) target = primary_->best_standby(ctx.clock());
+  if (target == kNoNode) return ctx.reject_order("no standby responds");
+  if (target == ctx.self() || std::ranges::count(ctx.peers(), target) == 0)
+    return ctx.reject_order("the target is not one of its standbys");
+  primary_->begin_switchover(ctx, target);
+}
+
+void Database::on_stop(Context& ctx) {
+  if (primary_ && replica_->settings.is_automatic && primary_->switchover_target() == kNoNode)
+    if (const NodeId target = primary_->best_standby(ctx.clock()); target != kNoNode)
+      primary_->begin_switchover(ctx, target);
+  end_handler(ctx);
+}
+
+bool Database::has_drained() const {
+  return server_.is_idle() && !replica_->has_unsent() && !awaits_successor_ &&
+         (!primary_ || primary_->switchover_target() == kNoNode);
+}
+
+void Database::on_message(Context& ctx, const Envelope& envelope) {
+  const NodeId from = envelope.from();
+  const bool is_handled =
+      server_.on_message(ctx, envelope, [&](const ServiceCall& call) { on_call(ctx, from, call); }) ||
+      match(
+          envelope, [&](const StreamLog& message) { on_log(ctx, from, message); },
+          [&](const StandbyStatus& status) { on_status(ctx, from, status); },
+          [&](const PrimaryHeartbeat& heartbeat) { on_heartbeat(ctx, from, heartbeat); },
+          [&](const TakeOver& request) { on_take_over(ctx, request); },
+          [&](const AskPromotion& request) { failover_->on_asked(ctx, from, request); },
+          [&](const PromotionVote& vote) { promote(ctx, failover_->on_vote(ctx, from, vote)); });
+  if (!is_handled) on_consumer_message(ctx, envelope);
+  end_handler(ctx);
+}
+
+void Database::on_timer(Context& ctx, TimerId timer) {
+  if (const auto slot = pool_.on_timer(timer)) {
+    pool_.release();
+    execute(ctx, requests_[*slot]);
+    requests_.release(*slot);
+  } else if (timer == replay_due_) {
+    replay_due_ = {};
+    replica_->replay_to(replaying_);
+    if (upstream_ != kNoNode) ctx.send(upstream_, status());
+  } else if (failover_->owns(timer)) {
+    promote(ctx, failover_->on_timer(ctx));
+  } else if (timer == tick_ && primary_->is_isolated(ctx.clock())) {
+    demote(ctx, Demotion::isolated);
+  } else if (timer == tick_) {
+    tick_ = ctx.set_timer(kTick, replica_->settings.heartbeat);
+    primary_->on_tick(ctx);
+  } else if (primary_) {
+    primary_->on_timer(ctx, timer);
+  }
+  end_handler(ctx);
+}
+
+void Database::on_synced(Context& ctx, SyncId sync) {
+  const std::int64_t before = replica_->log.flushed();
+  replica_->log.on_synced(sync);
+  if (primary_)
+    primary_->on_flushed(ctx);
+  else if (upstream_ != kNoNode && replica_->log.flushed() > before)
+    ctx.send(upstream_, status());
+  end_handler(ctx);
+}
+
+void Database::on_reset(Context&, NodeId peer) {
+  if (primary_) primary_->on_reset(peer);
+}
+
+// A redirect costs no worker.
+void Database::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
+  if (std::ranges::count(operations_, call.operation.what) == 0) {
+    ctx.record(service::kErrorAnswered, from, call.origin.operation, 0, index(call.origin.client));
+    return server_.respond(ctx, from, {call.from, AnswerStatus::failed});
+  }
+  if (!primary_ && !may_read_here(call.operation)) return execute(ctx, {from, call});
+  if (pool_.rejects(ctx, from, call)) return server_.respond(ctx, from, {call.from, AnswerStatus::rejected});
+  const std::uint32_t slot = requests_.acquire();
+  requests_[slot] = {from, call};
+  pool_.push(ctx, slot);
+}
+
+bool Database::may_read_here(const Operation& operation) const {
+  return replica_->settings.standbys_serve_reads && !replica_->control().is_blank &&
+         replica_->tables().machine().is_read(operation.what);
+}
+
+void Database::execute(Context& ctx, const Request& request) {
+  const ServiceCall& call = request.call;
+  if (primary_) return primary_->execute(ctx, request.from, call);
+  Result result{AnswerStatus::redirected, 0, 0, {upstream_}};
+  if (may_read_here(call.operation)) {
+    Operation read = call.operation;
+    read.expected = kAnyVersion;
+    if (const Result found = replica_->tables().read(read); found.version >= call.operation.expected) result = found;
+  }
+  server_.respond(ctx, request.from, {call.from, result});
+}
+
+void Database::on_consumer_message(Context& ctx, const Envelope& envelope) {
+  if (primary_) return primary_->on_consumer_message(ctx, envelope);
+  match(
+      envelope, [&](const TakeUnsent& take) { ctx.send(envelope.from(), Unsent{take.number}); },
+      [&](const Fetch& fetch) {
+        if (upstream_ != kNoNode)
+          ctx.send(envelope.from(), fetch_redirect(fetch, replica_->log.known_committed(), upstream_));
+      });
+}
+
+// Two primaries share a timeline only after promotions without a vote. The first of the group then prevails.
+bool Database::follow(Context& ctx, NodeId sender, const PrimaryState& state) {
+  const std::int64_t timeline = replica_->control().timeline;
+  if (state.timeline < timeline) ctx.send(sender, status(), Transport::datagram);
+  if (state.timeline < timeline || (state.timeline == timeline && primary_ && ctx.self() < sender)) return false;
+  if (primary_) demote(ctx, Demotion::superseded);
+  if (state.timeline > timeline) replica_->set_control(ctx, {state.timeline, false, replica_->control().is_blank});
+  upstream_ = sender;
+  upstream_timeline_ = state.timeline;
+  has_own_slots_ = false;
+  seeded_ = seeded_.value_or(state.flushed);
+  failover_->on_primary_heard(ctx, state.flushed);
+  const WriteAheadLog& log = replica_->log;
+  if (const std::int64_t common = log.common_length(*state.history); common < log.length()) {
+    if (const std::int64_t lost = log.changes_before(log.length()) - log.changes_before(common); lost > 0)
+      ctx.record(kRewound, sender, lost);
+    replica_->rewind(ctx, common);
+    ctx.cancel_timer(std::exchange(replay_due_, {}));
+  }
+  return true;
+}
+
+void Database::on_heartbeat(Context& ctx, NodeId sender, const PrimaryHeartbeat& heartbeat) {
+  if (!follow(ctx, sender, heartbeat.primary)) return;
+  if (heartbeat.slots) replica_->slots = *heartbeat.slots;
+  replica_->save_slots(ctx);
+  StandbyStatus response = status();
+  response.heartbeat = heartbeat.sent;
+  ctx.send(sender, response, Transport::datagram);
+}
+
+void Database::on_log(Context& ctx, NodeId sender, const StreamLog& message) {
+  if (!follow(ctx, sender, message.primary)) return;
+  WriteAheadLog& log = replica_->log;
+  if (message.from > log.length()) {
+    StandbyStatus response = status();
+    response.has_gap = true;
+    return ctx.send(sender, response);
+  }
+  const std::int64_t count = std::ssize(message.records);
+  for (std::int64_t n = log.length() - message.from; n < count; ++n)
+    log.append(ctx.storage(), message.records[static_cast<std::size_t>(n)], message.size / count);
+}
+
+void Database::on_status(Context& ctx, NodeId sender, const StandbyStatus& status) {
+  if (!primary_ || status.timeline < replica_->control().timeline) return;
+  if (status.timeline == replica_->control().timeline) {
+    if (status.upstream == ctx.self()) primary_->on_status(ctx, sender, status);
+    return;
+  }
+  demote(ctx, Demotion::superseded);
+  replica_->set_control(ctx, {status.timeline, false, false});
+}
+
+void Database::on_take_over(Context& ctx, const TakeOver& request) {
+  if (primary_ || request.timeline != replica_->control().timeline) return;
+  if (request.slots) replica_->slots = *request.slots;
+  promote(ctx, failover_->take_over(ctx));
+}
+
+StandbyStatus Database::status() const {
+  const WriteAheadLog& log = replica_->log;
+  return {replica_->control().timeline, upstream_, started_, log.length(), log.flushed(), replica_->replayed(),
+          replica_->control().is_blank};
+}
+
+void Database::plan_replay(Context& ctx) {
+  const WriteAheadLog& log = replica_->log;
+  const Settings& settings = replica_->settings;
+  if (replay_due_ != TimerId{} || replica_->replayed() >= log.flushed()) return;
+  const auto held_for = [&](std::int64_t position) {
+    if (settings.replay_delay == Duration()) return Duration();
+    return std::max(Duration(), log.at(position)->written + settings.replay_delay - ctx.clock());
+  };
+  const Duration each = stretched(settings.replay_time, ctx.service_slowness());
+  replaying_ = replica_->replayed();
+  Duration time = held_for(replaying_++) + each;
+  for (; replaying_ < log.flushed() && time + each < kReplayStep && held_for(replaying_) <= time; ++replaying_)
+    time += each;
+  replay_due_ = ctx.set_timer(kReplayDue, time);
+}
+
+void Database::end_handler(Context& ctx) {
+  const Replica::Control& control = replica_->control();
+  if (primary_ && primary_->is_switchover_ready()) {
+    const NodeId target = primary_->switchover_target();
+    demote(ctx, Demotion::switchover);
+    awaits_successor_ = true;
+    TakeOver request{control.timeline};
+    if (replica_->settings.slots_fail_over) request.slots = replica_->slots;
+    replica_->send_when_durable(target, ctx.pack(std::move(request)));
+  }
+  if (control.timeline != upstream_timeline_) upstream_ = kNoNode;
+  if (upstream_ != kNoNode || primary_) awaits_successor_ = false;
+  if (control.is_blank && seeded_ && replica_->log.flushed() >= *seeded_)
+    replica_->set_control(ctx, {control.timeline, false, false});
+  if (!primary_) plan_replay(ctx);
+  while (const auto slot = pool_.next(ctx)) pool_.start(ctx, *slot);
+  replica_->sync(ctx);
+  ctx.expose(kRole, primary_ ? kPrimary.name : kStandby.name);
+  ctx.expose(kTimeline, control.timeline);
+  pool_.expose(ctx);
+}
+
+}  // namespace orrery::database

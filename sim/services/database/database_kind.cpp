@@ -1,0 +1,120 @@
+#include "services/database/database_kind.h"
+
+#include "faults/command_offers.h"
+#include "faults/fault_effects.h"
+#include "kit/linearizability.h"
+#include "kit/nothing_lost.h"
+#include "services/data/machines.h"
+#include "services/database/database.h"
+#include "services/events/feed_source.h"
+#include "services/protocol/health_probe.h"
+#include "services/protocol/store_events.h"
+
+namespace orrery::database {
+
+namespace {
+
+constexpr FollowedProduct kDatabaseFollows[] = {
+    {.product = "PostgreSQL 17 streaming replication, with a cluster manager similar to Patroni",
+     .checked = "public descriptions of its settings and reports of incidents; no recorded traces",
+     .not_modelled = "transactions over several rows; cascading standbys; WAL segments, checkpoints and archiving; "
+                     "recovery conflicts; connection limits. The servers vote among themselves instead of using an "
+                     "external lock. A full disk fails writes instead of stopping the server. Consumers never see a "
+                     "change before its synchronous commit"}};
+
+constexpr CommandOffers kSwitchoverOffers{
+    {.label = "Switch over to {name}", .option = "to", .receiver_role = "primary"}};
+constexpr CommandOffers kPromoteOffers{{.label = "Promote {name} without a vote", .risk = CommandRisk::loses_data}};
+
+std::vector<std::unique_ptr<Checker>> database_checkers(const CheckedGroup& group) {
+  std::vector<std::unique_ptr<Checker>> checkers;
+  if (group.origins.empty()) return checkers;
+  const Settings settings(*group.values, group.nodes.size());
+  if (!settings.is_linearizable()) {
+    const bool has_fresh_reads = group.has_plain_ways && !settings.standbys_serve_reads;
+    checkers.push_back(
+        std::make_unique<NothingLost>(group.origins, has_fresh_reads ? std::vector<NodeId>() : group.origins));
+  } else if (group.has_plain_ways && settings.data == "key-value") {
+    checkers.push_back(std::make_unique<Linearizability>(group.origins));
+  }
+  return checkers;
+}
+
+std::unique_ptr<EventReader> make_database_reader(const ReaderSettings& settings, EventSink& sink) {
+  return make_replicated_feed_reader(settings, sink, settings.source->nodes.size());
+}
+
+FaultUndo strike_switchover(FaultEffects& effects, const FaultHit& hit, const ParameterValues&) {
+  for (const NodeId node : hit.nodes) effects.world().order(node, {kSwitchover, hit.peer});
+  return {};
+}
+
+FaultUndo strike_promote(FaultEffects& effects, const FaultHit& hit, const ParameterValues&) {
+  for (const NodeId node : hit.nodes) effects.world().order(node, {kPromote});
+  return {};
+}
+
+}  // namespace
+
+NodeKind database_kind() {
+  return {.name = "database",
+          .pattern = "cqrs",
+          .help =
+              "Database with a primary and standbys, as in PostgreSQL: streaming replication, failover, and a "
+              "retained log with replication slots for change data capture",
+          .parameters = &parameters(),
+          .uses = {.service_time = true, .disk = true},
+          .fields = {kRole, kTimeline, service::kQueueLength, service::kBusyWorkers},
+          .events = {kPromoted, kDemoted, kSwitchoverAborted, kLogCommitted, kRewound, kBaseBackupSent, kLagMeasured,
+                     kLogMeasured, kLogDiskChanged, kCommitModeChanged, kSlotInvalidated, store::kCommitted,
+                     service::kQueueFull, service::kErrorAnswered},
+          .messages = message_types<PrimaryHeartbeat, StreamLog, StandbyStatus, TakeOver, AskPromotion, PromotionVote,
+                                    ServiceAnswer, HealthReport, Fetched, Unsent>(),
+          .make = [](const ParameterValues& values) { return std::make_unique<Database>(values); },
+          .make_checkers = database_checkers,
+          .contradiction = contradiction,
+          .misfit = misfit,
+          .serves = true,
+          .answers = [](const ParameterValues& values) { return machine_operations(data_of(values)); },
+          .make_reader = make_database_reader,
+          .orders = {kSwitchover.text(), kPromote.text()},
+          .main_settings = {"commit", "reads", "replay.time", "failover.mode", "failover.after", "log.keep",
+                            "slots.limit", "slots.failover"},
+          .follows = kDatabaseFollows};
+}
+
+FaultVerb switchover_verb() {
+  static const Parameters options{
+      {"to", ParameterType::text, "none", "",
+       "Standby that becomes the primary. Give its name, or a selector such as `any standby "
+       "of db`. `none` selects the most advanced standby"}};
+  return {.name = kSwitchover,
+          .target = FaultTarget::nodes,
+          .lasting = false,
+          .options = &options,
+          .help =
+              "Admin command: a planned failover. The primary refuses writes until a standby has its whole log, and "
+              "then hands over, so no write is lost (patronictl switchover)",
+          .strike = strike_switchover,
+          .may_draw = runs,
+          .order = kSwitchover,
+          .example = "primary of db",
+          .offers = &kSwitchoverOffers};
+}
+
+FaultVerb promote_verb() {
+  return {.name = kPromote,
+          .target = FaultTarget::nodes,
+          .lasting = false,
+          .options = &kNoOptions,
+          .help =
+              "Admin command: a standby becomes the primary at once, without a vote. Writes that it has not "
+              "received are lost (pg_ctl promote)",
+          .strike = strike_promote,
+          .may_draw = runs,
+          .order = kPromote,
+          .example = "db-2",
+          .offers = &kPromoteOffers};
+}
+
+}  // namespace orrery::database

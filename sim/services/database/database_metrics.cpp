@@ -1,0 +1,114 @@
+#include <algorithm>
+#include <map>
+
+#include "kit/measure_events.h"
+#include "services/database/database_events.h"
+#include "services/database/database_kind.h"
+
+namespace orrery::database {
+
+namespace {
+
+constexpr Metric kOfReplication[] = {
+    {.name = "replication_lag",
+     .unit = MetricUnit::duration,
+     .form = MetricForm::histogram,
+     .help = "Time from a write on the primary until the primary hears that a standby has replayed it. At each "
+             "heartbeat, each standby adds its highest lag since the previous one, even while it is down",
+     .samples = {kLagMeasured, &Record::a},
+     .summary = "p50 max",
+     .by_phase = "max"}};
+
+constexpr Metric kOfDatabases[] = {
+    {.name = "retained_log",
+     .unit = MetricUnit::bytes,
+     .form = MetricForm::histogram,
+     .help = "Size of the log that a primary retains, sampled at each heartbeat",
+     .samples = {kLogMeasured, &Record::a},
+     .summary = "max"},
+    {.name = "standby_promotions",
+     .unit = MetricUnit::count,
+     .help = "Times a standby became the primary, in a failover, in a switchover or by admin command",
+     .counts = {kPromoted},
+     .summary = "figure"},
+    {.name = "commits_lost",
+     .unit = MetricUnit::count,
+     .help = "Committed changes that a new primary lacks, plus those that a replaced primary commits afterwards",
+     .summary = "figure"},
+    {.name = "base_backups",
+     .unit = MetricUnit::count,
+     .help = "Full copies of the data that a primary sent to a standby that had an empty disk or needed deleted log",
+     .counts = {kBaseBackupSent}},
+    {.name = "slots_invalidated",
+     .unit = MetricUnit::count,
+     .help = "Replication slots of change captures that a primary gave up because they exceeded slots.limit",
+     .counts = {kSlotInvalidated}}};
+
+// The primary records the samples, but each belongs to a standby.
+class ReplicationLagMeasure final : public Measure {
+ public:
+  using Measure::Measure;
+  std::span<const RecordKind> kinds() const override { return {}; }
+  bool reads_rows() const override { return true; }
+  void on_records(std::span<const Record> records) override {
+    for (const Record& record : records)
+      if (record.kind == RecordKind::event && record.name == kLagMeasured.id()) on_record(record);
+  }
+  void on_record(const Record& record) override {
+    if (window().contains(record.time) && nodes().contains(record.peer)) lag_.add(record.a);
+  }
+  std::optional<double> figure(std::string_view, std::string_view statistic) const override {
+    return statistic_of(lag_, statistic);
+  }
+
+ private:
+  Histogram lag_;
+};
+
+class DatabaseMeasure final : public EventMeasure {
+ public:
+  using EventMeasure::EventMeasure;
+  std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
+    return metric == "commits_lost" ? static_cast<double>(lost_) : EventMeasure::figure(metric, statistic);
+  }
+
+ private:
+  struct Latest {
+    NodeId primary = kNoNode;    // kNoNode before the first promotion
+    std::int64_t changes = 0;    // that are committed
+    std::int64_t inherited = 0;  // the changes that it had at its promotion
+  };
+
+  void on_event(const Record& event, bool is_counted) override {
+    std::int64_t lost = 0;
+    if (event.name == kPromoted.id()) {
+      Latest& latest = groups_[event.peer];
+      lost = std::max<std::int64_t>(0, latest.changes - event.c);
+      counted_[event.node] = 0;
+      latest = {event.node, latest.changes - lost, event.c};
+    } else if (event.name == kLogCommitted.id()) {
+      Latest& latest = groups_[event.peer];
+      if (latest.primary == kNoNode || latest.primary == event.node)
+        latest.changes = event.b;
+      else
+        lost = std::clamp<std::int64_t>(event.b - std::max(latest.inherited, counted_[event.node]), 0, event.c);
+      counted_[event.node] = event.b;
+    }
+    if (is_counted) lost_ += lost;
+  }
+
+  std::map<NodeId, Latest> groups_;
+  std::map<NodeId, std::int64_t> counted_;  // by primary: a restart makes it report its last commits again
+  std::int64_t lost_ = 0;
+};
+
+bool is_database(const NodeKind& kind) { return kind.name == "database"; }
+
+}  // namespace
+
+constinit const MetricFamily replication_metrics{"standbys", is_database, kOfReplication,
+                                                 make_measure<ReplicationLagMeasure>};
+constinit const MetricFamily database_metrics{"a write-ahead log for standbys", is_database, kOfDatabases,
+                                              make_measure<DatabaseMeasure>};
+
+}  // namespace orrery::database

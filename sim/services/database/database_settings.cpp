@@ -1,0 +1,162 @@
+#include "services/database/database_settings.h"
+
+#include <algorithm>
+#include <limits>
+
+#include <fmt/format.h>
+
+#include "services/data/machines.h"
+
+namespace orrery::database {
+
+namespace {
+
+constexpr Parameter kDatabaseRows[] = {
+    kDataParameter,
+    {"data_size", ParameterType::size, "none", "1B..1024GiB",
+     "Amount of data that the database holds when the run starts. More data makes a base backup, and the backfill of a "
+     "migration, take longer"},
+    {"workers", ParameterType::integer, "16", "1..1000000",
+     "Number of requests that each server executes concurrently"},
+    {"service_time", ParameterType::distribution, "1ms", "0ns..24h",
+     "Time a worker spends executing one request, excluding queueing and the commit"},
+    {"queue.limit", ParameterType::integer, "none", "0..1000000",
+     "Maximum number of requests waiting for a worker. Further requests are rejected. If unset, the queue is "
+     "unbounded"},
+    {"disk.sync", ParameterType::distribution, "uniform 1ms..3ms", "0ms..1min",
+     "Time to flush the write-ahead log to disk (fsync)"},
+    {"commit", ParameterType::choice, "asynchronous", "asynchronous|synchronous|remote-apply",
+     "When the primary acknowledges a write. asynchronous: once it is on the primary's disk, so a failover can lose "
+     "it; "
+     "synchronous: once standbys have it on disk too; remote-apply: once they have also replayed it (PostgreSQL: "
+     "synchronous_commit)"},
+    {"synchronous_standbys", ParameterType::integer, "1", "1..1000",
+     "Number of standbys that must confirm each write, unless `commit` is asynchronous (PostgreSQL: ANY n in "
+     "synchronous_standby_names)"},
+    {"synchronous_timeout", ParameterType::duration, "none", "1ms..24h",
+     "Time after which a primary that waits for standbys commits asynchronously until they catch up (MySQL: "
+     "rpl_semi_sync_source_timeout). If unset, writes wait indefinitely, as in PostgreSQL"},
+    {"reads", ParameterType::choice, "primary", "primary|any",
+     "Servers that answer reads. primary: standbys redirect every request; any: standbys answer reads from their own, "
+     "possibly stale, data, and redirect a session that has seen a newer version (PostgreSQL: hot_standby)"},
+    {"replay.time", ParameterType::duration, "20us", "0ns..1h",
+     "Time that a standby takes to replay one log record. It replays one record at a time"},
+    {"replay.delay", ParameterType::duration, "0s", "0ns..8760h",
+     "Minimum age of a log record before a standby replays it (PostgreSQL: recovery_min_apply_delay)"},
+    {"heartbeat", ParameterType::duration, "100ms", "1ms..1h",
+     "Interval at which the primary contacts its standbys, and measures their lag and the size of its log"},
+    {"failover.mode", ParameterType::choice, "automatic", "automatic|manual",
+     "Who replaces a failed primary. automatic: the most advanced standby promotes itself with the votes of a "
+     "majority, "
+     "or alone in a group of two; manual: nobody, until the admin command `promote`"},
+    {"failover.after", ParameterType::duration, "5s", "10ms..24h",
+     "Time without a heartbeat after which standbys consider the primary failed. It also limits a switchover (Patroni: "
+     "ttl)"},
+    {"failover.fencing", ParameterType::boolean, "true", "",
+     "If true, a primary that is cut off steps down before an automatic failover can replace it. If false, or with "
+     "only "
+     "two servers, two primaries can accept writes at once (split brain)"},
+    {"failover.max_lag", ParameterType::size, "none", "1B..1024GiB",
+     "A standby that knows that it lacks more log than this does not promote itself (Patroni: "
+     "maximum_lag_on_failover)"},
+    {"log.record_size", ParameterType::size, "256B", "1B..1GiB", "Size of one write in the log and on the network"},
+    {"log.keep", ParameterType::size, "16MiB", "0B..1024GiB",
+     "Amount of log that the primary retains even if no replication slot needs it. A standby that needs deleted log "
+     "gets a base backup (PostgreSQL: wal_keep_size)"},
+    {"log.disk", ParameterType::size, "none", "1B..1024GiB",
+     "Disk space for the log. Writes fail while the retained log fills it. If unset, there is no limit"},
+    {"slots.standbys", ParameterType::boolean, "true", "",
+     "If true, each standby has a replication slot, so the primary retains all the log that the standby lacks"},
+    {"slots.limit", ParameterType::size, "none", "1B..1024GiB",
+     "Maximum amount of log that a replication slot retains. A slot that falls further behind is invalidated "
+     "(PostgreSQL: max_slot_wal_keep_size)"},
+    {"slots.failover", ParameterType::boolean, "false", "",
+     "If true, standbys copy the replication slots of change captures, which then survive a failover. If false, a "
+     "capture gets a new slot at the end of the new primary's log (PostgreSQL 17: sync_replication_slots)"},
+    {"feed.wait_for_standbys", ParameterType::boolean, "false", "",
+     "If true, consumers see a change only once enough standbys have it to survive an automatic failover. If false, a "
+     "consumer can be ahead of a new primary and miss its first changes (PostgreSQL 17: synchronized_standby_slots)"},
+};
+
+bool is_changed(const ParameterValues& values, std::string_view path) {
+  return values.has(path) && values.text(path) != values.declared().find(path)->default_text;
+}
+
+std::int64_t records_in(const ParameterValues& values, std::string_view path) {
+  constexpr std::int64_t kUnlimited = std::numeric_limits<std::int64_t>::max() / 2;
+  return values.has(path) ? values.size(path) / values.size("log.record_size") : kUnlimited;
+}
+
+Commit commit_of(const std::string& word) {
+  if (word == "asynchronous") return Commit::asynchronous;
+  return word == "synchronous" ? Commit::synchronous : Commit::remote_apply;
+}
+
+}  // namespace
+
+const Parameters& parameters() {
+  static const Parameters all(std::vector<Parameter>(std::begin(kDatabaseRows), std::end(kDatabaseRows)));
+  return all;
+}
+
+std::string contradiction(const ParameterValues& values) {
+  for (const std::string_view path : {"synchronous_standbys", "synchronous_timeout"})
+    if (values.word("commit") == "asynchronous" && is_changed(values, path))
+      return fmt::format("{} requires commit: synchronous or remote-apply", path);
+  for (const std::string_view path : {"failover.fencing", "failover.max_lag"})
+    if (values.word("failover.mode") == "manual" && is_changed(values, path))
+      return fmt::format("{} requires failover.mode: automatic", path);
+  if (values.duration("failover.after") < values.duration("heartbeat") * 3)
+    return "failover.after must be at least three times heartbeat, or a healthy primary is replaced";
+  if (records_in(values, "log.disk") <= records_in(values, "log.keep"))
+    return fmt::format("log.disk must exceed log.keep ({}) by at least one log record", values.text("log.keep"));
+  return {};
+}
+
+std::string misfit(const GroupSpec& group) {
+  const ParameterValues& values = group.values;
+  if (group.nodes.size() == 1)
+    for (const std::string_view path : {"commit", "reads", "replay.time", "replay.delay", "failover.max_lag",
+                                        "slots.failover", "feed.wait_for_standbys"})
+      if (is_changed(values, path)) return fmt::format("{} needs a standby: set count to 2 or more", path);
+  if (Settings(values, group.nodes.size()).synchronous_standbys >= group.nodes.size())
+    return fmt::format("synchronous_standbys must be less than count ({})", group.nodes.size());
+  return {};
+}
+
+Settings::Settings(const ParameterValues& values, std::size_t server_count)
+    : servers(server_count),
+      data(values.word("data")),
+      data_size(values.has("data_size") ? values.size("data_size") : 0),
+      commit(commit_of(values.word("commit"))),
+      synchronous_standbys(
+          commit == Commit::asynchronous ? 0 : static_cast<std::size_t>(values.integer("synchronous_standbys"))),
+      standbys_serve_reads(values.word("reads") == "any"),
+      replay_time(values.duration("replay.time")),
+      replay_delay(values.duration("replay.delay")),
+      heartbeat(values.duration("heartbeat")),
+      is_automatic(values.word("failover.mode") == "automatic"),
+      has_fencing(values.boolean("failover.fencing")),
+      failover_after(values.duration("failover.after")),
+      record_size(values.size("log.record_size")),
+      log_keep(records_in(values, "log.keep")),
+      slot_limit(records_in(values, "slots.limit")),
+      log_disk(records_in(values, "log.disk")),
+      failover_max_lag(records_in(values, "failover.max_lag")),
+      has_standby_slots(values.boolean("slots.standbys")),
+      slots_fail_over(values.boolean("slots.failover")),
+      feed_waits_for_standbys(values.boolean("feed.wait_for_standbys")) {
+  if (values.has("synchronous_timeout")) synchronous_timeout = values.duration("synchronous_timeout");
+}
+
+std::size_t Settings::votes_needed() const {
+  if (servers <= 2) return 1;
+  return std::max(servers / 2 + 1, synchronous_standbys == 0 ? 0 : servers - synchronous_standbys);
+}
+
+bool Settings::is_linearizable() const {
+  return servers == 1 ||
+         (synchronous_standbys > 0 && !synchronous_timeout && !standbys_serve_reads && (is_fenced() || !is_automatic));
+}
+
+}  // namespace orrery::database

@@ -1,0 +1,103 @@
+#include "services/database/failover.h"
+
+#include <algorithm>
+
+namespace orrery::database {
+
+// The random part keeps two equally advanced standbys from asking at once.
+void Failover::wait(Context& ctx, Duration at_least) {
+  request_.reset();
+  const std::int64_t spread = ctx.random(kFailoverDue).between(0, replica_.settings.heartbeat.nanoseconds());
+  ctx.reset_timer(timer_, kFailoverDue, at_least + Duration::nanoseconds(spread));
+}
+
+void Failover::on_primary_heard(Context& ctx, std::int64_t primary_end) {
+  heard_ = ctx.clock();
+  primary_end_ = primary_end;
+  needs_successor_ = false;
+  wait(ctx, replica_.settings.failover_after);
+}
+
+void Failover::on_demoted(Context& ctx) {
+  needs_successor_ = true;
+  wait(ctx, replica_.settings.failover_after);
+}
+
+void Failover::on_promoted(Context& ctx) {
+  request_.reset();
+  heard_.reset();
+  primary_end_ = 0;
+  ctx.cancel_timer(std::exchange(timer_, {}));
+}
+
+bool Failover::hears_primary(Instant now) const { return heard_ && now - *heard_ < replica_.settings.failover_after; }
+
+std::optional<Promotion> Failover::on_timer(Context& ctx) {
+  if (request_) return count(ctx, true);
+  const Settings& settings = replica_.settings;
+  const bool is_too_far_behind = primary_end_ - replica_.log.length() > settings.failover_max_lag;
+  if ((!settings.is_automatic && !needs_successor_) || is_too_far_behind || ctx.is_stopping()) return std::nullopt;
+  return ask(ctx, true, false, std::max(highest_timeline_, replica_.control().timeline) + 1);
+}
+
+std::optional<Promotion> Failover::take_over(Context& ctx) {
+  return ask(ctx, false, true, replica_.control().timeline + 1);
+}
+
+// A vote waits for the voter's disk, so it gets more time than a poll.
+std::optional<Promotion> Failover::ask(Context& ctx, bool is_poll, bool is_switchover, std::int64_t timeline) {
+  const bool is_blank = replica_.control().is_blank && !is_switchover;
+  if (!is_poll) replica_.set_control(ctx, {timeline, false, is_blank});
+  const AskPromotion request{timeline, replica_.log.end(), is_poll, is_switchover, is_blank};
+  request_ = request;
+  answers_ = {{ctx.self(), Answer::yes}};
+  for (const NodeId peer : ctx.peers())
+    if (peer != ctx.self()) ctx.send(peer, request, Transport::datagram);
+  const Settings& settings = replica_.settings;
+  ctx.reset_timer(timer_, kFailoverDue, is_poll ? settings.heartbeat : settings.failover_after);
+  return count(ctx, false);
+}
+
+// A blank server may have lost commits, so its vote counts only where every server is blank.
+Failover::Answer Failover::answer_to(Instant now, const AskPromotion& request) const {
+  const Replica::Control& control = replica_.control();
+  if (control.is_primary || replica_.log.end() > request.log) return Answer::veto;
+  if (hears_primary(now) && !request.is_switchover) return Answer::veto;
+  return request.timeline > control.timeline && control.is_blank == request.is_blank ? Answer::yes : Answer::no;
+}
+
+void Failover::on_asked(Context& ctx, NodeId candidate, const AskPromotion& request) {
+  const Answer answer = answer_to(ctx.clock(), request);
+  const PromotionVote vote{request.timeline, request.is_poll, answer, replica_.control().timeline};
+  if (answer != Answer::yes || request.is_poll) return ctx.send(candidate, vote, Transport::datagram);
+  replica_.set_control(ctx, {request.timeline, false, replica_.control().is_blank});
+  replica_.send_when_durable(candidate, ctx.pack(vote));
+  wait(ctx, replica_.settings.failover_after);
+}
+
+std::optional<Promotion> Failover::on_vote(Context& ctx, NodeId voter, const PromotionVote& vote) {
+  highest_timeline_ = std::max(highest_timeline_, vote.own_timeline);
+  if (!request_ || request_->timeline != vote.timeline || request_->is_poll != vote.is_poll) return std::nullopt;
+  answers_.try_emplace(voter, vote.answer);
+  return count(ctx, false);
+}
+
+// On a slow network, a late answer counts in the next poll, which asks for the same timeline.
+std::optional<Promotion> Failover::count(Context& ctx, bool is_time_over) {
+  if (!request_) return std::nullopt;
+  const AskPromotion request = *request_;
+  const Settings& settings = replica_.settings;
+  const auto answered = [&](Answer answer) {
+    return static_cast<std::size_t>(std::ranges::count(answers_, answer, &decltype(answers_)::value_type::second));
+  };
+  const bool has_enough = answered(Answer::yes) >= (request.is_blank ? settings.servers : settings.votes_needed());
+  const bool has_all = answers_.size() == settings.servers;
+  if (!request.is_poll && has_enough) return request.is_switchover ? Promotion::switchover : Promotion::failover;
+  const bool is_vetoed = request.is_poll && answered(Answer::veto) > 0;
+  if (request.is_poll && !is_vetoed && has_enough && (has_all || is_time_over))
+    return ask(ctx, false, false, request.timeline);
+  if (is_vetoed || has_all || is_time_over) wait(ctx, is_vetoed ? settings.heartbeat : Duration());
+  return std::nullopt;
+}
+
+}  // namespace orrery::database

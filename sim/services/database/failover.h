@@ -1,0 +1,53 @@
+// How the standbys agree on a new primary. It stands in for a cluster manager such as Patroni or repmgr.
+//
+//   waiting --no heartbeat for failover.after--> polling --enough yes, no veto--> voting --enough yes--> promoted
+//
+// The poll waits for every server that responds within one heartbeat interval, so the most advanced of them wins.
+#pragma once
+
+#include <map>
+#include <optional>
+
+#include "services/database/database_events.h"
+#include "services/database/database_messages.h"
+#include "services/database/replica.h"
+
+namespace orrery::database {
+
+// The functions that return a Promotion do so when this server has won. Its timeline is then the new one.
+class Failover {
+ public:
+  explicit Failover(Replica& replica) : replica_(replica) {}
+
+  // At the start, and whenever the primary is heard. `primary_end`: the length of its log.
+  void on_primary_heard(Context& ctx, std::int64_t primary_end);
+  // A demoted primary sees to it that there is a successor, even with manual failover.
+  void on_demoted(Context& ctx);
+  void on_promoted(Context& ctx);
+  bool hears_primary(Instant now) const;
+
+  std::optional<Promotion> take_over(Context& ctx);
+  void on_asked(Context& ctx, NodeId candidate, const AskPromotion& request);
+  std::optional<Promotion> on_vote(Context& ctx, NodeId voter, const PromotionVote& vote);
+  bool owns(TimerId timer) const { return timer == timer_; }
+  std::optional<Promotion> on_timer(Context& ctx);
+
+ private:
+  using Answer = PromotionVote::Answer;
+
+  Answer answer_to(Instant now, const AskPromotion& request) const;
+  std::optional<Promotion> ask(Context& ctx, bool is_poll, bool is_switchover, std::int64_t timeline);
+  std::optional<Promotion> count(Context& ctx, bool is_time_over);
+  void wait(Context& ctx, Duration at_least);
+
+  Replica& replica_;
+  std::optional<Instant> heard_;
+  std::int64_t primary_end_ = 0;
+  std::int64_t highest_timeline_ = 0;  // that a voter has reported
+  bool needs_successor_ = false;
+  std::optional<AskPromotion> request_;  // of the round in progress
+  std::map<NodeId, Answer> answers_;
+  TimerId timer_;
+};
+
+}  // namespace orrery::database

@@ -1,0 +1,132 @@
+#include "services/database/log_senders.h"
+
+#include <algorithm>
+#include <functional>
+
+#include "services/database/database_events.h"
+
+namespace orrery::database {
+
+namespace {
+constexpr Bytes kBatchBytes = Bytes{1} << 20;
+constexpr std::int64_t kBatchesInFlight = 16;
+}  // namespace
+
+LogSenders::LogSenders(Context& ctx, const Replica& replica, std::int64_t first)
+    : replica_(replica), began_(replica.log.length()) {
+  for (const NodeId node : ctx.peers())
+    if (node != ctx.self()) standbys_.push_back({.node = node, .retained = first});
+}
+
+PrimaryState LogSenders::state() const {
+  return {replica_.control().timeline, replica_.log.history(), replica_.log.flushed()};
+}
+
+void LogSenders::send_heartbeats(Context& ctx) const {
+  PrimaryHeartbeat heartbeat{state(), ctx.clock()};
+  if (replica_.settings.slots_fail_over) heartbeat.slots = replica_.slots;
+  const Context::Parcel parcel = ctx.pack(std::move(heartbeat));
+  for (const Standby& standby : standbys_) ctx.send(standby.node, parcel, Transport::datagram);
+}
+
+void LogSenders::send_log(Context& ctx, std::int64_t first) {
+  const Bytes record_size = replica_.settings.record_size;
+  const std::int64_t batch = std::max<std::int64_t>(1, kBatchBytes / record_size);
+  for (Standby& standby : standbys_) {
+    for (;;) {
+      const std::int64_t flushed = replica_.log.flushed();
+      const std::int64_t from = standby.next.value_or(flushed), end = std::min(flushed, from + batch);
+      if (from >= flushed || from - standby.flushed >= batch * kBatchesInFlight) break;
+      if (from >= first) {
+        send_records(ctx, standby, from, end, (end - from) * record_size);
+        continue;
+      }
+      // One base backup at a time.
+      if (from == standby.flushed) send_base_backup(ctx, standby);
+      break;
+    }
+  }
+}
+
+void LogSenders::send_records(Context& ctx, Standby& standby, std::int64_t from, std::int64_t end, Bytes size) const {
+  StreamLog message{state(), from, {}, size};
+  message.records.reserve(static_cast<std::size_t>(end - from));
+  for (std::int64_t position = from; position < end; ++position) message.records.push_back(replica_.log.at(position));
+  ctx.send(standby.node, std::move(message));
+  standby.next = end;
+}
+
+// It has the size of the tables. It carries the missing records, from which the standby builds them.
+void LogSenders::send_base_backup(Context& ctx, Standby& standby) const {
+  const Bytes size = replica_.settings.data_size + replica_.tables().part().size;
+  ctx.record(kBaseBackupSent, standby.node, size);
+  standby.retained = replica_.log.flushed();
+  send_records(ctx, standby, standby.flushed, replica_.log.flushed(), size);
+}
+
+// Statuses can overtake each other, but the positions of one process only grow.
+void LogSenders::on_status(Context& ctx, NodeId from, const StandbyStatus& status, std::int64_t first) {
+  const auto found = std::ranges::find(standbys_, from, &Standby::node);
+  if (found == standbys_.end() || status.started < found->started) return;
+  Standby& standby = *found;
+  const std::int64_t end = replica_.log.flushed();
+  if (status.started != standby.started) {
+    standby = {.node = from, .started = status.started, .replayed = std::min(status.replayed, end)};
+  } else if (status.replayed > standby.replayed) {
+    standby.lag = std::max(standby.lag, age_of(ctx, standby.replayed));
+  }
+  standby.flushed = std::clamp(status.flushed, standby.flushed, end);
+  standby.replayed = std::clamp(status.replayed, standby.replayed, end);
+  standby.retained = std::max(standby.retained, standby.flushed);
+  standby.heartbeat = std::max(standby.heartbeat, status.heartbeat);
+  if (!standby.next || status.has_gap) {
+    standby.next = std::clamp(status.received, standby.flushed, end);
+    if (status.is_blank && status.received == 0) send_base_backup(ctx, standby);
+  }
+  send_log(ctx, first);
+}
+
+void LogSenders::on_reset(NodeId peer) {
+  for (Standby& standby : standbys_)
+    if (standby.node == peer) standby.next.reset();
+}
+
+Duration LogSenders::age_of(Context& ctx, std::int64_t position) const {
+  if (position >= replica_.log.flushed()) return {};
+  return std::max(Duration(), ctx.clock() - replica_.log.at(position)->written);
+}
+
+// Unlike pg_stat_replication, this keeps measuring a standby that is disconnected.
+void LogSenders::measure_lag(Context& ctx) {
+  for (Standby& standby : standbys_) {
+    const std::int64_t replayed = standby.started ? standby.replayed : began_;
+    const Duration lag = std::max(std::exchange(standby.lag, {}), age_of(ctx, replayed));
+    ctx.record(kLagMeasured, standby.node, lag.nanoseconds(),
+               std::max<std::int64_t>(0, replica_.log.flushed() - replayed));
+  }
+}
+
+std::int64_t LogSenders::reached_by(std::size_t count, std::int64_t Standby::* position) const {
+  if (count == 0) return replica_.log.flushed();
+  std::int64_t highest = 0;
+  for (const Standby& standby : standbys_) {
+    const auto is_as_far = [&](const Standby& other) { return other.*position >= standby.*position; };
+    if (static_cast<std::size_t>(std::ranges::count_if(standbys_, is_as_far)) >= count)
+      highest = std::max(highest, standby.*position);
+  }
+  return highest;
+}
+
+std::size_t LogSenders::heard_within(Instant now, Duration time) const {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      standbys_, [&](const Standby& standby) { return standby.heartbeat && now - *standby.heartbeat < time; }));
+}
+
+std::int64_t LogSenders::oldest_retained(std::int64_t limit) const {
+  std::int64_t oldest = replica_.log.length();
+  for (const Standby& standby : standbys_)
+    if (standby.retained >= limit) oldest = std::min(oldest, standby.retained);
+  return oldest;
+}
+
+}  // namespace orrery::database

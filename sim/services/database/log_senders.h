@@ -1,0 +1,53 @@
+// The primary's side of streaming replication: what it knows of each standby, and what it sends to it.
+// Only flushed records are sent, so a standby is never ahead of its own primary.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "services/database/database_messages.h"
+#include "services/database/replica.h"
+
+namespace orrery::database {
+
+class LogSenders {
+ public:
+  struct Standby {
+    NodeId node = kNoNode;
+    std::optional<Instant> started = {};    // of its process; nothing until it has responded
+    std::optional<std::int64_t> next = {};  // to send; nothing until its next status says where
+    std::int64_t flushed = 0, replayed = 0;
+    std::int64_t retained = 0;              // its slot
+    std::optional<Instant> heartbeat = {};  // when the latest one that it has answered was sent
+    Duration lag = {};                      // the highest since the last measurement
+  };
+
+  // `first`: the oldest position of the retained log, here and below.
+  LogSenders(Context& ctx, const Replica& replica, std::int64_t first);
+
+  void send_heartbeats(Context& ctx) const;
+  void send_log(Context& ctx, std::int64_t first);
+  void on_status(Context& ctx, NodeId from, const StandbyStatus& status, std::int64_t first);
+  void on_reset(NodeId peer);
+  void measure_lag(Context& ctx);
+
+  // The highest position that `count` standbys have reached; the primary's own for 0.
+  std::int64_t reached_by(std::size_t count, std::int64_t Standby::* position) const;
+  // The number of standbys that have answered a heartbeat sent within `time`.
+  std::size_t heard_within(Instant now, Duration time) const;
+  // The oldest position from `limit` on that a standby's slot retains; the end of the log if there is none.
+  std::int64_t oldest_retained(std::int64_t limit) const;
+  const std::vector<Standby>& standbys() const { return standbys_; }
+
+ private:
+  PrimaryState state() const;
+  void send_records(Context& ctx, Standby& standby, std::int64_t from, std::int64_t end, Bytes size) const;
+  void send_base_backup(Context& ctx, Standby& standby) const;
+  Duration age_of(Context& ctx, std::int64_t position) const;
+
+  const Replica& replica_;
+  const std::int64_t began_;  // the length of the log when this server became primary
+  std::vector<Standby> standbys_;
+};
+
+}  // namespace orrery::database

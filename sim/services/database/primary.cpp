@@ -1,0 +1,214 @@
+#include "services/database/primary.h"
+
+#include <algorithm>
+
+#include "services/data/change_log.h"
+#include "services/database/database_events.h"
+#include "services/protocol/store_events.h"
+
+namespace orrery::database {
+
+namespace {
+
+using Standby = LogSenders::Standby;
+
+Data replay_all(Replica& replica) {
+  replica.replay_to(replica.log.length());
+  return replica.copy_of_tables();
+}
+
+}  // namespace
+
+Primary::Primary(Context& ctx, Replica& replica, Server& server, const SystemGraph& system, Beginning beginning)
+    : replica_(replica),
+      server_(server),
+      settings_(replica.settings),
+      beginning_(beginning),
+      began_(ctx.clock()),
+      is_followed_(is_followed(system, system.group_of(ctx.self()))),
+      replayed_at_(began_ + settings_.replay_time * (replica.log.length() - replica.replayed())),
+      first_(std::min(std::max<std::int64_t>(0, replica.log.length() - settings_.log_keep),
+                      replica.slots.oldest().value_or(replica.log.length()))),
+      committed_(replica.log.known_committed()),
+      latest_(replay_all(replica)),
+      senders_(ctx, replica, first_),
+      changes_(ctx, replica, system) {
+  const std::int64_t timeline = replica.control().timeline;
+  // A crash can keep the control file of a promotion and lose its record.
+  if (beginning >= Beginning::promotion || replica.log.end().timeline != timeline) {
+    const std::int64_t id = Digest().add(timeline).add(index(ctx.self())).add(began_.nanoseconds()).value();
+    append(ctx, {.begins = Timeline{timeline, id, replica.log.length()}});
+  }
+  opens_at_ = replica.log.length();
+  senders_.send_heartbeats(ctx);
+  advance_commit(ctx);
+}
+
+// Standbys wait failover.after from when they receive a heartbeat. The margin is for clock drift.
+Duration Primary::lease() const { return settings_.failover_after - settings_.failover_after / 10; }
+
+// An operator can promote the last surviving server. It needs no quorum until it has had one again.
+bool Primary::is_fenced(Instant now) const {
+  return settings_.is_fenced() && (beginning_ != Beginning::forced_promotion ||
+                                   senders_.heard_within(now, Duration::max()) >= settings_.standbys_to_block());
+}
+
+bool Primary::is_isolated(Instant now) const {
+  return is_fenced(now) && now - began_ >= lease() &&
+         senders_.heard_within(now, lease()) < settings_.standbys_to_block();
+}
+
+bool Primary::is_open(Instant now) const {
+  if (committed_ < opens_at_ || now < replayed_at_) return false;
+  const std::size_t heard = senders_.heard_within(now, lease());
+  const bool is_new = now - began_ < lease();
+  if (is_fenced(now)) return heard >= settings_.standbys_to_block() || (is_new && beginning_ == Beginning::first_start);
+  return beginning_ != Beginning::restart || settings_.servers == 1 || heard > 0 || !is_new;
+}
+
+void Primary::execute(Context& ctx, NodeId from, const ServiceCall& call) {
+  const bool is_read = latest_.machine().is_read(call.operation.what);
+  if (!is_open(ctx.clock()) || (!is_read && switchover_.target != kNoNode))
+    return server_.respond(ctx, from, {call.from, AnswerStatus::redirected});
+  if (is_read) return server_.respond(ctx, from, {call.from, replica_.tables().read(call.operation)});
+  delete_log(ctx);
+  if (is_disk_full_) return server_.respond(ctx, from, {call.from, AnswerStatus::failed});
+  write(ctx, from, call);
+}
+
+// A refusal or a repeated write waits too: it may rest on changes that are not committed yet.
+void Primary::write(Context& ctx, NodeId from, const ServiceCall& call) {
+  Result result;
+  events_.clear();
+  if (latest_.effects().has(call.origin, call.idempotency_key)) {
+    result = latest_.effects().answer(call.origin, call.idempotency_key).value_or(Result(AnswerStatus::expired));
+  } else {
+    result = latest_.carry_out(call.origin, call.idempotency_key, call.operation, events_);
+    latest_.forget(call.origin);
+  }
+  for (StoredEvent& event : events_) append(ctx, {.change = std::move(event)});
+  waiting_.push_back({replica_.log.length(), from, {call.from, result, true, result.status == AnswerStatus::ok}});
+  advance_commit(ctx);
+}
+
+void Primary::append(Context& ctx, LogRecord record) {
+  record.written = ctx.clock();
+  record.changes = replica_.log.changes_before(replica_.log.length()) + (record.change ? 1 : 0);
+  record.committed = committed_;
+  replica_.log.append(ctx.storage(), std::make_shared<const LogRecord>(std::move(record)), settings_.record_size);
+}
+
+void Primary::on_status(Context& ctx, NodeId from, const StandbyStatus& status) {
+  senders_.on_status(ctx, from, status, first_);
+  advance_commit(ctx);
+}
+
+void Primary::on_flushed(Context& ctx) {
+  senders_.send_log(ctx, first_);
+  advance_commit(ctx);
+}
+
+// Records of earlier timelines are safe only once the promotion record is, as in Raft (section 5.4.2).
+void Primary::advance_commit(Context& ctx) {
+  const std::int64_t flushed = replica_.log.flushed();
+  const std::int64_t confirmed =
+      senders_.reached_by(settings_.synchronous_standbys,
+                          settings_.commit == Commit::remote_apply ? &Standby::replayed : &Standby::flushed);
+  const Duration slack = settings_.synchronous_timeout.value_or(Duration()) / 2;
+  if (is_degraded_ && (confirmed >= flushed || ctx.clock() - replica_.log.at(confirmed)->written < slack)) {
+    is_degraded_ = false;
+    ctx.record(kCommitModeChanged, kNoNode, 0);
+  }
+  if (const std::int64_t position = is_degraded_ ? flushed : confirmed; position >= opens_at_) commit_to(ctx, position);
+  for (; !waiting_.empty() && waiting_.front().position <= committed_; waiting_.pop_front())
+    server_.respond(ctx, waiting_.front().caller, waiting_.front().answer);
+  if (committed_ < opens_at_) return;
+  const std::size_t copies = settings_.feed_waits_for_standbys ? settings_.standbys_to_block() : 0;
+  if (const std::int64_t end = std::min(committed_, senders_.reached_by(copies, &Standby::flushed)); end >= opens_at_)
+    changes_.publish(ctx, end);
+}
+
+void Primary::commit_to(Context& ctx, std::int64_t position) {
+  if (position <= committed_) return;
+  const WriteAheadLog& log = replica_.log;
+  if (const std::int64_t changes = log.changes_before(position) - log.changes_before(committed_); changes > 0)
+    ctx.record(kLogCommitted, ctx.peers().front(), replica_.control().timeline, log.changes_before(position), changes);
+  for (; committed_ < position; ++committed_)
+    if (const std::optional<StoredEvent>& change = log.at(committed_)->change; change && is_followed_)
+      ctx.record(store::kCommitted, change->origin.client, change->origin.operation, change->key, change->version);
+  replica_.replay_to(position);
+}
+
+void Primary::on_consumer_message(Context& ctx, const Envelope& envelope) {
+  if (const auto* marks = envelope.as<MarkSent>()) {
+    changes_.mark_sent(ctx, *marks);
+    append(ctx, {.sent = marks->positions});
+  } else if (is_open(ctx.clock())) {
+    changes_.on_message(ctx, envelope, first_);
+  }
+}
+
+// The log is deleted up to the oldest of log.keep and the slots. What is deleted does not return for a later slot.
+void Primary::delete_log(Context& ctx) {
+  const std::int64_t end = replica_.log.length();
+  const std::int64_t limit = end - std::max(settings_.slot_limit, settings_.log_keep);
+  for (const auto& [owner, position] : replica_.slots.invalidate_before(limit)) {
+    ctx.record(kSlotInvalidated, owner, position);
+    replica_.save_slots(ctx);
+  }
+  std::int64_t needed = std::min({end - settings_.log_keep, committed_, replica_.slots.oldest().value_or(end)});
+  if (settings_.has_standby_slots) needed = std::min(needed, senders_.oldest_retained(std::max(limit, first_)));
+  first_ = std::max(first_, needed);
+  if (const bool is_full = end - first_ >= settings_.log_disk; std::exchange(is_disk_full_, is_full) != is_full)
+    ctx.record(kLogDiskChanged, kNoNode, is_full ? 1 : 0);
+}
+
+void Primary::on_tick(Context& ctx) {
+  const WriteAheadLog& log = replica_.log;
+  const Instant now = ctx.clock();
+  senders_.send_heartbeats(ctx);
+  senders_.measure_lag(ctx);
+  delete_log(ctx);
+  ctx.record(kLogMeasured, kNoNode, (log.length() - first_) * settings_.record_size);
+  if (switchover_.target != kNoNode && now - switchover_.began >= settings_.failover_after)
+    ctx.record(kSwitchoverAborted, std::exchange(switchover_.target, kNoNode));
+  if (is_degraded_ || !settings_.synchronous_timeout || committed_ >= log.flushed()) return;
+  if (now - std::max(began_, log.at(committed_)->written) < *settings_.synchronous_timeout) return;
+  is_degraded_ = true;
+  ctx.record(kCommitModeChanged, kNoNode, 1);
+  advance_commit(ctx);
+}
+
+void Primary::on_reset(NodeId peer) {
+  senders_.on_reset(peer);
+  changes_.on_reset(peer);
+}
+
+void Primary::fail_waiting(Context& ctx) {
+  for (const Waiting& waiting : std::exchange(waiting_, {}))
+    server_.respond(ctx, waiting.caller, {waiting.answer.to, AnswerStatus::failed, true, waiting.answer.has_effect});
+}
+
+NodeId Primary::best_standby(Instant now) const {
+  const Standby* best = nullptr;
+  for (const Standby& standby : senders_.standbys()) {
+    const bool responds = standby.heartbeat && now - *standby.heartbeat < settings_.heartbeat * 3;
+    if (responds && (best == nullptr || standby.flushed > best->flushed)) best = &standby;
+  }
+  return best == nullptr ? kNoNode : best->node;
+}
+
+void Primary::begin_switchover(Context& ctx, NodeId target) {
+  switchover_ = {target, ctx.clock()};
+  senders_.send_heartbeats(ctx);
+}
+
+// The target must show that it is alive after the switchover began.
+bool Primary::is_switchover_ready() const {
+  return waiting_.empty() && std::ranges::any_of(senders_.standbys(), [&](const Standby& standby) {
+           return standby.node == switchover_.target && standby.flushed == replica_.log.length() &&
+                  standby.heartbeat >= switchover_.began;
+         });
+}
+
+}  // namespace orrery::database

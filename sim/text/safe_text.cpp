@@ -1,0 +1,110 @@
+#include "text/safe_text.h"
+
+#include <algorithm>
+#include <charconv>
+
+#include <fmt/format.h>
+
+namespace orrery {
+
+namespace {
+
+struct CodePoint {
+  char32_t value = 0;
+  std::size_t bytes = 0;  // 0 if the text does not begin with well-formed UTF-8
+};
+
+CodePoint first_code_point(std::string_view text) {
+  const auto lead = static_cast<unsigned char>(text.front());
+  if (lead < 0x80) return {lead, 1};
+  const std::size_t bytes = lead >= 0xf0 ? 4 : lead >= 0xe0 ? 3 : 2;
+  if (lead < 0xc0 || lead > 0xf4 || text.size() < bytes) return {};
+  char32_t value = lead & (0x7fU >> bytes);
+  for (const char byte : text.substr(1, bytes - 1)) {
+    if ((byte & 0xc0) != 0x80) return {};
+    value = (value << 6) | (byte & 0x3f);
+  }
+  const bool is_overlong = value < (bytes == 2 ? 0x80U : bytes == 3 ? 0x800U : 0x10000U);
+  const bool is_surrogate = value >= 0xd800 && value <= 0xdfff;
+  if (is_overlong || is_surrogate || value > 0x10ffff) return {};
+  return {value, bytes};
+}
+
+// C0 and C1 controls, line separators and bidirectional overrides, and the two code points that XML forbids besides.
+bool is_unprintable(char32_t c) {
+  return c < 0x20 || (c >= 0x7f && c <= 0x9f) || (c >= 0x2028 && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069) ||
+         c == 0xfffe || c == 0xffff;
+}
+
+std::string with_visible_controls(std::string_view text, std::string_view line_feed, std::string_view tab) {
+  std::string out;
+  out.reserve(text.size());
+  while (true) {
+    const auto special = std::ranges::find_if(text, [](char c) { return c < ' ' || c > '~'; });
+    const auto plain = static_cast<std::size_t>(special - text.begin());
+    out += text.substr(0, plain);
+    text.remove_prefix(plain);
+    if (text.empty()) return out;
+    const CodePoint next = first_code_point(text);
+    if (next.bytes == 0)
+      out += "\xEF\xBF\xBD";
+    else if (next.value == '\n')
+      out += line_feed;
+    else if (next.value == '\t')
+      out += tab;
+    else if (is_unprintable(next.value))
+      out += fmt::format("\\u{:04x}", static_cast<unsigned>(next.value));
+    else
+      out += text.substr(0, next.bytes);
+    text.remove_prefix(std::max<std::size_t>(next.bytes, 1));
+  }
+}
+
+// "5", "1e-3", "inf", "2.5 ms", "3%"
+bool is_unsigned_quantity(std::string_view text) {
+  if (text.starts_with('-')) return false;
+  double ignored = 0;
+  const char* end = text.data() + text.size();
+  const char* unit = std::from_chars(text.data(), text.data() + text.size(), ignored).ptr;
+  return unit != text.data() && std::all_of(unit, end, [](char c) {
+           return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == ' ' || c == '%' || c == '/';
+         });
+}
+
+bool is_formula(std::string_view text) {
+  text.remove_prefix(std::min(text.find_first_not_of(" \t\n"), text.size()));
+  if (text.starts_with('+') || text.starts_with('-')) return text.size() > 1 && !is_unsigned_quantity(text.substr(1));
+  return text.starts_with('=') || text.starts_with('@');
+}
+
+}  // namespace
+
+std::string terminal_text(std::string_view text) { return with_visible_controls(text, "\n", "\t"); }
+
+std::string single_line(std::string_view text) { return with_visible_controls(text, "\\n", "\\t"); }
+
+std::string xml_text(std::string_view text) {
+  std::string out;
+  for (const char c : terminal_text(text)) {
+    switch (c) {
+      case '&': out += "&amp;"; break;
+      case '<': out += "&lt;"; break;
+      case '>': out += "&gt;"; break;
+      case '"': out += "&quot;"; break;
+      default: out += c;
+    }
+  }
+  return out;
+}
+
+std::string csv_cell(std::string_view text) {
+  std::string cell = terminal_text(text);
+  if (is_formula(cell)) cell.insert(0, 1, '\'');
+  // Spreadsheets also split at semicolons and tabs.
+  if (cell.find_first_of(",;\t\"\n") == std::string::npos) return cell;
+  std::string quoted = "\"";
+  for (const char c : cell) quoted.append(c == '"' ? 2 : 1, c);
+  return quoted + '"';
+}
+
+}  // namespace orrery
