@@ -12,11 +12,11 @@ list(REMOVE_ITEM sources main.cpp)
 add_library(orrery_gui STATIC ${sources})
 orrery_compile(orrery_gui window)
 target_include_directories(orrery_gui PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(orrery_gui PUBLIC orrery_lesson orrery_presentation orrery_reference Qt6::Widgets Qt6::Svg orrery_experiment PRIVATE orrery_cli CLI11::CLI11 GIF::GIF)
+target_link_libraries(orrery_gui PUBLIC orrery_lesson orrery_presentation orrery_reference Qt6::Widgets Qt6::Svg orrery_experiment PRIVATE orrery_frontend CLI11::CLI11 GIF::GIF)
 
 # The window runs scenarios with the command that is built beside it.
 add_executable(orrery_window main.cpp)
 set_target_properties(orrery_window PROPERTIES OUTPUT_NAME orrery-window)
-target_link_libraries(orrery_window PRIVATE orrery_gui orrery_cli)
+target_link_libraries(orrery_window PRIVATE orrery_gui orrery_frontend)
 orrery_compile(orrery_window window)
 add_dependencies(orrery_window orrery-tools)

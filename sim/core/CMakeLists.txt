@@ -1,13 +1,3 @@
 orrery_library(core
-  LINKS fmt::fmt tl::expected
-  PRIVATE_LINKS PkgConfig::sleef libcsv ZLIB::ZLIB)
-
-set(version ${CMAKE_CURRENT_BINARY_DIR}/version.cpp)
-add_custom_target(orrery_version BYPRODUCTS ${version} VERBATIM
-  COMMAND ${CMAKE_COMMAND} -DSOURCE_DIR=${PROJECT_SOURCE_DIR} -DVERSION=${PROJECT_VERSION} -DOUTPUT=${version}
-          -P ${CMAKE_CURRENT_SOURCE_DIR}/version.cmake)
-target_sources(orrery_core PRIVATE ${version})
-set_source_files_properties(${version} PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
-
-# Marks the build tree, and leads its programs to the scenarios (installation.h).
-file(CREATE_LINK ${PROJECT_SOURCE_DIR}/scenarios ${PROJECT_BINARY_DIR}/source-scenarios SYMBOLIC)
+  LINKS orrery_text fmt::fmt tl::expected
+  PRIVATE_LINKS PkgConfig::sleef)

@@ -78,6 +78,28 @@ Page page() {
   return {std::clamp(width, kLeast, kMost), true};
 }
 
+std::string entries_text(const std::vector<CatalogEntry>& entries) {
+  std::size_t width = 0;
+  constexpr std::size_t kWidestName = 44;  // a longer name gets its own line
+  for (const CatalogEntry& entry : entries)
+    if (columns(entry.name) <= kWidestName) width = std::max(width, columns(entry.name));
+  const std::string indent(width + 4, ' ');
+  constexpr std::size_t kLeast = 28;  // what stands beside a name; where there is less room, it goes below it
+  const bool stands_below = page().width < indent.size() + kLeast;
+  const std::size_t text_width = page().width;
+  std::string text;
+  for (const CatalogEntry& entry : entries) {
+    if (stands_below || columns(entry.name) > width) {
+      text += "  " + entry.name + "\n" + wrapped(entry.help, text_width, "      ");
+      continue;
+    }
+    std::string help = wrapped(entry.help, text_width, indent);
+    if (help.empty()) help = indent + "\n";
+    text += "  " + padded(entry.name, width) + "  " + help.substr(indent.size());
+  }
+  return text;
+}
+
 bool wants_color(ColorChoice choice) {
   if (choice != ColorChoice::automatic) return choice == ColorChoice::always;
   const char* no_color = std::getenv("NO_COLOR");

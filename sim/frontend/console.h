@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include <nlohmann/json_fwd.hpp>
 
@@ -36,6 +37,14 @@ ExitCode finish(ExitCode code);
 // How text on standard output is laid out: on a terminal, whose width COLUMNS tells or else the terminal itself, within
 // 60 to 120 columns and with long lines broken; anywhere else always the same.
 Page page();
+
+struct CatalogEntry {
+  std::string name;
+  std::string help;
+};
+
+// Rows of two columns, as wide as the page.
+std::string entries_text(const std::vector<CatalogEntry>& entries);
 
 enum class ColorChoice { automatic, always, never };
 // With `automatic`: on a terminal, unless NO_COLOR is set to anything (no-color.org) or the terminal is dumb.

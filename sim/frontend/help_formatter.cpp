@@ -6,7 +6,6 @@
 
 #include <fmt/ranges.h>
 
-#include "cli/describe/catalog.h"
 #include "frontend/console.h"
 #include "run/terminal.h"
 

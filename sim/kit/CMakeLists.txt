@@ -1,3 +1,3 @@
 orrery_library(kit
   LINKS orrery_core orrery_faults
-  PRIVATE_LINKS PkgConfig::xxhash)
+  PRIVATE_LINKS orrery_input PkgConfig::xxhash)

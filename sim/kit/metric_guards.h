@@ -9,7 +9,8 @@
 
 namespace orrery {
 
-// The setting that holds the bounds, in a kind whose nodes are MetricGuardUsers. scenario/expectations/metric_guard_text.h reads it.
+// The setting that holds the bounds, in a kind whose nodes are MetricGuardUsers.
+// scenario/expectations/metric_guard_text.h reads it.
 inline constexpr std::string_view kMetricGuardsSetting = "guards.metrics";
 
 class MetricGuards {

@@ -5,11 +5,11 @@ file(GLOB raft RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS leader_ele
 list(REMOVE_ITEM patterns ${raft})
 orrery_library(raft SOURCES ${raft} LINKS orrery_services)
 orrery_library(patterns COLD SOURCES services.cpp ${patterns} LINKS orrery_raft orrery_services)
-foreach(pattern cqrs leader_election program publish_subscribe sharding)
+foreach(pattern cqrs leader_election publish_subscribe sharding)
   orrery_unit(orrery_patterns ${pattern} ^${pattern}/)
 endforeach()
 
 # The tables are separate libraries, so that a test program can link its own.
-orrery_library(pattern_table COLD SOURCES patterns.cpp LINKS orrery_patterns)
+orrery_library(pattern_table COLD SOURCES patterns.cpp LINKS orrery_patterns orrery_program)
 orrery_library(alias_table COLD SOURCES alias_table.cpp)
 orrery_library(registry COLD SOURCES registry.cpp aliases.cpp LINKS orrery_pattern_table orrery_alias_table)

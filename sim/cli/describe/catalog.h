@@ -5,15 +5,11 @@
 #include <string_view>
 #include <vector>
 
+#include "frontend/console.h"
 #include "reference/catalog.h"
 #include "reference/products.h"
 
 namespace orrery::cli {
-
-struct CatalogEntry {
-  std::string name;
-  std::string help;
-};
 
 // Like reference::entries_of(), but also for the categories that are read from files.
 reference::Entries listed(reference::Category category);
@@ -22,8 +18,6 @@ reference::Entries all_listed();
 // The name of each entry, and its summary followed by its aliases.
 std::vector<CatalogEntry> summary_rows(const reference::Entries& entries);
 
-// Rows of two columns, as wide as the page.
-std::string entries_text(const std::vector<CatalogEntry>& entries);
 // Prints nothing if there are no rows.
 void print_entries(std::string_view title, const std::vector<CatalogEntry>& entries);
 void print_products(std::span<const FollowedProduct> products);

@@ -1,0 +1,1 @@
+orrery_library(text LINKS fmt::fmt tl::expected)

@@ -1,0 +1,1 @@
+orrery_tests(text SOURCES safe_text_test.cpp LINKS orrery_text)
