@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "input/data_files.h"
 #include "models/knob_values.h"
 #include "patterns/registry.h"
 #include "scenario/checks/check_links.h"
@@ -120,7 +121,7 @@ GroupSpec SystemBuilder::specOf(const std::string& group) const {
   for (const Parameter& parameter : *kind->parameters)
     if (parameter.type != ParameterType::section)
       if (const auto value = givenValue(root_, fmt::format("system.{}.{}", group, parameter.path)))
-        std::ignore = spec.values.set(parameter.path, *value, source_.directory);
+        std::ignore = spec.values.set(parameter.path, *value, DataFiles(source_.directory));
   return spec;
 }
 
@@ -296,7 +297,7 @@ EditedText SystemBuilder::withSettings(const Form& form, const std::vector<Setti
     const auto entered = yamlRootOf("value: " + change.yaml);
     const YamlNode* value = entered ? yamlAt(*entered, {"value"}) : nullptr;
     if (value != nullptr && value->is_text() && !value->is_none())
-      if (const auto read = read_parameter(field->parameter, value->text, source_.directory); !read)
+      if (const auto read = read_parameter(field->parameter, value->text, DataFiles(source_.directory)); !read)
         return tl::unexpected(fmt::format("{}: {}", change.path, read.error().text));
     text = withSetting(*text, variant_, form.prefix + change.path, change.yaml);
     if (!text) return text;

@@ -11,7 +11,6 @@
 
 #include "core/value_text.h"
 #include "core/value_words.h"
-#include "input/samples_text.h"
 
 namespace orrery {
 
@@ -51,33 +50,33 @@ Read<double> number(const Arguments& arguments, std::string_view key, bool above
 struct ShapeText {
   std::string_view name;
   std::vector<std::string_view> keys;
-  Read<Distribution> (*make)(const Arguments& arguments, std::string_view directory);
+  Read<Distribution> (*make)(const Arguments& arguments, const ValueFiles& files);
   std::vector<std::string_view> optional_keys = {};
 };
 
-Read<Distribution> make_exponential(const Arguments& arguments, std::string_view) {
+Read<Distribution> make_exponential(const Arguments& arguments, const ValueFiles&) {
   return seconds(arguments, "mean", true).map([](double mean) { return Distribution::exponential(mean); });
 }
-Read<Distribution> make_normal(const Arguments& arguments, std::string_view) {
+Read<Distribution> make_normal(const Arguments& arguments, const ValueFiles&) {
   const auto mean = seconds(arguments, "mean", false);
   if (!mean) return tl::unexpected(mean.error());
   return seconds(arguments, "deviation", false).map([&](double deviation) {
     return Distribution::normal(*mean, deviation);
   });
 }
-Read<Distribution> make_lognormal(const Arguments& arguments, std::string_view) {
+Read<Distribution> make_lognormal(const Arguments& arguments, const ValueFiles&) {
   const auto median = seconds(arguments, "median", true);
   if (!median) return tl::unexpected(median.error());
   return number(arguments, "sigma", false).map([&](double sigma) { return Distribution::lognormal(*median, sigma); });
 }
-Read<Distribution> make_pareto(const Arguments& arguments, std::string_view) {
+Read<Distribution> make_pareto(const Arguments& arguments, const ValueFiles&) {
   const auto scale = seconds(arguments, "scale", true);
   if (!scale) return tl::unexpected(scale.error());
   return number(arguments, "shape", true).map([&](double shape) { return Distribution::pareto(*scale, shape); });
 }
-Read<Distribution> make_empirical(const Arguments& arguments, std::string_view directory) {
+Read<Distribution> make_empirical(const Arguments& arguments, const ValueFiles& files) {
   const auto given = [&](std::string_view key) { return arguments.contains(key) ? arguments.at(key) : ""; };
-  return read_samples({arguments.at("file"), given("column"), given("unit")}, directory);
+  return files.samples({arguments.at("file"), given("column"), given("unit")});
 }
 
 const std::array<ShapeText, 5>& shapes() {
@@ -134,7 +133,7 @@ Read<Distribution> read_uniform(std::string_view text, std::span<const std::stri
 
 }  // namespace
 
-Read<Distribution> read_distribution(std::string_view text, std::string_view directory) {
+Read<Distribution> read_distribution(std::string_view text, const ValueFiles& files) {
   const std::vector<std::string_view> parts = value_words(text);
   if (parts.empty()) return tl::unexpected(unexpected(kExpected, text, "it is empty"));
   const std::span<const std::string_view> rest = std::span(parts).subspan(1);
@@ -145,7 +144,7 @@ Read<Distribution> read_distribution(std::string_view text, std::string_view dir
     if (shape.name != parts[0]) continue;
     const auto arguments = read_arguments(shape, rest);
     if (!arguments) return tl::unexpected(arguments.error());
-    return shape.make(*arguments, directory);
+    return shape.make(*arguments, files);
   }
   const char first = parts[0][0];
   if (first >= 'a' && first <= 'z') {
@@ -162,7 +161,7 @@ Read<Distribution> read_distribution(std::string_view text, std::string_view dir
   return Distribution::constant(constant->seconds());
 }
 
-Read<Distribution> read_mixture(std::span<const MixturePart> parts, std::string_view directory) {
+Read<Distribution> read_mixture(std::span<const MixturePart> parts, const ValueFiles& files) {
   constexpr double kSumTolerance = 1e-9;  // a weight has a rounded last digit; 100% in thirds is still an error
   std::vector<Distribution::Weighted> weighted;
   double sum = 0.0;
@@ -171,7 +170,7 @@ Read<Distribution> read_mixture(std::span<const MixturePart> parts, std::string_
     if (!weight) return argument_error("weight", weight.error());
     if (*weight == 0.0)
       return argument_error("weight", {fmt::format("must be above 0%, found {}", in_quotes(part.weight))});
-    const auto of = read_distribution(part.of, directory);
+    const auto of = read_distribution(part.of, files);
     if (!of) return argument_error("of", of.error());
     weighted.push_back({*weight, *of});
     sum += *weight;

@@ -30,7 +30,7 @@ struct Forms {
 };
 
 // An argument's value reaches to the next space; that of a distribution to the next argument: `think=uniform 1ms..3ms`.
-Read<FormValue> read_form(const Forms& forms, std::string_view text, std::string_view directory = ".");
+Read<FormValue> read_form(const Forms& forms, std::string_view text, const ValueFiles& files = {});
 
 // "rate= size= every=": the arguments of a form as its errors and its help name them; those with a default in brackets.
 std::string arguments_text(const Form& form);

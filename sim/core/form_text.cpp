@@ -7,7 +7,6 @@
 
 #include "core/form.h"
 #include "core/value_words.h"
-#include "input/trace_text.h"
 
 namespace orrery {
 
@@ -20,11 +19,11 @@ tl::unexpected<ValueError> wrong(fmt::format_string<Parts...> text, Parts&&... p
 
 class FormReader {
  public:
-  FormReader(const Form& form, std::string_view directory)
+  FormReader(const Form& form, const ValueFiles& files)
       : form_(form),
         expected_(form.arguments.empty() ? fmt::format("{} without arguments", form.name)
                                          : fmt::format("{} with {}", form.name, arguments_text(form))),
-        directory_(directory),
+        files_(files),
         values_(form.arguments) {}
 
   Read<FormValue> read(std::span<const std::string_view> words) {
@@ -62,7 +61,7 @@ class FormReader {
       for (; taken < words.size() && goes_on(words[taken]); ++taken) value += fmt::format(" {}", words[taken]);
     if (argument->type == ParameterType::trace)
       trace_file_ = {key, value};
-    else if (const auto done = values_.set(key, value, directory_); !done)
+    else if (const auto done = values_.set(key, value, files_); !done)
       return wrong("{}: {}", key, done.error().text);
     return taken;
   }
@@ -73,7 +72,7 @@ class FormReader {
     const auto option = [&](std::string_view name) {
       return values_.has(name) && values_.text(name) != "auto" ? values_.text(name) : "";
     };
-    const auto trace = read_trace_source({file, option("column"), option("unit")}, directory_);
+    const auto trace = files_.trace({file, option("column"), option("unit")});
     if (!trace) return wrong("{}: {}", key, trace.error().text);
     return values_.set_value(key, *trace, file);
   }
@@ -94,7 +93,7 @@ class FormReader {
 
   const Form& form_;
   const std::string expected_;
-  const std::string_view directory_;
+  const ValueFiles& files_;
   ParameterValues values_;
   std::vector<std::string_view> given_;
   std::pair<std::string_view, std::string> trace_file_;  // the argument's key and value
@@ -113,14 +112,14 @@ std::string arguments_text(const Form& form) {
   return text;
 }
 
-Read<FormValue> read_form(const Forms& forms, std::string_view text, std::string_view directory) {
+Read<FormValue> read_form(const Forms& forms, std::string_view text, const ValueFiles& files) {
   const std::string expected = fmt::format("{} such as {}", forms.name, forms.example);
   const std::vector<std::string_view> parts = value_words(text);
   if (parts.empty()) return tl::unexpected(unexpected(expected, text, "it is empty"));
   std::vector<std::string_view> names;
   for (const Form& form : forms.list) {
     names.push_back(form.name);
-    if (form.name == parts[0]) return FormReader(form, directory).read(std::span(parts).subspan(1));
+    if (form.name == parts[0]) return FormReader(form, files).read(std::span(parts).subspan(1));
   }
   ValueError error = unexpected(fmt::format("one of {}", fmt::join(names, ", ")), parts[0]);
   error.text += suggestion(parts[0], names);

@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include "core/form.h"
-#include "core/trace.h"
 #include "core/value_text.h"
 
 namespace orrery {
@@ -77,7 +76,7 @@ Read<std::string> read_choice(const Parameter& parameter, std::string_view text)
 }
 
 tl::expected<ParameterValue, ValueError> read_value(const Parameter& parameter, std::string_view text,
-                                                    std::string_view directory) {
+                                                    const ValueFiles& files) {
   switch (parameter.type) {
     case ParameterType::boolean: return read_boolean(text);
     case ParameterType::integer: return read_integer(text);
@@ -93,11 +92,11 @@ tl::expected<ParameterValue, ValueError> read_value(const Parameter& parameter, 
     // A topic may follow the slash; it stays in the parameter's text.
     case ParameterType::group_name: return read_name(text.substr(0, text.find('/')));
     case ParameterType::text: return std::string(text);
-    case ParameterType::distribution: return read_distribution(text, directory);
+    case ParameterType::distribution: return read_distribution(text, files);
     case ParameterType::form:
       ORRERY_CHECK(parameter.forms != nullptr, "a parameter of forms to say which");
-      return read_form(*parameter.forms, text, directory);
-    case ParameterType::trace: return read_trace(text, directory);
+      return read_form(*parameter.forms, text, files);
+    case ParameterType::trace: return files.trace({text});
     case ParameterType::shares: return read_shares(text, choice_words(parameter));
     case ParameterType::section: return tl::unexpected(unexpected(expected_text(parameter), text));
   }
@@ -185,8 +184,8 @@ tl::expected<void, ValueError> check_range(const Parameter& parameter, const Par
 }
 
 tl::expected<ParameterValue, ValueError> read_parameter(const Parameter& parameter, std::string_view text,
-                                                        std::string_view directory) {
-  auto value = read_value(parameter, text, directory);
+                                                        const ValueFiles& files) {
+  auto value = read_value(parameter, text, files);
   if (!value) return value;
   if (auto in_range = check_range(parameter, *value, text); !in_range) return tl::unexpected(in_range.error());
   return value;
@@ -212,7 +211,7 @@ ParameterValues::ParameterValues(const Parameters& declared,
 }
 
 tl::expected<void, ValueError> ParameterValues::set(std::string_view path, std::string_view text,
-                                                    std::string_view directory) {
+                                                    const ValueFiles& files) {
   const Parameter* parameter = content_->declared.find(path);
   if (parameter == nullptr) {
     std::vector<std::string_view> known;
@@ -223,7 +222,7 @@ tl::expected<void, ValueError> ParameterValues::set(std::string_view path, std::
     std::erase_if(own().entries, [&](const Entry& known) { return known.path == path; });
     return {};
   }
-  auto value = read_parameter(*parameter, text, directory);
+  auto value = read_parameter(*parameter, text, files);
   if (!value) return tl::unexpected(value.error());
   store(path, std::move(*value), text);
   include_section_of(path);

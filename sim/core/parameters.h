@@ -23,6 +23,7 @@
 #include "core/message.h"
 #include "core/name.h"
 #include "core/time.h"
+#include "core/value_files.h"
 
 namespace orrery {
 
@@ -113,10 +114,9 @@ class Parameters {
   std::vector<Parameter> list_;
 };
 
-// Reads `text` as the parameter says and holds it against its range. `directory` is where an empirical distribution's
-// file is looked for.
+// Reads `text` as the parameter says and holds it against its range. `files` reads a file that it names.
 tl::expected<ParameterValue, ValueError> read_parameter(const Parameter& parameter, std::string_view text,
-                                                        std::string_view directory = ".");
+                                                        const ValueFiles& files = {});
 
 // Holds a value of the parameter's type against its range; `text` is what the error says was found. Both ends of a
 // duration range are held against it; of a distribution, its mean and the least duration that it can give.
@@ -140,7 +140,7 @@ class ParameterValues {
   ParameterValues(const Parameters& declared,
                   std::initializer_list<std::pair<std::string_view, std::string_view>> texts);
 
-  tl::expected<void, ValueError> set(std::string_view path, std::string_view text, std::string_view directory = ".");
+  tl::expected<void, ValueError> set(std::string_view path, std::string_view text, const ValueFiles& files = {});
   // For what no scalar text says, such as a mixture: the value must be of the declared type; it is held against the
   // range.
   tl::expected<void, ValueError> set_value(std::string_view path, ParameterValue value, std::string_view text);

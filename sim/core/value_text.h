@@ -32,14 +32,14 @@ Read<std::string> read_name(std::string_view text);  // [a-z][a-z0-9-]*, never e
 // Of durations (in seconds): a duration, `uniform X..X`, `exponential mean=`, `normal mean= deviation=`,
 // `lognormal median= sigma=`, `pareto scale= shape=`, `empirical file=` (a table, with optional column= and
 // unit=).
-Read<Distribution> read_distribution(std::string_view text, std::string_view directory = ".");
+Read<Distribution> read_distribution(std::string_view text, const ValueFiles& files = {});
 
 // One part of `{ mixture: [ { weight: 90%, of: exponential mean=5ms } ... ] }`, as its texts.
 struct MixturePart {
   std::string weight, of;
 };
 // The weights are percents and add up to 100%; a weight of 0% is an error.
-Read<Distribution> read_mixture(std::span<const MixturePart> parts, std::string_view directory = ".");
+Read<Distribution> read_mixture(std::span<const MixturePart> parts, const ValueFiles& files = {});
 
 // One share of `{ get: 80%, put: 20% }`, as its texts.
 struct ShareText {

@@ -1,11 +1,11 @@
-#include "input/samples_text.h"
-
+// Measured durations from a table.
 #include <algorithm>
 #include <array>
 #include <vector>
 
 #include <fmt/format.h>
 
+#include "input/data_files.h"
 #include "input/log_table.h"
 #include "input/table_file.h"
 #include "input/table_values.h"
@@ -182,14 +182,14 @@ Read<ReadSamples> parse_samples(const std::string& name, std::string bytes, std:
 
 }  // namespace
 
-Read<Distribution> read_samples(const SamplesSource& source, std::string_view directory) {
+Read<Distribution> DataFiles::samples(const FileColumn& source) const {
   const auto unit = read_unit_argument(source.unit);
   if (!unit) return tl::unexpected(unit.error());
   const auto parse = [&](const std::string& name, std::string bytes) {
     return parse_samples(name, std::move(bytes), source.column, *unit);
   };
   auto read =
-      read_table_file<ReadSamples>(directory, source.file, fmt::format("{}/{}", source.unit, source.column), parse);
+      read_table_file<ReadSamples>(directory_, source.file, fmt::format("{}/{}", source.unit, source.column), parse);
   if (!read) return tl::unexpected(ValueError{"file: " + read.error().text});
   read->report.input.file = source.file;
   InputCollector::add(std::move(read->report));

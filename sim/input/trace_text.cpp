@@ -1,6 +1,5 @@
 // How recorded arrivals are read from a table.
-#include "input/trace_text.h"
-
+// Recorded arrivals from a table or a log.
 #include <algorithm>
 #include <array>
 #include <map>
@@ -8,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "input/data_files.h"
 #include "input/log_table.h"
 #include "input/table_file.h"
 #include "input/table_values.h"
@@ -317,22 +317,18 @@ Read<InputReport> parse_trace(const std::string& name, std::string bytes, std::s
 
 }  // namespace
 
-Read<std::shared_ptr<const Trace>> read_trace_source(const TraceSource& source, std::string_view directory) {
+Read<std::shared_ptr<const Trace>> DataFiles::trace(const FileColumn& source) const {
   const auto unit = read_unit_argument(source.unit);
   if (!unit) return tl::unexpected(unit.error());
   const auto parse = [&](const std::string& name, std::string bytes) {
     return parse_trace(name, std::move(bytes), source.column, *unit);
   };
   auto report =
-      read_table_file<InputReport>(directory, source.file, fmt::format("{}/{}", source.unit, source.column), parse);
+      read_table_file<InputReport>(directory_, source.file, fmt::format("{}/{}", source.unit, source.column), parse);
   if (!report) return tl::unexpected(report.error());
   report->input.file = source.file;
   InputCollector::add(*report);
   return report->trace;
-}
-
-Read<std::shared_ptr<const Trace>> read_trace(std::string_view file, std::string_view directory) {
-  return read_trace_source({file}, directory);
 }
 
 }  // namespace orrery

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "input/data_files.h"
 #include "patterns/aliases.h"
 #include "scenario/picture_name.h"
 #include "services/calls/breaker/counting_breaker.h"
@@ -103,8 +104,8 @@ class KnobReader {
     out_.low = text->substr(0, dots);
     out_.high = text->substr(dots + 2);
     if (parameter_ == nullptr) return;
-    const auto low = read_parameter(*parameter_, out_.low, load_.directory);
-    const auto high = read_parameter(*parameter_, out_.high, load_.directory);
+    const auto low = read_parameter(*parameter_, out_.low, DataFiles(load_.directory));
+    const auto high = read_parameter(*parameter_, out_.high, DataFiles(load_.directory));
     for (const auto* end : {&low, &high})
       if (!*end) load_.reporter.error(range->place, fmt::format("range: {}", end->error().text));
     if (low && high) check_order(*low, *high, *range);

@@ -1,16 +1,10 @@
-#include <stdlib.h>
-
-#include <filesystem>
-#include <fstream>
 #include <string>
 
 #include <catch2/catch.hpp>
 
 #include "core/value_text.h"
-#include "support/temporary_folder.h"
 
 using namespace orrery;
-using orrery::test::TemporaryFolder;
 
 namespace {
 
@@ -54,46 +48,8 @@ TEST_CASE("what is wrong with a distribution is said") {
   CHECK_FALSE(read_distribution("5ms 6ms").has_value());
 }
 
-TEST_CASE("an empirical distribution is read from a file beside the scenario") {
-  const TemporaryFolder directory;
-  directory.write("latency.csv", "5ms\r\n0.007\n\n9ms\n");
-  const auto read = read_distribution("empirical file=latency.csv", directory.path().string());
-  REQUIRE(read.has_value());
-  CHECK(read->mean() == Approx(0.007));
-  CHECK(read->minimum() == 0.005);
-  CHECK(read->quantile(0.99) == Approx(0.009));
-}
-
-TEST_CASE("samples may have a byte order mark and the line ends of any system, and none is passed over") {
-  const TemporaryFolder directory;
-  for (const char* text : {"\xEF\xBB\xBF"
-                           "5ms\n9ms\n",
-                           "5ms\r9ms", "5ms\r9ms\r", "5ms\r\n\r\n9ms\r\n"}) {
-    directory.write("latency.csv", text);
-    const auto read = read_distribution("empirical file=latency.csv", directory.path().string());
-    REQUIRE(read.has_value());
-    CHECK(read->mean() == Approx(0.007));
-  }
-  directory.write("latency.csv", "5ms\rsoon\n");
-  CHECK(error_of(read_distribution("empirical file=latency.csv", directory.path().string())).find("/latency.csv:2: ") !=
-        std::string::npos);
-}
-
-TEST_CASE("a file of samples that is wrong is named with its line") {
-  const TemporaryFolder directory;
-  directory.write("bad.csv", "5ms\nsoon\n");
-  directory.write("negative.csv", "5ms\n6ms\n-1\n");
-  directory.write("empty.csv", "\n\n");
-  const auto read = [&](const std::string& file) {
-    return error_of(read_distribution("empirical file=" + file, directory.path().string()));
-  };
-  CHECK(read("bad.csv") == "file: " + directory.path().string() +
-                               "/bad.csv:2: expected one duration such as 5ms or a number of seconds, "
-                               "found 'soon' (it does not begin with a number)");
-  CHECK(read("negative.csv").find("/negative.csv:3: ") != std::string::npos);
-  CHECK(read("empty.csv") == "file: '" + directory.path().string() + "/empty.csv' contains no values");
-  CHECK(read("none.csv") == "file: cannot read '" + directory.path().string() + "/none.csv'");
-  CHECK(read(".").find("cannot read") != std::string::npos);
+TEST_CASE("a value that names a file is refused if the caller passes no reader") {
+  CHECK(error_of(read_distribution("empirical file=x.csv")) == "expected a value that names no file, found 'x.csv'");
 }
 
 TEST_CASE("a mixture's weights add up to 100%") {

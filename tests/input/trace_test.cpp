@@ -7,6 +7,8 @@
 
 #include <catch2/catch.hpp>
 
+#include "input/data_files.h"
+
 using namespace orrery;
 using namespace orrery::literals;
 
@@ -20,7 +22,7 @@ class CsvFile {
     std::ofstream(directory_ / "x.csv") << text;
   }
   ~CsvFile() { std::filesystem::remove_all(directory_); }
-  auto read() const { return read_trace("x.csv", directory_.string()); }
+  auto read() const { return DataFiles(directory_.string()).trace({"x.csv"}); }
   // The error, after the name of the file.
   std::string error() const {
     const auto trace = read();
@@ -83,5 +85,5 @@ TEST_CASE("a mistake in a trace is told with its line") {
         ":1: the column 'time' is missing: choose another with column=NAME; the columns are 'size'");
   CHECK(CsvFile("time,time\n1,1\n").error() == ":1: duplicate column 'time'");
   CHECK(CsvFile("time\n").error() == "' contains no arrivals");
-  CHECK(!read_trace("nowhere.csv", "."));
+  CHECK(!DataFiles(".").trace({"nowhere.csv"}));
 }

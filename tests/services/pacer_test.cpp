@@ -9,6 +9,7 @@
 
 #include <catch2/catch.hpp>
 
+#include "input/data_files.h"
 #include "services/form.h"
 #include "support/fake_context.h"
 
@@ -147,7 +148,8 @@ TEST_CASE("the next burst comes sooner as the load grows") {
 TEST_CASE("recorded arrivals are replayed as fast as the load says, from the instant at which it changes") {
   const auto file = std::filesystem::temp_directory_path() / ("orrery-pacer-" + std::to_string(getpid()) + ".csv");
   std::ofstream(file) << "time\n1\n3\n4\n";
-  const auto arrivals = read_form(arrival_forms, "trace file=" + file.filename().string(), file.parent_path().string());
+  const auto arrivals =
+      read_form(arrival_forms, "trace file=" + file.filename().string(), DataFiles(file.parent_path().string()));
   std::filesystem::remove(file);
   REQUIRE(arrivals.has_value());
   PacedClient client(*arrivals);

@@ -7,6 +7,7 @@
 
 #include <catch2/catch.hpp>
 
+#include "input/data_files.h"
 #include "services/calls/call_events.h"
 #include "services/calls/policies.h"
 #include "services/clients/client_events.h"
@@ -25,7 +26,7 @@ constexpr NodeId kTarget{0}, kSelf{1};
 ParameterValues values_of(std::string_view arrivals, std::string_view timeout = "100ms",
                           const std::string& directory = ".") {
   ParameterValues values(RequestClient::parameters);
-  REQUIRE(values.set("arrivals", arrivals, directory));
+  REQUIRE(values.set("arrivals", arrivals, DataFiles(directory)));
   values.add_call({"target", ParameterValues(call_policies, {{"timeout", timeout}})});
   return values;
 }

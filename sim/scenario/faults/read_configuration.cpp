@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "input/data_files.h"
 #include "kit/system_graph.h"
 #include "scenario/checks/check_links.h"
 #include "scenario/language/setting_aliases.h"
@@ -95,7 +96,7 @@ class ConfigurationReader {
                                        section, group_.name, call.target));
       return;
     }
-    const auto set = call.policies.set(policy, *text, load_.directory);
+    const auto set = call.policies.set(policy, *text, DataFiles(load_.directory));
     if (!set) {
       load_.reporter.error(entry.value.place, fmt::format("{}: {}", entry.key, set.error().text));
       return;

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "input/data_files.h"
 
 namespace orrery {
 namespace {
@@ -28,7 +29,7 @@ std::optional<ParameterValue> read_mixture_node(LoadContext& load, const YamlNod
         "expected a list of components such as [ { weight: 90%, of: 1ms }, { weight: 10%, of: 20ms } ]");
     return std::nullopt;
   }
-  Read<Distribution> distribution = read_mixture(parts, load.directory);
+  Read<Distribution> distribution = read_mixture(parts, DataFiles(load.directory));
   if (!distribution) {
     load.reporter.error(mixture.value.place, distribution.error().text);
     return std::nullopt;
@@ -122,7 +123,7 @@ std::optional<ParameterValue> read_node_value(LoadContext& load, const Parameter
   if (parameter.range == kAnyKeys) return read_any_keys(load, parameter, node);
   const std::optional<std::string> text = read_scalar(load, node, expected_text(parameter), parameter.path);
   if (!text) return std::nullopt;
-  tl::expected<ParameterValue, ValueError> value = read_parameter(parameter, *text, load.directory);
+  tl::expected<ParameterValue, ValueError> value = read_parameter(parameter, *text, DataFiles(load.directory));
   if (!value) {
     load.reporter.error(node.place, fmt::format("{}: {}", parameter.path, value.error().text));
     return std::nullopt;

@@ -1,0 +1,30 @@
+// Reads the tables and logs that values name. docs/reference/input-files.md lists the accepted forms.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <utility>
+
+#include "core/trace.h"
+#include "core/value_files.h"
+#include "core/value_text.h"
+
+namespace orrery {
+
+// Errors name the file and the line.
+class DataFiles final : public ValueFiles {
+ public:
+  // Relative names start at `directory`.
+  explicit DataFiles(std::string directory) : directory_(std::move(directory)) {}
+
+  // Measured durations.
+  Read<Distribution> samples(const FileColumn& source) const override;
+  // A table with the column `time`, and `size` and `operation` where they were recorded. Timestamps become times since
+  // the earliest one. An empty size or operation was not recorded.
+  Read<std::shared_ptr<const Trace>> trace(const FileColumn& source) const override;
+
+ private:
+  std::string directory_;
+};
+
+}  // namespace orrery
