@@ -6,10 +6,11 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 
 # A layer may include itself and the layers before it.
-LAYERS = """core faults kit services/protocol services/data services/calls services/clients services/server
-    services/events services/coordination services/election services/metrics patterns scenario engine run
-    reference run_file cli output presentation lesson experiment fuzz exercise export tools""".split()
-# The program `orrery` links these files of higher folders, so they belong to the layer cli.
+LAYERS = """text core input faults kit services/protocol services/data services/calls services/clients services/server
+    services/events services/coordination services/election services/database services/metrics program patterns
+    scenario engine run reference run_file frontend cli output presentation lesson experiment fuzz exercise export
+    tools""".split()
+# The program `orrery` links these files of higher folders, so they belong to the layer frontend.
 CATALOGS = re.compile(r"(lesson|experiment|fuzz|exercise|export)/catalog\.|experiment/seeds\.")
 # What generic code may include of the patterns.
 PATTERN_INTERFACE = {"patterns/registry.h", "patterns/aliases.h"}
@@ -26,7 +27,7 @@ def read_sources():
 
 def layer_of(path):
     if CATALOGS.match(path):
-        return LAYERS.index("cli")
+        return LAYERS.index("frontend")
     return next((i for i, layer in enumerate(LAYERS) if path.startswith(layer + "/")), len(LAYERS))
 
 
@@ -37,7 +38,8 @@ def wrong_includes(sources):
             yield f"{path} is in no layer"
         for header in re.findall(r'^#include "(.*)"', text, re.M):
             if (layer_of(header) > layer
-                    or path.startswith("sim/engine/") and not header.startswith(("core/", "engine/"))
+                    or path.startswith("sim/engine/") and not header.startswith(("text/", "core/", "input/", "engine/"))
+                    or path.startswith("gui/") and header.startswith(("cli/", "tools/"))
                     or path.startswith(("gui/models/", "gui/presenters/")) and header.startswith("views/")
                     or re.match(r"sim/patterns/\w+/", path) and header in PATTERN_INTERFACE):
                 yield f"{path} includes {header}, of a higher layer"
@@ -50,11 +52,13 @@ def wrong_includes(sources):
 
 
 def kind_names_in_generic_code(sources):
-    kinds = {name for text in sources.values() for name in re.findall(r'\.name = "([\w-]+)",\s+\.pattern =', text)}
+    """The folder that declares a kind may name it."""
+    kinds = {name: Path(path).parent for path, text in sources.items()
+             for name in re.findall(r'\.name = "([\w-]+)",\s+\.pattern =', text)}
     for path, text in sources.items():
         if not path.startswith(MAY_KNOW_PATTERNS):
             for name in re.findall(r'(?:(?<!layout_\.)kind(?:->name|\.name)? [!=]= |find_node_kind\()"([\w-]+)"', text):
-                if name in kinds:
+                if name in kinds and kinds[name] != Path(path).parent:
                     yield f"{path} names the kind {name}: declare a trait in NodeKind"
 
 
@@ -96,6 +100,10 @@ class Layers(unittest.TestCase):
             ("sim/cli/x.cpp", '#include "experiment/planning/plan.h"'),
             ("sim/lesson/catalog.cpp", '#include "lesson/format.h"'),
             ("sim/cli/x.cpp", "#include <QString>"),
+            ("gui/x.cpp", '#include "cli/commands.h"'),
+            ("gui/views/x.cpp", '#include "tools/commands.h"'),
+            ("sim/core/x.cpp", '#include "input/table.h"'),
+            ("sim/program/x.cpp", '#include "patterns/leader_election/raft.h"'),
             ("sim/run/x.cpp", 'if (node.kind == "kv-client")'),
             ("sim/run/x.h", "namespace orrery {\nstruct Pattern {"),
         ]:
