@@ -9,8 +9,8 @@
 #include "faults/command_offers.h"
 #include "faults/heal.h"
 #include "patterns/registry.h"
+#include "scenario/faults/read_configuration.h"
 #include "scenario/loader.h"
-#include "scenario/read_configuration.h"
 #include "services/calls/policies.h"
 
 namespace orrery::gui {

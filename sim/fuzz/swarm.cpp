@@ -12,7 +12,7 @@
 #include "core/check.h"
 #include "fuzz/catalog.h"
 #include "patterns/registry.h"
-#include "scenario/fault_reach.h"
+#include "scenario/faults/fault_reach.h"
 
 namespace orrery::fuzz {
 

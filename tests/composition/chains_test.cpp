@@ -9,7 +9,7 @@
 #include "composition/examples.h"
 #include "composition/observed_run.h"
 #include "patterns/registry.h"
-#include "scenario/group_checks.h"
+#include "scenario/checks/group_checks.h"
 #include "support/golden_blocks.h"
 
 namespace orrery::test {

@@ -87,8 +87,12 @@ struct Table {
   std::string exported(const SettingsFormat& format, const ParameterValues& values) const {
     const ParameterValues plain(call_policies, {{"timeout", "1s"}});
     const ParameterValues* policies = is_of_call ? &values : &plain;
-    return format.text(
-        {"a/scenario", "caller", "target", {"target-1", "target-2"}, policies, is_of_call ? nullptr : &values});
+    ExportedCall call{"a/scenario", "caller", "target", {"target-1", "target-2"}, policies};
+    if (!is_of_call) {
+      call.own = &values;
+      call.kind = "ambassador";
+    }
+    return format.text(call);
   }
 };
 
