@@ -4,6 +4,7 @@
 
 #include "core/value_text.h"
 #include "export/exported_calls.h"
+#include "frontend/loading.h"
 #include "kit/program_binding.h"
 #include "text/words.h"
 #include "tools/commands.h"

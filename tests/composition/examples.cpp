@@ -53,7 +53,6 @@ const Example& example_of(const NodeKind& kind) {
       {"service", {.settings = "workers: 8, service_time: 1ms"}},
       {"program",
        {.settings = "transport: stream, settings: { target: 'TARGET' }", .calls = "TARGET: { timeout: 200ms }"}},
-      {"ambassador", {.default_target = "service"}},
       {"raft", {.settings = "count: 3"}},
       {"measured-raft", {.settings = "count: 3"}},
       {"etcd", {.settings = "count: 3"}},
@@ -109,9 +108,9 @@ const Example& example_of(const NodeKind& kind) {
        {.settings = "connects_to: @-hub, topic: a, filter: a, arrivals: poisson rate=50/s",
         .companions = {"@-hub: { kind: mqtt-broker }"}}},
   };
-  static const Example plain;
+  static const Example plain, proxy{.default_target = "service"};
   const auto found = examples.find(kind.name);
-  return found == examples.end() ? plain : found->second;
+  return found != examples.end() ? found->second : is_proxy(kind) ? proxy : plain;
 }
 
 std::string replaced(std::string text, std::string_view word, std::string_view by) {
@@ -123,8 +122,8 @@ std::string replaced(std::string text, std::string_view word, std::string_view b
 }  // namespace
 
 std::string_view source_key(const NodeKind& kind) {
-  for (const std::string_view key : {"follows", "subscribes_to"})
-    if (kind.parameters->find(key) != nullptr) return key;
+  for (const Parameter& setting : *kind.parameters)
+    if (setting.link == LinkType::reads && setting.type == ParameterType::group_name) return setting.path;
   return {};
 }
 

@@ -17,6 +17,8 @@ PATTERN_INTERFACE = {"patterns/registry.h", "patterns/aliases.h"}
 # The patterns themselves, their tables, and the exporters and commands that exist for one pattern.
 MAY_KNOW_PATTERNS = ("sim/patterns/", "sim/export/", "sim/tools/command_replay.cpp", "gui/patterns/",
                      "sim/presentation/patterns/", "gui/views/panels/panels.cpp")
+# These mean the same in every kind that declares them, so any code may ask whether a group has them.
+SHARED_SETTINGS = {"data", "disk.sync", "keys", "mix"}
 LIBRARY_HOMES = {r"(simgrid|xbt)/": "sim/engine/", r"Q[A-Zt]": "gui/"}
 
 
@@ -59,7 +61,28 @@ def kind_names_in_generic_code(sources):
         if not path.startswith(MAY_KNOW_PATTERNS):
             for name in re.findall(r'(?:(?<!layout_\.)kind(?:->name|\.name)? [!=]= |find_node_kind\()"([\w-]+)"', text):
                 if name in kinds and kinds[name] != Path(path).parent:
-                    yield f"{path} names the kind {name}: declare a trait in NodeKind"
+                    yield f"{path} names the kind {name}: ask for its roles"
+
+
+def kinds_known_by_settings(sources):
+    """A setting that always has a value is present exactly if the kind declares it, so testing for it tests the kind.
+    Only the folder that declares it may do so, and only for the values that it was given."""
+    homes, optional = {}, set()
+    for path, text in sources.items():
+        for name, type_, default in re.findall(r'\{"([\w.]+)",\s+ParameterType::(\w+),\s+([^,]+),', text):
+            homes.setdefault(name, set()).add(Path(path).parent)
+            if type_ == "section" or default == '"none"' and type_ not in ("choice", "name", "text"):
+                optional.add(name)
+    for path, text in sources.items():
+        declares = re.findall(r'(?:\w(?:\.|->)(?:values|own)(?:\.|->)declared\(\)\.|\w(?:\.|->)parameters->)'
+                              r'find\("([\w.]+)"\) [!=]= nullptr', text)
+        has = [name for owner, name in re.findall(r'(?<![\w.>-])([\w.>-]+)(?:\.|->)has\("([\w.]+)"\)', text)
+               if name in homes and not {name, name.split(".")[0]} & optional
+               and not re.search("fields|policies|options|arguments", owner)
+               and not (owner in ("values", "values_") and Path(path).parent in homes[name])]
+        for name in declares + has:
+            if name not in SHARED_SETTINGS:
+                yield f"{path} recognises a kind by its setting {name}: ask for its roles or links"
 
 
 def duplicate_types(sources):
@@ -79,7 +102,8 @@ def duplicate_types(sources):
 
 
 def findings(sources):
-    return [text for rule in (wrong_includes, kind_names_in_generic_code, duplicate_types) for text in rule(sources)]
+    rules = (wrong_includes, kind_names_in_generic_code, kinds_known_by_settings, duplicate_types)
+    return [text for rule in rules for text in rule(sources)]
 
 
 class Layers(unittest.TestCase):
@@ -88,7 +112,8 @@ class Layers(unittest.TestCase):
         self.assertFalse(found, "\n" + "\n".join(found))
 
     def test_planted_violations_are_found(self):
-        known = {path: (ROOT / path).read_text() for path in ("sim/patterns/services.cpp", "sim/kit/pattern.h")}
+        known = {path: (ROOT / path).read_text() for path in
+                 ("sim/patterns/services.cpp", "sim/kit/pattern.h", "sim/patterns/cqrs/relay.cpp")}
         for path, text in [
             ("sim/kit/x.cpp", '#include "patterns/registry.h"'),
             ("sim/patterns/cqrs/x.cpp", '#include "patterns/registry.h"'),
@@ -105,6 +130,12 @@ class Layers(unittest.TestCase):
             ("sim/core/x.cpp", '#include "input/table.h"'),
             ("sim/program/x.cpp", '#include "patterns/leader_election/raft.h"'),
             ("sim/run/x.cpp", 'if (node.kind == "kv-client")'),
+            ("sim/patterns/cqrs/x.cpp", 'group.values->declared().find("shares") != nullptr'),
+            ("sim/patterns/cqrs/x.cpp", 'carrier->values.has("shares")'),
+            ("sim/patterns/cqrs/x.cpp", 'consumer.has("shares")'),
+            ("sim/services/server/x.cpp", 'values.has("shares")'),
+            ("sim/export/x.cpp", 'call.own->declared().find("shadow.copies") != nullptr'),
+            ("gui/x.cpp", 'kind.parameters->find("calling") == nullptr'),
             ("sim/run/x.h", "namespace orrery {\nstruct Pattern {"),
         ]:
             with self.subTest(path=path, text=text):

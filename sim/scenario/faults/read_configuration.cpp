@@ -88,8 +88,9 @@ class ConfigurationReader {
       return;
     }
     const std::string section = policy.substr(0, policy.find('.'));
-    if ((section == "cache" || section == "fallback") && !call.policies.has(section) &&
-        !system_of(group_.values).stores_behind(call.target).empty()) {
+    const GroupSpec* called = system_of(group_.values).find(call.target);
+    if ((section == "cache" || section == "fallback") && !call.policies.has(section) && called != nullptr &&
+        !stores_behind(*called).empty()) {
       load_.reporter.error(entry.key_place,
                            fmt::format("set: a {} in front of a store changes which invariants apply, so it cannot be "
                                        "added at run time: give the call from '{}' to '{}' one from the start",

@@ -195,7 +195,7 @@ class PathWalk {
       known.push_back(parameter.path);
     }
     for (const language::Key& key : beside.keys)
-      if (key.section != &language::call || (kind_ != nullptr && kind_->calls)) known.push_back(key.name());
+      if (key.section != &language::call || (kind_ != nullptr && kind_->caller)) known.push_back(key.name());
     return wrong_name(at, rest, where, what, known, described);
   }
 

@@ -15,14 +15,16 @@ ParameterValues producer_settings(const ParameterValues& values) {
   return own;
 }
 
+Duration metadata_age_of(const ParameterValues& values) {
+  return values.has("metadata_age") ? values.duration("metadata_age") : Duration::max();
+}
+
 class ProducerWriter final : public TopicWriter, private ProducerOwner {
  public:
   ProducerWriter(const WriterSettings& settings, WriterOwner& owner)
       : brokers_(settings.broker->name),
         owner_(owner),
-        producer_(producer_settings(settings.values),
-                  settings.values.has("metadata_age") ? settings.values.duration("metadata_age") : Duration::max(),
-                  *this) {
+        producer_(producer_settings(settings.values), metadata_age_of(settings.values), *this) {
     producer_.use_topic(slot_of(*settings.broker, settings.topic));
     // Cloud Pub/Sub has no idempotent publisher.
     if (settings.broker->kind->name == "topic" && !settings.values.has("idempotent")) producer_.allow_duplicates();

@@ -1,0 +1,13 @@
+# The example of docs/project/adding-a-kind.md. Its table of patterns is found before that of the library.
+add_library(load_shedder OBJECT load_shedder.cpp patterns.cpp)
+orrery_compile(load_shedder test)
+
+add_executable(orrery_with_shedder ${PROJECT_SOURCE_DIR}/sim/cli/main.cpp)
+target_link_libraries(orrery_with_shedder PRIVATE load_shedder orrery_cli)
+
+orrery_tests(extension
+  SOURCES extension_test.cpp ../composition/contracts.cpp ../composition/examples.cpp ../composition/observed_run.cpp
+  LINKS load_shedder orrery_run)
+target_compile_definitions(extension_tests PRIVATE ORRERY_WITH_SHEDDER="$<TARGET_FILE:orrery_with_shedder>")
+orrery_tests_need(orrery_with_shedder)
+orrery_unit(extension_tests all .)
