@@ -124,7 +124,7 @@ CqrsDiagram::CqrsDiagram(const DiagramInput& input, const GroupSpec& views)
     : RecordedDiagram(input, cqrs_events(),
                       {RecordKind::invoked, RecordKind::ok, RecordKind::failed, RecordKind::info}),
       view_group_(views),
-      sources_(system().producers_for(views.values)),
+      sources_(system().producers_for(views)),
       views_(views.nodes.size()) {
   key_.set({}, 1);
 }
