@@ -40,7 +40,7 @@ std::string explain(const CLI::App* command, const std::vector<std::string>& lef
 }
 
 // Says what is wrong: of nothing left over, `otherwise`.
-ExitCode refuse(const CommandGrammar& grammar, const std::string& otherwise) {
+ExitCode refuse_usage(const CommandGrammar& grammar, const std::string& otherwise) {
   const CLI::App* command = grammar.command();
   const std::vector<std::string> left_over = grammar.app().remaining(true);
   const std::string name = command == nullptr ? "" : command->get_name();
@@ -60,22 +60,22 @@ ExitCode carry_out(int argc, char** argv) {
     app.exit(asked);
     return ExitCode::held;
   } catch (const CLI::ParseError& wrong) {
-    return refuse(grammar, usage_error(grammar.command() == nullptr ? app : *grammar.command(), wrong));
+    return refuse_usage(grammar, usage_error(grammar.command() == nullptr ? app : *grammar.command(), wrong));
   }
   if (grammar.command() != nullptr && grammar.command()->get_prefix_command())
     grammar.asked().words = app.remaining(true);
   else if (!app.remaining(true).empty())
-    return refuse(grammar, {});
+    return refuse_usage(grammar, {});
   if (grammar.action() == nullptr) {
     complain_text(app.help());
     return ExitCode::bad_input;
   }
-  if (const std::string wrong = check_values(grammar); !wrong.empty()) return refuse(grammar, wrong);
+  if (const std::string wrong = check_values(grammar); !wrong.empty()) return refuse_usage(grammar, wrong);
   const std::string& command = grammar.command()->get_name();
   if (const std::string wrong = check_argument_kinds(command, grammar.asked()); !wrong.empty())
     return cli::refuse(command, wrong);
   if (const auto bound = read_bindings(grammar.asked().nodes).and_then(bind_programs); !bound)
-    return refuse(grammar, bound.error());
+    return refuse_usage(grammar, bound.error());
   return grammar.action()();
 }
 
