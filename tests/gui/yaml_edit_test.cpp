@@ -52,6 +52,14 @@ TEST_CASE("any text can be a value, and adds no key") {
   CHECK_THAT(yamlWith("a: { x: 1 }", {"a", "x"}, "{ y: 1 }, z: { }"), Catch::Matchers::StartsWith("error: "));
 }
 
+TEST_CASE("an edited value has quotes where they are needed") {
+  const std::string text = R"yaml(a: [yes, "no", none, "none", "null", ~, "", "007", "-", a -> b, 50%, "%", " a", "a, b",
+                                      "a#b", "(a); é", "a\tb\n\u001b\"\\", a*, /a])yaml";
+  CHECK(flowYaml(yamlRootOf(text).value_or(YamlNode())) ==
+        R"yaml({ a: [yes, no, none, "none", "null", null, "", 007, "-", a -> b, 50%, "%", " a", "a, b", )yaml"
+        R"yaml("a#b", (a); é, "a\x09b\x0a\x1b\"\\", a*, /a] })yaml");
+}
+
 void collectYamlPaths(const YamlNode& node, const YamlPath& path, std::vector<YamlPath>& paths) {
   const auto below = [&](const std::string& key) {
     YamlPath longer = path;

@@ -1,3 +1,3 @@
-foreach(name lesson_file shipped_lessons)
+foreach(name format_errors lesson_file shipped_lessons)
   orrery_python_test("lesson: ${name}" ${name}_test.py)
 endforeach()
