@@ -9,6 +9,7 @@
 #include "faults/command_offers.h"
 #include "faults/heal.h"
 #include "patterns/registry.h"
+#include "scenario/document/yaml_edit.h"
 #include "scenario/loader.h"
 #include "scenario/read_configuration.h"
 #include "scenario/replica_sets.h"

@@ -6,11 +6,11 @@
 #include <QFileInfo>
 
 #include "models/qt_text.h"
-#include "models/yaml_edit.h"
 #include "presentation/run_scenario.h"
 #include "reference/catalog.h"
 #include "reference/search.h"
 #include "reference/starters.h"
+#include "scenario/document/yaml_edit.h"
 #include "scenario/loader.h"
 #include "scenario/text_file.h"
 

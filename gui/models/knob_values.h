@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/parameters.h"
-#include "models/yaml_edit.h"
+#include "scenario/document/yaml_edit.h"
 #include "scenario/scenario.h"
 
 namespace orrery::gui {

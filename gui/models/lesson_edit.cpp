@@ -8,7 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "models/setting_field.h"
-#include "models/yaml_extent.h"
+#include "scenario/document/yaml_extent.h"
 #include "scenario/picture_name.h"
 
 namespace orrery::gui {

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "models/yaml_edit.h"
 #include "run_file/run_file.h"
+#include "scenario/document/yaml_edit.h"
 
 namespace orrery::gui {
 

@@ -6,6 +6,7 @@
 
 #include "core/form.h"
 #include "faults/fault_example.h"
+#include "scenario/document/yaml_edit.h"
 
 namespace orrery::gui {
 
@@ -29,24 +30,6 @@ SettingField fieldOf(const Parameter& parameter, std::string_view prefix) {
 bool isRequired(const Parameter& parameter, const Parameters& declared) {
   const ParameterValues defaults(declared);
   return std::ranges::count(defaults.missing(), parameter.path) > 0;
-}
-
-std::string yamlScalar(std::string_view text) {
-  const auto isControl = [](char c) { return static_cast<unsigned char>(c) < ' '; };
-  const bool isPlain = !text.empty() && text.find_first_of(",:#[]{}\"'?") == std::string_view::npos &&
-                       std::string_view("&*!|>%@`~ ").find(text.front()) == std::string_view::npos &&
-                       !text.starts_with("- ") && text != "-" && text != "null" && text != "Null" && text != "NULL" &&
-                       text.back() != ' ' && std::ranges::none_of(text, isControl);
-  if (isPlain) return std::string(text);
-  std::string quoted = "\"";
-  for (const char c : text) {
-    if (c == '"' || c == '\\') quoted += '\\';
-    if (isControl(c))
-      quoted += fmt::format("\\x{:02x}", static_cast<int>(c));
-    else
-      quoted += c;
-  }
-  return quoted + '"';
 }
 
 SettingChange changeOf(const SettingField& field, std::string_view entered) {

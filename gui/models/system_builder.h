@@ -7,7 +7,7 @@
 
 #include "kit/node_kind.h"
 #include "models/setting_field.h"
-#include "models/yaml_edit.h"
+#include "scenario/document/yaml_edit.h"
 #include "scenario/loader.h"
 
 namespace orrery::gui {

@@ -8,8 +8,8 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "fuzz/yaml_writer.h"
 #include "patterns/registry.h"
+#include "scenario/document/yaml_writer.h"
 
 namespace orrery::fuzz {
 

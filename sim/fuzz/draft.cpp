@@ -7,8 +7,8 @@
 
 #include "core/check.h"
 #include "core/value_text.h"
-#include "fuzz/yaml_writer.h"
 #include "patterns/registry.h"
+#include "scenario/document/yaml_writer.h"
 #include "scenario/fault_plan.h"
 #include "scenario/language.h"
 #include "scenario/multiple.h"

@@ -10,8 +10,8 @@
 #include "core/input_files.h"
 #include "core/words.h"
 #include "experiment/report.h"
-#include "fuzz/yaml_writer.h"
 #include "output/digest.h"
+#include "scenario/document/yaml_writer.h"
 
 namespace orrery::fuzz {
 

@@ -11,9 +11,9 @@
 #include "core/value_text.h"
 #include "core/words.h"
 #include "fuzz/shrink_steps.h"
-#include "fuzz/yaml_writer.h"
 #include "kit/program_binding.h"
 #include "patterns/registry.h"
+#include "scenario/document/yaml_writer.h"
 
 namespace orrery::fuzz {
 

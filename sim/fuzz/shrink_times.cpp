@@ -12,8 +12,8 @@
 #include "fuzz/child.h"
 #include "fuzz/live_nemesis.h"
 #include "fuzz/shrink_steps.h"
-#include "fuzz/yaml_writer.h"
 #include "run/run.h"
+#include "scenario/document/yaml_writer.h"
 
 namespace orrery::fuzz {
 

@@ -9,9 +9,9 @@
 
 #include "engine/world.h"
 #include "faults/fault_times.h"
-#include "fuzz/yaml_writer.h"
 #include "run/invariants.h"
 #include "run/run.h"
+#include "scenario/document/yaml_writer.h"
 #include "scenario/fault_plan.h"
 
 namespace orrery::fuzz {

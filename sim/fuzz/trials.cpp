@@ -5,8 +5,8 @@
 
 #include "engine/world.h"
 #include "fuzz/child.h"
-#include "fuzz/yaml_writer.h"
 #include "run/run.h"
+#include "scenario/document/yaml_writer.h"
 
 namespace orrery::fuzz {
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/observed.h"
+#include "core/wrapped_text.h"
 #include "run/verdict.h"
 
 namespace orrery {
@@ -35,16 +36,12 @@ class Paint {
 // What is finally written: Paint's colours take effect, and every other control character becomes visible text.
 std::string for_terminal(std::string_view text);
 
-// `text` with its white space folded, in lines of at most `width` characters that each begin with `indent`.
-std::string wrapped(std::string_view text, std::size_t width, std::string_view indent);
 // The parts in which a line that follows `used` columns is written, so that none but a long word exceeds the page; what
 // is between them is a space. One part where the page breaks nothing.
 // A time stays with its unit, and brackets stay on one line where they can.
 std::vector<std::string> broken(std::string_view line, std::size_t used, const Page& page);
 // The same as one text, each part but the first on a line of its own behind `used` spaces.
 std::string hanging(std::string_view line, std::size_t used, const Page& page);
-// How many columns UTF-8 text takes, one a code point.
-std::size_t columns(std::string_view text);
 // `text` and as many spaces as make it `width` columns.
 std::string padded(std::string_view text, std::size_t width);
 

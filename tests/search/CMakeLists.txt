@@ -1,5 +1,4 @@
 # The tests of sim/fuzz. tests/fuzz fuzzes the file readers, and tests/planted measures what the search finds.
-orrery_tests(search SOURCES yaml_writer_test.cpp LINKS orrery_fuzz)
 foreach(name false_alarms fuzz parts shrink)
   orrery_python_test("search: ${name}" ${name}_test.py)
 endforeach()

@@ -1,10 +1,8 @@
-#include "models/yaml_edit.h"
+#include "scenario/document/yaml_edit.h"
 
 #include <algorithm>
 
 #include <catch2/catch.hpp>
-
-#include "models/setting_field.h"
 
 namespace orrery::gui {
 namespace {

@@ -1,4 +1,4 @@
-#include "fuzz/yaml_writer.h"
+#include "scenario/document/yaml_writer.h"
 
 #include <catch2/catch.hpp>
 

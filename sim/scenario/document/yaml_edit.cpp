@@ -1,12 +1,11 @@
-#include "models/yaml_edit.h"
+#include "scenario/document/yaml_edit.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "models/setting_field.h"
-#include "models/yaml_extent.h"
+#include "scenario/document/yaml_extent.h"
 
 namespace orrery::gui {
 
@@ -269,6 +268,24 @@ const YamlNode* yamlAt(const YamlNode& root, const YamlPath& path) {
   const YamlNode* node = &root;
   for (std::size_t i = 0; i < path.size() && node != nullptr; ++i) node = yamlChild(*node, path[i]);
   return node;
+}
+
+std::string yamlScalar(std::string_view text) {
+  const auto isControl = [](char c) { return static_cast<unsigned char>(c) < ' '; };
+  const bool isPlain = !text.empty() && text.find_first_of(",:#[]{}\"'?") == std::string_view::npos &&
+                       std::string_view("&*!|>%@`~ ").find(text.front()) == std::string_view::npos &&
+                       !text.starts_with("- ") && text != "-" && text != "null" && text != "Null" && text != "NULL" &&
+                       text.back() != ' ' && std::ranges::none_of(text, isControl);
+  if (isPlain) return std::string(text);
+  std::string quoted = "\"";
+  for (const char c : text) {
+    if (c == '"' || c == '\\') quoted += '\\';
+    if (isControl(c))
+      quoted += fmt::format("\\x{:02x}", static_cast<int>(c));
+    else
+      quoted += c;
+  }
+  return quoted + '"';
 }
 
 std::string flowYaml(const YamlNode& node) {

@@ -28,6 +28,8 @@ EditedText withoutYamlKey(const std::string& text, const YamlPath& path);
 std::optional<YamlNode> yamlRootOf(const std::string& text);
 // Null if there is none.
 const YamlNode* yamlAt(const YamlNode& root, const YamlPath& path);
+// The text as one YAML scalar: plain if possible, otherwise quoted.
+std::string yamlScalar(std::string_view text);
 // The node on one line, with quotes where they are needed.
 std::string flowYaml(const YamlNode& node);
 

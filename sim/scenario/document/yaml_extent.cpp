@@ -1,4 +1,4 @@
-#include "models/yaml_extent.h"
+#include "scenario/document/yaml_extent.h"
 
 #include <algorithm>
 #include <optional>

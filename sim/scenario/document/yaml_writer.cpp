@@ -1,4 +1,4 @@
-#include "fuzz/yaml_writer.h"
+#include "scenario/document/yaml_writer.h"
 
 #include <algorithm>
 #include <cctype>
@@ -9,7 +9,7 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
-#include "run/terminal.h"
+#include "core/wrapped_text.h"
 
 namespace orrery::fuzz {
 
