@@ -9,7 +9,7 @@
 #include "faults/command_offers.h"
 #include "faults/heal.h"
 #include "patterns/registry.h"
-#include "scenario/document/yaml_edit.h"
+#include "scenario/document/yaml_writer.h"
 #include "scenario/loader.h"
 #include "scenario/read_configuration.h"
 #include "scenario/replica_sets.h"
@@ -148,7 +148,7 @@ class CommandFinder {
 
   void addForRow(const Offered& one) {
     if (group_ != nullptr && subject_.node != kNoNode && system_.group_of(subject_.node) != &one.receivers) return;
-    const std::string option = fmt::format("{}: {}", one.offer.row_option, yamlScalar(subject_.name));
+    const std::string option = fmt::format("{}: {}", one.offer.row_option, scalar_yaml(subject_.name));
     if (one.offer.subject == CommandSubject::group) return add(one, one.receivers.name, one.receivers.name, option);
     const std::vector<bool> isMember = members(one);
     const std::size_t first = commands_.size();

@@ -4,17 +4,11 @@
 
 #include <fmt/format.h>
 
-#include "scenario/yaml_tree.h"
+#include "scenario/document/yaml_nodes.h"
 
 namespace orrery::gui {
 
 namespace {
-
-std::optional<YamlNode> treeOf(const std::string& text) {
-  Reporter quiet;
-  quiet.add_source("", text);
-  return parse_yaml(text, quiet);
-}
 
 // Cut where it would take a line of its own, between two characters.
 std::string shortened(std::string value) {
@@ -100,7 +94,7 @@ class Differences {
 
 std::optional<std::vector<std::string>> draftChanges(const std::string& before, const std::string& after,
                                                      const std::string& variant) {
-  const auto one = treeOf(before), other = treeOf(after);
+  const auto one = parse_map(before), other = parse_map(after);
   if (!one || !other) return std::nullopt;
   Differences differences(variant);
   differences.between({}, *one, *other);

@@ -11,6 +11,7 @@
 #include "reference/search.h"
 #include "reference/starters.h"
 #include "scenario/document/yaml_edit.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/loader.h"
 #include "scenario/text_file.h"
 
@@ -23,11 +24,11 @@ constexpr QLatin1String kYours("yours"), kLessons("lessons");
 
 // The scenario of the lesson's first run, for its picture; empty if there is none.
 std::string firstScenarioOf(const std::string& lessonPath) {
-  const std::optional<YamlNode> root = yamlRootOf(read_text_file(lessonPath).value_or(""));
+  const std::optional<YamlNode> root = parse_map(read_text_file(lessonPath).value_or(""));
   if (!root) return {};
-  const YamlNode* runs = yamlAt(*root, {"runs"});
-  const YamlNode* name = runs != nullptr && !runs->entries.empty() ? yamlAt(runs->entries.front().value, {"scenario"})
-                                                                   : yamlAt(*root, {"steps", "0", "run", "scenario"});
+  const YamlNode* runs = yaml_at(*root, {"runs"});
+  const YamlNode* name = runs != nullptr && !runs->entries.empty() ? yaml_at(runs->entries.front().value, {"scenario"})
+                                                                   : yaml_at(*root, {"steps", "0", "run", "scenario"});
   if (name == nullptr) return {};
   const QFileInfo beside(QFileInfo(qt(lessonPath)).dir(), qt(name->text));
   return beside.isFile() ? beside.filePath().toStdString() : name->text;

@@ -1,25 +1,18 @@
 #include "models/knob_values.h"
 
 #include "models/setting_field.h"
-#include "scenario/read_faults.h"
+#include "scenario/document/yaml_nodes.h"
+#include "scenario/document/yaml_writer.h"
 #include "scenario/setting_argument.h"
 #include "scenario/settings.h"
-#include "scenario/yaml_tree.h"
 
 namespace orrery::gui {
 
 namespace {
 
-YamlNode plainText(const std::string& text) {
-  YamlNode node;
-  node.kind = YamlNode::Kind::text;
-  node.text = text;
-  return node;
-}
-
 // The position of the variant in the list, and what it sets.
 std::pair<std::size_t, std::vector<YamlEntry>> settingsOfVariant(const YamlNode& root, const std::string& variant) {
-  const YamlNode* variants = yamlAt(root, {"variants"});
+  const YamlNode* variants = yaml_at(root, {"variants"});
   for (std::size_t i = 0; variants != nullptr && i < variants->items.size(); ++i) {
     const YamlEntry* id = variants->items[i].find("id");
     const YamlEntry* set = variants->items[i].find("set");
@@ -28,25 +21,12 @@ std::pair<std::size_t, std::vector<YamlEntry>> settingsOfVariant(const YamlNode&
   return {};
 }
 
-const YamlNode* below(const YamlNode& node, const std::string& key) {
-  if (const YamlEntry* entry = node.find(key)) return &entry->value;
-  for (std::size_t i = 0; i < node.items.size(); ++i)
-    if (fault_id(node.items[i], i) == key) return &node.items[i];
-  return nullptr;
-}
-
-const YamlNode* find(const YamlNode& root, const std::vector<std::string>& keys) {
-  const YamlNode* node = &root;
-  for (std::size_t i = 0; i < keys.size() && node != nullptr; ++i) node = below(*node, keys[i]);
-  return node;
-}
-
 // The innermost optional part that the path leads through and that is not there; empty where there is none.
 std::string missingPart(const YamlNode& root, const std::vector<std::string>& keys) {
   std::string path = keys.front();
   for (std::size_t i = 1; i < keys.size(); ++i) {
     const auto part = find_setting(root, path);
-    if (part && part->is_optional && find(root, part->keys) == nullptr) return keys[i - 1];
+    if (part && part->is_optional && node_at_keys(root, part->keys) == nullptr) return keys[i - 1];
     path += "." + keys[i];
   }
   return {};
@@ -73,9 +53,9 @@ tl::expected<Setting, SettingError> editableSetting(const YamlNode& root, std::s
 YamlPath withPositions(const YamlNode& root, YamlPath keys) {
   const YamlNode* node = &root;
   for (std::size_t i = 0; i < keys.size() && node != nullptr; ++i) {
-    const YamlNode* child = below(*node, keys[i]);
+    const YamlNode* child = node_at_keys(*node, {keys[i]});
     if (child != nullptr && node->is_list()) keys[i] = std::to_string(child - node->items.data());
-    node = yamlAt(*node, {keys[i]});
+    node = yaml_at(*node, {keys[i]});
   }
   return keys;
 }
@@ -83,7 +63,7 @@ YamlPath withPositions(const YamlNode& root, YamlPath keys) {
 }  // namespace
 
 std::optional<YamlNode> treeOf(const std::string& text, const std::string& variant) {
-  std::optional<YamlNode> root = yamlRootOf(text);
+  std::optional<YamlNode> root = parse_map(text);
   if (!root) return root;
   for (const YamlEntry& change : settingsOfVariant(*root, variant).second)
     if (const auto setting = find_setting(*root, change.key)) apply_setting(*root, *setting, change.value);
@@ -92,7 +72,7 @@ std::optional<YamlNode> treeOf(const std::string& text, const std::string& varia
 
 std::optional<std::string> givenValue(const YamlNode& root, std::string_view path) {
   const auto setting = editableSetting(root, path);
-  const YamlNode* node = setting ? find(root, setting->keys) : nullptr;
+  const YamlNode* node = setting ? node_at_keys(root, setting->keys) : nullptr;
   if (node == nullptr || node->kind == YamlNode::Kind::nothing) return std::nullopt;
   return setting->spelling.from_file(flow_text(*node));
 }
@@ -102,7 +82,7 @@ std::optional<std::vector<KnobValue>> knobValues(const std::string& text, const 
   std::optional<YamlNode> root = treeOf(text, variant);
   if (!root) return std::nullopt;
   for (const auto& [path, value] : overrides)
-    if (const auto setting = find_setting(*root, path)) apply_setting(*root, *setting, plainText(value));
+    if (const auto setting = find_setting(*root, path)) apply_setting(*root, *setting, text_node(value));
   std::vector<KnobValue> out;
   for (const Knob& knob : knobs) {
     KnobValue one{knob, nullptr, {}, false, {}};
@@ -120,7 +100,7 @@ std::optional<std::vector<KnobValue>> knobValues(const std::string& text, const 
 
 EditedText withSetting(const std::string& text, const std::string& variant, std::string_view path,
                        const std::string& yaml) {
-  const std::optional<YamlNode> file = yamlRootOf(text), root = treeOf(text, variant);
+  const std::optional<YamlNode> file = parse_map(text), root = treeOf(text, variant);
   if (!file || !root) return tl::unexpected(std::string("the text is not valid YAML: fix its errors first"));
   const auto setting = editableSetting(*root, path);
   if (!setting) return tl::unexpected(setting.error().text);
@@ -142,16 +122,16 @@ EditedText withSetting(const std::string& text, const std::string& variant, std:
       const std::string_view fallback = setting->parameter != nullptr ? setting->parameter->default_text : "";
       keys = inVariant;
       if (yaml.empty() || setting->argument.of != nullptr) value = yaml;
-      if (value.empty()) value = yamlScalar(fallback.empty() ? "none" : setting->spelling.to_file(fallback));
+      if (value.empty()) value = scalar_yaml(fallback.empty() ? "none" : setting->spelling.to_file(fallback));
     } else if (declared.starts_with(set + ".")) {
       keys = inVariant;
       keys.insert(keys.end(), setting->keys.begin() + std::ssize(keysOfPath(change.key)), setting->keys.end());
     } else if (set.starts_with(declared + ".") && edited) {
-      edited = withoutYamlKey(*edited, inVariant);
+      edited = without_yaml_key(*edited, inVariant);
     }
   }
   if (!edited) return edited;
-  return value.empty() ? withoutYamlKey(*edited, keys) : withYamlValue(*edited, keys, value);
+  return value.empty() ? without_yaml_key(*edited, keys) : with_yaml_value(*edited, keys, value);
 }
 
 }  // namespace orrery::gui

@@ -9,6 +9,8 @@
 
 #include "models/setting_field.h"
 #include "scenario/document/yaml_extent.h"
+#include "scenario/document/yaml_nodes.h"
+#include "scenario/document/yaml_writer.h"
 #include "scenario/picture_name.h"
 
 namespace orrery::gui {
@@ -19,7 +21,7 @@ namespace {
 std::string lessonScalar(std::string_view text) {
   std::string escaped;
   for (const char c : text) escaped.append(c == '{' ? 2 : 1, c);
-  return escaped == "none" ? "\"none\"" : yamlScalar(escaped);
+  return escaped == "none" ? "\"none\"" : scalar_yaml(escaped);
 }
 
 std::string flowMap(const std::vector<std::string>& entries) {
@@ -27,8 +29,8 @@ std::string flowMap(const std::vector<std::string>& entries) {
 }
 
 bool declaresFault(const std::string& source, std::string_view id) {
-  const std::optional<YamlNode> root = yamlRootOf(source);
-  const YamlNode* faults = root ? yamlAt(*root, {"faults"}) : nullptr;
+  const std::optional<YamlNode> root = parse_map(source);
+  const YamlNode* faults = root ? yaml_at(*root, {"faults"}) : nullptr;
   return faults != nullptr && std::ranges::any_of(faults->items, [&](const YamlNode& fault) {
            const YamlEntry* own = fault.find("id");
            return own != nullptr && own->value.text == id;
@@ -37,13 +39,13 @@ bool declaresFault(const std::string& source, std::string_view id) {
 
 std::string runInPlace(const run_file::Head& head, const std::string& scenario) {
   constexpr std::string_view kFaults = "faults.";
-  std::vector<std::string> entries{"scenario: " + yamlScalar(scenario)}, settings, faults;
-  if (!head.variant.empty()) entries.push_back("variant: " + yamlScalar(head.variant));
+  std::vector<std::string> entries{"scenario: " + scalar_yaml(scenario)}, settings, faults;
+  if (!head.variant.empty()) entries.push_back("variant: " + scalar_yaml(head.variant));
   entries.push_back(fmt::format("seed: {}", head.seed));
   for (auto change = head.overrides.begin(); change != head.overrides.end(); ++change) {
     const std::string& path = change->first;
     if (std::any_of(change + 1, head.overrides.end(), [&](const auto& later) { return later.first == path; })) continue;
-    std::optional<YamlNode> parsed = yamlRootOf("value: " + change->second);
+    std::optional<YamlNode> parsed = parse_map("value: " + change->second);
     YamlNode* value = parsed && parsed->entries.size() == 1 ? &parsed->entries.front().value : nullptr;
     const std::string id = path.starts_with(kFaults) ? path.substr(kFaults.size()) : std::string();
     // `set` is applied before `faults`, so a fault that another setting changes stays there.
@@ -52,7 +54,7 @@ std::string runInPlace(const run_file::Head& head, const std::string& scenario) 
     if (value == nullptr || !value->is_map() || id.empty() || id.find('.') != std::string::npos || isChanged ||
         declaresFault(head.source, id)) {
       settings.push_back(
-          fmt::format("{}: {}", yamlScalar(path), value != nullptr ? flowYaml(*value) : yamlScalar(change->second)));
+          fmt::format("{}: {}", scalar_yaml(path), value != nullptr ? flow_yaml(*value) : scalar_yaml(change->second)));
       continue;
     }
     if (value->find("id") == nullptr) {
@@ -61,7 +63,7 @@ std::string runInPlace(const run_file::Head& head, const std::string& scenario) 
       named.value.text = id;
       value->entries.insert(value->entries.begin(), named);
     }
-    faults.push_back(flowYaml(*value));
+    faults.push_back(flow_yaml(*value));
   }
   if (!settings.empty()) entries.push_back("set: " + flowMap(settings));
   if (!faults.empty()) entries.push_back(fmt::format("faults: [{}]", fmt::join(faults, ", ")));
@@ -74,7 +76,7 @@ std::vector<std::string> stepEntries(const run_file::Head& head, const MomentSte
   if (!step.title.empty()) entries.push_back("title: " + lessonScalar(step.title));
   entries.push_back("run: " + runInPlace(head, step.scenario));
   entries.push_back("stop: " + step.stop);
-  const std::string picture = step.diagram.empty() ? "stage" : yamlScalar(diagram_name(step.diagram));
+  const std::string picture = step.diagram.empty() ? "stage" : scalar_yaml(diagram_name(step.diagram));
   entries.push_back(step.panel.empty() ? "view: " + picture
                                        : fmt::format("view: [{}, {}]", picture, panel_name(step.panel)));
   if (!step.node.empty()) marked.push_back("nodes: " + lessonScalar(step.node));
@@ -94,21 +96,21 @@ std::size_t textOffset(const std::string& text, Place place) {
 
 std::string appendedToSteps(std::string text, const YamlEntry& steps, const std::vector<std::string>& entries) {
   const std::string newline = text.find("\r\n") == std::string::npos ? "\n" : "\r\n";
-  const std::size_t key = textOffset(text, steps.key_place), column = key - lineBegin(text, key);
+  const std::size_t key = textOffset(text, steps.key_place), column = key - line_begin(text, key);
   const std::size_t from = std::min(text.find(':', key), text.size() - 1) + 1;
-  const YamlExtent list = blockExtent(text, from, column + 1);
-  if (!list.isEmpty() && text[list.begin] == '[') {
+  const YamlExtent list = block_extent(text, from, column + 1);
+  if (!list.is_empty() && text[list.begin] == '[') {
     std::size_t last = list.begin + 1;
     for (std::size_t at = last; at < list.end;) {
-      const YamlExtent item = flowExtent(text, at);
-      if (!item.isEmpty()) last = item.end;
+      const YamlExtent item = flow_extent(text, at);
+      if (!item.is_empty()) last = item.end;
       at = item.stop < text.size() && text[item.stop] == ',' ? item.stop + 1 : list.end;
     }
     return text.insert(last, (steps.value.items.empty() ? "" : ", ") + flowMap(entries));
   }
-  const std::string indentation(list.isEmpty() ? column + 2 : list.begin - lineBegin(text, list.begin), ' ');
+  const std::string indentation(list.is_empty() ? column + 2 : list.begin - line_begin(text, list.begin), ' ');
   const std::string separator = fmt::format("{}{}  ", newline, indentation);
-  return text.insert(lineEnd(text, list.end),
+  return text.insert(line_end(text, list.end),
                      fmt::format("{}{}- {}", newline, indentation, fmt::join(entries, separator)));
 }
 
@@ -118,24 +120,24 @@ EditedText withLessonStep(const std::string& text, const std::string& title, con
                           const MomentStep& step) {
   std::string before = text;
   if (text.find_first_not_of(" \t\r\n") == std::string::npos)
-    before = fmt::format("lesson: 1\ntitle: {}\nsteps:\n", yamlScalar(title));
-  std::optional<YamlNode> root = yamlRootOf(before);
+    before = fmt::format("lesson: 1\ntitle: {}\nsteps:\n", scalar_yaml(title));
+  std::optional<YamlNode> root = parse_map(before);
   if (!root) return tl::unexpected(std::string("it is not a valid lesson file: fix its YAML first"));
   if (root->find("lesson") == nullptr)
     return tl::unexpected(std::string("it is not a lesson file: it has no `lesson: 1`"));
   if (root->find("steps") == nullptr) {
     const char* newline = before.find("\r\n") == std::string::npos ? "\n" : "\r\n";
     before += fmt::format("{}steps:{}", before.ends_with('\n') ? "" : newline, newline);
-    root = yamlRootOf(before);
+    root = parse_map(before);
   }
   YamlEntry* steps = root ? root->find("steps") : nullptr;
   const std::vector<std::string> entries = stepEntries(head, step);
-  const std::optional<YamlNode> added = yamlRootOf(flowMap(entries));
+  const std::optional<YamlNode> added = parse_map(flowMap(entries));
   if (root && steps != nullptr && added && !steps->value.is_map()) {
     std::string after = appendedToSteps(before, *steps, entries);
     steps->value.kind = YamlNode::Kind::list;
     steps->value.items.push_back(*added);
-    if (const auto edited = yamlRootOf(after); edited && flowYaml(*edited) == flowYaml(*root)) return after;
+    if (const auto edited = parse_map(after); edited && flow_yaml(*edited) == flow_yaml(*root)) return after;
   }
   return tl::unexpected(
       std::string("a step cannot be appended without changing the rest: write `steps` as a list, one `- ` a step"));

@@ -6,7 +6,7 @@
 
 #include "core/form.h"
 #include "faults/fault_example.h"
-#include "scenario/document/yaml_edit.h"
+#include "scenario/document/yaml_writer.h"
 
 namespace orrery::gui {
 
@@ -39,7 +39,7 @@ SettingChange changeOf(const SettingField& field, std::string_view entered) {
   if (isCollection) return {field.path, std::string(entered)};
   if (field.parameter.type == ParameterType::shares && entered != "none")
     return {field.path, fmt::format("{{ {} }}", entered)};
-  return {field.path, yamlScalar(entered)};
+  return {field.path, scalar_yaml(entered)};
 }
 
 }  // namespace orrery::gui

@@ -9,6 +9,8 @@
 #include "models/knob_values.h"
 #include "patterns/registry.h"
 #include "scenario/check_links.h"
+#include "scenario/document/yaml_nodes.h"
+#include "scenario/document/yaml_writer.h"
 #include "scenario/language.h"
 #include "services/calls/policies.h"
 
@@ -59,38 +61,38 @@ std::string SystemBuilder::newError(const std::string& edited) const {
 
 std::vector<std::string> SystemBuilder::groups() const {
   std::vector<std::string> names;
-  if (const YamlNode* system = yamlAt(root_, {"system"}))
+  if (const YamlNode* system = yaml_at(root_, {"system"}))
     for (const YamlEntry& group : system->entries)
       if (kindOf(group.key) != nullptr) names.push_back(group.key);
   return names;
 }
 
 const NodeKind* SystemBuilder::kindOf(const std::string& group) const {
-  const YamlNode* kind = yamlAt(root_, {"system", group, "kind"});
+  const YamlNode* kind = yaml_at(root_, {"system", group, "kind"});
   return kind != nullptr ? find_node_kind(kind->text) : nullptr;
 }
 
 std::string SystemBuilder::freeName(const NodeKind& kind) const {
   std::string name(kind.name);
   // NAME-2 would be an instance of NAME.
-  for (int number = 2; yamlAt(root_, {"system", name}) != nullptr; ++number)
+  for (int number = 2; yaml_at(root_, {"system", name}) != nullptr; ++number)
     name = fmt::format("{}{}", kind.name, number);
   return name;
 }
 
 EditedText SystemBuilder::withGroup(const std::string& name, const NodeKind& kind, const std::string& count) const {
   if (const auto valid = read_name(name); !valid) return tl::unexpected("name: " + valid.error().text);
-  if (yamlAt(root_, {"system", name}) != nullptr)
+  if (yaml_at(root_, {"system", name}) != nullptr)
     return tl::unexpected(fmt::format("name: there is a group {} already", in_quotes(name)));
-  if (count.empty()) return withYamlValue(source_.text, {"system", name}, fmt::format("{{ kind: {} }}", kind.name));
+  if (count.empty()) return with_yaml_value(source_.text, {"system", name}, fmt::format("{{ kind: {} }}", kind.name));
   if (const auto valid = read_parameter(language::group.find("count")->parameter, count); !valid)
     return tl::unexpected("count: " + valid.error().text);
-  return withYamlValue(source_.text, {"system", name},
-                       fmt::format("{{ kind: {}, count: {} }}", kind.name, yamlScalar(count)));
+  return with_yaml_value(source_.text, {"system", name},
+                         fmt::format("{{ kind: {}, count: {} }}", kind.name, scalar_yaml(count)));
 }
 
 EditedText SystemBuilder::withoutGroup(const std::string& name) const {
-  EditedText text = withoutYamlKey(source_.text, {"system", name});
+  EditedText text = without_yaml_key(source_.text, {"system", name});
   for (const std::string& group : groups())
     for (const GroupLink& link : links(group))
       if (text && group != name && groupOfTarget(link.to) == name)
@@ -102,7 +104,7 @@ std::vector<GroupLink> SystemBuilder::links(const std::string& from) const {
   std::vector<GroupLink> found;
   const NodeKind* kind = kindOf(from);
   if (kind == nullptr) return found;
-  if (const YamlNode* calls = yamlAt(root_, {"system", from, "calls"}))
+  if (const YamlNode* calls = yaml_at(root_, {"system", from, "calls"}))
     for (const YamlEntry& call : calls->entries) found.push_back({from, {}, call.key});
   for (const Parameter& parameter : *kind->parameters) {
     if (parameter.type != ParameterType::group_name) continue;
@@ -158,11 +160,11 @@ std::vector<GroupLink> SystemBuilder::possibleLinks(const std::string& from) con
 
 EditedText SystemBuilder::withLink(const GroupLink& link) const {
   const std::vector<std::string> values =
-      link.setting.empty() ? std::vector<std::string>{"{ timeout: 1s }", "{}"} : std::vector{yamlScalar(link.to)};
+      link.setting.empty() ? std::vector<std::string>{"{ timeout: 1s }", "{}"} : std::vector{scalar_yaml(link.to)};
   // A group that `from` names may have to make the same calls, as a facade's change capture does.
   std::vector<std::vector<GroupLink>> attempts{{link}};
   for (const GroupLink& named : links(link.from))
-    if (link.setting.empty() && !named.setting.empty() && yamlAt(root_, {"system", named.to, "calls"}) != nullptr)
+    if (link.setting.empty() && !named.setting.empty() && yaml_at(root_, {"system", named.to, "calls"}) != nullptr)
       attempts.push_back({link, {named.to, {}, link.to}});
   for (const std::vector<GroupLink>& attempt : attempts)
     for (const std::string& value : values) {
@@ -212,7 +214,7 @@ std::string SystemBuilder::textOfGroups(const std::string& text, const GroupLink
   });
   if (YamlEntry* system = root.find("system"))
     std::erase_if(system->value.entries, [&](const YamlEntry& group) { return !wanted.contains(group.key); });
-  return flowYaml(root);
+  return flow_yaml(root);
 }
 
 bool SystemBuilder::accepts(const GroupLink& link, const std::string& edited) const {
@@ -293,8 +295,8 @@ EditedText SystemBuilder::withSettings(const Form& form, const std::vector<Setti
     const auto field = std::ranges::find(form.fields, change.path, &SettingField::path);
     if (field == form.fields.end())
       return tl::unexpected(fmt::format("there is no setting {}", in_quotes(change.path)));
-    const auto entered = yamlRootOf("value: " + change.yaml);
-    const YamlNode* value = entered ? yamlAt(*entered, {"value"}) : nullptr;
+    const auto entered = parse_map("value: " + change.yaml);
+    const YamlNode* value = entered ? yaml_at(*entered, {"value"}) : nullptr;
     if (value != nullptr && value->is_text() && !value->is_none())
       if (const auto read = read_parameter(field->parameter, value->text, source_.directory); !read)
         return tl::unexpected(fmt::format("{}: {}", change.path, read.error().text));

@@ -12,9 +12,9 @@
 #include "experiment/catalog.h"
 #include "lesson/catalog.h"
 #include "run_file/format.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/library.h"
 #include "scenario/text_file.h"
-#include "scenario/yaml_tree.h"
 
 namespace orrery::cli {
 
@@ -55,10 +55,8 @@ FileKind kind_of_database(std::string_view head) {
 bool has_top_key(const std::string& text, std::string_view key) {
   if (("\n" + text).find(fmt::format("\n{}:", key)) != std::string::npos) return true;
   if (text.find(key) == std::string::npos) return false;
-  Reporter quiet;
-  quiet.add_source({}, text);
-  const auto root = parse_yaml(text, quiet);
-  return root && root->is_map() && root->find(key) != nullptr;
+  const auto root = parse_map(text);
+  return root && root->find(key) != nullptr;
 }
 
 FileKind kind_of_file(const std::string& name) {

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/key_table.h"
 #include "scenario/library.h"
 #include "scenario/text_file.h"
@@ -14,9 +15,7 @@ namespace orrery::exercise {
 namespace {
 
 namespace fs = std::filesystem;
-using key_table::child;
 using key_table::KeyForm;
-using key_table::text_at;
 
 constexpr std::int64_t kPointsMax = 1'000'000;
 
@@ -90,7 +89,7 @@ tl::expected<Exercise, std::string> read_exercise(const std::string& name_or_fol
   if (!root || reporter.has_errors()) return tl::unexpected(reporter.errors().str());
   exercise.title = text_at(*root, "title");
   exercise.group = text_at(*root, "group");
-  for (const YamlNode* node : key_table::items_at(*root, "stages")) {
+  for (const YamlNode* node : items_at(*root, "stages")) {
     auto stage = read_stage(*node, exercise, reporter);
     if (!stage) return tl::unexpected(stage.error().str());
     exercise.stages.push_back(*std::move(stage));

@@ -5,9 +5,9 @@
 #include <system_error>
 
 #include "patterns/aliases.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/library.h"
 #include "scenario/text_file.h"
-#include "scenario/yaml_tree.h"
 
 namespace orrery::experiment {
 
@@ -32,10 +32,8 @@ std::string name_in_library(const fs::path& file) {
 bool has_experiment_key(const std::string& path) {
   const auto text = read_text_file(path);
   if (!text || text->find("experiment") == std::string::npos) return false;
-  Reporter reporter;
-  reporter.add_source(path, *text);
-  const auto root = parse_yaml(*text, reporter);
-  return root && root->is_map() && root->find("experiment") != nullptr && root->find("orrery") == nullptr;
+  const auto root = parse_map(*text);
+  return root && root->find("experiment") != nullptr && root->find("orrery") == nullptr;
 }
 
 }  // namespace

@@ -33,5 +33,5 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${player_files})
 
 orrery_library(export COLD
   LINKS orrery_core orrery_lesson orrery_presentation nlohmann_json::nlohmann_json
-  PRIVATE_LINKS orrery_reference orrery_services yaml-cpp)
+  PRIVATE_LINKS orrery_reference orrery_services)
 target_include_directories(orrery_export PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated)

@@ -1,11 +1,7 @@
 #include "export/yaml_text.h"
 
-#include <algorithm>
-#include <string_view>
-
-#include <yaml-cpp/yaml.h>
-
 #include "core/json.h"
+#include "scenario/document/yaml_writer.h"
 
 namespace orrery {
 
@@ -13,41 +9,24 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-// YAML 1.1 reads these words as booleans unless they are quoted, and a group may have such a name.
-void emit_text(YAML::Emitter& out, const std::string& text) {
-  constexpr std::string_view kBooleans[] = {"y", "n", "yes", "no", "on", "off", "true", "false"};
-  if (std::ranges::count(kBooleans, text) > 0) out << YAML::DoubleQuoted;
-  out << text;
-}
+bool is_yaml_block(const Json& value) { return value.is_structured() && !value.empty(); }
 
-void emit(YAML::Emitter& out, const Json& value) {
-  if (value.is_object()) {
-    if (value.empty()) out << YAML::Flow;
-    out << YAML::BeginMap;
-    for (const auto& [key, held] : value.items()) {
-      emit_text(out << YAML::Key, key);
-      out << YAML::Value;
-      emit(out, held);
-    }
-    out << YAML::EndMap;
-  } else if (value.is_array()) {
-    if (value.empty()) out << YAML::Flow;
-    out << YAML::BeginSeq;
-    for (const Json& held : value) emit(out, held);
-    out << YAML::EndSeq;
-  } else if (value.is_string()) {
-    emit_text(out, value.get<std::string>());
-  } else {
-    out << dump_json(value);
+// The caller indents the first line. Texts are literal, because a group may have a name such as `no`.
+std::string block_yaml(const Json& value, const std::string& indentation) {
+  if (!is_yaml_block(value))
+    return (value.is_string() ? scalar_yaml(value.get<std::string>(), true) : dump_json(value)) + "\n";
+  const std::string inner = indentation + "  ";
+  std::string text;
+  for (const auto& [key, held] : value.items()) {
+    if (!text.empty()) text += indentation;
+    text += value.is_array() ? "- " : scalar_yaml(key, true) + (is_yaml_block(held) ? ":\n" + inner : ": ");
+    text += block_yaml(held, inner);
   }
+  return text;
 }
 
 }  // namespace
 
-std::string yaml_text(const Json& value) {
-  YAML::Emitter out;
-  emit(out, value);
-  return std::string(out.c_str()) + "\n";
-}
+std::string yaml_text(const Json& value) { return block_yaml(value, ""); }
 
 }  // namespace orrery

@@ -9,7 +9,7 @@
 
 #include "core/value_text.h"
 #include "patterns/registry.h"
-#include "scenario/document/yaml_writer.h"
+#include "scenario/document/yaml_nodes.h"
 
 namespace orrery::fuzz {
 

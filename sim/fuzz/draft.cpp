@@ -8,6 +8,7 @@
 #include "core/check.h"
 #include "core/value_text.h"
 #include "patterns/registry.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/fault_plan.h"
 #include "scenario/language.h"
@@ -34,11 +35,7 @@ std::vector<YamlNode> take_list(YamlNode& root, std::string_view key) {
 }
 
 void put_list(YamlNode& root, std::string_view key, const std::vector<YamlNode>& items) {
-  if (items.empty()) return;
-  YamlNode list;
-  list.kind = YamlNode::Kind::list;
-  list.items = items;
-  put(root, key, std::move(list));
+  if (!items.empty()) put(root, key, list_node(items));
 }
 
 void pin_expectation(YamlNode& item, const FaultTimes& times) {

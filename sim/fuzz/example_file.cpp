@@ -11,6 +11,7 @@
 #include "core/words.h"
 #include "experiment/report.h"
 #include "output/digest.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 
 namespace orrery::fuzz {
@@ -85,9 +86,7 @@ tl::expected<fs::path, std::string> add_example(output::OutputFolder& out, const
   }
   std::string text = example.scenario.text;
   if (!names.empty()) {
-    Reporter reporter;
-    reporter.add_source({}, text);
-    YamlNode root = parse_yaml(text, reporter).value_or(empty_map());
+    YamlNode root = parse_map(text).value_or(empty_map());
     for (YamlEntry& entry : root.entries) {
       if (entry.key != "story") rename_inputs(entry.value, names);
       if (entry.value.text.ends_with('\n')) entry.value.text.pop_back();

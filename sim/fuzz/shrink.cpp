@@ -11,7 +11,7 @@
 
 #include "core/value_text.h"
 #include "fuzz/shrink_steps.h"
-#include "scenario/document/yaml_writer.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/fault_plan.h"
 
 namespace orrery::fuzz {

@@ -8,7 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "fuzz/shrink_steps.h"
-#include "scenario/document/yaml_writer.h"
+#include "scenario/document/yaml_nodes.h"
 
 namespace orrery::fuzz {
 

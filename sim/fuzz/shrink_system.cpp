@@ -13,7 +13,7 @@
 #include "fuzz/shrink_steps.h"
 #include "kit/program_binding.h"
 #include "patterns/registry.h"
-#include "scenario/document/yaml_writer.h"
+#include "scenario/document/yaml_nodes.h"
 
 namespace orrery::fuzz {
 

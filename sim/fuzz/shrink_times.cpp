@@ -13,7 +13,7 @@
 #include "fuzz/live_nemesis.h"
 #include "fuzz/shrink_steps.h"
 #include "run/run.h"
-#include "scenario/document/yaml_writer.h"
+#include "scenario/document/yaml_nodes.h"
 
 namespace orrery::fuzz {
 

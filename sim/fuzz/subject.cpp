@@ -11,6 +11,7 @@
 #include "faults/fault_times.h"
 #include "run/invariants.h"
 #include "run/run.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
 #include "scenario/fault_plan.h"
 

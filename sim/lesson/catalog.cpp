@@ -6,7 +6,7 @@
 #include <tuple>
 
 #include "core/value_text.h"
-#include "scenario/key_table.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/library.h"
 #include "scenario/text_file.h"
 
@@ -15,8 +15,6 @@ namespace orrery::lesson {
 namespace {
 
 namespace fs = std::filesystem;
-using key_table::child;
-using key_table::text_at;
 
 constexpr std::string_view kLessonFolder = "lessons";
 
@@ -30,9 +28,7 @@ std::optional<Entry> read_entry(const fs::path& path, const std::string& name) {
   if (!fs::is_regular_file(path, error)) return std::nullopt;
   const auto source = read_text_file(path.string());
   if (!source || source->find("lesson") == std::string::npos) return std::nullopt;
-  Reporter quiet;
-  quiet.add_source(name, *source);
-  const auto root = parse_yaml(*source, quiet);
+  const auto root = parse_map(*source);
   if (!root) return has_lesson_key(*source) ? std::optional(Entry{name, path.string()}) : std::nullopt;
   if (child(*root, "lesson") == nullptr && (child(*root, "steps") == nullptr || child(*root, "orrery") != nullptr))
     return std::nullopt;

@@ -6,7 +6,7 @@
 #include <fmt/ranges.h>
 
 #include "core/value_text.h"
-#include "lesson/format.h"
+#include "scenario/document/yaml_nodes.h"
 
 namespace orrery::lesson {
 

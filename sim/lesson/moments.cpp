@@ -5,10 +5,10 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "lesson/format.h"
 #include "lesson/run_view.h"
 #include "patterns/aliases.h"
 #include "patterns/registry.h"
+#include "scenario/document/yaml_nodes.h"
 
 namespace orrery::lesson {
 

@@ -6,9 +6,9 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "lesson/format.h"
 #include "lesson/gaps.h"
 #include "lesson/value.h"
+#include "scenario/document/yaml_nodes.h"
 
 namespace orrery::lesson {
 
@@ -20,7 +20,7 @@ using Override = std::pair<std::string, std::string>;
 
 Override fault_override(YamlNode fault, std::size_t position) {
   const std::string id = text_at(fault, "id");
-  std::erase_if(fault.entries, [](const YamlEntry& entry) { return entry.key == "id"; });
+  erase(fault, "id");
   return {"faults." + (id.empty() ? fmt::format("lesson-{}", position) : id), flow_text(fault)};
 }
 

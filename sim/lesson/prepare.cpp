@@ -14,6 +14,7 @@
 #include "lesson/scenes.h"
 #include "patterns/registry.h"
 #include "reference/check_terms.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/library.h"
 #include "scenario/text_file.h"
 

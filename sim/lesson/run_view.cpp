@@ -5,11 +5,11 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "lesson/format.h"
 #include "lesson/setting_value.h"
 #include "run/state_text.h"
 #include "run/text_table.h"
 #include "run_file/event_text.h"
+#include "scenario/document/yaml_nodes.h"
 
 namespace orrery::lesson {
 
@@ -42,14 +42,6 @@ Properties properties_of(const RecordedRun& run, const run_file::Event& event) {
   const Description description = event.description();
   for (const auto& [name, said] : description.items()) known.emplace_back(name, literal_value(said));
   return known;
-}
-
-YamlNode text_node(const std::string& content, Place place) {
-  YamlNode node;
-  node.kind = YamlNode::Kind::text;
-  node.text = content;
-  node.place = place;
-  return node;
 }
 
 }  // namespace

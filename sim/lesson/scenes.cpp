@@ -5,10 +5,10 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
-#include "lesson/format.h"
 #include "lesson/highlight.h"
 #include "presentation/glyphs.h"
 #include "presentation/marks.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/picture_name.h"
 
 namespace orrery::lesson {

@@ -7,6 +7,7 @@
 
 #include "core/json.h"
 #include "core/value_text.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/fields.h"
 
 namespace orrery::key_table {
@@ -142,26 +143,6 @@ SchemaJson key_schema(const FormatKey& key) {
 }
 
 }  // namespace
-
-const YamlNode* child(const YamlNode& map, std::string_view key) {
-  const YamlEntry* entry = map.find(key);
-  return entry == nullptr ? nullptr : &entry->value;
-}
-
-std::string text_at(const YamlNode& map, std::string_view key) {
-  const YamlNode* node = child(map, key);
-  return node == nullptr ? std::string() : node->text.substr(0, node->text.find_last_not_of(" \n") + 1);
-}
-
-std::vector<const YamlNode*> items_at(const YamlNode& map, std::string_view key) {
-  const YamlNode* node = child(map, key);
-  if (node == nullptr) return {};
-  if (!node->is_list()) return {node};
-  std::vector<const YamlNode*> items;
-  items.reserve(node->items.size());
-  for (const YamlNode& item : node->items) items.push_back(&item);
-  return items;
-}
 
 void check(const YamlNode& root, Format format, Reporter& reporter) {
   const FormatSection& top = format.front();

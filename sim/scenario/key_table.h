@@ -50,11 +50,4 @@ using Format = std::span<const FormatSection>;
 void check(const YamlNode& root, Format format, Reporter& reporter);
 std::string json_schema(Format format);
 
-// The value of a key; nullptr if it is absent.
-const YamlNode* child(const YamlNode& map, std::string_view key);
-// The text of a key; empty if it is absent.
-std::string text_at(const YamlNode& map, std::string_view key);
-// The items of a list, or a single value as a list of one.
-std::vector<const YamlNode*> items_at(const YamlNode& map, std::string_view key);
-
 }  // namespace orrery::key_table

@@ -10,8 +10,8 @@
 #include "core/installation.h"
 #include "core/value_text.h"
 #include "patterns/aliases.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/text_file.h"
-#include "scenario/yaml_tree.h"
 
 namespace orrery {
 namespace {
@@ -54,9 +54,7 @@ void read_head(LibraryEntry& entry) {
   const auto text = read_text_file(entry.path);
   if (!text) return;
   entry.length = text->size();
-  Reporter quiet;
-  quiet.add_source(entry.path, *text);
-  const auto root = parse_yaml(*text, quiet);
+  const auto root = parse_map(*text);
   if (!root) return;
   if (const YamlEntry* title = root->find("title")) entry.title = title->value.text;
   if (const YamlEntry* story = root->find("story")) entry.story = story->value.text;

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/language.h"
 #include "scenario/library.h"
 #include "scenario/read_choices.h"
@@ -114,10 +115,7 @@ class Loader {
     for (const auto& [path, value] : options_.overrides) {
       const int source = reporter_.add_source("--set", fmt::format("{}={}", path, value), true);
       const int column = static_cast<int>(path.size()) + 2;
-      YamlNode node;
-      node.kind = YamlNode::Kind::text;
-      node.text = value;
-      node.place = {source, 1, column};
+      YamlNode node = text_node(value, {source, 1, column});
       // Maps and lists are written as in a file; everything else is a text whatever it looks like.
       if (value.starts_with('{') || value.starts_with('[')) {
         std::optional<YamlNode> parsed = parse_yaml(value, reporter_, source, column);
@@ -260,8 +258,7 @@ void ParsedScenario::drop_knobs() {
 
 void ParsedScenario::ask_for(const std::vector<std::string>& figures) {
   if (!root_ || !root_->is_map()) return;
-  YamlNode sentence;
-  sentence.kind = YamlNode::Kind::text;
+  YamlNode sentence = text_node({});
   for (const std::string& figure : figures) sentence.text += fmt::format("{{{}}}", figure);
   sentence.place = {reporter_.add_source("--measure", sentence.text, true), 1, 1};
   std::erase_if(root_->entries, [](const YamlEntry& entry) { return entry.key == "result"; });

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "scenario/document/yaml_nodes.h"
 
 namespace orrery {
 namespace {
@@ -49,11 +50,7 @@ class SentenceReader {
     const auto add = [&](std::string_view key, std::size_t from, std::size_t to) {
       from = std::min(text_.find_first_not_of(' ', from), to);
       while (to > from && text_[to - 1] == ' ') --to;
-      YamlNode value;
-      value.kind = YamlNode::Kind::text;
-      value.text = text_.substr(from, to - from);
-      value.place = place(from);
-      figure.entries.push_back({std::string(key), value.place, std::move(value)});
+      figure.entries.push_back({std::string(key), place(from), text_node(text_.substr(from, to - from), place(from))});
     };
     if (const std::size_t colon = find(": "); colon < end) {
       add("variant", begin, colon);

@@ -8,6 +8,7 @@
 #include "faults/fault.h"
 #include "faults/nemesis.h"
 #include "patterns/registry.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/language.h"
 #include "scenario/read_faults.h"
 #include "scenario/setting_argument.h"
@@ -226,13 +227,7 @@ YamlNode* step(YamlNode& node, const std::string& key, Place place) {
 
 void add_fault(YamlNode& root, const std::string& id, YamlNode fault) {
   const Place place = fault.place;
-  if (fault.find("id") == nullptr) {
-    YamlNode name;
-    name.kind = YamlNode::Kind::text;
-    name.text = id;
-    name.place = place;
-    fault.entries.insert(fault.entries.begin(), {"id", place, std::move(name)});
-  }
+  if (fault.find("id") == nullptr) fault.entries.insert(fault.entries.begin(), {"id", place, text_node(id, place)});
   YamlEntry* list = root.find("faults");
   if (list == nullptr) {
     root.entries.push_back({"faults", place, {}});
@@ -247,29 +242,13 @@ void add_fault(YamlNode& root, const std::string& id, YamlNode fault) {
 }
 
 void remove(YamlNode& parent, const std::string& key) {
-  std::erase_if(parent.entries, [&](const YamlEntry& entry) { return entry.key == key; });
+  erase(parent, key);
   for (std::size_t i = 0; i < parent.items.size(); ++i) {
     if (fault_id(parent.items[i], i) != key) continue;
     // The others keep the names that they have by their positions.
-    parent.items[i] = YamlNode();
-    parent.items[i].kind = YamlNode::Kind::text;
-    parent.items[i].text = "none";
+    parent.items[i] = text_node("none");
     return;
   }
-}
-
-// Null if the file does not have these keys.
-const YamlNode* node_at_keys(const YamlNode& root, const std::vector<std::string>& keys) {
-  const YamlNode* node = &root;
-  for (const std::string& key : keys) {
-    const YamlEntry* entry = node->find(key);
-    const YamlNode* next = entry != nullptr ? &entry->value : nullptr;
-    for (std::size_t i = 0; i < node->items.size(); ++i)
-      if (fault_id(node->items[i], i) == key) next = &node->items[i];
-    if (next == nullptr) return nullptr;
-    node = next;
-  }
-  return node;
 }
 
 tl::expected<Setting, SettingError> find_argument(const YamlNode& root, std::string_view path,
@@ -290,6 +269,19 @@ tl::expected<Setting, SettingError> find_argument(const YamlNode& root, std::str
 
 }  // namespace
 
+const YamlNode* node_at_keys(const YamlNode& root, const std::vector<std::string>& keys) {
+  const YamlNode* node = &root;
+  for (const std::string& key : keys) {
+    const YamlEntry* entry = node->find(key);
+    const YamlNode* next = entry != nullptr ? &entry->value : nullptr;
+    for (std::size_t i = 0; i < node->items.size(); ++i)
+      if (fault_id(node->items[i], i) == key) next = &node->items[i];
+    if (next == nullptr) return nullptr;
+    node = next;
+  }
+  return node;
+}
+
 tl::expected<Setting, SettingError> find_setting(const YamlNode& root, std::string_view path, const YamlNode* value) {
   const PathSpelling spelling = spell_path(root, path);
   auto setting = PathWalk(root, spelling.declared, value).walk();
@@ -303,13 +295,8 @@ tl::expected<Setting, SettingError> find_setting(const YamlNode& root, std::stri
 
 void apply_setting(YamlNode& root, const Setting& setting, YamlNode value) {
   if (setting.adds_fault) return add_fault(root, setting.keys.back(), std::move(value));
-  if (const auto& [of, path, current] = setting.argument; of != nullptr) {
-    YamlNode whole;
-    whole.kind = YamlNode::Kind::text;
-    whole.text = with_argument(*of, current, path, value.is_text() ? value.text : flow_text(value)).value();
-    whole.place = value.place;
-    value = std::move(whole);
-  }
+  if (const auto& [of, path, current] = setting.argument; of != nullptr)
+    value = text_node(with_argument(*of, current, path, flow_text(value)).value(), value.place);
   YamlNode* node = &root;
   for (std::size_t i = 0; i + 1 < setting.keys.size(); ++i) node = step(*node, setting.keys[i], value.place);
   // The new value belongs to the given spelling, so the file's key takes that spelling.

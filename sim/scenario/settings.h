@@ -45,4 +45,7 @@ tl::expected<Setting, SettingError> find_setting(const YamlNode& root, std::stri
 // not have are made, with the value's place.
 void apply_setting(YamlNode& root, const Setting& setting, YamlNode value);
 
+// The node at a setting's keys, where a fault's key is its id. Null if the file does not have these keys.
+const YamlNode* node_at_keys(const YamlNode& root, const std::vector<std::string>& keys);
+
 }  // namespace orrery

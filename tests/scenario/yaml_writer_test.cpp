@@ -2,7 +2,9 @@
 
 #include <catch2/catch.hpp>
 
-namespace orrery::fuzz {
+#include "scenario/document/yaml_nodes.h"
+
+namespace orrery {
 namespace {
 
 TEST_CASE("a written file has quotes where they are needed") {
@@ -16,8 +18,8 @@ story: >
   It's one line.
 
 system:
-  a: { on: [yes, no, none, "none", "null", ~, "", 5, 007, -1, "-", a -> b, 50%, "%", " a", "a, b"] }
-  b: { "x: y": "a#b", c: "(a); é", d: "a\tb\n\u001b\"\\", e: "a*", f: "/a" }
+  a: { on: [yes, "no", none, "none", "null", null, "", 5, 007, -1, "-", a -> b, 50%, "%", " a", "a, b"] }
+  b: { "x: y": "a#b", c: (a); é, d: "a\tb\n\u001b\"\\", e: a*, f: /a }
 
 faults:
   - { at: 1s, crash: a-1 }
@@ -25,4 +27,4 @@ faults:
 }
 
 }  // namespace
-}  // namespace orrery::fuzz
+}  // namespace orrery

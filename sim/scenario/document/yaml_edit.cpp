@@ -6,35 +6,37 @@
 #include <fmt/ranges.h>
 
 #include "scenario/document/yaml_extent.h"
+#include "scenario/document/yaml_nodes.h"
+#include "scenario/document/yaml_writer.h"
 
-namespace orrery::gui {
+namespace orrery {
 
 namespace {
 
 constexpr std::size_t kNoOffset = std::string::npos;
 
 template <class Node>
-Node* yamlChild(Node& node, const std::string& key) {
+Node* yaml_child(Node& node, const std::string& key) {
   if (auto* entry = node.find(key)) return &entry->value;
   for (std::size_t i = 0; i < node.items.size(); ++i)
     if (std::to_string(i) == key) return &node.items[i];
   return nullptr;
 }
 
-bool isSameYaml(const YamlNode& a, const YamlNode& b) {
-  const auto isInB = [&](const YamlEntry& entry) {
+bool is_same_yaml(const YamlNode& a, const YamlNode& b) {
+  const auto is_in_b = [&](const YamlEntry& entry) {
     const YamlEntry* other = b.find(entry.key);
-    return other != nullptr && isSameYaml(entry.value, other->value);
+    return other != nullptr && is_same_yaml(entry.value, other->value);
   };
   return a.kind == b.kind && a.text == b.text && a.entries.size() == b.entries.size() &&
-         std::ranges::all_of(a.entries, isInB) && std::ranges::equal(a.items, b.items, isSameYaml);
+         std::ranges::all_of(a.entries, is_in_b) && std::ranges::equal(a.items, b.items, is_same_yaml);
 }
 
 // "sync: 5ms", or "disk: { sync: 5ms }" if the keys above it are missing too.
-std::string nestedEntry(const YamlPath& path, std::size_t from, const std::string& yaml) {
-  std::string entry = fmt::format("{}: {}", yamlScalar(path.back()), yaml);
+std::string nested_entry(const YamlPath& path, std::size_t from, const std::string& yaml) {
+  std::string entry = fmt::format("{}: {}", scalar_yaml(path.back()), yaml);
   for (std::size_t i = path.size() - 1; i > from; --i)
-    entry = fmt::format("{}: {{ {} }}", yamlScalar(path[i - 1]), entry);
+    entry = fmt::format("{}: {{ {} }}", scalar_yaml(path[i - 1]), entry);
   return entry;
 }
 
@@ -47,7 +49,7 @@ class YamlEditor {
   std::optional<std::string> edit(const std::string* yaml) && {
     // Each round but the last writes out one shared node of the path.
     for (std::size_t round = 0; round <= 2 * path_.size() + 1; ++round) {
-      const std::optional<YamlNode> root = yamlRootOf(text_);
+      const std::optional<YamlNode> root = parse_map(text_);
       if (!root) break;
       if (!descend(*root)) continue;
       if (yaml == nullptr)
@@ -55,7 +57,7 @@ class YamlEditor {
       else if (slots_.size() > path_.size())
         replace(slots_.back(), *yaml);
       else
-        add(slots_.back(), nestedEntry(path_, slots_.size() - 1, *yaml));
+        add(slots_.back(), nested_entry(path_, slots_.size() - 1, *yaml));
       return std::move(text_);
     }
     return std::nullopt;
@@ -68,71 +70,73 @@ class YamlEditor {
     std::size_t key;   // where its key begins; of the root and of an item, where it begins itself
     std::size_t from;  // behind the colon
     YamlExtent value;
-    bool isInBrackets;
+    bool is_in_brackets;
   };
 
-  std::size_t offsetOf(Place place) const {
+  std::size_t offset_of(Place place) const {
     std::size_t line = 0;
     for (int at = 1; at < place.line; ++at) line = std::min(text_.find('\n', line), text_.size() - 1) + 1;
     return std::min(line + static_cast<std::size_t>(place.column - 1), text_.size());
   }
-  std::size_t columnOf(std::size_t offset) const { return offset - lineBegin(text_, offset); }
-  bool isBracketed(const Slot& slot) const {
-    return !slot.value.isEmpty() && (text_[slot.value.begin] == '{' || text_[slot.value.begin] == '[');
+  std::size_t column_of(std::size_t offset) const { return offset - line_begin(text_, offset); }
+  bool is_bracketed(const Slot& slot) const {
+    return !slot.value.is_empty() && (text_[slot.value.begin] == '{' || text_[slot.value.begin] == '[');
   }
 
-  Slot slotOfItem(const YamlNode& node, bool isInBrackets) const {
-    const std::size_t at = offsetOf(node.place);
-    return {&node, at, at, isInBrackets ? flowExtent(text_, at) : blockExtent(text_, at, columnOf(at)), isInBrackets};
+  Slot slot_of_item(const YamlNode& node, bool is_in_brackets) const {
+    const std::size_t at = offset_of(node.place);
+    return {&node, at, at, is_in_brackets ? flow_extent(text_, at) : block_extent(text_, at, column_of(at)),
+            is_in_brackets};
   }
 
-  Slot slotOfEntry(const YamlEntry& entry, bool isInBrackets) const {
-    const std::size_t key = offsetOf(entry.key_place);
-    const std::size_t behind = text_[key] == '"' || text_[key] == '\'' ? quotedEnd(text_, key) : key + entry.key.size();
+  Slot slot_of_entry(const YamlEntry& entry, bool is_in_brackets) const {
+    const std::size_t key = offset_of(entry.key_place);
+    const std::size_t behind =
+        text_[key] == '"' || text_[key] == '\'' ? quoted_end(text_, key) : key + entry.key.size();
     const std::size_t from = std::min(text_.find(':', behind), text_.size() - 1) + 1;
     return {&entry.value, key, from,
-            isInBrackets ? flowExtent(text_, from) : blockExtent(text_, from, columnOf(key) + 1), isInBrackets};
+            is_in_brackets ? flow_extent(text_, from) : block_extent(text_, from, column_of(key) + 1), is_in_brackets};
   }
 
   // Fills slots_ as far as the text has the path. False if it had to change the text first.
   bool descend(const YamlNode& root) {
-    slots_ = {slotOfItem(root, false)};
+    slots_ = {slot_of_item(root, false)};
     for (const std::string& key : path_) {
       const Slot parent = slots_.back();
-      const YamlNode* node = yamlChild(*parent.node, key);
+      const YamlNode* node = yaml_child(*parent.node, key);
       if (node == nullptr) break;
       const YamlEntry* entry = parent.node->find(key);
-      if (entry != nullptr && offsetOf(entry->key_place) < parent.value.begin) {
-        add(parent, fmt::format("{}: {}", yamlScalar(key), flowYaml(*node)));  // it came through <<
+      if (entry != nullptr && offset_of(entry->key_place) < parent.value.begin) {
+        add(parent, fmt::format("{}: {}", scalar_yaml(key), flow_yaml(*node)));  // it came through <<
         return false;
       }
-      const bool isInBrackets = parent.isInBrackets || isBracketed(parent);
-      const Slot& slot =
-          slots_.emplace_back(entry != nullptr ? slotOfEntry(*entry, isInBrackets) : slotOfItem(*node, isInBrackets));
-      const char first = slot.value.isEmpty() ? ' ' : text_[slot.value.begin];
-      if (first == '*') replace(slot, flowYaml(*node));
-      if (first == '&') dissolveAnchor(slot);
+      const bool is_in_brackets = parent.is_in_brackets || is_bracketed(parent);
+      const Slot& slot = slots_.emplace_back(entry != nullptr ? slot_of_entry(*entry, is_in_brackets)
+                                                              : slot_of_item(*node, is_in_brackets));
+      const char first = slot.value.is_empty() ? ' ' : text_[slot.value.begin];
+      if (first == '*') replace(slot, flow_yaml(*node));
+      if (first == '&') dissolve_anchor(slot);
       if (first == '*' || first == '&') return false;
     }
     return true;
   }
 
-  void dissolveAnchor(const Slot& slot) {
+  void dissolve_anchor(const Slot& slot) {
     const std::size_t begin = slot.value.begin, end = std::min(text_.find_first_of(" \t\r\n", begin), text_.size());
-    const std::string alias = "*" + text_.substr(begin + 1, end - begin - 1), value = flowYaml(*slot.node);
+    const std::string alias = "*" + text_.substr(begin + 1, end - begin - 1), value = flow_yaml(*slot.node);
     for (std::size_t at = text_.find(alias, end); at != kNoOffset; at = text_.find(alias, at + 1)) {
-      const std::size_t line = lineBegin(text_, at), behind = at + alias.size();
-      const bool isWhole = behind == text_.size() || std::string_view(" \t\r\n,]}").find(text_[behind]) != kNoOffset;
-      const bool isComment = std::string_view(text_).substr(line, at - line).find('#') != kNoOffset;
-      if (isWhole && !isComment) text_.replace(at, alias.size(), value);
+      const std::size_t line = line_begin(text_, at), behind = at + alias.size();
+      const bool is_whole = behind == text_.size() || std::string_view(" \t\r\n,]}").find(text_[behind]) != kNoOffset;
+      const bool is_comment = std::string_view(text_).substr(line, at - line).find('#') != kNoOffset;
+      if (is_whole && !is_comment) text_.replace(at, alias.size(), value);
     }
     const std::size_t from = text_[begin - 1] == ' ' ? begin - 1 : begin;
     text_.erase(from, end - from);
   }
 
   // Comments inside a value that is gone move to lines of their own above its key.
-  void keepAbove(std::size_t key, const std::vector<std::string>& comments) {
-    const std::size_t line = lineBegin(text_, key);
+  void keep_above(std::size_t key, const std::vector<std::string>& comments) {
+    const std::size_t line = line_begin(text_, key);
     const std::string indentation(std::min(text_.find_first_not_of(' ', line), key) - line, ' ');
     std::string lines;
     for (const std::string& comment : comments) lines.append(indentation).append(comment).append(newline_);
@@ -140,51 +144,51 @@ class YamlEditor {
   }
 
   void replace(const Slot& slot, const std::string& yaml) {
-    const bool isOnKeyLine = !slot.value.isEmpty() && slot.value.begin <= lineEnd(text_, slot.from);
-    const std::size_t begin = isOnKeyLine ? slot.value.begin : slot.from;
-    text_.replace(begin, slot.value.end - begin, isOnKeyLine ? yaml : " " + yaml);
-    keepAbove(slot.key, slot.value.comments);
+    const bool is_on_key_line = !slot.value.is_empty() && slot.value.begin <= line_end(text_, slot.from);
+    const std::size_t begin = is_on_key_line ? slot.value.begin : slot.from;
+    text_.replace(begin, slot.value.end - begin, is_on_key_line ? yaml : " " + yaml);
+    keep_above(slot.key, slot.value.comments);
   }
 
   void add(const Slot& map, const std::string& entry) {
-    if (map.value.isEmpty() && !map.isInBrackets) {
-      text_.insert(lineEnd(text_, map.from), newline_ + std::string(columnOf(map.key) + 2, ' ') + entry);
+    if (map.value.is_empty() && !map.is_in_brackets) {
+      text_.insert(line_end(text_, map.from), newline_ + std::string(column_of(map.key) + 2, ' ') + entry);
     } else if (!map.node->is_map()) {
       replace(map, fmt::format("{{ {} }}", entry));
-    } else if (isBracketed(map)) {
-      addInBrackets(map, entry);
+    } else if (is_bracketed(map)) {
+      add_in_brackets(map, entry);
     } else {
-      addInBlock(map, entry);
+      add_in_block(map, entry);
     }
   }
 
-  void addInBrackets(const Slot& map, const std::string& entry) {
+  void add_in_brackets(const Slot& map, const std::string& entry) {
     const std::size_t inside = map.value.begin + 1;
     std::size_t last = inside;
     for (std::size_t at = inside; at < map.value.end;) {
-      const YamlExtent one = flowExtent(text_, at);
-      if (!one.isEmpty()) last = one.end;
+      const YamlExtent one = flow_extent(text_, at);
+      if (!one.is_empty()) last = one.end;
       at = one.stop + 1;
     }
     text_.insert(last, last != inside ? ", " + entry : text_[last] == '}' ? fmt::format(" {} ", entry) : " " + entry);
   }
 
-  void addInBlock(const Slot& map, const std::string& entry) {
-    const std::size_t column = columnOf(map.value.begin);
-    std::size_t end = lineEnd(text_, map.value.end);
+  void add_in_block(const Slot& map, const std::string& entry) {
+    const std::size_t column = column_of(map.value.begin);
+    std::size_t end = line_end(text_, map.value.end);
     // Comments that are indented further belong to the last entry.
     while (true) {
       const std::size_t line = text_.find('\n', end) + 1, first = text_.find_first_not_of(' ', line);
       if (line == 0 || first == kNoOffset || text_[first] != '#' || first - line <= column) break;
-      end = lineEnd(text_, first);
+      end = line_end(text_, first);
     }
     text_.insert(end, newline_ + std::string(column, ' ') + entry);
   }
 
   void remove(const Slot& slot, const Slot& map) {
     if (map.node->entries.size() == 1) return replace(map, "{}");
-    if (slot.isInBrackets) return removeInBrackets(slot, map);
-    const std::size_t line = lineBegin(text_, slot.key), end = lineEnd(text_, slot.value.end);
+    if (slot.is_in_brackets) return remove_in_brackets(slot, map);
+    const std::size_t line = line_begin(text_, slot.key), end = line_end(text_, slot.value.end);
     std::vector<std::string> comments = slot.value.comments;
     if (const std::size_t hash = text_.find('#', slot.value.end); hash < end)
       comments.push_back(text_.substr(hash, end - hash));
@@ -193,7 +197,7 @@ class YamlEditor {
     text_.replace(line, std::min(text_.find('\n', end), text_.size() - 1) + 1 - line, kept);
   }
 
-  void removeInBrackets(const Slot& slot, const Slot& map) {
+  void remove_in_brackets(const Slot& slot, const Slot& map) {
     std::size_t begin = slot.key, end = slot.value.end;
     if (text_[slot.value.stop] == ',') {
       const std::size_t comma = slot.value.stop, next = text_.find_first_not_of(' ', comma + 1);
@@ -203,7 +207,7 @@ class YamlEditor {
       begin = before;
     }
     text_.erase(begin, end - begin);
-    keepAbove(begin, slot.value.comments);
+    keep_above(begin, slot.value.comments);
   }
 
   std::string text_;
@@ -212,11 +216,11 @@ class YamlEditor {
   std::vector<Slot> slots_;  // the root first
 };
 
-EditedText checkedEdit(const std::string& text, const YamlPath& path, const std::string* yaml,
-                       const YamlNode& intended) {
+EditedText checked_edit(const std::string& text, const YamlPath& path, const std::string* yaml,
+                        const YamlNode& intended) {
   std::optional<std::string> edited = YamlEditor(text, path).edit(yaml);
   if (edited)
-    if (const auto root = yamlRootOf(*edited); root && isSameYaml(*root, intended)) return *std::move(edited);
+    if (const auto root = parse_map(*edited); root && is_same_yaml(*root, intended)) return *std::move(edited);
   return tl::unexpected(fmt::format("{} cannot be changed on its own: edit it in the text", fmt::join(path, ".")));
 }
 
@@ -224,80 +228,42 @@ constexpr std::string_view kNotYaml = "the text is not valid YAML: fix its error
 
 }  // namespace
 
-EditedText withYamlValue(const std::string& text, const YamlPath& path, const std::string& yaml) {
-  std::optional<YamlNode> intended = yamlRootOf(text);
+EditedText with_yaml_value(const std::string& text, const YamlPath& path, const std::string& yaml) {
+  std::optional<YamlNode> intended = parse_map(text);
   if (!intended) return tl::unexpected(std::string(kNotYaml));
-  const std::optional<YamlNode> value = yamlRootOf("value: " + yaml);
+  const std::optional<YamlNode> value = parse_map("value: " + yaml);
   if (!value || value->entries.size() != 1)
     return tl::unexpected(fmt::format("{}: '{}' is not one YAML value", path.back(), yaml));
   YamlNode* node = &*intended;
   for (const std::string& key : path) {
-    if (yamlChild(*node, key) == nullptr) {
+    if (yaml_child(*node, key) == nullptr) {
       if (!node->is_map() && !node->is_none() && node->kind != YamlNode::Kind::nothing)
         return tl::unexpected(fmt::format("{} cannot be added: its parent is not a map", fmt::join(path, ".")));
       if (!node->is_map()) *node = empty_map();
       node->entries.push_back({key, {}, {}});
     }
-    node = yamlChild(*node, key);
+    node = yaml_child(*node, key);
   }
   *node = value->entries.front().value;
   // A plain text with a comma, say, needs quotes inside brackets.
-  const std::string written = node->is_text() && !node->is_quoted ? yamlScalar(node->text) : yaml;
-  return checkedEdit(text, path, &written, *intended);
+  const std::string written = node->is_text() && !node->is_quoted ? scalar_yaml(node->text) : yaml;
+  return checked_edit(text, path, &written, *intended);
 }
 
-EditedText withoutYamlKey(const std::string& text, const YamlPath& path) {
-  std::optional<YamlNode> intended = yamlRootOf(text);
+EditedText without_yaml_key(const std::string& text, const YamlPath& path) {
+  std::optional<YamlNode> intended = parse_map(text);
   if (!intended) return tl::unexpected(std::string(kNotYaml));
-  if (yamlAt(*intended, path) == nullptr) return text;
+  if (yaml_at(*intended, path) == nullptr) return text;
   YamlNode* map = &*intended;
-  for (std::size_t i = 0; i + 1 < path.size(); ++i) map = yamlChild(*map, path[i]);
-  std::erase_if(map->entries, [&](const YamlEntry& entry) { return entry.key == path.back(); });
-  return checkedEdit(text, path, nullptr, *intended);
+  for (std::size_t i = 0; i + 1 < path.size(); ++i) map = yaml_child(*map, path[i]);
+  erase(*map, path.back());
+  return checked_edit(text, path, nullptr, *intended);
 }
 
-std::optional<YamlNode> yamlRootOf(const std::string& text) {
-  Reporter quiet;
-  quiet.add_source("", text);
-  std::optional<YamlNode> root = parse_yaml(text, quiet);
-  if (root && !root->is_map()) root.reset();
-  return root;
-}
-
-const YamlNode* yamlAt(const YamlNode& root, const YamlPath& path) {
+const YamlNode* yaml_at(const YamlNode& root, const YamlPath& path) {
   const YamlNode* node = &root;
-  for (std::size_t i = 0; i < path.size() && node != nullptr; ++i) node = yamlChild(*node, path[i]);
+  for (std::size_t i = 0; i < path.size() && node != nullptr; ++i) node = yaml_child(*node, path[i]);
   return node;
 }
 
-std::string yamlScalar(std::string_view text) {
-  const auto isControl = [](char c) { return static_cast<unsigned char>(c) < ' '; };
-  const bool isPlain = !text.empty() && text.find_first_of(",:#[]{}\"'?") == std::string_view::npos &&
-                       std::string_view("&*!|>%@`~ ").find(text.front()) == std::string_view::npos &&
-                       !text.starts_with("- ") && text != "-" && text != "null" && text != "Null" && text != "NULL" &&
-                       text.back() != ' ' && std::ranges::none_of(text, isControl);
-  if (isPlain) return std::string(text);
-  std::string quoted = "\"";
-  for (const char c : text) {
-    if (c == '"' || c == '\\') quoted += '\\';
-    if (isControl(c))
-      quoted += fmt::format("\\x{:02x}", static_cast<int>(c));
-    else
-      quoted += c;
-  }
-  return quoted + '"';
-}
-
-std::string flowYaml(const YamlNode& node) {
-  if (node.is_text()) return node.is_quoted && node.text == "none" ? "\"none\"" : yamlScalar(node.text);
-  std::vector<std::string> parts;
-  parts.reserve(node.items.size() + node.entries.size());
-  for (const YamlNode& item : node.items) parts.push_back(flowYaml(item));
-  for (const YamlEntry& entry : node.entries)
-    parts.push_back(fmt::format("{}: {}", yamlScalar(entry.key), flowYaml(entry.value)));
-  if (node.is_list()) return fmt::format("[{}]", fmt::join(parts, ", "));
-  if (!node.is_map()) return "null";
-  return parts.empty() ? "{}" : fmt::format("{{ {} }}", fmt::join(parts, ", "));
-}
-
-}  // namespace orrery::gui
+}  // namespace orrery

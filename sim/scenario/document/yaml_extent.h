@@ -1,4 +1,4 @@
-// Where a value lies in a YAML text. The parser reports only where nodes begin. Without Qt.
+// Where a value lies in a YAML text. The parser reports only where nodes begin.
 #pragma once
 
 #include <cstddef>
@@ -6,25 +6,25 @@
 #include <string_view>
 #include <vector>
 
-namespace orrery::gui {
+namespace orrery {
 
 struct YamlExtent {
   std::size_t begin = 0, end = 0;          // of its content; both are where the scan began if it has none
   std::size_t stop = 0;                    // where the scan ended; inside brackets, at the delimiter
   std::vector<std::string> comments = {};  // between the start of the scan and `end`
-  bool isEmpty() const { return begin == end; }
+  bool is_empty() const { return begin == end; }
 };
 
 // The value from `from` on, inside brackets.
-YamlExtent flowExtent(std::string_view text, std::size_t from);
+YamlExtent flow_extent(std::string_view text, std::size_t from);
 // The value from `from` on, outside brackets: up to the first line with less than this indentation. The items of a list
 // may stand one column further left, as they may under their key.
-YamlExtent blockExtent(std::string_view text, std::size_t from, std::size_t indentation);
+YamlExtent block_extent(std::string_view text, std::size_t from, std::size_t indentation);
 
 // Behind the quote that closes the one at `begin`.
-std::size_t quotedEnd(std::string_view text, std::size_t begin);
-std::size_t lineBegin(std::string_view text, std::size_t at);
+std::size_t quoted_end(std::string_view text, std::size_t begin);
+std::size_t line_begin(std::string_view text, std::size_t at);
 // Before the line break, be it \n or \r\n.
-std::size_t lineEnd(std::string_view text, std::size_t at);
+std::size_t line_end(std::string_view text, std::size_t at);
 
-}  // namespace orrery::gui
+}  // namespace orrery

@@ -1,41 +1,39 @@
 #include "scenario/document/yaml_writer.h"
 
 #include <algorithm>
-#include <cctype>
-#include <utility>
 #include <vector>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <nlohmann/json.hpp>
 
+#include "core/safe_text.h"
+#include "core/words.h"
 #include "core/wrapped_text.h"
 
-namespace orrery::fuzz {
+namespace orrery {
 
 namespace {
 
 constexpr std::size_t kYamlWidth = 118;
+// Plain, these are no value, the merge key and an empty item.
+constexpr std::string_view kReserved = "null Null NULL << -";
+constexpr std::string_view kKeywords = "none true false yes no on off y n";
+// Indicators, document markers and the byte order mark.
+constexpr std::string_view kReservedStarts[] = {"&", "*", "!", "|",  ">",   "%",   "@",
+                                                "`", "~", " ", "- ", "---", "...", "\xEF\xBB\xBF"};
 
-bool is_plain_scalar(std::string_view text) {
-  const auto is_alphanumeric = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; };
-  const auto is_safe = [&](char c) {
-    return is_alphanumeric(c) || std::string_view(" -_./%=+<>").find(c) != text.npos;
-  };
-  if (text.empty() || text.back() == ' ' || text == "null" || text == "Null" || text == "NULL") return false;
-  const bool is_negative = text.size() > 1 && text[0] == '-' && is_alphanumeric(text[1]);
-  return (is_alphanumeric(text[0]) || is_negative) && std::ranges::all_of(text, is_safe);
+bool is_among(std::string_view list, std::string_view word) { return std::ranges::count(words(list), word) > 0; }
+
+bool can_be_plain(std::string_view text) {
+  // The reader accepts // as the start of a comment in a document that begins with a brace.
+  return !text.empty() && text.find_first_of(",:#[]{}\"'?") == text.npos && text.find("//") == text.npos &&
+         std::ranges::none_of(kReservedStarts, [&](std::string_view start) { return text.starts_with(start); }) &&
+         !text.ends_with(' ') && !is_among(kReserved, text) && single_line(text) == text;
 }
 
-// A JSON string is a double-quoted YAML scalar.
-std::string scalar_yaml(const std::string& text, bool is_quoted = false) {
-  if (is_plain_scalar(text) && !(is_quoted && text == "none")) return text;
-  return nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-}
-
-bool can_be_folded(const YamlNode& node) {
-  const auto is_control = [](char c) { return static_cast<unsigned char>(c) < ' ' || c == '\x7f'; };
-  return node.is_text() && !node.text.empty() && std::ranges::none_of(node.text, is_control);
+// Folding keeps only single spaces between words.
+bool can_be_folded(const std::string& text) {
+  return !text.empty() && single_line(text) == text && (' ' + text + ' ').find("  ") == text.npos;
 }
 
 void write_entry(const YamlEntry& entry, std::size_t depth, std::string& out) {
@@ -46,7 +44,7 @@ void write_entry(const YamlEntry& entry, std::size_t depth, std::string& out) {
   const bool is_section = depth == 0 && (entry.key == "system" || is_list_of_maps);
   const bool is_block = is_section || line.size() > kYamlWidth;
   if (is_section) out += "\n";
-  if (depth == 0 && entry.key == "story" && can_be_folded(value)) {
+  if (depth == 0 && entry.key == "story" && can_be_folded(value.text)) {
     out += fmt::format("{} >\n{}", head, wrapped(value.text, kYamlWidth, "  "));
   } else if (is_block && !value.entries.empty()) {
     out += head + "\n";
@@ -61,36 +59,11 @@ void write_entry(const YamlEntry& entry, std::size_t depth, std::string& out) {
 
 }  // namespace
 
-YamlNode text_node(std::string text) {
-  YamlNode node;
-  node.kind = YamlNode::Kind::text;
-  node.text = std::move(text);
-  return node;
-}
-
-YamlNode value_node(std::string_view text) {
-  YamlNode plain = text_node(std::string(text));
-  if (!text.starts_with('{') && !text.starts_with('[')) return plain;
-  Reporter reporter;
-  reporter.add_source({}, plain.text);
-  return parse_yaml(plain.text, reporter).value_or(plain);
-}
-
-std::string text_at(const YamlNode& map, std::string_view key) {
-  const YamlEntry* entry = map.find(key);
-  return entry == nullptr ? std::string() : entry->value.text;
-}
-
-void put(YamlNode& map, std::string_view key, YamlNode value, std::string_view before) {
-  if (YamlEntry* entry = map.find(key))
-    entry->value = std::move(value);
-  else
-    map.entries.insert(std::ranges::find(map.entries, before, &YamlEntry::key),
-                       {std::string(key), {}, std::move(value)});
-}
-
-void erase(YamlNode& map, std::string_view key) {
-  std::erase_if(map.entries, [&](const YamlEntry& entry) { return entry.key == key; });
+std::string scalar_yaml(std::string_view text, bool is_literal) {
+  if (can_be_plain(text) && !(is_literal && is_among(kKeywords, text))) return std::string(text);
+  std::string escaped;
+  for (const char c : text) escaped.append(c == '"' || c == '\\' ? 1 : 0, '\\').push_back(c);
+  return fmt::format("\"{}\"", single_line(escaped));
 }
 
 std::string flow_yaml(const YamlNode& node) {
@@ -101,9 +74,11 @@ std::string flow_yaml(const YamlNode& node) {
   for (const YamlEntry& entry : node.entries)
     parts.push_back(fmt::format("{}: {}", scalar_yaml(entry.key), flow_yaml(entry.value)));
   if (node.is_list()) return fmt::format("[{}]", fmt::join(parts, ", "));
-  if (!node.is_map()) return "~";
+  if (!node.is_map()) return "null";
   return parts.empty() ? "{}" : fmt::format("{{ {} }}", fmt::join(parts, ", "));
 }
+
+std::string override_text(const YamlNode& node) { return node.is_text() ? node.text : flow_yaml(node); }
 
 std::string document_yaml(const YamlNode& root) {
   std::string out;
@@ -111,4 +86,4 @@ std::string document_yaml(const YamlNode& root) {
   return out;
 }
 
-}  // namespace orrery::fuzz
+}  // namespace orrery

@@ -1,4 +1,4 @@
-// Builds and edits YAML trees, and writes them in the style of the shipped scenarios.
+// Writes YAML trees in the style of the shipped scenarios. All of Orrery's rules for quoting are here.
 #pragma once
 
 #include <string>
@@ -6,20 +6,16 @@
 
 #include "scenario/yaml_tree.h"
 
-namespace orrery::fuzz {
+namespace orrery {
 
-YamlNode text_node(std::string text);
-// Flow YAML if the text begins with a bracket, as for --set; otherwise one text.
-YamlNode value_node(std::string_view text);
-// Of a map: the text at the key; empty if there is none.
-std::string text_at(const YamlNode& map, std::string_view key);
-// A new key goes before `before`, or last if there is no such key.
-void put(YamlNode& map, std::string_view key, YamlNode value, std::string_view before = {});
-void erase(YamlNode& map, std::string_view key);
-
+// One key or value, valid in flow and block style: plain if possible, otherwise in double quotes. Bytes that are not
+// UTF-8 become U+FFFD. With `is_literal`, `none` and the booleans of YAML 1.1 also get quotes, so that they stay text.
+std::string scalar_yaml(std::string_view text, bool is_literal = false);
 // One line that reads back as the same node.
 std::string flow_yaml(const YamlNode& node);
+// The node as the value of a --set; the inverse of value_node().
+std::string override_text(const YamlNode& node);
 // Of a map. Each item of a top-level list of maps takes exactly one line.
 std::string document_yaml(const YamlNode& root);
 
-}  // namespace orrery::fuzz
+}  // namespace orrery
