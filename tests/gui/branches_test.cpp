@@ -196,7 +196,7 @@ TEST_CASE("a fault is written below the others, wherever these stand") {
   CHECK(with(head + "faults:\n- at: 1s\n  crash: server-1\n") ==
         head + "faults:\n- at: 1s\n  crash: server-1\n" + line);
   CHECK(with(head + "faults: [{ at: 1s, crash: server-1 }]\n") ==
-        head + "faults: [{ at: 1s, crash: server-1 }, { id: break-1, at: 2s, crash: server-1 } ]\n");
+        head + "faults: [{ at: 1s, crash: server-1 }, { id: break-1, at: 2s, crash: server-1 }]\n");
   CHECK(with(head + "faults:\nrun_for: 1s\n") == head + "faults:\n  " + line + "run_for: 1s\n");
   CHECK_FALSE(withFault("[", "break-1", fault));
 }

@@ -1,6 +1,7 @@
 #include "scenario/document/yaml_edit.h"
 
 #include <algorithm>
+#include <optional>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -22,6 +23,8 @@ Node* yaml_child(Node& node, const std::string& key) {
     if (std::to_string(i) == key) return &node.items[i];
   return nullptr;
 }
+
+bool is_absent(const YamlNode& node) { return node.is_none() || node.kind == YamlNode::Kind::nothing; }
 
 bool is_same_yaml(const YamlNode& a, const YamlNode& b) {
   const auto is_in_b = [&](const YamlEntry& entry) {
@@ -45,22 +48,44 @@ class YamlEditor {
   YamlEditor(std::string text, const YamlPath& path)
       : text_(std::move(text)), path_(path), newline_(text_.find("\r\n") == kNoOffset ? "\n" : "\r\n") {}
 
-  // `yaml`: null removes the key.
-  std::optional<std::string> edit(const std::string* yaml) && {
+  // Each change needs a successful find() first.
+  bool find() {
     // Each round but the last writes out one shared node of the path.
     for (std::size_t round = 0; round <= 2 * path_.size() + 1; ++round) {
-      const std::optional<YamlNode> root = parse_map(text_);
-      if (!root) break;
-      if (!descend(*root)) continue;
-      if (yaml == nullptr)
-        remove(slots_.back(), slots_[slots_.size() - 2]);
-      else if (slots_.size() > path_.size())
-        replace(slots_.back(), *yaml);
-      else
-        add(slots_.back(), nested_entry(path_, slots_.size() - 1, *yaml));
-      return std::move(text_);
+      root_ = parse_map(text_);
+      if (!root_) break;
+      if (descend(*root_)) return true;
     }
-    return std::nullopt;
+    return false;
+  }
+  const std::string& text() const { return text_; }
+
+  void remove_key() { remove(slots_.back(), slots_[slots_.size() - 2]); }
+
+  void set(const std::string& yaml) {
+    if (is_found())
+      replace(slots_.back(), yaml);
+    else
+      add(slots_.back(), nested_entry(path_, slots_.size() - 1, yaml));
+  }
+
+  // To a list at the top level: `lines` in block style, `flow` inside brackets.
+  void append(const std::vector<std::string>& lines, const std::string& flow) {
+    const Slot& slot = slots_.back();
+    const auto item = [&](std::size_t column) {
+      const std::string start = newline_ + std::string(column, ' ');
+      return fmt::format("{}- {}", start, fmt::join(lines, start + "  "));
+    };
+    const std::size_t column = column_of(slot.key);
+    if (!is_found() && !is_bracketed(slot))
+      add_in_block(slot, fmt::format("{}{:{}}{}:{}", newline_, "", column, scalar_yaml(path_[0]), item(column + 2)));
+    else if (slot.node->is_list() && is_bracketed(slot))
+      add_in_brackets(slot, flow);
+    else if (slot.node->is_list() || (slot.value.is_empty() && !slot.is_in_brackets))
+      text_.insert(line_end(text_, slot.value.end),
+                   item(slot.node->is_list() ? column_of(slot.value.begin) : column + 2));
+    else
+      set(fmt::format("[{}]", flow));
   }
 
  private:
@@ -73,6 +98,7 @@ class YamlEditor {
     bool is_in_brackets;
   };
 
+  bool is_found() const { return slots_.size() > path_.size(); }
   std::size_t offset_of(Place place) const {
     std::size_t line = 0;
     for (int at = 1; at < place.line; ++at) line = std::min(text_.find('\n', line), text_.size() - 1) + 1;
@@ -170,7 +196,8 @@ class YamlEditor {
       if (!one.is_empty()) last = one.end;
       at = one.stop + 1;
     }
-    text_.insert(last, last != inside ? ", " + entry : text_[last] == '}' ? fmt::format(" {} ", entry) : " " + entry);
+    const std::string_view before = last != inside ? ", " : text_[last] == ']' ? "" : " ";
+    text_.insert(last, fmt::format("{}{}{}", before, entry, last == inside && text_[last] == '}' ? " " : ""));
   }
 
   void add_in_block(const Slot& map, const std::string& entry) {
@@ -213,14 +240,16 @@ class YamlEditor {
   std::string text_;
   const YamlPath& path_;
   const std::string newline_;
+  std::optional<YamlNode> root_;
   std::vector<Slot> slots_;  // the root first
 };
 
-EditedText checked_edit(const std::string& text, const YamlPath& path, const std::string* yaml,
-                        const YamlNode& intended) {
-  std::optional<std::string> edited = YamlEditor(text, path).edit(yaml);
-  if (edited)
-    if (const auto root = parse_map(*edited); root && is_same_yaml(*root, intended)) return *std::move(edited);
+template <class Change>
+EditedText checked_edit(const std::string& text, const YamlPath& path, const YamlNode& intended, const Change& change) {
+  if (YamlEditor editor(text, path); editor.find()) {
+    change(editor);
+    if (const auto root = parse_map(editor.text()); root && is_same_yaml(*root, intended)) return editor.text();
+  }
   return tl::unexpected(fmt::format("{} cannot be changed on its own: edit it in the text", fmt::join(path, ".")));
 }
 
@@ -237,7 +266,7 @@ EditedText with_yaml_value(const std::string& text, const YamlPath& path, const 
   YamlNode* node = &*intended;
   for (const std::string& key : path) {
     if (yaml_child(*node, key) == nullptr) {
-      if (!node->is_map() && !node->is_none() && node->kind != YamlNode::Kind::nothing)
+      if (!node->is_map() && !is_absent(*node))
         return tl::unexpected(fmt::format("{} cannot be added: its parent is not a map", fmt::join(path, ".")));
       if (!node->is_map()) *node = empty_map();
       node->entries.push_back({key, {}, {}});
@@ -247,7 +276,7 @@ EditedText with_yaml_value(const std::string& text, const YamlPath& path, const 
   *node = value->entries.front().value;
   // A plain text with a comma, say, needs quotes inside brackets.
   const std::string written = node->is_text() && !node->is_quoted ? scalar_yaml(node->text) : yaml;
-  return checked_edit(text, path, &written, *intended);
+  return checked_edit(text, path, *intended, [&](YamlEditor& editor) { editor.set(written); });
 }
 
 EditedText without_yaml_key(const std::string& text, const YamlPath& path) {
@@ -257,7 +286,21 @@ EditedText without_yaml_key(const std::string& text, const YamlPath& path) {
   YamlNode* map = &*intended;
   for (std::size_t i = 0; i + 1 < path.size(); ++i) map = yaml_child(*map, path[i]);
   erase(*map, path.back());
-  return checked_edit(text, path, nullptr, *intended);
+  return checked_edit(text, path, *intended, [](YamlEditor& editor) { editor.remove_key(); });
+}
+
+EditedText with_yaml_item(const std::string& text, const std::string& key, const YamlNode& item, ItemStyle style) {
+  std::optional<YamlNode> intended = parse_map(text);
+  if (!intended) return tl::unexpected(std::string(kNotYaml));
+  const YamlNode* list = child(*intended, key);
+  if (list == nullptr || is_absent(*list)) put(*intended, key, list_node({}));
+  const std::string flow = flow_yaml(item);
+  intended->find(key)->value.items.push_back(value_node(flow));
+  std::vector<std::string> lines;
+  if (style == ItemStyle::line_per_key)
+    for (const YamlEntry& entry : item.entries) lines.push_back(nested_entry({entry.key}, 0, flow_yaml(entry.value)));
+  if (lines.empty()) lines = {flow};
+  return checked_edit(text, {key}, *intended, [&](YamlEditor& editor) { editor.append(lines, flow); });
 }
 
 const YamlNode* yaml_at(const YamlNode& root, const YamlPath& path) {

@@ -4,7 +4,7 @@
 // anchor on the way. Every result is parsed and compared with what was intended.
 #pragma once
 
-#include <optional>
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -23,6 +23,10 @@ using EditedText = tl::expected<std::string, std::string>;
 EditedText with_yaml_value(const std::string& text, const YamlPath& path, const std::string& yaml);
 // The text stays as it is if it has no such key.
 EditedText without_yaml_key(const std::string& text, const YamlPath& path);
+
+enum class ItemStyle : std::uint8_t { one_line, line_per_key };
+// Appends a map to the list at a top-level key, which is added if it is missing. Inside brackets it takes one line.
+EditedText with_yaml_item(const std::string& text, const std::string& key, const YamlNode& item, ItemStyle style);
 
 // Null if there is none.
 const YamlNode* yaml_at(const YamlNode& root, const YamlPath& path);
