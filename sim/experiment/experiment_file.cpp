@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "scenario/document/yaml_writer.h"
 #include "scenario/fields.h"
 #include "scenario/language.h"
 #include "scenario/text_file.h"
@@ -37,7 +38,8 @@ class QuestionReader {
     out_.precision = fields_.value<double>("precision");
     out_.is_judged = fields_.value<bool>("judged").value_or(true);
     for (const auto& [word, place] : fields_.words("measures")) out_.measures.push_back(word);
-    for (const YamlEntry* entry : fields_.entries("set")) out_.set.emplace_back(entry->key, flow_text(entry->value));
+    for (const YamlEntry* entry : fields_.entries("set"))
+      out_.set.emplace_back(entry->key, override_text(entry->value));
     read_seeds_key();
     for (const YamlNode* item : fields_.items("vary")) read_factor_item(*item);
     for (const YamlNode* item : fields_.items("published")) read_published(*item);
@@ -98,7 +100,7 @@ class QuestionReader {
     if (entry.value.is_text()) given.push_back(entry.value);
     std::vector<std::string> values;
     for (const YamlNode& one : given) {
-      if (const auto added = append_values(values, one.is_text() ? one.text : flow_text(one)); !added) {
+      if (const auto added = append_values(values, override_text(one)); !added) {
         load_.reporter.error(one.place, added.error());
         return {};
       }

@@ -9,6 +9,7 @@
 #include "lesson/gaps.h"
 #include "lesson/value.h"
 #include "scenario/document/yaml_nodes.h"
+#include "scenario/document/yaml_writer.h"
 
 namespace orrery::lesson {
 
@@ -21,7 +22,7 @@ using Override = std::pair<std::string, std::string>;
 Override fault_override(YamlNode fault, std::size_t position) {
   const std::string id = text_at(fault, "id");
   erase(fault, "id");
-  return {"faults." + (id.empty() ? fmt::format("lesson-{}", position) : id), flow_text(fault)};
+  return {"faults." + (id.empty() ? fmt::format("lesson-{}", position) : id), override_text(fault)};
 }
 
 class Planner {
@@ -77,7 +78,7 @@ class Planner {
     run.options.variant = text_at(node, "variant");
     auto& overrides = run.options.overrides;
     if (const YamlNode* set = child(node, "set"))
-      for (const YamlEntry& entry : set->entries) overrides.emplace_back(entry.key, flow_text(entry.value));
+      for (const YamlEntry& entry : set->entries) overrides.emplace_back(entry.key, override_text(entry.value));
     for (const YamlNode* fault : items_at(node, "faults")) {
       if (!fault->is_map()) throw Mistake{fault->place, "expected a fault such as { at: 2s, crash: server-1 }"};
       overrides.push_back(fault_override(*fault, overrides.size() + 1));
@@ -92,8 +93,8 @@ class Planner {
       Control& control = step.task.controls.emplace_back(Control{text_at(*knob, "label"), {}, false});
       effects.emplace_back();
       for (const YamlNode* option : items_at(*knob, "values")) {
-        control.options.push_back(option->is_text() ? option->text : flow_text(*option));
-        effects.back().emplace_back(text_at(*knob, "path"), flow_text(*option));
+        control.options.push_back(flow_text(*option));
+        effects.back().emplace_back(text_at(*knob, "path"), override_text(*option));
       }
       if (control.options.size() < 2) throw Mistake{knob->place, "a knob needs at least two values"};
     }

@@ -7,6 +7,7 @@
 
 #include "core/value_text.h"
 #include "patterns/aliases.h"
+#include "scenario/document/yaml_writer.h"
 #include "scenario/picture_name.h"
 #include "services/calls/breaker/counting_breaker.h"
 
@@ -29,7 +30,7 @@ std::optional<ReadVariant> read_variant(LoadContext& load, const YamlNode& item)
     return out;
   }
   for (const YamlEntry& change : set->entries) {
-    out.variant.set.emplace_back(change.key, flow_text(change.value));
+    out.variant.set.emplace_back(change.key, override_text(change.value));
     out.changes.push_back({change.key, change.key_place, change.value});
   }
   return out;
@@ -84,7 +85,7 @@ class KnobReader {
       return;
     }
     for (const YamlNode& value : values->items) {
-      out_.values.push_back(flow_text(value));
+      out_.values.push_back(override_text(value));
       if (parameter_ != nullptr) read_value(load_, *parameter_, value);
     }
   }
