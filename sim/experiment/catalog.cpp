@@ -6,6 +6,7 @@
 
 #include "patterns/aliases.h"
 #include "scenario/document/text_file.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_tree.h"
 #include "scenario/library.h"
 
@@ -32,10 +33,8 @@ std::string name_in_library(const fs::path& file) {
 bool has_experiment_key(const std::string& path) {
   const auto text = read_text_file(path);
   if (!text || text->find("experiment") == std::string::npos) return false;
-  Reporter reporter;
-  reporter.add_source(path, *text);
-  const auto root = parse_yaml(*text, reporter);
-  return root && root->is_map() && root->find("experiment") != nullptr && root->find("orrery") == nullptr;
+  const auto root = parse_map(*text);
+  return root && root->find("experiment") != nullptr && root->find("orrery") == nullptr;
 }
 
 }  // namespace

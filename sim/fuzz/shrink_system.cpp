@@ -10,9 +10,9 @@
 
 #include "core/value_text.h"
 #include "fuzz/shrink_steps.h"
-#include "fuzz/yaml_writer.h"
 #include "kit/program_binding.h"
 #include "patterns/registry.h"
+#include "scenario/document/yaml_nodes.h"
 #include "text/words.h"
 
 namespace orrery::fuzz {

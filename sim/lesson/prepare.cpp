@@ -15,6 +15,7 @@
 #include "patterns/registry.h"
 #include "reference/check_terms.h"
 #include "scenario/document/text_file.h"
+#include "scenario/document/yaml_nodes.h"
 #include "scenario/library.h"
 
 namespace orrery::lesson {
