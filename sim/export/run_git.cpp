@@ -20,22 +20,21 @@ void write_git(const ExportedRun& run, const TextOutput& out) {
   out("feature done\n");
   for (const NodeId store : run_file::event_stores(run.file)) {
     const std::string branch(run.file.node_name(store));
-    const RecordedLog log = run_file::stored_events(run.file, store, run.last);
+    const std::vector<Commit> log = run_file::stored_events(run.file, store, run.last);
     std::map<std::int64_t, Aggregate> entities;
     out(fmt::format("reset refs/heads/{}\n", branch));
-    for (std::size_t position = 0; position < log.events().size(); ++position) {
-      const RecordedEvent& recorded = log.events()[position];
-      const StoredEvent& event = recorded.event;
+    for (const Commit& recorded : log) {
+      const StoredEvent event = recorded.event();
       const EventDomain& domain = *find_event_domain(event.what.id());
       Aggregate& entity = entities.try_emplace(event.key, domain, domain.schemas).first->second;
       entity.evolve(event);
-      if (recorded.record < run.first) continue;
+      if (recorded.made < run.first) continue;
       const std::string state = domain.state_text(entity.read(event.key));
       const std::string writer(run.file.node_name(recorded.writer));
       const std::string message =
-          fmt::format("{} {}: {} {}\n\n{}\n\nPosition: {}\nVersion: {}\nTime: {}\nEvent: {}\n", domain.entity, event.key,
-                      event.what.text(), event.value, state, position, event.version,
-                      to_text(recorded.time, Duration::nanoseconds(1)), static_cast<std::uint64_t>(recorded.record));
+          fmt::format("{} {}: {} {}\n\n{}\n\nPosition: {}\nVersion: {}\nTime: {}\nEvent: {}\n", domain.entity,
+                      event.key, event.what.text(), event.value, state, recorded.position, event.version,
+                      to_text(recorded.time, Duration::nanoseconds(1)), static_cast<std::uint64_t>(recorded.made));
       out(fmt::format("commit refs/heads/{}\nauthor {} <{}> {} +0000\ncommitter {} <{}> {} +0000\n", branch, writer,
                       writer, recorded.time.since_start() / Duration::seconds(1), branch, branch,
                       recorded.time.since_start() / Duration::seconds(1)));
@@ -45,7 +44,7 @@ void write_git(const ExportedRun& run, const TextOutput& out) {
           fmt::format("{}\nversion {}\nlatest event {} {}\n", state, event.version, event.what.text(), event.value)));
     }
     // The repository's current branch is another, so a plain `git log` shows nothing.
-    if (!log.events().empty()) out(fmt::format("progress Imported branch {0}. To see it: git log {0}\n", branch));
+    if (!log.empty()) out(fmt::format("progress Imported branch {0}. To see it: git log {0}\n", branch));
   }
   out("done\n");
 }

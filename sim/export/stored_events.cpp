@@ -12,12 +12,13 @@ std::vector<NodeId> event_stores(const RunFile& run) {
   return stores;
 }
 
-RecordedLog stored_events(const RunFile& run, NodeId store, RecordId last) {
-  RecordedLog log;
+std::vector<Commit> stored_events(const RunFile& run, NodeId store, RecordId last) {
+  CommitHistory history(CommitHistory::Index::none);
+  history.on_start(run.info().nodes);
   run.for_each_of(RecordKind::event, [&](const Event& event) {
-    if (event.record.node == store && event.record.id <= last) log.take(event.record);
+    if (event.record.node == store && event.record.id <= last) history.follow(event.record);
   });
-  return log;
+  return history.log(store);
 }
 
 }  // namespace orrery::run_file

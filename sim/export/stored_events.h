@@ -1,16 +1,15 @@
 // The log of an event store, read back from a run file: as it was at any moment of the run.
 #pragma once
 
-#include <optional>
 #include <vector>
 
-#include "patterns/event_sourcing/recorded_log.h"
 #include "run_file/run_file.h"
+#include "services/data/commit_history.h"
 
 namespace orrery::run_file {
 
 std::vector<NodeId> event_stores(const RunFile& run);
 // Up to `last`, which is in the file.
-RecordedLog stored_events(const RunFile& run, NodeId store, RecordId last);
+std::vector<Commit> stored_events(const RunFile& run, NodeId store, RecordId last);
 
 }  // namespace orrery::run_file

@@ -97,13 +97,13 @@ tl::expected<Question, std::string> read_question(const RunFile& run, const Repl
 }
 
 nlohmann::ordered_json step_json(const RunFile& run, const TravelStep& step) {
-  nlohmann::ordered_json json{{"position", step.position},
-                              {"version", step.event.event.version},
-                              {"time_ns", step.event.time.nanoseconds()},
-                              {"event", static_cast<std::uint64_t>(step.event.record)},
-                              {"what", step.event.event.what.text()},
-                              {"value", step.event.event.value},
-                              {"writer", run.node_name(step.event.writer)},
+  nlohmann::ordered_json json{{"position", step.commit.position},
+                              {"version", step.commit.version},
+                              {"time_ns", step.commit.time.nanoseconds()},
+                              {"event", static_cast<std::uint64_t>(step.commit.made)},
+                              {"what", step.commit.event().what.text()},
+                              {"value", step.commit.value},
+                              {"writer", run.node_name(step.commit.writer)},
                               {"state", step.state}};
   if (!step.fault.empty()) json["fault"] = step.fault;
   if (!step.altered_state.empty()) json["altered_state"] = step.altered_state;
@@ -116,11 +116,11 @@ void print_steps(const RunFile& run, const std::vector<TravelStep>& steps, const
   table.push_back(
       {"version", "position", "time", "#", "event", "written by", "state", is_altered ? "altered state" : "", ""});
   for (const TravelStep& step : steps) {
-    const StoredEvent& event = step.event.event;
-    table.push_back({fmt::format("{}", event.version), fmt::format("{}", step.position), to_text(step.event.time),
-                     fmt::format("#{}", static_cast<std::uint64_t>(step.event.record)),
+    const StoredEvent event = step.commit.event();
+    table.push_back({fmt::format("{}", event.version), fmt::format("{}", step.commit.position),
+                     to_text(step.commit.time), fmt::format("#{}", static_cast<std::uint64_t>(step.commit.made)),
                      fmt::format("{} {}", event.what.text(), event.value),
-                     std::string(run.node_name(step.event.writer)), step.state, step.altered_state,
+                     std::string(run.node_name(step.commit.writer)), step.state, step.altered_state,
                      step.fault.empty() ? "" : "<- it " + step.fault});
   }
   print(table_text(table));
@@ -128,15 +128,15 @@ void print_steps(const RunFile& run, const std::vector<TravelStep>& steps, const
       std::find_if(steps.begin(), steps.end(), [](const TravelStep& step) { return !step.fault.empty(); });
   if (wrong == steps.end()) return;
   print(paint.bold(fmt::format("\nThe first invalid event is version {}. `orrery why {} {}` shows its causes.\n",
-                               wrong->event.event.version, experiment::shell_word(run.path()),
-                               static_cast<std::uint64_t>(wrong->event.record))));
+                               wrong->commit.version, experiment::shell_word(run.path()),
+                               static_cast<std::uint64_t>(wrong->commit.made))));
 }
 
 // Every entity in a line.
 // The latest step of each aggregate.
-nlohmann::ordered_json entities_json(const run_file::RunFile& run, std::span<const RecordedEvent> log) {
+nlohmann::ordered_json entities_json(const run_file::RunFile& run, std::span<const Commit> log) {
   std::set<std::int64_t> keys;
-  for (const RecordedEvent& recorded : log) keys.insert(recorded.event.key);
+  for (const Commit& recorded : log) keys.insert(recorded.entity);
   nlohmann::ordered_json list = nlohmann::ordered_json::array();
   for (const std::int64_t key : keys) {
     list.push_back(step_json(run, travel(log, key).back()));
@@ -145,9 +145,9 @@ nlohmann::ordered_json entities_json(const run_file::RunFile& run, std::span<con
   return list;
 }
 
-void print_entities(std::span<const RecordedEvent> log) {
+void print_entities(std::span<const Commit> log) {
   std::map<std::int64_t, std::vector<TravelStep>> entities;
-  for (const RecordedEvent& recorded : log) entities.try_emplace(recorded.event.key);
+  for (const Commit& recorded : log) entities.try_emplace(recorded.entity);
   TableRows table;
   table.push_back({"aggregate", "version", "state", ""});
   for (auto& [key, steps] : entities) {
@@ -155,8 +155,8 @@ void print_entities(std::span<const RecordedEvent> log) {
     const auto wrong =
         std::find_if(steps.begin(), steps.end(), [](const TravelStep& step) { return !step.fault.empty(); });
     table.push_back(
-        {fmt::format("{}", key), fmt::format("{}", steps.back().event.event.version), steps.back().state,
-         wrong == steps.end() ? "" : fmt::format("<- wrong state since version {}", wrong->event.event.version)});
+        {fmt::format("{}", key), fmt::format("{}", steps.back().commit.version), steps.back().state,
+         wrong == steps.end() ? "" : fmt::format("<- wrong state since version {}", wrong->commit.version)});
   }
   print(table_text(table));
 }
@@ -172,8 +172,8 @@ ExitCode replay(const ReplayOptions& options) {
       complain(asked.error(), "replay");
       return ExitCode::bad_input;
     }
-    const RecordedLog recorded = run_file::stored_events(*run, asked->store, asked->last);
-    std::span<const RecordedEvent> log = recorded.events();
+    const std::vector<Commit> recorded = run_file::stored_events(*run, asked->store, asked->last);
+    std::span<const Commit> log = recorded;
     if (asked->position < static_cast<std::int64_t>(log.size()))
       log = log.first(static_cast<std::size_t>(asked->position) + 1);
     if (options.json && (log.empty() || !asked->stream)) {

@@ -81,7 +81,7 @@ std::vector<NodeId> ChangesArrive::also_observes() const {
 
 void ChangesArrive::on_start(const RunInfo& info) {
   instances_.on_start(info);
-  commits_.on_start(info);
+  commits_.on_start(info.nodes);
 }
 
 void ChangesArrive::on_batch(const RecordBatch& batch) {
@@ -132,9 +132,9 @@ void ChangesArrive::follow_path(const Record& record) {
   if (record.kind != RecordKind::event) return;
   if (record.name == kPositionGone.id()) is_relay_stuck_ = true;
   if (record.name == kRelayed.id()) {
-    const std::size_t change = commits_.find(record.b, record.c, record.peer);
-    relayed_.resize(commits_.changes().size());
-    if (change != CommitLog::kNone) relayed_[change] = record.time;
+    const std::size_t change = commits_.index_of(record.b, record.c, record.peer);
+    relayed_.resize(commits_.commits().size());
+    if (change != kNoCommit) relayed_[change] = record.time;
   }
   if (path_.has_publishers && is_on_path(record) && !stored_.contains(static_cast<std::uint64_t>(record.a))) {
     stored_.set(static_cast<std::uint64_t>(record.a), true);
@@ -157,45 +157,45 @@ bool ChangesArrive::is_on_path(const Record& stored) const {
 // A topic does not tell which of several stores a version came from. It then counts for the first that is missing, and
 // for the retries of that operation at the other stores.
 void ChangesArrive::arrive(Destination& destination, const Record& record) {
-  const auto changes = commits_.changes();
-  std::size_t change = commits_.find(record.b, record.c, record.peer);
-  if (change == CommitLog::kNone) return;
+  const auto changes = commits_.commits();
+  std::size_t change = commits_.index_of(record.b, record.c, record.peer);
+  if (change == kNoCommit) return;
   destination.arrived.resize(changes.size());
   if (changes[change].store != record.peer)
-    for (std::size_t twin = change; twin != CommitLog::kNone && arrival(destination, change); twin = changes[twin].twin)
-      if (!changes[twin].is_void) change = twin;
+    for (std::size_t twin = change; twin != kNoCommit && arrival(destination, change); twin = changes[twin].twin)
+      if (!changes[twin].is_erased()) change = twin;
   if (!destination.arrived[change] && record.name != kProjectedAnew.id())
     health_.on_arrival(changes[change].time, record.time);
   destination.arrived[change] = record.time;
 }
 
 std::optional<Instant> ChangesArrive::arrival(const Destination& destination, std::size_t change) const {
-  const auto changes = commits_.changes();
+  const auto changes = commits_.commits();
   const auto arrived = [&](std::size_t at) {
     return at < destination.arrived.size() ? destination.arrived[at] : std::nullopt;
   };
-  const CommitLog::Change& own = changes[change];
-  if (arrived(change) || own.operation == 0) return arrived(change);
-  if (const Instant* time = destination.messages.find(static_cast<std::uint64_t>(own.operation))) return *time;
+  const Commit& own = changes[change];
+  if (arrived(change) || own.origin.operation == 0) return arrived(change);
+  if (const Instant* time = destination.messages.find(static_cast<std::uint64_t>(own.origin.operation))) return *time;
   if (is_of_relays_ || !path_.merges_histories) return {};
-  for (std::size_t twin = commits_.find(own.entity, own.version); twin != CommitLog::kNone; twin = changes[twin].twin)
-    if (changes[twin].operation == own.operation && arrived(twin)) return arrived(twin);
+  for (std::size_t twin = commits_.index_of(own.entity, own.version); twin != kNoCommit; twin = changes[twin].twin)
+    if (changes[twin].origin.operation == own.origin.operation && arrived(twin)) return arrived(twin);
   return {};
 }
 
-// By index in the commit log: whether a later change of the same entity, or of the same followed log, has arrived.
+// By index in the commit history: whether a later change of the same entity, or of the same followed log, has arrived.
 std::vector<bool> ChangesArrive::find_overtaken(const Destination& destination, Instant end) const {
-  const auto changes = commits_.changes();
+  const auto changes = commits_.commits();
   const bool reads_logs = path_.topics.empty() && !is_of_relays_ && !shares_work_;
   std::vector<bool> overtaken(changes.size());
   FlatTable<std::int64_t> versions;
   std::map<NodeId, std::int64_t> positions;
   for (std::size_t at = changes.size(); at-- > 0 && keeps_key_order_;) {
-    const CommitLog::Change& change = changes[at];
-    if (change.is_void || (!path_.topics.empty() && commits_.is_merged(change.entity))) continue;
-    const std::uint64_t lane = CommitLog::key_of(change.store, change.entity);
+    const Commit& change = changes[at];
+    if (change.is_erased() || (!path_.topics.empty() && commits_.is_merged(change.entity))) continue;
+    const std::uint64_t lane = CommitHistory::key_of(change.store, change.entity);
     const std::int64_t version = versions.contains(lane) ? *versions.find(lane) : 0;
-    std::int64_t& position = positions.try_emplace(change.store, CommitLog::kNoPosition).first->second;
+    std::int64_t& position = positions.try_emplace(change.store, kNoPosition).first->second;
     overtaken[at] = version > change.version || (reads_logs && position > change.position);
     if (const auto time = arrival(destination, at); time && end - *time > kReorderGrace) {
       versions.set(lane, std::max(version, change.version));
@@ -207,13 +207,13 @@ std::vector<bool> ChangesArrive::find_overtaken(const Destination& destination, 
 
 void ChangesArrive::tally_changes(std::size_t number, Instant end, Tally& tally) {
   const Destination& destination = destinations_[number];
-  const auto changes = commits_.changes();
+  const auto changes = commits_.commits();
   const std::vector<bool> overtaken = find_overtaken(destination, end);
   const Instant held_back = health_.held_back_since(end);
   Instant moved = deployed_;  // the latest progress of any change up to this one
   for (std::size_t at = 0; at < changes.size(); ++at) {
-    const CommitLog::Change& change = changes[at];
-    if (change.is_void || (path_.is_paired && stores_.position(change.store) != number % stores_.size())) continue;
+    const Commit& change = changes[at];
+    if (change.is_erased() || (path_.is_paired && stores_.position(change.store) != number % stores_.size())) continue;
     const std::optional<Instant> arrived = arrival(destination, at);
     moved = std::max({moved, change.time, arrived.value_or(moved), at < relayed_.size() ? relayed_[at] : moved});
     if (arrived)

@@ -16,8 +16,8 @@
 #include "kit/checked_nodes.h"
 #include "kit/checker.h"
 #include "kit/node_kind.h"
-#include "patterns/cqrs/commit_log.h"
 #include "patterns/cqrs/path_health.h"
+#include "services/data/commit_history.h"
 
 namespace orrery {
 
@@ -38,7 +38,7 @@ class ChangesArrive final : public Checker {
  private:
   // What has reached one instance, or the whole group if its instances share the work.
   struct Destination {
-    std::vector<std::optional<Instant>> arrived = {};  // by index in the commit log
+    std::vector<std::optional<Instant>> arrived = {};  // by index in the commit history
     FlatTable<Instant> messages = {};                  // by operation
     FlatTable<bool> dropped = {};                      // by operation: an increment that the view took for a duplicate
     std::optional<std::int64_t> poison = {};           // the entity whose changes fail
@@ -81,8 +81,8 @@ class ChangesArrive final : public Checker {
   CheckedNodes instances_;
   CheckedNodes stores_;
   PathHealth health_;
-  CommitLog commits_;
-  std::vector<Instant> relayed_;   // by index in the commit log: when a relay on the path last published it
+  CommitHistory commits_;
+  std::vector<Instant> relayed_;   // by index in the commit history: when a relay on the path last published it
   bool is_relay_stuck_ = false;    // one on the path; all-relayed reports that
   std::vector<Message> messages_;  // in the order in which brokers stored them
   FlatTable<bool> stored_;         // by operation

@@ -63,8 +63,8 @@ constexpr Metric kOfBacklogs[] = {
      .by_phase = "figure"},
 };
 
-std::int64_t rank_of(const CommitLog::Change& change) {
-  return change.position == CommitLog::kNoPosition ? change.time.nanoseconds() : change.position;
+std::int64_t rank_of(const Commit& change) {
+  return change.position == kNoPosition ? change.time.nanoseconds() : change.position;
 }
 
 bool is_relay(const NodeKind& kind) { return kind.name == "relay"; }
@@ -82,34 +82,28 @@ constinit const MetricFamily view_metrics{"read models", is_read_model, kOfViews
 constinit const MetricFamily relay_metrics{"changes to relay", is_relay, kOfRelays};
 constinit const MetricFamily backlog_metrics{"changes to relay", is_relay, kOfBacklogs, make_measure<BacklogMeasure>};
 
-void CommitsByGroup::on_start(const RunInfo& info) {
-  first_of_group_ = first_nodes_of_groups(info);
-  logs_.resize(info.nodes.size());
+void FollowedCommits::on_start(const RunInfo& info) {
+  history_.on_start(info.nodes);
   origins_.resize(info.nodes.size());
-  for (std::uint32_t node = 0; node < info.nodes.size(); ++node)
-    if (first_of_group_[node] == NodeId{node}) logs_[node].on_start(info);
 }
 
-const CommitLog::Change* CommitsByGroup::follow(const Record& record) {
+const Commit* FollowedCommits::follow(const Record& record) {
   if (record.kind != RecordKind::event && record.kind != RecordKind::restarted) return nullptr;
-  if (index(record.node) >= logs_.size()) return nullptr;
   if (record.name == cqrs::kFedBy.id() && record.a == 0) origins_[index(record.node)].insert(record.peer);
-  CommitLog& log = logs_[index(first_of_group(record.node))];
-  return log.follow(record) ? &log.changes().back() : nullptr;
+  return history_.follow(record).kind == CommitHistory::Update::appended ? &all().back() : nullptr;
 }
 
 // Behind a topic, the same version from several stores is taken for the latest of them.
-const CommitLog::Change* CommitsByGroup::find(const Record& arrival) const {
-  const CommitLog::Change* latest = nullptr;
-  const auto search = [&](const CommitLog& log) {
-    for (std::size_t at = log.find(arrival.b, arrival.c, arrival.peer); at != CommitLog::kNone;) {
-      const CommitLog::Change& change = log.changes()[at];
-      if (!change.is_void && (latest == nullptr || change.time > latest->time)) latest = &change;
-      at = change.store == arrival.peer ? CommitLog::kNone : change.twin;
-    }
-  };
-  search(log_of(arrival.peer));
-  for (const NodeId origin : origins_of(arrival.node)) search(log_of(origin));
+const Commit* FollowedCommits::find(const Record& arrival) const {
+  const Commit* own = history_.find(arrival.peer, arrival.b, arrival.c);
+  const Commit* latest = own;
+  for (std::uint32_t at = history_.index_of(arrival.b, arrival.c); at != kNoCommit; at = all()[at].twin) {
+    const Commit& commit = all()[at];
+    const NodeId group = first_of_group(commit.store);
+    const bool is_source =
+        group == first_of_group(arrival.peer) ? own == nullptr : origins_of(arrival.node).contains(group);
+    if (is_source && !commit.is_erased() && (latest == nullptr || commit.time > latest->time)) latest = &commit;
+  }
   return latest;
 }
 
@@ -127,7 +121,7 @@ void ProjectionMeasure::on_record(const Record& record) {
       record.name == cqrs::kRelayed.id())
     is_sampled_ = true;
   if (record.name != cqrs::kProjected.id()) return;
-  const CommitLog::Change* change = commits_.find(record);
+  const Commit* change = commits_.find(record);
   is_sampled_ = change != nullptr;
   if (change == nullptr) return;
   std::int64_t& latest = shown_[record.node][change->store];
@@ -148,16 +142,12 @@ std::optional<Instant> ProjectionMeasure::oldest_unapplied(NodeId view, const Sh
   std::set<NodeId> groups = commits_.origins_of(view);
   const bool reads_all_stores = !groups.empty();
   for (const auto& [node, rank] : shown) groups.insert(commits_.first_of_group(node));
-  std::optional<Instant> oldest;
-  for (const NodeId group : groups) {
-    const auto changes = commits_.log_of(group).changes();
-    const auto next = std::ranges::find_if(changes, [&](const CommitLog::Change& change) {
-      const auto latest = shown.find(change.store);
-      return !change.is_void && (latest == shown.end() ? reads_all_stores : rank_of(change) > latest->second);
-    });
-    if (next != changes.end()) oldest = std::min(oldest.value_or(next->time), next->time);
+  for (const Commit& commit : commits_.all()) {
+    if (commit.is_erased() || !groups.contains(commits_.first_of_group(commit.store))) continue;
+    const auto latest = shown.find(commit.store);
+    if (latest == shown.end() ? reads_all_stores : rank_of(commit) > latest->second) return commit.time;
   }
-  return oldest;
+  return std::nullopt;
 }
 
 void ProjectionMeasure::on_finish(Instant end) {
@@ -185,10 +175,10 @@ std::optional<double> ProjectionMeasure::figure(std::string_view metric, std::st
 }
 
 void BacklogMeasure::on_record(const Record& record) {
-  const auto key_of = [](const CommitLog::Change& change) {
-    return CommitLog::key_of(change.store, change.entity, change.version);
+  const auto key_of = [](const Commit& change) {
+    return CommitHistory::key_of(change.store, change.entity, change.version);
   };
-  const CommitLog::Change* committed = commits_.follow(record);
+  const Commit* committed = commits_.follow(record);
   if (record.kind != RecordKind::event) return;
   if (record.name == cqrs::kRelayBegan.id() && nodes().contains(record.node))
     backlogs_[commits_.first_of_group(record.node)].stores.insert(record.peer);
@@ -197,7 +187,7 @@ void BacklogMeasure::on_record(const Record& record) {
                                  commits_.origins_of(relays).contains(commits_.first_of_group(committed->store))))
       backlog.changes.set(key_of(*committed), true);
     if (record.name == cqrs::kRelayed.id() && commits_.first_of_group(record.node) == relays)
-      if (const CommitLog::Change* relayed = commits_.find(record)) backlog.changes.take(key_of(*relayed));
+      if (const Commit* relayed = commits_.find(record)) backlog.changes.take(key_of(*relayed));
     if (window().contains(record.time)) longest_ = std::max(longest_, backlog.changes.size());
   }
 }

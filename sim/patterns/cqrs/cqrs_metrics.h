@@ -6,27 +6,26 @@
 #include <vector>
 
 #include "kit/measure.h"
-#include "patterns/cqrs/commit_log.h"
+#include "services/data/commit_history.h"
 
 namespace orrery {
 
-// The commit log of every group, and the groups whose changes reach each reader of a topic.
-class CommitsByGroup {
+// The commits of all stores, and the groups whose changes reach each reader of a topic.
+class FollowedCommits {
  public:
   void on_start(const RunInfo& info);
-  // The change that the Record adds, or nullptr. Valid until the next call.
-  const CommitLog::Change* follow(const Record& record);
-  // The change that a `projected` or `relayed` Record tells of, or nullptr.
-  const CommitLog::Change* find(const Record& arrival) const;
+  // The commit that the Record adds, or nullptr. Valid until the next call.
+  const Commit* follow(const Record& record);
+  // The commit that a `projected` or `relayed` Record refers to, or nullptr.
+  const Commit* find(const Record& arrival) const;
 
-  NodeId first_of_group(NodeId node) const { return first_of_group_[index(node)]; }
-  const CommitLog& log_of(NodeId node) const { return logs_[index(first_of_group(node))]; }
+  std::span<const Commit> all() const { return history_.commits(); }
+  NodeId first_of_group(NodeId node) const { return history_.first_of_group(node); }
   const std::set<NodeId>& origins_of(NodeId reader) const { return origins_[index(reader)]; }
 
  private:
-  std::vector<NodeId> first_of_group_;     // by node
-  std::vector<CommitLog> logs_;            // by the first node of a group
-  std::vector<std::set<NodeId>> origins_;  // by node
+  CommitHistory history_;
+  std::vector<std::set<NodeId>> origins_;  // by node: the first nodes of these groups
 };
 
 class ProjectionMeasure final : public Measure {
@@ -55,7 +54,7 @@ class ProjectionMeasure final : public Measure {
   void follow_messages(const Record& record);
   std::optional<Instant> oldest_unapplied(NodeId view, const Shown& shown) const;
 
-  CommitsByGroup commits_;
+  FollowedCommits commits_;
   std::map<NodeId, Shown> shown_;  // by view
   bool has_publishers_ = false;
   FlatTable<Instant> published_;  // by operation: when a broker first stored its message
@@ -84,7 +83,7 @@ class BacklogMeasure final : public Measure {
     std::set<NodeId> stores;
     FlatTable<bool> changes;  // by store, entity and version
   };
-  CommitsByGroup commits_;
+  FollowedCommits commits_;
   std::map<NodeId, Backlog> backlogs_;  // by the first node of a group of relays
   std::size_t longest_ = 0;
 };

@@ -6,7 +6,7 @@
 
 #include "kit/store_operations.h"
 #include "patterns/cqrs/cqrs_events.h"
-#include "services/protocol/store_events.h"
+#include "services/data/commit_history.h"
 
 namespace orrery {
 
@@ -35,7 +35,7 @@ std::vector<NodeId> nodes_in(const SystemGraph::Groups& groups) {
   return nodes;
 }
 
-std::uint64_t change_of(const Record& record) { return CommitLog::key_of(kNoNode, record.b, record.c); }
+std::uint64_t change_of(const Record& record) { return CommitHistory::key_of(kNoNode, record.b, record.c); }
 
 }  // namespace
 
@@ -108,15 +108,17 @@ void EndToEnd::follow_event(const Record& record) {
     violate(record, fmt::format("{} {} version {} of entity {} a second time", views_.name(record.node), verb, record.c,
                                 record.b));
   };
-  if (record.name == store::kCommitted.id() && stores_.position(record.node) && clients_.position(record.peer)) {
-    const auto operation = static_cast<std::uint64_t>(record.a);
-    const std::uint64_t* earlier = stored_.find(operation);
-    if (earlier != nullptr && *earlier != change_of(record) && record.b >= 0)
-      violate(record, fmt::format("{} stores operation {} of {} a second time", views_.name(record.node), record.a,
-                                  views_.name(record.peer)));
-    if (record.b >= 0) stored_.set(operation, change_of(record));
+  if (stores_.position(record.node)) {
+    const auto write = reported_write(record);
+    if (!write || write->entity < 0 || !clients_.position(write->origin.client)) return;
+    const auto operation = static_cast<std::uint64_t>(write->origin.operation);
+    const std::uint64_t change = CommitHistory::key_of(kNoNode, write->entity, write->version);
+    if (const std::uint64_t* earlier = stored_.find(operation); earlier != nullptr && *earlier != change)
+      violate(record, fmt::format("{} stores operation {} of {} a second time", views_.name(record.node), operation,
+                                  views_.name(write->origin.client)));
+    stored_.set(operation, change);
   } else if (record.name == cqrs::kRelayed.id() && relays_.position(record.node)) {
-    const std::uint64_t by_relay = CommitLog::key_of(record.node, record.b, record.c);
+    const std::uint64_t by_relay = CommitHistory::key_of(record.node, record.b, record.c);
     if (published_.contains(by_relay) && !has_fault_struck_) twice("publishes");
     published_.set(by_relay, true);
     ever_published_.set(change_of(record), true);

@@ -5,7 +5,6 @@
 #include "kit/client_records.h"
 #include "patterns/cqrs/cqrs_events.h"
 #include "services/protocol/service_events.h"
-#include "services/protocol/store_events.h"
 
 namespace orrery {
 
@@ -25,7 +24,7 @@ EntityOrder::EntityOrder(const CheckedGroup& group)
 
 void EntityOrder::on_start(const RunInfo& info) {
   views_.on_start(info);
-  commits_.on_start(info);
+  commits_.on_start(info.nodes);
 }
 
 void EntityOrder::on_batch(const RecordBatch& batch) {
@@ -60,20 +59,15 @@ void RebuiltIsLive::on_batch(const RecordBatch& batch) {
 void QueriesChangeNothing::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
     if (record.kind == RecordKind::invoked && record.name == client_history::kGet.id())
-      queries_.set(CommitLog::key_of(record.node, record.a), true);
-    if (record.kind == RecordKind::ok && queries_.contains(CommitLog::key_of(record.node, record.a))) exercise();
+      queries_.set(CommitHistory::key_of(record.node, record.a), true);
+    if (record.kind == RecordKind::ok && queries_.contains(CommitHistory::key_of(record.node, record.a))) exercise();
     if (record.kind != RecordKind::event || !stores_.position(record.node)) continue;
-    NodeId client = record.peer;
-    std::int64_t operation = record.a;
-    if (record.name == store::kStored.id())
-      operation = record.b;
-    else if (record.name == service::kEffectApplied.id())
-      client = NodeId{static_cast<std::uint32_t>(record.c)};
-    else if (record.name != store::kCommitted.id())
-      continue;
-    if (queries_.contains(CommitLog::key_of(client, operation)))
+    Origin origin;
+    if (const auto write = reported_write(record)) origin = write->origin;
+    if (record.name == service::kEffectApplied.id()) origin = {NodeId{static_cast<std::uint32_t>(record.c)}, record.a};
+    if (origin.client != kNoNode && queries_.contains(CommitHistory::key_of(origin.client, origin.operation)))
       violate(record, fmt::format("{} stores a change for operation {}, which is a query", stores_.name(record.node),
-                                  operation));
+                                  origin.operation));
   }
 }
 

@@ -8,8 +8,8 @@
 #include "kit/checked_nodes.h"
 #include "kit/checker.h"
 #include "kit/node_kind.h"
-#include "patterns/cqrs/commit_log.h"
 #include "patterns/cqrs/event_path.h"
+#include "services/data/commit_history.h"
 
 namespace orrery {
 
@@ -30,7 +30,7 @@ class EntityOrder final : public Checker {
   CheckedNodes views_;
   std::vector<NodeId> merged_;  // the stores, if several of them can change one entity
   CheckedNodes stores_;
-  CommitLog commits_;
+  CommitHistory commits_;
   std::vector<FlatTable<std::int64_t>> versions_;  // by view and entity: the latest
 };
 

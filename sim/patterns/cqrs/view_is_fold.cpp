@@ -20,7 +20,7 @@ std::string ViewIsFold::claim() const {
 
 void ViewIsFold::on_start(const RunInfo& info) {
   views_.on_start(info);
-  commits_.on_start(info);
+  commits_.on_start(info.nodes);
 }
 
 void ViewIsFold::on_batch(const RecordBatch& batch) {
@@ -37,19 +37,19 @@ void ViewIsFold::on_batch(const RecordBatch& batch) {
 }
 
 void ViewIsFold::apply(std::size_t number, const Record& record) {
-  const std::size_t found = commits_.find(record.b, record.c, record.peer);
-  const CommitLog::Change* change = found == CommitLog::kNone ? nullptr : &commits_.changes()[found];
+  const std::size_t found = commits_.index_of(record.b, record.c, record.peer);
+  const Commit* change = found == kNoCommit ? nullptr : &commits_.commits()[found];
   check_count(number, record, change);
-  if (change == nullptr || change->store != record.peer || change->position == CommitLog::kNoPosition) return;
+  if (change == nullptr || change->store != record.peer || change->position == kNoPosition) return;
   View& view = shown_[number];
   view.latest = record;
-  const std::uint64_t lane = CommitLog::key_of(change->store, change->entity);
+  const std::uint64_t lane = CommitHistory::key_of(change->store, change->entity);
   if (const std::int64_t* version = view.versions.find(lane); version == nullptr || *version < change->version)
     view.versions.set(lane, change->version);
   view.passed[change->store] = std::max(view.passed[change->store], change->position);
 }
 
-void ViewIsFold::check_count(std::size_t number, const Record& record, const CommitLog::Change* change) {
+void ViewIsFold::check_count(std::size_t number, const Record& record, const Commit* change) {
   const std::int64_t changes = record.a;
   const std::int64_t entity = record.b;
   const std::int64_t version = record.c;
@@ -63,7 +63,7 @@ void ViewIsFold::check_count(std::size_t number, const Record& record, const Com
   if (change == nullptr && path_.has_publishers) return;
   exercise();
   // A store that took over an entity commits its first change at a later version.
-  const std::int64_t least = change == nullptr ? version : std::min(version, change->ordinal);
+  const std::int64_t least = change == nullptr ? version : std::min<std::int64_t>(version, change->ordinal);
   const bool is_merged = path_.merges_histories && commits_.is_merged(entity);
   const std::int64_t most = is_merged ? std::max(version, commits_.count(entity)) : version;
   const bool is_right = is_merged ? least <= changes && changes <= most : changes == least || changes == most;
@@ -78,9 +78,9 @@ void ViewIsFold::on_finish(Instant end) {
   commits_.finish();
   for (std::size_t number = 0; number < shown_.size(); ++number) {
     const View& view = shown_[number];
-    for (const CommitLog::Change& change : commits_.changes()) {
-      const std::int64_t* shown = view.versions.find(CommitLog::key_of(change.store, change.entity));
-      if (change.is_void || shown == nullptr || *shown >= change.version) continue;
+    for (const Commit& change : commits_.commits()) {
+      const std::int64_t* shown = view.versions.find(CommitHistory::key_of(change.store, change.entity));
+      if (change.is_erased() || shown == nullptr || *shown >= change.version) continue;
       if (change.position > view.passed.at(change.store) || end - change.time <= Duration::seconds(1)) continue;
       if (is_first_report(number, change.entity))
         violate(view.latest, fmt::format("{} ends with version {} of entity {}, although it has read past version {}",

@@ -9,8 +9,8 @@
 #include "kit/checked_nodes.h"
 #include "kit/checker.h"
 #include "kit/node_kind.h"
-#include "patterns/cqrs/commit_log.h"
 #include "patterns/cqrs/event_path.h"
+#include "services/data/commit_history.h"
 
 namespace orrery {
 
@@ -36,13 +36,13 @@ class ViewIsFold final : public Checker {
     Record latest;
   };
   void apply(std::size_t view, const Record& record);
-  void check_count(std::size_t view, const Record& record, const CommitLog::Change* change);
+  void check_count(std::size_t view, const Record& record, const Commit* change);
   bool is_first_report(std::size_t view, std::int64_t entity) { return reported_.insert({view, entity}).second; }
 
   const EventPath path_;
   CheckedNodes views_;
   CheckedNodes stores_;
-  CommitLog commits_;
+  CommitHistory commits_;
   std::vector<View> shown_;  // by view
   std::set<std::pair<std::size_t, std::int64_t>> reported_;
 };

@@ -102,12 +102,12 @@ CommandsOnce::Parties CommandsOnce::parties_of(const CheckedGroup& group) {
   return parties;
 }
 
-void CommandsOnce::on_store(const Record& record, RecordedLog::Change change) {
-  if (change == RecordedLog::Change::recovered) on_recovered(record);
-  if (change != RecordedLog::Change::attributed) return;
+void CommandsOnce::on_store(const Record& record, CommitHistory::Update update) {
+  if (update.kind == CommitHistory::Update::recovered) on_recovered(record);
+  if (update.kind != CommitHistory::Update::attributed) return;
   exercise();
-  for (std::size_t n = log().size() - latest_count(); n < log().size(); ++n)
-    if (const StoredEvent& event = log()[n].event; !add(event))
+  for (const Commit& commit : history().commits().subspan(update.commit))
+    if (const StoredEvent event = commit.event(); !add(event))
       violate(record, fmt::format("{} appends `{}` to stream {} a second time",
                                   text({event.origin.client, event.origin.operation}), event.what.text(), event.key));
 }
@@ -131,7 +131,7 @@ void CommandsOnce::on_recovered(const Record& record) {
   effects_.clear();
   count_by_operation_.clear();
   by_request_.clear();
-  for (const RecordedEvent& kept : log()) add(kept.event);
+  for (const Commit& kept : history().log(record.node)) add(kept.event());
   std::set<Operation> lost;
   for (const Operation& operation : acknowledged_to_clients_)
     if (!operations_.contains(operation)) lost.insert(operation);

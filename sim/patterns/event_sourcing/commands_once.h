@@ -52,7 +52,7 @@ class CommandsOnce final : public LogChecker {
  private:
   using Operation = std::pair<NodeId, OperationNumber>;
 
-  void on_store(const Record& record, RecordedLog::Change change) override;
+  void on_store(const Record& record, CommitHistory::Update update) override;
   void on_other(const Record& record) override;
   void on_recovered(const Record& record);
   void on_handler(const Record& record);

@@ -59,12 +59,12 @@ void ConservedMoney::on_batch(const RecordBatch& batch) {
 
 void ConservedMoney::on_store(const Record& record) {
   if (record.kind != RecordKind::event) return;
-  RecordedLog& log = logs_[record.node];
-  if (record.name == event_sourcing::kLogRecovered.id())
-    for (auto lost = static_cast<std::size_t>(record.a); lost < log.events().size(); ++lost)
-      add(log.events()[lost].event, -1);
-  if (log.take(record) != RecordedLog::Change::attributed) return;
-  const StoredEvent& event = log.events().back().event;
+  const CommitHistory::Update update = history_.follow(record);
+  if (update.kind == CommitHistory::Update::recovered)
+    for (const Commit& commit : history_.commits())
+      if (commit.erased == record.id) add(commit.event(), -1);
+  if (update.kind != CommitHistory::Update::attributed) return;
+  const StoredEvent event = history_.commits().back().event();
   const std::int64_t left = add(event, 1);
   if (!is_credit(event)) return;
   if (!parties_.unlinked.contains(event.origin.client)) return judge(record, event.key, left);

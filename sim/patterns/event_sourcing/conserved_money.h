@@ -16,7 +16,7 @@
 #include "kit/checked_nodes.h"
 #include "kit/checker.h"
 #include "kit/system_graph.h"
-#include "patterns/event_sourcing/recorded_log.h"
+#include "services/data/commit_history.h"
 
 namespace orrery {
 
@@ -47,7 +47,10 @@ class ConservedMoney final : public Checker {
   std::string counts() const override { return "every credit or refund of a transfer"; }
   std::vector<NodeId> also_observes() const override;
   bool reads_traffic() const override { return false; }
-  void on_start(const RunInfo& info) override { judged_.on_start(info); }
+  void on_start(const RunInfo& info) override {
+    judged_.on_start(info);
+    history_.on_start(info.nodes);
+  }
   void on_batch(const RecordBatch& batch) override;
 
  private:
@@ -75,7 +78,7 @@ class ConservedMoney final : public Checker {
 
   CheckedNodes judged_;
   const Parties parties_;
-  std::map<NodeId, RecordedLog> logs_;
+  CommitHistory history_{CommitHistory::Index::none};
   std::map<NodeId, Cause> causes_;       // by handler
   std::map<Operation, Credit> credits_;  // by the handler's operation
   std::set<std::int64_t> debits_seen_;   // events that `debiting` handlers have reported

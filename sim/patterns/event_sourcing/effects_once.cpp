@@ -4,8 +4,8 @@
 
 #include "patterns/event_sourcing/event_sourcing_events.h"
 #include "patterns/publish_subscribe/broker_events.h"
+#include "services/data/commit_history.h"
 #include "services/protocol/service_events.h"
-#include "services/protocol/store_events.h"
 
 namespace orrery {
 
@@ -17,8 +17,9 @@ namespace {
 constexpr Duration kVisibilityDelayMax = Duration::seconds(1);
 
 std::optional<OperationNumber> operation_stored_by(const Record& event) {
-  if (event.name == store::kStored.id()) return event.b;
-  if (event.name == store::kCommitted.id() || event.name == pubsub::kMessageStored.id()) return event.a;
+  if (event.name == pubsub::kMessageStored.id()) return event.a;
+  if (const auto write = reported_write(event); write && write->form != Commit::Form::event)
+    return write->origin.operation;
   return {};
 }
 

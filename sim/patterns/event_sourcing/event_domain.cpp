@@ -66,11 +66,4 @@ const EventDomain* find_event_domain(NameId event) {
   return nullptr;
 }
 
-const DomainEvent* find_domain_event(NameId event) {
-  for (const EventDomain& domain : kDomains)
-    for (const DomainEvent& known : domain.events)
-      if (known.id() == event) return &known;
-  return nullptr;
-}
-
 }  // namespace orrery

@@ -39,6 +39,5 @@ struct EventDomain {
 std::span<const EventDomain> event_domains();
 const EventDomain& event_domain(std::string_view name);  // of one that there is
 const EventDomain* find_event_domain(NameId event);      // whose event it is; nullptr: of none
-const DomainEvent* find_domain_event(NameId event);      // nullptr: none of them
 
 }  // namespace orrery

@@ -24,9 +24,6 @@ inline constexpr DomainEvent kAppendConflicted{
 // It has the events already, from an earlier attempt. peer: who sent them again, a: their last version, c: the stream.
 inline constexpr DomainEvent kAppendRepeated{"append_repeated", Tone::plain, Weight::detail,
                                              "deduplicates {peer}'s append to stream {c} at version {a}"};
-// It comes back after a crash. a: the events on its disk; whatever was recorded after them is lost. b: their digest.
-inline constexpr DomainEvent kLogRecovered{"log_recovered", Tone::plain, Weight::story,
-                                           "recovers {a} event{s} from disk"};
 // peer: who made it, a: the stream, b: its version, c: the digest of the state.
 inline constexpr DomainEvent kSnapshotKept{"snapshot_kept", Tone::plain, Weight::detail,
                                            "stores a snapshot of stream {a} at version {b}"};

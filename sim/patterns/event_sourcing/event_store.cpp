@@ -7,6 +7,7 @@
 #include "patterns/event_sourcing/event_sourcing_events.h"
 #include "patterns/event_sourcing/store_orders.h"
 #include "services/protocol/service_events.h"
+#include "services/protocol/store_events.h"
 
 namespace orrery {
 
@@ -47,7 +48,7 @@ const Parameters EventStore::parameters = with_subscriptions({
 });
 const std::vector<Field> EventStore::fields{kLogEnd};
 const std::vector<DomainEvent> EventStore::events = with_stored_events(
-    {kAppendConflicted, kAppendRepeated, kLogRecovered, kSnapshotKept, kTruncated, kBuried, kSubscriptionBegan,
+    {kAppendConflicted, kAppendRepeated, store::kLogRecovered, kSnapshotKept, kTruncated, kBuried, kSubscriptionBegan,
      kEventsMissed, kEventRetried, kEventParked, kAnswerLate, service::kEffectApplied});
 const std::vector<std::string_view> EventStore::orders{kReplayParked.text(), kTruncateStream.text(),
                                                        kBuryStream.text()};
@@ -80,7 +81,7 @@ void EventStore::on_restart(Context& ctx) {
   }
   Digest past;
   for (std::int64_t position = 0; position < log_.end(); ++position) past.add(digest_of(*log_.at(position)));
-  ctx.record(kLogRecovered, kNoNode, log_.end(), past.value());
+  ctx.record(store::kLogRecovered, kNoNode, log_.end(), past.value());
   if (!keeps_history_)
     for (const auto& [key, snapshot] : snapshots_) drop_before_snapshot(ctx, key);
   for (std::size_t n = disk.first(kCutCell); n < disk.length(kCutCell); ++n)

@@ -7,6 +7,7 @@
 namespace orrery {
 
 InvalidStates::InvalidStates(const RunInfo& info) {
+  history_.on_start(info.nodes);
   for (std::uint32_t i = 0; i < info.nodes.size(); ++i)
     if (info.nodes[i].kind == "event-store") stores_.try_emplace(NodeId{i});
 }
@@ -24,13 +25,13 @@ void InvalidStates::follow(const Record& record, const RecentRecords& /*recent*/
     aggregate.evolve(event);
     return &aggregate;
   };
-  const RecordedLog::Change change = store.log.take(record);
-  if (change == RecordedLog::Change::recovered) {
+  const CommitHistory::Update update = history_.follow(record);
+  if (update.kind == CommitHistory::Update::recovered) {
     store.aggregates.clear();
-    for (const RecordedEvent& kept : store.log.events()) apply(kept.event);
+    for (const Commit& kept : history_.log(record.node)) apply(kept.event());
   }
-  if (change != RecordedLog::Change::appended) return;
-  const StoredEvent& event = store.log.events().back().event;
+  if (update.kind != CommitHistory::Update::appended) return;
+  const StoredEvent event = history_.commits().back().event();
   Aggregate* aggregate = apply(event);
   if (aggregate == nullptr) return;
   const EventDomain& domain = *find_event_domain(event.what.id());

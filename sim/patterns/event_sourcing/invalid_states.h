@@ -6,7 +6,7 @@
 
 #include "kit/pattern_narrator.h"
 #include "patterns/event_sourcing/aggregate.h"
-#include "patterns/event_sourcing/recorded_log.h"
+#include "services/data/commit_history.h"
 
 namespace orrery {
 
@@ -20,11 +20,11 @@ class InvalidStates final : public PatternNarrator {
 
  private:
   struct Store {
-    RecordedLog log;
     std::map<std::int64_t, Aggregate> aggregates;
     std::set<std::int64_t> narrated;
   };
 
+  CommitHistory history_{CommitHistory::Index::none};
   std::map<NodeId, Store> stores_;
   std::optional<Told> pending_;
 };

@@ -10,23 +10,29 @@ namespace orrery {
 
 using namespace event_sourcing;
 
+void LogChecker::on_start(const RunInfo& info) {
+  store_.on_start(info);
+  history_.on_start(info.nodes);
+}
+
+// An event store reports its recovery after every restart, so its events say everything.
 void LogChecker::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
-    if (store_.position(record.node))
-      on_store(record, log_.take(record));
-    else
+    if (!store_.position(record.node))
       on_other(record);
+    else if (record.kind == RecordKind::event)
+      on_store(record, history_.follow(record));
   }
 }
 
-void DenseVersions::on_store(const Record& record, RecordedLog::Change change) {
-  if (change == RecordedLog::Change::recovered) {
+void DenseVersions::on_store(const Record& record, CommitHistory::Update update) {
+  if (update.kind == CommitHistory::Update::recovered) {
     versions_.clear();
-    for (const RecordedEvent& kept : log()) versions_[kept.event.key] = kept.event.version;
+    for (const Commit& kept : history().log(record.node)) versions_[kept.entity] = kept.version;
   }
-  if (change != RecordedLog::Change::appended) return;
+  if (update.kind != CommitHistory::Update::appended) return;
   exercise();
-  const StoredEvent& event = log().back().event;
+  const StoredEvent event = history().commits().back().event();
   std::int64_t& latest = versions_[event.key];
   if (event.version != latest + 1)
     violate(record, fmt::format("{} stores version {} of stream {} after version {}", store_name(record), event.version,
@@ -34,22 +40,22 @@ void DenseVersions::on_store(const Record& record, RecordedLog::Change change) {
   latest = event.version;
 }
 
-void UnchangedPast::on_store(const Record& record, RecordedLog::Change change) {
-  if (change != RecordedLog::Change::recovered) return;
+void UnchangedPast::on_store(const Record& record, CommitHistory::Update update) {
+  if (update.kind != CommitHistory::Update::recovered) return;
   exercise();
   Digest past;
-  for (const RecordedEvent& kept : log()) past.add(digest_of(kept.event));
+  for (const Commit& kept : history().log(record.node)) past.add(digest_of(kept.event()));
   if (past.value() != record.b)
     violate(record, fmt::format("{} recovers events that differ from those it stored", store_name(record)));
 }
 
-void FaithfulSnapshots::on_store(const Record& record, RecordedLog::Change change) {
-  if (change == RecordedLog::Change::recovered) {
+void FaithfulSnapshots::on_store(const Record& record, CommitHistory::Update update) {
+  if (update.kind == CommitHistory::Update::recovered) {
     streams_.clear();
-    for (const RecordedEvent& kept : log()) fold(kept.event);
+    for (const Commit& kept : history().log(record.node)) fold(kept.event());
   }
-  if (change == RecordedLog::Change::appended) fold(log().back().event);
-  if (record.kind != RecordKind::event || record.name != kSnapshotKept.id()) return;
+  if (update.kind == CommitHistory::Update::appended) fold(history().commits().back().event());
+  if (record.name != kSnapshotKept.id()) return;
   exercise();
   // Which schema its maker had is not recorded: one of them must give the same.
   for (const Fold& fold : streams_[record.a])
@@ -71,13 +77,13 @@ void FaithfulSnapshots::fold(const StoredEvent& event) {
   }
 }
 
-void SoundEntities::on_store(const Record& record, RecordedLog::Change change) {
-  if (change == RecordedLog::Change::recovered) {
+void SoundEntities::on_store(const Record& record, CommitHistory::Update update) {
+  if (update.kind == CommitHistory::Update::recovered) {
     entities_.clear();
-    for (const RecordedEvent& kept : log()) entity_of(kept.event).evolve(kept.event);
+    for (const Commit& kept : history().log(record.node)) entity_of(kept.event()).evolve(kept.event());
   }
-  if (change != RecordedLog::Change::appended) return;
-  const StoredEvent& event = log().back().event;
+  if (update.kind != CommitHistory::Update::appended) return;
+  const StoredEvent event = history().commits().back().event();
   const EventDomain& domain = *find_event_domain(event.what.id());
   if (domain.fault == nullptr) return;
   exercise();
@@ -86,7 +92,7 @@ void SoundEntities::on_store(const Record& record, RecordedLog::Change change) {
   const std::string fault = domain.fault(entity.read(event.key));
   if (!fault.empty())
     violate(record, fmt::format("after version {} ({}, log position {}), stream {} {}", event.version,
-                                event.what.text(), log().size() - 1, event.key, fault));
+                                event.what.text(), history().commits().back().position, event.key, fault));
 }
 
 Aggregate& SoundEntities::entity_of(const StoredEvent& event) {

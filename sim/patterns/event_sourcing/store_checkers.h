@@ -9,7 +9,7 @@
 #include "kit/checked_nodes.h"
 #include "kit/checker.h"
 #include "patterns/event_sourcing/aggregate.h"
-#include "patterns/event_sourcing/recorded_log.h"
+#include "services/data/commit_history.h"
 
 namespace orrery {
 
@@ -18,20 +18,19 @@ class LogChecker : public Checker {
  public:
   explicit LogChecker(std::vector<NodeId> store) : store_(std::move(store)) {}
   bool reads_traffic() const final { return false; }
-  void on_start(const RunInfo& info) override { store_.on_start(info); }
+  void on_start(const RunInfo& info) override;
   void on_batch(const RecordBatch& batch) final;
 
  protected:
-  // After the log has taken it.
-  virtual void on_store(const Record& record, RecordedLog::Change change) = 0;
+  // After the history has taken it.
+  virtual void on_store(const Record& record, CommitHistory::Update update) = 0;
   virtual void on_other(const Record& /*record*/) {}
-  const std::vector<RecordedEvent>& log() const { return log_.events(); }
-  std::size_t latest_count() const { return log_.latest_count(); }
+  const CommitHistory& history() const { return history_; }
   std::string store_name(const Record& record) const { return store_.name(record.node); }
 
  private:
   CheckedNodes store_;
-  RecordedLog log_;
+  CommitHistory history_{CommitHistory::Index::none};
 };
 
 // The versions of each stream are 1, 2, 3 ...: none is left out, and none is given to two events.
@@ -45,7 +44,7 @@ class DenseVersions final : public LogChecker {
   std::string counts() const override { return "every stored event"; }
 
  private:
-  void on_store(const Record& record, RecordedLog::Change change) override;
+  void on_store(const Record& record, CommitHistory::Update update) override;
   std::map<std::int64_t, std::int64_t> versions_;  // by stream
 };
 
@@ -60,7 +59,7 @@ class UnchangedPast final : public LogChecker {
   std::string counts() const override { return "every recovery of an event store"; }
 
  private:
-  void on_store(const Record& record, RecordedLog::Change change) override;
+  void on_store(const Record& record, CommitHistory::Update update) override;
 };
 
 // Folds the stream up to the version of each snapshot that is kept, with the function that its maker used.
@@ -78,7 +77,7 @@ class FaithfulSnapshots final : public LogChecker {
     Aggregate state;
     std::vector<std::int64_t> digests;  // after each event
   };
-  void on_store(const Record& record, RecordedLog::Change change) override;
+  void on_store(const Record& record, CommitHistory::Update update) override;
   void fold(const StoredEvent& event);
   std::map<std::int64_t, std::vector<Fold>> streams_;  // by schema, from 1
 };
@@ -94,7 +93,7 @@ class SoundEntities final : public LogChecker {
   std::string counts() const override { return "every stored account event"; }
 
  private:
-  void on_store(const Record& record, RecordedLog::Change change) override;
+  void on_store(const Record& record, CommitHistory::Update update) override;
   Aggregate& entity_of(const StoredEvent& event);
   std::map<std::int64_t, std::unique_ptr<Aggregate>> entities_;  // by stream
 };

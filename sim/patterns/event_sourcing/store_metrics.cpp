@@ -135,7 +135,9 @@ constinit const MetricFamily event_handler_metrics{"events to handle",
                                                    kOfEventHandlers, make_measure<HandlerMeasure>};
 
 void StoreMeasure::on_event(const Record& event, bool is_counted) {
-  if (log_.take(event) == RecordedLog::Change::appended && is_counted) ++stored_;
+  Record merged = event;  // the measured stores count as one log
+  merged.node = NodeId{0};
+  if (history_.follow(merged).kind == CommitHistory::Update::appended && is_counted) ++stored_;
   if (event.name == kEventsMissed.id() && is_counted) missed_ += event.a;
 }
 
@@ -144,8 +146,9 @@ std::optional<double> StoreMeasure::figure(std::string_view metric, std::string_
   if (metric == "events_missed") return static_cast<double>(missed_);
   std::int64_t coins = 0;
   std::map<std::int64_t, bool> is_shipped;
-  for (const RecordedEvent& kept : log_.events()) {
-    const auto& [what, key, version, value, origin, effect, body] = kept.event;
+  for (const Commit& commit : history_.commits()) {
+    if (commit.is_erased()) continue;
+    const auto [what, key, version, value, origin, effect, body] = commit.event();
     if (what == accounts::kSent) coins += value;
     if (what == accounts::kReceived || what == accounts::kReturned) coins -= value;
     if (what == orders::kBought || what == orders::kPaid) is_shipped.try_emplace(key, false);

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "kit/measure_events.h"
-#include "patterns/event_sourcing/recorded_log.h"
+#include "services/data/commit_history.h"
 
 namespace orrery {
 
@@ -16,11 +16,12 @@ extern const MetricFamily store_metrics, command_handler_metrics, event_handler_
 class StoreMeasure final : public EventMeasure {
  public:
   using EventMeasure::EventMeasure;
+  void on_start(const RunInfo& info) override { history_.on_start(info.nodes); }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
 
  private:
   void on_event(const Record& event, bool is_counted) override;
-  RecordedLog log_;
+  CommitHistory history_{CommitHistory::Index::none};
   std::int64_t stored_ = 0, missed_ = 0;
 };
 

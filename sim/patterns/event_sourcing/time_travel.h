@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "patterns/event_sourcing/recorded_log.h"
+#include "services/data/commit_history.h"
 
 namespace orrery {
 
@@ -19,15 +19,14 @@ struct Alteration {
 };
 
 struct TravelStep {
-  std::int64_t position = 0;  // in the log
-  RecordedEvent event;
+  Commit commit;
   std::string state;          // after it: "balance 40"
   std::string fault;          // what no entity may come to, and this one did; mostly empty
   std::string altered_state;  // after it with the alteration; empty where there is none
 };
 
 // The steps of one stream, from the first event on. `log` is what was recorded up to the moment travelled to.
-std::vector<TravelStep> travel(std::span<const RecordedEvent> log, std::int64_t key,
+std::vector<TravelStep> travel(std::span<const Commit> log, std::int64_t key,
                                const std::optional<Alteration>& alteration = {});
 
 }  // namespace orrery

@@ -30,6 +30,7 @@ std::optional<std::size_t> RoutedStores::place_of(NodeId node) const {
 }
 
 void BothSides::on_start(std::span<const RunInfo::NodeInfo> nodes) {
+  history_.on_start(nodes);
   for (std::uint32_t i = 0; i < nodes.size(); ++i) {
     if (nodes[i].kind == "change-capture") captures_.insert(NodeId{i});
     if (nodes[i].kind == "reconciler") reconcilers_.insert(NodeId{i});
@@ -37,15 +38,10 @@ void BothSides::on_start(std::span<const RunInfo::NodeInfo> nodes) {
 }
 
 void BothSides::follow(const Record& record) {
-  const auto place = stores_.place_of(record.node);
-  if (place && record.name == store::kCommitted.id() && record.c > 0) {
-    std::vector<StoredLog::Change>& changes = commits_[*place][record.b];
-    if (std::ssize(changes) < record.c) changes.resize(static_cast<std::size_t>(record.c));
-    // Other replicas record the same commit later.
-    if (StoredLog::Change& change = changes[static_cast<std::size_t>(record.c - 1)]; change.client == kNoNode)
-      change = {0, record.b, record.time, record.peer, record.a};
-  } else if (place) {
-    logs_[*place].follow(record);
+  if (const auto place = stores_.place_of(record.node)) {
+    if (history_.follow(record).kind != CommitHistory::Update::appended) return;
+    store_at_[*place] = history_.commits().back().store;
+    written_.insert(history_.commits().back().entity);
   } else if (const auto target = stores_.place_of(record.peer)) {
     if (record.name == kBackfilled.id()) backfilled_to_[*target - 1] = record.a;
     if (record.name != kChangeCopied.id() && (record.name != kChangeSkipped.id() || record.b != record.c)) return;
@@ -54,54 +50,45 @@ void BothSides::follow(const Record& record) {
   }
 }
 
-const StoredLog::Change* BothSides::find(std::size_t place, std::int64_t entity, std::int64_t version) const {
-  const auto changes = versions(place).find(entity);
-  if (changes == versions(place).end() || version < 1 || version > std::ssize(changes->second)) return nullptr;
-  return &changes->second[static_cast<std::size_t>(version - 1)];
-}
-
 std::set<std::int64_t> BothSides::entities(std::size_t route) const {
   std::set<std::int64_t> entities;
-  for (const std::size_t place : {std::size_t{0}, route + 1})
-    for (const auto& [entity, changes] : versions(place))
-      if (entity >= 0 && !changes.empty() && stores_.route_of(entity) == route) entities.insert(entity);
+  for (const std::int64_t entity : written_)
+    if (entity >= 0 && stores_.route_of(entity) == route &&
+        (latest(0, entity) != nullptr || latest(route + 1, entity) != nullptr))
+      entities.insert(entity);
   return entities;
-}
-
-const StoredLog::Change* BothSides::latest(std::size_t place, std::int64_t entity) const {
-  const auto changes = versions(place).find(entity);
-  return changes == versions(place).end() || changes->second.empty() ? nullptr : &changes->second.back();
 }
 
 Instant BothSides::changed(std::int64_t entity) const {
   Instant time;
   for (const std::size_t place : {std::size_t{0}, stores_.route_of(entity) + 1})
-    if (const StoredLog::Change* change = latest(place, entity)) time = std::max(time, change->time);
+    if (const Commit* change = latest(place, entity)) time = std::max(time, change->time);
   return time;
 }
 
 std::int64_t BothSides::backfilled(std::int64_t entity) const {
   const auto end = backfilled_to_.find(stores_.route_of(entity));
-  const auto changes = versions(0).find(entity);
-  if (end == backfilled_to_.end() || changes == versions(0).end()) return 0;
-  return std::count_if(changes->second.begin(), changes->second.end(),
-                       [&](const StoredLog::Change& change) { return change.position < end->second; });
+  if (end == backfilled_to_.end()) return 0;
+  for (std::int64_t version = 0;; ++version) {
+    const Commit* next = find(0, entity, version + 1);
+    if (next == nullptr || next->position == kNoPosition || next->position >= end->second) return version;
+  }
 }
 
 // Nobody where it was never written, nothing where a reconciler has.
 std::optional<BothSides::Writer> BothSides::writer(std::size_t place, std::int64_t entity) const {
-  const StoredLog::Change* change = latest(place, entity);
+  const Commit* change = latest(place, entity);
   if (change == nullptr && place > 0) change = find(0, entity, backfilled(entity));
   if (change == nullptr) return Writer{kNoNode, 0};
   if (const auto copied = copied_.find({place, entity});
-      captures_.contains(change->client) && copied != copied_.end()) {
-    const StoredLog::Change* original =
-        place > 0 ? find(0, entity, copied->second)
-                  : find(stores_.route_of(entity) + 1, entity, copied->second - backfilled(entity));
+      captures_.contains(change->origin.client) && copied != copied_.end()) {
+    const Commit* original = place > 0
+                                 ? find(0, entity, copied->second)
+                                 : find(stores_.route_of(entity) + 1, entity, copied->second - backfilled(entity));
     if (original != nullptr) change = original;
   }
-  if (reconcilers_.contains(change->client)) return std::nullopt;
-  return Writer{change->client, change->operation};
+  if (reconcilers_.contains(change->origin.client)) return std::nullopt;
+  return Writer{change->origin.client, change->origin.operation};
 }
 
 bool BothSides::differ(std::int64_t entity) const {

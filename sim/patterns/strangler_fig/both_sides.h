@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "core/sink.h"
-#include "patterns/cqrs/stored_log.h"
 #include "patterns/strangler_fig/route.h"
 #include "patterns/strangler_fig/systems.h"
+#include "services/data/commit_history.h"
 
 namespace orrery::strangler {
 
@@ -45,11 +45,10 @@ class RoutedStores {
 // operation that it copied; what a reconciler has written is as on the other side.
 class BothSides {
  public:
-  explicit BothSides(RoutedStores stores)
-      : stores_(std::move(stores)), logs_(stores_.routes() + 1), commits_(logs_.size()) {}
+  explicit BothSides(RoutedStores stores) : stores_(std::move(stores)), store_at_(stores_.routes() + 1, kNoNode) {}
   void on_start(std::span<const RunInfo::NodeInfo> nodes);
-  // Any domain event. It reads event_stored, events_recalled and change_committed of the stores, backfilled,
-  // change_copied, and change_skipped where the answer to the copy was lost.
+  // Any domain event. It reads the writes and recoveries of the stores, backfilled, change_copied, and
+  // change_skipped where the answer to the copy was lost.
   void follow(const Record& record);
 
   const RoutedStores& stores() const { return stores_; }
@@ -61,20 +60,21 @@ class BothSides {
 
  private:
   using Writer = std::pair<NodeId, std::int64_t>;  // client and operation
-  using Versions = std::map<std::int64_t, std::vector<StoredLog::Change>>;  // by entity, from version 1
-  const Versions& versions(std::size_t place) const {
-    return commits_[place].empty() ? logs_[place].entities() : commits_[place];
+  const Commit* find(std::size_t place, std::int64_t entity, std::int64_t version) const {
+    return history_.find(store_at_[place], entity, version);
   }
-  const StoredLog::Change* find(std::size_t place, std::int64_t entity, std::int64_t version) const;
-  const StoredLog::Change* latest(std::size_t place, std::int64_t entity) const;
+  const Commit* latest(std::size_t place, std::int64_t entity) const {
+    return find(place, entity, history_.version_of(store_at_[place], entity));
+  }
   // How many versions of an entity the new service has from the backfill.
   std::int64_t backfilled(std::int64_t entity) const;
   std::optional<Writer> writer(std::size_t place, std::int64_t entity) const;
 
   RoutedStores stores_;
   std::set<NodeId> captures_, reconcilers_;
-  std::vector<StoredLog> logs_;                                          // by place of the store
-  std::vector<Versions> commits_;                                        // the same for replicated and sharded stores
+  CommitHistory history_;
+  std::vector<NodeId> store_at_;    // by place, once it has written; validation allows one store for each system
+  std::set<std::int64_t> written_;  // entities
   std::map<std::pair<std::size_t, std::int64_t>, std::int64_t> copied_;  // by place and entity: which version
   std::map<std::size_t, std::int64_t> backfilled_to_;                    // by route: the old system's first event after
 };

@@ -7,9 +7,9 @@
 
 #include "faults/fault.h"
 #include "patterns/strangler_fig/strangler_events.h"
+#include "services/data/commit_history.h"
 #include "services/protocol/service_call.h"
 #include "services/protocol/service_events.h"
-#include "services/protocol/store_events.h"
 
 namespace orrery::strangler {
 
@@ -83,11 +83,10 @@ void CopyWithoutEffect::on_batch(const RecordBatch& batch) {
     } else if (is_effect_of_copy(record)) {
       violate(record, fmt::format("{} performs a side effect for the shadow request of operation {}",
                                   systems_.name(record.node), record.a));
-    } else if (is_event(record, store::kStored) || is_event(record, store::kCommitted)) {
-      const std::int64_t operation = is_event(record, store::kStored) ? record.b : record.a;
-      if (copies_.contains({stores_.place_of(record.node), record.peer, operation}))
+    } else if (const auto write = reported_write(record)) {
+      if (copies_.contains({stores_.place_of(record.node), write->origin.client, write->origin.operation}))
         violate(record, fmt::format("{} stores a write for the shadow request of operation {}",
-                                    systems_.name(record.node), operation));
+                                    systems_.name(record.node), write->origin.operation));
     }
   }
 }
@@ -207,10 +206,8 @@ void OneRecord::on_batch(const RecordBatch& batch) {
     if (record.kind != RecordKind::event) continue;
     if (routers_.position(record.node)) {
       follow_router(record);
-    } else if (record.name == store::kStored.id()) {
-      check_write(record, record.b, record.c);
-    } else if (record.name == store::kCommitted.id()) {
-      check_write(record, record.a, record.b);
+    } else if (const auto write = reported_write(record)) {
+      check_write(record, *write);
     }
   }
 }
@@ -227,9 +224,10 @@ void OneRecord::follow_router(const Record& record) {
   }
 }
 
-void OneRecord::check_write(const Record& record, std::int64_t operation, std::int64_t entity) {
+void OneRecord::check_write(const Record& record, const Commit& write) {
+  const std::int64_t entity = write.entity;
   const auto place = stores_.place_of(record.node);
-  const auto asked = asked_.find({record.peer, operation});
+  const auto asked = asked_.find({write.origin.client, write.origin.operation});
   if (!place || asked == asked_.end() || std::exchange(asked->second.is_written, true)) return;
   if (asked->second.key != entity) return;  // its key was drawn by the store
   exercise();

@@ -195,7 +195,7 @@ class OneRecord final : public Checker {
     bool is_written = false;  // what follows is a copy
   };
   void follow_router(const Record& record);
-  void check_write(const Record& record, std::int64_t operation, std::int64_t entity);
+  void check_write(const Record& record, const Commit& write);
 
   CheckedNodes routers_;
   RoutedStores stores_;

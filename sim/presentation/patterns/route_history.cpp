@@ -103,8 +103,8 @@ void RouteHistory::setRoute(std::size_t route, const Record& record) {
 
 std::optional<std::size_t> RouteHistory::routeOfData(const Record& record) const {
   const RoutedStores& stores = sides_->stores();
-  if (record.name == store::kStored.id() && stores.place_of(record.node) && record.c >= 0)
-    return stores.route_of(record.c);
+  if (const auto write = reported_write(record); write && stores.place_of(record.node) && write->entity >= 0)
+    return stores.route_of(write->entity);
   if ((record.name == kChangeCopied.id() || record.name == kChangeSkipped.id()) && record.a >= 0)
     return stores.route_of(record.a);
   if (record.name == store::kPartCopied.id()) return static_cast<std::size_t>(record.c);
@@ -118,7 +118,7 @@ void RouteHistory::followData(const Record& record) {
   if (!route || *route >= data_.size()) return;
   keepData(*route, record.time);
   Data& data = data_[*route];
-  if (record.name == store::kStored.id()) compare(record.c);
+  if (const auto write = reported_write(record)) compare(write->entity);
   if (record.name == kChangeCopied.id() || record.name == kChangeSkipped.id()) compare(record.a);
   if (record.name == store::kPartCopied.id())
     data.copied = static_cast<double>(record.a) / static_cast<double>(record.b);

@@ -36,36 +36,32 @@ void StoreHistory::readOn() {
   snapshots_.clear();
   parked_.clear();
   wrong_.clear();
-  RecordedLog log;
+  CommitHistory history;
+  history.on_start(file_.info().nodes);
   Entities entities;
   file_.for_each_of(RecordKind::event, [&](const run_file::Event& event) {
     const Record& record = event.record;
     if (record.node != store_ || record.id > read_) return;
-    if (log.take(record) == RecordedLog::Change::recovered) {
-      eras_.push_back({record.id, log.events()});
+    const CommitHistory::Update update = history.follow(record);
+    if (update.kind == CommitHistory::Update::recovered) {
+      eras_.push_back({record.id, history.log(store_)});
       entities = {};
-      for (const RecordedEvent& kept : log.events()) entities.evolve(kept.event);
-      return;
-    }
-    if (log.events().size() > eras_.back().events.size()) {
-      eras_.back().events.push_back(log.events().back());
-      if (!entities.evolve(log.events().back().event))
-        wrong_.push_back({record.id, static_cast<std::int64_t>(log.events().size()) - 1});
+      for (const Commit& kept : eras_.back().events) entities.evolve(kept.event());
+    } else if (update.kind == CommitHistory::Update::appended) {
+      const Commit& commit = eras_.back().events.emplace_back(history.commits().back());
+      if (!entities.evolve(commit.event())) wrong_.push_back({record.id, commit.position});
     }
     if (record.name == kEventParked.id()) parked_.push_back({record.id, record.a});
     if (record.name != kSnapshotKept.id()) return;
-    const std::vector<RecordedEvent>& events = log.events();
-    const auto kept = std::find_if(events.rbegin(), events.rend(), [&](const RecordedEvent& one) {
-      return one.event.key == record.a && one.event.version == record.b;
-    });
-    snapshots_.push_back({record.id, events.rend() - kept - 1});
+    const Commit* kept = history.find(store_, record.a, record.b);
+    snapshots_.push_back({record.id, kept == nullptr ? kNoPosition : kept->position});
   });
 }
 
-std::span<const RecordedEvent> StoreHistory::log(RecordId after) const {
+std::span<const Commit> StoreHistory::log(RecordId after) const {
   const Era& era = *std::find_if(eras_.rbegin(), eras_.rend(), [&](const Era& one) { return one.since <= after; });
   const auto end = std::upper_bound(era.events.begin(), era.events.end(), after,
-                                    [](RecordId id, const RecordedEvent& event) { return id < event.record; });
+                                    [](RecordId id, const Commit& event) { return id < event.made; });
   return {era.events.begin(), end};
 }
 

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "patterns/event_sourcing/recorded_log.h"
 #include "run_file/frame.h"
 #include "run_file/run_file.h"
+#include "services/data/commit_history.h"
 
 namespace orrery::gui {
 
@@ -29,7 +29,7 @@ class StoreHistory {
 
   NodeId store() const { return store_; }
   // The log after the event, by position.
-  std::span<const RecordedEvent> log(RecordId after) const;
+  std::span<const Commit> log(RecordId after) const;
   // Those whose events are among the latest, in the order of their places.
   std::vector<LogPin> writers(RecordId after) const;
   std::vector<LogPin> readers(const run_file::Frame& frame) const;
@@ -43,7 +43,7 @@ class StoreHistory {
   // From the start of the run, or from a crash of the store, on.
   struct Era {
     RecordId since{};
-    std::vector<RecordedEvent> events;
+    std::vector<Commit> events;
   };
   struct Mark {
     RecordId event{};

@@ -15,6 +15,7 @@ ViewHistory::ViewHistory(const run_file::RunFile& file)
     : file_(file),
       bucket_(std::max(Duration::nanoseconds(1), file.info().end.since_start() / std::int64_t{kBuckets})),
       reads_(kBuckets + 1) {
+  commits_.on_start(file.info().nodes);
   const auto scenario = run_file::scenario_of(file);
   if (!scenario) return;
   for (const Group& group : scenario->groups) {
@@ -29,7 +30,8 @@ ViewHistory::ViewHistory(const run_file::RunFile& file)
 
 // The events name only the broker, whose topics can carry the changes of different stores.
 NodeId ViewHistory::sourceOf(const Record& projected) const {
-  const NodeId recorded = topics_.store_behind(projected.peer);
+  const auto relayed = relayed_.find(projected.peer);
+  const NodeId recorded = relayed == relayed_.end() ? projected.peer : relayed->second;
   const auto producer = producers_.find(projected.node);
   const auto& nodes = file_.info().nodes;
   if (producer == producers_.end() || index(producer->second) >= nodes.size()) return recorded;
@@ -45,8 +47,7 @@ FollowedStore& ViewHistory::storeOf(NodeId source) {
   const auto& nodes = file_.info().nodes;
   const NodeKind* kind = find_node_kind(nodes[index(source)].kind);
   if (kind != nullptr && std::ranges::count(kind->events, store::kCommitted.id(), &DomainEvent::id) > 0)
-    while (index(source) > 0 && nodes[index(source) - 1].group == nodes[index(source)].group)
-      source = NodeId{index(source) - 1};
+    source = commits_.first_of_group(source);
   for (FollowedStore& store : stores_)
     if (store.written.node == source) return store;
   return stores_.emplace_back(FollowedStore{{source, std::vector<std::int64_t>(kBuckets + 1)}, {}});
@@ -60,21 +61,18 @@ bool ViewHistory::readOn(std::size_t events) {
 
 bool ViewHistory::readChanges(std::size_t count) {
   bool isMore = false;
-  std::vector<NameId> names{cqrs::kRelayBegan.id(), store::kStored.id(), store::kCommitted.id(), cqrs::kProjected.id()};
-  for (const EventDomain& domain : event_domains())
-    for (const DomainEvent& event : domain.events) names.push_back(event.id());
-  for (const NameId name : names) {
-    RecordId& read = changesRead_[name];
-    const std::vector<Event> events = file_.events_of(RecordKind::event, name, next(read), count);
+  std::vector<Name> names = CommitHistory::write_events();
+  names.insert(names.begin(), cqrs::kRelayBegan);
+  names.push_back(cqrs::kProjected);
+  for (const Name name : names) {
+    RecordId& read = changesRead_[name.id()];
+    const std::vector<Event> events = file_.events_of(RecordKind::event, name.id(), next(read), count);
     for (const Event& event : events) {
       const Record& record = event.record;
-      topics_.follow(record);
-      if (name == cqrs::kRelayBegan.id()) continue;
-      const bool isShown = name == cqrs::kProjected.id();
+      if (name == cqrs::kRelayBegan) relayed_[NodeId{static_cast<std::uint32_t>(record.a)}] = record.peer;
+      const bool isShown = name == cqrs::kProjected;
+      if (!isShown && commits_.follow(record).kind != CommitHistory::Update::appended) continue;
       FollowedStore& store = storeOf(isShown ? sourceOf(record) : record.node);
-      // Every replica may record a commit.
-      if (name == store::kCommitted.id() && !committed_.emplace(store.written.node, record.b, record.c).second)
-        continue;
       ChangeCurve* curve = &store.written;
       if (isShown) {
         // In the order of their names.

@@ -3,12 +3,10 @@
 
 #include <cstdint>
 #include <map>
-#include <set>
-#include <tuple>
 #include <vector>
 
-#include "patterns/cqrs/stored_log.h"
 #include "run_file/run_file.h"
+#include "services/data/commit_history.h"
 #include "services/metrics/read_ages.h"
 
 namespace orrery::gui {
@@ -52,9 +50,9 @@ class ViewHistory {
   const run_file::RunFile& file_;
   Duration bucket_;
   std::map<NameId, RecordId> changesRead_;  // by the name of the event
-  TopicSources topics_;
+  std::map<NodeId, NodeId> relayed_;        // by the first node of a broker: the store that relays bring to it
   std::map<NodeId, NodeId> producers_;  // of each view that one group feeds: that group's first node
-  std::set<std::tuple<NodeId, std::int64_t, std::int64_t>> committed_;  // store, entity and version
+  CommitHistory commits_;
   RecordId operationsRead_{};
   ReadAges ages_;
   std::vector<FollowedStore> stores_;

@@ -7,6 +7,7 @@
 #include "kit/measure.h"
 #include "kit/measure_events.h"
 #include "kit/node_kind.h"
+#include "services/data/commit_history.h"
 #include "services/protocol/store_events.h"
 
 namespace orrery {
@@ -36,8 +37,9 @@ class StoredKeysMeasure final : public Measure {
   void on_record(const Record& record) override { on_records({&record, 1}); }
   void on_records(std::span<const Record> records) override {
     for (const Record& record : records)
-      if (record.name == store::kStored.id() && record.kind == RecordKind::event && window().contains(record.time))
-        on_stored(record.node, keys_[record.c]);
+      if (const auto write = reported_write(record);
+          write && write->form == Commit::Form::row && window().contains(record.time))
+        on_stored(write->store, keys_[write->entity]);
   }
   std::optional<double> figure(std::string_view metric, std::string_view) const override {
     if (metric == "relocated_keys") return quotient_of(static_cast<double>(relocated_), static_cast<double>(written_));

@@ -1,4 +1,4 @@
-// What a store on one node's disk shows of itself.
+// What a store shows of itself. services/data/commit_history.h decodes its writes and recoveries.
 #pragma once
 
 #include "core/context.h"
@@ -13,6 +13,9 @@ inline constexpr DomainEvent kStored{"event_stored", Tone::plain, Weight::detail
 // once. peer: the client, a: the number of its operation, b: the entity, c: the entity's new version.
 inline constexpr DomainEvent kCommitted{"write_committed", Tone::plain, Weight::detail,
                                         "commits version {c} of entity {b} for operation {a}"};
+// With `data_audit`, after event_stored. peer: the caller, a: key, b: version, c: value.
+inline constexpr DomainEvent kValueStored{"value_stored", Tone::plain, Weight::detail,
+                                          "stores {c} as version {b} of key {a} for {peer}"};
 // A part of what is copied to another store is there. peer: that store, a: the parts that it has, b: all that there
 // are, c: what is copied, as it was asked for.
 inline constexpr DomainEvent kPartCopied{"part_copied", Tone::plain, Weight::detail,
@@ -20,5 +23,8 @@ inline constexpr DomainEvent kPartCopied{"part_copied", Tone::plain, Weight::det
 // After a crash the state was made anew. a: of how many events.
 inline constexpr DomainEvent kRecalled{"events_recalled", Tone::plain, Weight::story,
                                        "recovers its state by replaying {a} event{s} from disk"};
+// An event store has restarted. a: the events on its disk; whatever was recorded after them is lost. b: their digest.
+inline constexpr DomainEvent kLogRecovered{"log_recovered", Tone::plain, Weight::story,
+                                           "recovers {a} event{s} from disk"};
 
 }  // namespace orrery::store

@@ -83,7 +83,7 @@ const std::vector<Field> Service::fields{
     calls::kProbesDone, calls::kProbesFailed};
 const std::vector<DomainEvent> Service::events =
     calls::events_with({kQueueFull, kCodelDropped, kRequestExpired, kErrorAnswered, kEffectApplied, kEffectKnown,
-                        store::kStored, store::kRecalled, store::kPartCopied, kValueStored});
+                        store::kStored, store::kRecalled, store::kPartCopied, store::kValueStored});
 
 namespace {
 
@@ -327,7 +327,7 @@ void Service::serve(Context& ctx, std::uint32_t slot) {
   copy_->on_written(store_->written());
   if (is_audited_)
     for (const StoredEvent& event : store_->written())
-      ctx.record(kValueStored, request.from, event.key, event.version, event.value);
+      ctx.record(store::kValueStored, request.from, event.key, event.version, event.value);
   if (plan_.before_commit < plan_.steps.size() && !store_->written().empty())
     request.event = StoredValue::of(store_->written().back());
   const bool is_write = !store_->machine().is_read(request.operation.what);

@@ -11,6 +11,7 @@
 #include "patterns/event_sourcing/store_checkers.h"
 #include "services/data/accounts.h"
 #include "services/protocol/service_events.h"
+#include "services/protocol/store_events.h"
 #include "support/fake_context.h"
 
 namespace orrery::test {
@@ -72,13 +73,13 @@ TEST_CASE("a store that gives a version twice, or leaves one out, is caught") {
 }
 
 TEST_CASE("a store that finds another past on its disk is caught") {
-  const auto recover = [](Told& told) { told.store.record(kLogRecovered, kNoNode, 2, told.past.value(), 0); };
+  const auto recover = [](Told& told) { told.store.record(store::kLogRecovered, kNoNode, 2, told.past.value(), 0); };
   CHECK(violations<UnchangedPast>(
             [&](Told& told) {
               pay_in_and_out(told);
               recover(told);
             },
-            [](Told& told) { told.store.record(kLogRecovered, kNoNode, 1, told.past.value(), 0); }) == 1);
+            [](Told& told) { told.store.record(store::kLogRecovered, kNoNode, 1, told.past.value(), 0); }) == 1);
 }
 
 TEST_CASE("a snapshot that is not what the events make is caught") {
@@ -120,7 +121,7 @@ TEST_CASE("a command that is carried out twice, lost, or acknowledged for nothin
   CHECK(violations<CommandsOnce>(
             acknowledged, [](Told& told) { told.stored(accounts::kDeposited, 7, 2, 50, 1); }, clients) == 1);
   CHECK(violations<CommandsOnce>(
-            acknowledged, [](Told& told) { told.store.record(kLogRecovered, kNoNode, 0, 0, 0); }, clients) == 1);
+            acknowledged, [](Told& told) { told.store.record(store::kLogRecovered, kNoNode, 0, 0, 0); }, clients) == 1);
   CHECK(violations<CommandsOnce>(
             acknowledged,
             [](Told& told) { told.client.complete(told.client.invoke(accounts::kDeposit, 7, 1), Outcome::ok, 0, 1); },

@@ -6,8 +6,6 @@
 #include <fmt/format.h>
 
 #include "kit/client_records.h"
-#include "services/protocol/store_events.h"
-#include "services/server/data_audit.h"
 
 namespace orrery {
 
@@ -25,19 +23,13 @@ void OrderedDelivery::on_success(const Record& invoked, const Record& ok) {
 void OrderedDelivery::on_backend(const Record& record, std::size_t backend) {
   Subscriber& subscriber = subscribers_[backend];
   if (record.kind == RecordKind::crashed) subscriber.up_since = Instant::max();
-  if (record.kind == RecordKind::started || record.kind == RecordKind::restarted) {
-    subscriber.up_since = record.time;
-    subscriber.log_before_crash = std::exchange(subscriber.log, {});
-  }
-  if (record.kind != RecordKind::event) return;
-  if (record.name == service::kValueStored.id()) subscriber.log.push_back(record);
-  if (record.name == store::kRecalled.id()) {
-    subscriber.log = std::exchange(subscriber.log_before_crash, {});
-    subscriber.log.resize(std::min(subscriber.log.size(), static_cast<std::size_t>(record.a)));
-  }
+  if (record.kind == RecordKind::started || record.kind == RecordKind::restarted) subscriber.up_since = record.time;
+  if (const auto update = history_.follow(record); update.kind == CommitHistory::Update::audited)
+    subscriber.writes.emplace_back(record, update.commit);
 }
 
 void OrderedDelivery::on_finish(Instant end) {
+  history_.finish();
   for (std::size_t subscriber = 0; subscriber < subscribers_.size(); ++subscriber) judge(subscriber, end);
 }
 
@@ -45,14 +37,16 @@ void OrderedDelivery::judge(std::size_t subscriber, Instant end) {
   const std::string& name = backends().name(subscriber);
   std::set<PublicationId> stored;
   std::map<std::int64_t, Record> latest;  // by key: the `invoked` of the stored publication that began last
-  for (const Record& write : subscribers_[subscriber].log) {
-    const auto found = publications_.find({write.a, write.c});
+  for (const auto& [write, number] : subscribers_[subscriber].writes) {
+    const Commit& commit = history_.commits()[number];
+    if (commit.is_erased()) continue;
+    const auto found = publications_.find({commit.entity, commit.value});
     if (found == publications_.end()) {
-      violate(write, fmt::format("stored {} under key {}, which no client published", write.c, write.a));
+      violate(write, fmt::format("stored {} under key {}, which no client published", commit.value, commit.entity));
       continue;
     }
     const auto& [invoked, ok] = found->second;
-    Record& newest = latest.try_emplace(write.a, invoked).first->second;
+    Record& newest = latest.try_emplace(commit.entity, invoked).first->second;
     if (!stored.insert(found->first).second) {
       violate(write, fmt::format("stored {} twice", operation_text(invoked)));
     } else if (ok.kind == RecordKind::ok && ok.id < newest.id) {

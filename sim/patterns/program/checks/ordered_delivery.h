@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "patterns/program/checks/response_checker.h"
+#include "services/data/commit_history.h"
 
 namespace orrery {
 
@@ -26,6 +27,10 @@ class OrderedDelivery final : public ResponseChecker {
            "that was acknowledged before another of the same key began is stored first";
   }
   std::string counts() const override { return "every acknowledged publication, once for each subscriber"; }
+  void on_start(const RunInfo& info) override {
+    ResponseChecker::on_start(info);
+    history_.on_start(info.nodes);
+  }
   void on_finish(Instant end) override;
 
  private:
@@ -35,7 +40,7 @@ class OrderedDelivery final : public ResponseChecker {
     Record ok = {};  // its kind is `ok` once the publication is acknowledged
   };
   struct Subscriber {
-    std::vector<Record> log, log_before_crash;  // `value_stored` events
+    std::vector<std::pair<Record, std::uint32_t>> writes;  // each audit, and the index of its commit
     Instant up_since = Instant::max();
   };
 
@@ -47,6 +52,7 @@ class OrderedDelivery final : public ResponseChecker {
   std::map<PublicationId, Publication> publications_;
   std::vector<Record> acknowledged_;  // their `invoked`, in the order of the acknowledgements
   std::vector<Subscriber> subscribers_;
+  CommitHistory history_;
 };
 
 }  // namespace orrery

@@ -5,13 +5,11 @@
 #include <fmt/format.h>
 
 #include "kit/client_records.h"
-#include "services/server/data_audit.h"
 
 namespace orrery {
 
 void StoredValues::on_backend(const Record& record, std::size_t) {
-  if (record.kind == RecordKind::event && record.name == service::kValueStored.id())
-    stored_.emplace(std::pair(record.a, record.b), record);
+  if (const auto write = audited_write(record)) stored_.emplace(std::pair(write->entity, write->version), *write);
 }
 
 void StoredValues::on_success(const Record& invoked, const Record& ok) {
@@ -23,13 +21,14 @@ void StoredValues::on_success(const Record& invoked, const Record& ok) {
   };
   const auto [first, last] = stored_.equal_range({invoked.b, ok.b});
   if (first == last) return report("no store has written that version");
-  const auto same = std::find_if(first, last, [&](const auto& write) { return write.second.c == ok.c; });
+  const auto same = std::find_if(first, last, [&](const auto& write) { return write.second.value == ok.c; });
   if (same == last)
-    return report(fmt::format("{} wrote {} as that version", backends().name(first->second.node), first->second.c));
+    return report(
+        fmt::format("{} wrote {} as that version", backends().name(first->second.store), first->second.value));
   if (is_read) return;
   const bool is_own = invoked.name == client_history::kPut.id()
                           ? ok.c == invoked.c
-                          : std::any_of(same, last, [&](const auto& write) { return write.second.id > invoked.id; });
+                          : std::any_of(same, last, [&](const auto& write) { return write.second.made > invoked.id; });
   if (!is_own) report("that version belongs to another write");
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "patterns/program/checks/response_checker.h"
+#include "services/data/commit_history.h"
 
 namespace orrery {
 
@@ -26,8 +27,8 @@ class StoredValues final : public ResponseChecker {
   void on_backend(const Record& record, std::size_t backend) override;
   void on_success(const Record& invoked, const Record& ok) override;
 
-  // The `value_stored` events by key and version. A version recurs if a crash lost its first write.
-  std::multimap<std::pair<std::int64_t, std::int64_t>, Record> stored_;
+  // The audited writes by key and version. A version recurs if a crash lost its first write.
+  std::multimap<std::pair<std::int64_t, std::int64_t>, Commit> stored_;
 };
 
 }  // namespace orrery

@@ -7,10 +7,11 @@
 
 #include "kit/client_records.h"
 #include "kit/node_kind.h"
-#include "patterns/cqrs/stored_log.h"
+#include "patterns/cqrs/cqrs_events.h"
 #include "patterns/publish_subscribe/broker_events.h"
 #include "presentation/patterns/diagrams/recorded_diagram.h"
 #include "services/calls/call_events.h"
+#include "services/data/commit_history.h"
 #include "services/metrics/read_ages.h"
 #include "services/protocol/service_events.h"
 
@@ -24,12 +25,10 @@ constexpr double kOperationsTop = kWriteSide.y + kWriteSide.height + 6;
 constexpr std::size_t kViewsMax = 5, kRecentOperations = 8;
 
 std::vector<Name> cqrs_events() {
-  std::vector<Name> events{
-      store::kStored,      store::kCommitted,    store::kRecalled,        event_sourcing::kLogRecovered,
-      cqrs::kProjected,    cqrs::kProjectedAnew, cqrs::kRecovered,        cqrs::kRebuildBegan,
-      cqrs::kRebuildEnded, calls::kAttempted,    service::kEffectApplied, pubsub::kMessageStored};
-  for (const EventDomain& domain : event_domains())
-    events.insert(events.end(), domain.events.begin(), domain.events.end());
+  std::vector<Name> events = CommitHistory::write_and_recovery_events();
+  events.insert(events.end(),
+                {cqrs::kProjected, cqrs::kProjectedAnew, cqrs::kRecovered, cqrs::kRebuildBegan, cqrs::kRebuildEnded,
+                 calls::kAttempted, service::kEffectApplied, pubsub::kMessageStored});
   return events;
 }
 
@@ -94,7 +93,7 @@ class CqrsDiagram final : public RecordedDiagram {
   const GroupSpec& view_group_;
   const SystemGraph::Groups sources_;  // stores, or publishers
   KeyVersions written_;
-  std::map<NodeId, StoredLog> logs_;
+  CommitHistory history_;
   std::map<std::pair<std::int64_t, std::int64_t>, Instant> written_at_;  // by key and version
   std::vector<View> views_;
   Timeline<Duration> delay_;  // of the latest change that a view applied
@@ -126,6 +125,7 @@ CqrsDiagram::CqrsDiagram(const DiagramInput& input, const GroupSpec& views)
       view_group_(views),
       sources_(system().producers_for(views.values)),
       views_(views.nodes.size()) {
+  history_.on_start(file().info().nodes);
   key_.set({}, 1);
 }
 
@@ -154,20 +154,20 @@ bool CqrsDiagram::follow_write(const Record& record) {
     return true;
   }
   if (!is_source(record.node)) return false;
-  if (record.name == service::kEffectApplied.id() || record.name == store::kCommitted.id())
-    servers_[record.a] = record.node;
-  if (record.name == store::kStored.id()) servers_[record.b] = record.node;
-  if (record.name == store::kCommitted.id()) {
-    if (record.c > written_.at(record.b, record.id)) write(record.b, record.c, record);
-    return true;
+  if (record.name == service::kEffectApplied.id()) servers_[record.a] = record.node;
+  const std::optional<Commit> reported = reported_write(record);
+  if (reported && reported->form != Commit::Form::event) servers_[reported->origin.operation] = record.node;
+  const CommitHistory::Update update = history_.follow(record);
+  if (update.kind == CommitHistory::Update::appended) {
+    // Shards can report the versions of a moved key out of order.
+    const Commit& commit = history_.commits().back();
+    if (commit.form != Commit::Form::replicated || commit.version > written_.at(commit.entity, record.id))
+      write(commit.entity, commit.version, record);
   }
-  StoredLog& log = logs_[record.node];
-  if (log.follow(record)) {
-    write(log.latest().entity, log.version_of(log.latest().entity), record);
-    return true;
-  }
-  if (record.name != store::kRecalled.id() && record.name != event_sourcing::kLogRecovered.id()) return false;
-  for (const auto& [key, changes] : log.entities()) written_.set(key, std::ssize(changes), record.id);
+  if (update.kind != CommitHistory::Update::recovered) return reported.has_value();
+  for (const Commit& commit : history_.commits())
+    if (commit.store == record.node)
+      written_.set(commit.entity, history_.version_of(commit.store, commit.entity), record.id);
   return true;
 }
 

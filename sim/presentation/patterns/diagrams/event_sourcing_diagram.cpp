@@ -10,8 +10,8 @@
 #include "patterns/event_sourcing/event_sourcing_events.h"
 #include "presentation/patterns/diagrams/recorded_diagram.h"
 #include "services/calls/call_events.h"
+#include "services/data/commit_history.h"
 #include "services/data/orders.h"
-#include "services/protocol/store_events.h"
 
 namespace orrery::picture::diagrams {
 
@@ -38,10 +38,9 @@ std::string text_of_event(const StoredEvent& event) {
 
 std::vector<Name> log_events() {
   using namespace event_sourcing;
-  std::vector<Name> events{kLogRecovered, kAggregateLoaded, kAppendConflicted, kSnapshotKept,    kEventHandled,
-                           kEventParked,  store::kStored,   store::kCommitted, store::kRecalled, calls::kAttempted};
-  for (const EventDomain& domain : event_domains())
-    events.insert(events.end(), domain.events.begin(), domain.events.end());
+  std::vector<Name> events = CommitHistory::write_and_recovery_events();
+  events.insert(events.end(),
+                {kAggregateLoaded, kAppendConflicted, kSnapshotKept, kEventHandled, kEventParked, calls::kAttempted});
   return events;
 }
 
@@ -94,6 +93,7 @@ class EventSourcingDiagram final : public RecordedDiagram {
 
   const GroupSpec& store_;
   std::vector<NodeId> handlers_;  // ascending; the store's own nodes if it executes commands itself
+  CommitHistory history_;
   std::vector<Entry> entries_;
   Timeline<Head> head_;
   std::map<std::int64_t, Aggregate> aggregates_;
@@ -108,6 +108,7 @@ class EventSourcingDiagram final : public RecordedDiagram {
 
 EventSourcingDiagram::EventSourcingDiagram(const DiagramInput& input, const GroupSpec& store)
     : RecordedDiagram(input, log_events(), {RecordKind::invoked}), store_(store) {
+  history_.on_start(file().info().nodes);
   for (const GroupSpec& group : system().groups()) {
     if (is_kind(group, "command-handler") && system().linked(group.values, "store") == &store)
       handlers_.insert(handlers_.end(), group.nodes.begin(), group.nodes.end());
@@ -146,17 +147,13 @@ bool EventSourcingDiagram::follow(const Record& record) {
 }
 
 bool EventSourcingDiagram::follow_store(const Record& record) {
-  if (const DomainEvent* known = find_domain_event(record.name)) {
-    append({.what = known->name, .key = record.a, .version = record.b, .value = record.c}, record);
-  } else if (record.name == store::kStored.id()) {
-    return derive(record, record.b, record.c);
-  } else if (record.name == store::kCommitted.id()) {
-    // Every replica records a commit.
-    const auto aggregate = aggregates_.find(record.b);
-    return (aggregate == aggregates_.end() || aggregate->second.version() < record.c) &&
-           derive(record, record.a, record.b);
-  } else if (record.name == event_sourcing::kLogRecovered.id() || record.name == store::kRecalled.id()) {
-    if (store_.nodes.size() == 1) cut_to(record.a, record.id);
+  const CommitHistory::Update update = history_.follow(record);
+  if (const std::optional<Commit> write = reported_write(record)) {
+    if (update.kind != CommitHistory::Update::appended) return false;
+    if (write->form != Commit::Form::event) return derive(record, write->origin.operation, write->entity);
+    append(write->event(), record);
+  } else if (update.kind == CommitHistory::Update::recovered) {
+    if (store_.nodes.size() == 1) cut_to(history_.log_length(record.node), record.id);
   } else if (record.name == event_sourcing::kAppendConflicted.id()) {
     conflicts_.add(record.id);
   } else if (record.name == event_sourcing::kSnapshotKept.id()) {

@@ -74,22 +74,22 @@ class EventStorePanel final : public PanelSource {
       for (const gui::LogPin& reader : strip.readers) text += fmt::format("{}\n", strip.reader_text(reader));
     }
     if (!steps_.empty()) text += stream_text() + "\n";
-    for (const TravelStep& step : steps_) text += fmt::format("{}: {}\n", step.event.event.what.text(), step.state);
+    for (const TravelStep& step : steps_) text += fmt::format("{}: {}\n", step.commit.event().what.text(), step.state);
     return text;
   }
 
   Probe probe(std::size_t lane, Instant time) override {
     if (lane >= stores_.size()) return {};
-    const std::span<const RecordedEvent> log = stores_[lane].log(file_.last_until(time));
+    const std::span<const Commit> log = stores_[lane].log(file_.last_until(time));
     if (log.empty()) return {};
-    return {stored_event_text(log.back(), std::ssize(log) - 1), log.back().record};
+    return {stored_event_text(log.back()), log.back().made};
   }
 
   void select(std::optional<RecordId> event, std::optional<NodeId> /*node*/) override {
     if (std::exchange(selected_, event) == event || !event) return;
     for (std::size_t store = 0; store < stores_.size(); ++store)
-      if (const auto log = stores_[store].log(*event); !log.empty() && log.back().record == *event) {
-        chosen_ = Stream{store, log.back().event.key};
+      if (const auto log = stores_[store].log(*event); !log.empty() && log.back().made == *event) {
+        chosen_ = Stream{store, log.back().entity};
         reveals_selection_ = true;
       }
   }
@@ -99,7 +99,7 @@ class EventStorePanel final : public PanelSource {
     replay(frame.event);
     if (steps_.empty()) return {};
     const TravelStep* selected = selected_step();
-    const StoredEvent& event = (selected != nullptr ? *selected : steps_.back()).event.event;
+    const StoredEvent event = (selected != nullptr ? *selected : steps_.back()).commit.event();
     const std::string what = fmt::format("version {} ({} {})", event.version, event.what.text(), event.value);
     const auto remove = [this, version = event.version](std::int64_t) { return alter(Alteration{version}); };
     const auto change = [this, version = event.version](std::int64_t value) {
@@ -116,8 +116,8 @@ class EventStorePanel final : public PanelSource {
     const auto invalid = std::ranges::find_if(steps_, [](const TravelStep& step) { return !step.fault.empty(); });
     if (invalid != steps_.end())
       all.push_back({"Select the first event that left the aggregate in an invalid state",
-                     [record = invalid->event.record](std::int64_t) { return PanelAction::Effect{.select = record}; },
-                     0, fmt::format("First invalid at version {}", invalid->event.event.version)});
+                     [record = invalid->commit.made](std::int64_t) { return PanelAction::Effect{.select = record}; }, 0,
+                     fmt::format("First invalid at version {}", invalid->commit.version)});
     return all;
   }
 
@@ -150,13 +150,12 @@ class EventStorePanel final : public PanelSource {
   Lane appends_lane(const gui::StoreHistory& store, const Axis& axis) const {
     Lane lane{.height = kAppendsHeight, .subject = {.node = store.store()}};
     lane.legend = {{stores_.size() == 1 ? "appends" : std::string(file_.node_name(store.store())), {Ink::serving}}};
-    const std::span<const RecordedEvent> log = store.log(file_.last());
+    const std::span<const Commit> log = store.log(file_.last());
     const auto bucket = Duration::nanoseconds(std::max<std::int64_t>(1, static_cast<std::int64_t>(3e9 * axis.pixel())));
     std::vector<Column> columns =
         axis.columns(bucket, static_cast<std::size_t>(axis.to().since_start() / bucket) + 1, 1);
     const auto events_before = [&](std::size_t at) {
-      return std::ranges::lower_bound(log, Instant::at(bucket * static_cast<std::int64_t>(at)), {},
-                                      &RecordedEvent::time);
+      return std::ranges::lower_bound(log, Instant::at(bucket * static_cast<std::int64_t>(at)), {}, &Commit::time);
     };
     for (Column& column : columns)
       column.values[0] = static_cast<double>(events_before(column.end) - events_before(column.first));
@@ -164,14 +163,14 @@ class EventStorePanel final : public PanelSource {
     double drawn = -1;
     for (const std::int64_t position : store.wrong(file_.last())) {
       if (position >= std::ssize(log)) continue;
-      const RecordedEvent& stored = log[static_cast<std::size_t>(position)];
+      const Commit& stored = log[static_cast<std::size_t>(position)];
       if (!axis.meets(stored.time, stored.time) || (drawn >= 0 && axis.x(stored.time) < drawn + 8 * axis.pixel()))
         continue;
       drawn = axis.x(stored.time);
       Shape& mark =
           lane.shapes.emplace_back(marker_at({drawn, kAppendsHeight / 2}, Symbol::square, 4, {Ink::refusing}));
-      mark.tip = fmt::format("invalid state after {}", stored_event_text(stored, position));
-      mark.event = stored.record;
+      mark.tip = fmt::format("invalid state after {}", stored_event_text(stored));
+      mark.event = stored.made;
     }
     return lane;
   }
@@ -185,7 +184,7 @@ class EventStorePanel final : public PanelSource {
     });
     if (!shown_ || &stores_[shown_->store] != &store) return strip;
     strip.stream = shown_->key;
-    if (const TravelStep* step = selected_step()) strip.position = step->position;
+    if (const TravelStep* step = selected_step()) strip.position = step->commit.position;
     return strip;
   }
 
@@ -194,11 +193,11 @@ class EventStorePanel final : public PanelSource {
     if (chosen_) return chosen_;
     std::optional<Stream> latest;
     for (std::size_t store = 0; store < stores_.size(); ++store) {
-      const std::span<const RecordedEvent> log = stores_[store].log(now);
+      const std::span<const Commit> log = stores_[store].log(now);
       const std::vector<std::int64_t> invalid = stores_[store].wrong(now);
       if (!invalid.empty() && invalid.front() < std::ssize(log))
-        return Stream{store, log[static_cast<std::size_t>(invalid.front())].event.key};
-      if (!latest && !log.empty()) latest = Stream{store, log.back().event.key};
+        return Stream{store, log[static_cast<std::size_t>(invalid.front())].entity};
+      if (!latest && !log.empty()) latest = Stream{store, log.back().entity};
     }
     return shown_ ? shown_ : latest;
   }
@@ -210,8 +209,8 @@ class EventStorePanel final : public PanelSource {
       alter({});
     }
     if (!shown_) return;
-    const std::span<const RecordedEvent> log = stores_[shown_->store].log(now);
-    const RecordId last = log.empty() ? RecordId{} : log.back().record;
+    const std::span<const Commit> log = stores_[shown_->store].log(now);
+    const RecordId last = log.empty() ? RecordId{} : log.back().made;
     if (std::exchange(replayed_, last) != last) steps_ = travel(log, shown_->key, alteration_);
   }
 
@@ -222,16 +221,15 @@ class EventStorePanel final : public PanelSource {
   }
 
   const TravelStep* selected_step() const {
-    const auto step =
-        std::ranges::find_if(steps_, [&](const TravelStep& one) { return selected_ == one.event.record; });
+    const auto step = std::ranges::find_if(steps_, [&](const TravelStep& one) { return selected_ == one.commit.made; });
     return step == steps_.end() ? nullptr : &*step;
   }
 
   // "account 7: balance 40; without version 12: balance 90"
   std::string stream_text() const {
     const TravelStep& last = steps_.back();
-    std::string text = fmt::format("{} {}: {}", find_event_domain(last.event.event.what.id())->entity,
-                                   last.event.event.key, last.state);
+    std::string text =
+        fmt::format("{} {}: {}", find_event_domain(last.commit.name)->entity, last.commit.entity, last.state);
     if (!alteration_) return text;
     if (!alteration_->value)
       return fmt::format("{}; without version {}: {}", text, alteration_->version, last.altered_state);
@@ -240,22 +238,22 @@ class EventStorePanel final : public PanelSource {
   }
 
   Lane step_lane(const TravelStep& step, double pixels) const {
-    const StoredEvent& event = step.event.event;
+    const StoredEvent event = step.commit.event();
     const bool is_invalid = !step.fault.empty();
     Lane lane{.label = fmt::format("version {}", event.version), .height = kRow};
     lane.subject = {"stream", std::to_string(event.key), stores_[shown_.value_or(Stream()).store].store()};
     Shape& row = lane.shapes.emplace_back(
         cell_between(1, pixels, {1, kRow - 2}, is_invalid ? Colour{Ink::refusing, 0, 0.3} : Colour{Ink::surface}));
-    row.tip = stored_event_text(step.event, step.position);
-    row.event = step.event.record;
+    row.tip = stored_event_text(step.commit);
+    row.event = step.commit.made;
     const double scale = std::min(1.0, pixels / 640);
     const auto add = [&](double left, double right, std::string text, Colour fill = {}) {
       lane.shapes.push_back(cell_between(left * scale, right * scale, {2, kRow - 4}, fill));
       lane.shapes.back().text = std::move(text);
     };
-    add(2, 70, to_text(step.event.time));
+    add(2, 70, to_text(step.commit.time));
     add(70, 190, fmt::format("{} {}", event.what.text(), event.value));
-    add(190, 300, std::string(file_.node_name(step.event.writer)));
+    add(190, 300, std::string(file_.node_name(step.commit.writer)));
     add(300, 470, is_invalid ? step.state + " (invalid)" : step.state);
     if (alteration_ && step.altered_state != step.state)
       add(470, 640, "what if: " + step.altered_state, {Ink::undecided});

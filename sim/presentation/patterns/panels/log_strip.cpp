@@ -41,7 +41,7 @@ LogWindow window_of(const LogStrip& strip, std::int64_t size, double pixels) {
   return window;
 }
 
-void add_log_cells(Lane& lane, const LogStrip& strip, std::span<const RecordedEvent> log, const LogWindow& window) {
+void add_log_cells(Lane& lane, const LogStrip& strip, std::span<const Commit> log, const LogWindow& window) {
   constexpr double kLeastWidth = 6;
   const auto step = static_cast<std::int64_t>(std::ceil(kLeastWidth / window.cell));
   const std::int64_t end = std::min(window.to, std::ssize(log));
@@ -49,12 +49,12 @@ void add_log_cells(Lane& lane, const LogStrip& strip, std::span<const RecordedEv
     // A cell that stands for several events shows one of the highlighted stream, if it has one.
     const std::int64_t last = std::min(end, first + step);
     std::int64_t shown = first;
-    while (shown + 1 < last && log[static_cast<std::size_t>(shown)].event.key != strip.stream) ++shown;
-    const RecordedEvent& stored = log[static_cast<std::size_t>(shown)];
-    const Colour fill{stored.event.key == strip.stream ? Ink::in_charge : Ink::hairline};
+    while (shown + 1 < last && log[static_cast<std::size_t>(shown)].entity != strip.stream) ++shown;
+    const Commit& stored = log[static_cast<std::size_t>(shown)];
+    const Colour fill{stored.entity == strip.stream ? Ink::in_charge : Ink::hairline};
     Shape& cell = lane.shapes.emplace_back(cell_between(window.x(first), window.x(last) - 1, kLogCells, fill));
-    cell.tip = stored_event_text(stored, shown);
-    cell.event = stored.record;
+    cell.tip = stored_event_text(stored);
+    cell.event = stored.made;
   }
 }
 
@@ -87,10 +87,9 @@ void add_writers(Lane& lane, const LogStrip& strip, const LogWindow& window, dou
 
 }  // namespace
 
-std::string stored_event_text(const RecordedEvent& stored, std::int64_t position) {
-  const StoredEvent& event = stored.event;
-  return fmt::format("{} {}, version {}: {} {} (log position {})", find_event_domain(event.what.id())->entity,
-                     event.key, event.version, event.what.text(), event.value, position);
+std::string stored_event_text(const Commit& stored) {
+  return fmt::format("{} {}, version {}: {} {} (log position {})", find_event_domain(stored.name)->entity,
+                     stored.entity, stored.version, stored.event().what.text(), stored.value, stored.position);
 }
 
 std::string LogStrip::reader_text(const gui::LogPin& reader) const {
@@ -99,7 +98,7 @@ std::string LogStrip::reader_text(const gui::LogPin& reader) const {
 }
 
 std::vector<Lane> LogStrip::lanes(double pixels) const {
-  const std::span<const RecordedEvent> log = history.log(now);
+  const std::span<const Commit> log = history.log(now);
   const LogWindow window = window_of(*this, std::ssize(log), pixels);
   Lane lane = node_lane(file, history.store(), 37);
   lane.is_heading = true;

@@ -22,6 +22,6 @@ struct LogStrip {
 };
 
 // "account 7, version 24: withdrawn 5 (log position 205)"
-std::string stored_event_text(const RecordedEvent& stored, std::int64_t position);
+std::string stored_event_text(const Commit& stored);
 
 }  // namespace orrery::picture::panels

@@ -1,0 +1,206 @@
+#include "services/data/commit_history.h"
+
+#include <algorithm>
+
+#include "core/check.h"
+#include "services/data/accounts.h"
+#include "services/data/orders.h"
+#include "services/protocol/service_events.h"
+#include "services/protocol/store_events.h"
+
+namespace orrery {
+
+namespace {
+
+// The events that an event store appends to its log.
+constexpr std::span<const DomainEvent> kLoggedEvents[] = {accounts::kEvents, orders::kEvents};
+
+const DomainEvent* find_logged_event(NameId name) {
+  for (const std::span<const DomainEvent> events : kLoggedEvents)
+    for (const DomainEvent& event : events)
+      if (event.id() == name) return &event;
+  return nullptr;
+}
+
+Commit commit_made_by(const Record& record, Commit::Form form, std::int64_t entity, std::int64_t version) {
+  return {.form = form,
+          .store = record.node,
+          .name = record.name,
+          .entity = entity,
+          .version = version,
+          .time = record.time,
+          .made = record.id};
+}
+
+}  // namespace
+
+StoredEvent Commit::event() const {
+  ORRERY_CHECK(form == Form::event, "the commit of an event store");
+  return {find_logged_event(name)->name, entity, version, value, origin, effect};
+}
+
+std::optional<Commit> reported_write(const Record& record) {
+  std::optional<Commit> write;
+  if (record.kind != RecordKind::event) return write;
+  if (record.name == store::kStored.id()) {
+    write = commit_made_by(record, Commit::Form::row, record.c, 0);
+    write->position = record.a;
+    write->origin = {record.peer, record.b};
+  } else if (record.name == store::kCommitted.id()) {
+    write = commit_made_by(record, Commit::Form::replicated, record.b, record.c);
+    write->origin = {record.peer, record.a};
+  } else if (find_logged_event(record.name) != nullptr) {
+    write = commit_made_by(record, Commit::Form::event, record.a, record.b);
+    write->writer = record.peer;
+    write->value = record.c;
+  }
+  return write;
+}
+
+std::optional<Commit> audited_write(const Record& record) {
+  if (record.kind != RecordKind::event || record.name != store::kValueStored.id()) return std::nullopt;
+  Commit write = commit_made_by(record, Commit::Form::row, record.a, record.b);
+  write.value = record.c;
+  return write;
+}
+
+std::vector<Name> CommitHistory::write_events() {
+  std::vector<Name> names{store::kStored, store::kCommitted};
+  for (const std::span<const DomainEvent> events : kLoggedEvents)
+    names.insert(names.end(), events.begin(), events.end());
+  return names;
+}
+
+std::vector<Name> CommitHistory::write_and_recovery_events() {
+  std::vector<Name> names = write_events();
+  names.insert(names.end(), {store::kRecalled, store::kLogRecovered});
+  return names;
+}
+
+void CommitHistory::on_start(std::span<const RunInfo::NodeInfo> nodes) {
+  for (std::uint32_t node = 0; node < nodes.size(); ++node) {
+    const bool is_first = node == 0 || nodes[node].group != nodes[node - 1].group;
+    stores_.push_back({is_first ? NodeId{node} : stores_.back().first_of_group});
+  }
+}
+
+CommitHistory::Update CommitHistory::follow(const Record& record) {
+  if (record.kind != RecordKind::event && record.kind != RecordKind::restarted) return {};
+  if (index(record.node) >= stores_.size()) return {};
+  Store& own = stores_[index(record.node)];
+  if (record.kind == RecordKind::restarted) {
+    own.restarted = record.id;
+    return {};
+  }
+  if (const std::optional<Commit> write = reported_write(record)) return append(own, *write);
+  if (record.name == store::kRecalled.id() || record.name == store::kLogRecovered.id()) {
+    truncate(own, static_cast<std::size_t>(record.a), record.id);
+    return {Update::recovered};
+  }
+  if (own.detailed == own.log.size()) return {};
+  if (const std::optional<Commit> audit = audited_write(record)) {
+    const std::uint32_t commit = own.log[own.detailed++];
+    commits_[commit].value = audit->value;
+    return {Update::audited, commit};
+  }
+  return record.name == service::kEffectApplied.id() ? attribute(own, record) : Update();
+}
+
+void CommitHistory::finish() {
+  for (Store& one : stores_)
+    if (one.restarted != RecordId{}) truncate(one, 0, one.restarted);
+}
+
+CommitHistory::Update CommitHistory::append(Store& store, Commit commit) {
+  const auto number = static_cast<std::uint32_t>(commits_.size());
+  if (commit.form == Commit::Form::replicated) {
+    commit.store = store.first_of_group;
+    if (find(commit.store, commit.entity, commit.version) != nullptr) return {};
+  } else {
+    if (store.restarted != RecordId{}) truncate(store, 0, store.restarted);
+    if (commit.form == Commit::Form::event) commit.position = std::ssize(store.log);
+    store.log.push_back(number);
+  }
+  if (index_ == Index::by_entity) add_to_index(commit);
+  commits_.push_back(commit);
+  return {Update::appended, number};
+}
+
+// An event store records the effect directly after the events of one append. A service's effect is not its write.
+CommitHistory::Update CommitHistory::attribute(Store& store, const Record& effect) {
+  const std::uint32_t first = store.log[store.detailed];
+  if (commits_[first].form != Commit::Form::event) return {};
+  for (; store.detailed < store.log.size(); ++store.detailed) {
+    Commit& commit = commits_[store.log[store.detailed]];
+    commit.origin = {NodeId{static_cast<std::uint32_t>(effect.c)}, effect.a};
+    commit.effect = effect.b;
+  }
+  return {Update::attributed, first};
+}
+
+// A commit without a version has the next one of its entity.
+void CommitHistory::add_to_index(Commit& commit) {
+  const Stream stream = stream_of(commit.store, commit.entity);
+  commit.ordinal = stream.commits + 1;
+  if (commit.version == 0) commit.version = commit.ordinal;
+  streams_.set(key_of(commit.store, commit.entity), {std::max(stream.version, commit.version), commit.ordinal});
+
+  const Entity entity = entity_of(commit.entity);
+  const bool is_merged = entity.commits > 0 && (entity.is_merged || entity.store != commit.store);
+  entities_.set(static_cast<std::uint64_t>(commit.entity), {commit.store, entity.commits + 1, is_merged});
+
+  const auto number = static_cast<std::uint32_t>(commits_.size());
+  if (std::uint32_t last = index_of(commit.entity, commit.version); last == kNoCommit) {
+    first_twins_.set(key_of(kNoNode, commit.entity, commit.version), number);
+  } else {
+    while (commits_[last].twin != kNoCommit) last = commits_[last].twin;
+    commits_[last].twin = number;
+  }
+}
+
+void CommitHistory::truncate(Store& store, std::size_t length, RecordId cause) {
+  store.restarted = {};
+  for (; store.log.size() > length; store.log.pop_back()) {
+    Commit& commit = commits_[store.log.back()];
+    commit.erased = cause;
+    if (index_ == Index::none) continue;
+    streams_.set(key_of(commit.store, commit.entity), {commit.version - 1, commit.ordinal - 1});
+    --entities_.find(static_cast<std::uint64_t>(commit.entity))->commits;
+  }
+  store.detailed = std::min(store.detailed, store.log.size());
+}
+
+std::vector<Commit> CommitHistory::log(NodeId store) const {
+  std::vector<Commit> kept;
+  kept.reserve(stores_[index(store)].log.size());
+  for (const std::uint32_t commit : stores_[index(store)].log) kept.push_back(commits_[commit]);
+  return kept;
+}
+
+const Commit* CommitHistory::find(NodeId store, std::int64_t entity, std::int64_t version) const {
+  const std::uint32_t found = index_of(entity, version, store);
+  return found != kNoCommit && commits_[found].store == store ? &commits_[found] : nullptr;
+}
+
+std::uint32_t CommitHistory::index_of(std::int64_t entity, std::int64_t version, NodeId preferred) const {
+  const std::uint32_t* first = first_twins_.find(key_of(kNoNode, entity, version));
+  std::uint32_t found = kNoCommit;
+  for (std::uint32_t at = first == nullptr ? kNoCommit : *first; at != kNoCommit; at = commits_[at].twin) {
+    if (commits_[at].is_erased()) continue;
+    if (commits_[at].store == preferred) return at;
+    if (found == kNoCommit) found = at;
+  }
+  return found;
+}
+
+CommitHistory::Stream CommitHistory::stream_of(NodeId store, std::int64_t entity) const {
+  const Stream* known = streams_.find(key_of(store, entity));
+  return known == nullptr ? Stream() : *known;
+}
+
+CommitHistory::Entity CommitHistory::entity_of(std::int64_t entity) const {
+  const Entity* known = entities_.find(static_cast<std::uint64_t>(entity));
+  return known == nullptr ? Entity() : *known;
+}
+
+}  // namespace orrery
