@@ -1,4 +1,4 @@
 orrery_tests(composition
   SOURCES examples.cpp observed_run.cpp calls_test.cpp chains_test.cpp events_test.cpp faults_test.cpp
-    scenarios_test.cpp shop_test.cpp
+    commit_history_runs_test.cpp scenarios_test.cpp shop_test.cpp
   LINKS orrery_run)
