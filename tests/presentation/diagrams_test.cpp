@@ -240,6 +240,18 @@ TEST_CASE("a query is marked stale while the read side lacks a version") {
                                          Contains("caught up") && Contains("Stale queries so far: 4 of 9"));
 }
 
+TEST_CASE("a service that loses its disk starts its versions and its event log again") {
+  DrawnRun rows("cqrs/first-stale-read",
+                {{"faults.lost", "{ at: 6500ms, crash: write-model, disk: lose, for: 10ms }"}});
+  CHECK_THAT(rows.at(6400).summary, Contains("write-model: key 1 is at v2"));
+  CHECK_THAT(rows.at(6600).summary, Contains("write-model: key 1 is not written yet"));
+  CHECK_THAT(rows.at(10'900).summary, Contains("write-model: key 1 is at v1"));
+
+  DrawnRun events("../tests/composition/verdicts/accounts-lost-disk");
+  CHECK_THAT(events.at(1900).summary, !Contains("store: 0 events"));
+  CHECK_THAT(events.at(2100).summary, Contains("Event log in store: 0 events"));
+}
+
 TEST_CASE("a request's attempts appear as they happen, outside the box of application and sidecar") {
   DrawnRun run("ambassador/first-retry");
   CHECK_THAT(run.at(3200).summary, Contains("in progress. 1. attempt to backend-1. waiting") && !Contains("retry to"));

@@ -105,6 +105,12 @@ TEST_CASE_METHOD(ReportingStores, "a restart that recovers nothing has erased th
   CHECK(history.version_of(kFirst, 7) == 0);
 }
 
+TEST_CASE_METHOD(ReportingStores, "the loss of a disk erases the log at once") {
+  write_row(kFirst, 7);
+  CHECK(restart(kFirst, false).kind == HistoryUpdate::recovered);
+  CHECK(history.log(kFirst).empty());
+}
+
 TEST_CASE("the events of one append get the origin of the effect that follows them") {
   ReportingStores stores(GENERATE(CommitHistory::Index::by_entity, CommitHistory::Index::none));
   constexpr NodeId kStore = ReportingStores::kEvents;

@@ -39,6 +39,7 @@ void BothSides::on_start(std::span<const RunInfo::NodeInfo> nodes) {
 
 void BothSides::follow(const Record& record) {
   if (const auto place = stores_.place_of(record.node)) {
+    if (record.kind == RecordKind::restarted && record.a == 0 && *place > 0) backfilled_to_.erase(*place - 1);
     if (history_.follow(record).kind != CommitHistory::Update::appended) return;
     store_at_[*place] = history_.commits().back().store;
     written_.insert(history_.commits().back().entity);

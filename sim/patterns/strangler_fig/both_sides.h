@@ -47,7 +47,7 @@ class BothSides {
  public:
   explicit BothSides(RoutedStores stores) : stores_(std::move(stores)), store_at_(stores_.routes() + 1, kNoNode) {}
   void on_start(std::span<const RunInfo::NodeInfo> nodes);
-  // Any domain event. It reads the writes and recoveries of the stores, backfilled, change_copied, and
+  // Any event or restart. It reads the writes and recoveries of the stores, backfilled, change_copied, and
   // change_skipped where the answer to the copy was lost.
   void follow(const Record& record);
 

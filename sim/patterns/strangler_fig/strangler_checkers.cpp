@@ -247,7 +247,7 @@ void BothSidesAgree::on_batch(const RecordBatch& batch) {
   const RoutedStores& stores = sides_.stores();
   for (const Record& record : batch.records) {
     if (record.kind == RecordKind::fault_began || record.kind == RecordKind::fault_ended) follow_fault(record);
-    if (record.kind != RecordKind::event) continue;
+    if (record.kind != RecordKind::event && record.kind != RecordKind::restarted) continue;
     const bool is_of_router = routers_.position(record.node).has_value();
     if (is_of_router || stores.place_of(record.node)) sides_.follow(record);
     if (!is_of_router) continue;

@@ -90,7 +90,9 @@ CommitHistory::Update CommitHistory::follow(const Record& record) {
   Store& own = stores_[index(record.node)];
   if (record.kind == RecordKind::restarted) {
     own.restarted = record.id;
-    return {};
+    if (record.a != 0 || own.log.empty()) return {};
+    truncate(own, 0, record.id);
+    return {Update::recovered};
   }
   if (const std::optional<Commit> write = reported_write(record)) return append(own, *write);
   if (record.name == store::kRecalled.id() || record.name == store::kLogRecovered.id()) {

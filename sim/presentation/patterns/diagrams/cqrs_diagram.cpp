@@ -141,7 +141,7 @@ bool CqrsDiagram::follow(const Record& record) {
     return false;
   }
   if (contains(view_group_, record.node)) return follow_view(record);
-  return record.kind == RecordKind::event && follow_write(record);
+  return follow_write(record);
 }
 
 bool CqrsDiagram::follow_write(const Record& record) {

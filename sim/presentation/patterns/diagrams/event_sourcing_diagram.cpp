@@ -122,7 +122,7 @@ bool EventSourcingDiagram::follow(const Record& record) {
   if (record.kind == RecordKind::crashed && handlers_.size() == 1 && is_handler(record.node))
     replay_.set(record.id, {});
   if (record.kind == RecordKind::restarted) restarted_.insert(record.node);
-  if (record.kind != RecordKind::event) return false;
+  if (record.kind != RecordKind::event && record.kind != RecordKind::restarted) return false;
   if (record.name == calls::kAttempted.id()) {
     const Invocation* invoked = is_handler(record.peer) ? invocation(record.a) : nullptr;
     if (invoked != nullptr) command_.set(record.id, {*invoked, record.time, record.id});
