@@ -135,9 +135,7 @@ constinit const MetricFamily event_handler_metrics{"events to handle",
                                                    kOfEventHandlers, make_measure<HandlerMeasure>};
 
 void StoreMeasure::on_event(const Record& event, bool is_counted) {
-  Record merged = event;  // the measured stores count as one log
-  merged.node = NodeId{0};
-  if (history_.follow(merged).kind == CommitHistory::Update::appended && is_counted) ++stored_;
+  if (history_.follow(event).kind == CommitHistory::Update::appended && is_counted) ++stored_;
   if (event.name == kEventsMissed.id() && is_counted) missed_ += event.a;
 }
 
