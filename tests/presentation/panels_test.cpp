@@ -176,6 +176,13 @@ TEST_CASE("the CQRS panel has a lane for each store that is followed, and topics
                                    Contains("Topic edge/stock\nshelf: "));
 }
 
+TEST_CASE("a read model does not lag by the writes that a crash has erased") {
+  PanelRun run("cqrs", "cqrs/first-stale-read",
+               {"--set", "system.write-model.disk.sync=100ms", "--set",
+                "faults.crash={ at: 5950ms, crash: write-model, for: 10ms }"});
+  CHECK_THAT(run.summary(10900_ms), Contains("read-model-1 is up to date"));
+}
+
 TEST_CASE("a consumer group's backlog and partitions are those of its own topic") {
   PanelRun run("topics", ORRERY_SOURCE_DIR "/tests/patterns/publish_subscribe/cases/several-topics.yaml",
                {"--until", "3s"});
@@ -219,6 +226,15 @@ TEST_CASE("messages that will be lost are not revealed before they are seen") {
 TEST_CASE("the migration panel shows a route's stage and its differing data") {
   PanelRun run("migration", "strangler-fig/half-written", {"--variant", "twice", "--until", "16s"});
   CHECK_THAT(run.summary(16_s), StartsWith("orders: shadow since") && Contains("entities differ between the two"));
+}
+
+TEST_CASE("the migration panel sees the writes of a replicated store, and the loss of a disk") {
+  const std::string cases = ORRERY_SOURCE_DIR "/tests/patterns/strangler_fig/cases/";
+  PanelRun lost("migration", cases + "disk-lost-after-last-write.yaml", {"--until", "6s"});
+  CHECK_THAT(lost.summary(4900_ms), !Contains("entities differ"));
+  CHECK_THAT(lost.summary(6_s), Contains("20 entities differ"));
+  PanelRun raft("migration", cases + "into-raft.yaml");
+  CHECK_THAT(raft.summary(raft.file.reached().since_start()), !Contains("entities differ"));
 }
 
 TEST_CASE("the shards panel names hot keys and offers their chunks") {

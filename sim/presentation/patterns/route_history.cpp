@@ -1,6 +1,7 @@
 #include "presentation/patterns/route_history.h"
 
 #include "patterns/strangler_fig/strangler_events.h"
+#include "presentation/patterns/record_piece.h"
 #include "presentation/patterns/recording_groups.h"
 #include "presentation/run_scenario.h"
 #include "services/calls/call_events.h"
@@ -12,9 +13,9 @@ namespace {
 
 using namespace strangler;
 
-constexpr Name kRead[] = {
-    kRouteSet,      kToOld,           kToNew,        kCompared,      kNoiseCompared, kWronglyAnswered,  calls::kGaveUp,
-    store::kStored, store::kRecalled, kChangeCopied, kChangeSkipped, kBackfilled,    store::kPartCopied};
+constexpr Name kRead[] = {kRouteSet,         kToOld,         kToNew,        kCompared,      kNoiseCompared,
+                          kWronglyAnswered,  calls::kGaveUp, kChangeCopied, kChangeSkipped, kBackfilled,
+                          store::kPartCopied};
 
 }  // namespace
 
@@ -114,6 +115,11 @@ std::optional<std::size_t> RouteHistory::routeOfData(const Record& record) const
 
 void RouteHistory::followData(const Record& record) {
   sides_->follow(record);
+  if (record.kind == RecordKind::restarted && record.a == 0)
+    for (std::size_t route = 0; route < data_.size(); ++route) {
+      keepData(route, record.time);
+      for (const std::int64_t entity : sides_->entities(route)) compare(entity);
+    }
   const auto route = routeOfData(record);
   if (!route || *route >= data_.size()) return;
   keepData(*route, record.time);
@@ -149,23 +155,15 @@ void RouteHistory::keepData(std::size_t route, Instant until) {
   here = {now.copied, std::min(here.differing, now.differing)};
 }
 
-// Events of several names are taken in the order in which they happened: each piece ends where one of them does.
 bool RouteHistory::readOn(std::size_t count) {
   if (lanes_.empty()) return false;
-  const RecordId last = file_.last();
-  RecordId end = last;
-  std::vector<Record> records;
-  for (const Name name : kRead) {
-    const auto events = file_.events_of(RecordKind::event, name.id(), next(read_), count);
-    if (events.size() == count) end = std::min(end, events.back().record.id);
-    for (const run_file::Event& event : events) records.push_back(event.record);
-  }
-  std::erase_if(records, [&](const Record& record) { return end < record.id; });
-  std::sort(records.begin(), records.end(), [](const Record& one, const Record& other) { return one.id < other.id; });
-  for (const Record& record : records) add(record);
-  read_ = end;
+  std::vector<Name> names = sides_ ? CommitHistory::write_and_recovery_events() : std::vector<Name>();
+  names.insert(names.end(), std::begin(kRead), std::end(kRead));
+  const RecordPiece piece = read_piece(file_, names, read_, count);
+  for (const Record& record : piece.records) add(record);
+  read_ = piece.end;
   for (std::size_t route = 0; route < data_.size(); ++route) keepData(route, file_.reached());
-  return end != last;
+  return read_ != file_.last();
 }
 
 }  // namespace orrery::gui

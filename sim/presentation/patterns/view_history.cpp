@@ -4,6 +4,7 @@
 
 #include "patterns/cqrs/cqrs_events.h"
 #include "patterns/registry.h"
+#include "presentation/patterns/record_piece.h"
 #include "run_file/closing.h"
 #include "services/protocol/store_events.h"
 
@@ -60,35 +61,34 @@ bool ViewHistory::readOn(std::size_t events) {
 }
 
 bool ViewHistory::readChanges(std::size_t count) {
-  bool isMore = false;
-  std::vector<Name> names = CommitHistory::write_events();
-  names.insert(names.begin(), cqrs::kRelayBegan);
-  names.push_back(cqrs::kProjected);
-  for (const Name name : names) {
-    RecordId& read = changesRead_[name.id()];
-    const std::vector<Event> events = file_.events_of(RecordKind::event, name.id(), next(read), count);
-    for (const Event& event : events) {
-      const Record& record = event.record;
-      if (name == cqrs::kRelayBegan) relayed_[NodeId{static_cast<std::uint32_t>(record.a)}] = record.peer;
-      const bool isShown = name == cqrs::kProjected;
-      if (!isShown && commits_.follow(record).kind != CommitHistory::Update::appended) continue;
-      FollowedStore& store = storeOf(isShown ? sourceOf(record) : record.node);
-      ChangeCurve* curve = &store.written;
-      if (isShown) {
-        // In the order of their names.
-        auto known = std::find_if(store.shown.begin(), store.shown.end(),
-                                  [&](const ChangeCurve& shown) { return shown.node >= record.node; });
-        if (known == store.shown.end() || known->node != record.node)
-          known = store.shown.insert(known, {record.node, std::vector<std::int64_t>(kBuckets + 1)});
-        curve = &*known;
-      }
-      // What comes is never before what was read.
-      for (std::size_t part = bucketOf(record.time); part <= kBuckets; ++part) ++curve->counts[part];
-    }
-    if (events.size() == count) isMore = true;
-    if (!events.empty()) read = events.back().record.id;
-  }
-  return isMore;
+  std::vector<Name> names = CommitHistory::write_and_recovery_events();
+  names.insert(names.end(), {cqrs::kRelayBegan, cqrs::kProjected});
+  const RecordPiece piece = read_piece(file_, names, changesRead_, count);
+  for (const Record& record : piece.records) followChange(record);
+  changesRead_ = piece.end;
+  return changesRead_ != file_.last();
+}
+
+void ViewHistory::followChange(const Record& record) {
+  const auto add = [&](ChangeCurve& curve, Instant since, std::int64_t changes) {
+    for (std::size_t part = bucketOf(since); part <= kBuckets; ++part) curve.counts[part] += changes;
+  };
+  if (record.name == cqrs::kRelayBegan.id()) relayed_[NodeId{static_cast<std::uint32_t>(record.a)}] = record.peer;
+  if (record.name == cqrs::kProjected.id()) add(shownBy(record), record.time, 1);
+  const CommitHistory::Update update = commits_.follow(record);
+  if (update.kind == CommitHistory::Update::appended) add(storeOf(record.node).written, record.time, 1);
+  // No view can have shown a write that never became durable. It can have shown those of a lost disk, so they count.
+  if (update.kind != CommitHistory::Update::recovered || record.kind == RecordKind::restarted) return;
+  for (const Commit& commit : commits_.commits())
+    if (commit.erased == record.id) add(storeOf(record.node).written, record.time, -1);
+}
+
+// The curves are in the order of their nodes.
+ChangeCurve& ViewHistory::shownBy(const Record& projected) {
+  std::vector<ChangeCurve>& shown = storeOf(sourceOf(projected)).shown;
+  const auto known = std::ranges::lower_bound(shown, projected.node, {}, &ChangeCurve::node);
+  if (known != shown.end() && known->node == projected.node) return *known;
+  return *shown.insert(known, {projected.node, std::vector<std::int64_t>(kBuckets + 1)});
 }
 
 // Beginnings and ends in the order in which they happened.

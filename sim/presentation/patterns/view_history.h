@@ -14,7 +14,7 @@ namespace orrery::gui {
 // A store with its views, or one of them: how many changes it had after each part of the run.
 struct ChangeCurve {
   NodeId node = kNoNode;
-  std::vector<std::int64_t> counts;  // by part; adds up from part to part
+  std::vector<std::int64_t> counts;  // by part
 };
 
 struct FollowedStore {
@@ -43,13 +43,15 @@ class ViewHistory {
 
  private:
   bool readChanges(std::size_t events);
+  void followChange(const Record& record);
+  ChangeCurve& shownBy(const Record& projected);
   bool readOperations(std::size_t events);
   FollowedStore& storeOf(NodeId source);
   NodeId sourceOf(const Record& projected) const;
 
   const run_file::RunFile& file_;
   Duration bucket_;
-  std::map<NameId, RecordId> changesRead_;  // by the name of the event
+  RecordId changesRead_{};
   std::map<NodeId, NodeId> relayed_;        // by the first node of a broker: the store that relays bring to it
   std::map<NodeId, NodeId> producers_;  // of each view that one group feeds: that group's first node
   CommitHistory commits_;

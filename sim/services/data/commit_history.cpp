@@ -64,16 +64,10 @@ std::optional<Commit> audited_write(const Record& record) {
   return write;
 }
 
-std::vector<Name> CommitHistory::write_events() {
-  std::vector<Name> names{store::kStored, store::kCommitted};
+std::vector<Name> CommitHistory::write_and_recovery_events() {
+  std::vector<Name> names{store::kStored, store::kCommitted, store::kRecalled, store::kLogRecovered};
   for (const std::span<const DomainEvent> events : kLoggedEvents)
     names.insert(names.end(), events.begin(), events.end());
-  return names;
-}
-
-std::vector<Name> CommitHistory::write_and_recovery_events() {
-  std::vector<Name> names = write_events();
-  names.insert(names.end(), {store::kRecalled, store::kLogRecovered});
   return names;
 }
 

@@ -71,8 +71,6 @@ class CommitHistory {
   // A reader of event stores that never looks an entity up saves the memory and time of the index.
   enum class Index : std::uint8_t { by_entity, none };
 
-  // The events that report a write, and with them those that report a recovery.
-  static std::vector<Name> write_events();
   static std::vector<Name> write_and_recovery_events();
   static std::uint64_t key_of(NodeId store, std::int64_t entity, std::int64_t version = 0) {
     return static_cast<std::uint64_t>(Digest().add(index(store)).add(entity).add(version).value());
