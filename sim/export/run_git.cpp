@@ -1,10 +1,8 @@
-#include <map>
-
 #include <fmt/format.h>
 
 #include "export/run_formats.h"
-#include "patterns/event_sourcing/aggregate.h"
 #include "export/stored_events.h"
+#include "patterns/event_sourcing/folded_log.h"
 
 namespace orrery {
 
@@ -21,15 +19,13 @@ void write_git(const ExportedRun& run, const TextOutput& out) {
   for (const NodeId store : run_file::event_stores(run.file)) {
     const std::string branch(run.file.node_name(store));
     const std::vector<Commit> log = run_file::stored_events(run.file, store, run.last);
-    std::map<std::int64_t, Aggregate> entities;
+    FoldedLog entities;
     out(fmt::format("reset refs/heads/{}\n", branch));
     for (const Commit& recorded : log) {
       const StoredEvent event = recorded.event();
       const EventDomain& domain = *find_event_domain(event.what.id());
-      Aggregate& entity = entities.try_emplace(event.key, domain, domain.schemas).first->second;
-      entity.evolve(event);
+      const std::string state = domain.state_text(entities.apply(recorded));
       if (recorded.made < run.first) continue;
-      const std::string state = domain.state_text(entity.read(event.key));
       const std::string writer(run.file.node_name(recorded.writer));
       const std::string message =
           fmt::format("{} {}: {} {}\n\n{}\n\nPosition: {}\nVersion: {}\nTime: {}\nEvent: {}\n", domain.entity,

@@ -18,28 +18,16 @@ void InvalidStates::follow(const Record& record, const RecentRecords& /*recent*/
   const auto found = stores_.find(record.node);
   if (found == stores_.end() || found->second.narrated.size() == kMostNarrated) return;
   Store& store = found->second;
-  const auto apply = [&](const StoredEvent& event) -> Aggregate* {
-    const EventDomain& domain = *find_event_domain(event.what.id());
-    if (domain.fault == nullptr) return nullptr;
-    Aggregate& aggregate = store.aggregates.try_emplace(event.key, domain, domain.schemas).first->second;
-    aggregate.evolve(event);
-    return &aggregate;
-  };
   const CommitHistory::Update update = history_.follow(record);
-  if (update.kind == CommitHistory::Update::recovered) {
-    store.aggregates.clear();
-    for (const Commit& kept : history_.log(record.node)) apply(kept.event());
-  }
+  if (update.kind == CommitHistory::Update::recovered) store.aggregates = FoldedLog(history_.log(record.node));
   if (update.kind != CommitHistory::Update::appended) return;
-  const StoredEvent event = history_.commits().back().event();
-  Aggregate* aggregate = apply(event);
-  if (aggregate == nullptr) return;
-  const EventDomain& domain = *find_event_domain(event.what.id());
-  const std::string fault = domain.fault(aggregate->read(event.key));
-  if (fault.empty() || !store.narrated.insert(event.key).second) return;
+  const Commit& commit = history_.commits().back();
+  const std::string fault = store.aggregates.fault_after(commit);
+  if (fault.empty() || !store.narrated.insert(commit.entity).second) return;
   pending_ = {record.time, record.node,
-              fmt::format("stores an event that makes {} {} invalid: after version {} ({} {}) it {}", domain.entity,
-                          event.key, event.version, event.what.text(), event.value, fault)};
+              fmt::format("stores an event that makes {} {} invalid: after version {} ({} {}) it {}",
+                          find_event_domain(commit.name)->entity, commit.entity, commit.version,
+                          commit.event().what.text(), commit.value, fault)};
 }
 
 }  // namespace orrery

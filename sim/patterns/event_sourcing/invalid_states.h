@@ -5,8 +5,7 @@
 #include <set>
 
 #include "kit/pattern_narrator.h"
-#include "patterns/event_sourcing/aggregate.h"
-#include "services/data/commit_history.h"
+#include "patterns/event_sourcing/folded_log.h"
 
 namespace orrery {
 
@@ -20,7 +19,7 @@ class InvalidStates final : public PatternNarrator {
 
  private:
   struct Store {
-    std::map<std::int64_t, Aggregate> aggregates;
+    FoldedLog aggregates;
     std::set<std::int64_t> narrated;
   };
 

@@ -78,28 +78,13 @@ void FaithfulSnapshots::fold(const StoredEvent& event) {
 }
 
 void SoundEntities::on_store(const Record& record, CommitHistory::Update update) {
-  if (update.kind == CommitHistory::Update::recovered) {
-    entities_.clear();
-    for (const Commit& kept : history().log(record.node)) entity_of(kept.event()).evolve(kept.event());
-  }
+  if (update.kind == CommitHistory::Update::recovered) entities_ = FoldedLog(history().log(record.node));
   if (update.kind != CommitHistory::Update::appended) return;
-  const StoredEvent event = history().commits().back().event();
-  const EventDomain& domain = *find_event_domain(event.what.id());
-  if (domain.fault == nullptr) return;
-  exercise();
-  Aggregate& entity = entity_of(event);
-  entity.evolve(event);
-  const std::string fault = domain.fault(entity.read(event.key));
-  if (!fault.empty())
-    violate(record, fmt::format("after version {} ({}, log position {}), stream {} {}", event.version,
-                                event.what.text(), history().commits().back().position, event.key, fault));
-}
-
-Aggregate& SoundEntities::entity_of(const StoredEvent& event) {
-  std::unique_ptr<Aggregate>& entity = entities_[event.key];
-  const EventDomain& domain = *find_event_domain(event.what.id());
-  if (entity == nullptr) entity = std::make_unique<Aggregate>(domain, domain.schemas);
-  return *entity;
+  const Commit& commit = history().commits().back();
+  if (find_event_domain(commit.name)->fault != nullptr) exercise();
+  if (const std::string fault = entities_.fault_after(commit); !fault.empty())
+    violate(record, fmt::format("after version {} ({}, log position {}), stream {} {}", commit.version,
+                                commit.event().what.text(), commit.position, commit.entity, fault));
 }
 
 }  // namespace orrery

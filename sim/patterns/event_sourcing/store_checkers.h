@@ -3,12 +3,12 @@
 
 #include <cstdint>
 #include <map>
-#include <memory>
 #include <vector>
 
 #include "kit/checked_nodes.h"
 #include "kit/checker.h"
 #include "patterns/event_sourcing/aggregate.h"
+#include "patterns/event_sourcing/folded_log.h"
 #include "services/data/commit_history.h"
 
 namespace orrery {
@@ -94,8 +94,7 @@ class SoundEntities final : public LogChecker {
 
  private:
   void on_store(const Record& record, CommitHistory::Update update) override;
-  Aggregate& entity_of(const StoredEvent& event);
-  std::map<std::int64_t, std::unique_ptr<Aggregate>> entities_;  // by stream
+  FoldedLog entities_;
 };
 
 }  // namespace orrery

@@ -1,30 +1,14 @@
 #include "presentation/patterns/store_history.h"
 
 #include <algorithm>
-#include <map>
 
-#include "patterns/event_sourcing/aggregate.h"
 #include "patterns/event_sourcing/event_sourcing_events.h"
+#include "patterns/event_sourcing/folded_log.h"
 
 namespace orrery::gui {
 
 namespace {
 constexpr std::size_t kWritersFrom = 500;  // of the latest events
-
-// The entities as the events have made them so far.
-class Entities {
- public:
-  // What the event has left is sound.
-  bool evolve(const StoredEvent& event) {
-    const EventDomain& domain = *find_event_domain(event.what.id());
-    Aggregate& entity = entities_.try_emplace(event.key, domain, domain.schemas).first->second;
-    entity.evolve(event);
-    return domain.fault == nullptr || domain.fault(entity.read(event.key)).empty();
-  }
-
- private:
-  std::map<std::int64_t, Aggregate> entities_;
-};
 }  // namespace
 
 using namespace event_sourcing;
@@ -38,18 +22,17 @@ void StoreHistory::readOn() {
   wrong_.clear();
   CommitHistory history;
   history.on_start(file_.info().nodes);
-  Entities entities;
+  FoldedLog entities;
   file_.for_each_of(RecordKind::event, [&](const run_file::Event& event) {
     const Record& record = event.record;
     if (record.node != store_ || record.id > read_) return;
     const CommitHistory::Update update = history.follow(record);
     if (update.kind == CommitHistory::Update::recovered) {
       eras_.push_back({record.id, history.log(store_)});
-      entities = {};
-      for (const Commit& kept : eras_.back().events) entities.evolve(kept.event());
+      entities = FoldedLog(eras_.back().events);
     } else if (update.kind == CommitHistory::Update::appended) {
       const Commit& commit = eras_.back().events.emplace_back(history.commits().back());
-      if (!entities.evolve(commit.event())) wrong_.push_back({record.id, commit.position});
+      if (!entities.fault_after(commit).empty()) wrong_.push_back({record.id, commit.position});
     }
     if (record.name == kEventParked.id()) parked_.push_back({record.id, record.a});
     if (record.name != kSnapshotKept.id()) return;
