@@ -5,8 +5,7 @@
 #include <set>
 
 #include "kit/pattern_narrator.h"
-#include "patterns/event_sourcing/aggregate.h"
-#include "patterns/event_sourcing/recorded_log.h"
+#include "patterns/event_sourcing/folded_log.h"
 
 namespace orrery {
 
@@ -20,11 +19,11 @@ class InvalidStates final : public PatternNarrator {
 
  private:
   struct Store {
-    RecordedLog log;
-    std::map<std::int64_t, Aggregate> aggregates;
+    FoldedLog aggregates;
     std::set<std::int64_t> narrated;
   };
 
+  CommitHistory history_{CommitHistory::Index::none};
   std::map<NodeId, Store> stores_;
   std::optional<Told> pending_;
 };

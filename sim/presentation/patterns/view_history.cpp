@@ -4,6 +4,7 @@
 
 #include "patterns/cqrs/cqrs_events.h"
 #include "patterns/registry.h"
+#include "presentation/patterns/record_piece.h"
 #include "run_file/closing.h"
 #include "services/protocol/store_events.h"
 
@@ -15,6 +16,7 @@ ViewHistory::ViewHistory(const run_file::RunFile& file)
     : file_(file),
       bucket_(std::max(Duration::nanoseconds(1), file.info().end.since_start() / std::int64_t{kBuckets})),
       reads_(kBuckets + 1) {
+  commits_.on_start(file.info().nodes);
   const auto scenario = run_file::scenario_of(file);
   if (!scenario) return;
   for (const Group& group : scenario->groups) {
@@ -29,7 +31,8 @@ ViewHistory::ViewHistory(const run_file::RunFile& file)
 
 // The events name only the broker, whose topics can carry the changes of different stores.
 NodeId ViewHistory::sourceOf(const Record& projected) const {
-  const NodeId recorded = topics_.store_behind(projected.peer);
+  const auto relayed = relayed_.find(projected.peer);
+  const NodeId recorded = relayed == relayed_.end() ? projected.peer : relayed->second;
   const auto producer = producers_.find(projected.node);
   const auto& nodes = file_.info().nodes;
   if (producer == producers_.end() || index(producer->second) >= nodes.size()) return recorded;
@@ -45,8 +48,7 @@ FollowedStore& ViewHistory::storeOf(NodeId source) {
   const auto& nodes = file_.info().nodes;
   const NodeKind* kind = find_node_kind(nodes[index(source)].kind);
   if (kind != nullptr && std::ranges::count(kind->events, store::kCommitted.id(), &DomainEvent::id) > 0)
-    while (index(source) > 0 && nodes[index(source) - 1].group == nodes[index(source)].group)
-      source = NodeId{index(source) - 1};
+    source = commits_.first_of_group(source);
   for (FollowedStore& store : stores_)
     if (store.written.node == source) return store;
   return stores_.emplace_back(FollowedStore{{source, std::vector<std::int64_t>(kBuckets + 1)}, {}});
@@ -59,38 +61,34 @@ bool ViewHistory::readOn(std::size_t events) {
 }
 
 bool ViewHistory::readChanges(std::size_t count) {
-  bool isMore = false;
-  std::vector<NameId> names{cqrs::kRelayBegan.id(), store::kStored.id(), store::kCommitted.id(), cqrs::kProjected.id()};
-  for (const EventDomain& domain : event_domains())
-    for (const DomainEvent& event : domain.events) names.push_back(event.id());
-  for (const NameId name : names) {
-    RecordId& read = changesRead_[name];
-    const std::vector<Event> events = file_.events_of(RecordKind::event, name, next(read), count);
-    for (const Event& event : events) {
-      const Record& record = event.record;
-      topics_.follow(record);
-      if (name == cqrs::kRelayBegan.id()) continue;
-      const bool isShown = name == cqrs::kProjected.id();
-      FollowedStore& store = storeOf(isShown ? sourceOf(record) : record.node);
-      // Every replica may record a commit.
-      if (name == store::kCommitted.id() && !committed_.emplace(store.written.node, record.b, record.c).second)
-        continue;
-      ChangeCurve* curve = &store.written;
-      if (isShown) {
-        // In the order of their names.
-        auto known = std::find_if(store.shown.begin(), store.shown.end(),
-                                  [&](const ChangeCurve& shown) { return shown.node >= record.node; });
-        if (known == store.shown.end() || known->node != record.node)
-          known = store.shown.insert(known, {record.node, std::vector<std::int64_t>(kBuckets + 1)});
-        curve = &*known;
-      }
-      // What comes is never before what was read.
-      for (std::size_t part = bucketOf(record.time); part <= kBuckets; ++part) ++curve->counts[part];
-    }
-    if (events.size() == count) isMore = true;
-    if (!events.empty()) read = events.back().record.id;
-  }
-  return isMore;
+  std::vector<Name> names = CommitHistory::write_and_recovery_events();
+  names.insert(names.end(), {cqrs::kRelayBegan, cqrs::kProjected});
+  const RecordPiece piece = read_piece(file_, names, changesRead_, count);
+  for (const Record& record : piece.records) followChange(record);
+  changesRead_ = piece.end;
+  return changesRead_ != file_.last();
+}
+
+void ViewHistory::followChange(const Record& record) {
+  const auto add = [&](ChangeCurve& curve, Instant since, std::int64_t changes) {
+    for (std::size_t part = bucketOf(since); part <= kBuckets; ++part) curve.counts[part] += changes;
+  };
+  if (record.name == cqrs::kRelayBegan.id()) relayed_[NodeId{static_cast<std::uint32_t>(record.a)}] = record.peer;
+  if (record.name == cqrs::kProjected.id()) add(shownBy(record), record.time, 1);
+  const CommitHistory::Update update = commits_.follow(record);
+  if (update.kind == CommitHistory::Update::appended) add(storeOf(record.node).written, record.time, 1);
+  // No view can have shown a write that never became durable. It can have shown those of a lost disk, so they count.
+  if (update.kind != CommitHistory::Update::recovered || record.kind == RecordKind::restarted) return;
+  for (const Commit& commit : commits_.commits())
+    if (commit.erased == record.id) add(storeOf(record.node).written, record.time, -1);
+}
+
+// The curves are in the order of their nodes.
+ChangeCurve& ViewHistory::shownBy(const Record& projected) {
+  std::vector<ChangeCurve>& shown = storeOf(sourceOf(projected)).shown;
+  const auto known = std::ranges::lower_bound(shown, projected.node, {}, &ChangeCurve::node);
+  if (known != shown.end() && known->node == projected.node) return *known;
+  return *shown.insert(known, {projected.node, std::vector<std::int64_t>(kBuckets + 1)});
 }
 
 // Beginnings and ends in the order in which they happened.
