@@ -50,7 +50,8 @@ class SentenceReader {
     const auto add = [&](std::string_view key, std::size_t from, std::size_t to) {
       from = std::min(text_.find_first_not_of(' ', from), to);
       while (to > from && text_[to - 1] == ' ') --to;
-      figure.entries.push_back({std::string(key), place(from), text_node(text_.substr(from, to - from), place(from))});
+      const YamlNode value = text_node(std::string(text_.substr(from, to - from)), place(from));
+      figure.entries.push_back({std::string(key), value.place, value});
     };
     if (const std::size_t colon = find(": "); colon < end) {
       add("variant", begin, colon);
