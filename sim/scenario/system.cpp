@@ -9,7 +9,6 @@
 #include "patterns/registry.h"
 #include "scenario/check_links.h"
 #include "scenario/configured_kind.h"
-#include "scenario/document/yaml_writer.h"
 #include "scenario/read_calls.h"
 #include "scenario/replica_sets.h"
 
@@ -61,7 +60,7 @@ class ParameterReader {
       refused_.emplace_back(parameter.path);
       return;
     }
-    const auto set = values_.set_value(parameter.path, *value, override_text(node));
+    const auto set = values_.set_value(parameter.path, *value, flow_text(node));
     if (!set) load_.reporter.error(node.place, fmt::format("{}: {}", parameter.path, set.error().text));
   }
   void read_below(const YamlEntry& entry, const std::string& path, const std::vector<std::string_view>& below) {
