@@ -1,11 +1,14 @@
 #include "scenario/document/yaml_edit.h"
 
 #include <algorithm>
+#include <sstream>
 
+#include <fmt/format.h>
 #include <catch2/catch.hpp>
 
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/document/yaml_writer.h"
+#include "support/random_yaml.h"
 
 namespace orrery {
 namespace {
@@ -120,6 +123,78 @@ list:
       const YamlNode* node = yaml_at(root, path);
       CHECK((node != nullptr ? flow_yaml(*node) : "") == value);
     }
+}
+
+TEST_CASE("an item is appended to a list in any style") {
+  const auto appended = [](const std::string& text) {
+    return with_yaml_item(text, "l", value_node("{ a: 1, b: 2 }"), ItemStyle::line_per_key).value_or("error");
+  };
+  CHECK(appended("x: 1 # one\r\n") == "x: 1 # one\r\n\r\nl:\r\n  - a: 1\r\n    b: 2\r\n");
+  CHECK(appended("l: none # yet\n") == "l: [{ a: 1, b: 2 }] # yet\n");
+  CHECK(appended(R"({"x": 1})") == R"({"x": 1, l: [{ a: 1, b: 2 }]})");
+  CHECK(appended(R"({"l": null})") == R"({"l": [{ a: 1, b: 2 }]})");
+  CHECK(appended("x: &s [1]\nl: *s\n") == "x: &s [1]\nl: [1, { a: 1, b: 2 }]\n");
+  CHECK(appended("l: &s\n  - 1\nx: *s\n") == "l:\n  - 1\n  - a: 1\n    b: 2\nx: [1]\n");
+  CHECK(appended("l: text\n") == "error");
+}
+
+// The text of each top-level entry, with a numbered comment on each line.
+std::vector<std::string> commented_entries(const YamlNode& tree, const std::string& newline, int& comments) {
+  std::vector<std::string> parts;
+  for (const YamlEntry& entry : tree.entries) {
+    YamlNode alone = empty_map();
+    alone.entries = {entry};
+    std::istringstream lines(document_yaml(alone));
+    std::string& part = parts.emplace_back();
+    for (std::string line; std::getline(lines, line);) part += fmt::format("{} # <{}>{}", line, comments++, newline);
+  }
+  return parts;
+}
+
+TEST_CASE("random edits change one value, and keep the other entries and all comments") {
+  for (unsigned seed = 1; seed <= 500; ++seed) {
+    test::RandomYaml random(seed);
+    YamlNode tree = random.map(3, 2);
+    int comments = 0;
+    std::vector<std::string> parts = commented_entries(tree, seed % 2 == 0 ? "\n" : "\r\n", comments);
+    std::string text;
+    for (const std::string& part : parts) text += part;
+
+    const std::size_t top = random.below(parts.size());
+    YamlPath path{tree.entries[top].key};
+    YamlNode *parent = &tree, *node = &tree.entries[top].value;
+    while (node->items.size() + node->entries.size() > 0 && random.below(3) > 0) {
+      parent = node;
+      const std::size_t at = random.below(parent->items.size() + parent->entries.size());
+      path.push_back(parent->is_list() ? std::to_string(at) : parent->entries[at].key);
+      node = parent->is_list() ? &parent->items[at] : &parent->entries[at].value;
+    }
+    EditedText edited;
+    if (path.size() == 1 && node->is_list()) {
+      const ItemStyle style = random.below(2) == 0 ? ItemStyle::one_line : ItemStyle::line_per_key;
+      edited = with_yaml_item(text, path[0], node->items.emplace_back(random.map(1)), style);
+    } else if (parent->is_map() && random.below(3) == 0) {
+      edited = without_yaml_key(text, path);
+      erase(*parent, path.back());
+    } else {
+      if (node->is_map() && random.below(2) == 0) {
+        path.push_back(random.text());
+        put(*node, path.back(), {});
+        node = &node->find(path.back())->value;
+      }
+      *node = random.node(2);
+      edited = with_yaml_value(text, path, flow_yaml(*node));
+    }
+    INFO("seed " << seed << "\n" << text << "\nbecame\n" << (edited ? *edited : edited.error()));
+    REQUIRE(edited);
+    REQUIRE(test::is_same_tree(YAML::Load(*edited), tree));
+    std::string before, after;
+    for (std::size_t i = 0; i < parts.size(); ++i)
+      if (i != top) (i < top ? before : after) += parts[i];
+    REQUIRE(edited->starts_with(before));
+    REQUIRE(edited->ends_with(after));
+    for (int i = 0; i < comments; ++i) REQUIRE(edited->find(fmt::format("# <{}>", i)) != std::string::npos);
+  }
 }
 
 }  // namespace
