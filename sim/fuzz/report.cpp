@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "core/safe_text.h"
 #include "core/value_text.h"
 #include "fuzz/draft.h"
 
@@ -104,21 +105,6 @@ nlohmann::ordered_json group_json(const VariantReport& variant, const FailureGro
                      {"after", size_json(group.example->after)},
                      {"scenario_text", group.example->scenario.text}};
   return json;
-}
-
-// Valid in XML text and attributes.
-std::string xml_text(std::string_view text) {
-  // JSON's writer replaces invalid UTF-8.
-  const std::string valid =
-      nlohmann::json::parse(nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
-  std::string out;
-  for (const char c : valid) {
-    if (c == '&' || c == '<' || c == '>' || c == '"' || c == '\n')
-      out += fmt::format("&#{};", static_cast<int>(c));
-    else
-      out += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
-  }
-  return out;
 }
 
 std::string suite_xml(const VariantReport& variant, const ReportContext& context) {
