@@ -1,7 +1,5 @@
 #include "models/setting_field.h"
 
-#include <algorithm>
-
 #include <fmt/format.h>
 
 #include "core/form.h"
@@ -25,11 +23,6 @@ SettingField fieldOf(const Parameter& parameter, std::string_view prefix) {
       field.choices.push_back(std::move(example));
     }
   return field;
-}
-
-bool isRequired(const Parameter& parameter, const Parameters& declared) {
-  const ParameterValues defaults(declared);
-  return std::ranges::count(defaults.missing(), parameter.path) > 0;
 }
 
 SettingChange changeOf(const SettingField& field, std::string_view entered) {

@@ -26,8 +26,6 @@ struct SettingChange {
 inline constexpr std::string_view kSectionOn = "{}";
 
 SettingField fieldOf(const Parameter& parameter, std::string_view prefix = {});
-// No default, and not inside an optional section.
-bool isRequired(const Parameter& parameter, const Parameters& declared);
 // The text as one YAML scalar, except that maps and lists stay as they are where the type has them.
 SettingChange changeOf(const SettingField& field, std::string_view entered);
 

@@ -111,12 +111,6 @@ std::vector<std::string> command_names() {
   return names;
 }
 
-std::vector<std::string> script_command_names() {
-  std::vector<std::string> names;
-  for (const ScriptCommand& command : script_commands()) names.emplace_back(command.name);
-  return names;
-}
-
 std::vector<std::string> option_names(const std::string& command) {
   const CommandGrammar grammar;
   const CLI::App* app = command.empty() ? &grammar.app() : nullptr;

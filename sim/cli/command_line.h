@@ -13,8 +13,6 @@ int main(int argc, char** argv, const Tools* tools);
 
 // For completion: the commands, and the options of one of them ("--seed"); empty where there is no such command.
 std::vector<std::string> command_names();
-// Those of the commands that the script `./orrery` carries out itself, since they build first.
-std::vector<std::string> script_command_names();
 std::vector<std::string> option_names(const std::string& command);
 
 }  // namespace orrery::cli
