@@ -34,15 +34,15 @@ ExitCode describe_scenario_file(const std::string& what, std::optional<std::uint
   return ExitCode::held;
 }
 
-ExitCode describe_format(const std::string& name, key_table::Format format) {
+ExitCode describe_format(const std::string& name, language::Format format) {
   print(fmt::format("{0}: the keys of a file; `orrery schema {0}` prints them as a JSON Schema\n", name));
-  for (const key_table::FormatSection& section : format) {
+  for (const language::Section* section : format) {
     std::vector<CatalogEntry> keys;
-    for (const key_table::FormatKey& key : section.keys)
-      keys.push_back(
-          {std::string(key.name), fmt::format("{}{}{}", key.help, key.is_required ? " (required)" : "",
-                                              key.section.empty() ? "" : fmt::format("; see {}", key.section))});
-    print_entries(section.name, keys);
+    for (const language::Key& key : section->keys)
+      keys.push_back({std::string(key.name()),
+                      fmt::format("{}{}{}", key.parameter.help, key.required ? " (required)" : "",
+                                  key.section == nullptr ? "" : fmt::format("; see {}", key.section->name))});
+    print_entries(section->name, keys);
   }
   return ExitCode::held;
 }

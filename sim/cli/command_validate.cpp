@@ -130,8 +130,8 @@ ExitCode validate(const std::vector<std::string>& files, const std::string& less
 }
 
 ExitCode schema(const std::string& of) {
-  print(of == "lesson"       ? key_table::json_schema(tools().lesson_format())
-        : of == "exercise"   ? key_table::json_schema(tools().exercise_format())
+  print(of == "lesson"       ? schema_text(tools().lesson_format())
+        : of == "exercise"   ? schema_text(tools().exercise_format())
         : of == "experiment" ? experiment_schema_text()
                              : schema_text());
   return ExitCode::held;

@@ -11,7 +11,7 @@
 #include "cli/commands.h"
 #include "cli/exercise_commands.h"
 #include "cli/validation.h"
-#include "scenario/key_table.h"
+#include "scenario/language.h"
 
 namespace orrery::cli {
 
@@ -32,8 +32,8 @@ struct Tools {
   ExitCode (*describe_exercise)(const std::string& what);
   Validation (*validate_exercise)(const std::string& what);
   std::vector<CatalogEntry> (*exercise_rows)();
-  key_table::Format (*lesson_format)();
-  key_table::Format (*exercise_format)();
+  language::Format (*lesson_format)();
+  language::Format (*exercise_format)();
 };
 
 // Must be called before tools(). `linked` is null in `orrery`; `arguments` is the command line after the program.

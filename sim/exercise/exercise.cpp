@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "scenario/document/check_form.h"
 #include "scenario/document/yaml_nodes.h"
-#include "scenario/key_table.h"
 #include "scenario/library.h"
 #include "scenario/text_file.h"
 
@@ -15,24 +15,29 @@ namespace orrery::exercise {
 namespace {
 
 namespace fs = std::filesystem;
-using key_table::KeyForm;
+using language::required_value;
 
 constexpr std::int64_t kPointsMax = 1'000'000;
 
-constexpr key_table::FormatKey kExerciseKeys[] = {
-    {"orrery-exercise", KeyForm::whole, "Version of the file format; must be 1", {}, true},
-    {"title", KeyForm::text, "Title of the exercise", {}, true},
-    {"group", KeyForm::text, "The group of `kind: program` that a submission runs as", {}, true},
-    {"stages", KeyForm::list, "The stages, from easy to hard", "stage", true},
+constexpr language::Key kStageKeys[] = {
+    required_value("id", ParameterType::text, "", "Its name in results"),
+    required_value("title", ParameterType::text, "", "What it asks for"),
+    required_value("scenario", ParameterType::text, "",
+                   "A scenario file beside this one; its expectations judge the submission"),
+    required_value("points", ParameterType::integer, "0..", "Awarded if the scenario holds at every seed"),
+    required_value("seeds", ParameterType::text, "", "The public seeds, such as 1..5 or 1,5,9"),
 };
-constexpr key_table::FormatKey kStageKeys[] = {
-    {"id", KeyForm::text, "Its name in results", {}, true},
-    {"title", KeyForm::text, "What it asks for", {}, true},
-    {"scenario", KeyForm::text, "A scenario file beside this one; its expectations judge the submission", {}, true},
-    {"points", KeyForm::whole, "Awarded if the scenario holds at every seed", {}, true},
-    {"seeds", KeyForm::text, "The public seeds, such as 1..5 or 1,5,9", {}, true},
+constexpr language::Section kStage{
+    .name = "stage", .help = "A scenario that judges the submission", .keys = kStageKeys, .is_literal = true};
+constexpr language::Key kExerciseKeys[] = {
+    required_value("orrery-exercise", ParameterType::integer, "0..", "Version of the file format; must be 1"),
+    required_value("title", ParameterType::text, "", "Title of the exercise"),
+    required_value("group", ParameterType::text, "", "The group of `kind: program` that a submission runs as"),
+    language::required_shaped("stages", language::Shape::section_list, "The stages, from easy to hard", &kStage),
 };
-constexpr key_table::FormatSection kExerciseFormat[] = {{"exercise", kExerciseKeys}, {"stage", kStageKeys}};
+constexpr language::Section kExercise{
+    .name = "exercise", .help = "Top-level keys", .keys = kExerciseKeys, .is_file = true, .is_literal = true};
+constexpr const language::Section* kExerciseFormat[] = {&kExercise, &kStage};
 
 // The error is that of the stage's scenario file.
 tl::expected<Stage, Diagnostics> read_stage(const YamlNode& node, const Exercise& exercise, Reporter& reporter) {
@@ -85,7 +90,7 @@ tl::expected<Exercise, std::string> read_exercise(const std::string& name_or_fol
   reporter.add_source(path, source.value_or(""));
   if (!source) reporter.error({0, source.error().line, source.error().column}, source.error().text);
   const auto root = source ? parse_yaml(*source, reporter) : std::nullopt;
-  if (root) key_table::check(*root, kExerciseFormat, reporter);
+  if (root) check_form(*root, kExercise, reporter);
   if (!root || reporter.has_errors()) return tl::unexpected(reporter.errors().str());
   exercise.title = text_at(*root, "title");
   exercise.group = text_at(*root, "group");
@@ -98,6 +103,6 @@ tl::expected<Exercise, std::string> read_exercise(const std::string& name_or_fol
   return exercise;
 }
 
-key_table::Format file_format() { return kExerciseFormat; }
+language::Format file_format() { return kExerciseFormat; }
 
 }  // namespace orrery::exercise

@@ -10,7 +10,7 @@
 
 #include "exercise/catalog.h"
 #include "experiment/seeds.h"
-#include "scenario/key_table.h"
+#include "scenario/language.h"
 #include "scenario/loader.h"
 
 namespace orrery::exercise {
@@ -37,6 +37,6 @@ struct Exercise {
 
 // Reads a shipped exercise, or a folder with an exercise.yaml. The error is the text to show, with its final newline.
 tl::expected<Exercise, std::string> read_exercise(const std::string& name_or_folder);
-key_table::Format file_format();
+language::Format file_format();
 
 }  // namespace orrery::exercise

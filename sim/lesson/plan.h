@@ -23,7 +23,7 @@ struct LessonPlan {
   std::vector<StepPlan> steps;
 };
 
-// `root` has passed check_format.
+// `root` has passed check_form.
 LessonPlan plan_lesson(const YamlNode& root, std::uint64_t seed, Reporter& reporter);
 
 }  // namespace orrery::lesson

@@ -14,6 +14,7 @@
 #include "lesson/scenes.h"
 #include "patterns/registry.h"
 #include "reference/check_terms.h"
+#include "scenario/document/check_form.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/library.h"
 #include "scenario/text_file.h"
@@ -189,7 +190,7 @@ tl::expected<Lesson, Diagnostics> prepare(const Entry& entry, std::uint64_t seed
   }
   const auto root = parse_yaml(*source, reporter);
   if (!root) return failure();
-  check_format(*root, reporter);
+  check_form(*root, *file_format().front(), reporter);
   if (reporter.has_errors()) return failure();
   check_head(*root, entry, *source, reporter);
   const LessonPlan plan = plan_lesson(*root, seed, reporter);

@@ -38,6 +38,10 @@ std::string shape_help(const language::Key& key) {
     case Shape::range: return "range of the setting, MIN..MAX";
     case Shape::settings: return "map of PATH: VALUE";
     case Shape::factors: return "list of { PATH: [VALUE, ...] }";
+    case Shape::texts: return "text, or list of texts";
+    case Shape::text_map: return "map of texts";
+    case Shape::table: return "list of rows";
+    case Shape::faults: return "list of faults";
     case Shape::section: return "map";
     case Shape::section_map: return "map of named entries";
     case Shape::section_list: return "list";

@@ -59,10 +59,6 @@ std::string map_example(const language::Section& section) {
   return fmt::format("expected a map such as {{ {} }}", keys);
 }
 
-bool is_file_root(const language::Section& section) {
-  return &section == &language::scenario || &section == &language::experiment;
-}
-
 // `$schema` is for editors; keys that begin with x- hold anchors, as in Compose files.
 bool is_extension_key(std::string_view key) { return key == "$schema" || key.starts_with("x-"); }
 
@@ -152,11 +148,11 @@ Fields::Fields(LoadContext& load, const YamlNode& node, const language::Section&
   known.insert(known.end(), also_known.begin(), also_known.end());
   for (const YamlEntry& entry : node.entries) {
     if (std::find(known.begin(), known.end(), entry.key) != known.end()) continue;
-    if (is_file_root(section) && is_extension_key(entry.key)) continue;
+    if (section.is_file && is_extension_key(entry.key)) continue;
     has_unknown_keys_ = true;
     load_.reporter.error(
         entry.key_place, fmt::format("unknown key {} in {}", in_quotes(entry.key), what_),
-        is_file_root(section) && entry.value.is_shared
+        section.is_file && entry.value.is_shared
             ? fmt::format("a key that only holds anchors must begin with 'x-': write 'x-{}'", entry.key)
             : known_keys_note(entry.key, known, described.empty() ? section.name : described));
   }
@@ -169,6 +165,7 @@ Fields::Fields(LoadContext& load, const YamlNode& node, const language::Section&
 const YamlNode* Fields::node(std::string_view key) const {
   ORRERY_CHECK(section_.find(key) != nullptr, "a key that its section declares");
   const YamlEntry* entry = node_.find(key);
+  if (entry != nullptr && section_.is_literal) return &entry->value;
   if (entry == nullptr || entry->value.is_none()) return nullptr;
   return entry->value.kind == YamlNode::Kind::nothing && may_be_left_empty(*section_.find(key)) ? nullptr
                                                                                                 : &entry->value;

@@ -5,21 +5,6 @@ namespace {
 
 using enum ParameterType;
 
-constexpr Key value(std::string_view name, ParameterType type, std::string_view default_text, std::string_view range,
-                    std::string_view help) {
-  return {{name, type, default_text, range, help}, false, Shape::value, nullptr};
-}
-constexpr Key required_value(std::string_view name, ParameterType type, std::string_view range, std::string_view help) {
-  return {{name, type, "", range, help}, true, Shape::value, nullptr};
-}
-constexpr Key shaped(std::string_view name, Shape shape, std::string_view help, const Section* section = nullptr) {
-  return {{name, text, "", "", help}, false, shape, section};
-}
-constexpr Key required_shaped(std::string_view name, Shape shape, std::string_view help,
-                              const Section* section = nullptr) {
-  return {{name, text, "", "", help}, true, shape, section};
-}
-
 constexpr Key kStream[] = {
     value("retransmit_after", duration, "200ms", "1us..1h",
           "Initial retransmission timeout; doubles after each consecutive loss (RFC 6298, with Linux's minimum)"),
@@ -245,10 +230,10 @@ constexpr Key kExperiment[] = {
 
 constinit const Section experiment{
     "experiment", "Experiment file: runs a scenario with several configurations (levels), each with many seeds",
-    kExperiment};
+    kExperiment, true};
 constinit const Section published{"published", "Published value to compare with one level of an experiment",
                                   kPublished};
-constinit const Section scenario{"scenario", "Top-level keys of a scenario file", kScenario};
+constinit const Section scenario{"scenario", "Top-level keys of a scenario file", kScenario, true};
 constinit const Section network{"network", "Network topology and link conditions", kNetwork};
 constinit const Section zone{"zone", "Hosts connected to one switch", kZone};
 constinit const Section zone_link{"link", "Bidirectional link between two zones", kZoneLink};

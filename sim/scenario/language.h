@@ -1,4 +1,5 @@
 // The keys of the scenario language, declared once: validation, the JSON Schema and `describe` come from these tables.
+// Lessons and exercises declare their keys with the same types.
 // What a node kind or a fault verb adds of its own is declared in its Parameters.
 #pragma once
 
@@ -29,6 +30,10 @@ enum class Shape : std::uint8_t {
   range,         // X..X of the setting that `path` names
   settings,      // a map from paths to values
   factors,       // a list of maps from paths to lists of values
+  texts,         // a list of at least one text, or one text
+  text_map,      // a map of texts
+  table,         // a list of lists of texts, all of one length
+  faults,        // a list of faults, which are checked with the scenario that they are added to
   section,       // a map with the keys of `section`
   section_map,   // a map from names to such maps
   section_list,  // a list of such maps
@@ -42,6 +47,7 @@ struct Key {
   bool required = false;
   Shape shape = Shape::value;
   const Section* section = nullptr;
+  const Section* short_form = nullptr;  // of Shape::section_list: one map of this section may replace the list
 
   std::string_view name() const { return parameter.path; }
 };
@@ -50,10 +56,31 @@ struct Section {
   std::string_view name;  // "network"
   std::string_view help;  // one line
   std::span<const Key> keys;
+  bool is_file = false;      // the top level of a file; its first key holds the version of the format
+  bool is_literal = false;   // `none` is a word like any other, and no key may be left empty
+  bool may_be_text = false;  // a text may replace the map
 
   // nullptr where there is none.
   const Key* find(std::string_view key) const;
 };
+
+constexpr Key value(std::string_view name, ParameterType type, std::string_view default_text, std::string_view range,
+                    std::string_view help) {
+  return {{name, type, default_text, range, help}, false, Shape::value, nullptr};
+}
+constexpr Key required_value(std::string_view name, ParameterType type, std::string_view range, std::string_view help) {
+  return {{name, type, "", range, help}, true, Shape::value, nullptr};
+}
+constexpr Key shaped(std::string_view name, Shape shape, std::string_view help, const Section* section = nullptr) {
+  return {{name, ParameterType::text, "", "", help}, false, shape, section};
+}
+constexpr Key required_shaped(std::string_view name, Shape shape, std::string_view help,
+                              const Section* section = nullptr) {
+  return {{name, ParameterType::text, "", "", help}, true, shape, section};
+}
+
+// The sections of a lesson or exercise file, the top level first.
+using Format = std::span<const Section* const>;
 
 // The version of the format that this Orrery reads.
 inline constexpr int kVersion = 1;

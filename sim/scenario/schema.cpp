@@ -1,6 +1,7 @@
 #include "scenario/schema.h"
 
 #include <algorithm>
+#include <array>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -167,15 +168,16 @@ Json selector_schema() {
   return one;
 }
 
-Json scalar_list() {
-  const Json scalar = {{"type", {"string", "number", "boolean"}}};
-  return {{"type", "array"}, {"items", scalar}};
-}
+Json scalar_schema() { return {{"type", {"string", "number", "boolean"}}}; }
+Json list_schema(Json item) { return {{"type", "array"}, {"items", std::move(item)}}; }
+Json either_schema(Json one, Json other) { return {{"anyOf", Json::array({std::move(one), std::move(other)})}}; }
 
 // Names of groups and zones may not end in digits; those of hosts may.
 Json name_map(const language::Section& section) {
   return {{"type", "object"},
-          {"propertyNames", pattern(&section == &language::host ? kNumberedName : kName)},
+          {"propertyNames", pattern(section.is_literal            ? "[^ .:{}]+"
+                                    : &section == &language::host ? kNumberedName
+                                                                  : kName)},
           {"additionalProperties", reference(section.name)}};
 }
 
@@ -193,7 +195,7 @@ Json shape_schema(const language::Key& key) {
     case Shape::path: return pattern("[^.]+(\\.[^.]+)*");
     case Shape::bound: return {{"type", {"string", "number", "boolean"}}};
     case Shape::sentence: return pattern("[^{}]*(\\{[^{}]+\\}[^{}]*)*");
-    case Shape::words: return {{"anyOf", Json::array({{{"type", "string"}}, scalar_list()})}};
+    case Shape::words: return either_schema({{"type", "string"}}, list_schema(scalar_schema()));
     case Shape::seeds: return {{"type", {"string", "integer", "array"}}};
     case Shape::values: return {{"type", "array"}, {"minItems", 1}};
     case Shape::settings: return {{"type", "object"}};
@@ -201,16 +203,21 @@ Json shape_schema(const language::Key& key) {
       return {{"type", "array"},
               {"items", {{"type", "object"}, {"additionalProperties", {{"type", {"array", "string"}}}}}},
               {"minItems", 1}};
+    case Shape::texts: return either_schema(scalar_schema(), list_schema(scalar_schema()));
+    case Shape::text_map: return {{"type", "object"}, {"additionalProperties", scalar_schema()}};
+    case Shape::table: return list_schema(list_schema(scalar_schema()));
+    case Shape::faults: return {{"type", "array"}};
     case Shape::section: return reference(key.section->name);
     case Shape::section_map: return name_map(*key.section);
-    case Shape::section_list: return {{"type", "array"}, {"items", reference(key.section->name)}};
+    case Shape::section_list: return list_schema(reference(key.section->name));
   }
   check_failed("a shape of keys", __FILE__, __LINE__);
 }
 
-Json key_schema(const language::Key& key) {
-  const bool may_be_none = !key.required && key.parameter.default_text.empty();
+Json key_schema(const language::Key& key, const language::Section& section) {
+  const bool may_be_none = !section.is_literal && !key.required && key.parameter.default_text.empty();
   Json schema = shape_schema(key);
+  if (key.short_form != nullptr) schema = either_schema(std::move(schema), reference(key.short_form->name));
   if (may_be_none) schema = or_none(std::move(schema));
   if (may_be_none && may_be_left_empty(key)) schema["anyOf"].push_back({{"type", "null"}});
   return described(std::move(schema), key.parameter);
@@ -220,12 +227,13 @@ Json object_schema(const language::Section& section) {
   Json properties = Json::object();
   Json required = Json::array();
   for (const language::Key& key : section.keys) {
-    properties[std::string(key.name())] = key_schema(key);
+    properties[std::string(key.name())] = key_schema(key, section);
     if (key.required) required.push_back(key.name());
   }
   Json schema = {{"type", "object"}, {"description", section.help}, {"properties", std::move(properties)}};
   if (!required.empty()) schema["required"] = std::move(required);
   schema["additionalProperties"] = false;
+  if (section.may_be_text) schema["type"] = Json::array({"string", "number", "boolean", "object"});
   return schema;
 }
 
@@ -409,16 +417,12 @@ Json definitions() {
   return defs;
 }
 
-}  // namespace
-
-namespace {
-
-// `version` is the key that a file begins with.
-std::string whole_schema(const char* title, const language::Section& section, const char* version, Json defs) {
-  Json schema = {{"$schema", "https://json-schema.org/draft/2020-12/schema"}, {"title", title}};
+std::string whole_schema(const language::Section& section, Json defs) {
+  Json schema = {{"$schema", "https://json-schema.org/draft/2020-12/schema"},
+                 {"title", fmt::format("Orrery {}", section.name)}};
   schema.update(object_schema(section));
   add_setting_aliases(schema, section.name);
-  schema["properties"][version]["const"] = language::kVersion;
+  schema["properties"][std::string(section.keys.front().name())]["const"] = language::kVersion;
   schema["patternProperties"] = {{"^(x-|\\$schema$)", Json::object()}};
   schema["$defs"] = std::move(defs);
   constexpr int kIndent = 2;
@@ -427,11 +431,14 @@ std::string whole_schema(const char* title, const language::Section& section, co
 
 }  // namespace
 
-std::string schema_text() { return whole_schema("Orrery scenario", language::scenario, "orrery", definitions()); }
+std::string schema_text() { return whole_schema(language::scenario, definitions()); }
 
-std::string experiment_schema_text() {
-  return whole_schema("Orrery experiment", language::experiment, "experiment",
-                      {{"published", object_schema(language::published)}});
+std::string experiment_schema_text() { return schema_text(std::array{&language::experiment, &language::published}); }
+
+std::string schema_text(language::Format format) {
+  Json defs = Json::object();
+  for (const language::Section* section : format.subspan(1)) defs[std::string(section->name)] = object_schema(*section);
+  return whole_schema(*format.front(), std::move(defs));
 }
 
 }  // namespace orrery

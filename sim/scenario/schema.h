@@ -5,10 +5,13 @@
 
 #include <string>
 
+#include "scenario/language.h"
+
 namespace orrery {
 
 // Indented JSON with a final newline; the same in every build.
 std::string schema_text();
 std::string experiment_schema_text();
+std::string schema_text(language::Format format);
 
 }  // namespace orrery

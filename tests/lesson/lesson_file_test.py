@@ -116,7 +116,7 @@ class LessonFile(ProgramTest):
         self.errors({
             "sya: x": "unknown key 'sya'",
             "say: {winner.node}": "expected a text",
-            "ask: { question: q, choices: [a, b] }": "needs the key 'explanation'",
+            "ask: { question: q, choices: [a, b] }": "lacks the key 'explanation'",
             "table: [[a, b], [c]]": "number of cells",
             "stop: { at: start, plus: 3 }": "expected a duration",
         })
@@ -179,12 +179,24 @@ class LessonFile(ProgramTest):
         newer = self.write("newer.yaml", "lesson: 2\n")
         self.assertIn("format 1, not 2", self.orrery("validate", newer, codes=(2,)).stderr)
 
+    def test_a_top_level_extension_key_can_hold_anchors(self):
+        lesson = self.prepare("x-words: &words Hello\n" + HEAD + "  - points: [*words]\n")
+        self.assertEqual(lesson["steps"][1]["points"], ["Hello"])
+
+    def test_quotes_inside_a_setting_of_a_run_are_kept(self):
+        printed = self.orrery("validate", self.write("bad.yaml", HEAD + """  - run:
+      scenario: leader-election/first-election
+      faults: [{ at: 1s, crash: "server-1, server-2" }]
+"""), codes=(2,)).stderr
+        self.assertIn("found 'server-1, server-2'", printed)
+
     def test_a_windows_file_reads_like_the_clean_one(self):
         text = HEAD + "  - run: raft\n    say: >\n      {winner.node}\n      wins.\n"
         self.assertEqual(self.prepare("\ufeff" + text.replace("\n", "\r\n")), self.prepare(text))
 
     def test_the_manual_names_every_key_of_the_schema(self):
-        sections = json.loads(self.orrery("schema", "lesson").stdout)["$defs"].values()
+        schema = json.loads(self.orrery("schema", "lesson").stdout)
+        sections = [schema, *schema["$defs"].values()]
         keys = {key for section in sections for key in section.get("properties", ())}
         self.assertIn("stop", keys)
         self.assertEqual({key for key in keys if not re.search(rf"`{key}[`:]|\b{key}:", MANUAL.read_text())}, set())
