@@ -62,8 +62,11 @@ Reach extended(const Link& link, Reach reach) {
   const bool only_writes = is_after_commit(call) || (is_broker(*link.to->kind) && publishes_only_writes);
   reach.gets_reads = reach.gets_reads && is_known && !only_writes;
   reach.gets_writes = reach.gets_writes && is_known;
+  // A service with data omits the calls after the commit for a write that has changed nothing.
+  const bool may_be_omitted =
+      is_after_commit(call) && (executes_operations(caller) || first_data_call(caller) != nullptr);
   reach.is_written_on_success = reach.is_written_on_success && keeps_operation && !is_view(*caller.kind) &&
-                                !call.policies.has("fallback") && !is_after_commit(call);
+                                !call.policies.has("fallback") && !may_be_omitted;
   follow_result(link, reach);
   return reach;
 }

@@ -38,12 +38,12 @@ struct RandomSystem {
       has_key_routing = has_key_routing || is_by_key;
       std::vector<std::string> calls;
       for (const std::string& target : later) {
-        const std::size_t policy = below(8);
+        const std::size_t policy = below(6);
         const bool makes_each_call = !is_by_key && !is_proxy;
         calls.push_back(fmt::format("{}: {{ timeout: 400ms{} }}", target,
                                     policy == 0 && makes_each_call   ? ", times: 2"
                                     : policy == 1 && makes_each_call ? ", operation: get"
-                                    : policy == 2 && has_data        ? ", when: after-commit"
+                                    : policy == 2 && makes_each_call ? ", when: after-commit"
                                     : policy == 3                    ? ", fallback: {}"
                                                                      : ""));
       }
@@ -83,7 +83,7 @@ Scenario loaded(const std::string& groups) {
 
 TEST_CASE("what a call reaches agrees with the runs of random systems") {
   int exact = 0, needed = 0, dispensable = 0;
-  for (std::uint32_t seed = 1; seed <= 40; ++seed) {
+  for (std::uint32_t seed = 1; seed <= 60; ++seed) {
     const RandomSystem random(seed);
     const std::string text = reach_scenario(random.groups);
     const Scenario scenario = loaded(random.groups);
@@ -105,8 +105,9 @@ TEST_CASE("what a call reaches agrees with the runs of random systems") {
       }
       const ObservedRun without = observe(reach_scenario(random.groups, "{ at: 0s, outage: " + target.name + " }"));
       if (reach->is_written_on_success) CHECK(without.seen.succeeded == 0);
-      // A side call that reads can fail the write, too.
-      else if (!random.has_key_routing && reach->writes_max == reach->requests_max)
+      // A write can also fail for a side call that reads, or for a call after the commit.
+      else if (!random.has_key_routing && reach->writes_max == reach->requests_max &&
+               text.find("after-commit") == std::string::npos)
         CHECK(without.seen.succeeded > 0);
       ++(reach->is_written_on_success ? needed : dispensable);
     }
@@ -125,15 +126,18 @@ TEST_CASE("a service responds with the result of its first call to data, even if
   CHECK(find_reach(user, group_in(scenario, "db"))->result_paths.empty());
 }
 
-TEST_CASE("success does not imply a write that is made after the commit") {
+TEST_CASE("a call after the commit returns no result, and is certain only in a service without data") {
+  const std::string data = GENERATE("none", "accounts");
   const Scenario scenario = loaded(
       "  user: { kind: client, mix: { deposit: 100% }, calls: { front: { timeout: 1s } } }\n"
-      "  front: { kind: service, calls: { bank: { timeout: 1s, when: after-commit } } }\n"
+      "  front: { kind: service, data: " +
+      data +
+      ", calls: { bank: { timeout: 1s, when: after-commit } } }\n"
       "  bank: { kind: command-handler, store: journal }\n"
       "  journal: { kind: event-store }\n");
-  const GroupSpec& journal = group_in(scenario, "journal");
-  CHECK(find_reach(group_in(scenario, "bank"), journal)->is_written_on_success);
-  CHECK_FALSE(find_reach(group_in(scenario, "user"), journal)->is_written_on_success);
+  const GroupSpec& user = group_in(scenario, "user");
+  CHECK(find_reach(user, group_in(scenario, "bank"))->result_paths.empty());
+  CHECK(find_reach(user, group_in(scenario, "journal"))->is_written_on_success == (data == "none"));
 }
 
 TEST_CASE("each link has the type of its setting") {

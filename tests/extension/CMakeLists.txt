@@ -10,4 +10,3 @@ orrery_tests(extension
   LINKS load_shedder orrery_run)
 target_compile_definitions(extension_tests PRIVATE ORRERY_WITH_SHEDDER="$<TARGET_FILE:orrery_with_shedder>")
 orrery_tests_need(orrery_with_shedder)
-orrery_unit(extension_tests all .)

@@ -20,11 +20,12 @@ SystemBehind system_behind(const Link& call) {
   if (!operation_of(*call.call).empty()) return behind;
   for (const Reach& reach : call.to->reach) {
     if (!reach.is_forwarded) continue;
-    if (serves_copies(*reach.group)) behind.has_stale_reads = true;
+    if (reach.group->kind->store && serves_copies(*reach.group)) behind.has_stale_reads = true;
     if (!executes_operations(*reach.group)) continue;
     behind.stores.push_back(reach.group);
     behind.services = reach.derivations;
-    if (reach_over(call, *reach.group).stale_at != nullptr) behind.has_stale_reads = true;
+    const Link* stale_at = reach_over(call, *reach.group).stale_at;
+    if (stale_at != nullptr && !serves_copies(*stale_at->from)) behind.has_stale_reads = true;
   }
   return behind;
 }
