@@ -41,13 +41,14 @@ system:
   store: { kind: service, data: key-value }
   mailer: { kind: service, count: 2 }
   news: { kind: broker }
+  news-proxy: { kind: ambassador, calls: { news: { timeout: 1s } } }
   store-proxy: { kind: ambassador, calls: { store: { timeout: 1s } } }
 )";
   const auto scenario = load_scenario_text(source);
   if (!scenario) FAIL(scenario.error().str());
   const auto owner = std::make_shared<const ParameterValues>(scenario->groups.front().values);
   ParameterValues values;
-  values.set_system({owner, &system_of(*owner)});
+  values.set_system({owner, &system_of(*owner)}, nullptr);
   for (const Call& call : calls) values.add_call(call);
   return values;
 }
@@ -149,6 +150,7 @@ TEST_CASE("an event's operation is the named one, publish to a broker, put to a 
       {"store", "add", "add"},
       {"mailer", "send", "send"},
       {"news", "", "publish"},
+      {"news-proxy", "", "publish"},
       {"store", "", "put"},
       {"store-proxy", "", "put"},
       {"mailer", "", "deposited"},

@@ -26,7 +26,7 @@ std::int64_t value_for(Name operation, std::int64_t value) {
 
 EventCalls::Target EventCalls::target_of(const ParameterValues& values, const Call& call) {
   const GroupSpec* group = system_of(values).find(call.target);
-  const bool publishes = group != nullptr && is_broker(*group->kind);
+  const bool publishes = group != nullptr && leads_to_brokers(*group) && !is_program(*group->kind);
   if (const std::string_view named = operation_of(call); !named.empty()) return {Name(named), true, publishes};
   if (publishes) return {store_operations::kPublish, false, true};
   // A key-value event holds the new value, also that of an `add`.
