@@ -88,23 +88,6 @@ std::uint32_t murmur3(std::string_view text, std::uint32_t seed) {
   return hash ^ hash >> 16;
 }
 
-std::int32_t kafka_murmur2(std::string_view key) {
-  constexpr std::uint32_t kMix = 0x5bd1e995u;
-  std::uint32_t hash = 0x9747b28cu ^ static_cast<std::uint32_t>(key.size());
-  for (std::size_t place = 0; place + 4 <= key.size(); place += 4) {
-    std::uint32_t word = word_at(key, place) * kMix;
-    word = (word ^ word >> 24) * kMix;
-    hash = hash * kMix ^ word;
-  }
-  if (key.size() % 4 != 0) hash = (hash ^ rest_of(key)) * kMix;
-  hash = (hash ^ hash >> 13) * kMix;
-  return static_cast<std::int32_t>(hash ^ hash >> 15);
-}
-
-std::int32_t kafka_partition(std::string_view key, std::int32_t partitions) {
-  return (kafka_murmur2(key) & 0x7fffffff) % partitions;
-}
-
 std::array<std::uint32_t, 4> md5_words(std::string_view text) {
   std::string padded(text);
   padded.push_back('\x80');

@@ -13,10 +13,6 @@ std::uint16_t crc16(std::string_view text);
 // MurmurHash3 for 32 bits (Appleby), by which clandestined scores nodes.
 std::uint32_t murmur3(std::string_view text, std::uint32_t seed = 0);
 
-// Kafka's MurmurHash2, and the partition of a record with this key, from 0 to partitions - 1.
-std::int32_t kafka_murmur2(std::string_view key);
-std::int32_t kafka_partition(std::string_view key, std::int32_t partitions);
-
 // MD5 (RFC 1321) as four little-endian words: ketama's points on a ring.
 std::array<std::uint32_t, 4> md5_words(std::string_view text);
 

@@ -1,4 +1,5 @@
 // Keys go where the published implementations put them: tests/vectors/sharding/README.md says which.
+#include "patterns/publish_subscribe/kafka/partitioner.h"
 #include "patterns/sharding/bucket_functions.h"
 #include "patterns/sharding/key_text.h"
 #include "support/vectors.h"
@@ -73,9 +74,10 @@ std::string replay_hashing(const Json& line) {
   if (algorithm == "maglev") return replay_maglev(line);
   if (algorithm != "kafka") return "an algorithm that is not known: " + algorithm;
   const std::string key = bytes_of(line["hex"]);
-  if (auto text = unless_equal("murmur2", kafka_murmur2(key), line["murmur2"].get<std::int32_t>()); !text.empty())
+  if (auto text = unless_equal("murmur2", pubsub::murmur2(key), line["murmur2"].get<std::int32_t>()); !text.empty())
     return text;
-  return unless_equal("partition", kafka_partition(key, line["partitions"]), line["partition"].get<std::int32_t>());
+  return unless_equal("partition", pubsub::partition_of(key, line["partitions"].get<std::int32_t>()),
+                      line["partition"].get<std::int32_t>());
 }
 
 }  // namespace
