@@ -57,7 +57,8 @@ TEST_CASE("any text can be a value, and adds no key") {
 }
 
 TEST_CASE("an edited value has quotes where they are needed") {
-  const std::string text = R"yaml(a: [yes, "no", none, "none", "null", ~, "", "007", "-", a -> b, 50%, "%", " a", "a, b",
+  const std::string text =
+      R"yaml(a: [yes, "no", none, "none", "null", ~, "", "007", "-", a -> b, 50%, "%", " a", "a, b",
                                       "a#b", "(a); é", "a\tb\n\u001b\"\\", a*, /a])yaml";
   CHECK(flow_yaml(parse_map(text).value_or(YamlNode())) ==
         R"yaml({ a: [yes, "no", none, "none", "null", null, "", 007, "-", a -> b, 50%, "%", " a", "a, b", )yaml"
