@@ -36,7 +36,6 @@ class Branches final : public QAbstractItemModel {
   QString path(int branch) const;
   Progress progress(int branch) const { return one(branch).progress; }
   std::optional<int> parentOf(int branch) const { return one(branch).parent; }
-  std::optional<Instant> leavesAt(int branch) const { return one(branch).at; }
   // nullptr of a file that was there before.
   ChildRun* child(int branch) const { return one(branch).child.get(); }
   // Stops it where it still runs. One that has not begun is as if it had failed.

@@ -31,7 +31,6 @@ class StageViewPort {
     zoom_ = 1;
     pan_ = {};
   }
-  bool isFit() const { return zoom_ == 1 && pan_.isNull(); }
   void panBy(QPointF pixels) { pan_ += pixels; }
   // What is under the cursor stays there.
   void zoomBy(double factor, QPointF cursor) {

@@ -73,8 +73,6 @@ std::string_view why_unavailable(std::string_view command) {
   return {};
 }
 
-std::span<const ScriptCommand> script_commands() { return kScriptCommands; }
-
 CommandGrammar::CommandGrammar() : app_(kAbout, "orrery") {
   app_.set_help_flag("-h,--help", "Print this help and exit");
   app_.set_version_flag("--version", fmt::format("orrery {}", program_version()),

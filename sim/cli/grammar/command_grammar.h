@@ -21,7 +21,6 @@ struct ScriptCommand {
   const char* about;
   const char* arguments;
 };
-std::span<const ScriptCommand> script_commands();
 // Why this installation cannot run the command; empty if it can. Help and completion omit such commands.
 std::string_view why_unavailable(std::string_view command);
 

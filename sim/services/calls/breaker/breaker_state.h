@@ -28,7 +28,6 @@ enum class BreakerReason : std::uint8_t {
   half_open_wait_over,  // too few probes came to an end in time
   order,
 };
-std::string_view breaker_reason_text(BreakerReason reason);  // "the failure rate reached its threshold"
 
 struct BreakerCounts {
   CallCounts window;
