@@ -109,7 +109,7 @@ std::vector<ReadBackStore> read_back_stores() {
       {"service",
        front + "  store: { kind: service, data: key-value, workers: 64, data_audit: true, disk: { sync: 30ms } }\n"},
       {"event store",
-       "  front: { kind: command-handler, store: store, data: accounts, workers: 64 }\n"
+       "  front: { kind: command-handler, store: store, data: accounts }\n"
        "  store: { kind: event-store, disk: { sync: 30ms } }\n",
        true},
       {"raft", front + view + "  store: { kind: raft, count: 3 }\n", false, true},

@@ -15,7 +15,17 @@ namespace {
 // The events that an event store appends to its log.
 constexpr std::span<const DomainEvent> kLoggedEvents[] = {accounts::kEvents, orders::kEvents};
 
+constexpr std::uint64_t filter_bit(NameId name) { return std::uint64_t{1} << (static_cast<std::uint32_t>(name) % 64); }
+
+// Every reader asks this of every event, so a Bloom filter rejects most names first.
 const DomainEvent* find_logged_event(NameId name) {
+  constexpr std::uint64_t kFilter = [] {
+    std::uint64_t filter = 0;
+    for (const std::span<const DomainEvent> events : kLoggedEvents)
+      for (const DomainEvent& event : events) filter |= filter_bit(event.id());
+    return filter;
+  }();
+  if ((kFilter & filter_bit(name)) == 0) return nullptr;
   for (const std::span<const DomainEvent> events : kLoggedEvents)
     for (const DomainEvent& event : events)
       if (event.id() == name) return &event;
