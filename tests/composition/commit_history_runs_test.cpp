@@ -114,8 +114,9 @@ std::vector<ReadBackStore> read_back_stores() {
        true},
       {"raft", front + view + "  store: { kind: raft, count: 3 }\n", false, true},
       {"database",
-       front + view + "  store: { kind: database, count: 3, commit: synchronous, failover: { after: 200ms } }\n", false,
-       true},
+       front + view +
+           "  store: { kind: database, count: 3, commit: synchronous, heartbeat: 50ms, failover: { after: 200ms } }\n",
+       false, true},
       {"shards",
        view + "  front: { kind: shard-router, directory: map, calls: { store: { timeout: 200ms } } }\n"
               "  map: { kind: shard-directory, shards: store, chunks: 6 }\n"
@@ -139,7 +140,8 @@ TEST_CASE("after random crashes, a store answers reads with what the commit hist
         ReadBack read_back(store.holds_accounts);
         auto run = run_scenario(*scenario, {.seed = seed, .until = {}, .sinks = {&read_back}, .measures = false});
         if (const std::string wrong = read_back.compare(); !wrong.empty()) return tl::unexpected(wrong);
-        if (run) run->metrics.push_back({"erased", "", "", read_back.erased()});
+        // The count leaves the child process as a metric, which needs a declared name.
+        if (run) run->metrics.push_back({"events_stored", "", "", read_back.erased()});
         return run;
       });
       INFO((result ? std::string() : result.error().text));
