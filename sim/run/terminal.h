@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/observed.h"
-#include "core/wrapped_text.h"
+#include "text/wrapped_text.h"
 #include "run/verdict.h"
 
 namespace orrery {

@@ -50,7 +50,7 @@ struct YamlEntry {
 
 // What stands there, for messages: "a map", "a list", "'50'", "nothing".
 std::string found_text(const YamlNode& node);
-// The node on one line, as flow YAML.
+// The node on one line, without quotes, for messages. yaml_writer.h writes YAML that can be read back.
 std::string flow_text(const YamlNode& node);
 
 // Reads one document. Nothing where it cannot be understood; every reason is with the reporter. `source` is the number

@@ -6,9 +6,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/wrapped_text.h"
 #include "text/safe_text.h"
 #include "text/words.h"
+#include "text/wrapped_text.h"
 
 namespace orrery {
 
