@@ -2,6 +2,7 @@
 //
 // Reads one request a line, {"text": SCENARIO, "seed": N}, and without a seed only validates. Each response is a line:
 // {"refused": [[LINE, TEXT]...]}, {"error": TEXT}, or the run as `orrery run --json` has it, with invariants only.
+// A run also has "rates": of each client or consumer group that works in the last third, its successes per second.
 #include <sys/resource.h>
 
 #include <cstdint>
@@ -12,6 +13,9 @@
 
 #include <nlohmann/json.hpp>
 
+#include "engine/world.h"
+#include "fuzz/child.h"
+#include "fuzz/recovery.h"
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/loader.h"
@@ -25,14 +29,24 @@ using Json = nlohmann::ordered_json;
 constexpr rlimit kCpuSeconds{20, 21};
 [[maybe_unused]] constexpr rlimit kMemoryBytes{rlim_t{1} << 30, rlim_t{1} << 30};
 
-tl::expected<RunResult, std::string> run_invariants(const Scenario& scenario, std::uint64_t seed) {
+tl::expected<RunResult, std::string> run_invariants(const Scenario& scenario, std::uint64_t seed,
+                                                    const fuzz::Journal& journal) {
   ::setrlimit(RLIMIT_CPU, &kCpuSeconds);
 #ifndef __SANITIZE_ADDRESS__
   ::setrlimit(RLIMIT_DATA, &kMemoryBytes);
 #endif
   RunRequest request;
   request.seed = seed;
-  return run_scenario(scenario, request).map([](RunResult&& whole) {
+  fuzz::Activity activity(scenario);
+  activity.begin(Instant::at(scenario.run_for - scenario.run_for / 3));
+  request.before_run = [&](World& world, FaultInjector&) {
+    world.set_tap([&](const Record& record) { activity.on_record(record); });
+  };
+  return run_scenario(scenario, request).map([&](RunResult&& whole) {
+    Json rates = Json::object();
+    for (const fuzz::Pulse& pulse : activity.pulses(Instant::at(scenario.run_for)))
+      rates[scenario.groups[pulse.group].name] = pulse.rate;
+    journal.write(rates.dump());
     RunResult result;
     result.fingerprint = std::move(whole.fingerprint);
     result.invariants = std::move(whole.invariants);
@@ -49,8 +63,10 @@ Json respond(const Json& request) {
   if (!scenario) {
     for (const Diagnostic& error : scenario.error()) response["refused"].push_back({error.line, error.text});
   } else if (request.contains("seed")) {
-    const auto result = launch([&] { return run_invariants(*scenario, request.at("seed")); });
+    const fuzz::Journal journal;
+    const auto result = launch([&] { return run_invariants(*scenario, request.at("seed"), journal); });
     response = result ? to_json(*result) : Json{{"error", result.error().text}};
+    if (result) response["rates"] = Json::parse(journal.lines().front());
   }
   return response;
 }

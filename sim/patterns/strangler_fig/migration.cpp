@@ -133,6 +133,8 @@ void Migration::on_message(Context& ctx, const Envelope& envelope) {
       envelope, [&](const RouteReport& report) { on_report(ctx, envelope.from(), report); },
       [&](const Backfilled& backfilled) { backfilled_ = std::max(backfilled_, backfilled.routes); },
       [&](const Drained& drained) {
+        // A response to the process before a crash. The drain is repeated once the facades have reported.
+        if (!is_informed(ctx)) return;
         Moving& moving = routes_.at(drained.route);
         if (moving.route.next != moving.route.step && moving.route.epoch == drained.epoch)
           end_handover(ctx, moving, moving.route.next);

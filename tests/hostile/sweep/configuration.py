@@ -3,6 +3,7 @@ import re
 from copy import deepcopy
 from random import Random
 
+from restarts import early_messages, start_up_crashes
 from settings import draw_settings
 from systems import System
 
@@ -12,9 +13,12 @@ FAULT_SETS = [["crash", "kill", "stop", "pause", "slow", "stall", "skew", "drift
                "loss", "delay", "duplicate", "reorder", "bandwidth"],
               ["crash"], ["crash", "kill", "stop"], ["crash", "stall", "pause"],
               ["delay", "loss", "duplicate", "reorder", "isolate"], ["crash", "pause", "isolate", "partition"]]
+FAULT_MODES = ["nemesis", "nemesis", "nemesis", "start-up", "early messages"]
 COMPOSED_DRAWS = 3  # refused compositions, after which the kind gets its plainest partners
 REPAIRS = 6  # of one group, after which it loses all drawn settings
 MAX_ROUNDS = 200
+PATIENT_RUN_FOR = "240s"  # outlasts an open breaker and the session of a consumer
+STEADY_RATE = 4  # operations or events per second
 
 
 class Configuration:
@@ -22,6 +26,7 @@ class Configuration:
         self.registry, self.seed, self.random = registry, seed, Random(seed)
         self.kind = registry.kinds[seed % len(registry.kinds)]
         self.is_composed = self.random.random() < 0.5
+        self.faults = Random(f"faults {seed}").choice(FAULT_MODES)
         self.draws = 0
         self.draw()
 
@@ -46,7 +51,30 @@ class Configuration:
             "orrery": 1, "title": f"Random configuration {self.seed}", "run_for": RUN_FOR,
             "network": {"preset": "lan", "stream": {"reset_after": "2s"}},
             "system": {name: self.draw_group(name) for name in self.structure}}
-        self.scenario.update(faults=self.draw_commands(), nemesis=self.draw_nemesis(), expect=[{"invariants": "all"}])
+        self.scenario.update(self.draw_faults(), expect=[{"invariants": "all"}])
+
+    def draw_faults(self):
+        random, groups = self.random, self.structure
+        main = next(name for name, group in groups.items() if group["kind"] == self.kind)
+        if self.faults == "start-up":
+            return {"faults": start_up_crashes(random, groups, main)}
+        if self.faults == "nemesis":
+            return {"faults": self.draw_commands(), "nemesis": self.draw_nemesis()}
+        restarts = [fault for second_ms in range(*FAULTS_MS, 1000)
+                    for fault in early_messages(random, groups, main, second_ms + random.randrange(1000))]
+        return {"faults": self.draw_commands() + restarts}
+
+    def stalled_groups(self, runner, run):
+        """After a crash during start-up: the groups that have stopped, but work steadily in a run without it."""
+        if self.faults != "start-up" or "error" in run:
+            return []
+
+        def missing(scenario, rates):
+            usual = runner.ask({**scenario, "faults": []}, self.seed).get("rates", {})
+            return [name for name, rate in usual.items() if rate >= STEADY_RATE and name not in rates]
+
+        longer = {**self.scenario, "run_for": PATIENT_RUN_FOR}
+        return missing(self.scenario, run["rates"]) and missing(longer, runner.ask(longer, self.seed).get("rates", {}))
 
     def draw_group(self, name):
         structure, density = deepcopy(self.structure[name]), self.density

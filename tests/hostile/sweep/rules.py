@@ -2,6 +2,7 @@
 
 A rule explains the invariants that it names, and no others. The classification is model-labelled.
 """
+import re
 from typing import Callable, NamedTuple
 
 ENDS = "crash kill stop"
@@ -24,7 +25,12 @@ class Facts:
     """Questions about a scenario. `kinds`, `faults` and `verbs` are lists of words; the kind * is any."""
 
     def __init__(self, scenario):
-        self.groups, self.faults, self.nemesis = scenario["system"], scenario["faults"], scenario["nemesis"]
+        self.groups, self.faults = scenario["system"], scenario["faults"]
+        self.nemesis = scenario.get("nemesis", {"of": [], "kinds": []})
+        # Each fault that may occur, with a group that it may hit.
+        self.hits = [(verb, name) for verb in self.nemesis["kinds"] for name in self.nemesis["of"]]
+        self.hits += [(verb, re.sub(r"-\d+$", "", term)) for fault in self.faults for verb in f"{ENDS} pause".split()
+                      if verb in fault for term in fault[verb].split(" and ")]
 
     def values(self, kinds, path):
         """The setting in each group of these kinds; None where it has its default. * stands for any called group."""
@@ -42,9 +48,9 @@ class Facts:
         return any((count or 1) > 1 for count in self.values(kinds, "count"))
 
     def hit(self, kinds, faults=None):
-        """The nemesis may give one of these faults to a group of these kinds."""
-        return (any(self.groups[name]["kind"] in kinds.split() for name in self.nemesis["of"])
-                and (faults is None or not set(faults.split()).isdisjoint(self.nemesis["kinds"])))
+        """One of these faults may hit a group of these kinds."""
+        return any(self.groups[name]["kind"] in kinds.split() and (faults is None or verb in faults.split())
+                   for verb, name in self.hits)
 
     def loses_disk(self, kinds):
         return self.nemesis.get("disk") == "lose" and self.hit(kinds, ENDS)

@@ -21,7 +21,7 @@ RUNNER = Runner(os.environ["ORRERY_SWEEP_RUNNER"])
 class Report:
     """What one configuration did. `findings` has (kind, text) for each violation that no rule explains."""
 
-    def __init__(self, seed, scenario, run):
+    def __init__(self, seed, scenario, run, stalled=()):
         self.seed, self.scenario = seed, scenario
         self.findings = [("error", run["error"])] if "error" in run else []
         self.rules, self.exercised, self.is_undecided = set(), set(), False
@@ -30,10 +30,15 @@ class Report:
                 self.exercised.add(invariant["name"])
             self.is_undecided |= invariant["state"] == "not checked"
             if invariant["state"] == "violated":
-                if rule := explanation(scenario, invariant["name"]):
-                    self.rules.add((invariant["name"], rule))
-                else:
-                    self.findings.append((invariant["name"], invariant["first_violations"][0]["text"]))
+                self.add(invariant["name"], invariant["first_violations"][0]["text"])
+        if stalled:
+            self.add("recovery", f"{', '.join(stalled)} no longer works after a crash during start-up")
+
+    def add(self, name, text):
+        if rule := explanation(self.scenario, name):
+            self.rules.add((name, rule))
+        else:
+            self.findings.append((name, text))
 
 
 def start_worker(registry):
@@ -45,7 +50,7 @@ def start_worker(registry):
 def run_seed(seed):
     configuration = Configuration(REGISTRY, seed)
     run = configuration.settle(RUNNER)
-    return Report(seed, configuration.scenario, run)
+    return Report(seed, configuration.scenario, run, configuration.stalled_groups(RUNNER, run))
 
 
 def print_findings(report, folder):

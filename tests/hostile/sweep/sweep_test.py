@@ -31,7 +31,8 @@ class Sweep(unittest.TestCase):
         cls.registry = Registry(PROGRAM, sweep.RUNNER)
         cls.configurations = [Configuration(cls.registry, seed) for seed in SLICE]
         cls.runs = [configuration.settle(sweep.RUNNER) for configuration in cls.configurations]
-        cls.reports = [sweep.Report(each.seed, each.scenario, run) for each, run in zip(cls.configurations, cls.runs)]
+        cls.reports = [sweep.Report(each.seed, each.scenario, run, each.stalled_groups(sweep.RUNNER, run))
+                       for each, run in zip(cls.configurations, cls.runs)]
 
     def test_the_slice_has_no_finding(self):
         for report in self.reports:
@@ -44,6 +45,14 @@ class Sweep(unittest.TestCase):
         self.assertGreater(len({(group["kind"], key) for group, structure in groups
                                 for _, key in drawn_settings(group, structure)}), 400)
         self.assertGreater(len(set().union(*(report.exercised for report in self.reports))), 50)
+
+    def test_a_system_that_stays_down_after_a_crash_during_start_up_is_a_finding(self):
+        each = next(each for each, run in zip(self.configurations, self.runs)
+                    if each.faults == "start-up" and max(run["rates"].values(), default=0) > 10)
+        with mock.patch.dict(each.scenario, faults=[{"at": "1ms", "crash": " and ".join(each.structure)}]):
+            run = sweep.RUNNER.ask(each.scenario, each.seed)
+            report = sweep.Report(each.seed, each.scenario, run, each.stalled_groups(sweep.RUNNER, run))
+        self.assertIn("recovery", dict(report.findings))
 
     def test_a_violation_without_a_rule_is_reproduced_by_the_printed_command(self):
         index = next(index for index, report in enumerate(self.reports) if report.rules)

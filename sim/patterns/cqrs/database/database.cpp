@@ -49,6 +49,8 @@ void Database::on_restart(Context& ctx) {
     become_primary(ctx, Primary::Beginning::restart);
   else
     failover_->on_primary_heard(ctx, 0);
+  // The first primary may have crashed before its role was on the disk.
+  if (ctx.position() == 0 && replica_->control().is_blank && log.length() == 0) failover_->on_demoted(ctx);
   end_handler(ctx);
 }
 

@@ -72,7 +72,7 @@ struct AskPromotion {
   static constexpr MessageLook look = MessageLook::vote;
   std::int64_t timeline = 0;  // the new one
   LogEnd log;
-  bool is_poll = false, is_switchover = false, is_blank = false;
+  bool is_poll = false, is_switchover = false;
   void describe(Description& out) const {
     out.add("timeline", timeline);
     out.add("position", log.position);
@@ -83,15 +83,16 @@ struct AskPromotion {
 struct PromotionVote {
   static constexpr Name name{"PromotionVote"};
   static constexpr MessageLook look = MessageLook::vote_reply;
-  // veto: the voter has a more advanced log, or a working primary.
-  enum class Answer : std::uint8_t { yes, no, veto };
+  // veto: the voter has a more advanced log, or a working primary. blank_yes: it agrees, but may have lost commits.
+  enum class Answer : std::uint8_t { yes, no, veto, blank_yes };
   std::int64_t timeline = 0;  // that was asked for
   bool is_poll = false;
   Answer answer = Answer::no;
   std::int64_t own_timeline = 0;
+  bool is_granted() const { return answer == Answer::yes || answer == Answer::blank_yes; }
   void describe(Description& out) const {
     out.add("timeline", timeline);
-    out.add("granted", answer == Answer::yes);
+    out.add("granted", is_granted());
   }
 };
 

@@ -48,9 +48,9 @@ std::optional<Promotion> Failover::take_over(Context& ctx) {
 std::optional<Promotion> Failover::ask(Context& ctx, bool is_poll, bool is_switchover, std::int64_t timeline) {
   const bool is_blank = replica_.control().is_blank && !is_switchover;
   if (!is_poll) replica_.set_control(ctx, {timeline, false, is_blank});
-  const AskPromotion request{timeline, replica_.log.end(), is_poll, is_switchover, is_blank};
+  const AskPromotion request{timeline, replica_.log.end(), is_poll, is_switchover};
   request_ = request;
-  answers_ = {{ctx.self(), Answer::yes}};
+  answers_ = {{ctx.self(), is_blank ? Answer::blank_yes : Answer::yes}};
   for (const NodeId peer : ctx.peers())
     if (peer != ctx.self()) ctx.send(peer, request, Transport::datagram);
   const Settings& settings = replica_.settings;
@@ -58,18 +58,18 @@ std::optional<Promotion> Failover::ask(Context& ctx, bool is_poll, bool is_switc
   return count(ctx, false);
 }
 
-// A blank server may have lost commits, so its vote counts only where every server is blank.
 Failover::Answer Failover::answer_to(Instant now, const AskPromotion& request) const {
   const Replica::Control& control = replica_.control();
   if (control.is_primary || replica_.log.end() > request.log) return Answer::veto;
   if (hears_primary(now) && !request.is_switchover) return Answer::veto;
-  return request.timeline > control.timeline && control.is_blank == request.is_blank ? Answer::yes : Answer::no;
+  if (request.timeline <= control.timeline) return Answer::no;
+  return control.is_blank ? Answer::blank_yes : Answer::yes;
 }
 
 void Failover::on_asked(Context& ctx, NodeId candidate, const AskPromotion& request) {
   const Answer answer = answer_to(ctx.clock(), request);
   const PromotionVote vote{request.timeline, request.is_poll, answer, replica_.control().timeline};
-  if (answer != Answer::yes || request.is_poll) return ctx.send(candidate, vote, Transport::datagram);
+  if (!vote.is_granted() || request.is_poll) return ctx.send(candidate, vote, Transport::datagram);
   replica_.set_control(ctx, {request.timeline, false, replica_.control().is_blank});
   replica_.send_when_durable(candidate, ctx.pack(vote));
   wait(ctx, replica_.settings.failover_after);
@@ -90,7 +90,10 @@ std::optional<Promotion> Failover::count(Context& ctx, bool is_time_over) {
   const auto answered = [&](Answer answer) {
     return static_cast<std::size_t>(std::ranges::count(answers_, answer, &decltype(answers_)::value_type::second));
   };
-  const bool has_enough = answered(Answer::yes) >= (request.is_blank ? settings.servers : settings.votes_needed());
+  // A blank server may have lost commits, so it counts only if all servers agree: no disk then has a longer log.
+  const bool has_enough =
+      (answers_.at(ctx.self()) == Answer::yes && answered(Answer::yes) >= settings.votes_needed()) ||
+      answered(Answer::yes) + answered(Answer::blank_yes) == settings.servers;
   const bool has_all = answers_.size() == settings.servers;
   if (!request.is_poll && has_enough) return request.is_switchover ? Promotion::switchover : Promotion::failover;
   const bool is_vetoed = request.is_poll && answered(Answer::veto) > 0;
