@@ -205,6 +205,11 @@ void Migration::on_report(Context& ctx, NodeId facade, const RouteReport& report
     Moving& moving = routes_[i];
     moving.service = of.service;
     if (of.route.epoch > moving.route.epoch) moving.route = of.route;
+    // The process before a crash raised a store's fence with an epoch that reached no facade. Requests wait for it.
+    if (of.fence > moving.route.epoch && is_informed(ctx)) {
+      moving.route.epoch = of.fence + 1;
+      ctx.cancel_timer(std::exchange(moving.handover, {}));
+    }
     if (of.route.epoch == moving.route.epoch)
       moving.seen += of.seen;
     else

@@ -25,6 +25,7 @@ struct RouteReport {
     NodeId service = kNoNode;  // the first instance of the route's new service
     Route route;
     RouteFigures seen;
+    std::int64_t fence = 0;  // the highest epoch that a store has demanded
   };
   std::shared_ptr<const std::vector<Of>> routes;
   NodeId capture = kNoNode;  // who keeps the systems' data alike
