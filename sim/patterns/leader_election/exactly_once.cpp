@@ -1,5 +1,6 @@
 #include "patterns/leader_election/exactly_once.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "kit/client_records.h"
@@ -67,9 +68,13 @@ void ExactlyOnce::judge() {
   exercise();
   if (is_refused) return;
   const Request operation{applied.peer, applied.b};
+  std::int64_t& latest = latest_[applied.peer];
+  latest = std::max(latest, applied.b);
   if (is_skipped) {
     const auto effect = effects_.find(request);
     if (effect != effects_.end() && effect->second < applied.a) return;
+    // A later request has told the session that the client gave this one up. An acknowledgement is judged by itself.
+    if (effect == effects_.end() && applied.b < latest) return;
     return violate(applied, servers_.name(applied.node) + " skips " + text(operation) + " at entry " +
                                 std::to_string(applied.a) + " as a duplicate, although no earlier entry executed it");
   }
