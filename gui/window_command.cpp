@@ -95,7 +95,7 @@ struct Texts {
 
 void declare(CLI::App& app, Texts& texts, WindowCommand& command) {
   app.add_option("subject", texts.subject, "A lesson, a scenario, a run file, an experiment, or a results folder (default: the gallery)");
-  app.add_option("--seed", texts.seed, "Random seed of the scenario or lesson (default 1)")->type_name("N");
+  app.add_option("--seed", texts.seed, "Random seed of the scenario or lesson (default: the scenario's, or 1)")->type_name("N");
   app.add_option("--variant", texts.variant, "Variant of the scenario to run (default: the first)")->type_name("ID");
   app.add_option("--set", texts.set, "Change a value of the scenario first; may be repeated")
       ->type_name("PATH=VALUE")
@@ -144,13 +144,14 @@ std::string findBindingError(const Scenario& scenario) {
 }
 
 // What is wrong with the subject; empty where nothing is.
-std::string findSubjectError(const WindowCommand& command, const Texts& texts) {
+std::string findSubjectError(WindowCommand& command, const Texts& texts, bool hasSeed) {
   if (texts.subject.empty() || command.isLesson) return {};
   if (command.isRunFile) {
     const std::string wrong = findRunFileError(texts.subject);
     return wrong.empty() && !texts.compare.empty() ? findRunFileError(texts.compare) : wrong;
   }
   const auto scenario = cli::load(texts.subject, texts.variant, texts.set);
+  if (scenario && !hasSeed) command.seed = scenario->seed;
   if (scenario) return findBindingError(*scenario);
   // What is wrong with the text is shown by the editor, to be mended; only what is wrong with the options is not.
   const bool isToBeMended =
@@ -283,7 +284,7 @@ tl::expected<WindowCommand, CommandError> readCommand(const std::vector<std::str
   for (const char* option : {"--seed", "--variant", "--set"})
     if (app.count(option) > 0 && (command.isRunFile || texts.subject.empty()))
       return refusal(fmt::format("{} requires a scenario: a run file is already recorded", option));
-  if (const std::string wrong = command.isBatch ? findBatchError(kind, texts.subject) : findSubjectError(command, texts); !wrong.empty())
+  if (const std::string wrong = command.isBatch ? findBatchError(kind, texts.subject) : findSubjectError(command, texts, app.count("--seed") > 0); !wrong.empty())
     return tl::unexpected(CommandError{wrong, kBadInput});
   return command;
 }

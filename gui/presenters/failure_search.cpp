@@ -27,7 +27,6 @@ FoundFailure failureOf(const QJsonObject& finding, const QString& scenario) {
   if (finding[u"expected"].toBool()) found.detail += QObject::tr("\nThe original scenario expects this violation.");
   found.order.scenario = scenario;
   found.order.seed = example[u"seed"].toVariant().toULongLong();
-  // A scenario file holds no seed.
   found.order.draft =
       QStringLiteral("# Fails with --seed %1\n").arg(found.order.seed) + example[u"scenario_text"].toString();
   return found;

@@ -30,12 +30,13 @@ struct FuzzOptions {
   std::optional<std::uint64_t> runs;
   std::optional<Duration> time;
   std::vector<std::string> kinds;
-  bool first = false, destructive = false, drop_faults = false;
+  bool first = false, destructive = false, drop_faults = false, expectations = false;
   std::string launcher, part;
   unsigned cpus_per_task = 0;  // of the launcher; 0: its default
   std::vector<std::string> merge;
 
   std::string invariant;  // of `shrink`; empty: the run's first failure
+  bool uses_scenario_seed = false;  // of `shrink`: instead of `seed`
 };
 
 }  // namespace orrery::cli

@@ -55,7 +55,6 @@ bool note_late_end(const Plan& plan) {
 // Everything that can be found wrong before anything runs. Errors are complained about.
 std::optional<Plan> make_plan(const RunOptions& options) {
   Plan plan;
-  plan.request.seed = options.seed;
   plan.request.replays_programs = true;
   if (!options.until.empty()) {
     const auto until = read_duration(options.until);
@@ -86,6 +85,7 @@ std::optional<Plan> make_plan(const RunOptions& options) {
     return std::nullopt;
   }
   plan.scenarios = *std::move(scenarios);
+  plan.request.seed = options.uses_scenario_seed ? plan.scenarios.front().seed : options.seed;
   return plan;
 }
 
@@ -288,6 +288,7 @@ ExitCode run(const RunOptions& asked) {
   const std::optional<Plan> plan = make_plan(asked);
   if (!plan) return ExitCode::bad_input;
   RunOptions options = asked;
+  options.seed = plan->request.seed;
   if (note_late_end(*plan)) options.until.clear();
   const Paint paint(!options.json && wants_color(options.color));
   if (!options.seeds.empty()) return run_every_seed(options, *plan, paint);

@@ -33,6 +33,7 @@ struct RunOptions {
   // empty, and the fingerprint. Empty: none is.
   std::string text, fingerprint;
   std::string recorded_by;  // the version of Orrery that recorded that run
+  bool uses_scenario_seed = false;  // instead of `seed`
 };
 ExitCode run(const RunOptions& options);
 

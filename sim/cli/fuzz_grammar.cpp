@@ -14,7 +14,10 @@ constexpr const char* kFuzzExamples = R"(Examples:
   orrery fuzz my-design.yaml --for 10min --junit fuzz.xml
   orrery fuzz my-design.yaml --kinds crash,partition --runs 5000 --launcher slurm
 
-Exit codes: 0 no failure, 1 a failure, 2 bad input, 3 Orrery crashed, 4 no run gave a result.)";
+Faults come at random times and after events. Some last just less or more than a timeout or lease of the system.
+Expectations on metrics, events and states are ignored without --expectations.
+
+Exit codes: 0 no failure, 1 a failure, 2 bad input, 3 Orrery crashed, 4 no evidence, as when no invariant was exercised.)";
 
 constexpr const char* kShrinkExamples = R"(Examples:
   orrery run my-design.yaml --seeds 1..300            tells which seeds fail
@@ -80,6 +83,8 @@ void CommandGrammar::add_fuzz(const char* group) {
   search.add_flag("--destructive", options.destructive, "Also lose disks, and give admin commands that lose data");
   search.add_flag("--drop-faults", options.drop_faults,
                   "Remove the scenario's own faults and nemesis; its admin commands and late starts stay");
+  search.add_flag("--expectations", options.expectations,
+                  "Also search for failures of the expectations on metrics, events and states");
   search
       .add_option(
           "--jobs", asked_.jobs_text,
@@ -99,7 +104,7 @@ void CommandGrammar::add_fuzz(const char* group) {
   search.footer(kFuzzExamples);
 
   CLI::App& shrink = add_command("shrink", "Reduce a failing run to a small scenario file", &Tools::shrink);
-  shrink.add_option("--seed", asked_.seed_text, "Seed of the failing run (default 1)")->type_name("N");
+  shrink.add_option("--seed", asked_.seed_text, "Seed of the failing run (default: the scenario's, or 1)")->type_name("N");
   shrink
       .add_option("--invariant", options.invariant,
                   "Keep the violation of this invariant (default: the run's first failure)")

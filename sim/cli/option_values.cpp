@@ -126,6 +126,7 @@ std::string read_fuzz_seeds(const CLI::App& command, Asked& asked) {
 
 std::string check_fuzz(const CLI::App& command, Asked& asked) {
   FuzzOptions& fuzz = asked.fuzz;
+  fuzz.uses_scenario_seed = command.count("--seed") == 0;
   if (std::string wrong = read_fuzz_seeds(command, asked); !wrong.empty()) return wrong;
   if (!fuzz.as.empty() && fuzz.scenario != "-")
     return fmt::format("--as requires - (standard input) as the scenario, found {}", in_quotes(fuzz.scenario));
@@ -172,6 +173,7 @@ std::string check_values(CommandGrammar& grammar) {
   if (asked.run.json && asked.run.verbose)
     return "--json and --verbose contradict each other: the JSON result has no event log";
   if (std::string wrong = check_seeds(*command, asked); !wrong.empty()) return wrong;
+  asked.run.uses_scenario_seed = command->count("--seed") == 0;
   return read_seed(asked.seed_text, asked.run.seed);
 }
 

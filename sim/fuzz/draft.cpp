@@ -83,7 +83,7 @@ Draft draft_of(const ScenarioText& text, const LoadOptions& options) {
     if (variant.variant.id == options.variant)
       for (const ReadVariant::Change& one : variant.changes) change(root, one.path, one.value);
   for (const auto& [path, value] : options.overrides) change(root, path, value_node(value));
-  for (const std::string_view key : {"terms", "story", "result", "variants", "knobs", "show"}) erase(root, key);
+  for (const std::string_view key : {"terms", "story", "result", "variants", "knobs", "show", "seed"}) erase(root, key);
 
   std::size_t position = 0;
   for (YamlNode& item : take_list(root, "faults")) {

@@ -22,7 +22,7 @@ struct Failure {
   enum class Kind : std::uint8_t {
     invariant,
     recovery,     // the system does not resume its work after the faults have ended
-    expectation,  // of the scenario file; the shrinker only
+    expectation,  // of the scenario file
     program,      // a user's program made an error
     crash,        // a bug in Orrery
   };

@@ -160,12 +160,16 @@ void LiveNemesis::inject(std::optional<Command> drawn, Duration at) {
            at < begin + earlier.schedule.lasts.value_or(1_ms);
   };
   if (std::ranges::any_of(faults_, is_repeated)) return;
-  Fault& fault = faults_.emplace_back(std::move(drawn->fault));
+  if (std::optional<Duration>& lasts = drawn->fault.schedule.lasts) lasts = std::min(*lasts, window_ - at);
+  add(*std::move(drawn), at);
+}
+
+void LiveNemesis::add(Command drawn, Duration at) {
+  Fault& fault = faults_.emplace_back(std::move(drawn.fault));
   fault.id = fmt::format("{}-{}", id_prefix_, faults_.size());
   fault.optional = true;
   fault.schedule.when.begin.offset = at;
-  if (fault.schedule.lasts) fault.schedule.lasts = std::min(*fault.schedule.lasts, window_ - at);
-  risk_ = std::max(risk_, drawn->risk);
+  risk_ = std::max(risk_, drawn.risk);
   if (on_fault_) on_fault_(fault);
   injector_->add(fault);
 }

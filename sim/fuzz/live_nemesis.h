@@ -46,6 +46,8 @@ class LiveNemesis {
 
   void start(FaultInjector& injector);
   void on_record(const Record& record);
+  // Injects a fault that another has drawn, also after the window.
+  void add(Command drawn, Duration at);
 
   const std::deque<Fault>& faults() const { return faults_; }
   CommandRisk risk() const { return risk_; }  // the highest among them

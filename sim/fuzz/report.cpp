@@ -75,11 +75,19 @@ std::string coverage_text(const VariantReport& variant, const Page& page) {
   row("Not promised", unpromised);
   row("Recovery", {variant.why_no_recovery.empty() ? fmt::format("checked in {}", counted(variant.recovery_runs, "run"))
                                                    : "not checked: " + variant.why_no_recovery});
+  if (variant.expectations > 0)
+    row("Expectations", {fmt::format("{} on metrics, events or states {}", variant.expectations, variant.checks_expectations ? "checked" : "ignored; --expectations also searches for their failure")});
   row("Faults drawn", kinds);
   if (variant.aborted > 0)
     row("Aborted", {fmt::format("{}, first at seed {}: {}", counted(variant.aborted, "run"), variant.aborted_seed,
                                 variant.why_aborted)});
   return text;
+}
+
+Verdict search_verdict(const Report& report, const ReportContext& context) {
+  if (report.failures() > 0) return Verdict::failed;
+  const auto has_evidence = [](const VariantReport& variant) { return variant.why_no_evidence().empty(); };
+  return !context.is_search || std::ranges::all_of(report.variants, has_evidence) ? Verdict::held : Verdict::undecided;
 }
 
 nlohmann::ordered_json size_json(const CaseSize& size) {
@@ -158,16 +166,20 @@ std::string report_text(const Report& report, const ReportContext& context, bool
   std::string text;
   for (const VariantReport& variant : report.variants) {
     const bool tells_coverage = context.is_search && !is_quiet;
-    if (variant.failures.empty() && !tells_coverage) continue;
+    const std::string doubt = context.is_search ? variant.why_no_evidence() : "";
+    if (variant.failures.empty() && doubt.empty() && !tells_coverage) continue;
     if (!variant.variant.empty()) text += paint.bold("Variant " + variant.variant) + "\n";
     for (const FailureGroup& group : variant.failures) text += group_text(variant, group, context, page, paint) + "\n";
+    if (!doubt.empty()) text += fmt::format("  {}\n\n", paint.verdict(Verdict::undecided, "no evidence: " + doubt));
     if (tells_coverage) text += coverage_text(variant, page) + "\n";
   }
   const std::size_t failures = report.failures();
   std::string verdict = failures == 0 ? "no failure" : counted(failures, "failure");
   verdict += context.is_search ? fmt::format(" in {}", counted(report.runs(), "run"))
                                : fmt::format(" at seed {}", context.first_seed);
-  text += fmt::format("Verdict  {}\n", paint.verdict(failures == 0 ? Verdict::held : Verdict::failed, verdict));
+  const Verdict found = search_verdict(report, context);
+  if (found == Verdict::undecided) verdict = fmt::format("undecided: {}, but no evidence", verdict);
+  text += fmt::format("Verdict  {}\n", paint.verdict(found, verdict));
   if (context.is_interrupted)
     text += failures == 0 ? "Interrupted\n" : "Interrupted; `orrery shrink FILE --seed N` reduces an example further\n";
   return text;
@@ -175,7 +187,7 @@ std::string report_text(const Report& report, const ReportContext& context, bool
 
 nlohmann::ordered_json report_json(const Report& report, const ReportContext& context) {
   using Json = nlohmann::ordered_json;
-  Json json{{"scenario", context.scenario},          {"verdict", report.failures() == 0 ? "held" : "failed"},
+  Json json{{"scenario", context.scenario},          {"verdict", verdict_text(search_verdict(report, context))},
             {"first_seed", context.first_seed},      {"runs", report.runs()},
             {"interrupted", context.is_interrupted}, {"findings", Json::array()}};
   for (const VariantReport& variant : report.variants)
@@ -193,6 +205,8 @@ nlohmann::ordered_json report_json(const Report& report, const ReportContext& co
                                 {"records", variant.records},
                                 {"invariants", invariants},
                                 {"never_exercised", variant.never_exercised()},
+                                {"no_evidence_because", variant.why_no_evidence()},
+                                {"ignored_expectations", variant.checks_expectations ? 0 : variant.expectations},
                                 {"faults", variant.faults},
                                 {"recovery_runs", variant.recovery_runs},
                                 {"recovery_not_checked_because", variant.why_no_recovery},

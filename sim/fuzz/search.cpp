@@ -76,6 +76,16 @@ std::vector<std::string> VariantReport::never_exercised() const {
   return names;
 }
 
+// As in `orrery run`, a system without invariants can pass, but not one whose invariants are all unexercised.
+std::string VariantReport::why_no_evidence() const {
+  if (runs == 0 || !failures.empty()) return {};
+  if (aborted == runs) return "no run gave a result";
+  const auto is_decided = [&](const auto& one) { return one.second.exercised > 0 && one.second.undecided < runs; };
+  if (checks_expectations || std::ranges::any_of(invariants, is_decided)) return {};
+  if (!invariants.empty()) return "no invariant was exercised and decided";
+  return recovery_runs == 0 ? "the system has no invariant, and recovery was not checked" : "";
+}
+
 std::uint64_t Report::runs() const {
   std::uint64_t count = 0;
   for (const VariantReport& variant : variants) count += variant.runs;
@@ -100,6 +110,9 @@ tl::expected<Search, std::string> Search::open(const ScenarioText& text, const L
   }
   if (const std::string wrong = check_kinds(options, opened.subjects_); !wrong.empty())
     return tl::unexpected(fmt::format("--kinds: error: {}\n", wrong));
+  const auto checks = [](const auto& subject) { return subject->empty_report().checks_expectations; };
+  if (options.checks_expectations && std::ranges::none_of(opened.subjects_, checks))
+    return tl::unexpected(std::string("--expectations: error: the scenario has none on a metric, event or state\n"));
   opened.options_ = std::move(options);
   return opened;
 }
@@ -139,7 +152,8 @@ void Search::find_example(std::size_t variant, FailureGroup& group) const {
   ShrinkOptions how{
       .jobs = options_.jobs, .reduces_script = true, .prepare = options_.prepare, .checks_recovery = is_recovery};
   how.choose = [&](const Failure& found) {
-    return is_recovery ? found.kind == Failure::Kind::expectation
+    // The script has at most one expectation, whose claim now has absolute times.
+    return is_recovery || failure.kind == Failure::Kind::expectation ? found.kind == Failure::Kind::expectation
                        : found.kind == failure.kind && found.name == failure.name;
   };
   std::size_t used = 0;

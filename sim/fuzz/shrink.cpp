@@ -98,7 +98,10 @@ void explain(Draft& draft, const Failure& failure, const std::string& original, 
   story += fmt::format(": {}{}", detail, detail.ends_with('.') ? "" : ".");
   if (!phrases.empty())
     story += fmt::format(" The fault{}: {}.", count == 1 ? " is" : "s are", fmt::join(phrases, "; "));
-  story += fmt::format(" Run it with --seed {}; other seeds may not fail.", seed);
+  // A scenario's integers are signed.
+  const bool holds_seed = std::in_range<std::int64_t>(seed);
+  story += holds_seed ? " Other seeds may not fail." : fmt::format(" Run it with --seed {}.", seed);
+  if (holds_seed && seed != 1) put(draft.root, "seed", text_node(std::to_string(seed)), "run_for");
   put(draft.root, "title", text_node(title));
   const auto after_title = std::ranges::find(draft.root.entries, "title", &YamlEntry::key) + 1;
   draft.root.entries.insert(after_title, {"story", {}, text_node(story)});

@@ -1,5 +1,5 @@
 // Reduces a failing run to a small scenario file that fails in the same way. After delta debugging (Zeller and
-// Hildebrandt, 2002): it removes faults, then clients, nodes and time, and rounds the times.
+// Hildebrandt, 2002): it removes faults, then clients and time, and rounds the times.
 #pragma once
 
 #include <cstddef>
@@ -25,7 +25,7 @@ struct ShrinkOptions {
   // Whether a smaller run fails in the same way; unset: it has a failure of the same kind and name.
   std::function<bool(const Outcome&)> same = {};
   // For a failed expectation. False: only random faults and the time after the expectation's window are removed. True:
-  // also scripted faults, clients and nodes, provided that the expectation holds without the faults.
+  // also scripted faults and clients, provided that the expectation holds without the faults.
   bool reduces_script = false;
   Prepare prepare = {};
   // Called after each run with the number of runs so far; false: keep the smallest case so far and end.

@@ -14,7 +14,7 @@ bool remove_faults(Trials& trials);
 bool replace_fault(Trials& trials);
 // Fewer nodes in a selector, and default options.
 bool simplify_faults(Trials& trials);
-// Removes groups and instances, clients first.
+// Removes clients. Every other group belongs to the design, and its size can decide its rules.
 bool reduce_system(Trials& trials);
 // Moves the faults towards the start of the run.
 bool advance_faults(Trials& trials);

@@ -1,4 +1,4 @@
-// The step that removes groups and instances.
+// The step that removes groups and instances of clients.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -12,7 +12,6 @@
 #include "core/words.h"
 #include "fuzz/shrink_steps.h"
 #include "fuzz/yaml_writer.h"
-#include "kit/program_binding.h"
 #include "patterns/registry.h"
 
 namespace orrery::fuzz {
@@ -55,11 +54,10 @@ void move_faults(Draft& draft, const std::string& group, std::int64_t count) {
     }
 }
 
-// Groups that share their hosts instance by instance keep the same size.
+// A sidecar goes with its client.
 Draft with_count(Draft draft, const std::string& group, std::int64_t count) {
-  const std::string host = text_at(system_node(draft).find(group)->value, "beside");
   for (YamlEntry& entry : draft.root.find("system")->value.entries) {
-    if (entry.key != group && entry.key != host && text_at(entry.value, "beside") != group) continue;
+    if (entry.key != group && text_at(entry.value, "beside") != group) continue;
     if (count == 1)
       erase(entry.value, "count");
     else
@@ -69,17 +67,12 @@ Draft with_count(Draft draft, const std::string& group, std::int64_t count) {
   return draft;
 }
 
-// Clients first.
-std::vector<std::string> groups_in_order(const Draft& draft) {
-  std::vector<YamlEntry> groups = system_node(draft).entries;
-  std::erase_if(groups, [](const YamlEntry& group) { return !group.value.is_map(); });
-  std::ranges::stable_partition(groups, [](const YamlEntry& group) {
-    const NodeKind* kind = find_node_kind(text_at(group.value, "kind"));
-    return kind != nullptr && kind->has_operations && !kind->serves;
-  });
+std::vector<std::string> client_groups(const Draft& draft) {
   std::vector<std::string> names;
-  names.reserve(groups.size());
-  for (const YamlEntry& group : groups) names.push_back(group.key);
+  for (const YamlEntry& group : system_node(draft).entries) {
+    const NodeKind* kind = group.value.is_map() ? find_node_kind(text_at(group.value, "kind")) : nullptr;
+    if (kind != nullptr && kind->has_operations && !kind->serves) names.push_back(group.key);
+  }
   return names;
 }
 
@@ -98,11 +91,10 @@ std::vector<Draft> smaller_groups(const Draft& draft, const std::string& group) 
 bool reduce_system(Trials& trials) {
   if (!trials.can_resize()) return false;
   bool is_changed = false;
-  for (const std::string& group : groups_in_order(trials.best())) {
+  for (const std::string& group : client_groups(trials.best())) {
     Draft without = trials.best();
     erase(without.root.find("system")->value, group);
-    // The command that reproduces the failure binds every program.
-    if (bound_program(group) == nullptr && trials.adopt({without})) {
+    if (trials.adopt({without})) {
       is_changed = true;
       continue;
     }

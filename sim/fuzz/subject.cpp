@@ -1,6 +1,7 @@
 #include "fuzz/subject.h"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <utility>
 
@@ -22,7 +23,7 @@ using namespace literals;
 
 // A run reports to its parent in members of RunResult that it has no other use for: `topics` has the kind and time of
 // each drawn fault, and `expectations` has the recovery check of each pulse. A shortfall has the group and the
-// expectation in `claim`.
+// expectation in `claim`, and is undecided. The scenario's expectations that have failed follow.
 constexpr char kClaimSeparator = '\n';
 
 // A run is given up beyond so many Records, plus a multiple of the usual number.
@@ -78,12 +79,47 @@ Duration round_length(Duration length) {
   return rounded_up(length, step);
 }
 
+bool is_about_invariants(const YamlNode& expectation) { return expectation.find("invariants") != nullptr; }
+
+bool has_failed(const ExpectationFinding& found) { return found.finding.verdict == Verdict::failed; }
+
 void drop_faults(Draft& draft, const Scenario& scenario) {
   pin_times(draft, scenario, 1);
   std::erase_if(draft.faults, [](const YamlNode& fault) { return !is_operation(*verb_of(fault)); });
 }
 
 }  // namespace
+
+struct Subject::Faults {
+  // Short windows give more runs; long ones reach the late phases of a scenario.
+  static Duration draw_window(Duration longest, std::uint64_t seed) {
+    return std::min(round_length(longest / (std::int64_t{1} << RandomStream(seed, "fuzz", "window").below(3))), longest);
+  }
+
+  Faults(const Subject& subject, std::uint64_t seed, const Journal* journal)
+      : window(draw_window(subject.longest_window_, seed)),
+        swarm(subject.scenario_, subject.kinds_, subject.destructive_, window, seed),
+        nemesis(subject.scenario_, swarm, subject.usual_, window, seed,
+                [journal](const Fault& fault) {
+                  if (journal != nullptr) journal->write(flow_yaml(fault_node(fault)));
+                }),
+        outages(subject.scenario_, swarm, nemesis, subject.timeouts_, subject.usual_rate_, window, seed),
+        limit(kStormRecords + kStormFactor * subject.usual_rate_ * window.seconds(), kStormFactor * subject.usual_rate_),
+        horizon(subject.quiet_from_ + (outages.end() - window) + subject.limit_) {}
+
+  void on_record(const Record& record, World& world) {
+    limit.check(record, world);
+    if (record.time.since_start() < window) nemesis.on_record(record);
+    outages.on_record(record);
+  }
+
+  const Duration window;
+  const Swarm swarm;
+  LiveNemesis nemesis;
+  Outages outages;
+  RecordLimit limit;
+  const Duration horizon;  // by which the system must have recovered
+};
 
 tl::expected<std::shared_ptr<Subject>, std::string> Subject::open(const ScenarioText& text, const LoadOptions& load,
                                                                   const SearchOptions& options) {
@@ -92,14 +128,21 @@ tl::expected<std::shared_ptr<Subject>, std::string> Subject::open(const Scenario
   subject->destructive_ = options.destructive;
   Draft& draft = subject->draft_ = draft_of(text, load);
   std::erase_if(draft.expectations,
-                [](const YamlNode& item) { return item.find("invariants") == nullptr || item.find("is") == nullptr; });
+                [](const YamlNode& item) { return is_about_invariants(item) && item.find("is") == nullptr; });
   // A drawn fault can take away the target of a scripted one.
   for (YamlNode& fault : draft.faults) put(fault, "optional", text_node("true"));
   auto scenario = draft.load(options.prepare);
-  if (scenario && options.drops_faults) {
-    drop_faults(draft, *scenario);
-    scenario = draft.load(options.prepare);
+  if (!scenario) return tl::unexpected(scenario.error());
+  if (options.drops_faults) drop_faults(draft, *scenario);
+  Draft& judged = subject->judged_draft_ = draft;
+  std::erase_if(judged.expectations, is_about_invariants);
+  std::erase_if(draft.expectations, std::not_fn(is_about_invariants));
+  if (options.checks_expectations && !judged.expectations.empty()) {
+    scenario = judged.load(options.prepare);
+    if (!scenario) return tl::unexpected(scenario.error());
+    subject->judged_ = *std::move(scenario);
   }
+  scenario = draft.load(options.prepare);
   if (!scenario) return tl::unexpected(scenario.error());
   subject->scenario_ = *std::move(scenario);
   subject->kinds_ = fault_kinds_of(draft, subject->scenario_, options.destructive);
@@ -168,6 +211,7 @@ tl::expected<void, std::string> Subject::measure() {
   if (pulses_.empty()) why_no_recovery_ = "no client or consumer works steadily at the end of the scenario";
   if (limit_ / longest_window_ > kLongestExtension) why_no_recovery_ = "the scenario is too short and too busy";
   check_scripted_faults();
+  timeouts_ = timeouts_of(scenario_, usual_rate_);
   quiet_from_ = round_length(std::max(longest_window_, scripted_end_));
   return {};
 }
@@ -188,10 +232,31 @@ void Subject::check_scripted_faults() {
   }
 }
 
-VariantReport Subject::empty_report() const { return {.variant = variant_, .why_no_recovery = why_no_recovery_}; }
+VariantReport Subject::empty_report() const {
+  return {.variant = variant_, .why_no_recovery = why_no_recovery_, .expectations = judged_draft_.expectations.size(), .checks_expectations = judged_.has_value()};
+}
 
 RunBody Subject::body(std::uint64_t seed, const Journal* journal, Duration least) const {
-  return quietly([this, seed, journal, least] { return run(seed, journal, least); });
+  return quietly([this, seed, journal, least] {
+    const Outcome judged = judged_ ? run_expectations(seed, nullptr) : Outcome();
+    auto result = run(seed, journal, least);
+    if (result && judged)
+      std::ranges::copy_if(judged->expectations, std::back_inserter(result->expectations), has_failed);
+    return result;
+  });
+}
+
+Outcome Subject::run_expectations(std::uint64_t seed, const Journal* journal) const {
+  return launch(quietly([&] {
+    Faults faults(*this, seed, journal);
+    RunRequest request;
+    request.seed = seed;
+    request.before_run = [&](World& world, FaultInjector& injector) {
+      faults.nemesis.start(injector);
+      world.set_tap([&](const Record& record) { faults.on_record(record, world); });
+    };
+    return faults.limit.judge(run_scenario(*judged_, request));
+  }));
 }
 
 Outcome Subject::confirmed(std::uint64_t seed, const Outcome& outcome) const {
@@ -201,22 +266,15 @@ Outcome Subject::confirmed(std::uint64_t seed, const Outcome& outcome) const {
 }
 
 tl::expected<RunResult, std::string> Subject::run(std::uint64_t seed, const Journal* journal, Duration least) const {
-  // Short windows give more runs; long ones reach the late phases of a scenario.
-  const std::int64_t divisor = std::int64_t{1} << RandomStream(seed, "fuzz", "window").below(3);
-  const Duration window = std::min(round_length(longest_window_ / divisor), longest_window_);
-  const Duration quiet = std::max(window, round_length(scripted_end_));
-  const Swarm swarm(scenario_, kinds_, destructive_, window, seed);
-  LiveNemesis nemesis(scenario_, swarm, usual_, window, seed, [journal](const Fault& fault) {
-    if (journal != nullptr) journal->write(flow_yaml(fault_node(fault)));
-  });
-
+  Faults faults(*this, seed, journal);
+  const LiveNemesis& nemesis = faults.nemesis;
+  const Duration quiet = std::max(faults.outages.end(), round_length(scripted_end_)), horizon = faults.horizon;
   Activity activity(scenario_);
   const auto checks_recovery = [&] { return why_no_recovery_.empty() && nemesis.risk() == CommandRisk::none; };
-  Duration end = std::max(quiet + tail_after(window), least);
-  const bool ends_at_horizon = why_no_recovery_.empty() && Instant::at(end) >= last_period();
-  if (ends_at_horizon) end = horizon();
-  activity.begin(ends_at_horizon ? last_period() : Instant::at(quiet + (end - quiet) / 2));
-  RecordLimit limit(kStormRecords + kStormFactor * usual_rate_ * window.seconds(), kStormFactor * usual_rate_);
+  Duration end = std::max(quiet + tail_after(faults.outages.end()), least);
+  const bool ends_at_horizon = why_no_recovery_.empty() && Instant::at(end) >= last_period(horizon);
+  if (ends_at_horizon) end = horizon;
+  activity.begin(ends_at_horizon ? last_period(horizon) : Instant::at(quiet + (end - quiet) / 2));
   std::function<void(World&)> await_checkpoint = [&](World& world) {
     // Events at the end of a run still happen.
     world.schedule(Instant::at(end + 1_ns), [&] {
@@ -225,25 +283,22 @@ tl::expected<RunResult, std::string> Subject::run(std::uint64_t seed, const Jour
       };
       if (!checks_recovery() || std::ranges::none_of(pulses_, falls_short)) return world.stop();
       const Duration next = quiet + (end - quiet) * 2;
-      const bool is_last = Instant::at(next) >= last_period();
-      activity.begin(is_last ? last_period() : Instant::at(end));
-      end = is_last ? horizon() : next;
+      const bool is_last = Instant::at(next) >= last_period(horizon);
+      activity.begin(is_last ? last_period(horizon) : Instant::at(end));
+      end = is_last ? horizon : next;
       if (!is_last) await_checkpoint(world);
     });
   };
-  const Scenario scenario = lengthened(scenario_, why_no_recovery_.empty() ? horizon() : end);
+  const Scenario scenario = lengthened(scenario_, why_no_recovery_.empty() ? horizon : end);
   auto result = run_checked(scenario, seed, [&](World& world, FaultInjector& injector) {
-    nemesis.start(injector);
+    faults.nemesis.start(injector);
     world.set_tap([&](const Record& record) {
-      limit.check(record, world);
-      if (record.time.since_start() < window)
-        nemesis.on_record(record);
-      else
-        activity.on_record(record);
+      faults.on_record(record, world);
+      activity.on_record(record);
     });
     if (end < scenario.run_for) await_checkpoint(world);
   });
-  result = limit.judge(std::move(result));
+  result = faults.limit.judge(std::move(result));
   if (!result) return result;
 
   result->end = Instant::at(end);
@@ -252,7 +307,7 @@ tl::expected<RunResult, std::string> Subject::run(std::uint64_t seed, const Jour
         {std::string(fault.verb->name.text()), Instant::at(fault.schedule.when.begin.offset), {}, {}});
   if (!checks_recovery() || result->program_failure) return result;
   for (const Pulse& pulse : pulses_) {
-    const auto found = end == horizon() ? activity.shortfall(pulse, result->end) : std::nullopt;
+    const auto found = end == horizon ? activity.shortfall(pulse, result->end) : std::nullopt;
     ExpectationFinding& check = result->expectations.emplace_back();
     if (found) check = {found->group + kClaimSeparator + found->expectation, 0, {Verdict::undecided, found->text}};
   }
@@ -261,26 +316,27 @@ tl::expected<RunResult, std::string> Subject::run(std::uint64_t seed, const Jour
 
 std::optional<Shortfall> Subject::shortfall_of(const RunResult& result) {
   for (const ExpectationFinding& check : result.expectations) {
-    if (check.claim.empty()) continue;
-    if (!steady_) {
+    if (check.claim.empty() || has_failed(check)) continue;
+    const Duration horizon = result.end.since_start();
+    if (!steady_.contains(result.end)) {
       const Journal journal;
       launch(quietly([&] {
         Activity activity(scenario_);
-        activity.begin(last_period());
-        auto control = run_checked(lengthened(scenario_, horizon()), 1, [&](World& world, FaultInjector&) {
+        activity.begin(last_period(horizon));
+        auto control = run_checked(lengthened(scenario_, horizon), 1, [&](World& world, FaultInjector&) {
           world.set_tap([&](const Record& record) { activity.on_record(record); });
         });
         for (const Pulse& pulse : pulses_)
-          if (!activity.shortfall(pulse, Instant::at(horizon()), true))
+          if (!activity.shortfall(pulse, result.end, true))
             journal.write(scenario_.groups[pulse.group].name);
         return control;
       }));
       const std::vector<std::string> groups = journal.lines();
-      steady_.emplace(groups.begin(), groups.end());
+      steady_[result.end] = {groups.begin(), groups.end()};
     }
     const std::size_t separator = check.claim.find(kClaimSeparator);
     Shortfall found{check.claim.substr(0, separator), check.finding.figure, check.claim.substr(separator + 1)};
-    if (steady_->contains(found.group)) return found;
+    if (steady_[result.end].contains(found.group)) return found;
   }
   return std::nullopt;
 }
@@ -292,7 +348,7 @@ VariantReport Subject::report_of(std::uint64_t seed, const Outcome& first) {
   std::vector<Failure> failures = failures_of(outcome);
   if (outcome) {
     report.records = outcome->records + (outcome->end != first->end ? first->records : 0);
-    report.recovery_runs = outcome->expectations.empty() ? 0 : 1;
+    report.recovery_runs = std::ranges::all_of(outcome->expectations, has_failed) ? 0 : 1;
     for (const PhaseFinding& fault : outcome->topics) ++report.faults[fault.name];
     for (const InvariantFinding& found : outcome->invariants)
       if (found.name != kProgramInvariant)
@@ -317,13 +373,14 @@ VariantReport Subject::report_of(std::uint64_t seed, const Outcome& first) {
 
 ScenarioText Subject::script_of(std::uint64_t seed, const Failure& failure) {
   const Journal journal;
-  const Outcome outcome = confirmed(seed, launch(body(seed, &journal)));
+  const bool is_expectation = failure.kind == Failure::Kind::expectation;
+  const Outcome outcome = is_expectation ? run_expectations(seed, &journal) : confirmed(seed, launch(body(seed, &journal)));
   Draft draft = draft_;
   draft.expectations.clear();
+  for (std::size_t i = 0; is_expectation && outcome && i < outcome->expectations.size(); ++i)
+    if (outcome->expectations[i].claim == failure.name) draft.expectations.push_back(judged_draft_.expectations.at(i));
   // The drawn faults come after those of the nemesis, as they did in the run.
-  const Duration length = outcome                    ? outcome->end.since_start()
-                          : why_no_recovery_.empty() ? horizon()
-                                                     : quiet_from_ + tail_after(quiet_from_);
+  const Duration length = outcome ? outcome->end.since_start() : Faults(*this, seed, nullptr).horizon;
   pin_times(draft, lengthened(scenario_, length), seed);
   put_duration(draft.root, "run_for", length);
   for (const std::string& line : journal.lines()) draft.faults.push_back(value_node(line));

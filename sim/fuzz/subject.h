@@ -1,7 +1,7 @@
 // One variant of a scenario, prepared for fuzzing.
 //
-// A run has a window with faults and a quiet tail. It ends at the first checkpoint of the tail at which the system has
-// recovered; a system that has not recovered by the limit fails.
+// A run has a window with random faults, often a series of outages, and a quiet tail. It ends at the first checkpoint
+// of the tail at which the system has recovered; a system that has not recovered by the limit fails.
 #pragma once
 
 #include <cstdint>
@@ -15,6 +15,7 @@
 #include <tl/expected.hpp>
 
 #include "fuzz/child.h"
+#include "fuzz/outages.h"
 #include "fuzz/recovery.h"
 #include "fuzz/search.h"
 
@@ -32,7 +33,7 @@ class Subject {
   RunBody body(std::uint64_t seed, const Journal* journal = nullptr, Duration least = {}) const;
   // The report of this run alone.
   VariantReport report_of(std::uint64_t seed, const Outcome& first);
-  // The run as a scenario with scripted faults. It has an expectation only if the failure is one of recovery.
+  // The run as a scenario with scripted faults. It has an expectation only if the failure is one, or one of recovery.
   ScenarioText script_of(std::uint64_t seed, const Failure& failure);
 
  private:
@@ -41,9 +42,12 @@ class Subject {
   Outcome run_baseline(Duration length, const Journal& journal) const;
   void check_scripted_faults();
   Duration tail_after(Duration window) const;
-  Duration horizon() const { return quiet_from_ + limit_; }
-  Instant last_period() const { return Instant::at(horizon() - limit_ / 4); }
+  Instant last_period(Duration horizon) const { return Instant::at(horizon - limit_ / 4); }
+  // The faults of one run.
+  struct Faults;
   tl::expected<RunResult, std::string> run(std::uint64_t seed, const Journal* journal, Duration least) const;
+  // The same faults in a run of the scenario's own length, which is what its expectations describe.
+  Outcome run_expectations(std::uint64_t seed, const Journal* journal) const;
   // What a checker misses at the end of a run may still be on its way, so such a run is repeated with a longer tail.
   Outcome confirmed(std::uint64_t seed, const Outcome& outcome) const;
   // The run's first shortfall that a run without drawn faults does not have.
@@ -53,14 +57,17 @@ class Subject {
   bool destructive_ = false;
   Draft draft_;
   Scenario scenario_;
+  Draft judged_draft_;              // with the expectations that are not about invariants
+  std::optional<Scenario> judged_;  // loaded, if the search checks them
+  std::vector<Timeout> timeouts_;
   std::vector<FaultKind> kinds_;
   EventCounts usual_;
   double usual_rate_ = 1e6;  // Records per second
   std::vector<Pulse> pulses_;
   std::string why_no_recovery_;
   Duration longest_window_, scripted_end_;
-  Duration quiet_from_, limit_;                  // all faults are over by the first; recovery may take the second
-  std::optional<std::set<std::string>> steady_;  // the groups that work until the horizon without drawn faults
+  Duration quiet_from_, limit_;  // all faults but the outages are over by the first; recovery may take the second
+  std::map<Instant, std::set<std::string>> steady_;  // the groups that work until then without drawn faults
 };
 
 }  // namespace orrery::fuzz

@@ -5,6 +5,7 @@
 #include <set>
 #include <string_view>
 #include <utility>
+#include <variant>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -22,6 +23,7 @@ namespace {
 using namespace literals;
 
 constexpr std::uint64_t kCommandWeight = 3;
+constexpr Name kOutageVerbs[] = {"crash", "crash", "pause", "pause", "isolate", "partition", "partition"};
 
 template <class T>
 T pick(RandomStream& random, std::initializer_list<T> values) {
@@ -45,6 +47,18 @@ void set_option(Fault& fault, std::string_view option, std::string_view text) {
   ORRERY_CHECK(done.has_value(), "the fuzzer to choose valid fault options");
 }
 
+Fault fault_on(const FaultVerb& verb, const std::string& target) {
+  Fault fault;
+  fault.verb = &verb;
+  fault.options = ParameterValues(*verb.options);
+  const auto aim = [&](const auto& selector) {
+    ORRERY_CHECK(selector.has_value(), "the fuzzer to write a valid target");
+    fault.target = *selector;
+  };
+  verb.target == FaultTarget::link ? aim(read_link_selector(target)) : aim(read_selector(target));
+  return fault;
+}
+
 std::string joined(const std::vector<std::string>& terms) { return fmt::format("{}", fmt::join(terms, " and ")); }
 
 }  // namespace
@@ -64,6 +78,13 @@ std::vector<FaultKind> fault_kinds_of(const Draft& draft, const Scenario& scenar
     kinds.back().commands.push_back(std::move(command));
   }
   return kinds;
+}
+
+std::string_view role_in_charge(const Group& group) {
+  for (const Field& field : group.kind->fields)
+    for (const Word& word : field.words)
+      if (field.name == kRoleField && word.standing == Standing::in_charge) return word.text();
+  return {};
 }
 
 Duration draw_duration(RandomStream& random, Duration low, Duration high) {
@@ -91,6 +112,9 @@ Swarm::Swarm(const Scenario& scenario, const std::vector<FaultKind>& kinds, bool
                                                                : share / 2;
       if (random.chance(chance)) kinds_.insert(kinds_.end(), kind.weight, &kind);
     }
+  for (const Name verb : kOutageVerbs)
+    for (const FaultKind& kind : kinds)
+      if (kind.verb->name == verb) outages_.push_back(&kind);
   loses_disks_ = random.chance(0.5) && destructive;
   group_weights_.reserve(scenario.groups.size());
   for (const Group& group : scenario.groups) {
@@ -115,30 +139,34 @@ std::optional<Command> Swarm::draw_background(RandomStream random) const {
   return make(*conditions[random.below(conditions.size())], random, {});
 }
 
+std::optional<Command> Swarm::draw_outage(RandomStream& random, NodeId node, Duration length) const {
+  const FaultKind& kind = *outages_[random.below(outages_.size())];
+  const auto victim = victim_of(node);
+  if (!victim || std::ranges::count(kind.groups, victim->group) == 0) return std::nullopt;
+  Fault fault = fault_on(*kind.verb, kind.verb->target == FaultTarget::link
+                                         ? draw_link(*kind.verb, *victim, random, {node})
+                                         : name_of(*victim));
+  if (auto* link = std::get_if<LinkSelector>(&fault.target)) link->both_ways = true;
+  fault.schedule.lasts = length;
+  return Command{std::move(fault)};
+}
+
 std::optional<Command> Swarm::make(const FaultKind& kind, RandomStream& random, const Focus& focus) const {
   if (!kind.commands.empty()) return kind.commands[random.below(kind.commands.size())];
-  Command drawn;
-  Fault& fault = drawn.fault;
-  fault.verb = kind.verb;
-  fault.options = ParameterValues(*kind.verb->options);
   // A node that is back before its peers notice is a case of its own.
-  const bool ends_process = fault.options.declared().find("disk") != nullptr;
+  const bool ends_process = kind.verb->options->find("disk") != nullptr;
   const bool is_brief = random.chance(focus.node == kNoNode ? 0.1 : ends_process ? 0.5 : 0.15);
   const Duration longest = window_ / 2;
-  fault.schedule.lasts =
+  const Duration lasts =
       is_brief ? draw_duration(random, 500_us, std::min(20_ms, longest))
                : draw_duration(random, std::min(random.chance(0.5) ? 20_ms : 300_ms, longest / 8), longest);
   const auto victim = draw_victim(kind, random, focus);
   if (!victim) return std::nullopt;
-  if (kind.verb->target == FaultTarget::link) {
-    const auto link = read_link_selector(draw_link(*kind.verb, *victim, random, focus));
-    ORRERY_CHECK(link.has_value(), "the fuzzer to write a valid link");
-    fault.target = *link;
-  } else {
-    const auto nodes = read_selector(draw_nodes(*kind.verb, *victim, random, focus));
-    ORRERY_CHECK(nodes.has_value(), "the fuzzer to write a valid selector");
-    fault.target = *nodes;
-  }
+  Command drawn{fault_on(*kind.verb, kind.verb->target == FaultTarget::link
+                                         ? draw_link(*kind.verb, *victim, random, focus)
+                                         : draw_nodes(*kind.verb, *victim, random, focus))};
+  Fault& fault = drawn.fault;
+  fault.schedule.lasts = lasts;
   draw_options(fault, scenario_.groups[victim->group], random);
   if (ends_process && loses_disks_ && random.chance(0.5)) {
     set_option(fault, "disk", "lose");
@@ -177,12 +205,9 @@ std::string Swarm::name_of(const Victim& victim) const {
 // A fault that follows no event often goes for the node in charge.
 std::string Swarm::name_or_role(const Victim& victim, RandomStream& random, const Focus& focus) const {
   const Group& group = scenario_.groups[victim.group];
-  if (random.chance(0.5) || focus.node != kNoNode || group.count == 1) return name_of(victim);
-  for (const Field& field : group.kind->fields)
-    for (const Word& word : field.words)
-      if (field.name == kRoleField && word.standing == Standing::in_charge)
-        return fmt::format("{}{} of {}", replica_set_size(group.values) > 1 ? "any " : "", word.text(), group.name);
-  return name_of(victim);
+  const std::string_view role = role_in_charge(group);
+  if (random.chance(0.5) || focus.node != kNoNode || group.count == 1 || role.empty()) return name_of(victim);
+  return fmt::format("{}{} of {}", replica_set_size(group.values) > 1 ? "any " : "", role, group.name);
 }
 
 // The victim and others of its replica set, or of its group if that has no sets.

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/random.h"
@@ -28,6 +29,9 @@ struct Focus {
   NodeId node = kNoNode, peer = kNoNode;
 };
 
+// The role of the node that is in charge of the group, such as `leader`; empty if the kind has none.
+std::string_view role_in_charge(const Group& group);
+
 // Log-uniform, with two significant digits.
 Duration draw_duration(RandomStream& random, Duration low, Duration high);
 
@@ -41,6 +45,9 @@ class Swarm {
   std::optional<Command> draw(RandomStream random, const Focus& focus = {}) const;
   // A condition of the network that is meant to last for the whole window.
   std::optional<Command> draw_background(RandomStream random) const;
+  // A fault that takes the node away from some or all others. It is drawn from all kinds, not only those that are on.
+  std::optional<Command> draw_outage(RandomStream& random, NodeId node, Duration length) const;
+  bool has_outages() const { return !outages_.empty(); }
 
  private:
   struct Victim {
@@ -64,6 +71,7 @@ class Swarm {
   const Duration window_;
   bool loses_disks_ = false;
   std::vector<const FaultKind*> kinds_;  // that are on, each as often as its weight
+  std::vector<const FaultKind*> outages_;
   std::vector<std::uint64_t> group_weights_;
 };
 

@@ -83,7 +83,7 @@ bool Trials::holds_without_faults(Draft draft) {
                          });
 }
 
-// A system that has lost a part it needs, such as its relay, fails without any fault.
+// A system that has lost a client it needs can fail without any fault.
 bool Trials::fails_for_another_reason(const Draft& candidate) {
   if (needs_control_) return !holds_without_faults(candidate);
   const auto system = [](const Draft& draft) { return flow_yaml(draft.root.find("system")->value); };

@@ -191,6 +191,7 @@ constexpr Key kScenario[] = {
     shaped("result", Shape::sentence,
            "Sentence printed after the run; each {METRIC of GROUP} is replaced by the measured value"),
     required_value("run_for", duration, "1ns..2222h", "Length of the run in simulated time"),
+    value("seed", integer, "1", "0..", "Seed that `orrery run`, `shrink` and `gui` use unless --seed names another"),
     shaped("network", Shape::section, "Network topology and link conditions; by default the lan preset", &network),
     required_shaped("system", Shape::section_map, "Groups of nodes, by name", &group),
     shaped("faults", Shape::section_list, "Scheduled faults and admin commands", &fault),

@@ -66,6 +66,7 @@ void read_head(LoadContext& load, const Fields& fields, Scenario& out) {
   out.story = fields.value<std::string>("story").value_or("");
   while (!out.story.empty() && out.story.back() == '\n') out.story.pop_back();
   out.run_for = fields.value<Duration>("run_for").value_or(Duration());
+  out.seed = static_cast<std::uint64_t>(fields.value<std::int64_t>("seed").value_or(1));
   for (const auto& [pattern, place] : fields.words("patterns")) {
     if (const auto name = read_name(pattern); !name)
       load.reporter.error(place, fmt::format("patterns: {}", name.error().text));

@@ -68,6 +68,7 @@ std::string search_arguments(const FuzzOptions& options) {
   if (!options.kinds.empty()) text += fmt::format(" --kinds {}", fmt::join(options.kinds, ","));
   if (options.destructive) text += " --destructive";
   if (options.drop_faults) text += " --drop-faults";
+  if (options.expectations) text += " --expectations";
   return text + binding_options();
 }
 
@@ -112,6 +113,7 @@ class FuzzCommand {
     search.kinds = options_.kinds;
     search.destructive = options_.destructive;
     search.drops_faults = options_.drop_faults;
+    search.checks_expectations = options_.expectations;
     search.stops_at_first = options_.first;
     search.shrink_runs = options_.shrink_runs.value_or(fuzz::kShrinkRuns);
     const std::uint64_t parts = experiment::read_part(options_.part).value_or(experiment::Part()).count;
@@ -182,7 +184,8 @@ std::string check_invariant(const std::string& name, const std::vector<Scenario>
                      suggestion(name, {names.begin(), names.end()}));
 }
 
-ExitCode shrink_variants(const FuzzOptions& options, const FuzzInput& input) {
+ExitCode shrink_variants(FuzzOptions options, const FuzzInput& input) {
+  if (options.uses_scenario_seed) options.seed = input.variants.front().seed;
   FuzzOutput output("shrink", options, input.text);
   const std::string invariant(declared_name(NameCategory::invariant, options.invariant));
   if (const std::string wrong = check_invariant(invariant, input.variants); !wrong.empty())
@@ -230,7 +233,7 @@ ExitCode with_input(const FuzzOptions& options, const Work& work) {
   const output::DeferredSignals signals;
   const ExitCode code = work(*input);
   std::fflush(stdout);
-  if (code == ExitCode::held) output::raise_deferred_signal();
+  if (code == ExitCode::held || code == ExitCode::undecided) output::raise_deferred_signal();
   return code;
 }
 

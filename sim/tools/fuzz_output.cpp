@@ -87,8 +87,7 @@ ExitCode FuzzOutput::conclude(const fuzz::Report& report) {
 
   ExitCode code = ExitCode::held;
   for (const fuzz::VariantReport& variant : report.variants) {
-    if (context.is_search && variant.aborted == variant.runs && variant.runs > 0)
-      code = worse(code, ExitCode::undecided);
+    if (context.is_search && !variant.why_no_evidence().empty()) code = worse(code, ExitCode::undecided);
     for (const fuzz::FailureGroup& group : variant.failures)
       code = worse(code, group.failure.kind == fuzz::Failure::Kind::crash ? ExitCode::bug : ExitCode::failed);
   }

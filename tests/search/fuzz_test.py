@@ -18,6 +18,20 @@ system:
     calls: { server: { timeout: 300ms, retry: { max_attempts: 3, backoff: 1ms..1ms } } }
   server: { kind: service, workers: 1, service_time: 100ms }
 """
+# Nobody reads a key again.
+UNEXERCISED = """orrery: 1
+title: No invariant can be exercised
+run_for: 5s
+system:
+  user:
+    kind: client
+    arrivals: constant rate=30/s
+    keys: increasing
+    mix: { put: 100% }
+    calls: { db: { timeout: 300ms, balance: leader, retry: { max_attempts: 10, backoff: 50ms..500ms } } }
+  db: { kind: database, count: 3, failover: { after: 1s } }
+expect: [{ invariants: all }]
+"""
 
 
 class Fuzz(SearchTest):
@@ -55,10 +69,32 @@ class Fuzz(SearchTest):
 
     def test_scripted_faults_stay_unless_they_are_dropped(self):
         self.write("dead.yaml", QUEUE + "faults: [{ id: dies, at: 5s, crash: any server }]\n")
-        kept = self.fuzz("dead.yaml", codes=(0,))["variants"][0]
+        kept = self.fuzz("dead.yaml", codes=(4,))["variants"][0]
         self.assertEqual((kept["recovery_not_checked_because"], kept["aborted_runs"]),
                          ("the scenario's fault 'dies' does not end", 0))
         self.assertGreater(self.fuzz("dead.yaml", "--drop-faults", codes=(0,))["variants"][0]["recovery_runs"], 0)
+
+    def test_a_search_that_exercises_no_invariant_is_undecided(self):
+        self.write("inserts.yaml", UNEXERCISED)
+        self.orrery("run", "inserts.yaml", codes=(4,))
+        report = self.fuzz("inserts.yaml", runs=3, codes=(4,))
+        self.assertEqual(report["verdict"], "undecided")
+        self.assertIn("no invariant was exercised", report["variants"][0]["no_evidence_because"])
+        self.assertIn("no evidence", self.orrery("fuzz", "inserts.yaml", "--runs", 1, "-q", codes=(4,)).stdout)
+
+    def test_expectations_are_checked_on_request(self):
+        self.write("bound.yaml", QUEUE + """expect:
+  - { metric: offered_load, of: user, at_most: 1000/s }
+  - { metric: success_rate, of: user, at_least: 99% }
+""")
+        self.assertRegex(self.orrery("fuzz", "bound.yaml", "--runs", 2).stdout, r"Expectations +2 .* ignored")
+        reports = [self.fuzz("bound.yaml", "--expectations", "--shrink-runs", 20, jobs=jobs, codes=(1,))
+                   for jobs in (1, 2)]
+        self.assertEqual(reports[0], reports[1])
+        finding, = reports[0]["findings"]
+        self.assertEqual((finding["kind"], finding["example"]["after"]["faults"]), ("expectation", 1))
+        self.assertEqual([one["verdict"] for one in self.reproduce(finding)["expectations"]], ["failed"])
+        self.assertIn("success_rate", finding["example"]["scenario_text"])
 
     def test_disks_are_lost_only_on_request(self):
         arguments = ("dual.yaml", "--set", "system.orders.feed.outbox=true", "--kinds", "crash")
@@ -91,6 +127,7 @@ class Fuzz(SearchTest):
                                  (("--for", "10"), "--for needs a duration"),
                                  (("--kinds", "crsh"), "did you mean 'crash'"),
                                  (("--kinds", "duplicate"), "affects no node"),
+                                 (("--expectations",), "the scenario has none"),
                                  (("--variant", "x"), "there is no variant"),
                                  (("--out", "queue.yaml/x"), "is not a folder"),
                                  (("--part", "1/2", "--first"), "--first needs"),

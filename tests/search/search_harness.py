@@ -43,10 +43,11 @@ class SearchTest(ProgramTest):
         return next(finding for finding in report["findings"] if finding["name"] == name)
 
     def reproduce(self, finding):
-        """Runs the printed command, which must fail, and returns its result."""
+        """Runs the printed command, which must fail, as must the file without options. Returns the result."""
         command = shlex.split(finding["example"]["command"])
         self.assertEqual(command[:2], ["orrery", "run"])
         result = self.json(*command[1:], codes=(1,))["runs"][0]
+        self.assertEqual(self.json("run", finding["example"]["file"], codes=(1,))["runs"][0], result)
         self.assertEqual(self.orrery("validate", finding["example"]["file"]).stderr, "")
         if finding["kind"] == "invariant":
             violated = next(one for one in result["invariants"] if one["name"] == finding["name"])

@@ -22,6 +22,15 @@ class Shrink(SearchTest):
         self.assertLess(example["after"]["run_for_ns"], example["before"]["run_for_ns"])
         self.assertNotIn("nemesis:", example["scenario_text"])
 
+    def test_the_file_has_its_seed_unless_an_option_names_another(self):
+        self.write("seeded.yaml", QUEUE + "seed: 7\n")
+        self.assertEqual(self.json("run", "seeded.yaml")["runs"][0]["fingerprint"],
+                         self.json("run", "queue.yaml", "--seed", 7)["runs"][0]["fingerprint"])
+        self.assertEqual(self.json("run", "seeded.yaml", "--seed", 1)["runs"][0]["seed"], 1)
+        self.assertIn("no failure at seed 7", self.orrery("shrink", "seeded.yaml").stdout)
+        self.write("seeded.yaml", QUEUE + "seed: -1\n")
+        self.assertIn("seeded.yaml:7:7", self.orrery("run", "seeded.yaml", codes=(2,)).stderr)
+
     def test_without_a_budget_the_file_is_the_same_run(self):
         text = QUEUE + "nemesis: { during: 1s..8s, of: [user, server], rate: 200/min, kinds: [loss, delay] }\n" \
                        "expect: [{ metric: latency, stat: max, of: user, at_most: 2ms }]\n"
