@@ -133,6 +133,8 @@ void Migration::on_message(Context& ctx, const Envelope& envelope) {
       envelope, [&](const RouteReport& report) { on_report(ctx, envelope.from(), report); },
       [&](const Backfilled& backfilled) { backfilled_ = std::max(backfilled_, backfilled.routes); },
       [&](const Drained& drained) {
+        // A response to the process before a crash. The drain is repeated once the facades have reported.
+        if (!is_informed(ctx)) return;
         Moving& moving = routes_.at(drained.route);
         if (moving.route.next != moving.route.step && moving.route.epoch == drained.epoch)
           end_handover(ctx, moving, moving.route.next);
@@ -203,6 +205,11 @@ void Migration::on_report(Context& ctx, NodeId facade, const RouteReport& report
     Moving& moving = routes_[i];
     moving.service = of.service;
     if (of.route.epoch > moving.route.epoch) moving.route = of.route;
+    // The process before a crash raised a store's fence with an epoch that reached no facade. Requests wait for it.
+    if (of.fence > moving.route.epoch && is_informed(ctx)) {
+      moving.route.epoch = of.fence + 1;
+      ctx.cancel_timer(std::exchange(moving.handover, {}));
+    }
     if (of.route.epoch == moving.route.epoch)
       moving.seen += of.seen;
     else
