@@ -73,8 +73,12 @@ std::vector<Entry> invariant_entries() {
   std::vector<Entry> entries;
   for (const NodeKind& kind : node_kinds()) {
     for (const ParameterValues& values : probe_configurations(kind)) {
-      const CheckedGroup group{
-          .name = "group", .nodes = {NodeId{0}}, .values = &values, .clients = {NodeId{1}}, .origins = {NodeId{1}}};
+      const CheckedGroup group{.name = "group",
+                               .nodes = {NodeId{0}},
+                               .values = &values,
+                               .clients = {NodeId{1}},
+                               .origins = {NodeId{1}},
+                               .kind = &kind};
       if (kind.make_checkers) add_invariants(entries, kind.make_checkers(group), kind, kind.pattern);
       for (const Pattern* pattern : patterns())
         if (pattern->make_checkers != nullptr)

@@ -35,11 +35,12 @@ struct RandomSystem {
       const bool has_data = form == 0 && (!later.empty() || below(4) > 0);
       const bool is_by_key = form == 1, is_proxy = form == 2;
       if (is_proxy) later.resize(1);
-      has_key_routing = has_key_routing || is_by_key;
+      omits_calls = omits_calls || is_by_key;
       std::vector<std::string> calls;
       for (const std::string& target : later) {
         const std::size_t policy = below(6);
         const bool makes_each_call = !is_by_key && !is_proxy;
+        omits_calls = omits_calls || (policy == 2 && makes_each_call);
         calls.push_back(fmt::format("{}: {{ timeout: 400ms{} }}", target,
                                     policy == 0 && makes_each_call   ? ", times: 2"
                                     : policy == 1 && makes_each_call ? ", operation: get"
@@ -58,7 +59,7 @@ struct RandomSystem {
   }
 
   std::string groups;
-  bool has_key_routing = false;
+  bool omits_calls = false;
 };
 
 std::int64_t requests_to(const std::string& text, const SystemGraph& system, const GroupSpec& target) {
@@ -99,16 +100,15 @@ TEST_CASE("what a call reaches agrees with the runs of random systems") {
       const std::int64_t requests = requests_to(text, system, target);
       CHECK(requests <= (reach != nullptr ? reach->requests_max * run.seen.requests : 0));
       if (reach == nullptr) continue;
-      if (!random.has_key_routing && reach->writes_max == reach->requests_max) {
+      // Otherwise some calls may not be made, or a write may fail for a call that does not carry it.
+      const bool is_exact = !random.omits_calls && reach->writes_max == reach->requests_max;
+      if (is_exact) {
         CHECK(requests >= reach->requests_max * run.seen.succeeded);
         ++exact;
       }
       const ObservedRun without = observe(reach_scenario(random.groups, "{ at: 0s, outage: " + target.name + " }"));
-      if (reach->is_written_on_success) CHECK(without.seen.succeeded == 0);
-      // A write can also fail for a side call that reads, or for a call after the commit.
-      else if (!random.has_key_routing && reach->writes_max == reach->requests_max &&
-               text.find("after-commit") == std::string::npos)
-        CHECK(without.seen.succeeded > 0);
+      if (reach->is_written_on_success || is_exact)
+        CHECK((without.seen.succeeded == 0) == reach->is_written_on_success);
       ++(reach->is_written_on_success ? needed : dispensable);
     }
   }

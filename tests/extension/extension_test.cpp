@@ -47,7 +47,7 @@ TEST_CASE("the page's scenario holds, and the store behind the new kind is check
   const Outcome run = on_scenario("run");
   INFO(run.out << run.err);
   CHECK(run.exit_code == 0);
-  CHECK(has(run.out, "linearizability"));
+  CHECK(on_scenario("run", "invariants: all", "invariants: linearizability").exit_code == 0);
   CHECK(on_scenario("run", "limit: 4", "limit: 4000").exit_code == 1);
 }
 
