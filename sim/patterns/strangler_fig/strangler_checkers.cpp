@@ -255,7 +255,7 @@ void BothSidesAgree::on_batch(const RecordBatch& batch) {
       auto& [epoch, stage] = stages_[stores.route_to(record.peer)];
       if (record.c > epoch) std::tie(epoch, stage) = std::pair(record.c, static_cast<Stage>(record.a));
     } else if (record.name == kBackfilled.id()) {
-      backfilled_[stores.route_to(record.peer)] = record.time;
+      backfilled_[stores.route_to(record.peer)] = record;
     } else if (record.name == kAlike.id() && record.c >= stages_[stores.route_to(record.peer)].first) {
       compare(stores.route_to(record.peer), record, [&](std::int64_t entity) {
         const std::uint32_t user = audience_.hash_of(stores.user_of(entity));
@@ -278,12 +278,13 @@ void BothSidesAgree::follow_fault(const Record& record) {
 void BothSidesAgree::on_finish(Instant end) {
   constexpr Duration kQuiet = Duration::seconds(10);
   if (!faults_.empty() || end - latest_.time < kQuiet) return;
-  Record last = latest_;
-  last.time = end;
   // A change capture may hold a route's changes until its backfill has ended.
-  for (const auto& [route, ended] : backfilled_)
-    if (stages_[route].second != Stage::retired && end - ended >= kQuiet)
+  for (const auto& [route, ended] : backfilled_) {
+    Record last = latest_.id != RecordId{} ? latest_ : ended;
+    last.time = end;
+    if (stages_[route].second != Stage::retired && end - ended.time >= kQuiet)
       compare(route, last, [&](std::int64_t entity) { return end - sides_.changed(entity) >= kQuiet; });
+  }
 }
 
 template <class IsWanted>

@@ -232,9 +232,9 @@ class BothSidesAgree final : public Checker {
   BothSides sides_;
   const Audience audience_;
   std::map<std::size_t, std::pair<std::int64_t, Stage>> stages_;  // by route, with its epoch
-  std::map<std::size_t, Instant> backfilled_;                     // by route: when its backfill ended
+  std::map<std::size_t, Record> backfilled_;                      // by route: the end of its backfill
   std::map<NameId, int> faults_;                                  // that are going on
-  Record latest_;                                                 // fault
+  Record latest_{};                                               // fault
 };
 
 }  // namespace orrery::strangler
