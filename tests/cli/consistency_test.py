@@ -97,6 +97,21 @@ class Consistency(ProgramTest):
         self.assertEqual([error[key] for key in ("severity", "file", "line", "column")], ["error", "a:1.yaml", 5, 20])
         self.assertIn("count", error["note"])
 
+    def test_a_violation_at_the_end_of_a_run_without_faults_names_a_record(self):
+        run = self.json("run", "strangler-fig/way-back", "--variant", "one-way", "--until", "20s",
+                        "--trace", "w.orrery")
+        found = {invariant["name"]: invariant for invariant in run["runs"][0]["invariants"]}
+        record = found["both-sides-agree"]["first_violations"][0]["record"]
+        self.assertIn("backfill", self.orrery("why", "w.orrery", record).stdout)
+
+    def test_metrics_lists_the_metrics_of_lost_writes(self):
+        for scenario, names in {"sharding/redis-cluster": {"writes_lost", "own_writes_missed"},
+                                "sharding/local-quorum": {"shadowed_writes"},
+                                "event-sourcing/first-replay": {"events_missed"}}.items():
+            listed = {metric["name"] for run in self.json("run", scenario, "--metrics")["runs"]
+                      for metric in run["metrics"]}
+            self.assertLessEqual(names, listed)
+
 
 if __name__ == "__main__":
     unittest.main()

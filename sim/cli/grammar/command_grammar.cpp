@@ -160,7 +160,8 @@ void CommandGrammar::add_run() {
   command.add_flag("--json", asked_.run.json, "Print the result as JSON; with --seeds, one line per run");
   command.add_flag("-q,--quiet", asked_.run.quiet,
                    "Print only the verdict, the fingerprint and the checks that did not hold");
-  command.add_flag("--metrics", asked_.run.metrics, "Print all metrics and invariants; with --quiet, omit the story");
+  command.add_flag("--metrics", asked_.run.metrics,
+                   "Print the main metrics and all invariants; with --quiet, omit the story");
   command.add_flag("-v,--verbose", asked_.run.verbose, "Print every message, timer and state change");
   command.add_option("--color", asked_.color_text, "Colour: auto (on a terminal), always or never")->type_name("WHEN");
   command.footer(kRunExamples);

@@ -49,7 +49,8 @@ constexpr Metric kOfStores[] = {
     {.name = "events_missed",
      .unit = MetricUnit::count,
      .help = "Events that the event store deleted before delivering them, counted once for each event handler group "
-             "that missed them"},
+             "that missed them",
+     .summary = "figure"},
     {.name = "late_answers",
      .unit = MetricUnit::count,
      .help = "Responses from event handlers that the event store ignored because the time to acknowledge the event "

@@ -44,7 +44,8 @@ constexpr Metric kOfShards[] = {
     {.name = "promotions", .unit = MetricUnit::count, .help = "Redis replicas promoted to master", .counts = kPromoted},
     {.name = "writes_lost",
      .unit = MetricUnit::count,
-     .help = "Writes that a Redis master acknowledged but that the replica promoted in its place never received"},
+     .help = "Writes that a Redis master acknowledged but that the replica promoted in its place never received",
+     .summary = "figure"},
 };
 
 class ShardingMeasure final : public EventMeasure {

@@ -19,7 +19,8 @@ constexpr Metric kOfStaleness[] = {
     {.name = "own_writes_missed",
      .unit = MetricUnit::percent,
      .help = "Percentage of reads that missed the same client's earlier write (read-your-writes violations). Only "
-             "reads of keys that the client had written are considered"},
+             "reads of keys that the client had written are considered",
+     .summary = "figure"},
     {.name = "reads_gone_back",
      .unit = MetricUnit::percent,
      .help = "Monotonic-reads violations: percentage of reads that returned an older version than the same client had "

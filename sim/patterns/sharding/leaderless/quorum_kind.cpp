@@ -181,7 +181,8 @@ constexpr Metric kQuorumMetrics[] = {
     {.name = "shadowed_writes",
      .unit = MetricUnit::count,
      .help = "Writes that lost to an earlier write whose timestamp came from a faster clock, with `like: cassandra`",
-     .counts = kWriteShadowed},
+     .counts = kWriteShadowed,
+     .summary = "figure"},
 };
 
 }  // namespace
