@@ -37,6 +37,8 @@ void CommitLiveness::on_finish(Instant end) {
 
 void CommitLiveness::take_event(const Record& record, std::size_t server) {
   if (record.name == replicated_log::kEntryAppended.id()) {
+    // What a deposed leader appends after its successor has committed can never be committed.
+    if (record.b < committed_term_) return;
     last_[server] = record.a;
     const bool is_judged = health_.is_network_calm() || deadline_ != Instant::max();
     if ((is_waiting_ && is_judged) || record.a <= committed_) return;
@@ -55,6 +57,7 @@ void CommitLiveness::take_event(const Record& record, std::size_t server) {
 void CommitLiveness::commit(const Record& record, std::size_t server) {
   if (record.a <= committed_) return;
   committed_ = record.a;
+  committed_term_ = record.b;
   exercise();
   is_waiting_ = record.a < last_[server];
   begin_interval(record);

@@ -50,6 +50,7 @@ class CommitLiveness final : public Checker {
   GroupHealth health_;
   std::vector<std::int64_t> last_;  // by server: the last index of its log
   std::int64_t committed_ = 0;
+  std::int64_t committed_term_ = 0;
   bool is_waiting_ = false;
   Instant judged_from_;  // from when on the bound counts
   Record since_{};       // what the interval at hand began with

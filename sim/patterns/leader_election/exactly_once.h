@@ -66,7 +66,7 @@ class ExactlyOnce final : public Checker {
   FlatTable<bool> updates_;                                         // by operation, of the clients
   DuplicateEffects executed_;                                       // notices a retry under a new idempotency key
   std::optional<Pending> pending_;
-  std::map<NodeId, std::int64_t> latest_;  // by client: its highest request in the log
+  std::map<NodeId, std::int64_t> latest_;           // by client: its highest request in the log
   std::vector<std::map<std::int64_t, bool>> open_;  // by client: its open operations, true for updates
 };
 

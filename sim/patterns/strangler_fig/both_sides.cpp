@@ -48,6 +48,8 @@ void BothSides::follow(const Record& record) {
     logs_[*place].follow(record);
   } else if (const auto target = stores_.place_of(record.peer)) {
     if (record.name == kBackfilled.id()) backfilled_to_[*target - 1] = record.a;
+    if (record.name == kChangeSkipped.id() && *target > 0 && latest(*target, record.a) == nullptr)
+      found_backfilled_[record.a] = record.c;
     if (record.name != kChangeCopied.id() && (record.name != kChangeSkipped.id() || record.b != record.c)) return;
     std::int64_t& version = copied_[{*target, record.a}];
     version = std::max(version, record.b);
@@ -83,6 +85,7 @@ Instant BothSides::changed(std::int64_t entity) const {
 std::int64_t BothSides::backfilled(std::int64_t entity) const {
   const auto end = backfilled_to_.find(stores_.route_of(entity));
   const auto changes = versions(0).find(entity);
+  if (end == backfilled_to_.end() && found_backfilled_.contains(entity)) return found_backfilled_.at(entity);
   if (end == backfilled_to_.end() || changes == versions(0).end()) return 0;
   return std::count_if(changes->second.begin(), changes->second.end(),
                        [&](const StoredLog::Change& change) { return change.position < end->second; });

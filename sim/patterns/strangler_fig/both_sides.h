@@ -77,6 +77,8 @@ class BothSides {
   std::vector<Versions> commits_;                                        // the same for replicated and sharded stores
   std::map<std::pair<std::size_t, std::int64_t>, std::int64_t> copied_;  // by place and entity: which version
   std::map<std::size_t, std::int64_t> backfilled_to_;                    // by route: the old system's first event after
+  // By entity: the version that a capture found in the new system. One that crashed during the backfill records no end.
+  std::map<std::int64_t, std::int64_t> found_backfilled_;
 };
 
 }  // namespace orrery::strangler
