@@ -10,7 +10,7 @@ using namespace literals;
 
 // The usual cost of the phase in Records, and the most that it may cost to outlast a timeout that the scenario sets.
 constexpr double kPhaseRecords = 50'000, kPhaseRecordsMax = 1'000'000;
-constexpr std::int64_t kPhaseTimeoutsMin = 5, kPhaseTimeoutsMax = 60;  // its length as a multiple of the timeout
+constexpr double kPhaseTimeoutsMin = 5, kPhaseTimeoutsMax = 60;  // its length as a multiple of the timeout
 constexpr std::int64_t kMostOutages = 40;
 
 void add_timeouts(std::vector<Timeout>& timeouts, std::size_t group, const ParameterValues& values) {
@@ -58,8 +58,11 @@ Outages::Outages(const Scenario& scenario, const Swarm& swarm, LiveNemesis& neme
   const Timeout first = draw_timeout(), second = draw_timeout();
   is_chase_ = !role_in_charge(scenario.groups[first.group]).empty() && random_.chance(0.4);
   timeout_ = is_chase_ || first.length > second.length ? first : second;
-  const double affordable = std::min<double>(kPhaseRecords / usual_rate / timeout_.length.seconds(), kPhaseTimeoutsMax);
-  end_ += rounded_up(timeout_.length * std::max(static_cast<std::int64_t>(affordable), kPhaseTimeoutsMin), 100_ms);
+  // A long timeout leaves room for few outages, so it may cost five times as much to get a few more.
+  const double affordable = kPhaseRecords / usual_rate / timeout_.length.seconds();
+  const double timeouts_in_phase =
+      std::clamp(std::max(affordable, std::min(5 * affordable, 16.0)), kPhaseTimeoutsMin, kPhaseTimeoutsMax);
+  end_ += rounded_up(timeout_.length * static_cast<std::int64_t>(timeouts_in_phase), 100_ms);
   left_ = kMostOutages;
   choose_victims(begin);
 }

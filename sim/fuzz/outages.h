@@ -1,7 +1,7 @@
 // The second phase of a fuzzing run: a series of outages that last just less or more than one of the system's timeouts.
 //
-// An outage hits a node just after it does something new: the first event of its kind since the node changed its role or
-// restarted, or since the last outage. Novelty is judged within the run, so a run still depends on its seed alone.
+// An outage hits a node just after it does something new: the first event of its kind since the node changed its role
+// or restarted, or since the last outage. Novelty is judged within the run, so a run still depends on its seed alone.
 #pragma once
 
 #include <cstddef>

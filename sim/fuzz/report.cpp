@@ -76,7 +76,10 @@ std::string coverage_text(const VariantReport& variant, const Page& page) {
   row("Recovery", {variant.why_no_recovery.empty() ? fmt::format("checked in {}", counted(variant.recovery_runs, "run"))
                                                    : "not checked: " + variant.why_no_recovery});
   if (variant.expectations > 0)
-    row("Expectations", {fmt::format("{} on metrics, events or states {}", variant.expectations, variant.checks_expectations ? "checked" : "ignored; --expectations also searches for their failure")});
+    row("Expectations",
+        {fmt::format(
+            "{} on metrics, events or states {}", variant.expectations,
+            variant.checks_expectations ? "checked" : "ignored; --expectations also searches for their failure")});
   row("Faults drawn", kinds);
   if (variant.aborted > 0)
     row("Aborted", {fmt::format("{}, first at seed {}: {}", counted(variant.aborted, "run"), variant.aborted_seed,

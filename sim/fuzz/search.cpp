@@ -153,8 +153,9 @@ void Search::find_example(std::size_t variant, FailureGroup& group) const {
       .jobs = options_.jobs, .reduces_script = true, .prepare = options_.prepare, .checks_recovery = is_recovery};
   how.choose = [&](const Failure& found) {
     // The script has at most one expectation, whose claim now has absolute times.
-    return is_recovery || failure.kind == Failure::Kind::expectation ? found.kind == Failure::Kind::expectation
-                       : found.kind == failure.kind && found.name == failure.name;
+    return is_recovery || failure.kind == Failure::Kind::expectation
+               ? found.kind == Failure::Kind::expectation
+               : found.kind == failure.kind && found.name == failure.name;
   };
   std::size_t used = 0;
   bool goes_on = true;

@@ -47,7 +47,7 @@ struct VariantReport {
   std::map<std::string, std::uint64_t> faults = {};  // the number drawn of each kind
   std::uint64_t recovery_runs = 0;                   // runs in which recovery was checked
   std::string why_no_recovery = {};                  // why it is never checked; empty: it is
-  std::size_t expectations = 0;  // of the scenario, on metrics, events and states
+  std::size_t expectations = 0;                      // of the scenario, on metrics, events and states
   bool checks_expectations = false;
   // Runs without a result, such as those that exceeded a limit, and the error of the one with the lowest seed.
   std::uint64_t aborted = 0, aborted_seed = 0;
@@ -73,7 +73,7 @@ struct SearchOptions {
   std::vector<std::string> kinds = {};    // of faults and admin commands to draw; empty: all that apply
   bool destructive = false;               // also lose disks, and give admin commands that lose data
   bool drops_faults = false;              // remove the scenario's faults and nemesis; admin commands and `start` stay
-  bool checks_expectations = false;  // also those on metrics, events and states
+  bool checks_expectations = false;       // also those on metrics, events and states
   bool stops_at_first = false;            // end the search with the first failing run
   std::size_t shrink_runs = kShrinkRuns;  // for each failure
   Prepare prepare = {};

@@ -93,7 +93,8 @@ void drop_faults(Draft& draft, const Scenario& scenario) {
 struct Subject::Faults {
   // Short windows give more runs; long ones reach the late phases of a scenario.
   static Duration draw_window(Duration longest, std::uint64_t seed) {
-    return std::min(round_length(longest / (std::int64_t{1} << RandomStream(seed, "fuzz", "window").below(3))), longest);
+    return std::min(round_length(longest / (std::int64_t{1} << RandomStream(seed, "fuzz", "window").below(3))),
+                    longest);
   }
 
   Faults(const Subject& subject, std::uint64_t seed, const Journal* journal)
@@ -104,7 +105,8 @@ struct Subject::Faults {
                   if (journal != nullptr) journal->write(flow_yaml(fault_node(fault)));
                 }),
         outages(subject.scenario_, swarm, nemesis, subject.timeouts_, subject.usual_rate_, window, seed),
-        limit(kStormRecords + kStormFactor * subject.usual_rate_ * window.seconds(), kStormFactor * subject.usual_rate_),
+        limit(kStormRecords + kStormFactor * subject.usual_rate_ * window.seconds(),
+              kStormFactor * subject.usual_rate_),
         horizon(subject.quiet_from_ + (outages.end() - window) + subject.limit_) {}
 
   void on_record(const Record& record, World& world) {
@@ -233,7 +235,10 @@ void Subject::check_scripted_faults() {
 }
 
 VariantReport Subject::empty_report() const {
-  return {.variant = variant_, .why_no_recovery = why_no_recovery_, .expectations = judged_draft_.expectations.size(), .checks_expectations = judged_.has_value()};
+  return {.variant = variant_,
+          .why_no_recovery = why_no_recovery_,
+          .expectations = judged_draft_.expectations.size(),
+          .checks_expectations = judged_.has_value()};
 }
 
 RunBody Subject::body(std::uint64_t seed, const Journal* journal, Duration least) const {
@@ -327,8 +332,7 @@ std::optional<Shortfall> Subject::shortfall_of(const RunResult& result) {
           world.set_tap([&](const Record& record) { activity.on_record(record); });
         });
         for (const Pulse& pulse : pulses_)
-          if (!activity.shortfall(pulse, result.end, true))
-            journal.write(scenario_.groups[pulse.group].name);
+          if (!activity.shortfall(pulse, result.end, true)) journal.write(scenario_.groups[pulse.group].name);
         return control;
       }));
       const std::vector<std::string> groups = journal.lines();
@@ -374,7 +378,8 @@ VariantReport Subject::report_of(std::uint64_t seed, const Outcome& first) {
 ScenarioText Subject::script_of(std::uint64_t seed, const Failure& failure) {
   const Journal journal;
   const bool is_expectation = failure.kind == Failure::Kind::expectation;
-  const Outcome outcome = is_expectation ? run_expectations(seed, &journal) : confirmed(seed, launch(body(seed, &journal)));
+  const Outcome outcome =
+      is_expectation ? run_expectations(seed, &journal) : confirmed(seed, launch(body(seed, &journal)));
   Draft draft = draft_;
   draft.expectations.clear();
   for (std::size_t i = 0; is_expectation && outcome && i < outcome->expectations.size(); ++i)

@@ -143,9 +143,9 @@ std::optional<Command> Swarm::draw_outage(RandomStream& random, NodeId node, Dur
   const FaultKind& kind = *outages_[random.below(outages_.size())];
   const auto victim = victim_of(node);
   if (!victim || std::ranges::count(kind.groups, victim->group) == 0) return std::nullopt;
-  Fault fault = fault_on(*kind.verb, kind.verb->target == FaultTarget::link
-                                         ? draw_link(*kind.verb, *victim, random, {node})
-                                         : name_of(*victim));
+  Fault fault =
+      fault_on(*kind.verb, kind.verb->target == FaultTarget::link ? draw_link(*kind.verb, *victim, random, {node})
+                                                                  : name_of(*victim));
   if (auto* link = std::get_if<LinkSelector>(&fault.target)) link->both_ways = true;
   fault.schedule.lasts = length;
   return Command{std::move(fault)};
