@@ -136,7 +136,9 @@ void CommandGrammar::add_run() {
   command
       .add_option("--as", asked_.run.as, "File name to assume for standard input; relative paths are resolved from it")
       ->type_name("FILE");
-  command.add_option("--seed", asked_.seed_text, "Random seed; the same seed gives the same run (default: the scenario's, or 1)")
+  command
+      .add_option("--seed", asked_.seed_text,
+                  "Random seed; the same seed gives the same run (default: the scenario's, or 1)")
       ->type_name("N");
   command
       .add_option("--seeds", asked_.run.seeds, "Run many seeds, such as 1..300 or 1,5,9, and report which ones fail")

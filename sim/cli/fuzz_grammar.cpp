@@ -104,7 +104,8 @@ void CommandGrammar::add_fuzz(const char* group) {
   search.footer(kFuzzExamples);
 
   CLI::App& shrink = add_command("shrink", "Reduce a failing run to a small scenario file", &Tools::shrink);
-  shrink.add_option("--seed", asked_.seed_text, "Seed of the failing run (default: the scenario's, or 1)")->type_name("N");
+  shrink.add_option("--seed", asked_.seed_text, "Seed of the failing run (default: the scenario's, or 1)")
+      ->type_name("N");
   shrink
       .add_option("--invariant", options.invariant,
                   "Keep the violation of this invariant (default: the run's first failure)")

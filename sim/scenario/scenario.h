@@ -97,7 +97,7 @@ struct Scenario {
   std::vector<std::string> patterns;
   std::vector<std::string> terms;  // of the glossary
   Duration run_for;
-  std::uint64_t seed = 1;  // of a single run for which the user names none
+  std::uint64_t seed = 1;                                      // of a single run for which the user names none
   std::string variant;                                         // the one applied; empty where there are none
   std::vector<std::pair<std::string, std::string>> overrides;  // what --set changed
 
