@@ -45,6 +45,8 @@ void BothSides::follow(const Record& record) {
     written_.insert(history_.commits().back().entity);
   } else if (const auto target = stores_.place_of(record.peer)) {
     if (record.name == kBackfilled.id()) backfilled_to_[*target - 1] = record.a;
+    if (record.name == kChangeSkipped.id() && *target > 0 && latest(*target, record.a) == nullptr)
+      found_backfilled_[record.a] = record.c;
     if (record.name != kChangeCopied.id() && (record.name != kChangeSkipped.id() || record.b != record.c)) return;
     std::int64_t& version = copied_[{*target, record.a}];
     version = std::max(version, record.b);
@@ -69,7 +71,7 @@ Instant BothSides::changed(std::int64_t entity) const {
 
 std::int64_t BothSides::backfilled(std::int64_t entity) const {
   const auto end = backfilled_to_.find(stores_.route_of(entity));
-  if (end == backfilled_to_.end()) return 0;
+  if (end == backfilled_to_.end()) return found_backfilled_.contains(entity) ? found_backfilled_.at(entity) : 0;
   for (std::int64_t version = 0;; ++version) {
     const Commit* next = find(0, entity, version + 1);
     if (next == nullptr || next->position == kNoPosition || next->position >= end->second) return version;
