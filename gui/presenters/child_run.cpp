@@ -8,6 +8,7 @@
 #include "input/installation.h"
 #include "presenters/program_choices.h"
 #include "run_file/run_file.h"
+#include "scenario/loader.h"
 
 namespace orrery::gui {
 
@@ -27,6 +28,12 @@ RunOrder orderOf(const run_file::Head& head) {
   order.variant = text(head.variant);
   for (const auto& [path, value] : head.overrides) order.set << text(path) + QLatin1Char('=') + text(value);
   return order;
+}
+
+RunOrder firstOrderOf(const QString& scenario) {
+  // The child process reports an invalid scenario.
+  const auto loaded = load_scenario(scenario.toStdString());
+  return {scenario, loaded ? loaded->seed : 1, {}, {}};
 }
 
 ChildRun::ChildRun(QString program, RunOrder order, QObject* parent)

@@ -33,6 +33,8 @@ struct RunOrder {
 
 // What a run that is there already was ordered with.
 RunOrder orderOf(const run_file::Head& head);
+// A scenario as it stands, with its own seed.
+RunOrder firstOrderOf(const QString& scenario);
 
 class ChildRun final : public QObject {
   Q_OBJECT

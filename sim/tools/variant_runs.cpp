@@ -32,6 +32,7 @@ RecordedRuns record_each(const tl::expected<std::vector<Scenario>, std::string>&
     complain_text(error);
     return tl::unexpected(ExitCode::bad_input);
   }
+  if (recorded == nullptr) request.seed = variants->front().seed;
   request.replays_programs = true;
   const Outline outline = outline_of(*variants);
   request.outline = &outline;

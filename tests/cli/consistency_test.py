@@ -104,6 +104,11 @@ class Consistency(ProgramTest):
         record = found["both-sides-agree"]["first_violations"][0]["record"]
         self.assertIn("backfill", self.orrery("why", "w.orrery", record).stdout)
 
+    def test_an_exported_scenario_runs_with_its_own_seed(self):
+        self.write("s.yaml", "orrery: 1\ntitle: T\nrun_for: 1s\nseed: 17\nsystem: { s: { kind: raft, count: 3 } }\n")
+        [run] = self.json("run", "s.yaml", "--seed", 17)["runs"]
+        self.assertIn(run["fingerprint"], self.orrery("export", "s.yaml", "--to", "html").stdout)
+
     def test_metrics_lists_the_metrics_of_lost_writes(self):
         for scenario, names in {"sharding/redis-cluster": {"writes_lost", "own_writes_missed"},
                                 "sharding/local-quorum": {"shadowed_writes"},

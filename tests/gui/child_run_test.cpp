@@ -3,7 +3,10 @@
 #include <sys/types.h>
 #include <csignal>
 
+#include <fstream>
+
 #include <QSignalSpy>
+#include <QTemporaryDir>
 #include <QTest>
 
 #include "gui/patience.h"
@@ -31,6 +34,15 @@ TEST_CASE("a scenario is run in a child, and its run file can be read to the end
   CHECK((*session)->file().head().seed == 3);
   CHECK((*session)->file().info().nodes.size() == 3);
   CHECK((*session)->file().completeness() == run_file::Completeness::complete);
+}
+
+TEST_CASE("a scenario that is opened runs with its own seed") {
+  const QTemporaryDir folder;
+  const QString path = folder.filePath("seeded.yaml");
+  std::ofstream(path.toStdString())
+      << "orrery: 1\ntitle: T\nrun_for: 1s\nseed: 17\nsystem: { server: { kind: raft } }\n";
+  CHECK(firstOrderOf(path).seed == 17);
+  CHECK(firstOrderOf("leader-election/first-election").seed == 1);
 }
 
 TEST_CASE("a draft is run as if its scenario held it") {

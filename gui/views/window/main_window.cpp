@@ -268,7 +268,7 @@ void MainWindow::showGallery(const QString& course) {
   });
   connect(gallery_, &Gallery::editWanted, this, [this](const QString& subject) {
     desk_->open();
-    runScenario({subject, 1, {}, {}});
+    runScenario(firstOrderOf(subject));
   });
   rooms_->addWidget(gallery_);
   rooms_->setCurrentWidget(gallery_);
@@ -283,7 +283,7 @@ void MainWindow::open(const QString& subject) {
   const FileKind kind = kindOf(subject.toStdString());
   if (kind == FileKind::run_file) return openRunFile(subject);
   if (kind == FileKind::lesson) return openLesson(subject);
-  if (kind == FileKind::scenario) return runScenario({subject, 1, {}, {}});
+  if (kind == FileKind::scenario) return runScenario(firstOrderOf(subject));
   openBatch(subject, kind == FileKind::experiment);
 }
 
