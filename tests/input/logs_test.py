@@ -295,8 +295,11 @@ class Messages(LogCase):
 
     def test_a_warning_reaches_batch_and_fuzz_once(self):
         late = self.arrivals("time\n50\n", "")
-        for command in (["batch", "--seeds", "1..2", "--measure", "mean latency"], ["fuzz", "--runs", "1"]):
-            self.assertEqual(self.accepted(late, *command).stderr.count("no arrival is inside run_for"), 1)
+        batch = self.accepted(late, "batch", "--seeds", "1..2", "--measure", "mean latency")
+        fuzz = self.orrery("fuzz", "--runs", "1", "s.yaml")
+        self.assertEqual(fuzz.returncode, 4)  # without requests, the search has no evidence
+        for done in (batch, fuzz):
+            self.assertEqual(done.stderr.count("no arrival is inside run_for"), 1)
 
     def test_what_a_file_cannot_give_is_refused(self):
         k6 = "metric_name,timestamp,metric_value\nvus,1700000000,1\niterations,1700000000,1\n"

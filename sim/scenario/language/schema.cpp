@@ -417,13 +417,18 @@ Json definitions() {
   return defs;
 }
 
-std::string whole_schema(const language::Section& section, Json defs) {
-  Json schema = {{"$schema", "https://json-schema.org/draft/2020-12/schema"},
-                 {"title", fmt::format("Orrery {}", section.name)}};
-  schema.update(object_schema(section));
+Json top_schema(const language::Section& section) {
+  Json schema = object_schema(section);
   add_setting_aliases(schema, section.name);
   schema["properties"][std::string(section.keys.front().name())]["const"] = language::kVersion;
   schema["patternProperties"] = {{"^(x-|\\$schema$)", Json::object()}};
+  return schema;
+}
+
+std::string whole_schema(const language::Section& section, const Json& top, Json defs) {
+  Json schema = {{"$schema", "https://json-schema.org/draft/2020-12/schema"},
+                 {"title", fmt::format("Orrery {}", section.name)}};
+  schema.update(top);
   schema["$defs"] = std::move(defs);
   constexpr int kIndent = 2;
   return dump_json(schema, kIndent) + "\n";
@@ -431,14 +436,20 @@ std::string whole_schema(const language::Section& section, Json defs) {
 
 }  // namespace
 
-std::string schema_text() { return whole_schema(language::scenario, definitions()); }
+std::string schema_text() { return whole_schema(language::scenario, top_schema(language::scenario), definitions()); }
 
-std::string experiment_schema_text() { return schema_text(std::array{&language::experiment, &language::published}); }
+std::string experiment_schema_text() {
+  return whole_schema(language::experiment, top_schema(language::experiment),
+                      {{std::string(language::published.name), object_schema(language::published)}});
+}
 
+// Released schemas have the top section under `$defs` too.
 std::string schema_text(language::Format format) {
+  const language::Section& top = *format.front();
   Json defs = Json::object();
-  for (const language::Section* section : format.subspan(1)) defs[std::string(section->name)] = object_schema(*section);
-  return whole_schema(*format.front(), std::move(defs));
+  for (const language::Section* section : format)
+    defs[std::string(section->name)] = section == &top ? top_schema(top) : object_schema(*section);
+  return whole_schema(top, reference(top.name), std::move(defs));
 }
 
 }  // namespace orrery
