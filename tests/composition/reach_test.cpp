@@ -23,7 +23,7 @@ std::string reach_scenario(const std::string& groups, const std::string& fault =
 
 // `user` writes through g0. A group calls only groups with higher numbers.
 struct RandomSystem {
-  explicit RandomSystem(std::uint32_t seed) {
+  explicit RandomSystem(std::uint64_t seed) {
     std::minstd_rand random(seed * 7919);
     const auto below = [&](std::size_t bound) { return random() / 7 % bound; };
     const std::size_t size = 3 + below(4);
@@ -84,7 +84,7 @@ Scenario loaded(const std::string& groups) {
 
 TEST_CASE("what a call reaches agrees with the runs of random systems") {
   int exact = 0, needed = 0, dispensable = 0;
-  for (std::uint32_t seed = 1; seed <= 60; ++seed) {
+  for (std::uint64_t seed = 1; seed <= 60; ++seed) {
     const RandomSystem random(seed);
     const std::string text = reach_scenario(random.groups);
     const Scenario scenario = loaded(random.groups);

@@ -1,8 +1,9 @@
 // The node kind that docs/project/adding-a-kind.md builds. A test checks that the page quotes this file.
+#include "extension/load_shedder.h"
+
 #include <map>
 #include <utility>
 
-#include "kit/node_kind.h"
 #include "services/calls/call_events.h"
 #include "services/calls/caller_set.h"
 #include "services/calls/policies.h"

@@ -1,9 +1,9 @@
 // Stands in for sim/patterns/patterns.cpp: the new kind, and some built-in ones to combine it with.
+#include "extension/load_shedder.h"
 #include "patterns/registry.h"
 
 namespace orrery {
 
-NodeKind load_shedder_kind();
 const Pattern& leader_election_pattern();
 const Pattern& services_pattern();
 const Pattern& ambassador_pattern();

@@ -35,7 +35,7 @@ struct FuzzOptions {
   unsigned cpus_per_task = 0;  // of the launcher; 0: its default
   std::vector<std::string> merge;
 
-  std::string invariant;  // of `shrink`; empty: the run's first failure
+  std::string invariant;            // of `shrink`; empty: the run's first failure
   bool uses_scenario_seed = false;  // of `shrink`: instead of `seed`
 };
 

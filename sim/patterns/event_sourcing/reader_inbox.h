@@ -12,5 +12,4 @@ namespace orrery::event_sourcing {
 // `values` are the event handler's.
 std::unique_ptr<EventInbox> make_reader_inbox(const ParameterValues& values, const GroupSpec& source);
 
-
 }  // namespace orrery::event_sourcing

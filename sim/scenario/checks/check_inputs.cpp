@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/trace.h"
+#include "core/value_text.h"
 
 namespace orrery {
 namespace {

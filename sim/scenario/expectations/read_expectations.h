@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "kit/metric.h"
 #include "scenario/language/references.h"
 #include "scenario/scenario.h"
 

@@ -2,6 +2,7 @@
 
 #include "core/check.h"
 #include "kit/measure_events.h"
+#include "kit/node_kind.h"
 #include "services/calls/call_events.h"
 #include "services/metrics/duplicate_effects.h"
 #include "services/protocol/service_call.h"
