@@ -75,6 +75,7 @@ std::string operation_error(const SystemGraph& system, const GroupSpec& group, c
     if (is_broker(*store->kind))
       return fmt::format("calls: its reads reach the broker '{}', which only accepts messages", store->name);
     std::vector<std::string_view> supported;
+    supported.reserve(store->operations.size());
     for (const Name name : store->operations) supported.push_back(name.text());
     const bool has_mix = group.values.has("mix");
     if (!has_mix && group.values.declared().find("mix") != nullptr && std::ranges::count(supported, "put") > 0)
