@@ -59,6 +59,22 @@ struct FollowedProduct {
   std::string_view setting = {};  // that selects it: "like: cassandra"; empty: the kind's default behaviour
 };
 
+// A part of a node's card in the scene, and the field, timer or event that feeds it. Fields with words, loads and epochs
+// appear without one.
+struct CardPart {
+  enum class Type : std::uint8_t {
+    figure,     // the value of the field `source`
+    log,        // entries up to the field `source`, of which those up to the field `second` are committed
+    countdown,  // the time left on the timer `source`
+    tally,      // how often the node has recorded the event `source`
+  };
+  Type type = Type::figure;
+  Name source;
+  std::string_view label;  // "{}" stands for the value
+  Tone tone = Tone::plain;
+  std::optional<Name> second = {};
+};
+
 struct NodeKind {
   std::string_view name;     // "raft"
   std::string_view pattern;  // "leader-election"
@@ -90,6 +106,7 @@ struct NodeKind {
   std::span<const FollowedProduct> follows = {};
   // Of a kind whose handlers run in a user's program. `make` then gives idle nodes, for validation.
   std::unique_ptr<ProgramHost> (*make_host)(const GroupSpec& group, const BoundProgram& program) = nullptr;
+  std::vector<CardPart> card = {};  // the most important first
 };
 
 template <Message... Ms>

@@ -30,6 +30,8 @@ enum class Ink : std::uint8_t {
   slow,
   term,   // a cycle of hues for terms, epochs and series, selected by Colour::index
   owner,  // the colour of a shard or consumer, selected by Colour::index
+  good,
+  ground,  // behind all surfaces
 };
 
 struct Colour {
@@ -60,15 +62,22 @@ struct Subject {
   std::string type = {};  // "route", "chunk", "shard", "consumer-group", "projection"; empty: only the node
   std::string name = {};  // the route's or group's name, or a key of the chunk, as an admin command takes it
   NodeId node = kNoNode;  // selected by a click
+  NodeId peer = kNoNode;  // of the type "link": its other end
   bool operator==(const Subject&) const = default;
 };
 
-// The shape moves at constant speed from its points to its points plus `by`, and rests before and after.
+// The shape moves from its points to its points plus `by`.
 struct Motion {
+  enum class Outside : std::uint8_t { rests, vanishes, repeats };  // before `from` and after `to`
   Instant from, to;
   Point by;
+  std::vector<Point> via = {};  // offsets on the way; all steps take equally long
+  Outside outside = Outside::rests;
   bool operator==(const Motion&) const = default;
 };
+
+// How far a shape has moved at the time; nothing if it is not visible then.
+std::optional<Point> offset_at(const Motion& motion, Instant time);
 
 struct Shape {
   Form form = Form::cell;

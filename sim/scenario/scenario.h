@@ -78,6 +78,7 @@ struct Show {
   std::string layout;  // "ring"; empty: the window's choice
   std::vector<std::string> hide, slow_motion;
   std::string picture;  // the diagram or panel that the window opens with; empty: the window's choice
+  std::optional<Expectation> claim = {};  // the figure that the timeline shows; nothing: the window's choice
 };
 
 // Conditions that hold from the start: `network.conditions`.

@@ -37,6 +37,8 @@ QColor opaqueColourOf(picture::Colour colour) {
     case Ink::down: return look.of(Standing::down);
     case Ink::slow: return look.slow();
     case Ink::term: return look.ofTerm(colour.index);
+    case Ink::good: return look.ofTerm(2);
+    case Ink::ground: return look.ground();
     case Ink::owner: return look.ofOwner(colour.index);
   }
   return Qt::transparent;

@@ -1,0 +1,124 @@
+// What the scene says at one moment, without any geometry. Where room is short, the scene drops a card's last parts and
+// a text's last clauses (text_metrics.h), so the most important comes first and each first clause is true by itself.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/message.h"
+#include "presentation/picture.h"
+
+namespace orrery::scene {
+
+using picture::Colour;
+using picture::Ink;
+using picture::Subject;
+
+struct Text {
+  std::string text = {};
+  Ink ink = Ink::quiet;  // quiet, serving and text are routine; any other is emphasised
+};
+
+// A log entry, chunk, partition, message, request or route.
+struct Item {
+  enum class Style : std::uint8_t {
+    solid,
+    pending,  // dashed: uncommitted, in transit, retired
+    hollow,   // outlined: not yet read or applied
+    lost,     // red and crossed out
+  };
+  std::string text = {};
+  Colour colour = {Ink::serving};
+  Style style = Style::solid;
+  double share = 1;       // in rows: how much of the row is filled; in a bar or ring: its weight
+  std::string note = {};  // in rows: at the right end
+  std::string tip = {};
+  Subject subject = {};
+};
+
+struct Part {
+  enum class Type : std::uint8_t {
+    text,   // only the label
+    gauge,  // a bar filled to `value`, from 0 to 1: a countdown, busy workers, votes
+    queue,  // `value` dots
+    log,    // a row of small cells; the oldest items, which come first, are dropped if they do not fit
+    owned,  // small cells, which shrink to a bar if they do not fit
+    rows,   // one wide row for each item
+    bar,    // one bar, divided among the items by weight
+    ring,   // the same as a ring around its label; a bar where room is short
+  };
+  Type type = Type::text;
+  Text label = {};  // above the rest, or beside a log if it has at most four characters; may be empty
+  double value = 0;
+  std::vector<Item> items = {};
+};
+
+struct Card {
+  Text state = {};  // "leader, term 2"; an emphasised ink also colours the border
+  std::vector<Part> parts = {};
+};
+
+// Measured requests or events per second between two nodes, in the direction in which they flow.
+struct Traffic {
+  NodeId from = kNoNode, to = kNoNode;
+  double rate = 0;
+  double failing = 0;  // the part of `rate` that is lost, times out or is answered with an error
+};
+
+// A label on the line between two groups, in place of its rate. Of several for one line, the first is shown.
+struct LinkNote {
+  enum class Switch : std::uint8_t { none, closed, half_open, open };
+  std::string from, to;
+  Text label = {};  // empty: the rate stays
+  Switch breaker = Switch::none;
+  NodeId endpoint = kNoNode;  // concerns only the line to this node of `to`
+};
+
+// Data on its way from one node to another, such as a chunk.
+struct Transfer {
+  NodeId from = kNoNode, to = kNoNode;
+  Item item = {};
+  std::string label = {};
+  Instant began = {}, ends = {};  // the item travels during this interval
+};
+
+// A message in flight.
+struct Flight {
+  RecordId ends{};  // its delivery or loss
+  NodeId from = kNoNode, to = kNoNode;
+  Instant sent = {}, arrives = {};
+  Text name = {};  // "request vote", "vote: yes", "retry 2"
+  MessageLook look = MessageLook::request;
+  bool is_lost = false;
+  bool is_hidden = false;  // by the scenario's `show.hide`
+};
+
+// No message passes from one side to the other.
+struct Wall {
+  std::vector<NodeId> from, to;
+  bool is_both_ways = true;
+};
+
+// A short sentence in the present tense that is true at this moment. The headline is made of the most urgent ones.
+struct Condition {
+  enum class Rank : std::uint8_t { loss, failing, fault, transition, steady };  // loss includes violations
+  Rank rank = Rank::steady;
+  std::string text = {};  // without a full stop
+  std::string group = {};
+};
+
+struct Content {
+  std::vector<Card> nodes = {};             // by NodeId
+  std::map<std::string, Card> groups = {};  // of each group of several nodes, shown while it is folded
+  std::vector<Traffic> traffic = {};
+  std::vector<LinkNote> links = {};
+  std::vector<Transfer> transfers = {};
+  std::vector<Flight> flights = {};
+  std::vector<Wall> walls = {};
+  std::vector<Condition> conditions = {};
+};
+
+}  // namespace orrery::scene

@@ -1,0 +1,57 @@
+// Reads the scene's content from a run file: first what every kind declares, then what the patterns' models add.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "presentation/cards/content.h"
+#include "presentation/marks.h"
+#include "scenario/scenario.h"
+
+namespace orrery::scene {
+
+// All of these outlive the contributors.
+struct RunInput {
+  const run_file::RunFile& file;
+  const gui::Marks& marks;
+  const Scenario& scenario;
+  const SystemGraph& system;
+};
+
+class Contributor {
+ public:
+  virtual ~Contributor() = default;
+  // Reads the events appended since the last call.
+  virtual void refresh() = 0;
+  // Adds to the content or replaces parts of it. Reveals nothing later than the frame. Called for every frame in any
+  // order, so its cost does not grow with the run.
+  virtual void add(const run_file::Frame& frame, Content& content) = 0;
+};
+
+// Those that apply to the run. Their table is patterns/contributors.cpp.
+std::vector<std::unique_ptr<Contributor>> pattern_contributors(const RunInput& input);
+
+// Refers to the file, which must outlive it, and may throw SqliteError.
+class ContentReader {
+ public:
+  explicit ContentReader(const run_file::RunFile& file);
+  ContentReader(const ContentReader&) = delete;
+  ContentReader& operator=(const ContentReader&) = delete;
+
+  void refresh();
+  Content at(const run_file::Frame& frame);
+
+  const run_file::RunFile& file() const { return file_; }
+  const gui::Marks& marks() const { return marks_; }
+  // nullptr if this version cannot read the run's scenario. The cards then show only what their kinds declare.
+  const Scenario* scenario() const { return scenario_ ? &*scenario_ : nullptr; }
+
+ private:
+  const run_file::RunFile& file_;
+  gui::Marks marks_;
+  std::optional<Scenario> scenario_;
+  std::vector<std::unique_ptr<Contributor>> contributors_;
+};
+
+}  // namespace orrery::scene

@@ -1,0 +1,47 @@
+#include "presentation/record_feed.h"
+
+#include <algorithm>
+#include <iterator>
+
+namespace orrery::picture {
+
+RecordFeed::RecordFeed(const run_file::RunFile& file, const std::vector<Name>& events,
+                       const std::vector<RecordKind>& kinds, const std::vector<Name>& fields)
+    : file_(file) {
+  const auto add = [&](RecordKind kind, NameId name) {
+    const std::pair stream{kind, name};
+    if (std::ranges::find(streams_, stream) == streams_.end()) streams_.push_back(stream);
+  };
+  for (const RecordKind kind : kinds) add(kind, kNoName);
+  for (const Name name : events) add(RecordKind::event, name.id());
+  for (const Name name : fields) add(RecordKind::state, name.id());
+}
+
+bool RecordFeed::read(std::size_t count, const Follow& follow) {
+  RecordId end = file_.last();
+  if (read_ == end) return false;
+  std::vector<run_file::Event> merged;
+  for (const auto& [kind, name] : streams_) {
+    std::vector<run_file::Event> events = file_.events_of(kind, name, next(read_), count);
+    if (!events.empty() && events.size() == count) end = std::min(end, events.back().record.id);
+    std::ranges::move(events, std::back_inserter(merged));
+  }
+  std::vector<std::pair<RecordId, const run_file::Event*>> ordered;
+  for (const run_file::Event& event : merged)
+    if (event.record.id <= end) ordered.emplace_back(event.record.id, &event);
+  std::sort(ordered.begin(), ordered.end());
+  for (const auto& [id, event] : ordered) {
+    read_ = id;
+    follow(*event);
+  }
+  read_ = end;
+  return read_ != file_.last();
+}
+
+void RecordFeed::read_all(const Follow& follow) {
+  constexpr std::size_t kEventsPerRead = 16'384;
+  while (read(kEventsPerRead, follow)) {
+  }
+}
+
+}  // namespace orrery::picture

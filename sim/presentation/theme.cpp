@@ -1,0 +1,110 @@
+#include "presentation/theme.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace orrery::picture {
+
+namespace {
+
+// Okabe and Ito, "Color Universal Design", 2008. The yellow is darker, so that a thin line shows on white.
+constexpr Rgb kOrange = 0xE69F00, kSkyBlue = 0x56B4E9, kGreen = 0x009E73, kYellow = 0xC9B800, kBlue = 0x0072B2,
+              kVermilion = 0xD55E00, kPurple = 0xCC79A7, kGrey = 0x8A919C, kNearBlack = 0x1F2430, kWhite = 0xFFFFFF;
+
+template <Rgb... kHues>
+constexpr Rgb kCycle[] = {kHues...};
+
+Rgb mixed(Rgb from, Rgb to, double share) {
+  Rgb mix = 0;
+  for (const int shift : {0, 8, 16})
+    mix |= static_cast<Rgb>(std::lround(std::lerp(from >> shift & 255, to >> shift & 255, share))) << shift;
+  return mix;
+}
+
+// As WCAG 2 defines it.
+double contrast(Rgb one, Rgb other) {
+  const auto luminance = [](Rgb colour) {
+    const auto linear = [&](int shift) {
+      const double value = (colour >> shift & 255) / 255.0;
+      return value <= 0.04045 ? value / 12.92 : std::pow((value + 0.055) / 1.055, 2.4);
+    };
+    return 0.2126 * linear(16) + 0.7152 * linear(8) + 0.0722 * linear(0);
+  };
+  const double ratio = (luminance(one) + 0.05) / (luminance(other) + 0.05);
+  return std::max(ratio, 1 / ratio);
+}
+
+}  // namespace
+
+std::span<const Rgb> hues_of(Ink ink, bool is_dark) {
+  switch (ink) {
+    case Ink::text: return is_dark ? kCycle<0xE6E8EB> : kCycle<kNearBlack>;
+    case Ink::quiet: return is_dark ? kCycle<0x9AA3AF> : kCycle<0x6B7280>;
+    case Ink::hairline: return is_dark ? kCycle<0x2B313A> : kCycle<0xE3E5E8>;
+    case Ink::surface: return is_dark ? kCycle<0x1B1F26> : kCycle<kWhite>;
+    case Ink::serving: return kCycle<kSkyBlue>;
+    case Ink::in_charge: return kCycle<kOrange>;
+    case Ink::undecided: return kCycle<kYellow>;
+    case Ink::refusing: return kCycle<kVermilion>;
+    case Ink::down: return kCycle<kGrey>;
+    case Ink::slow: return kCycle<kPurple>;
+    case Ink::good: return kCycle<kGreen>;
+    case Ink::term: return kCycle<kSkyBlue, kOrange, kGreen, kPurple, kYellow, kBlue, kVermilion>;
+    case Ink::owner:
+      return kCycle<0x4E79A7, 0xF1B04C, 0x76B7B2, 0xB07AA1, 0x8CD17D, 0x9C755F, 0xA0CBE8, 0xD4A6C8, 0x499894, 0xC9B458,
+                    0xD1323C, 0x2F4B7C>;
+    case Ink::none:
+    case Ink::ground: break;
+  }
+  return is_dark ? kCycle<0x14171C> : kCycle<0xFAFAF8>;
+}
+
+Rgb rgb_of(Colour colour, bool is_dark) {
+  const std::span<const Rgb> hues = hues_of(colour.ink, is_dark);
+  return hues[static_cast<std::uint64_t>(colour.index) % hues.size()];
+}
+
+Rgb readable(Rgb hue, bool is_dark) {
+  const Rgb tint = mixed(rgb_of({Ink::surface}, is_dark), hue, 0.2);
+  while (contrast(hue, tint) < 4.5) hue = mixed(hue, is_dark ? kWhite : 0, 0.08);
+  return hue;
+}
+
+Rgb text_on(Rgb fill) { return contrast(fill, kNearBlack) > contrast(fill, kWhite) ? kNearBlack : kWhite; }
+
+Rgb text_rgb_of(const Shape& shape, bool is_dark) {
+  const bool is_on_fill =
+      shape.form != Form::label && shape.fill.ink != Ink::none && shape.fill.opacity > 0.6 && !shape.is_hatched;
+  const Ink ink = shape.text_colour.ink;
+  if (is_on_fill && ink == Ink::text) return text_on(rgb_of(shape.fill, is_dark));
+  const Rgb hue = rgb_of(shape.text_colour, is_dark);
+  return ink == Ink::text || ink == Ink::surface || ink == Ink::ground ? hue : readable(hue, is_dark);
+}
+
+Ink ink_of(Standing standing) {
+  switch (standing) {
+    case Standing::serving: return Ink::serving;
+    case Standing::in_charge: return Ink::in_charge;
+    case Standing::undecided: return Ink::undecided;
+    case Standing::refusing: return Ink::refusing;
+    case Standing::down: break;
+  }
+  return Ink::down;
+}
+
+Ink ink_of(Tone tone) {
+  switch (tone) {
+    case Tone::plain: return Ink::quiet;
+    case Tone::in_charge: return Ink::in_charge;
+    case Tone::serving: return Ink::serving;
+    case Tone::undecided: return Ink::undecided;
+    case Tone::failing:
+    case Tone::fault: return Ink::refusing;
+    case Tone::slow: return Ink::slow;
+    case Tone::down:
+    case Tone::paused: break;
+  }
+  return Ink::down;
+}
+
+}  // namespace orrery::picture
