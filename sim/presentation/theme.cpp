@@ -1,6 +1,7 @@
 #include "presentation/theme.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
 namespace orrery::picture {
@@ -12,7 +13,7 @@ constexpr Rgb kOrange = 0xE69F00, kSkyBlue = 0x56B4E9, kGreen = 0x009E73, kYello
               kVermilion = 0xD55E00, kPurple = 0xCC79A7, kGrey = 0x8A919C, kNearBlack = 0x1F2430, kWhite = 0xFFFFFF;
 
 template <Rgb... kHues>
-constexpr Rgb kCycle[] = {kHues...};
+constexpr std::array<Rgb, sizeof...(kHues)> kCycle = {kHues...};
 
 Rgb mixed(Rgb from, Rgb to, double share) {
   Rgb mix = 0;
