@@ -52,4 +52,4 @@ expect:
   - { event: snapshot_installed, of: any server, after: disk-dies.end, within: 1s, variant: with-snapshots }
   - { event: snapshot_installed, of: server, during: 0s..10s, is: 0, variant: whole-log }
 
-show: { layout: ring, hide: [client, heartbeat], slow_motion: [fault, snapshot_installed] }
+show: { layout: ring, hide: [heartbeat], slow_motion: [fault, snapshot_installed] }

@@ -58,4 +58,4 @@ expect:
   - { state: term, of: each server, during: 9s..10s, at_most: 4, variant: with-pre-vote }
   - { metric: success_rate, of: client, during: 3s..10s, at_least: 97% }
 
-show: { layout: ring, hide: [client, heartbeat], slow_motion: [stepped_down, became_leader] }
+show: { layout: ring, hide: [heartbeat], slow_motion: [stepped_down, became_leader] }

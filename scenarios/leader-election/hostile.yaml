@@ -49,4 +49,4 @@ expect:
   - { state: role, of: any server, during: 36s..45s, is: leader }
   - { metric: success_rate, of: client, during: 38s..45s, at_least: 99% }
 
-show: { layout: ring, hide: [client, heartbeat], slow_motion: [fault, became_leader] }
+show: { layout: ring, hide: [heartbeat], slow_motion: [fault, became_leader] }

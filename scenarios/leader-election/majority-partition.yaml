@@ -52,4 +52,4 @@ expect:
   - { metric: success_rate, of: client, during: 2s..10s, at_least: 95% }
   - { metric: success_rate, of: client, during: 7s..10s, at_least: 99.9% }
 
-show: { layout: ring, hide: [client, heartbeat], slow_motion: [fault, became_leader, stepped_down] }
+show: { layout: ring, hide: [heartbeat], slow_motion: [fault, became_leader, stepped_down] }

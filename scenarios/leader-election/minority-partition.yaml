@@ -55,4 +55,4 @@ expect:
   - { metric: campaigns, of: server, during: 2s..8s, is: 0, variant: with-pre-vote }
   - { state: term, of: each server, during: 7s..8s, is: 1, variant: with-pre-vote }
 
-show: { layout: ring, hide: [client, heartbeat], slow_motion: [fault, stepped_down, became_leader] }
+show: { layout: ring, hide: [heartbeat], slow_motion: [fault, stepped_down, became_leader] }

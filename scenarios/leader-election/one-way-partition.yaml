@@ -51,4 +51,4 @@ expect:
   - { metric: success_rate, of: client, during: 4s..7s, at_least: 99%, variant: with-check-quorum }
   - { metric: success_rate, of: client, during: 9s..10s, at_least: 99% }
 
-show: { layout: ring, hide: [client, heartbeat], slow_motion: [fault, quorum_lost, became_leader] }
+show: { layout: ring, hide: [heartbeat], slow_motion: [fault, quorum_lost, became_leader] }

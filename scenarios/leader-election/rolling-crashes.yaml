@@ -47,4 +47,4 @@ expect:
   # The last server is back at 11 s.
   - { state: role, of: any server, during: 13s..16s, is: leader }
 
-show: { layout: ring, hide: [client, heartbeat], slow_motion: [became_leader] }
+show: { layout: ring, hide: [heartbeat], slow_motion: [became_leader] }

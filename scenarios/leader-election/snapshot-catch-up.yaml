@@ -56,4 +56,4 @@ expect:
   - { metric: elections, of: server, during: 12s..20s, is: 0 }
   - { metric: success_rate, of: client, during: 4s..20s, at_least: 99.9% }
 
-show: { layout: ring, hide: [client, heartbeat], slow_motion: [fault, snapshot_sent, snapshot_installed] }
+show: { layout: ring, hide: [heartbeat], slow_motion: [fault, snapshot_sent, snapshot_installed] }

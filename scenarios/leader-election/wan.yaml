@@ -50,4 +50,4 @@ expect:
   - { metric: success_rate, of: client, during: 10s..30s, at_least: 90% }
   - { metric: elections, of: server, during: 18s..30s, is: 0 }
 
-show: { layout: map, hide: [client, heartbeat], slow_motion: [fault, became_leader] }
+show: { layout: map, hide: [heartbeat], slow_motion: [fault, became_leader] }

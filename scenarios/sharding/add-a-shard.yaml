@@ -57,7 +57,6 @@ knobs:
   - { path: system.directory.placement, label: Placement, values: [modulo, ring points=320, rendezvous, jump, maglev, slots, ranges] }
   - { path: system.shard.copy.batch, label: Migration batch size, values: [64KiB, 1MiB, 16MiB] }
 
-show: { layout: ring, hide: [directory] }
 
 expect:
   - { invariants: all }

@@ -53,7 +53,6 @@ variants:
 knobs:
   - { path: system.user.many, label: Items per read, values: [2, 10, 40] }
 
-show: { layout: ring, hide: [directory] }
 
 expect:
   - { invariants: all }

@@ -60,7 +60,6 @@ knobs:
   - { path: system.shard.node_timeout, label: Node timeout, values: [1s, 5s, 15s] }
   - { path: system.directory.large.size, label: Size of the big key, values: [10MB, 100MB, 300MB] }
 
-show: { layout: ring, hide: [directory] }
 
 expect:
   - { invariants: all }

@@ -63,7 +63,6 @@ variants:
 knobs:
   - { path: system.shard.delete_after, label: Orphan cleanup delay, values: [0ns, 4s, 15min] }
 
-show: { layout: ring, hide: [directory] }
 
 expect:
   - { invariants: all }

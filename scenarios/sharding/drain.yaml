@@ -47,7 +47,6 @@ faults:
 knobs:
   - { path: system.directory.placement, label: Placement, values: [slots, ring, rendezvous, ranges] }
 
-show: { layout: ring, hide: [directory] }
 
 expect:
   - { invariants: all }

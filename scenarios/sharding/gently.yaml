@@ -55,7 +55,6 @@ knobs:
   - { path: system.shard.copy.batch, label: Migration batch size, values: [256KiB, 1MiB, 16MiB] }
   - { path: system.shard.copy.pause, label: Pause between batches, values: [0ns, 10ms, 50ms] }
 
-show: { layout: ring, hide: [directory] }
 
 expect:
   - { invariants: all }

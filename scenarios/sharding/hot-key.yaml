@@ -50,7 +50,6 @@ faults:
 knobs:
   - { path: system.user.keys, label: Key distribution, values: [hot-spot items=10000 hot=0.01% load=50%, zipf items=10000 exponent=0.99, uniform items=10000] }
 
-show: { layout: ring, hide: [directory] }
 
 expect:
   - { invariants: all }

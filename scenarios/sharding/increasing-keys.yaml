@@ -52,7 +52,6 @@ variants:
 knobs:
   - { path: system.user.arrivals, label: Request rate per client, values: [poisson rate=250/s, poisson rate=1000/s, poisson rate=1400/s] }
 
-show: { layout: ring, hide: [directory] }
 
 expect:
   - { invariants: all }

@@ -47,7 +47,6 @@ faults:
 knobs:
   - { path: system.directory.range_max, label: Chunk size, values: [8MiB, 16MiB, 64MiB] }
 
-show: { layout: ring }
 
 expect:
   - { invariants: all }

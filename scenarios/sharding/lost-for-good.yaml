@@ -51,7 +51,6 @@ faults:
 knobs:
   - { path: system.directory.placement, label: Placement, values: [slots, ring, rendezvous] }
 
-show: { layout: ring, hide: [directory] }
 
 expect:
   - { invariants: nothing-lost, is: violated }

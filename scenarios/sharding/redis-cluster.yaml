@@ -54,7 +54,6 @@ faults:
 knobs:
   - { path: system.shard.node_timeout, label: Node timeout, values: [500ms, 1s, 3s] }
 
-show: { layout: ring, hide: [directory] }
 
 expect:
   - { invariants: all }

@@ -50,7 +50,6 @@ faults:
 knobs:
   - { path: system.shard.copy.batch, label: Migration batch size, values: [64KiB, 1MiB, 16MiB] }
 
-show: { layout: ring, hide: [directory] }
 
 expect:
   - { invariants: all }

@@ -47,7 +47,6 @@ variants:
 knobs:
   - { path: system.user.keys, label: Key distribution, values: [uniform items=10000, zipf items=10000 exponent=1.2] }
 
-show: { layout: ring, hide: [directory] }
 
 expect:
   - { invariants: all }

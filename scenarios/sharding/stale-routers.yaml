@@ -56,7 +56,6 @@ knobs:
   - { path: system.router.refresh, label: Map refresh interval, values: [10ms, 100ms, 1s] }
   - { path: system.directory.chunks, label: Chunks, values: [16, 64, 256] }
 
-show: { layout: ring, hide: [directory] }
 
 expect:
   - { invariants: all }

@@ -48,7 +48,6 @@ faults:
   - { id: added, at: 2s, add-shard: shard-5 }
   - { id: dies, at: 3s, crash: shard-5, for: 2s }
 
-show: { layout: ring, hide: [directory] }
 
 expect:
   - { invariants: all }

@@ -59,7 +59,6 @@ variants:
 knobs:
   - { path: system.shard.memory, label: Memory per shard, values: [80MiB, 95MiB, 120MiB] }
 
-show: { layout: ring, hide: [directory] }
 
 expect:
   - { invariants: all }

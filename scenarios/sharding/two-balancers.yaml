@@ -60,7 +60,6 @@ knobs:
   - { path: system.balancer.every, label: Balancing interval, values: [200ms, 500ms, 2s] }
   - { path: system.directory.range_max, label: Maximum chunk size, values: [2MiB, 4MiB, 16MiB] }
 
-show: { layout: ring, hide: [directory] }
 
 expect:
   - { invariants: all }

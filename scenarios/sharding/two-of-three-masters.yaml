@@ -53,7 +53,6 @@ faults:
 knobs:
   - { path: system.shard.node_timeout, label: Node timeout, values: [500ms, 1s, 2s] }
 
-show: { layout: ring, hide: [directory] }
 
 expect:
   - { invariants: all }
