@@ -73,7 +73,7 @@ variants:
 knobs:
   - { path: system.eu-user.keys, label: Keys used in Ireland, values: [uniform items=5000 first=5001, uniform items=10000] }
 
-show: { layout: map, hide: [directory] }
+show: { layout: map }
 
 expect:
   - { invariants: all }

@@ -11,6 +11,7 @@ namespace {
 
 LayoutLink linkOf(const std::string& from, const std::string& to, LinkType type) {
   switch (type) {
+    case LinkType::stores_in:
     case LinkType::calls: return {from, to, LayoutLink::What::calls};
     case LinkType::reads: return {to, from, LayoutLink::What::feeds};  // the source comes first, as a publisher does
     case LinkType::publishes:

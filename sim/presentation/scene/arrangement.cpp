@@ -1,0 +1,234 @@
+#include "presentation/scene/arrangement.h"
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+#include <random>
+
+namespace orrery::scene {
+
+namespace {
+
+constexpr int kLevels = 13;  // the heights at which a box can wish to stand
+
+// The length of the longest path of data to each box. A box without data stands with one that it is linked to.
+std::vector<int> layers_of(std::size_t count, const std::vector<GroupLink>& links) {
+  std::vector<int> layers(count);
+  std::vector<bool> has_data(count), is_on_path(count);
+  const auto descend = [&](const auto& self, std::size_t box) -> void {
+    is_on_path[box] = true;
+    for (const GroupLink& link : links) {
+      if (link.from != box || !link.carries_data) continue;
+      has_data[box] = has_data[link.to] = true;
+      if (is_on_path[link.to] || layers[link.to] > layers[box] || layers[box] >= static_cast<int>(count)) continue;
+      layers[link.to] = layers[box] + 1;
+      self(self, link.to);
+    }
+    is_on_path[box] = false;
+  };
+  for (std::size_t box = 0; box < count; ++box)
+    if (layers[box] == 0) descend(descend, box);
+  for (const GroupLink& link : links) {
+    if (!has_data[link.from])
+      layers[link.from] = layers[link.to];
+    else if (!has_data[link.to])
+      layers[link.to] = layers[link.from];
+    has_data[link.from] = has_data[link.to] = true;
+  }
+  return layers;
+}
+
+struct Segment {
+  Vec2 from, to;
+  bool divides(Vec2 a, Vec2 b) const { return cross(to - from, a - from) * cross(to - from, b - from) < 0; }
+  bool crosses(const Segment& other) const { return divides(other.from, other.to) && other.divides(from, to); }
+  bool meets(const Rect& box) const {
+    if ((from.x <= box.x && to.x <= box.x) || (from.x >= box.right() && to.x >= box.right())) return false;
+    return crosses({{box.x, box.y - 8}, {box.right(), box.bottom() + 8}}) ||
+           crosses({{box.x, box.bottom() + 8}, {box.right(), box.y - 8}});
+  }
+};
+
+// Simulated annealing over the column and the wished height of each box.
+class Annealer {
+ public:
+  Annealer(const std::vector<Vec2>& sizes, const std::vector<GroupLink>& links, Vec2 room, double gap)
+      : links_(links), room_(room), gap_(gap), order_(sizes.size()), segments_(links.size()) {
+    std::iota(order_.begin(), order_.end(), 0);
+    double widths = 0;
+    for (const Vec2 size : sizes) {
+      present_.areas.push_back({0, 0, size.x, size.y});
+      widths += size.x + gap;
+    }
+    const int fitting = std::max(1, static_cast<int>((room.x + gap) / widths * static_cast<double>(sizes.size())));
+    columns_ = fitting + 2;
+    for (const int layer : layers_of(sizes.size(), links)) {
+      const int turn = layer / fitting, along = layer % fitting;
+      cells_.push_back(
+          {1 + (turn % 2 == 0 ? along : fitting - 1 - along), std::min(kLevels - 1, kLevels / 2 + 3 * turn)});
+    }
+  }
+
+  Arrangement run() {
+    double cost = evaluate(), least = cost;
+    Arrangement best = present_;
+    const std::size_t count = cells_.size(), work = (count + links_.size()) * (count + links_.size());
+    const std::size_t steps = std::min(40 * count * count, 20'000'000 / work);
+    for (std::size_t step = 0; step < steps; ++step) {
+      const std::vector<Cell> before = cells_;
+      change();
+      const double left = 1 - static_cast<double>(step) / static_cast<double>(steps), tried = evaluate();
+      if (tried > cost + 4 * left * left * left * random_below(100) / 100) {
+        cells_ = before;
+        continue;
+      }
+      cost = tried;
+      if (cost >= least) continue;
+      least = cost;
+      best = present_;
+    }
+    return best;
+  }
+
+ private:
+  struct Cell {
+    int column, level;
+  };
+
+  int random_below(std::size_t bound) { return static_cast<int>(random_() % bound); }
+
+  void change() {
+    Cell &one = cells_[random_below(cells_.size())], &other = cells_[random_below(cells_.size())];
+    switch (random_below(6)) {
+      case 0: std::swap(one, other); break;
+      case 1: one = {random_below(columns_), random_below(kLevels)}; break;
+      case 2: one = {other.column + random_below(3) - 1, other.level}; break;
+      case 3: {
+        const int from = one.level, to = random_below(kLevels);
+        for (Cell& cell : cells_)
+          if (cell.level == from) cell.level = to;
+        break;
+      }
+      default: one.level = random_below(kLevels);
+    }
+  }
+
+  // Each box stands as close to its wished height as the others allow. Returns the height that does not fit.
+  double fill_column(std::span<const std::size_t> boxes) {
+    std::vector<Rect>& areas = present_.areas;
+    const auto gaps = static_cast<double>(boxes.size() - 1);
+    double spare = room_.y;
+    for (const std::size_t box : boxes) spare -= areas[box].height;
+    const double between =
+        std::clamp(spare / std::max(1.0, gaps), gap_ * 0.25, std::max(gap_ * 0.5, std::min(gap_, 44.0)));
+    double edge = 0;
+    for (const std::size_t box : boxes) {
+      areas[box].y = std::max(edge, room_.y * (cells_[box].level + 0.5) / kLevels - areas[box].height / 2);
+      edge = areas[box].bottom() + between;
+    }
+    edge = room_.y;
+    for (auto box = boxes.rbegin(); box != boxes.rend(); ++box) {
+      areas[*box].y = std::min(areas[*box].y, edge - areas[*box].height);
+      edge = areas[*box].y - between;
+    }
+    return std::max(0.0, between * gaps - spare);
+  }
+
+  // Returns the pixels that do not fit.
+  double place() {
+    std::sort(order_.begin(), order_.end(), [cells = cells_.data()](std::size_t a, std::size_t b) {
+      const int difference = (cells[a].column - cells[b].column) * kLevels + cells[a].level - cells[b].level;
+      return difference != 0 ? difference < 0 : a < b;
+    });
+    double excess = 0, widths = 0;
+    int used = 0;
+    for (std::size_t first = 0, end = 0; first < order_.size(); first = end, ++used) {
+      double width = 0;
+      for (; end < order_.size() && cells_[order_[end]].column == cells_[order_[first]].column; ++end)
+        width = std::max(width, present_.areas[order_[end]].width);
+      const std::span boxes(order_.data() + first, end - first);
+      excess += fill_column(boxes);
+      for (const std::size_t box : boxes) {
+        present_.areas[box].x = widths + (width - present_.areas[box].width) / 2;
+        cells_[box].column = used + 1;
+      }
+      widths += width;
+    }
+    const double between = std::clamp((room_.x - widths) / std::max(1, used - 1), gap_, 2.4 * gap_);
+    const double spare = room_.x - widths - between * (used - 1);
+    for (const std::size_t box : order_) present_.areas[box].x += spare / 2 + between * (cells_[box].column - 1);
+    return excess + std::max(0.0, -spare);
+  }
+
+  double evaluate() {
+    const double excess = place();
+    const std::vector<Rect>& areas = present_.areas;
+    double flaws = 0, untidiness = 0;
+    for (std::size_t i = 0; i < links_.size(); ++i) {
+      const GroupLink& link = links_[i];
+      const Rect &from = areas[link.from], &to = areas[link.to];
+      const int advance = cells_[link.to].column - cells_[link.from].column;
+      const double side = advance == 0 ? 0 : advance > 0 ? 0.5 : -0.5, weight = link.carries_data ? 1 : 0.4;
+      const Segment line =
+          segments_[i] = {from.centre() + Vec2{side * from.width, 0}, to.centre() - Vec2{side * to.width, 0}};
+      if (link.carries_data && advance <= 0) flaws += advance == 0 ? 1.0 : 1.3;
+      flaws += weight * 0.6 * std::max(0, std::abs(advance) - 1);
+      const double rise = std::abs(line.to.y - line.from.y) / room_.y;
+      untidiness += weight * (rise * rise + (advance != 0 && rise > 0.002 ? 0.05 : 0));
+      for (const Rect& box : areas)
+        if (&box != &from && &box != &to && line.meets(box)) flaws += 4 * weight;
+      for (std::size_t other = 0; other < i; ++other)
+        if (line.crosses(segments_[other])) flaws += links_[other].carries_data ? weight : 0.4;
+    }
+    for (std::size_t i = 0; i < order_.size(); ++i) {
+      const double off_centre = areas[i].centre().y / room_.y - 0.5;
+      untidiness += 0.3 * off_centre * off_centre + (i > 0 && order_[i] < order_[i - 1] ? 0.02 : 0);
+    }
+    present_.fits = excess < 0.01;
+    present_.flaws = flaws;
+    return flaws + untidiness + (present_.fits ? 0 : 10 + excess / 8);
+  }
+
+  const std::vector<GroupLink>& links_;
+  Vec2 room_;
+  double gap_;
+  int columns_ = 1;
+  std::vector<Cell> cells_;
+  std::vector<std::size_t> order_;  // by column and level
+  std::vector<Segment> segments_;   // by link
+  Arrangement present_;
+  std::minstd_rand random_;  // the standard fixes its sequence
+};
+
+}  // namespace
+
+Arrangement arrange(const std::vector<Vec2>& sizes, const std::vector<GroupLink>& links, Vec2 room, double gap) {
+  if (sizes.empty()) return {.fits = true};
+  double covered = 0;
+  for (const Vec2 size : sizes) {
+    if (size.x > room.x || size.y > room.y) return {};
+    covered += (size.x + gap) * size.y;
+  }
+  if (covered > (room.x + gap) * room.y * (sizes.size() > 6 ? 0.8 : 1)) return {};
+  Arrangement best = Annealer(sizes, links, room, gap).run();
+  const double spare =
+      room.y - std::ranges::max(best.areas, {}, &Rect::bottom).bottom() - std::ranges::min(best.areas, {}, &Rect::y).y;
+  for (Rect& area : best.areas) area.y += spare / 2;
+  return best;
+}
+
+Arrangement stack(const std::vector<Vec2>& sizes, const std::vector<GroupLink>& links, double width) {
+  const std::vector<int> layers = layers_of(sizes.size(), links);
+  std::vector<std::size_t> order(sizes.size());
+  std::iota(order.begin(), order.end(), 0);
+  std::ranges::sort(order, {}, [&](std::size_t box) { return std::pair(layers[box], box); });
+  Arrangement stacked{std::vector<Rect>(sizes.size()), true};
+  double y = 0;
+  for (const std::size_t box : order) {
+    stacked.areas[box] = {(width - sizes[box].x) / 2, y, sizes[box].x, sizes[box].y};
+    y += sizes[box].y + 48;
+  }
+  return stacked;
+}
+
+}  // namespace orrery::scene

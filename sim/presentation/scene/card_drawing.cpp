@@ -1,0 +1,123 @@
+#include "presentation/scene/card_drawing.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+
+#include "presentation/scene/part_drawing.h"
+
+namespace orrery::scene {
+
+namespace {
+
+constexpr double kPartGap = 3, kCardRadius = 9, kBottomPadding = 6;
+
+// Returns the height that it used.
+double draw_face(Sheet& sheet, const Rect& area, const std::string& title, const Card& card) {
+  const Rect inner{area.x + kCardPadding, area.y, area.width - 2 * kCardPadding, area.height - kBottomPadding};
+  const Font font = text_width(title, kTitle) <= inner.width ? kTitle : kStrong;
+  const double middle = area.y + std::min(17.0, area.height / 2);
+  sheet.text({inner.x, middle},
+             {elided(title, inner.width, font), card.state.ink == Ink::down ? Ink::quiet : Ink::text}, font);
+
+  std::vector<const Part*> parts;
+  const Part state_line{.label = card.state};
+  const double beside = inner.width - text_width(title, font) - 2 * kPillPadding - 2;
+  if (const std::string state = clauses_within(card.state.text, beside, kStrong); !state.empty()) {
+    const double width = text_width(state, kStrong) + 2 * kPillPadding;
+    sheet.pill({inner.right() + 3 - width, middle - kPillHeight / 2, width, kPillHeight}, {state},
+               is_emphasised(card.state.ink) ? card.state.ink : Ink::quiet);
+  } else if (!card.state.text.empty()) {
+    parts.push_back(&state_line);
+  }
+  for (const Part& part : card.parts) parts.push_back(&part);
+
+  double y = area.y + kCardHeightMin - 1;
+  for (auto part = parts.begin(); part != parts.end(); ++part) {
+    // A routine part leaves a line for each later warning.
+    const auto warns = [](const Part* one) { return one->label.ink == Ink::refusing; };
+    const auto warnings = is_emphasised((*part)->label.ink) ? 0 : std::count_if(part + 1, parts.end(), warns);
+    const double room = inner.bottom() - y - static_cast<double>(warnings) * (kLineHeight + kPartGap);
+    if (const double used = draw_part(sheet, **part, {inner.x, y, inner.width, room}); used > 0) y += used + kPartGap;
+  }
+  return y + kBottomPadding - area.y;
+}
+
+void draw_dots(Sheet& sheet, const Place& place, const SceneGroup& group, const Content& content) {
+  for (std::size_t i = 0; i < place.nodes.size(); ++i) {
+    const NodeId node = place.nodes[i];
+    const Text& state = content.nodes[index(node)].state;
+    const Rect area = place.dot(i);
+    const Colour colour = is_emphasised(state.ink) ? Colour{state.ink} : tinted(Ink::serving, 0.55);
+    // Squares are much faster to paint.
+    Shape& dot =
+        place.nodes.size() > 200 ? sheet.box(area, 0, colour) : sheet.dot(area.centre(), area.width / 2, colour);
+    if (state.ink == Ink::down) dot.symbol = picture::Symbol::cross;
+    dot.subject.node = node;
+    dot.tip = card_text(group.name_of(node), {state});
+  }
+}
+
+}  // namespace
+
+double width_wanted(const std::string& title, const Card& card) {
+  double width = text_width(title, kTitle);
+  if (!card.state.text.empty()) width += text_width(card.state.text, kStrong) + 2 * kPillPadding + 6;
+  for (const Part& part : card.parts) width = std::max(width, width_wanted(part));
+  return std::ceil(width) + 2 * kCardPadding;
+}
+
+double height_wanted(const std::string& title, const Card& card, double width) {
+  Sheet scratch({});
+  return draw_face(scratch, {0, 0, width, 1000}, title, card);
+}
+
+Card card_of(const Place& place, const SceneGroup& group, const Content& content) {
+  if (place.nodes.size() == 1) return content.nodes[index(place.nodes.front())];
+  if (place.nodes.size() == group.nodes.size()) {
+    const auto found = content.groups.find(group.name);
+    return found == content.groups.end() ? Card{} : found->second;
+  }
+  const auto ink = [&](NodeId node) { return content.nodes[index(node)].state.ink; };
+  // The dots show the other members.
+  const NodeId shown = std::ranges::min(place.nodes, {}, [&](NodeId node) {
+    return ink(node) == Ink::in_charge ? 0 : ink(node) == Ink::down ? 3 : is_emphasised(ink(node)) ? 1 : 2;
+  });
+  Card card = content.nodes[index(shown)];
+  card.state = ink(shown) == Ink::in_charge
+                   ? Text{group.name_of(shown) + " leads"}
+                   : Text{fmt::format("{} {}", group.name_of(shown), card.state.text), card.state.ink};
+  return card;
+}
+
+void draw_place(Sheet& sheet, const Place& place, const SceneGroup& group, const Content& content) {
+  const Card card = card_of(place, group, content);
+  const Rect& area = place.area;
+  const Ink ink = card.state.ink;
+  if (place.nodes.size() > 1)
+    sheet.box({area.x + 4, area.y - 4, area.width, area.height}, kCardRadius, {Ink::surface}, tinted(Ink::quiet, 0.3));
+  Shape& face = sheet.box(area, kCardRadius, {ink == Ink::down ? Ink::hairline : Ink::surface},
+                          is_emphasised(ink) ? Colour{ink} : tinted(Ink::quiet, 0.5));
+  face.stroke_width = is_emphasised(ink) ? 1.8 : 1;
+  face.is_dashed = ink == Ink::undecided || ink == Ink::down;
+  face.tip = card_text(place.title, card);
+  face.subject = place.nodes.size() > 1 ? Subject{"folded-group", group.name, place.nodes.front()}
+                                        : Subject{.node = place.nodes.front()};
+  draw_face(sheet, {area.x, area.y, area.width, area.height - place.dots_height()}, place.title, card);
+  if (place.dot_pitch > 0) draw_dots(sheet, place, group, content);
+}
+
+std::string card_text(const std::string& title, const Card& card) {
+  std::string text = title;
+  if (!card.state.text.empty()) text.append(": ").append(card.state.text);
+  for (const Part& part : card.parts) {
+    if (!part.label.text.empty()) text.append("; ").append(part.label.text);
+    if (part.type != Part::Type::rows) continue;
+    for (const Item& item : part.items)
+      text.append("; ").append(item.text).append(item.note.empty() ? "" : " ").append(item.note);
+  }
+  return text;
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,105 @@
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "presentation/scene/drawing.h"
+
+namespace orrery::scene {
+
+namespace {
+
+constexpr double kGroundRadius = 12, kWallWidth = 4;
+
+bool includes_all(const std::vector<NodeId>& side, std::span<const NodeId> nodes) {
+  return std::ranges::all_of(nodes, [&](NodeId node) { return std::ranges::find(side, node) != side.end(); });
+}
+
+void draw_ground(Sheet& sheet, const Rect& area, const SceneGroup& group, const Text& heading) {
+  sheet.box(area, kGroundRadius, tinted(heading.ink, 0.08));
+  const std::string text = clauses_within(heading.text, area.width - 24, kStrong);
+  if (text.empty()) return;
+  const Rect line{area.x + 12, area.y + 5, text_width(text, kStrong), kLineHeight};
+  Shape& handle = sheet.box(line, 0, {});
+  handle.subject = {"open-group", group.name, group.nodes.front()};
+  handle.tip = "Fold " + group.name;
+  sheet.text({line.x, line.centre().y}, {text, heading.ink}, kStrong);
+  sheet.take(line);
+}
+
+// False unless one vertical line has each card of the block on its side of the wall.
+bool draw_divided(Sheet& sheet, const Block& block, const SceneGroup& group, const Wall& wall) {
+  const bool from_is_left = includes_all(wall.from, block.places.front().nodes);
+  const Rect& area = block.area;
+  double left_end = area.x, right_begin = area.right();
+  std::size_t on_left = 0;
+  for (const Place& place : block.places) {
+    if (includes_all(from_is_left ? wall.from : wall.to, place.nodes)) {
+      left_end = std::max(left_end, place.area.right());
+      on_left += place.nodes.size();
+    } else if (includes_all(from_is_left ? wall.to : wall.from, place.nodes)) {
+      right_begin = std::min(right_begin, place.area.x);
+    } else {
+      return false;
+    }
+  }
+  const std::size_t count = group.nodes.size();
+  if (on_left == 0 || on_left == count || right_begin - left_end < 24) return false;
+  const auto heading = [&](std::size_t side, bool is_from) -> Text {
+    if (!block.has_heading) return {};
+    const std::string_view size = 2 * side > count ? "Majority" : 2 * side < count ? "Minority" : "Half";
+    return {
+        fmt::format("{}: {} of {}{}", size, side, count, is_from && !wall.is_both_ways ? ", cannot send across" : ""),
+        2 * side > count ? Ink::good : Ink::refusing};
+  };
+  const double x = (left_end + right_begin) / 2;
+  draw_ground(sheet, {area.x, area.y, x - 8 - area.x, area.height}, group, heading(on_left, from_is_left));
+  draw_ground(sheet, {x + 8, area.y, area.right() - x - 8, area.height}, group,
+              heading(count - on_left, !from_is_left));
+  sheet.line({{x, area.y}, {x, area.bottom()}}, {Ink::refusing}, kWallWidth).is_dashed = true;
+  return true;
+}
+
+// A wall that is not straight surrounds the cards of its smaller side. Between whole groups it stands on their link.
+void draw_fences(const Drawing& drawing, const Wall& wall) {
+  const std::vector<NodeId>& side = wall.from.size() <= wall.to.size() ? wall.from : wall.to;
+  const bool divides_all = wall.from.size() + wall.to.size() == drawing.plan.seats.size();
+  for (const Block& block : drawing.plan.blocks) {
+    const auto is_inside = [&](const Place& place) { return includes_all(side, place.nodes); };
+    if (!divides_all && std::ranges::all_of(block.places, is_inside)) continue;
+    for (const Place& place : block.places) {
+      if (!is_inside(place)) continue;
+      Shape& fence = drawing.sheet.box(place.area.grown(4.5), kGroundRadius, tinted(Ink::refusing), {Ink::refusing});
+      fence.stroke_width = 3;
+      fence.is_dashed = true;
+    }
+  }
+}
+
+}  // namespace
+
+bool is_walled(const Content& content, std::span<const NodeId> from, std::span<const NodeId> to) {
+  return std::ranges::any_of(content.walls, [&](const Wall& wall) {
+    return (includes_all(wall.from, from) && includes_all(wall.to, to)) ||
+           (wall.is_both_ways && includes_all(wall.to, from) && includes_all(wall.from, to));
+  });
+}
+
+void draw_grounds(const Drawing& drawing) {
+  const std::vector<Wall>& walls = drawing.content.walls;
+  std::vector<bool> is_drawn(walls.size());
+  for (std::size_t i = 0; i < drawing.plan.blocks.size(); ++i) {
+    const Block& block = drawing.plan.blocks[i];
+    const SceneGroup& group = drawing.survey.groups[i];
+    if (block.places.size() < 2) continue;
+    std::size_t wall = 0;
+    while (wall < walls.size() && !draw_divided(drawing.sheet, block, group, walls[wall])) ++wall;
+    if (wall < walls.size())
+      is_drawn[wall] = true;
+    else
+      draw_ground(drawing.sheet, block.area, group, {block.has_heading ? group.name : ""});
+  }
+  for (std::size_t wall = 0; wall < walls.size(); ++wall)
+    if (!is_drawn[wall]) draw_fences(drawing, walls[wall]);
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,175 @@
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+
+#include "presentation/scene/drawing.h"
+
+namespace orrery::scene {
+
+namespace {
+
+// A card, or a whole group.
+struct End {
+  Rect area;
+  std::span<const NodeId> nodes;  // consecutive
+  bool has(NodeId node) const { return nodes.front() <= node && node <= nodes.back(); }
+};
+
+struct Line {
+  End from, to;
+  double rate = 0, failing = 0;
+  bool is_minor = false;  // control or replication: thin, and without its rate
+  LinkNote note = {};
+
+  bool is_failing() const { return failing > 0.02 * rate; }
+};
+
+Line measured(const Content& content, const End& from, const End& to) {
+  Line line{from, to};
+  for (const Traffic& traffic : content.traffic) {
+    if (!from.has(traffic.from) || !to.has(traffic.to)) continue;
+    line.rate += traffic.rate;
+    line.failing += traffic.failing;
+  }
+  return line;
+}
+
+Text rate_label(const Line& line) {
+  if (line.rate <= 0 || line.is_minor) return {};
+  const std::string rate = line.rate >= 999.5  ? fmt::format("{:.1f}k/s", line.rate / 1000)
+                           : line.rate >= 9.95 ? fmt::format("{:.0f}/s", line.rate)
+                                               : fmt::format("{:.2g}/s", line.rate);
+  if (!line.is_failing()) return {rate, Ink::serving};
+  return {fmt::format("{}, {:.0f}% fail", rate, 100 * std::min(1.0, line.failing / line.rate)), Ink::refusing};
+}
+
+// One line, or one for each card at an end where lines can reach them all.
+std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
+  constexpr std::size_t kFanMax = 6;
+  const Block &from = drawing.plan.blocks[link.from], &to = drawing.plan.blocks[link.to];
+  const SceneGroup &source = drawing.survey.groups[link.from], &target = drawing.survey.groups[link.to];
+  if (from.places.empty() || to.places.empty()) return {};
+  const Line whole = measured(drawing.content, {from.area, source.nodes}, {to.area, target.nodes});
+  std::vector<const LinkNote*> notes;
+  for (const LinkNote& note : drawing.content.links)
+    if (std::minmax(note.from, note.to) == std::minmax(source.name, target.name)) notes.push_back(&note);
+
+  const bool is_sideways = from.area.right() < to.area.x || to.area.right() < from.area.x;
+  const bool concerns_whole =
+      std::ranges::any_of(notes, [](const LinkNote* note) { return note->endpoint == kNoNode; });
+  std::vector<Line> lines;
+  if (link.carries_data && is_sideways && !concerns_whole) {
+    if (to.is_column || to.is_ring)
+      for (const Place& place : to.places)
+        lines.push_back(measured(drawing.content, whole.from, {place.area, place.nodes}));
+    else if (from.is_column)
+      for (const Place& place : from.places)
+        lines.push_back(measured(drawing.content, {place.area, place.nodes}, whole.to));
+    if (to.is_ring) std::erase_if(lines, [&](const Line& line) { return line.rate <= 0.05 * whole.rate; });
+  }
+  if (lines.empty() || lines.size() > (to.is_ring ? 2 : kFanMax)) lines = {whole};
+  for (Line& line : lines) {
+    line.is_minor = !link.carries_data;
+    for (const LinkNote* note : notes) {
+      if (note->endpoint != kNoNode && !line.to.has(note->endpoint) && !line.from.has(note->endpoint)) continue;
+      const bool is_partial = note->endpoint != kNoNode && line.to.has(note->endpoint) && line.to.nodes.size() > 1;
+      if (line.note.breaker == LinkNote::Switch::none && !is_partial) line.note.breaker = note->breaker;
+      if (!line.note.label.text.empty() || note->label.text.empty()) continue;
+      line.note.label = note->label;
+      if (is_partial) line.note.label.text.insert(0, target.name_of(note->endpoint) + ": ");
+    }
+  }
+  return lines;
+}
+
+// Among the cards of a ring, unless nearly all talk to all.
+std::vector<Line> lines_within(const Content& content, const Block& block) {
+  std::vector<Line> lines;
+  for (const Place& from : block.places)
+    for (const Place& to : block.places) {
+      Line line = measured(content, {from.area, from.nodes}, {to.area, to.nodes});
+      line.is_minor = true;
+      const bool leads =
+          content.nodes[index(from.nodes[0])].state.ink == Ink::in_charge && !is_walled(content, from.nodes, to.nodes);
+      if (&from != &to && (line.rate > 0 || leads)) lines.push_back(line);
+    }
+  if (lines.size() > 2 * block.places.size()) lines.clear();
+  return lines;
+}
+
+void draw_switch(Sheet& sheet, Vec2 hinge, Vec2 contact, LinkNote::Switch state) {
+  using enum LinkNote::Switch;
+  const Colour colour{state == open ? Ink::refusing : state == half_open ? Ink::undecided : Ink::good};
+  const Vec2 along = contact - hinge, turn = gui::unitAt(state == open ? -0.75 : state == half_open ? -0.3 : 0);
+  sheet.line({hinge, hinge + Vec2{along.x * turn.x - along.y * turn.y, along.x * turn.y + along.y * turn.x}}, colour,
+             3);
+  for (const Vec2 end : {hinge, contact}) sheet.dot(end, 4, colour);
+  const Vec2 middle = (hinge + contact) * 0.5;
+  sheet.take(Rect{middle.x, middle.y}.grown(norm(along) / 2 + 3));
+}
+
+void draw_line(const Drawing& drawing, const Line& line, const Polyline& way) {
+  Sheet& sheet = drawing.sheet;
+  const bool is_within =
+      drawing.plan.seats[index(line.from.nodes[0])].block == drawing.plan.seats[index(line.to.nodes[0])].block;
+  const bool is_busy = line.rate > 0 && (!line.is_minor || is_within);
+  const bool is_cut = is_walled(drawing.content, line.from.nodes, line.to.nodes);
+  const Ink ink = !is_busy ? Ink::quiet : line.is_failing() || is_cut ? Ink::refusing : Ink::serving;
+  const double width =
+      is_busy && !line.is_minor ? std::clamp(std::round(2 + 1.4 * std::log10(1 + line.rate)), 2.0, 7.0) : 1.4;
+  const auto stroke = [&](const Polyline& part, bool is_live, bool is_last) {
+    Shape& shape = sheet.line(part, tinted(is_live ? ink : Ink::quiet, 0.5), is_live ? width : 1.4);
+    shape.is_dashed = !is_live && !is_within;
+    shape.has_arrow = is_last && (is_live || !line.is_minor);
+    shape.subject = {"link", {}, line.from.nodes.front(), line.to.nodes.front()};
+    shape.tip = rate_label(line).text;
+  };
+  const double length = polylineLength(way), half_gap = std::min(16.0, length / 4);
+  const bool is_open = line.note.breaker == LinkNote::Switch::open;
+  if (is_cut && is_within) {
+    // The wall shows the cut.
+  } else if (is_cut || line.note.breaker != LinkNote::Switch::none) {
+    const Polyline before = slice(way, 0, length / 2 - half_gap), after = slice(way, length / 2 + half_gap, length);
+    stroke(before, is_busy && !is_open, false);
+    stroke(after, is_busy && !is_cut && !is_open, true);
+    if (is_cut) {
+      const auto [at, heading] = pose_at(way, 0.5);
+      const Vec2 across{-heading.y * 28, heading.x * 28};
+      sheet.line({at - across, at + across}, {Ink::refusing}, 4).is_dashed = true;
+      sheet.cross(at);
+    } else {
+      draw_switch(sheet, before.back(), after.front(), line.note.breaker);
+    }
+  } else {
+    stroke(way, is_busy, true);
+  }
+  if (!is_busy || is_cut || is_open || drawing.overlay.names_messages || !drawing.overlay.hops.empty()) return;
+  constexpr Duration kPassage = Duration::milliseconds(900);
+  for (std::int64_t i = 0; i < (line.rate < 5 || line.is_minor ? 1 : 2); ++i) {
+    const Instant begins = Instant::at(Duration::milliseconds(450 * i));
+    sheet.dot(way.front(), 3.5, {ink}).motion =
+        motion_along(way, begins, begins + kPassage, picture::Motion::Outside::repeats);
+  }
+}
+
+}  // namespace
+
+void draw_links(const Drawing& drawing) {
+  std::vector<Line> lines;
+  const auto append = [&](const std::vector<Line>& more) { lines.insert(lines.end(), more.begin(), more.end()); };
+  for (const Block& block : drawing.plan.blocks)
+    if (block.is_ring) append(lines_within(drawing.content, block));
+  for (const GroupLink& link : drawing.survey.links) append(lines_of(drawing, link));
+  const auto way_of = [&](const Line& line) { return drawing.plan.router.way(line.from.area, line.to.area); };
+  for (const Line& line : lines) draw_line(drawing, line, way_of(line));
+  if (!drawing.overlay.hops.empty()) return;
+  // Notes choose their places before the rates do.
+  for (const Line& line : lines) drawing.sheet.label(way_of(line), line.note.label, 84);
+  for (const Line& line : lines)
+    if (line.note.label.text.empty())
+      drawing.sheet.label(way_of(line), rate_label(line),
+                          line.is_failing() || line.note.breaker != LinkNote::Switch::none ? 36 : 0);
+}
+
+}  // namespace orrery::scene

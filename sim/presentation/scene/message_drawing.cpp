@@ -1,0 +1,121 @@
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include <fmt/ranges.h>
+
+#include "presentation/scene/drawing.h"
+#include "presentation/scene/part_drawing.h"
+
+namespace orrery::scene {
+
+namespace {
+
+// Empty if a node is hidden, or if both are on one card without dots.
+Polyline way_between(const Plan& plan, NodeId from, NodeId to, double length_min = 0) {
+  const Place *source = plan.place_of(from), *target = plan.place_of(to);
+  if (source == nullptr || target == nullptr || from == to) return {};
+  if (source == target)
+    return source->dot_pitch > 0 ? Polyline{plan.spot_of(from).centre(), plan.spot_of(to).centre()} : Polyline{};
+  const Block &first = plan.blocks[plan.seats[index(from)].block], &second = plan.blocks[plan.seats[index(to)].block];
+  if (&first == &second)
+    return plan.router.way(source->area, target->area, std::max(length_min, first.is_ring ? 0.0 : 40.0));
+  const auto end = [](const Block& block, const Place& place) {
+    return block.is_column || block.is_ring ? place.area : block.area;
+  };
+  return plan.router.way(end(first, *source), end(second, *target), length_min);
+}
+
+void draw_hops(const Drawing& drawing) {
+  struct Leg {
+    Polyline way;
+    std::vector<std::size_t> numbers;
+    Ink ink = Ink::good;
+  };
+  std::map<std::pair<NodeId, NodeId>, Leg> legs;
+  std::size_t number = 0;
+  for (const gui::Hop& hop : drawing.overlay.hops) {
+    ++number;
+    const Polyline way = way_between(drawing.plan, hop.from, hop.to);
+    if (way.empty() || hop.sent > drawing.time) continue;
+    Leg& leg = legs[std::minmax(hop.from, hop.to)];
+    leg.way = way;
+    leg.numbers.push_back(number);
+    leg.ink = hop.hasFailed ? Ink::refusing : hop.kind == gui::Hop::Kind::event ? Ink::slow : Ink::good;
+    Shape& line = drawing.sheet.line(way, {leg.ink}, 2.5);
+    line.has_arrow = true;
+    line.tip = hop.text;
+    line.event = hop.ends;
+    drawing.sheet.dot(way.front(), 6, {leg.ink}).motion =
+        motion_along(way, hop.sent, hop.arrives, picture::Motion::Outside::vanishes);
+  }
+  for (const auto& [ends, leg] : legs)
+    drawing.sheet.label(leg.way, {fmt::format("{}", fmt::join(leg.numbers, ", ")), leg.ink}, 36);
+}
+
+}  // namespace
+
+void draw_transfers(const Drawing& drawing) {
+  constexpr std::size_t kTransfersMax = 4;
+  std::set<std::pair<NodeId, NodeId>> drawn;
+  for (const Transfer& transfer : drawing.content.transfers) {
+    if (drawing.plan.place_of(transfer.from) == drawing.plan.place_of(transfer.to)) continue;
+    const Polyline way = way_between(drawing.plan, transfer.from, transfer.to, 90);
+    if (way.empty() || drawn.size() == kTransfersMax || !drawn.emplace(transfer.from, transfer.to).second) continue;
+    Shape& line = drawing.sheet.line(way, {transfer.item.colour.ink, transfer.item.colour.index, 0.55}, 5);
+    line.has_arrow = true;
+    line.tip = transfer.label;
+    // The item travels between the cards, and has its name wherever that covers no other text.
+    const double length = polylineLength(way), clear = std::min(22.0, length / 2);
+    const Polyline part = slice(way, clear, length - clear);
+    const picture::Motion motion = motion_along(part, transfer.began, transfer.ends, picture::Motion::Outside::rests);
+    const picture::Point moved = offset_at(motion, drawing.time).value_or(picture::Point{});
+    const double width = std::max(20.0, text_width(transfer.item.text, kStrong) + 10);
+    const Rect start{part.front().x - width / 2, part.front().y - 10, width, 20},
+        now{start.x + moved.x, start.y + moved.y, width, 20};
+    Item item = transfer.item;
+    item.style = Item::Style::solid;
+    (drawing.sheet.is_free(now) ? draw_item(drawing.sheet, item, start)
+                                : drawing.sheet.dot(part.front(), 6, item.colour))
+        .motion = motion;
+    drawing.sheet.take(now);
+    drawing.sheet.label(way, {transfer.label, Ink::quiet}, 24);
+  }
+}
+
+void draw_messages(const Drawing& drawing) {
+  constexpr std::size_t kMessagesMax = 200, kNamedMax = 8;
+  if (!drawing.overlay.hops.empty()) return draw_hops(drawing);
+  std::set<std::pair<const Place*, const Place*>> named;
+  std::size_t count = 0;
+  for (const Flight& flight : drawing.content.flights) {
+    const bool is_vote = flight.look == MessageLook::vote || flight.look == MessageLook::vote_reply;
+    if ((flight.is_hidden && !drawing.shows_hidden) || (!drawing.overlay.names_messages && !is_vote)) continue;
+    Polyline way = way_between(drawing.plan, flight.from, flight.to);
+    if (way.empty()) continue;
+    if (++count > kMessagesMax) break;
+    const bool is_stopped = flight.is_lost && is_walled(drawing.content, {&flight.from, 1}, {&flight.to, 1});
+    if (is_stopped) way = slice(way, 0, polylineLength(way) / 2);
+    const Ink ink = is_stopped ? Ink::refusing : flight.name.ink;
+    const Place *from = drawing.plan.place_of(flight.from), *to = drawing.plan.place_of(flight.to);
+    // One request among hundreds a second needs no name: its line has the rate.
+    double rate = 0;
+    if (from != to && named.size() < kNamedMax)
+      for (const Traffic& traffic : drawing.content.traffic)
+        if (std::minmax({drawing.plan.place_of(traffic.from), drawing.plan.place_of(traffic.to)}) ==
+            std::minmax({from, to}))
+          rate += traffic.rate;
+    if (from != to && named.size() < kNamedMax && (is_vote || rate < 100) &&
+        named.insert(std::minmax({from, to})).second) {
+      drawing.sheet.line(way, tinted(ink, 0.5), 1.2).has_arrow = !is_stopped;
+      if (is_stopped) drawing.sheet.cross(way.back());
+      drawing.sheet.label(way, {flight.name.text, ink}, 12);
+    }
+    Shape& dot = drawing.sheet.dot(way.front(), from == to ? 2 : 4.5, {is_emphasised(ink) ? ink : Ink::serving});
+    dot.motion = motion_along(way, flight.sent, flight.arrives, picture::Motion::Outside::vanishes);
+    dot.tip = flight.name.text;
+    dot.event = flight.ends;
+  }
+}
+
+}  // namespace orrery::scene

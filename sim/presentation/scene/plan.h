@@ -1,0 +1,50 @@
+// Where the cards stand in a view. It is made once for a whole run, so that cards do not move.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "presentation/scene/routing.h"
+#include "presentation/scene/survey.h"
+
+namespace orrery::scene {
+
+// The place of one card: for a node, a replica set or a folded group.
+struct Place {
+  std::string title;
+  std::vector<NodeId> nodes;
+  Rect area = {};
+  double dot_pitch = 0;  // of the grid at its bottom that has a dot for each node; 0: it has none
+
+  double dots_height() const;
+  Rect dot(std::size_t number) const;
+};
+
+// The places of one group; none if it is hidden.
+struct Block {
+  Rect area = {};
+  std::vector<Place> places = {};
+  bool is_ring = false;    // there is room for messages among its cards
+  bool is_column = false;  // a line from the side reaches each card
+  bool has_heading = false;
+};
+
+struct Plan {
+  double scale = 1;  // a small system is enlarged; all coordinates are before that
+  Rect bounds = {};
+  std::vector<Block> blocks = {};  // by group
+  struct Seat {
+    std::size_t block = 0, place = 0;
+  };
+  std::vector<Seat> seats = {};  // by node
+  Router router = {};
+
+  // nullptr if the node is hidden or unknown.
+  const Place* place_of(NodeId node) const;
+  // Its dot, or else its card. The node is not hidden.
+  Rect spot_of(NodeId node) const;
+};
+
+Plan plan_of(const Survey& survey, const View& view);
+
+}  // namespace orrery::scene

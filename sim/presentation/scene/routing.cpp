@@ -1,0 +1,110 @@
+#include "presentation/scene/routing.h"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+
+namespace orrery::scene {
+
+namespace {
+
+// The middle of a box's side, facing outwards.
+gui::Pose port(const Rect& box, Vec2 side) {
+  return {box.centre() + Vec2{side.x * box.width / 2, side.y * box.height / 2}, side};
+}
+
+// A cubic Bézier curve. It bulges by `bulge` where an end faces away from the other.
+Polyline curve(gui::Pose from, gui::Pose to, double bulge = 24) {
+  constexpr int kSteps = 20;
+  const bool is_corner = dot(from.heading, to.heading) == 0;
+  const auto handle = [&](gui::Pose end, Vec2 other) {
+    const double ahead = dot(other - end.at, end.heading);
+    if (from.heading == to.heading) return end.at + end.heading * (std::max(0.0, ahead) + bulge);
+    return end.at + end.heading * (ahead > 0 ? ahead * (is_corner ? 0.85 : 0.5) : bulge);
+  };
+  const Vec2 first = handle(from, to.at), second = handle(to, from.at);
+  if (dot(from.heading, to.heading) < 0 && std::abs(cross(to.at - from.at, from.heading)) < 1.1)
+    return {from.at, to.at};
+  Polyline points;
+  for (int step = 0; step <= kSteps; ++step) {
+    const double t = 1.0 * step / kSteps, u = 1 - t;
+    points.push_back(from.at * (u * u * u) + first * (3 * u * u * t) + second * (3 * u * t * t) + to.at * (t * t * t));
+  }
+  return points;
+}
+
+// Two curves, joined by a straight lane.
+Polyline through_lane(gui::Pose from, Vec2 entry, Vec2 exit, gui::Pose to) {
+  const Vec2 along = (exit - entry) * (1 / std::max(1.0, norm(exit - entry)));
+  Polyline points = curve(from, {entry, along * -1});
+  const Polyline rest = curve({exit, along}, to);
+  points.insert(points.end(), rest.begin(), rest.end());
+  return points;
+}
+
+}  // namespace
+
+double Router::length_hidden(const Polyline& way) const {
+  double hidden = 0;
+  for (std::size_t i = 1; i < way.size(); ++i) {
+    const double length = norm(way[i] - way[i - 1]);
+    const int steps = 1 + static_cast<int>(length / 16);
+    for (int step = 0; step < steps; ++step) {
+      const Vec2 at = way[i - 1] + (way[i] - way[i - 1]) * ((step + 0.5) / steps);
+      const double margin = std::min(norm(at - way.front()), norm(at - way.back())) > 24 ? 5 : 0;
+      bool is_hidden = !bounds_.grown(-3).contains(at);
+      for (const Rect& card : cards_) is_hidden = is_hidden || card.grown(margin).contains(at);
+      if (is_hidden) hidden += length / steps;
+    }
+  }
+  return hidden;
+}
+
+// `from` does not begin to the right of `to`.
+Polyline Router::search(const Rect& from, const Rect& to, double length_min) const {
+  constexpr Vec2 kRight{1, 0}, kLeft{-1, 0}, kDown{0, 1}, kUp{0, -1};
+  Polyline best;
+  double least = std::numeric_limits<double>::infinity();
+  const auto consider = [&](Polyline way, double cost) {
+    const double length = polylineLength(way);
+    cost += length + 8 * std::max(0.0, length_min - length);
+    if (cost < least) cost += 12 * length_hidden(way);
+    if (cost >= least) return;
+    least = cost;
+    best = std::move(way);
+  };
+  const double across = to.x - from.right();
+  if (across > 0) consider(curve(port(from, kRight), port(to, kLeft)), across > 44 ? 0 : 140);
+  for (const Vec2 out : {kRight, kDown, kUp, kLeft})
+    for (const Vec2 in : {kRight, kUp, kDown, kLeft}) {
+      consider(curve(port(from, out), port(to, in)), out == in          ? (out == kLeft ? 260 : 160)
+                                                     : dot(out, in) < 0 ? 100
+                                                                        : 150);
+      if (out == in) consider(curve(port(from, out), port(to, in), 56), out == kLeft ? 220 : 120);
+    }
+  for (const Rect& card : cards_) {
+    if (across > 120)
+      for (const double y : {card.y - 14, card.bottom() + 14})
+        consider(through_lane(port(from, kRight), {from.right() + 54, y}, {to.x - 54, y}, port(to, kLeft)), 160);
+    const double turn = from.y < to.y ? 30 : -30;
+    if (across <= 0 && std::abs(from.centre().y - to.centre().y) > 90)
+      for (const Vec2 side : {kRight, kLeft}) {
+        const double x = port(card.grown(18), side).at.x;
+        consider(through_lane(port(from, side), {x, from.centre().y + turn}, {x, to.centre().y - turn}, port(to, side)),
+                 side == kLeft ? 300 : 220);
+      }
+  }
+  return best;
+}
+
+Polyline Router::way(const Rect& from, const Rect& to, double length_min) const {
+  if (std::pair(to.x, to.y) < std::pair(from.x, from.y)) {
+    const Polyline back = way(to, from, length_min);
+    return {back.rbegin(), back.rend()};
+  }
+  Polyline& known = known_[{from.x, from.y, to.x, to.y, length_min}];
+  if (known.empty()) known = search(from, to, length_min);
+  return known;
+}
+
+}  // namespace orrery::scene

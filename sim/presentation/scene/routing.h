@@ -1,0 +1,31 @@
+// Finds a smooth line from one box to another around the cards.
+#pragma once
+
+#include <array>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "presentation/scene/sheet.h"
+
+namespace orrery::scene {
+
+class Router {
+ public:
+  Router() = default;
+  Router(Rect bounds, std::vector<Rect> cards) : bounds_(bounds), cards_(std::move(cards)) {}
+
+  // From border to border, and the same line in both directions. `length_min` makes room for something that travels on
+  // it.
+  Polyline way(const Rect& from, const Rect& to, double length_min = 0) const;
+
+ private:
+  Polyline search(const Rect& from, const Rect& to, double length_min) const;
+  double length_hidden(const Polyline& way) const;
+
+  Rect bounds_;
+  std::vector<Rect> cards_;
+  mutable std::map<std::array<double, 5>, Polyline> known_;
+};
+
+}  // namespace orrery::scene

@@ -1,0 +1,123 @@
+#include "presentation/scene/sheet.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace orrery::scene {
+
+using picture::Form;
+
+Shape& Sheet::box(const Rect& area, double radius, Colour fill, Colour stroke) {
+  return shapes_.emplace_back(Shape{
+      .points = {{area.x, area.y}, {area.right(), area.bottom()}}, .fill = fill, .stroke = stroke, .size = radius});
+}
+
+Shape& Sheet::line(const Polyline& points, Colour colour, double width) {
+  Shape& shape = shapes_.emplace_back(Shape{.form = Form::series, .stroke = colour, .stroke_width = width});
+  for (const Vec2 point : points) shape.points.push_back({point.x, point.y});
+  return shape;
+}
+
+Shape& Sheet::dot(Vec2 at, double radius, Colour fill) {
+  return shapes_.emplace_back(Shape{.form = Form::marker, .points = {{at.x, at.y}}, .fill = fill, .size = radius});
+}
+
+void Sheet::cross(Vec2 at) {
+  dot(at, 9, {Ink::surface}).stroke = {Ink::refusing};
+  dot(at, 4, {Ink::refusing}).symbol = picture::Symbol::cross;
+  take(Rect{at.x, at.y}.grown(9));
+}
+
+void Sheet::text(Vec2 at, const Text& text, Font font, picture::Align align) {
+  if (text.text.empty()) return;
+  shapes_.push_back({.form = Form::label,
+                     .points = {{at.x, at.y}},
+                     .text = text.text,
+                     .text_colour = {text.ink},
+                     .text_size = font.size,
+                     .is_bold = font.is_bold,
+                     .align = align});
+}
+
+void Sheet::pill(const Rect& area, const std::vector<std::string>& lines, Ink ink) {
+  box(area, kPillHeight / 2, tinted(ink));
+  Vec2 at{area.centre().x, area.y + kPillHeight / 2};
+  for (const std::string& one : lines) {
+    text(at, {one, ink}, kStrong, picture::Align::centre);
+    at.y += kLineHeight - 2;
+  }
+}
+
+bool Sheet::is_free(const Rect& area) const {
+  return bounds_.contains({area.x, area.y}) && bounds_.contains({area.right(), area.bottom()}) &&
+         std::ranges::none_of(taken_, [&](const Rect& other) { return other.overlaps(area); });
+}
+
+bool Sheet::try_label(const Polyline& way, const std::vector<std::string>& lines, Ink ink, double offset) {
+  double width = 0;
+  for (const std::string& one : lines) width = std::max(width, text_width(one, kStrong) + 2 * kPillPadding);
+  const double height = kPillHeight + (kLineHeight - 2) * static_cast<double>(lines.size() - 1);
+  for (const double share : {0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2}) {
+    const auto [anchor, heading] = pose_at(way, share);
+    const Vec2 aside = std::abs(heading.x) > 0.5 ? Vec2{0, -offset - height / 2} : Vec2{offset + width / 2, 0};
+    for (const double side : {1.0, -1.0}) {
+      const Vec2 centre = offset > 0 ? anchor + aside * side : anchor;
+      const Rect area{std::round(centre.x - width / 2), std::round(centre.y - height / 2), width, height};
+      if (!is_free(area.grown(2))) continue;
+      take(area);
+      labels_.push_back({area, lines, ink, anchor});
+      return true;
+    }
+  }
+  return false;
+}
+
+void Sheet::label(const Polyline& way, const Text& text, double reach) {
+  constexpr double kStep = 12;
+  for (std::string rest = text.text; !rest.empty();
+       rest = clauses_within(rest, text_width(rest, kStrong) - 1, kStrong)) {
+    const double width = text_width(rest, kStrong);
+    for (int step = 0; step * kStep <= reach; ++step)
+      for (const double share : {1.0, 0.66, 0.45}) {
+        const std::vector<std::string> lines = wrapped_lines(rest, width * share + 1, kStrong);
+        const auto is_whole = [&](const std::string& one) {
+          return rest.find(one) != std::string::npos && !one.empty();
+        };
+        if (lines.size() <= 3 && std::ranges::all_of(lines, is_whole) && try_label(way, lines, text.ink, step * kStep))
+          return;
+      }
+  }
+}
+
+picture::Diagram Sheet::finish(double scale) {
+  for (const Label& one : labels_)
+    if (!one.area.grown(26).contains(one.anchor)) line({one.anchor, one.area.centre()}, tinted(one.ink, 0.5), 1);
+  for (const Label& one : labels_) {
+    box(one.area, kPillHeight / 2, {Ink::surface});
+    pill(one.area, one.lines, one.ink);
+  }
+  const auto enlarge = [scale](picture::Point& point) { point = {point.x * scale, point.y * scale}; };
+  for (Shape& shape : shapes_) {
+    std::ranges::for_each(shape.points, enlarge);
+    shape.size *= scale;
+    shape.stroke_width *= scale;
+    shape.text_size = std::floor(shape.text_size * scale);
+    if (shape.text_size < picture::kTextSizeMin) shape.text.clear();
+    if (!shape.motion) continue;
+    enlarge(shape.motion->by);
+    std::ranges::for_each(shape.motion->via, enlarge);
+  }
+  return {std::round(bounds_.width * scale), std::round(bounds_.height * scale), std::move(shapes_)};
+}
+
+gui::Pose pose_at(const Polyline& way, double share) { return poseAlong(way, share * polylineLength(way)); }
+
+picture::Motion motion_along(const Polyline& way, Instant from, Instant to, picture::Motion::Outside outside) {
+  const auto offset = [&](Vec2 at) { return picture::Point{at.x - way.front().x, at.y - way.front().y}; };
+  picture::Motion motion{from, to, offset(way.back()), {}, outside};
+  const int steps = way.size() > 2 ? 12 : 1;
+  for (int step = 1; step < steps; ++step) motion.via.push_back(offset(pose_at(way, 1.0 * step / steps).at));
+  return motion;
+}
+
+}  // namespace orrery::scene

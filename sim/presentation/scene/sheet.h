@@ -1,0 +1,65 @@
+// The drawing operations of the scene. The sheet knows which areas are taken, so that no label covers another.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "presentation/scene/scene.h"
+#include "presentation/text_metrics.h"
+
+namespace orrery::scene {
+
+using gui::Polyline;
+using gui::Vec2;
+using picture::Font;
+using picture::Shape;
+
+inline constexpr Font kBody{12}, kStrong{12, true}, kTitle{14, true};
+inline constexpr double kLineHeight = 17, kPillHeight = 20, kPillPadding = 7;
+
+constexpr bool is_emphasised(Ink ink) { return ink != Ink::quiet && ink != Ink::serving && ink != Ink::text; }
+constexpr Colour tinted(Ink ink, double opacity = 0.16) { return {ink, 0, opacity}; }
+
+// A returned reference is valid until the next shape is added.
+class Sheet {
+ public:
+  explicit Sheet(Rect bounds) : bounds_(bounds) {}
+
+  Shape& box(const Rect& area, double radius, Colour fill, Colour stroke = {});
+  Shape& line(const Polyline& points, Colour colour, double width);
+  Shape& dot(Vec2 at, double radius, Colour fill);
+  void cross(Vec2 at);
+  // `at` is the middle of its left end, its centre or the middle of its right end.
+  void text(Vec2 at, const Text& text, Font font = kBody, picture::Align align = picture::Align::left);
+  void pill(const Rect& area, const std::vector<std::string>& lines, Ink ink);
+
+  void take(const Rect& area) { taken_.push_back(area); }
+  bool is_free(const Rect& area) const;
+  // Puts a pill on the way, or at most `reach` beside it, on top of everything else. It is wrapped or loses clauses if
+  // necessary, and is omitted if there is still no room.
+  void label(const Polyline& way, const Text& text, double reach = 0);
+
+  // Enlarges everything by the scale. Text that would be too small is omitted.
+  picture::Diagram finish(double scale);
+
+ private:
+  struct Label {
+    Rect area;
+    std::vector<std::string> lines;
+    Ink ink;
+    Vec2 anchor;
+  };
+  bool try_label(const Polyline& way, const std::vector<std::string>& lines, Ink ink, double offset);
+
+  Rect bounds_;
+  std::vector<Shape> shapes_;
+  std::vector<Rect> taken_;
+  std::vector<Label> labels_;
+};
+
+// The point at a share of the way's length.
+gui::Pose pose_at(const Polyline& way, double share);
+// For a shape that is drawn at the start of the way.
+picture::Motion motion_along(const Polyline& way, Instant from, Instant to, picture::Motion::Outside outside);
+
+}  // namespace orrery::scene

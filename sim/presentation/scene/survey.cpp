@@ -1,0 +1,139 @@
+#include "presentation/scene/survey.h"
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+
+#include "presentation/run_scenario.h"
+
+namespace orrery::scene {
+
+namespace {
+
+void add_links(Survey& survey, const std::vector<gui::LayoutLink>& links) {
+  using What = gui::LayoutLink::What;
+  const auto number_of = [&](const std::string& name) {
+    return static_cast<std::size_t>(std::ranges::find(survey.groups, name, &SceneGroup::name) - survey.groups.begin());
+  };
+  for (const gui::LayoutLink& link : links) {
+    const GroupLink added{number_of(link.from), number_of(link.to), link.what != What::knows};
+    if (std::max(added.from, added.to) >= survey.groups.size()) continue;
+    if (link.what == What::peers) {
+      SceneGroup& group = survey.groups[added.from];
+      group.are_peers = true;
+      group.set_size = link.setSize < group.nodes.size() ? link.setSize : 0;
+    }
+    if (added.from == added.to) continue;
+    const auto known = std::ranges::find_if(survey.links, [&](const GroupLink& other) {
+      return std::minmax(other.from, other.to) == std::minmax(added.from, added.to);
+    });
+    if (known == survey.links.end())
+      survey.links.push_back(added);
+    else if (!known->carries_data && added.carries_data)
+      *known = added;
+  }
+}
+
+Survey structure_of(const gui::LayoutInput& input, const Scenario* scenario) {
+  Survey survey;
+  for (std::uint32_t i = 0; i < input.nodes.size(); ++i) {
+    const gui::LayoutNode& node = input.nodes[i];
+    if (survey.groups.empty() || survey.groups.back().name != node.group)
+      survey.groups.push_back({.name = node.group, .interest = 1});
+    survey.groups.back().nodes.push_back(NodeId{i});
+    survey.groups.back().names.push_back(node.name);
+    survey.groups.back().zones.push_back(node.zone);
+  }
+  add_links(survey, input.links);
+  if (scenario == nullptr) return survey;
+  survey.wish = scenario->show.layout;
+  for (SceneGroup& group : survey.groups) {
+    const auto declared = std::ranges::find(scenario->groups, group.name, &Group::name);
+    if (declared == scenario->groups.end()) continue;
+    const NodeKind& kind = *declared->kind;
+    group.is_hidden = std::ranges::count(scenario->show.hide, group.name) > 0;
+    group.are_clients = kind.has_operations && !kind.consumer;
+    if (group.are_clients || is_proxy(kind)) {
+      group.interest = group.are_clients ? -2 : 0;
+      continue;
+    }
+    if (!scenario->patterns.empty() && kind.pattern == scenario->patterns.front()) ++group.interest;
+    if (std::ranges::any_of(scenario->result.figures,
+                            [&](const Expectation& figure) { return figure.of && figure.of->group == group.name; }))
+      ++group.interest;
+  }
+  return survey;
+}
+
+// Evenly spaced, and in the middle of the first faults.
+std::set<Instant> instants_to_sample(const ContentReader& reader) {
+  const run_file::RunFile& file = reader.file();
+  const std::int64_t count = file.info().nodes.size() > 300 ? 3 : 10;
+  std::set<Instant> instants;
+  for (std::int64_t i = 1; i <= count; ++i)
+    instants.insert(Instant::at(Duration::nanoseconds(file.reached().nanoseconds() / count * i)));
+  for (const gui::FaultSpan& fault : reader.marks().faults()) {
+    if (std::ssize(instants) >= count + 4) break;
+    instants.insert(fault.from +
+                    Duration::nanoseconds((fault.to.value_or(file.reached()) - fault.from).nanoseconds() / 2));
+  }
+  return instants;
+}
+
+void weigh(SceneGroup& group, const std::vector<gui::FaultSpan>& faults, const std::vector<Content>& samples) {
+  bool is_singled_out = false;
+  for (const gui::FaultSpan& fault : faults)
+    for (const std::vector<NodeId>* side : {&fault.hit, &fault.fromSide, &fault.toSide}) {
+      std::vector<NodeId> members;
+      std::ranges::copy_if(*side, std::back_inserter(members), [&](NodeId node) { return group.has(node); });
+      if (members.empty() || members.size() == group.nodes.size()) continue;
+      is_singled_out = true;
+      if (fault.cuts && group.cut_off.empty() && 2 * members.size() <= group.nodes.size()) group.cut_off = members;
+    }
+  const auto states_differ = [&](const Content& sample) {
+    return std::ranges::any_of(group.nodes, [&](NodeId node) {
+      return sample.nodes[index(node)].state.ink != sample.nodes[index(group.nodes.front())].state.ink;
+    });
+  };
+  group.interest += is_singled_out ? 3 : std::ranges::any_of(samples, states_differ) ? 1 : 0;
+}
+
+// A session with a broker is declared by the client, whichever way its messages flow.
+void orient_by_traffic(Survey& survey) {
+  for (GroupLink& link : survey.links) {
+    double forward = 0, backward = 0;
+    const SceneGroup &from = survey.groups[link.from], &to = survey.groups[link.to];
+    for (const Content& sample : survey.samples)
+      for (const Traffic& traffic : sample.traffic) {
+        if (from.has(traffic.from) && to.has(traffic.to)) forward += traffic.rate;
+        if (to.has(traffic.from) && from.has(traffic.to)) backward += traffic.rate;
+      }
+    if (link.carries_data && backward > 2 * forward) std::swap(link.from, link.to);
+  }
+}
+
+}  // namespace
+
+Survey survey_of(ContentReader& reader) {
+  Survey survey = structure_of(gui::layoutInputOf(reader.file(), {}, 1), reader.scenario());
+  run_file::FrameReader frames(reader.file());
+  for (const Instant time : instants_to_sample(reader)) survey.samples.push_back(reader.at(frames.at(time)));
+  for (SceneGroup& group : survey.groups) weigh(group, reader.marks().faults(), survey.samples);
+  orient_by_traffic(survey);
+  return survey;
+}
+
+Survey survey_of(const Scenario& scenario) {
+  Survey survey = structure_of(gui::layoutInputOf(scenario, 1), &scenario);
+  Content& sample = survey.samples.emplace_back(Content{.nodes = std::vector<Card>(scenario.placements.size())});
+  for (const Fault& fault : scenario.faults) {
+    const auto* target = std::get_if<Selector>(&fault.target);
+    if (target == nullptr) continue;
+    const auto hit = std::ranges::find_if(
+        scenario.placements, [&](const Scenario::Placement& node) { return target->can_mean(node.node, node.group); });
+    if (hit != scenario.placements.end()) sample.nodes[hit - scenario.placements.begin()].state.ink = Ink::refusing;
+  }
+  return survey;
+}
+
+}  // namespace orrery::scene

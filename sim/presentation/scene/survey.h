@@ -1,0 +1,43 @@
+// What the layout knows of a whole run: its groups and links, and samples of what their cards will have to show.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "presentation/cards/content_reader.h"
+#include "presentation/layout_input.h"
+
+namespace orrery::scene {
+
+struct SceneGroup {
+  std::string name;
+  std::vector<NodeId> nodes = {};                   // consecutive
+  std::vector<std::string> names = {}, zones = {};  // of the nodes
+  std::vector<NodeId> cut_off = {};                 // the smaller side of the first partition that divides it
+  bool is_hidden = false;
+  bool are_peers = false;  // its nodes exchange messages
+  bool are_clients = false;
+  std::size_t set_size = 0;  // of its replica sets; 0: it has none
+  int interest = 0;          // how much the run concerns its single nodes; at 0 or less it is folded
+
+  bool has(NodeId node) const { return nodes.front() <= node && node <= nodes.back(); }
+  const std::string& name_of(NodeId node) const { return names[index(node) - index(nodes.front())]; }
+};
+
+struct GroupLink {
+  std::size_t from = 0, to = 0;  // in Survey::groups
+  bool carries_data = true;      // false: one group only consults or controls the other
+};
+
+struct Survey {
+  std::vector<SceneGroup> groups;
+  std::vector<GroupLink> links;  // at most one for each pair of groups
+  std::vector<Content> samples;
+  std::string wish;  // `show.layout`
+};
+
+Survey survey_of(ContentReader& reader);
+// Its only sample has empty cards, on which the targets of faults are marked.
+Survey survey_of(const Scenario& scenario);
+
+}  // namespace orrery::scene
