@@ -6,7 +6,7 @@
 
 #include "export/run_html.h"
 #include "presentation/glyphs.h"
-#include "presentation/patterns/key_space.h"
+#include "presentation/patterns/sharding/key_space.h"
 #include "presentation/picture.h"
 #include "run_file/causes.h"
 #include "run_file/event_text.h"

@@ -1,6 +1,6 @@
 // The election panel's model in runs with leases.
 #include "gui/run_files.h"
-#include "presentation/patterns/candidacies.h"
+#include "presentation/patterns/leader_election/candidacies.h"
 
 namespace orrery::gui {
 namespace {

@@ -1,4 +1,4 @@
-#include "presentation/patterns/key_space.h"
+#include "presentation/patterns/sharding/key_space.h"
 
 #include <QTest>
 #include <catch2/catch.hpp>

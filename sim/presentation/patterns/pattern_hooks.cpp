@@ -2,7 +2,7 @@
 #include "presentation/pattern_hooks.h"
 
 #include "presentation/patterns/ballots.h"
-#include "presentation/patterns/key_space.h"
+#include "presentation/patterns/sharding/key_space.h"
 #include "presentation/patterns/route_shares.h"
 
 namespace orrery::gui {

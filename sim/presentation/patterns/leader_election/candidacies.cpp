@@ -1,4 +1,4 @@
-#include "presentation/patterns/candidacies.h"
+#include "presentation/patterns/leader_election/candidacies.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "presentation/patterns/diagrams/key_map.h"
+#include "presentation/patterns/sharding/key_map.h"
 
 #include <algorithm>
 #include <cmath>

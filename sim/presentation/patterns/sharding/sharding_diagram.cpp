@@ -12,7 +12,7 @@
 #include "patterns/sharding/leaderless/quorum_store.h"
 #include "patterns/sharding/shard_zones.h"
 #include "patterns/sharding/sharding_events.h"
-#include "presentation/patterns/diagrams/key_map.h"
+#include "presentation/patterns/sharding/key_map.h"
 #include "presentation/patterns/diagrams/recorded_diagram.h"
 #include "services/calls/call_events.h"
 

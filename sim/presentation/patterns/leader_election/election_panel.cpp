@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "patterns/leader_election/classic/classic_events.h"
-#include "presentation/patterns/candidacies.h"
+#include "presentation/patterns/leader_election/candidacies.h"
 #include "presentation/patterns/election.h"
 #include "presentation/patterns/panels/outage_spans.h"
 #include "presentation/patterns/panels/panel_kinds.h"
