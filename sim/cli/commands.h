@@ -89,6 +89,7 @@ struct ExportOptions {
   std::string output;        // a file; empty: standard output
   std::vector<std::string> more_runs = {};  // further run files for one page
   bool all_variants = false;                // the page also holds the other variants of the run's scenario
+  std::string at = {};                      // the time that an SVG file shows; empty: the end
 };
 
 // What the following ask is a run file (`run --trace`).

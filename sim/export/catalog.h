@@ -8,7 +8,7 @@
 
 namespace orrery {
 
-enum class RunFormat : std::uint8_t { html, shiviz, perfetto, edn, jsonl, csv, git };
+enum class RunFormat : std::uint8_t { html, shiviz, perfetto, edn, jsonl, csv, git, svg };
 
 struct NamedRunFormat {
   RunFormat format;
@@ -19,7 +19,8 @@ struct NamedRunFormat {
 inline constexpr NamedRunFormat kRunFormats[] = {
     {RunFormat::html, "html", 5'000'000},  // a page of about 100 MB
     {RunFormat::shiviz, "shiviz", 50'000}, {RunFormat::perfetto, "perfetto"}, {RunFormat::edn, "edn"},
-    {RunFormat::jsonl, "jsonl"},           {RunFormat::csv, "csv"},           {RunFormat::git, "git"}};
+    {RunFormat::jsonl, "jsonl"},           {RunFormat::csv, "csv"},           {RunFormat::git, "git"},
+    {RunFormat::svg, "svg"}};
 
 // The names of settings_formats() (call_settings.h).
 inline constexpr std::string_view kSettingsFormatNames[] = {"resilience4j", "envoy", "nginx"};

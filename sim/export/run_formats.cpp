@@ -1,5 +1,6 @@
 #include "export/run_formats.h"
 
+#include "export/run_svg.h"
 #include "run_file/event_json.h"
 
 namespace orrery {
@@ -13,6 +14,7 @@ void write_run(RunFormat format, const ExportedRun& run, const TextOutput& out) 
     case RunFormat::jsonl: return write_jsonl(run, out);
     case RunFormat::csv: return write_csv(run, out);
     case RunFormat::git: return write_git(run, out);
+    case RunFormat::svg: return out(moment_svg(run.file, run.file.reached()));
   }
 }
 

@@ -101,12 +101,14 @@ ExitCode export_settings(const ExportOptions& options) {
 }  // namespace
 
 ExitCode export_any(const ExportOptions& options, const std::string& seeds) {
+  if (!options.at.empty() && options.to != "svg")
+    return refuse("export", "--at needs --to svg: the other formats do not show a single moment");
   if (lesson::names_lessons(options.scenario)) return export_lessons(options, seeds);
   if (options.to == "gift" || options.to == "runs")
     return refuse("export", fmt::format("--to {} needs a lesson, but {} is none", options.to, options.scenario));
   if (!seeds.empty()) return refuse("export", "--seed and --seeds apply only to lessons");
-  if (options.to != "html" && (!options.more_runs.empty() || options.all_variants))
-    return refuse("export", "several runs and --all-variants need --to html");
+  if (options.to != "html" && options.to != "svg" && (!options.more_runs.empty() || options.all_variants))
+    return refuse("export", "several runs and --all-variants need --to html or svg");
   if (options.call.empty() && find_format(options.to) == nullptr) return export_run(options);
   if (!bound_programs().empty())
     return refuse("export", "--node needs --to html: the policies of a call are exported without a run");

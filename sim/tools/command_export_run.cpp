@@ -6,6 +6,7 @@
 #include "cli/runs/run_queries.h"
 #include "core/value_text.h"
 #include "export/run_html.h"
+#include "export/run_svg.h"
 #include "kit/program_binding.h"
 #include "scenario/diagnostics.h"
 #include "scenario/loader.h"
@@ -61,6 +62,10 @@ ExitCode export_run(const ExportOptions& options) {
   if (!since) return refuse("export", since.error());
   const auto until = read_time("--until", options.until);
   if (!until) return refuse("export", until.error());
+  const auto at = read_time("--at", options.at);
+  if (!at) return refuse("export", at.error());
+  if (format->format == RunFormat::svg && (*since || *until))
+    return refuse("export", "--to svg shows one moment: choose it with --at, not with --since or --until");
   if (options.all_variants && !options.variant.empty())
     return refuse("export", "--all-variants and --variant exclude each other");
   std::vector<std::string> inputs = options.more_runs;
@@ -70,6 +75,10 @@ ExitCode export_run(const ExportOptions& options) {
     output::ScratchFolder folder;
     const RecordedRuns runs = runs_to_export(options, is_page, folder);
     if (!runs) return runs.error();
+    const Instant end = runs->front().reached(), moment = at->value_or(end);
+    if (moment > end)
+      return refuse("export", fmt::format("--at needs a time from 0s to {}, where the run ends, found {}",
+                                          exact_text(end.since_start()), in_quotes(options.at)));
     std::vector<ExportedRun> parts;
     std::size_t count = 0;
     for (const run_file::RunFile& run : *runs) {
@@ -88,7 +97,12 @@ ExitCode export_run(const ExportOptions& options) {
     auto file = open_output("-o", options.output, inputs);
     if (!file) return refuse("export", file.error());
     const TextOutput out = [&](std::string_view text) { file->write(text); };
-    is_page ? write_page(parts, out) : write_run(format->format, parts.front(), out);
+    if (is_page)
+      write_page(parts, out);
+    else if (format->format == RunFormat::svg)
+      out(moment_svg(runs->front(), moment, std::span(*runs).subspan(1)));
+    else
+      write_run(format->format, parts.front(), out);
     if (const auto written = file->finish(); !written) return refuse("export", written.error());
     return ExitCode::held;
   });

@@ -8,7 +8,7 @@ MAX = 2**63 - 1
 RUN = "damaged.orrery"
 MESSAGE = "(SELECT min(id) FROM events WHERE kind = 1)"
 STATE = "(SELECT min(id) FROM events WHERE kind = 6)"
-EXPORTS = [["export", RUN, "--to", name] for name in ("html", "shiviz", "perfetto", "edn", "jsonl", "csv")]
+EXPORTS = [["export", RUN, "--to", name] for name in ("html", "shiviz", "perfetto", "edn", "jsonl", "csv", "svg")]
 EVENT_READERS = [["log", RUN, "--all"], ["state", RUN], ["diff", RUN, "whole.orrery"], *EXPORTS]
 
 

@@ -38,6 +38,7 @@ INTO_FOLDERS = {
 # Commands that write the file `named`.
 INTO_FILES = [
     ("export", "run.orrery", "--to=csv", "-o", "named"),
+    ("export", "run.orrery", "--to=svg", "-o", "named"),
     ("export", "course/one.yaml", "--to=html", "-o", "named"),
     ("export", "circuit-breaker/cascade", "--call=shop.payments", "--to=envoy", "-o", "named"),
     ("shrink", "failing.yaml", "--shrink-runs=0", "--junit", "named"),

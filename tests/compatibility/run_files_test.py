@@ -31,7 +31,7 @@ class RunFiles(ProgramTest):
         for file, records in RECORDS.items():
             with self.subTest(file):
                 text = {name: self.orrery("export", file, "--to", name).stdout
-                        for name in ("html", "shiviz", "perfetto", "edn", "jsonl", "csv", "git")}
+                        for name in ("html", "shiviz", "perfetto", "edn", "jsonl", "csv", "git", "svg")}
                 self.assertEqual(len(text["jsonl"].splitlines()), records)
                 self.assertEqual(len(text["csv"].splitlines()), records + 1)
                 self.assertEqual([(text["edn"].count(":invoke"),)], self.sql(file, "SELECT count(*) FROM operations"))

@@ -304,9 +304,9 @@ void CommandGrammar::add_export() {
           "what", asked_.exported.scenario,
           "A run file, a lesson or a folder of lessons; with --call or --to html also a scenario's name or file")
       ->required();
-  command.add_option("runs", asked_.exported.more_runs, "With --to html: further run files for the same page");
+  command.add_option("runs", asked_.exported.more_runs, "With --to html or svg: further run files to compare");
   command.add_flag("--all-variants", asked_.exported.all_variants,
-                   "With --to html: also run the other variants of the run's scenario");
+                   "With --to html or svg: also run the other variants of the run's scenario");
   command
       .add_option("--to", asked_.exported.to,
                   fmt::format("Output format. For a run: {}. For a lesson: html, gift, runs. For a call: {}",
@@ -324,6 +324,8 @@ void CommandGrammar::add_export() {
   command.add_option("--since,--from", asked_.exported.since, "Export the run from this time, such as 2s")
       ->type_name("TIME");
   command.add_option("--until", asked_.exported.until, "Export the run up to this time")->type_name("TIME");
+  command.add_option("--at", asked_.exported.at, "With --to svg: the time to draw, such as 2s (default: the end)")
+      ->type_name("TIME");
   command
       .add_option("--call", asked_.exported.call,
                   "The call whose policies are exported: calling group and called group")
