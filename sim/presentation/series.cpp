@@ -27,7 +27,8 @@ Against measuredAgainst(const Metric& metric) {
   return metric.name == "time_to_recover" ? Against::nothing : Against::runningTotal;
 }
 
-// Nothing where the fault has not struck.
+}  // namespace
+
 std::optional<Instant> instantOf(const run_file::RunFile& file, const InstantExpression& expression) {
   if (expression.fault.empty()) return Instant::start() + expression.offset;
   const RecordKind kind = expression.fault_end ? RecordKind::fault_ended : RecordKind::fault_began;
@@ -36,10 +37,15 @@ std::optional<Instant> instantOf(const run_file::RunFile& file, const InstantExp
   return found.front().record.time + expression.offset;
 }
 
-std::optional<ExpectedBound> boundOf(const run_file::RunFile& file, const Expectation& expectation,
-                                     const std::optional<RunResult>& result) {
-  ExpectedBound bound{
-      .claim = claim_text(expectation), .figure = bounds_text(expectation), .from = {}, .to = file.info().end};
+std::optional<ExpectedBound> boundOf(const run_file::RunFile& file, const Scenario& scenario,
+                                     const Expectation& expectation) {
+  const bool counts = expectation.variant.empty() || expectation.variant == scenario.variant;
+  // What is held against another variant's figure has no bound in this run.
+  if (!counts || expectation.kind != ExpectationKind::metric || !expectation.than.empty()) return std::nullopt;
+  ExpectedBound bound{.claim = FaultNames({&scenario, 1}).claim(claim_text(expectation)),
+                      .figure = bounds_text(expectation),
+                      .from = {},
+                      .to = file.info().end};
   if (expectation.during) {
     const auto from = instantOf(file, expectation.during->begin);
     const auto to = instantOf(file, expectation.during->end);
@@ -57,14 +63,20 @@ std::optional<ExpectedBound> boundOf(const run_file::RunFile& file, const Expect
   bound.isLeast = expectation.at_least.has_value();
   const auto& text = bound.isLeast ? expectation.at_least : expectation.at_most ? expectation.at_most : expectation.is;
   if (text && measuredAgainst(*metric) != Against::nothing) bound.bound = read_bound(metric->unit, *text);
-  if (result)
-    for (const ExpectationFinding& finding : result->expectations)
-      if (finding.line == expectation.line) {
-        bound.verdict = finding.finding.verdict;
-        bound.figure = finding.finding.figure;
-      }
   return bound;
 }
+
+MetricQuery queryOf(const Scenario& scenario, const Expectation& figure) {
+  MetricQuery query{find_metric(figure.subject), figure.statistic, {}, {}, scenario.groups.front().values.system()};
+  for (std::uint32_t i = 0; i < scenario.placements.size(); ++i) {
+    const Scenario::Placement& placement = scenario.placements[i];
+    const auto selects = [&](const Selector* term) { return term->can_mean(placement.node, placement.group); };
+    if (!figure.of || std::ranges::any_of(figure.of->terms(), selects)) query.nodes.push_back(NodeId{i});
+  }
+  return query;
+}
+
+namespace {
 
 // The series that an expectation is about; one of its own where the summary has none.
 std::size_t seriesFor(std::vector<SummaryQuery>& asked, const Scenario& scenario, const Expectation& expectation) {
@@ -73,13 +85,7 @@ std::size_t seriesFor(std::vector<SummaryQuery>& asked, const Scenario& scenario
     if (asked[i].query.metric->name == expectation.subject && asked[i].query.statistic == expectation.statistic &&
         asked[i].of == of)
       return i;
-  MetricQuery query{
-      find_metric(expectation.subject), expectation.statistic, {}, {}, scenario.groups.front().values.system()};
-  for (std::uint32_t i = 0; i < scenario.placements.size(); ++i) {
-    const Scenario::Placement& placement = scenario.placements[i];
-    if (!expectation.of || expectation.of->can_mean(placement.node, placement.group)) query.nodes.push_back(NodeId{i});
-  }
-  asked.push_back({of, std::move(query)});
+  asked.push_back({of, queryOf(scenario, expectation)});
   return asked.size() - 1;
 }
 
@@ -132,12 +138,14 @@ SeriesTable read(const run_file::RunFile& file, const Scenario& scenario, std::s
   std::vector<SummaryQuery> asked = summary_queries(scenario);
   const auto result = file.result();
   for (const Expectation& expectation : scenario.expectations) {
-    const bool counts = expectation.variant.empty() || expectation.variant == scenario.variant;
-    // What is held against another variant's figure has no bound in this run.
-    if (!counts || expectation.kind != ExpectationKind::metric || !expectation.than.empty()) continue;
-    auto bound = boundOf(file, expectation, result);
+    auto bound = boundOf(file, scenario, expectation);
     if (!bound) continue;
-    bound->claim = FaultNames({&scenario, 1}).claim(bound->claim);
+    if (result)
+      for (const ExpectationFinding& finding : result->expectations)
+        if (finding.line == expectation.line) {
+          bound->verdict = finding.finding.verdict;
+          bound->figure = finding.finding.figure;
+        }
     bound->series = seriesFor(asked, scenario, expectation);
     table.bounds.push_back(*std::move(bound));
   }

@@ -12,6 +12,16 @@
 #include "presentation/timeline_axis.h"
 #include "run/verdict.h"
 
+namespace orrery {
+struct Expectation;
+struct InstantExpression;
+struct MetricQuery;
+struct Scenario;
+namespace run_file {
+class RunFile;
+}
+}  // namespace orrery
+
 namespace orrery::gui {
 
 struct Series {
@@ -34,6 +44,14 @@ struct ExpectedBound {
   std::optional<double> bound = {};     // in the base unit
   bool isLeast = false;                 // otherwise: at most
 };
+
+// Nothing where the fault has not struck.
+std::optional<Instant> instantOf(const run_file::RunFile& file, const InstantExpression& expression);
+// Without a verdict. Nothing if the expectation sets no bound on a metric of this run.
+std::optional<ExpectedBound> boundOf(const run_file::RunFile& file, const Scenario& scenario,
+                                     const Expectation& expectation);
+// Over the whole run.
+MetricQuery queryOf(const Scenario& scenario, const Expectation& figure);
 
 struct SeriesTable {
   Instant end;

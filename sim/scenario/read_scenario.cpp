@@ -136,6 +136,7 @@ Scenario read_scenario(LoadContext& load, const YamlNode& root, const std::strin
   out.expectations = read_expectations(load, fields, expected_of);
   out.result = read_result(load, fields, expected_of);
   out.show = read_show(load, fields, out.groups);
+  out.show.claim = read_shown_claim(load, fields, expected_of);
   return out;
 }
 

@@ -140,7 +140,12 @@ void BreakersMeasure::close(std::pair<NodeId, NodeId> breaker, Instant at) {
 }
 
 void BreakersMeasure::on_finish(Instant end) {
-  while (!open_since_.empty()) close(open_since_.begin()->first, end);
+  // They stay open, so that the timeline can go on measuring.
+  const auto open = open_since_;
+  for (const auto& [breaker, since] : open) {
+    close(breaker, end);
+    open_since_[breaker] = end;
+  }
 }
 
 std::optional<double> BreakersMeasure::figure(std::string_view metric, std::string_view statistic) const {

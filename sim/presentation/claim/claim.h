@@ -9,18 +9,51 @@
 #include <tl/expected.hpp>
 
 #include "core/time.h"
+#include "presentation/picture.h"
+#include "presentation/series.h"
+#include "scenario/scenario.h"
 
 namespace orrery::scene {
 
 struct Claim {
   std::string name = {};  // of its line: the variant's title. A comparison replaces it by the run's name
   Instant end = {};
+  // In the metric's base unit, at each multiple of `step` and at `end`. Each depends only on earlier events.
   std::vector<std::optional<double>> values = {};
+  std::vector<bool> is_stalled = {};  // by value: it is missing because requests hang or fail
+  Duration step = Duration::seconds(1);
+
+  std::string variant = {};  // its id, for where the name does not fit
+  Expectation figure = {};
+  const Metric* metric = nullptr;
+  std::string scope = {};                 // the measured nodes; empty if no others have the metric
+  std::optional<Duration> trailing = {};  // the window of each value; nothing: all since `begin`
+  Instant begin = {};
+  std::optional<gui::ExpectedBound> bound = {};  // of a running total, it includes the total before its window
+  std::vector<Claim> peers = {};                 // the same figure of other nodes, where `result` compares them
+
+  std::size_t index_at(Instant time) const;  // of the latest value
+  Instant time_of(std::size_t position) const;
 };
+
+// The first that can be measured over time of: `show.claim`, the figures of `result`, the expectations, the success
+// rate, the metrics of the run's summary.
+Expectation claimed_figure(const Scenario& scenario);
 
 // Reads a whole run by a connection of its own, so any thread can call it. `like`: measures the figure of this claim,
 // for another variant or branch. `goes_on` can end it. The error is one line.
 tl::expected<Claim, std::string> read_claim(const std::string& run_file, const Claim* like = nullptr,
                                             const std::function<bool()>& goes_on = {});
+
+// A claim at one moment.
+struct Reading {
+  std::string value;    // "90%"
+  std::string caption;  // "of requests succeed (last 1 s)"
+  picture::Ink ink = picture::Ink::quiet;
+};
+Reading reading_at(const Claim& claim, Instant time);
+
+// Whether the bound asks for a good value. Others document the failure that a scenario demonstrates.
+bool is_goal(const Metric& metric, const gui::ExpectedBound& bound);
 
 }  // namespace orrery::scene

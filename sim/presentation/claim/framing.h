@@ -24,7 +24,9 @@ struct TimelineView {
   Instant time = {};              // of the playhead, where the lines end
   Instant seen = Instant::max();  // no chapter or fault that begins later is shown
 };
-// `claims`: this run's, then those that are drawn dashed; empty until they have been read.
+// `claims`: this run's, then those that are drawn dashed; empty until they have been read. It is drawn for a
+// background of Ink::surface. Each shape's Subject::type is "playhead" (it moves with the playhead), "line" (the
+// playhead uncovers it), "mark" (a chapter or fault) or "scale".
 picture::Diagram draw_timeline(const run_file::RunFile& file, const gui::Marks& marks, std::span<const Claim> claims,
                                const TimelineView& view);
 

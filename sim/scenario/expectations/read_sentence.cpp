@@ -5,7 +5,12 @@
 #include <fmt/format.h>
 
 #include "core/value_text.h"
+#include "patterns/registry.h"
 #include "scenario/document/yaml_nodes.h"
+#include "services/metrics/data_report.h"
+#include "services/metrics/fault_delays.h"
+#include "services/metrics/load_metrics.h"
+#include "services/metrics/recovery_metric.h"
 
 namespace orrery {
 namespace {
@@ -34,6 +39,11 @@ class SentenceReader {
     return std::move(out_);
   }
 
+  std::optional<Expectation> read_bare_figure() {
+    read_between(0, text_.size());
+    return out_.figures.empty() ? std::nullopt : std::optional(out_.figures.front());
+  }
+
  private:
   std::size_t find_brace(std::size_t from) const { return text_.find_first_of("{}", from); }
   Place place(std::size_t at) const { return load_.reporter.place_within(node_.place, text_, at); }
@@ -45,7 +55,7 @@ class SentenceReader {
   // [VARIANT:] [STAT] METRIC [of SELECTOR] [during WINDOW]
   void read_between(std::size_t begin, std::size_t end) {
     YamlNode figure = empty_map();
-    figure.place = place(begin - 1);
+    figure.place = begin == 0 ? node_.place : place(begin - 1);
     const auto find = [&](std::string_view word) { return std::min(text_.find(word, begin), end); };
     const auto add = [&](std::string_view key, std::size_t from, std::size_t to) {
       from = std::min(text_.find_first_not_of(' ', from), to);
@@ -120,6 +130,35 @@ Sentence read_result(LoadContext& load, const Fields& scenario, const ExpectedOf
   // What --set took away only the file's own sentence may name.
   if (load.is_changed && node->place.source == 0) load.reporter = before;
   return {};
+}
+
+bool has_time_series(const Metric& metric) {
+  const MetricFamily* family = &family_of(metric);
+  return family != &data_metrics && family != &load_metrics && family != &recovery_metrics &&
+         family != &event_delay_metrics;
+}
+
+std::optional<Expectation> read_shown_claim(LoadContext& load, const Fields& scenario, const ExpectedOf& expected_of) {
+  const YamlNode* show = scenario.node("show");
+  const YamlEntry* entry = show != nullptr ? show->find("claim") : nullptr;
+  if (entry == nullptr) return std::nullopt;
+  const YamlNode& node = entry->value;
+  if (!node.is_text() || node.text.empty() || node.text.find_first_of("{}:") != std::string::npos ||
+      node.text.find(" during ") != std::string::npos) {
+    load.reporter.error(node.place, "show.claim: expected one figure, without braces, a variant or a window",
+                        "write [STATISTIC] METRIC [of SELECTOR], such as: p99 latency of client");
+    return std::nullopt;
+  }
+  const Reporter before = load.reporter;
+  std::optional<Expectation> figure = SentenceReader(load, node, expected_of).read_bare_figure();
+  if (!figure || load.reporter.error_count() > before.error_count()) {
+    if (load.is_changed && node.place.source == 0) load.reporter = before;
+    return std::nullopt;
+  }
+  if (!has_time_series(*find_metric(figure->subject)))
+    load.reporter.error(node.place, fmt::format("show.claim: {} is only known at the end of a run", figure->subject),
+                        "choose a metric that can be drawn over time, such as success_rate");
+  return figure;
 }
 
 }  // namespace orrery

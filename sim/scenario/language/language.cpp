@@ -207,6 +207,9 @@ constexpr Key kShow[] = {
           "sharding-panel|breaker|election|events|migration|topics|spacetime|states|charts|circuit-breaker|"
           "leader-election|ambassador-diagram|cqrs-diagram|sharding-diagram",
           "Pattern diagram or panel that the window and a presentation open with; `nodes` shows no diagram"),
+    value("claim", text, "", "",
+          "Figure that the timeline draws, written as in `result` but without braces, variant or window: `p99 latency "
+          "of client`. By default the first figure of `result` or `expect`, or else the success rate"),
 };
 
 constexpr Key kScenario[] = {

@@ -45,7 +45,7 @@ class WriteGapMeasure final : public Measure {
     has_writes_ = true;
     if (record.kind == RecordKind::ok) end_gap(record.time);
   }
-  void on_finish(Instant end) override { end_gap(std::min(end, window().end)); }
+  void on_finish(Instant end) override { longest_ = std::max(longest_, std::min(end, window().end) - since_); }
   std::optional<double> figure(std::string_view, std::string_view) const override {
     if (!has_writes_ && open_.empty()) return std::nullopt;
     return static_cast<double>(longest_.nanoseconds());

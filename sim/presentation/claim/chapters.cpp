@@ -1,0 +1,93 @@
+#include "presentation/claim/chapters.h"
+
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "patterns/registry.h"
+#include "run_file/run_file.h"
+
+namespace orrery::scene {
+
+namespace {
+
+constexpr std::size_t kChaptersMax = 12;
+
+std::string victims_name(const run_file::RunFile& file, const std::vector<NodeId>& hit) {
+  const auto& nodes = file.info().nodes;
+  const std::string& group = nodes[index(hit.front())].group;
+  if (std::ranges::count(nodes, group, &RunInfo::NodeInfo::group) == std::ssize(hit) &&
+      std::ranges::all_of(hit, [&](NodeId node) { return nodes[index(node)].group == group; }))
+    return group;
+  return hit.size() == 1 ? nodes[index(hit.front())].name : fmt::format("{} nodes", hit.size());
+}
+
+std::vector<Chapter> fault_chapters(const run_file::RunFile& file, const std::vector<FaultBar>& bars) {
+  if (bars.empty()) return {};
+  std::set<Instant> cuts{Instant::start()};
+  for (const FaultBar& bar : bars) cuts.insert({bar.from, bar.to});
+  if (cuts.size() > kChaptersMax)
+    return {{Instant::start(), "normal"}, {bars.front().from, "repeated faults"}, {*cuts.rbegin(), "after the faults"}};
+  std::vector<Chapter> chapters;
+  for (const Instant cut : cuts) {
+    std::string name = "normal";
+    for (const FaultBar& bar : bars)
+      if (bar.to == cut) name = fmt::format("after the {}", bar.noun);
+    for (const FaultBar& bar : bars)
+      if (bar.from == cut || (bar.from < cut && cut < bar.to && bar.to < file.info().end)) name = bar.noun;
+    if (chapters.empty() || chapters.back().name != name) chapters.push_back({cut, name});
+  }
+  return chapters;
+}
+
+}  // namespace
+
+std::vector<FaultBar> fault_bars(const run_file::RunFile& file, const gui::Marks& marks, Instant seen) {
+  std::vector<FaultBar> bars;
+  std::vector<NodeId> hit;
+  const gui::FaultSpan* previous = nullptr;
+  for (const gui::FaultSpan& span : marks.faults()) {
+    if (span.from > seen) break;
+    if (previous != nullptr && previous->verb == span.verb && previous->from == span.from && previous->to == span.to) {
+      bars.back().tip.append("\n").append(span.text);
+    } else {
+      bars.push_back({span.from, span.to.value_or(file.info().end), {}, {}, span.text, span.began});
+      hit.clear();
+    }
+    previous = &span;
+    for (const NodeId node : span.hit)
+      if (std::ranges::count(hit, node) == 0) hit.push_back(node);
+
+    FaultBar& bar = bars.back();
+    const FaultVerb* verb = find_fault_verb(file.name(span.verb));
+    bar.is_command = verb == nullptr || is_admin_command(*verb);
+    std::string told(verb != nullptr ? verb->told : "");
+    bar.noun = told.substr(0, std::min(told.rfind(' '), told.find(" bridged")));
+    if (told.empty()) {
+      bar.noun = file.name(span.verb);
+      std::ranges::replace(bar.noun, '-', ' ');
+      told = bar.noun + ":";
+    }
+    bar.label = hit.empty() ? bar.noun : fmt::format("{} {}", told, victims_name(file, hit));
+  }
+  return bars;
+}
+
+std::vector<Chapter> chapters_of(const run_file::RunFile& file, const gui::Marks& marks, Instant seen) {
+  std::vector<Chapter> chapters = fault_chapters(file, fault_bars(file, marks, Instant::max()));
+  std::erase_if(chapters,
+                [&](const Chapter& chapter) { return chapter.from > seen || chapter.from >= file.info().end; });
+  for (Chapter& chapter : chapters) chapter.name = sentence_case(file, chapter.name);
+  return chapters;
+}
+
+std::string sentence_case(const run_file::RunFile& file, std::string text) {
+  if (text.empty() || text[0] < 'a' || text[0] > 'z') return text;
+  const std::string word = text.substr(0, text.find_first_of(" ,:'"));
+  const auto is_named = [&](const RunInfo::NodeInfo& node) { return node.name == word || node.group == word; };
+  if (std::ranges::none_of(file.info().nodes, is_named)) text[0] = static_cast<char>(text[0] - 'a' + 'A');
+  return text;
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,199 @@
+#include "presentation/claim/claim.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "core/value_text.h"
+#include "patterns/registry.h"
+#include "presentation/claim/captions.h"
+#include "presentation/claim/sampler.h"
+#include "run/expectation_text.h"
+#include "run/summary_queries.h"
+#include "run_file/closing.h"
+#include "run_file/replay.h"
+#include "run_file/sqlite.h"
+#include "scenario/expectations/read_sentence.h"
+
+namespace orrery::scene {
+
+namespace {
+
+Expectation figure_named(std::string_view metric, std::string_view statistic = {}) {
+  Expectation figure;
+  figure.kind = ExpectationKind::metric;
+  figure.subject = metric;
+  figure.statistic = statistic;
+  return figure;
+}
+
+bool is_same_metric(const Expectation& one, const Expectation& other) {
+  return one.kind == other.kind && one.subject == other.subject && one.statistic == other.statistic;
+}
+
+// The selected nodes whose kind has the metric.
+std::vector<NodeId> measured_nodes(const Scenario& scenario, const Expectation& figure) {
+  MetricQuery query = gui::queryOf(scenario, figure);
+  const MetricFamily& family = family_of(*query.metric);
+  std::erase_if(query.nodes, [&](NodeId node) {
+    return !family.concerns(
+        *std::ranges::find(scenario.groups, scenario.placements[index(node)].group, &Group::name)->kind);
+  });
+  return query.nodes;
+}
+
+Claim unmeasured_claim(const run_file::RunFile& file, const Scenario& scenario, const Expectation& figure) {
+  Claim claim{.name = scenario.variant,
+              .end = file.reached(),
+              .variant = scenario.variant,
+              .figure = figure,
+              .metric = find_metric(figure.subject)};
+  for (const Variant& variant : scenario.variants)
+    if (variant.id == scenario.variant && !variant.title.empty()) claim.name = variant.title;
+  if (figure.of && measured_nodes(scenario, figure) != measured_nodes(scenario, figure_named(figure.subject)))
+    claim.scope = figure.of->text();
+  if (caption_of(*claim.metric).aggregation == Aggregation::since && figure.during)
+    claim.begin = gui::instantOf(file, figure.during->begin).value_or(claim.end);
+  return claim;
+}
+
+void add_peers(Claim& claim, const run_file::RunFile& file, const Scenario& scenario) {
+  constexpr std::size_t kPeersMax = 3;
+  for (const Expectation& figure : scenario.result.figures) {
+    if (!is_same_metric(figure, claim.figure) || claim.scope.empty() || claim.peers.size() == kPeersMax) continue;
+    Claim peer = unmeasured_claim(file, scenario, figure);
+    if (!peer.scope.empty() && peer.scope != claim.scope &&
+        std::ranges::count(claim.peers, peer.scope, &Claim::scope) == 0)
+      claim.peers.push_back(std::move(peer));
+  }
+}
+
+// The first goal for the claim's figure, or else its first bound.
+std::optional<gui::ExpectedBound> bound_of(const Claim& claim, const run_file::RunFile& file,
+                                           const Scenario& scenario) {
+  const Aggregation aggregation = caption_of(*claim.metric).aggregation;
+  std::optional<gui::ExpectedBound> first;
+  for (const Expectation& expectation : scenario.expectations) {
+    if (!is_same_metric(expectation, claim.figure) ||
+        measured_nodes(scenario, expectation) != measured_nodes(scenario, claim.figure))
+      continue;
+    const auto found = gui::boundOf(file, scenario, expectation);
+    if (!found) continue;
+    gui::ExpectedBound bound = *found;
+    if (aggregation == Aggregation::total) {
+      const double before = claim.values[claim.index_at(bound.from)].value_or(0);
+      bound.bound = bound.bound.value_or(0) + before;
+      if (before > 0) bound.figure += " more";
+    } else if (aggregation != Aggregation::trailing && bound.from != claim.begin) {
+      continue;
+    }
+    if (is_goal(*claim.metric, bound)) return bound;
+    if (!first) first = bound;
+  }
+  return first;
+}
+
+picture::Ink ink_of_value(const Claim& claim, double value, Instant time) {
+  using picture::Ink;
+  const Caption caption = caption_of(*claim.metric);
+  const bool is_success = caption.better == Better::higher && claim.metric->unit == MetricUnit::percent;
+  if ((is_success && value < 0.95) || (caption.better == Better::zero && value > 0)) return Ink::refusing;
+  if (const auto& expected = claim.bound; expected && is_goal(*claim.metric, *expected)) {
+    const double limit = expected->bound.value_or(0);
+    const bool is_met = expected->isLeast ? is_at_least(value, limit) : is_at_most(value, limit);
+    const Instant begin = std::max(Instant::start(), time - claim.trailing.value_or(Duration()));
+    // Only a total or a maximum that is too high cannot be made up for in the rest of the bound's window.
+    const bool is_decided =
+        !expected->isLeast && (caption.aggregation == Aggregation::total || claim.figure.statistic == "max");
+    if (begin >= expected->from && time <= expected->to)
+      return is_met ? Ink::good : is_decided ? Ink::refusing : Ink::serving;
+  }
+  return is_success && value >= 0.99 ? Ink::good : Ink::serving;
+}
+
+}  // namespace
+
+std::size_t Claim::index_at(Instant time) const {
+  return time >= end ? values.size() - 1
+                     : static_cast<std::size_t>(std::max(time, Instant::start()).since_start() / step);
+}
+
+Instant Claim::time_of(std::size_t position) const {
+  return std::min(end, Instant::at(step * static_cast<std::int64_t>(position)));
+}
+
+bool is_goal(const Metric& metric, const gui::ExpectedBound& bound) {
+  const Better better = caption_of(metric).better;
+  return better != Better::neither && bound.isLeast == (better == Better::higher);
+}
+
+Expectation claimed_figure(const Scenario& scenario) {
+  if (scenario.show.claim) return *scenario.show.claim;
+  for (const auto* figures : {&scenario.result.figures, &scenario.expectations})
+    for (const Expectation& figure : *figures) {
+      const bool is_own =
+          figure.variant.empty() || figure.variant == scenario.variant || figure.than == scenario.variant;
+      if (is_own && figure.kind == ExpectationKind::metric && has_time_series(*find_metric(figure.subject)))
+        return figure;
+    }
+  if (std::ranges::any_of(scenario.groups, [](const Group& group) { return group.kind->has_operations; }))
+    return figure_named("success_rate");
+  for (const SummaryQuery& summary : summary_queries(scenario)) {
+    if (!has_time_series(*summary.query.metric)) continue;
+    Expectation figure = figure_named(summary.query.metric->name, summary.query.statistic);
+    if (!summary.of.empty()) figure.of.emplace().group = summary.of;
+    return figure;
+  }
+  return figure_named("messages_delivered");
+}
+
+tl::expected<Claim, std::string> read_claim(const std::string& run_file, const Claim* like,
+                                            const std::function<bool()>& goes_on) try {
+  const auto file = run_file::RunFile::open(run_file);
+  if (!file) return tl::unexpected(file.error());
+  const auto loaded = run_file::scenario_of(*file);
+  if (!loaded) return tl::unexpected(std::string("this version of Orrery cannot read the run's scenario"));
+  const Scenario& scenario = *loaded;
+  if (file->info().nodes.empty()) return tl::unexpected(run_file + ": the run has not started");
+  if (like != nullptr && like->metric == nullptr) like = nullptr;
+  Claim claim = unmeasured_claim(*file, scenario, like != nullptr ? like->figure : claimed_figure(scenario));
+  if (like == nullptr && scenario.variants.size() < 2) add_peers(claim, *file, scenario);
+
+  bool is_wanted = true;
+  const std::function<bool()> proceeds = [&] { return is_wanted = is_wanted && (!goes_on || goes_on()); };
+  std::vector<std::unique_ptr<Sink>> samplers;
+  std::vector<Sink*> sinks;
+  const auto measure = [&](Claim& line, const Claim* model) {
+    MetricQuery query = gui::queryOf(scenario, line.figure);
+    query.window.begin = line.begin;
+    sinks.push_back(
+        samplers.emplace_back(make_sampler(line, query, scenario.placements.size(), model, proceeds)).get());
+  };
+  measure(claim, like);
+  for (Claim& peer : claim.peers) measure(peer, &claim);
+  run_file::replay(*file, sinks, [&](RecordId) { return proceeds(); });
+  if (!is_wanted) return tl::unexpected(std::string("cancelled"));
+  // Another variant may lack the nodes; a count of 0 would be a false figure.
+  if (measured_nodes(scenario, claim.figure).empty()) std::ranges::fill(claim.values, std::optional<double>());
+  claim.bound = bound_of(claim, *file, scenario);
+  return claim;
+} catch (const SqliteError& error) {
+  return tl::unexpected(run_file + ": " + error.what());
+}
+
+Reading reading_at(const Claim& claim, Instant time) {
+  if (claim.values.empty()) return {};
+  const std::size_t position = claim.index_at(time);
+  const std::optional<double> value = claim.values[position];
+  std::string period = caption_of(*claim.metric).aggregation == Aggregation::level ? "" : " so far";
+  if (claim.trailing) period = fmt::format(" (last {})", exact_text(*claim.trailing));
+  if (claim.is_stalled[position])
+    return {"none",
+            fmt::format("of the requests{}{} succeed{}", claim.scope.empty() ? "" : " from ", claim.scope, period),
+            picture::Ink::refusing};
+  const std::string caption = caption_text(*claim.metric, claim.figure.statistic, claim.scope, value == 1.0);
+  if (!value) return {"–", caption + (claim.trailing ? " (no recent sample)" : " (no sample yet)")};
+  return {short_figure(claim.metric->unit, *value), caption + period, ink_of_value(claim, *value, time)};
+}
+
+}  // namespace orrery::scene

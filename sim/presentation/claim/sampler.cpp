@@ -1,0 +1,178 @@
+#include "presentation/claim/sampler.h"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+
+#include "kit/measure_traffic.h"
+#include "patterns/registry.h"
+#include "presentation/claim/captions.h"
+#include "services/metrics/operation_metrics.h"
+
+namespace orrery::scene {
+
+namespace {
+
+Duration round_share(Instant end, double share) {
+  return Duration::from_seconds(round_up(std::max(end.seconds() * share, 1e-9)));
+}
+
+void divide_run(Claim& claim, double steps_max) {
+  claim.step = round_share(claim.end, 1 / steps_max);
+  const auto steps = (claim.end.since_start() + claim.step - Duration::nanoseconds(1)) / claim.step;
+  claim.values.assign(static_cast<std::size_t>(steps) + 1, std::nullopt);
+  claim.is_stalled.assign(claim.values.size(), false);
+}
+
+std::size_t count_before(std::span<const Record> records, Instant time) {
+  return static_cast<std::size_t>(std::ranges::lower_bound(records, time, {}, &Record::time) - records.begin());
+}
+
+// Reads one Measure at each step. Its on_finish must only bring it up to date, so that it can go on afterwards.
+class RunningSampler final : public Sink {
+ public:
+  RunningSampler(Claim& claim, const MetricQuery& query, std::size_t node_count)
+      : claim_(claim), metrics_(node_count, {query}) {
+    divide_run(claim, claim.metric->is_final ? 400 : 2000);  // a final figure scans all data
+  }
+
+  void on_start(const RunInfo& info) override { metrics_.on_start(info); }
+  void on_batch(const RecordBatch& batch) override {
+    for (std::span<const Record> rest = batch.records; !rest.empty();) {
+      const std::size_t count =
+          next_ + 1 < claim_.values.size() ? count_before(rest, claim_.time_of(next_)) : rest.size();
+      metrics_.on_batch({rest.first(count), batch.descriptions});
+      rest = rest.subspan(count);
+      if (!rest.empty()) sample();
+    }
+  }
+  void on_finish(Instant /*end*/) override {
+    while (next_ < claim_.values.size()) sample();
+  }
+
+ private:
+  void sample() {
+    metrics_.on_finish(claim_.time_of(next_));
+    claim_.values[next_++] = metrics_.figure(0);
+  }
+
+  Claim& claim_;
+  Metrics metrics_;
+  std::size_t next_ = 0;
+};
+
+// Keeps the Records that the metric reads, and gives each window a Measure of its own. In general that needs the whole
+// history, so a long run gets fewer steps. The metrics of operations need only the operations that are still open.
+class TrailingSampler final : public Sink {
+ public:
+  TrailingSampler(Claim& claim, const MetricQuery& query, std::size_t node_count, const Claim* like,
+                  const std::function<bool()>& goes_on)
+      : claim_(claim),
+        query_(query),
+        nodes_(node_count, query.nodes),
+        family_(family_of(*query.metric)),
+        like_(like),
+        goes_on_(goes_on) {
+    if (family_.make == nullptr) return;
+    const auto measure = family_.make(nodes_, {}, family_.metrics);
+    reads_all_nodes_ = measure->reads_rows() || measure->reads_invocations();
+  }
+
+  bool reads_traffic() const override { return &family_ == &traffic_metrics; }
+  void on_start(const RunInfo& info) override { info_ = info; }
+  void on_batch(const RecordBatch& batch) override {
+    for (const Record& record : batch.records) {
+      const bool is_own = nodes_.contains(record.node);
+      if (is_own || reads_all_nodes_) records_.push_back(record);
+      if (record.kind == RecordKind::invoked) ++(is_own ? own_requests_ : other_requests_);
+    }
+  }
+  void on_finish(Instant /*end*/) override {
+    constexpr double kRecordsFed = 2e6;
+    const Duration window = suitable_window();
+    claim_.trailing = like_ != nullptr ? like_->trailing : window;
+    const double share_fed = is_of_operations() ? window.seconds() / std::max(claim_.end.seconds(), 1e-9) : 0.5;
+    divide_run(claim_, std::clamp(kRecordsFed / (share_fed * static_cast<double>(records_.size() + 1)), 60.0, 500.0));
+    sample_all();
+  }
+
+ private:
+  bool is_of_operations() const { return &family_ == &operation_metrics; }
+
+  // Long enough for a steady figure, and short enough to follow a fault.
+  Duration suitable_window() const {
+    const double wanted = query_.statistic.starts_with("p99") ? 500 : 40;
+    const double requests = std::max(1.0, own_requests_ > 0 ? own_requests_ : other_requests_);
+    return round_share(claim_.end, std::clamp(wanted / requests, 1.0 / 60, std::clamp(2 / requests, 1.0 / 12, 0.25)));
+  }
+
+  void sample_all() {
+    std::size_t first = 0;
+    for (std::size_t i = 0; i < claim_.values.size() && goes_on_(); ++i) {
+      const Instant now = claim_.time_of(i);
+      query_.window.begin = std::max(Instant::start(), now - claim_.trailing.value_or(now.since_start()));
+      if (is_of_operations())
+        for (const std::size_t begin = count_before(records_, query_.window.begin); first < begin; ++first)
+          skip(records_[first]);
+      const std::size_t last = now == claim_.end ? records_.size() : count_before(records_, now);
+      const std::span<const Record> fed = std::span(records_).subspan(first, last - first);
+
+      Metrics metrics(info_.nodes.size(), {query_});
+      metrics.on_start(info_);
+      for (const auto& [operation, earlier] : open_) metrics.on_batch({earlier, {}});
+      metrics.on_batch({fed, {}});
+      metrics.on_finish(now);
+      claim_.values[i] = metrics.figure(0);
+      const auto has = [&](RecordKind kind) { return std::ranges::find(fed, kind, &Record::kind) != fed.end(); };
+      claim_.is_stalled[i] = is_of_operations() && !claim_.values[i] && !has(RecordKind::ok) &&
+                             (!open_.empty() || has(RecordKind::failed) || has(RecordKind::info));
+    }
+  }
+
+  void skip(const Record& record) {
+    const std::pair operation(record.node, record.a);
+    switch (record.kind) {
+      case RecordKind::invoked: open_[operation] = {record}; break;
+      case RecordKind::event:
+        if (const auto open = open_.find(operation); open != open_.end()) open->second.push_back(record);
+        break;
+      case RecordKind::ok:
+      case RecordKind::failed:
+      case RecordKind::info: open_.erase(operation); break;
+      case RecordKind::crashed:
+        std::erase_if(open_, [&](const auto& open) { return open.first.first == record.node; });
+        break;
+      default: break;
+    }
+  }
+
+  Claim& claim_;
+  MetricQuery query_;
+  NodeSet nodes_;
+  const MetricFamily& family_;
+  const Claim* like_;
+  const std::function<bool()>& goes_on_;
+  bool reads_all_nodes_ = false;
+  RunInfo info_;
+  std::vector<Record> records_;
+  double own_requests_ = 0, other_requests_ = 0;
+  std::map<std::pair<NodeId, std::int64_t>, std::vector<Record>> open_;  // when the window begins
+};
+
+}  // namespace
+
+std::unique_ptr<Sink> make_sampler(Claim& claim, const MetricQuery& query, std::size_t node_count, const Claim* like,
+                                   const std::function<bool()>& goes_on) {
+  if (caption_of(*query.metric).aggregation == Aggregation::trailing)
+    return std::make_unique<TrailingSampler>(claim, query, node_count, like, goes_on);
+  return std::make_unique<RunningSampler>(claim, query, node_count);
+}
+
+double round_up(double value) {
+  const double power = std::pow(10, std::floor(std::log10(value)));
+  for (const double digit : {1, 2, 5})
+    if (digit * power >= value * (1 - 1e-9)) return digit * power;
+  return 10 * power;
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,20 @@
+// Computes a claim's values with the metric's own Measure, as if the run had ended at each of their instants.
+#pragma once
+
+#include <functional>
+#include <memory>
+
+#include "presentation/claim/claim.h"
+#include "run/metrics.h"
+
+namespace orrery::scene {
+
+// The sink fills in the values and their step. A trailing window is that of `like`, or else one that suits the traffic.
+// All but the query must outlive the sink.
+std::unique_ptr<Sink> make_sampler(Claim& claim, const MetricQuery& query, std::size_t node_count, const Claim* like,
+                                   const std::function<bool()>& goes_on);
+
+// The smallest of 1, 2 and 5 times a power of ten that is at least the positive value.
+double round_up(double value);
+
+}  // namespace orrery::scene
