@@ -48,12 +48,6 @@ void whenCharted(MainWindow& window, std::function<void()> act) {
   QTimer::singleShot(kLookEveryMs, &window, [&window, act] { whenCharted(window, act); });
 }
 
-// Calls when many nodes have found their places.
-void whenLaidOut(MainWindow& window, std::function<void()> act) {
-  if (window.room() == nullptr || !window.room()->stage().scene().force().isRunning()) return act();
-  QObject::connect(&window.room()->stage().scene().force(), &ForceJob::done, &window, act, Qt::SingleShotConnection);
-}
-
 int write(MainWindow& window, const WindowCommand& command) {
   QString error;
   if (command.screenshot.endsWith(QLatin1String(".svg"))) {
@@ -143,9 +137,7 @@ void takeScreenshot(MainWindow& window, const WindowCommand& command, std::funct
     }
     QTimer::singleShot(kChartsAndLayoutMs, &window, [&window, command, done] {
       if (!command.gif.isEmpty()) return film(window, command, done);
-      whenCharted(window, [&window, command, done] {
-        whenLaidOut(window, [&window, command, done] { done(write(window, command)); });
-      });
+      whenCharted(window, [&window, command, done] { done(write(window, command)); });
     });
   };
   const auto refuse = [done](const QString& why) {

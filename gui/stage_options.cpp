@@ -18,12 +18,14 @@ QString applyStageOptions(Stage& stage, RunSession& session, const WindowCommand
     return QObject::tr("this run has no diagram '%1'; available: %2")
         .arg(qt(diagram_name(command.diagram.toStdString())), ids.join(QLatin1String(", ")));
   }
+  if (command.isDiagramOnly && command.diagram.isEmpty() && !stage.diagrams().isShown())
+    stage.showDiagram(stage.diagrams().next());
   if (command.isDiagramOnly && !stage.diagrams().isShown()) return QObject::tr("--diagram-only: no diagram is shown");
-  if (command.isDiagramOnly) stage.setEnlarged(true);
   if (command.follow.isEmpty()) return {};
   const auto node = session.file().find_node(command.follow.toStdString());
   if (!node) return QObject::tr("--follow: this run has no node '%1'").arg(command.follow);
   const bool isFound = stage.followRequestAt(*node, command.until.value_or(command.seek.value_or(session.time())));
+  if (!command.diagram.isEmpty()) stage.showDiagram(command.diagram.toStdString());
   return isFound ? QString() : QObject::tr("--follow: no request passes %1 at this time").arg(command.follow);
 }
 

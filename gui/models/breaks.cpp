@@ -28,18 +28,14 @@ std::string_view slowed(const NodeKind* kind) {
   return answersCalls(kind) && !can_lead(*kind) ? "service" : hasDisk(kind) ? "disk" : "network";
 }
 
-// Both of the same thing: for a while, and to the end of the run.
-void addBoth(std::vector<Break>& all, const QString& title, const QString& told, const std::string& fault,
-             Duration lasts) {
-  const QString prose = qt(exact_text(lasts));
-  all.push_back({QObject::tr("%1 for %2").arg(title, prose),
-                 QObject::tr("%1 for %2").arg(told, prose),
-                 {fmt::format("{}, for: {}", fault, duration_text(lasts))}});
-  QString toEnd = title;
-  all.push_back({QObject::tr("%1 until the run ends").arg(toEnd.remove(QLatin1Char('&'))), told, {fault}});
-}
-
 }  // namespace
+
+Break lastingFor(Break fault, std::optional<Duration> lasts) {
+  if (!lasts || !fault.takesDuration) return fault;
+  fault.told = QObject::tr("%1 for %2").arg(fault.told, qt(exact_text(*lasts)));
+  for (std::string& one : fault.faults) one += ", for: " + duration_text(*lasts);
+  return fault;
+}
 
 Duration whileOf(Duration run) {
   constexpr std::int64_t kPart = 5, kTen = 10;
@@ -57,56 +53,51 @@ Instant breakTime(const run_file::RunFile& file, const run_file::Frame& frame) {
   return isJustNow ? frame.time + Duration::nanoseconds(1) : frame.time;
 }
 
-std::vector<Break> breaksOf(const run_file::RunFile& file, const run_file::Frame& frame, NodeId node, Duration lasts) {
+std::vector<Break> breaksOf(const run_file::RunFile& file, const run_file::Frame& frame, NodeId node) {
   const RunInfo::NodeInfo& info = file.info().nodes[index(node)];
   const NodeKind* kind = find_node_kind(info.kind);
   const QString name = qt(info.name);
-  std::vector<Break> all;
-  if (!frame.state.nodes[index(node)].up) {
-    all.push_back({QObject::tr("&Restart"), QObject::tr("restart %1").arg(name), {"restart: " + info.name}});
-    return all;
-  }
-  addBoth(all, QObject::tr("&Crash"), QObject::tr("crash %1").arg(name), "crash: " + info.name, lasts);
-  addBoth(all, QObject::tr("&Kill"), QObject::tr("kill %1").arg(name), "kill: " + info.name, lasts);
-  addBoth(all, QObject::tr("Stop &gracefully"), QObject::tr("stop %1").arg(name), "stop: " + info.name, lasts);
-  addBoth(all, QObject::tr("&Pause"), QObject::tr("pause %1").arg(name), "pause: " + info.name, lasts);
-  addBoth(all,
-          QObject::tr("&Slow its %1 by a factor of %2")
-              .arg(QString::fromUtf8(slowed(kind).data()), QString::number(kSlowFactor)),
-          QObject::tr("slow %1").arg(name),
-          fmt::format("slow: {}, what: {}, factor: {}", info.name, slowed(kind), kSlowFactor), lasts);
-  addBoth(all, QObject::tr("&Isolate from all other nodes"), QObject::tr("isolate %1").arg(name),
-          "isolate: " + info.name, lasts);
+  if (!frame.state.nodes[index(node)].up)
+    return {{QObject::tr("&Restart"), QObject::tr("restart %1").arg(name), {"restart: " + info.name}, false}};
+  std::vector<Break> all{
+      {QObject::tr("&Crash"), QObject::tr("crash %1").arg(name), {"crash: " + info.name}},
+      {QObject::tr("&Pause"), QObject::tr("pause %1").arg(name), {"pause: " + info.name}},
+      {QObject::tr("&Slow"),
+       QObject::tr("slow %1").arg(name),
+       {fmt::format("slow: {}, what: {}, factor: {}", info.name, slowed(kind), kSlowFactor)}},
+      {QObject::tr("&Isolate"), QObject::tr("isolate %1").arg(name), {"isolate: " + info.name}},
+      {QObject::tr("&Kill"), QObject::tr("kill %1").arg(name), {"kill: " + info.name}},
+      {QObject::tr("Stop &gracefully"), QObject::tr("stop %1").arg(name), {"stop: " + info.name}}};
   if (hasDisk(kind))
-    addBoth(all, QObject::tr("Stall its &disk"), QObject::tr("stall the disk of %1").arg(name), "stall: " + info.name,
-            lasts);
+    all.push_back(
+        {QObject::tr("Stall its &disk"), QObject::tr("stall the disk of %1").arg(name), {"stall: " + info.name}});
   if (answersCalls(kind))
-    addBoth(all, QObject::tr("Return &errors"), QObject::tr("outage of %1").arg(name), "outage: " + info.name, lasts);
+    all.push_back({QObject::tr("Return &errors"), QObject::tr("outage of %1").arg(name), {"outage: " + info.name}});
   return all;
 }
 
-std::vector<Break> breaksOfLink(const std::string& from, const std::string& to, Duration lasts) {
+std::vector<Break> breaksOfLink(const std::string& from, const std::string& to) {
   const QString a = qt(from), b = qt(to);
-  std::vector<Break> all;
-  addBoth(all, QObject::tr("&Cut"), QObject::tr("cut %1 ↔ %2").arg(a, b), fmt::format("partition: {} <-> {}", from, to),
-          lasts);
-  all.push_back({QObject::tr("Cut only %1 &→ %2 until the run ends").arg(a, b),
-                 QObject::tr("cut %1 → %2").arg(a, b),
-                 {fmt::format("partition: {} -> {}", from, to)}});
-  all.push_back({QObject::tr("Cut only %1 &← %2 until the run ends").arg(a, b),
-                 QObject::tr("cut %1 → %2").arg(b, a),
-                 {fmt::format("partition: {} -> {}", to, from)}});
-  addBoth(all, QObject::tr("D&rop 50% of messages"), QObject::tr("50% loss on %1 ↔ %2").arg(a, b),
-          fmt::format("loss: {} <-> {}, probability: 50%", from, to), lasts);
-  addBoth(all, QObject::tr("&Delay messages by 100 ms"), QObject::tr("delay %1 ↔ %2").arg(a, b),
-          fmt::format("delay: {} <-> {}, by: 100ms", from, to), lasts);
-  return all;
+  return {{QObject::tr("&Cut"), QObject::tr("cut %1 ↔ %2").arg(a, b), {fmt::format("partition: {} <-> {}", from, to)}},
+          {QObject::tr("D&rop 50%"),
+           QObject::tr("50% loss on %1 ↔ %2").arg(a, b),
+           {fmt::format("loss: {} <-> {}, probability: 50%", from, to)}},
+          {QObject::tr("&Delay 100 ms"),
+           QObject::tr("delay %1 ↔ %2").arg(a, b),
+           {fmt::format("delay: {} <-> {}, by: 100ms", from, to)}},
+          {QObject::tr("Cut only %1 → %2").arg(a, b),
+           QObject::tr("cut %1 → %2").arg(a, b),
+           {fmt::format("partition: {} -> {}", from, to)}},
+          {QObject::tr("Cut only %1 → %2").arg(b, a),
+           QObject::tr("cut %1 → %2").arg(b, a),
+           {fmt::format("partition: {} -> {}", to, from)}}};
 }
 
 std::vector<Break> breaksOfCut(const LineSides& sides, Duration lasts) {
   const QString prose = qt(exact_text(lasts));
   const std::string from = joined(sides.right), to = joined(sides.left);
   Break forAWhile, toEnd, oneWay, otherWay;
+  forAWhile.takesDuration = toEnd.takesDuration = oneWay.takesDuration = otherWay.takesDuration = false;
   forAWhile.faults = {fmt::format("partition: {} <-> {}, for: {}", from, to, duration_text(lasts))};
   toEnd.faults = {fmt::format("partition: {} <-> {}", from, to)};
   oneWay.faults = {fmt::format("partition: {} -> {}", from, to)};

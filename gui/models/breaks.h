@@ -18,20 +18,24 @@ namespace orrery::gui {
 
 // One thing to do, as a menu offers it.
 struct Break {
-  QString title;                    // "&Crash for 2 s"
+  QString title;                    // "&Crash"
   QString told;                     // names the branch: "crash server-4 for 2 s"
   std::vector<std::string> faults;  // each without its time: "crash: server-4, for: 2s"
+  bool takesDuration = true;
 };
+
+// The same for a limited time; without one, until the run ends.
+Break lastingFor(Break fault, std::optional<Duration> lasts);
 
 // How long what is done for a while lasts: some fifth of the run, as a round number.
 Duration whileOf(Duration run);
 // A fault of this time has everything shown before it, and nothing else.
 Instant breakTime(const run_file::RunFile& file, const run_file::Frame& frame);
 
-// `lasts` is of what is done for a while. A node that is down can only be started.
-std::vector<Break> breaksOf(const run_file::RunFile& file, const run_file::Frame& frame, NodeId node, Duration lasts);
+// Each fault once and without a duration, the common ones first. A node that is down can only be started.
+std::vector<Break> breaksOf(const run_file::RunFile& file, const run_file::Frame& frame, NodeId node);
 // Of the link between two nodes.
-std::vector<Break> breaksOfLink(const std::string& from, const std::string& to, Duration lasts);
+std::vector<Break> breaksOfLink(const std::string& from, const std::string& to);
 // Of a line drawn across the stage.
 std::vector<Break> breaksOfCut(const LineSides& sides, Duration lasts);
 

@@ -7,6 +7,7 @@
 
 #include "models/qt_text.h"
 #include "presentation/run_scenario.h"
+#include "presentation/scene/scene.h"
 #include "reference/catalog.h"
 #include "reference/search.h"
 #include "reference/starters.h"
@@ -19,8 +20,11 @@ namespace orrery::gui {
 
 namespace {
 
-constexpr double kPictureAspect = 1.8;
 constexpr QLatin1String kYours("yours"), kLessons("lessons");
+
+picture::Diagram thumbnailOf(const Scenario& scenario) {
+  return scene::outline_of(scenario, {kThumbnailWidth, kThumbnailHeight});
+}
 
 // The scenario of the lesson's first run, for its picture; empty if there is none.
 std::string firstScenarioOf(const std::string& lessonPath) {
@@ -80,7 +84,7 @@ void GalleryModel::takeRunFile(const QString& path) {
   entry.story = tr("Run file %1, seed %2").arg(QFileInfo(path).fileName()).arg(file->head().seed);
   if (!file->head().variant.empty())
     entry.story += tr(", variant %1").arg(QString::fromStdString(file->head().variant));
-  entry.picture = layOut(layoutInputOf(*file, "", kPictureAspect));
+  if (const auto scenario = run_file::scenario_of(*file)) entry.thumbnail = thumbnailOf(*scenario);
   entry.isRunFile = entry.isRead = true;
   searchable_.push_back({.category = reference::Category::scenario,
                          .name = path.toStdString(),
@@ -218,7 +222,7 @@ bool GalleryModel::readNext() {
   GalleryEntry& entry = *next;
   entry.isRead = true;
   if (const auto scenario = load_scenario(entry.isLesson ? firstScenarioOf(entry.path) : entry.subject.toStdString()))
-    entry.picture = layOut(layoutInputOf(*scenario, kPictureAspect));
+    entry.thumbnail = thumbnailOf(*scenario);
   else if (!entry.isLesson)
     entry.story = tr("This file has errors. Open it to see them in the editor.");
   const QModelIndex changed = index(static_cast<int>(next - entries_.begin()));

@@ -8,12 +8,14 @@
 #include <QSortFilterProxyModel>
 
 #include "lesson/catalog.h"
-#include "presentation/layout.h"
+#include "presentation/picture.h"
 #include "patterns/registry.h"
 #include "reference/entry.h"
 #include "scenario/library.h"
 
 namespace orrery::gui {
+
+inline constexpr int kThumbnailWidth = 310, kThumbnailHeight = 130;
 
 struct GalleryEntry {
   QString subject;  // what is opened: a scenario's name, or the path of a file
@@ -22,7 +24,7 @@ struct GalleryEntry {
   QString story;
   QStringList patterns, kinds;
   std::size_t length = 0;  // of its text
-  StageLayout picture;     // its topology; empty until it was read
+  picture::Diagram thumbnail;  // its topology; empty until it was read
   bool isRunFile = false;
   bool isLesson = false;
   std::int64_t minutes = 0;  // of a lesson

@@ -1,8 +1,8 @@
 #include "models/space_time.h"
 
 #include <algorithm>
+#include <charconv>
 
-#include "models/message_reader.h"
 #include "run_file/looks.h"
 
 namespace orrery::gui {
@@ -23,6 +23,15 @@ bool isMarked(RecordKind kind) {
 }
 
 }  // namespace
+
+int attemptOf(std::string_view details) {
+  constexpr std::string_view kKey = "\"attempt\":";
+  const std::size_t at = details.find(kKey);
+  int attempt = 1;
+  if (at != std::string_view::npos)
+    std::from_chars(details.data() + at + kKey.size(), details.data() + details.size(), attempt);
+  return attempt;
+}
 
 void SpaceTime::setHidden(Hidden hidden) {
   hidden_ = std::move(hidden);

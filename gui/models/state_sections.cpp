@@ -4,7 +4,6 @@
 #include "models/qt_text.h"
 #include "models/state.h"
 #include "presentation/marks.h"
-#include "presentation/pattern_hooks.h"
 #include "presentation/ribbon.h"
 #include "run/state_text.h"
 #include "run_file/looks.h"

@@ -21,9 +21,17 @@ void seekInScene(RunSession& session, const lesson::Scene& scene, Instant time) 
 }
 
 LessonRun::LessonRun(const std::string& path)
-    : session_(openLessonSession(path)), marks_(session_->file()), diagrams_(picture::diagrams_of(session_->file())) {
+    : session_(openLessonSession(path)), diagrams_(picture::diagrams_of(session_->file())) {
   if (const auto scenario = run_file::scenario_of(session_->file())) show_ = scenario->show;
   slowMotion_ = slowMotionOf(session_->file(), show_);
+}
+
+scene::Scene& LessonRun::stage() {
+  if (stage_ == nullptr) {
+    stage_ = std::make_unique<scene::Scene>(session_->file());
+    stage_->refresh();
+  }
+  return *stage_;
 }
 
 picture::DiagramSource* LessonRun::diagram(const std::string& id) {

@@ -7,8 +7,7 @@
 
 #include "lesson/lesson.h"
 #include "models/scene_pace.h"
-#include "presentation/marks.h"
-#include "presentation/picture.h"
+#include "presentation/scene/scene.h"
 #include "presenters/run_session.h"
 #include "scenario/scenario.h"
 
@@ -25,15 +24,14 @@ class LessonRun {
   explicit LessonRun(const std::string& path);
 
   RunSession& session() { return *session_; }
-  const Marks& marks() const { return marks_; }
-  const Show& show() const { return show_; }
+  scene::Scene& stage();
   // Null for the stage.
   picture::DiagramSource* diagram(const std::string& id);
   ScenePace paceOf(const lesson::Scene& scene);
 
  private:
   std::unique_ptr<RunSession> session_;
-  Marks marks_;
+  std::unique_ptr<scene::Scene> stage_;  // made on first use
   Show show_;
   std::vector<picture::Offered<picture::DiagramSource>> diagrams_;
   SlowMotion slowMotion_;

@@ -76,7 +76,7 @@ steps:
     say: >-
       The application calls three backends in turn, and each responds in {first.latency}. It gives up on a call after
       {setting system.app.calls.backend.timeout}: its timeout.
-    notes: Each square below the application is a request. Without a timeout, a caller could wait for ever. It cannot tell a slow server from a dead one.
+    notes: Without a timeout, a caller could wait for ever. It cannot tell a slow server from a dead one.
 
   - title: One backend becomes slow
     stop: slow
@@ -201,7 +201,7 @@ steps:
       With one slow backend, the sidecar raises the success rate from {direct: success_rate of app} to
       {sidecar: success_rate of app}. The extra hop adds {sidecar: first.latency - direct: first.latency} to every call.
     check: "{sidecar: success_rate of app} > {direct: success_rate of app}"
-    notes: The squares under each application are its latest requests.
+    notes: Compare the failures on the two applications' cards.
 
   - title: Configure the sidecar
     run: sidecar

@@ -48,6 +48,7 @@ moments:
   timeout-2: { timer: election-timeout, of: server-2 }
   timeout-3: { timer: election-timeout, of: server-3 }
   campaign: { event: campaign_started }
+  vote-request: { message: RequestVote }
   winner: { event: became_leader }
   beat-b: { message: AppendEntries, before: crash, nth: last }
   beat-a: { message: AppendEntries, before: beat-b, nth: last }
@@ -102,12 +103,13 @@ steps:
 
   - title: Everyone waits
     run: three
+    view: stage
     from: start
     stop: { at: start, plus: 250ms }
     say: >-
       In the Raft algorithm, every server starts as a follower and waits for a random time, its election timeout. If it
       hears from no leader by then, it asks the others for their votes.
-    notes: Each bar is one timeout. The triangle below it shows how long the server has waited.
+    notes: The bar on each card counts down that server's timeout.
 
   - title: The first election
     say: Each server has one vote, and gives it to the first server that asks.
@@ -132,28 +134,28 @@ steps:
 
   - title: A candidate and a term
     from: { at: campaign, minus: 100ms }
-    stop: campaign
+    stop: { at: vote-request, minus: 20us }
     highlight: { nodes: "{campaign.node}" }
     say: >-
-      Look again at the instant of the timeout. {campaign.node} becomes a candidate: it starts term {campaign.a}, votes
+      Look again at the timeout. {campaign.node} becomes a candidate: it starts term {campaign.a}, votes
       for itself and asks the others.
     notes: Terms number the elections. Every message carries one, so that news from an old term can be recognised.
 
   - title: A majority decides
-    stop: { at: winner, plus: 5ms }
+    stop: { at: winner, minus: 20us }
     say: >-
-      It leads as soon as it has {winner.b} of the 3 votes, a majority. A server votes only once in a term, so no two candidates can both have a
-      majority.
+      The votes come back. It leads as soon as it has {winner.b} of the 3, a majority. A server votes only once in a
+      term, so no two candidates can both have a majority.
     notes: >-
       Any two majorities share a server. That is why a term has at most one leader. A server writes its vote to disk,
       so that a restart cannot make it vote twice.
 
   - title: Heartbeats
-    stop: { at: crash, minus: 1ms }
+    stop: { at: beat-a, minus: 20us }
     say: >-
       The leader sends a short message, a heartbeat, every {setting system.server.heartbeat}. Each one restarts the
       followers' timeouts, so they never expire.
-    notes: Watch the triangles jump back. A follower draws a new random timeout each time.
+    notes: Watch the countdowns start again. A follower draws a new random timeout each time.
 
   - title: The leader crashes
     stop: crash
@@ -200,6 +202,7 @@ steps:
 
   - title: Why the timeouts are random
     compare: [equal, three]
+    view: stage
     from: start
     stop: { at: start, plus: 2300ms }
     say: >-
@@ -210,6 +213,7 @@ steps:
 
   - title: What the leader is for
     run: writes
+    view: stage
     from: winner
     stop: { at: cut, minus: 1ms }
     say: >-
@@ -258,6 +262,7 @@ steps:
     run:
       scenario: systems/election.yaml
       faults: [{ id: crash, at: 2500ms, crash: leader of server and any follower of server }]
+    view: stage
     say: The leader and one follower crash together. Find the smallest cluster that elects a new leader.
     figures: { New leader: "{successor.node}" }
     try:

@@ -25,6 +25,12 @@ runs:
     scenario: systems/shard-ring.yaml
     title: Hash ring
     faults: [{ id: join, at: 3200ms, add-shard: any shard in new }]
+  # Enough writes that one meets the chunk that is being copied.
+  busy:
+    scenario: systems/shard-ring.yaml
+    title: Hash ring, with more writes
+    set: { system.client.arrivals: constant rate=30/s, system.shard.copy.speed: 1MiB/s, run_for: 10s }
+    faults: [{ id: join, at: 200ms, add-shard: any shard in new }]
   points:
     scenario: systems/shard-ring.yaml
     title: Many points for each shard
@@ -58,6 +64,7 @@ moments:
   move: { event: move_ordered }
   last-move: { event: move_ordered, nth: last }
   copying: { event: batch_sent }
+  write-in-copy: { event: stored, where: { b: "{move.a}" }, after: { at: copying, plus: 100ms } }
   handed-over: { event: range_handed_over }
   next-request: { request: put, after: crash }
   next-response: { response: put, where: { number: "{next-request.number}" } }
@@ -103,7 +110,7 @@ steps:
       explanation: >-
         Requests arrive faster than the server finishes them, so its queue fills and only {success_rate of client}
         succeed. A bigger machine helps until there is no bigger one.
-    notes: Have the class convert both times into requests per second. Each square below the client is a request.
+    notes: Have the class convert both times into requests per second. Each dot on the server's card is a waiting request.
 
   - title: From a key to a chunk
     run: modulo
@@ -134,8 +141,7 @@ steps:
       The directory keeps the shard map, which lists the owner of each chunk. The router forwards requests by its copy of
       the map, so the client need not know that there are shards.
     notes: >-
-      Requests do not pass through the directory, or it would be the new bottleneck. The small number beside the router
-      and the directory is the version of their map.
+      Requests do not pass through the directory, or it would be the new bottleneck.
 
   - title: A third shard joins
     run: modulo
@@ -202,8 +208,9 @@ steps:
     notes: Walk anticlockwise from the new point until you meet another diamond. Everything that you pass moves.
 
   - title: Moving data while it is in use
+    run: busy
     from: before-join
-    stop: { at: copying, plus: 20ms }
+    stop: { at: write-in-copy, minus: 10ms }
     say: Go back to the first move. Chunk {move.a} is being copied from {copying.node} to {copying.peer}, which takes time.
     ask:
       question: A write for chunk {move.a} arrives in the middle of the copy. Who handles it?
@@ -215,11 +222,13 @@ steps:
         - "{copying.node}"
         - text: Nobody, until the copy is complete
           feedback: That is safe, but a large chunk would be unavailable for minutes.
-      answer: "{handed-over.node}"
-      reveal: handed-over
+      answer: "{write-in-copy.node}"
+      reveal: write-in-copy
+      highlight: { nodes: "{write-in-copy.node}" }
       explanation: >-
         {handed-over.node} owns the chunk until the copy is complete, and passes on the writes that arrive meanwhile.
         Requests pause only for the handover, here {time from range_paused to handed-over}.
+    check: "{write-in-copy.time} < {handed-over.time}"
     notes: Ask what would go wrong if both shards accepted writes for a moment.
 
   - title: Modulo or ring?

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "presentation/picture.h"
+#include "presentation/cards/content_reader.h"
 #include "run_file/run_file.h"
 #include "scenario/loader.h"
 
@@ -34,6 +34,7 @@ struct RecordedRun {
   std::map<std::string, MetricFinding, std::less<>> metrics;
   std::vector<picture::Offered<picture::DiagramSource>> diagrams;
   std::vector<picture::Offered<picture::PanelSource>> panels;
+  std::unique_ptr<scene::ContentReader> cards;  // made on first use
 };
 
 std::string run_file_name(std::size_t run);

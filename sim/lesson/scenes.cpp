@@ -6,8 +6,7 @@
 
 #include "core/value_text.h"
 #include "lesson/highlight.h"
-#include "presentation/glyphs.h"
-#include "presentation/marks.h"
+#include "presentation/scene/card_drawing.h"
 #include "scenario/document/yaml_nodes.h"
 #include "scenario/picture_name.h"
 
@@ -80,16 +79,29 @@ void read_highlight(Scene& scene, const RunView& run, const YamlNode& node, cons
   }
 }
 
-// That a message will be lost is not known yet.
-std::string stage_summary(const run_file::RunFile& file, run_file::Frame frame) {
-  for (run_file::MessageUnderWay& message : frame.messages) message.is_lost = false;
-  const gui::Marks marks(file);
-  return gui::GlyphReader(file, marks).describe(frame);
+// The cards in words. It needs no layout, which would take longer than the run.
+std::string stage_summary(RecordedRun& run, const run_file::Frame& frame) {
+  constexpr std::ptrdiff_t kNodesMax = 9;  // a larger group is described as a whole
+  if (run.cards == nullptr) run.cards = std::make_unique<scene::ContentReader>(run.file);
+  run.cards->refresh();
+  scene::Content content = run.cards->at(frame);
+  const auto& nodes = run.file.info().nodes;
+  std::string text = fmt::format("At {}:", to_text(frame.time));
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    const std::string& group = nodes[i].group;
+    if (std::ranges::count(nodes, group, &RunInfo::NodeInfo::group) <= kNodesMax)
+      text += fmt::format(" {}.", scene::card_text(nodes[i].name, content.nodes[i]));
+    else if (i == 0 || nodes[i - 1].group != group)
+      text += fmt::format(" {}.", scene::card_text(group, content.groups[group]));
+  }
+  for (const gui::FaultSpan* fault : run.cards->marks().inForce(frame.event))
+    text += fmt::format(" Active fault: {}.", fault->text);
+  return text;
 }
 
 // Adds what depends on the stop. `node` has the highlight and the figures.
 void complete_scene(Scene& scene, const RunView& run, const YamlNode& node, bool lenient) {
-  const RecordedRun& recorded = run.recorded(node.place);
+  RecordedRun& recorded = run.recorded(node.place);
   run_file::FrameReader frames(recorded.file);
   const run_file::Frame& frame = frames.at(Instant::at(Duration::nanoseconds(scene.time_ns)));
   scene.event = number(frame.event);
@@ -98,7 +110,7 @@ void complete_scene(Scene& scene, const RunView& run, const YamlNode& node, bool
     source->refresh();
     diagram = source->at(frame);
   }
-  scene.summary = scene.diagram.empty() ? stage_summary(recorded.file, frame) : diagram.summary;
+  scene.summary = scene.diagram.empty() ? stage_summary(recorded, frame) : diagram.summary;
   if (picture::PanelSource* source = offered(recorded.panels, scene.panel)) {
     source->read(recorded.events.size() + 1);
     scene.summary = stripped(fmt::format("{} {}", scene.summary, source->summary(frame)));

@@ -37,15 +37,15 @@ TEST_CASE("a node that is up can be broken, one that is down can only be started
   const test::MadeRun run("leader-election/leader-crash", {"--until", "3s"});
   const auto session = run.session();
   session->seek(Instant::at(2500_ms));
-  const auto up = breaksOf(session->file(), session->frame(), *session->file().find_node("server-1"), 2_s);
-  REQUIRE(up.size() >= 2);
-  CHECK(up[0].title == "&Crash for 2 s");
-  CHECK(up[0].told == "crash server-1 for 2 s");
-  CHECK(up[0].faults == std::vector<std::string>{"crash: server-1, for: 2s"});
-  CHECK(up[1].faults == std::vector<std::string>{"crash: server-1"});
-  const auto down = breaksOf(session->file(), session->frame(), *session->file().find_node("server-2"), 2_s);
+  const auto up = breaksOf(session->file(), session->frame(), *session->file().find_node("server-1"));
+  REQUIRE(up.size() >= 6);
+  CHECK(up[0].title == "&Crash");
+  CHECK(lastingFor(up[0], 2_s).told == "crash server-1 for 2 s");
+  CHECK(lastingFor(up[0], 2_s).faults == std::vector<std::string>{"crash: server-1, for: 2s"});
+  CHECK(lastingFor(up[0], {}).faults == std::vector<std::string>{"crash: server-1"});
+  const auto down = breaksOf(session->file(), session->frame(), *session->file().find_node("server-2"));
   CHECK(titlesOf(down) == std::vector<std::string>{"&Restart"});
-  CHECK(down[0].faults == std::vector<std::string>{"restart: server-2"});
+  CHECK(lastingFor(down[0], 2_s).faults == std::vector<std::string>{"restart: server-2"});
 }
 
 // Every fault that a menu offers is one that a run can be repeated with.
@@ -59,13 +59,13 @@ TEST_CASE("whatever a menu offers, the scenario takes") {
   session->seek(Instant::at(50_ms));
   std::vector<Break> all;
   for (std::size_t i = 0; i < session->file().info().nodes.size(); ++i)
-    for (Break& one : breaksOf(session->file(), session->frame(), NodeId{static_cast<std::uint32_t>(i)}, 1_s))
+    for (Break& one : breaksOf(session->file(), session->frame(), NodeId{static_cast<std::uint32_t>(i)}))
       all.push_back(std::move(one));
   const std::string first = session->file().info().nodes[0].name, last = session->file().info().nodes.back().name;
-  for (Break& one : breaksOfLink(first, last, 1_s)) all.push_back(std::move(one));
+  for (Break& one : breaksOfLink(first, last)) all.push_back(std::move(one));
   for (Break& one : breaksOfCut({{first}, {last}}, 1_s)) all.push_back(std::move(one));
   std::vector<std::string> faults;
-  for (const Break& one : all) faults.insert(faults.end(), one.faults.begin(), one.faults.end());
+  for (const Break& one : all) faults.insert(faults.end(), {one.faults.at(0), lastingFor(one, 1_s).faults.at(0)});
   const std::vector<std::string> changes = overridesWith(session->file(), {}, faults, Instant::at(50_ms));
   std::vector<std::string> arguments{"run", scenario, "--quiet", "--until", "20ms"};
   for (const std::string& change : changes) arguments.insert(arguments.end(), {"--set", change});

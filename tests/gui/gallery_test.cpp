@@ -27,10 +27,10 @@ TEST_CASE("the gallery is a sound model, before its pictures are read and after"
   CHECK(model.entry(0).isRunFile);
   CHECK(model.entry(0).title == "Leader election: three Raft servers choose a leader");
   CHECK_FALSE(model.entry(1).isRunFile);
-  CHECK(model.entry(1).picture.at.empty());
+  CHECK(model.entry(1).thumbnail.shapes.empty());
   for (std::size_t i = 0; i < lesson::shipped_lessons().size() + 3; ++i) REQUIRE(model.readNext());
-  CHECK_FALSE(model.entry(1).picture.at.empty());
-  CHECK(model.entry(10).picture.at.empty());
+  CHECK_FALSE(model.entry(1).thumbnail.shapes.empty());
+  CHECK(model.entry(10).thumbnail.shapes.empty());
 }
 
 TEST_CASE("every scenario of the library has a story and a picture, and stands on a shelf") {
@@ -43,7 +43,7 @@ TEST_CASE("every scenario of the library has a story and a picture, and stands o
     INFO(model.entry(row).subject.toStdString());
     CHECK_FALSE(model.entry(row).title.isEmpty());
     CHECK_FALSE(model.entry(row).story.isEmpty());
-    CHECK_FALSE(model.entry(row).picture.at.empty());
+    CHECK_FALSE(model.entry(row).thumbnail.shapes.empty());
     CHECK(onShelves.contains(row));
   }
 }

@@ -10,7 +10,6 @@
 #include <catch2/catch.hpp>
 
 #include "gui/reference_runs.h"
-#include "models/message_reader.h"
 #include "views/common/glyphs.h"
 
 namespace orrery::gui {

@@ -1,314 +1,305 @@
 #include "views/stage/stage.h"
 
+#include <QAbstractButton>
 #include <QAccessible>
-#include <QRegularExpression>
-#include <QSettings>
+#include <QMenu>
 #include <QTest>
+#include <QToolTip>
 
-#include "gui/golden_picture.h"
 #include "gui/run_files.h"
+#include "presentation/ribbon.h"
 #include "presentation/run_scenario.h"
+#include "presentation/text_metrics.h"
 #include "presenters/playback.h"
-#include "views/stage/stage_glyphs.h"
+#include "views/common/command_menu.h"
+#include "views/common/look.h"
+#include "views/stage/break_menus.h"
 
 namespace orrery::gui {
 namespace {
 
 using namespace literals;
 
-// A stage of a size that keeps its pictures small.
 struct OnStage {
-  explicit OnStage(const std::string& name, const std::vector<std::string>& options = {}) : run(name, options) {
+  OnStage(const std::string& name, Duration at, const std::vector<std::string>& options = {}) : run(name, options) {
     playback.setSelfDriven(false);
-    stage.showDiagram(DiagramPane::kNone);
-    stage.resize(480, 360);
-    stage.grab();
+    session->seek(Instant::at(at));
+    stage.resize(1366, 480);
+    room.resize(stage.size());
+    room.show();
+    stage.setFocus();
+    QObject::connect(&menus, &BreakMenus::wanted, [this](const Break& what) { injected = what.faults.at(0); });
+    QObject::connect(&commands, &CommandMenus::wanted,
+                     [this](const QStringList& set) { injected = set.back().toStdString(); });
   }
   QImage picture() { return stage.grab().toImage(); }
   NodeId node(const std::string& name) const { return session->file().find_node(name).value(); }
-  QPoint place(const std::string& name) { return stage.scene().pixelsOf(node(name))->toPoint(); }
+  QRectF area(const std::string& name) { return stage.placeOf(node(name)).value(); }
+  QPoint title(const std::string& name) { return area(name).topLeft().toPoint() + QPoint(24, 14); }
+  void click(QPoint at) { QTest::mouseClick(&stage, Qt::LeftButton, {}, at); }
+  void drag(QPoint from, QPoint to) {
+    QTest::mousePress(&stage, Qt::LeftButton, {}, from);
+    QMouseEvent move(QEvent::MouseMove, to, stage.mapToGlobal(to), Qt::NoButton, Qt::LeftButton, {});
+    QCoreApplication::sendEvent(&stage, &move);
+    QTest::mouseRelease(&stage, Qt::LeftButton, {}, to);
+  }
+  void press(Qt::Key key, Qt::KeyboardModifiers with = {}) { QTest::keyClick(room.focusWidget(), key, with); }
+  picture::Shape shapeOf(const std::string& type) {
+    const auto shapes = stage.shapes();
+    const auto found = std::ranges::find(shapes, type, [](const picture::Shape& one) { return one.subject.type; });
+    REQUIRE(found != shapes.end());
+    return *found;
+  }
+  bool draws(RecordId event) {
+    return std::ranges::any_of(stage.shapes(), [&](const picture::Shape& one) { return one.event == event; });
+  }
+  ActionCard* card() {
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+    return room.findChild<ActionCard*>();
+  }
+  // A button of the card, or an entry of the open menu.
+  void choose(const QString& words) {
+    if (auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget()))
+      for (QAction* entry : menu->actions())
+        if (entry->iconText().startsWith(words)) {
+          menu->setActiveAction(entry);
+          return QTest::keyClick(menu, Qt::Key_Return);
+        }
+    REQUIRE(card() != nullptr);
+    for (QAbstractButton* button : card()->findChildren<QAbstractButton*>())
+      if (button->accessibleName().startsWith(words)) return QTest::mouseClick(button, Qt::LeftButton);
+    FAIL("nothing offers " << words.toStdString());
+  }
 
   test::MadeRun run;
   std::unique_ptr<RunSession> session = run.session();
-  std::optional<Scenario> scenario = run_file::scenario_of(session->file());
+  Scenario scenario = run_file::scenario_of(session->file()).value();
   Marks marks{session->file()};
   Playback playback{*session, marks};
-  Stage stage{*session, marks, playback, scenario.value().show};
+  QWidget room;
+  Stage stage{*session, marks, playback, scenario.show, &room};
+  CommandMenus commands{*session, &scenario, marks, room};
+  BreakMenus menus{*session, stage, commands, room};
+  std::string injected;
 };
 
-TEST_CASE("the stage looks as it was reviewed: the crash of a leader, and the votes of an election") {
-  OnStage on("leader-election/leader-crash", {"--until", "3s"});
-  on.session->seek(Instant::at(2_s));
-  test::check_picture(on.picture(), "stage-crash");
-  on.session->seek(Instant::at(2158800_us));
-  test::check_picture(on.picture(), "stage-election");
+TEST_CASE("text is painted no wider than the scene lays it out") {
+  std::vector<std::string> texts{"leader, term 2", "Majority: 3 of 5", "1.2k/s, 40% fail", "50% → 0%"};
+  for (char letter = ' '; letter <= '~'; ++letter) texts.emplace_back(1, letter);
+  for (const picture::Font font : {picture::Font{12}, {12, true}, {15, true}, {22}})
+    for (const std::string& text : texts) {
+      INFO(text << " at " << font.size);
+      const double painted = QFontMetricsF(shapeFont(font.size, font.is_bold)).horizontalAdvance(text.c_str());
+      // Inter 4, which comes with later versions of Qt, has other advances for single characters.
+      if (text.size() == 1 && QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)) continue;
+      CHECK(painted <= 1.02 * text_width(text, font) + 0.25);
+      CHECK(painted >= 0.88 * text_width(text, font));
+    }
 }
 
-TEST_CASE("the stage looks as it was reviewed: zones and a partition") {
-  OnStage on("leader-election/wan", {"--until", "12.5s"});
-  on.stage.resize(640, 480);
-  on.session->seek(Instant::at(12_s));
-  test::check_picture(on.picture(), "stage-partition");
+TEST_CASE("a moving shape is hit only where and while it is visible") {
+  const picture::Motion motion{Instant::at(1_s), Instant::at(3_s), {100, 0}, {}, picture::Motion::Outside::vanishes};
+  const picture::Shape dot[] = {
+      {.form = picture::Form::marker, .points = {{0, 0}}, .size = 4, .tip = "vote", .motion = motion}};
+  CHECK(shapeAt(dot, uniformMapping({}, 2, Instant::at(2_s)), {100, 0}) != nullptr);
+  CHECK(shapeAt(dot, uniformMapping({}, 2, Instant::at(2_s)), {0, 0}) == nullptr);
+  CHECK(shapeAt(dot, uniformMapping({}, 2, Instant::at(4_s)), {200, 0}) == nullptr);
 }
 
-TEST_CASE("the stage looks as it was reviewed: tiers, load and a slow node") {
-  OnStage on("ambassador/slow-replica", {"--variant", "per-try", "--until", "11s"});
-  on.session->seek(Instant::at(10500_ms));
-  test::check_picture(on.picture(), "stage-tiers");
+TEST_CASE("the stage paints, describes and explains the crash of a leader") {
+  OnStage on("leader-election/leader-crash", 2500_ms, {"--until", "3s"});
+  const auto faceOf = [&](const char* name) {
+    return on.picture().pixelColor(on.area(name).topLeft().toPoint() + QPoint(5, 18));
+  };
+  CHECK(faceOf("server-4") == Look::instance().panel());
+  CHECK(faceOf("server-2") != Look::instance().panel());
+  CHECK(on.stage.content().nodes[index(on.node("server-4"))].state.ink == picture::Ink::in_charge);
+
+  const QAccessibleInterface* reader = QAccessible::queryAccessibleInterface(&on.stage);
+  REQUIRE(reader != nullptr);
+  CHECK(reader->text(QAccessible::Name) == "Stage");
+  CHECK_THAT(reader->text(QAccessible::Description).toStdString(),
+             Catch::Contains("server-4: leader") && Catch::Contains("crash of server-2"));
+  QHelpEvent hover(QEvent::ToolTip, on.title("server-4"), {});
+  QCoreApplication::sendEvent(&on.stage, &hover);
+  CHECK(QToolTip::text().startsWith("server-4: leader"));
+
+  on.click(on.title("server-4"));
+  on.choose("Why?");
+  const auto& causes = on.session->chain().causes;
+  REQUIRE_FALSE(causes.empty());
+  CHECK(causes.back().event.record.node == on.node("server-4"));
+  CHECK(std::ranges::count_if(causes, [&](const auto& one) { return on.draws(one.event.record.id); }) >= 2);
+
+  on.click(on.title("server-2"));
+  on.choose("End the fault");
+  CHECK_THAT(on.injected, Catch::Contains("heal: server-2"));
+  on.click(on.title("server-2"));
+  on.choose("Restart");
+  CHECK(on.injected == "restart: server-2");
 }
 
-TEST_CASE("many clients are one shape that says how many of them are served") {
-  OnStage on("circuit-breaker/cascade", {"--variant", "without-breaker", "--set", "run_for=13s"});
-  CHECK(on.stage.scene().shown().size() == 8);
-  CHECK(on.place("browser-1") == on.place("browser-200"));
-  CHECK(on.stage.scene().nameOf(on.node("browser-1")) == "browser");
-  ServedReader served(on.session->file());
-  on.session->seek(Instant::at(3_s));
-  CHECK(served.of("browser", on.session->frame()).value_or(0) > 0.99);
-  on.session->seek(Instant::at(12900_ms));
-  CHECK(served.of("browser", on.session->frame()).value_or(1) < 0.5);
-  test::check_picture(on.picture(), "stage-crowd");
-  on.stage.setHiddenShown(true);
-  CHECK(on.stage.scene().shown().size() == 207);
-}
+TEST_CASE("a click opens a node's card beside it, which injects a fault for the chosen time") {
+  OnStage on("leader-election/first-election", 500_ms, {"--set", "run_for=1s"});
+  for (const char* name : {"server-1", "server-2", "server-3"}) {
+    on.click(on.title(name));
+    CHECK(on.session->selectedNode() == on.node(name));
+    REQUIRE(on.card() != nullptr);
+    CHECK(on.card()->accessibleName() == name);
+    CHECK(on.room.rect().contains(on.card()->geometry()));
+    CHECK_FALSE(on.card()->geometry().intersects(on.area(name).toRect()));
+  }
+  on.choose("Pause");
+  CHECK(on.injected == "pause: server-3, for: 200ms");
+  CHECK(on.card() == nullptr);
 
-TEST_CASE("what is over within a frame of playback stays to be seen for a while") {
-  OnStage on("leader-election/first-election");
-  on.session->seek(Instant::at(100_ms));
-  on.playback.setSlowMotionOn(false);
-  on.playback.play();
-  for (int i = 0; i < 5; ++i) on.playback.advance(16_ms);
-  const QImage passing = on.picture();
-  // Time goes on for the eye, but not for the run.
-  const Instant here = on.session->time();
-  on.playback.pause();
-  on.stage.scene().forgetPassing();
-  CHECK(on.session->time() == here);
-  CHECK(test::difference(passing, on.picture()) > 0.001);
-}
+  on.click(on.title("server-1"));
+  for (const char* words : {"for 200 ms", "until the run ends", "More faults", "Kill"}) on.choose(words);
+  CHECK(on.injected == "kill: server-1");
 
-TEST_CASE("a click selects a node, a click beside it none, and keys go from node to node") {
-  OnStage on("leader-election/first-election");
-  on.session->seek(Instant::at(500_ms));
-  QTest::mouseClick(&on.stage, Qt::LeftButton, {}, on.place("server-3"));
-  CHECK(on.session->selectedNode() == on.node("server-3"));
-  QTest::keyClick(&on.stage, Qt::Key_Right);
-  CHECK(on.session->selectedNode() == on.node("server-1"));
-  QTest::keyClick(&on.stage, Qt::Key_Left);
-  QTest::keyClick(&on.stage, Qt::Key_Left);
-  CHECK(on.session->selectedNode() == on.node("server-2"));
-  QTest::mouseClick(&on.stage, Qt::LeftButton, {}, QPoint(3, 357));
+  on.click(on.title("server-1"));
+  on.session->seek(Instant::at(600_ms));
+  CHECK(on.card() == nullptr);
+  on.click(on.title("server-1"));
+  on.click({3, 3});
+  CHECK(on.card() == nullptr);
   CHECK_FALSE(on.session->selectedNode());
 }
 
-TEST_CASE("a node that is dragged stays where it was put, also in the next window") {
-  QSettings().clear();
-  QPoint there;
-  {
-    OnStage on("leader-election/first-election");
-    const QPoint from = on.place("server-1");
-    there = QPoint(60, 80);
-    QTest::mousePress(&on.stage, Qt::LeftButton, {}, from);
-    QTest::mouseMove(&on.stage, from + QPoint(20, 20));
-    QTest::mouseMove(&on.stage, there);
-    QTest::mouseRelease(&on.stage, Qt::LeftButton, {}, there);
-    CHECK((on.place("server-1") - there).manhattanLength() <= 2);
-    CHECK_FALSE(on.session->selectedNode());
-  }
-  OnStage again("leader-election/first-election");
-  CHECK((again.place("server-1") - there).manhattanLength() <= 3);
-  again.stage.scene().forgetHandPlaces();
-  CHECK((again.place("server-1") - there).manhattanLength() > 50);
-  QSettings().clear();
+TEST_CASE("nodes are selected and broken by keyboard") {
+  OnStage on("leader-election/first-election", 500_ms, {"--set", "run_for=1s"});
+  on.menus.breakNode()->trigger();
+  on.choose("server-3");
+  on.press(Qt::Key_I);
+  CHECK(on.injected == "isolate: server-3, for: 200ms");
+  for (const Qt::Key key : {Qt::Key_Right, Qt::Key_Return, Qt::Key_Tab, Qt::Key_Return}) on.press(key);
+  CHECK(on.injected == "pause: server-1, for: 200ms");
+  for (const Qt::Key key : {Qt::Key_Left, Qt::Key_Left, Qt::Key_Return}) on.press(key);
+  REQUIRE(on.card() != nullptr);
+  CHECK(on.card()->accessibleName() == "server-2");
+  on.press(Qt::Key_Escape);
+  CHECK(on.card() == nullptr);
+  CHECK(on.room.focusWidget() == &on.stage);
 }
 
-TEST_CASE("zooming keeps what is under the cursor, and fit shows everything again") {
-  OnStage on("leader-election/first-election");
-  const QPointF before = *on.stage.scene().pixelsOf(on.node("server-1"));
-  on.stage.scene().viewPort().zoomBy(3, before);
-  const QPointF after = *on.stage.scene().pixelsOf(on.node("server-1"));
-  CHECK(std::abs(after.x() - before.x()) < 0.01);
-  CHECK(std::abs(after.y() - before.y()) < 0.01);
-  on.stage.fit();
-  CHECK(*on.stage.scene().pixelsOf(on.node("server-1")) == before);
-}
+TEST_CASE("a link is cut from its card, and a line partitions the nodes by side") {
+  OnStage on("circuit-breaker/first-trip", 500_ms, {"--set", "run_for=1s"});
+  const auto points = on.shapeOf("link").points;
+  on.click(QPointF(points.front().x + 14, points.front().y).toPoint());
+  on.choose("Cut");
+  CHECK_THAT(on.injected, Catch::Matches("partition: caller(-1)? <-> database(-1)?, for: 200ms"));
 
-TEST_CASE("what a scenario hides is not drawn until it is asked for") {
-  OnStage on("leader-election/leader-crash", {"--until", "1s"});
-  CHECK_FALSE(on.stage.scene().pixelsOf(on.node("client-1")));
-  on.stage.setHiddenShown(true);
-  CHECK(on.stage.scene().pixelsOf(on.node("client-1")));
-}
-
-TEST_CASE("the line that cuts stays to be seen with its two sides, until it is forgotten") {
-  OnStage on("leader-election/first-election");
-  on.session->seek(Instant::at(500_ms));
   const QImage before = on.picture();
-  on.stage.setCutting(true);
-  const QPoint one = on.place("server-1"), centre = on.stage.rect().center();
-  const QPoint side = on.place("server-2") + one - centre;
-  QTest::mousePress(&on.stage, Qt::LeftButton, {}, side);
-  QTest::mouseMove(&on.stage, centre);
-  QTest::mouseRelease(&on.stage, Qt::LeftButton, {}, centre);
-  on.stage.setCutting(false);
-  REQUIRE(on.stage.drawnLine());
-  const QImage asked = on.picture();
-  test::check_picture(asked, "stage-cut");
-  CHECK(test::difference(before, asked) > 0.002);
-  on.stage.forgetLine();
+  const int between = qRound(on.area("caller-1").right()) + 10;
+  on.menus.cut()->trigger();
+  on.drag({between, 10}, {between, 400});
+  CHECK(on.picture() != before);
+  on.choose("Cut until");
+  CHECK(on.injected == "partition: caller <-> database");
   CHECK(on.picture() == before);
 }
 
-TEST_CASE("a partition of all nodes is drawn as a line between its sides while it lasts") {
-  OnStage on("leader-election/first-election",
-             {"--set", "faults.cut={ at: 300ms, partition: server-1 <-> server-2 and server-3, for: 100ms }"});
-  const StageScene& scene = on.stage.scene();
-  const auto isOnRight = [&](const char* name) {
-    return scene.divider().value_or(Divider()).isOnRight(scene.layout().at[index(on.node(name))]);
+TEST_CASE("groups fold and unfold by mouse and keyboard") {
+  OnStage on("leader-election/first-election", 500_ms);
+  const QRectF open = on.area("server-2");
+  const auto clickOn = [&](const char* type) {
+    on.click(boundsOf(on.shapeOf(type), uniformMapping({}, 1)).topLeft().toPoint() + QPoint(12, 8));
   };
-  on.session->seek(Instant::at(350_ms));
-  on.picture();
-  CHECK(isOnRight("server-1") != isOnRight("server-2"));
-  CHECK(isOnRight("server-2") == isOnRight("server-3"));
-  on.session->seek(Instant::at(450_ms));
-  on.picture();
-  CHECK_FALSE(scene.divider());
+  clickOn("open-group");
+  CHECK(on.area("server-2") != open);
+  clickOn("folded-group");
+  CHECK(on.area("server-2") == open);
+  CHECK(on.card() == nullptr);
+  on.press(Qt::Key_Right);
+  on.press(Qt::Key_Up, Qt::ShiftModifier);
+  CHECK(on.shapeOf("folded-group").subject.name == "server");
+  on.stage.setOpenGroups({});
+  CHECK(on.area("server-2") == open);
 }
 
-TEST_CASE("a diagram takes the larger part of the stage, is told in words, and is operated by mouse and keys") {
-  OnStage on("sharding/first-rebalance", {"--variant", "ring"});
-  on.stage.resize(1200, 520);
-  on.session->seek(Instant::at(1_s));
-  const QImage nodesOnly = on.picture();
+TEST_CASE("zooming keeps what is under the cursor, and panning stops at the scene's edge") {
+  OnStage on("leader-election/first-election", 500_ms);
+  const QRectF before = on.area("server-1");
+  on.drag({5, 5}, {900, 400});
+  on.stage.zoomOut();
+  CHECK(on.area("server-1") == before);
+  QWheelEvent wheel(before.center(), {}, {}, {0, 600}, {}, {}, Qt::NoScrollPhase, false);
+  QCoreApplication::sendEvent(&on.stage, &wheel);
+  CHECK(on.stage.zoom() > 2);
+  CHECK((on.area("server-1").center() - before.center()).manhattanLength() < 0.01);
+  for (int i = 0; i < 5; ++i) on.drag({5, 5}, {1300, 470});
+  CHECK(std::ranges::any_of(std::array{"server-1", "server-2", "server-3"},
+                            [&](const char* name) { return on.area(name).intersects(on.stage.rect()); }));
+  on.press(Qt::Key_Left);
+  CHECK(on.stage.rect().contains(on.area("server-3").center().toPoint()));
+  on.stage.fit();
+  CHECK(on.area("server-1") == before);
+}
+
+TEST_CASE("a breaker that an operator holds open is open in the scene, on its lifeline and among the marks") {
+  OnStage on("circuit-breaker/by-hand", 15_s, {"--variant", "by-hand", "--until", "21s"});
+  const auto isOpen = [&] {
+    return std::ranges::count(on.stage.content().links, scene::LinkNote::Switch::open, &scene::LinkNote::breaker) > 0;
+  };
+  CHECK(isOpen());
+  on.session->seek(Instant::at(20900_ms));
+  CHECK_FALSE(isOpen());
+  const Ribbons ribbons(on.session->file(), name_id("breaker"));
+  const RibbonPiece* piece = pieceAt(ribbons.of(on.node("payments-1")), Instant::at(15_s));
+  REQUIRE(piece != nullptr);
+  CHECK(piece->standing == Standing::refusing);
+  CHECK(std::ranges::any_of(on.marks.all(), [&](const Mark& mark) {
+    return mark.kind == MarkKind::role && mark.node == on.node("payments-1") && mark.tone == Tone::failing;
+  }));
+}
+
+TEST_CASE("what a scenario hides is not drawn until it is asked for") {
+  OnStage on("leader-election/leader-crash", 500_ms, {"--until", "1s", "--set", "show.hide=[client]"});
+  CHECK_FALSE(on.stage.placeOf(on.node("client-1")));
+  on.stage.setHiddenShown(true);
+  CHECK(on.stage.placeOf(on.node("client-1")));
+}
+
+TEST_CASE("a diagram replaces the scene on request, is told in words, and is operated by mouse and keys") {
+  OnStage on("sharding/first-rebalance", 1_s, {"--variant", "ring"});
   DiagramPane& pane = on.stage.diagrams();
+  CHECK_FALSE(pane.isShown());
   CHECK_FALSE(on.stage.showDiagram("cqrs"));
-  REQUIRE(on.stage.showDiagram(pane.next()));
+  on.click(on.title("shard-1"));
+  on.choose("Diagram");
   CHECK(pane.chosen() == "sharding");
-  CHECK(on.picture() != nodesOnly);
-  CHECK(pane.area().width() > 600);
-  for (const NodeId node : on.stage.scene().shown()) CHECK(on.stage.scene().pixelsOf(node)->x() < pane.area().left());
   REQUIRE_FALSE(pane.diagram().summary.empty());
   CHECK(on.stage.textEquivalent().contains(QString::fromStdString(pane.diagram().summary)));
 
-  QTest::keyClick(&on.stage, Qt::Key_Down);
+  on.press(Qt::Key_Down);
   REQUIRE(pane.focused() != nullptr);
-  const QPointF middle = pane.pixelsOf(*pane.focused()).center();
-  REQUIRE(pane.shapeUnder(middle) != nullptr);
-  const NodeId subject = pane.shapeUnder(middle)->subject.node;
+  const QPoint middle = pane.pixelsOf(*pane.focused()).center().toPoint();
+  const picture::Shape* under = shapeAt(on.stage.shapes(), pane.mapping(), middle);
+  REQUIRE(under != nullptr);
+  const NodeId subject = under->subject.node;
   on.session->selectNode(std::nullopt);
-  QTest::mouseClick(&on.stage, Qt::LeftButton, {}, middle.toPoint());
+  on.click(middle);
   CHECK(on.session->selectedNode().value_or(kNoNode) == subject);
 
-  on.stage.setEnlarged(true);
-  CHECK(pane.area().width() == 1200);
-  // The last button hides it.
-  QTest::mouseClick(&on.stage, Qt::LeftButton, {}, QPoint(1185, 12));
+  // The last button returns to the scene.
+  on.click({1320, 12});
   CHECK_FALSE(pane.isShown());
 }
 
-TEST_CASE("a followed request is stepped through, and heavy traffic is told as flows") {
-  OnStage on("composed/shop", {"--variant", "quiet-day", "--until", "3s"});
-  on.session->seek(Instant::at(2500_ms));
-  on.picture();
-  CHECK(on.stage.textEquivalent().contains(QRegularExpression("browser-1 to proxy-1: \\d+ requests/s")));
+TEST_CASE("a followed request is stepped through, and its later hops are not drawn") {
+  OnStage on("composed/shop", 2500_ms, {"--variant", "quiet-day", "--until", "3s"});
   on.stage.toggleFollowing();
   REQUIRE(on.stage.followed() != nullptr);
   const RequestTrace& trace = on.stage.followed()->trace();
   on.session->seekEvent(trace.invoked);
+  CHECK_FALSE(on.draws(trace.hops.back().ends));
   for (std::size_t i = 0; i < trace.hops.size(); ++i) on.stage.stepRequest(1);
   CHECK(on.stage.followed()->currentStep().contains("page-1 applies version 1"));
+  CHECK(on.draws(trace.hops.back().ends));
   on.stage.stepRequest(-1);
   CHECK(on.stage.followed()->begun() == trace.hops.size() - 1);
   on.stage.toggleFollowing();
   CHECK(on.stage.followed() == nullptr);
-}
-
-TEST_CASE("the rings of what is selected and of what Why? tells leave the node's own label free") {
-  for (const double radius : {8.0, 14.0, 25.0, 40.0, 70.0})
-    for (const LabelSide side : {LabelSide::right, LabelSide::above, LabelSide::left, LabelSide::below})
-      for (const char* caption : {"", "breaker half-open"}) {
-        NodePicture picture;
-        picture.name = "server-2";
-        picture.glyph.caption = caption;
-        picture.radius = radius;
-        picture.isLabelled = picture.isSelected = picture.isInChain = true;
-        picture.labelSide = side;
-        QImage image(480, 480, QImage::Format_ARGB32_Premultiplied);
-        image.fill(Qt::transparent);
-        QPainter painter(&image);
-        painter.translate(240, 240);
-        paintHalos(painter, picture);
-        painter.end();
-        const QRect label = labelAreaOf(picture).translated(240, 240).toAlignedRect();
-        const auto isPainted = [&](const QRect& where) {
-          for (int y = where.top(); y <= where.bottom(); ++y)
-            for (int x = where.left(); x <= where.right(); ++x)
-              if (qAlpha(image.pixel(x, y)) > 0) return true;
-          return false;
-        };
-        INFO("radius " << radius << ", side " << static_cast<int>(side) << ", " << caption);
-        CHECK_FALSE(isPainted(label));
-        CHECK(isPainted(image.rect()));
-      }
-}
-
-TEST_CASE("the stage looks as it was reviewed: names stand over what Why? tells") {
-  OnStage on("leader-election/leader-crash", {"--until", "3s"});
-  on.session->seek(Instant::at(2200_ms));
-  const auto elected = on.session->file().events_of(RecordKind::event, name_id("became_leader"), RecordId{1}, 2);
-  REQUIRE(elected.size() == 2);
-  on.session->askWhy(elected[1].record.id);
-  on.session->selectNode(on.node("server-4"));
-  test::check_picture(on.picture(), "stage-why");
-}
-
-TEST_CASE("a screen reader hears what the stage shows") {
-  OnStage on("leader-election/leader-crash", {"--until", "3s"});
-  on.session->seek(Instant::at(2500_ms));
-  const QAccessibleInterface* reader = QAccessible::queryAccessibleInterface(&on.stage);
-  REQUIRE(reader != nullptr);
-  CHECK(reader->text(QAccessible::Name) == "Stage");
-  CHECK(reader->text(QAccessible::Description).contains("server-4 leader of term 2"));
-}
-
-TEST_CASE("the stage looks as it was reviewed: a ring of eight shards, four of which give data away") {
-  OnStage on("sharding/hot-key", {"--until", "3.2s"});
-  on.stage.resize(800, 420);
-  on.session->seek(Instant::at(3050_ms));
-  test::check_picture(on.picture(), "stage-moves");
-}
-
-TEST_CASE("no label touches another one or a node, or leaves the stage, on a laptop and on a large screen") {
-  for (const auto& [scenario, variant] :
-       std::map<std::string, std::string>{{"sharding/hot-key", ""},
-                                          {"sharding/add-a-shard", "ring"},
-                                          {"strangler-fig/whole-shop", ""},
-                                          {"leader-election/wan", ""},
-                                          {"publish-subscribe/one-change-five-services", ""}}) {
-    std::vector<std::string> options{"--until", "500ms"};
-    if (!variant.empty()) options.insert(options.end(), {"--variant", variant});
-    OnStage on(scenario, options);
-    on.session->seek(Instant::at(400_ms));
-    for (const QSize size : {QSize(680, 340), QSize(1060, 540), QSize(1920, 860)}) {
-      on.stage.resize(size);
-      on.picture();
-      const StageScene& scene = on.stage.scene();
-      const auto labelOf = [&](NodeId node) {
-        return labelAreaOf(scene.pictureOf(node)).translated(*scene.pixelsOf(node));
-      };
-      for (const NodeId node : scene.shown()) {
-        INFO(scenario << " at " << size.width() << ": " << scene.nameOf(node));
-        const QRectF label = labelOf(node);
-        if (label.isEmpty() && size.width() < 1000) continue;
-        CHECK(QRectF(on.stage.rect()).contains(label));
-        for (const NodeId other : scene.shown()) {
-          const QPointF corner(scene.radiusOf(other), scene.radiusOf(other));
-          CHECK_FALSE(label.intersects({*scene.pixelsOf(other) - corner, *scene.pixelsOf(other) + corner}));
-          if (other != node) CHECK_FALSE(label.intersects(labelOf(other)));
-        }
-      }
-    }
-  }
 }
 
 }  // namespace

@@ -68,10 +68,10 @@ TEST_CASE("Ctrl+plus makes the texts of a room larger, and they are so in the ne
     window.openRunFile(QString::fromStdString(run.path()));
     QTest::qWait(1);
     const int before = sentenceOf(window).font().pixelSize(), log = named(window, "Event log").width();
-    const double zoom = window.room()->stage().scene().viewPort().zoom();
+    const double zoom = window.room()->stage().zoom();
     for (int i = 0; i < 3; ++i) press(window, Qt::Key_Plus);
     CHECK(sentenceOf(window).font().pixelSize() == qRound(before * 1.5));
-    CHECK(window.room()->stage().scene().viewPort().zoom() == zoom);
+    CHECK(window.room()->stage().zoom() == zoom);
     // The columns make room for what is larger.
     CHECK(named(window, "Event log").width() >= log);
     press(window, Qt::Key_Minus);

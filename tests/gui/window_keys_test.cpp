@@ -82,10 +82,10 @@ TEST_CASE("F1 finds keys and signs, and explains the words of the panels") {
                                [&](const QLabel* label) { return label->isVisible() && label->text().contains(text); });
   };
   CHECK_FALSE(shows("Step back (when focused)"));
-  CHECK((shows("Close the window") && shows("Faint dot")));
+  CHECK((shows("Close the window") && shows("Moving dot")));
   help->findChild<QLineEdit*>()->setText("CRASH");
-  CHECK((shows("Crash, pause") && shows("Grey, crossed")));
-  CHECK_FALSE((shows("Close the window") || shows("Faint dot")));
+  CHECK((shows("Crash, pause") && shows("Grey card")));
+  CHECK_FALSE((shows("Close the window") || shows("Moving dot")));
   const auto& meaning = *help->findChild<QPlainTextEdit*>();
   for (const auto& word : {std::pair("term", "at most one leader"), std::pair("success rate", "success_rate")}) {
     help->findChild<QLineEdit*>()->setText(word.first);

@@ -5,16 +5,15 @@
 #include <QPalette>
 #include <QProxyStyle>
 
+#include "presentation/theme.h"
+
 namespace orrery::gui {
 
 namespace {
 
-// Okabe and Ito, "Color Universal Design", 2008.
-const QColor kOrange("#E69F00"), kSkyBlue("#56B4E9"), kGreen("#009E73"), kYellow("#F0E442"), kBlue("#0072B2"),
-    kVermilion("#D55E00"), kPurple("#CC79A7"), kGrey("#8A919C");
+using picture::Ink;
 
-// Darker where they stand as text on a light ground, so that contrast stays at 4.5 to 1.
-QColor readable(const QColor& hue, bool dark) { return dark ? hue.lighter(115) : hue.darker(150); }
+QColor themed(Ink ink, bool dark, std::int64_t index = 0) { return picture::rgb_of({ink, index}, dark); }
 
 // Qt takes any text that looks like HTML for markup. Labels, tool tips and message boxes show titles and file names, so
 // they are plain text unless they ask for Qt::RichText and escape what they insert.
@@ -61,48 +60,18 @@ void Look::rescale(double& scale, double to) {
   emit changed();
 }
 
-QColor Look::ground() const { return dark_ ? QColor("#14171C") : QColor("#FAFAF8"); }
-QColor Look::panel() const { return dark_ ? QColor("#1B1F26") : QColor("#FFFFFF"); }
-QColor Look::ink() const { return dark_ ? QColor("#E6E8EB") : QColor("#1F2430"); }
-QColor Look::quietInk() const { return dark_ ? QColor("#9AA3AF") : QColor("#6B7280"); }
-QColor Look::hairline() const { return dark_ ? QColor("#2B313A") : QColor("#E3E5E8"); }
-QColor Look::slow() const { return kPurple; }
-
-QColor Look::of(Standing standing) const {
-  switch (standing) {
-    case Standing::serving: return kSkyBlue;
-    case Standing::in_charge: return kOrange;
-    case Standing::undecided: return kYellow;
-    case Standing::refusing: return kVermilion;
-    case Standing::down: return kGrey;
-  }
-  return kGrey;
-}
+QColor Look::ground() const { return themed(Ink::ground, dark_); }
+QColor Look::panel() const { return themed(Ink::surface, dark_); }
+QColor Look::ink() const { return themed(Ink::text, dark_); }
+QColor Look::quietInk() const { return themed(Ink::quiet, dark_); }
+QColor Look::hairline() const { return themed(Ink::hairline, dark_); }
+QColor Look::slow() const { return themed(Ink::slow, dark_); }
+QColor Look::of(Standing standing) const { return themed(picture::ink_of(standing), dark_); }
+QColor Look::ofTerm(std::int64_t term) const { return themed(Ink::term, dark_, term); }
+QColor Look::ofOwner(std::int64_t place) const { return themed(Ink::owner, dark_, place); }
 
 QColor Look::of(Tone tone) const {
-  switch (tone) {
-    case Tone::plain: return ink();
-    case Tone::in_charge: return readable(kOrange, dark_);
-    case Tone::serving: return readable(kBlue, dark_);
-    case Tone::undecided: return dark_ ? kYellow : QColor("#7A7000");
-    case Tone::failing:
-    case Tone::fault: return readable(kVermilion, dark_);
-    case Tone::down:
-    case Tone::paused: return quietInk();
-    case Tone::slow: return readable(kPurple, dark_);
-  }
-  return ink();
-}
-
-QColor Look::ofTerm(std::int64_t term) const {
-  const QColor hues[] = {kSkyBlue, kOrange, kGreen, kPurple, kYellow, kBlue, kVermilion};
-  return hues[static_cast<std::uint64_t>(term) % std::size(hues)];
-}
-
-QColor Look::ofOwner(std::int64_t place) const {
-  static const QColor hues[] = {"#4E79A7", "#F1B04C", "#76B7B2", "#B07AA1", "#8CD17D", "#9C755F",
-                                "#A0CBE8", "#D4A6C8", "#499894", "#C9B458", "#D1323C", "#2F4B7C"};
-  return hues[static_cast<std::uint64_t>(place) % std::size(hues)];
+  return tone == Tone::plain ? ink() : picture::readable(picture::rgb_of({picture::ink_of(tone)}, dark_), dark_);
 }
 
 QFont Look::words(double pixels) const {
@@ -131,9 +100,9 @@ void Look::restyle() {
     palette.setColor(role, ink());
   palette.setColor(QPalette::PlaceholderText, quietInk());
   palette.setColor(QPalette::Mid, hairline());
-  palette.setColor(QPalette::Highlight, dark_ ? kBlue : kSkyBlue.lighter(130));
+  palette.setColor(QPalette::Highlight, of(Standing::serving).lighter(dark_ ? 55 : 130));
   palette.setColor(QPalette::HighlightedText, ink());
-  palette.setColor(QPalette::Link, readable(kBlue, dark_));
+  palette.setColor(QPalette::Link, of(Tone::serving));
   for (const QPalette::ColorRole role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText})
     palette.setColor(QPalette::Disabled, role, quietInk());
   application_->setPalette(palette);

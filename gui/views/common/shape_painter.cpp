@@ -7,6 +7,7 @@
 #include <QPainterPathStroker>
 
 #include "models/qt_text.h"
+#include "presentation/theme.h"
 #include "views/common/glyphs.h"
 #include "views/common/look.h"
 
@@ -22,39 +23,19 @@ constexpr double kShapeReach = 3;     // pixels around a shape that count as a h
 constexpr double kCellPadding = 3;    // on each side of a cell's text, at scale 1
 constexpr double kCellOverhang = 64;  // pixels of a cell that are kept beyond the visible area
 
-QColor opaqueColourOf(picture::Colour colour) {
-  const Look& look = Look::instance();
-  switch (colour.ink) {
-    case Ink::none: break;
-    case Ink::text: return look.ink();
-    case Ink::quiet: return look.quietInk();
-    case Ink::hairline: return look.hairline();
-    case Ink::surface: return look.panel();
-    case Ink::serving: return look.of(Standing::serving);
-    case Ink::in_charge: return look.of(Standing::in_charge);
-    case Ink::undecided: return look.of(Standing::undecided);
-    case Ink::refusing: return look.of(Standing::refusing);
-    case Ink::down: return look.of(Standing::down);
-    case Ink::slow: return look.slow();
-    case Ink::term: return look.ofTerm(colour.index);
-    case Ink::good: return look.ofTerm(2);
-    case Ink::ground: return look.ground();
-    case Ink::owner: return look.ofOwner(colour.index);
-  }
-  return Qt::transparent;
+QColor withOpacity(picture::Rgb rgb, picture::Colour colour) {
+  QColor made(rgb);
+  made.setAlphaF(colour.ink == Ink::none ? 0 : static_cast<float>(std::clamp(colour.opacity, 0.0, 1.0)));
+  return made;
 }
 
 // A shape with its points in pixels.
 class PlacedShape {
  public:
   PlacedShape(const Shape& shape, const ShapeMapping& mapping) : shape_(shape), mapping_(mapping) {
-    picture::Point by;
-    if (const auto& motion = shape.motion; motion && mapping.time >= motion->from) {
-      const double done = mapping.time >= motion->to
-                              ? 1
-                              : (mapping.time - motion->from).seconds() / (motion->to - motion->from).seconds();
-      by = {motion->by.x * done, motion->by.y * done};
-    }
+    const auto offset = shape.motion ? offset_at(*shape.motion, mapping.time) : picture::Point{};
+    if (!offset) return;
+    const picture::Point by = *offset;
     points_.reserve(static_cast<qsizetype>(shape.points.size()));
     for (const picture::Point& point : shape.points) points_ << mapping.toPixels({point.x + by.x, point.y + by.y});
   }
@@ -66,7 +47,7 @@ class PlacedShape {
       case Form::series: return paintSeries(painter);
       case Form::arc: return painter.strokePath(outline(), pen());
       case Form::marker: return paintMarker(painter);
-      case Form::label: return paintText(painter, bounds(), qt(shape_.text));
+      case Form::label: return paintText(painter, {points_.front(), QSizeF(0, 0)}, qt(shape_.text));
     }
   }
 
@@ -118,12 +99,7 @@ class PlacedShape {
     return {colourOf(shape_.fill), shape_.is_hatched ? Qt::BDiagPattern : Qt::SolidPattern};
   }
 
-  QFont font() const {
-    QFont made = Look::instance().words();
-    made.setPixelSize(std::max(1, static_cast<int>(shape_.text_size * mapping_.scale + 0.25)));
-    if (shape_.is_bold) made.setWeight(QFont::DemiBold);
-    return made;
-  }
+  QFont font() const { return shapeFont(shape_.text_size * mapping_.scale, shape_.is_bold); }
 
   // Of a series or an arc.
   QPainterPath outline() const {
@@ -141,10 +117,7 @@ class PlacedShape {
 
   void paintText(QPainter& painter, const QRectF& area, const QString& text) const {
     if (text.isEmpty()) return;
-    QColor ink = colourOf(shape_.text_colour);
-    const bool isOnFill =
-        shape_.form != Form::label && shape_.fill.ink != Ink::none && shape_.fill.opacity > 0.6 && !shape_.is_hatched;
-    if (isOnFill && shape_.text_colour == picture::Colour{Ink::text}) ink = inkOn(colourOf(shape_.fill));
+    const QColor ink = withOpacity(text_rgb_of(shape_, Look::instance().isDark()), shape_.text_colour);
     const Qt::Alignment align = shape_.align == picture::Align::left    ? Qt::AlignLeft
                                 : shape_.align == picture::Align::right ? Qt::AlignRight
                                                                         : Qt::AlignHCenter;
@@ -231,10 +204,24 @@ class PlacedShape {
 
 }  // namespace
 
-QColor colourOf(picture::Colour colour) {
-  QColor made = opaqueColourOf(colour);
-  made.setAlphaF(made.alphaF() * static_cast<float>(std::clamp(colour.opacity, 0.0, 1.0)));
-  return made;
+QColor colourOf(picture::Colour colour) { return withOpacity(rgb_of(colour, Look::instance().isDark()), colour); }
+
+ShapeMapping uniformMapping(QPointF origin, double scale, Instant time) {
+  return {[=](picture::Point point) { return origin + QPointF(point.x, point.y) * scale; }, scale, {}, time};
+}
+
+ShapeMapping fittedMapping(const picture::Diagram& diagram, const QRectF& area, Instant time) {
+  const QPointF size(std::max(diagram.width, 1.0), std::max(diagram.height, 1.0));
+  const double scale = std::max(0.01, std::min(area.width() / size.x(), area.height() / size.y()));
+  return uniformMapping(area.center() - size * scale / 2, scale, time);
+}
+
+QFont shapeFont(double pixels, bool isBold) {
+  QFont font = Look::instance().words();
+  font.setPixelSize(std::max(1, static_cast<int>(pixels + 0.25)));
+  font.setHintingPreference(QFont::PreferNoHinting);
+  if (isBold) font.setWeight(QFont::DemiBold);
+  return font;
 }
 
 void paintShapes(QPainter& painter, std::span<const Shape> shapes, const ShapeMapping& mapping) {

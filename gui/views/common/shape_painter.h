@@ -21,6 +21,14 @@ struct ShapeMapping {
   Instant time = {};    // positions the shapes that have a Motion
 };
 
+// A diagram's point (0, 0) is at `origin`.
+ShapeMapping uniformMapping(QPointF origin, double scale, Instant time = {});
+// The diagram is centred in the area, as large as fits.
+ShapeMapping fittedMapping(const picture::Diagram& diagram, const QRectF& area, Instant time = {});
+
+// Unhinted, so that its widths are those of presentation/text_metrics.h.
+QFont shapeFont(double pixels, bool isBold);
+
 // Preserves the painter's state. A cell is at least one pixel wide and high. Text in the default ink on a strong fill
 // is drawn in whichever of black and white is readable.
 void paintShapes(QPainter& painter, std::span<const picture::Shape> shapes, const ShapeMapping& mapping);

@@ -7,8 +7,8 @@
 
 #include "lesson/highlight.h"
 #include "models/qt_text.h"
-#include "views/common/look.h"
-#include "views/common/shape_painter.h"
+#include "views/lesson/fitted_box.h"
+#include "views/stage/scene_pane.h"
 
 namespace orrery::gui {
 
@@ -16,105 +16,65 @@ SceneCanvas::SceneCanvas(std::shared_ptr<LessonRun> run, const lesson::Scene& sc
     : QWidget(parent), run_(std::move(run)), scene_(scene), diagram_(run_->diagram(scene.diagram)) {
   setAccessibleName(diagram_ != nullptr ? tr("Diagram") : tr("Stage"));
   setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-  if (diagram_ != nullptr) return;
-  stage_ = std::make_unique<StageScene>(run_->session(), run_->marks(), run_->show());
-  connect(&stage_->force(), &ForceJob::done, this, [this] {
-    stage_->layOutAnew();
-    update();
-  });
-  connect(&Look::instance(), &Look::changed, this, [this] { stage_->rescale(); });
 }
 
 void SceneCanvas::play(Instant time, Duration elapsed) {
-  RunSession& session = run_->session();
-  const RecordId before = session.event();
-  seekInScene(session, scene_, time);
-  const bool hasJumped = std::exchange(isAtStop_, false) || elapsed <= elapsed_;
+  // Faster than a tenth of real time, a message is gone before its name can be read.
+  isSlow_ = (time - run_->session().time()) * 10 <= elapsed - elapsed_;
+  seekInScene(run_->session(), scene_, time);
   elapsed_ = elapsed;
-  if (stage_ != nullptr) hasJumped ? stage_->forgetPassing() : stage_->follow(before, session.event(), elapsed);
+  isAtStop_ = false;
   update();
 }
 
 void SceneCanvas::showStop() {
   seekInScene(run_->session(), scene_, Instant::max());
   isAtStop_ = true;
-  if (stage_ != nullptr) {
-    stage_->forgetPassing();
-    // A message that has just arrived stays visible.
-    const auto last = run_->session().file().event(RecordId{scene_.event});
-    if (last && last->record.time == run_->session().time())
-      stage_->follow(RecordId{scene_.event - 1}, RecordId{scene_.event}, elapsed_);
-  }
   update();
 }
 
-QString SceneCanvas::textEquivalent() const {
-  if (!isAtStop_) return tr("Playing");
-  const run_file::Frame& frame = run_->session().frame();
-  try {
-    return qt(stage_ != nullptr ? stage_->glyphs().describe(frame) : diagram_->at(frame).summary);
-  } catch (const SqliteError& error) {
-    return QString::fromUtf8(error.what());
+QString SceneCanvas::textEquivalent() const { return isAtStop_ ? qt(scene_.summary) : tr("Playing"); }
+
+picture::Diagram SceneCanvas::drawStage(QSizeF size) const {
+  const RunSession& session = run_->session();
+  scene::Scene& stage = run_->stage();
+  scene::Content content = stage.reader().at(session.frame());
+  scene::Overlay overlay{.names_messages = isAtStop_ || isSlow_};
+  if (isAtStop_ && session.time() > Instant::start()) {
+    // A message that has just arrived stays visible.
+    run_file::FrameReader frames(session.file());
+    const scene::Content before = stage.reader().at(frames.at(session.time() - Duration::nanoseconds(1)));
+    for (const scene::Flight& flight : before.flights)
+      if (flight.ends <= session.event()) content.flights.insert(content.flights.begin(), flight);
+    if (const auto marked = session.file().event(RecordId{scene_.highlight.event}))
+      if (const auto hop = hopOfMessage(session.file(), marked->record)) overlay.hops = {*hop};
   }
+  return stage.draw(content, session.time(), {size.width(), std::max(1.0, size.height())}, overlay);
 }
 
-void SceneCanvas::resizeEvent(QResizeEvent*) {
-  if (stage_ != nullptr) stage_->setSize(size());
+// On the stage, a node stands for those of its events that are not messages.
+lesson::Highlight SceneCanvas::highlight() const {
+  const run_file::RunFile& file = run_->session().file();
+  lesson::Highlight all = scene_.highlight;
+  if (const auto marked = file.event(RecordId{all.event}); marked && diagram_ == nullptr)
+    if (marked->record.node != kNoNode && !hopOfMessage(file, marked->record))
+      all.nodes.emplace_back(file.node_name(marked->record.node));
+  return all;
 }
 
 void SceneCanvas::paintEvent(QPaintEvent*) {
+  constexpr double kOutlineRoom = 6;
   QPainter painter(this);
+  const RunSession& session = run_->session();
+  const QRectF area = QRectF(rect()).adjusted(kOutlineRoom, kOutlineRoom, -kOutlineRoom, -kOutlineRoom);
   try {
-    if (stage_ == nullptr) return paintDiagram(painter);
-    stage_->paint(painter, devicePixelRatioF(), elapsed_);
-    if (isAtStop_) paintStageHighlight(painter, *stage_);
-    const auto hasTerm = [this](NodeId node) { return stage_->pictureOf(node).glyph.term.has_value(); };
-    if (std::ranges::none_of(stage_->shown(), hasTerm)) return;
-    painter.setFont(Look::instance().words(10));
-    painter.setPen(Look::instance().quietInk());
-    painter.drawText(rect(), Qt::AlignRight | Qt::AlignBottom, tr("Number beside a node: its term or epoch"));
+    const picture::Diagram diagram =
+        diagram_ != nullptr ? diagram_->at(session.frame()) : drawStage(area.size() / std::max(1.0, slideScale(*this)));
+    const ShapeMapping mapping = fittedMapping(diagram, area, session.time());
+    paintShapes(painter, diagram.shapes, mapping);
+    if (isAtStop_) paintShapes(painter, lesson::outlines(diagram, highlight(), session.file().info()), mapping);
   } catch (const SqliteError& error) {
     painter.drawText(rect(), Qt::AlignCenter | Qt::TextWordWrap, QString::fromUtf8(error.what()));
-  }
-}
-
-void SceneCanvas::paintDiagram(QPainter& painter) {
-  const RunSession& session = run_->session();
-  const picture::Diagram diagram = diagram_->at(session.frame());
-  constexpr double kOutlineRoom = 12;
-  const double scale = std::min(width() / (diagram.width + kOutlineRoom), height() / (diagram.height + kOutlineRoom));
-  const QPointF origin = QRectF(rect()).center() - QPointF(diagram.width, diagram.height) * scale / 2;
-  const ShapeMapping mapping{
-      [=](picture::Point point) { return origin + QPointF(point.x, point.y) * scale; }, scale, {}, session.time()};
-  paintShapes(painter, diagram.shapes, mapping);
-  if (isAtStop_) paintShapes(painter, lesson::outlines(diagram, scene_.highlight, session.file().info()), mapping);
-}
-
-void SceneCanvas::paintStageHighlight(QPainter& painter, const StageScene& stage) const {
-  const Look& look = Look::instance();
-  const run_file::RunFile& file = run_->session().file();
-  std::vector<NodeId> nodes;
-  for (const std::string& name : scene_.highlight.nodes)
-    if (const auto node = file.find_node(name)) nodes.push_back(*node);
-  painter.setRenderHint(QPainter::Antialiasing);
-  painter.setBrush(Qt::NoBrush);
-  painter.setPen(QPen(look.ink(), 2.5 * look.scale(), Qt::SolidLine, Qt::RoundCap));
-  if (const auto event = file.event(RecordId{scene_.highlight.event})) {
-    const Record& record = event->record;
-    const bool isMessage = record.kind == RecordKind::delivered || record.kind == RecordKind::dropped;
-    const auto way = isMessage ? stage.way(record.peer, record.node) : std::nullopt;
-    way ? way->draw(painter) : nodes.push_back(record.node);
-  }
-  for (const NodeId node : nodes) {
-    const auto slot = stage.slotOf(node);
-    const auto at = stage.pixelsOf(node);
-    if (!slot || !at) continue;
-    const NodePicture shown = stage.pictureOf(stage.shown()[*slot]);
-    const double reach = shown.radius * kArcsReach, margin = 3 * look.scale();
-    const QRectF area = QRectF(-reach, -reach, 2 * reach, 2 * reach) | labelAreaOf(shown);
-    painter.drawRoundedRect(
-        area.translated(*at).adjusted(-margin, -margin, margin, margin) & rect().adjusted(2, 2, -2, -2), 3 * margin,
-        3 * margin);
   }
 }
 

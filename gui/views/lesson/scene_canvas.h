@@ -9,7 +9,6 @@
 
 #include "presenters/lesson_run.h"
 #include "views/common/text_equivalent.h"
-#include "views/stage/stage_scene.h"
 
 namespace orrery::gui {
 
@@ -25,18 +24,16 @@ class SceneCanvas final : public QWidget, public TextEquivalent {
 
  protected:
   void paintEvent(QPaintEvent*) override;
-  void resizeEvent(QResizeEvent*) override;
 
  private:
-  void paintDiagram(QPainter& painter);
-  void paintStageHighlight(QPainter& painter, const StageScene& stage) const;
+  picture::Diagram drawStage(QSizeF size) const;
+  lesson::Highlight highlight() const;
 
   std::shared_ptr<LessonRun> run_;
   const lesson::Scene& scene_;
   picture::DiagramSource* diagram_;
-  std::unique_ptr<StageScene> stage_;  // if there is no diagram
   Duration elapsed_;
-  bool isAtStop_ = true;
+  bool isAtStop_ = true, isSlow_ = true;
 };
 
 }  // namespace orrery::gui

@@ -84,15 +84,7 @@ LogView::LogView(RunSession& session, QWidget* parent) : QTabWidget(parent) {
   signs->setWidgetResizable(true);
   signs->setFrameShape(QFrame::NoFrame);
   addTab(signs, tr("Legend"));
-  // Which signs a run has is known better the further it has come.
-  const auto showSigns = [this, &session, signs] {
-    if (currentWidget() == signs) signs->setWidget(new StageLegend(signsOf(session.file())));
-  };
-  connect(this, &QTabWidget::currentChanged, this, showSigns);
-  connect(&Look::instance(), &Look::changed, this, showSigns);
-  connect(&session, &RunSession::grew, this, [&session, showSigns] {
-    if (!session.isRecording()) showSigns();
-  });
+  signs->setWidget(new StageLegend);
   setCurrentIndex(QSettings().value(kInFront).toInt());
   connect(this, &QTabWidget::tabBarClicked, this, [kInFront](int tab) { QSettings().setValue(kInFront, tab); });
 }

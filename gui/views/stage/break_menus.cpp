@@ -1,5 +1,8 @@
 #include "views/stage/break_menus.h"
 
+#include <set>
+
+#include <QActionGroup>
 #include <QInputDialog>
 #include <QKeySequence>
 #include <QLabel>
@@ -12,15 +15,31 @@
 #include "models/qt_text.h"
 #include "patterns/registry.h"
 #include "presentation/run_scenario.h"
+#include "presenters/playback.h"
 #include "presenters/run_session.h"
 #include "views/common/actions.h"
 #include "views/common/command_menu.h"
+#include "views/common/look.h"
 #include "views/stage/stage.h"
 
 namespace orrery::gui {
 
+namespace {
+
+// The event that Why? explains: the node's latest change, or the latest fault that hit it.
+std::optional<RecordId> latestChangeOf(NodeId node, const Marks& marks, RecordId now) {
+  RecordId latest{};
+  for (const Mark& mark : marks.all())
+    if (mark.node == node && mark.event <= now) latest = mark.event;
+  for (const FaultSpan* fault : marks.inForce(now))
+    if (std::ranges::count(fault->hit, node) > 0) latest = std::max(latest, fault->began);
+  return latest == RecordId{} ? std::nullopt : std::optional(latest);
+}
+
+}  // namespace
+
 BreakMenus::BreakMenus(RunSession& session, Stage& stage, CommandMenus& commands, QWidget& room)
-    : QObject(&room), session_(session), stage_(stage), commands_(commands), room_(room) {
+    : QObject(&room), session_(session), stage_(stage), commands_(commands), room_(room), duration_(lasts()) {
   operate_ = makeAction(room, tr("Operate"), tr("Give an admin command or end a fault at the current time"),
                         {QKeySequence(Qt::Key_A)}, [this] {
                           auto* menu = new QMenu(&room_);
@@ -33,8 +52,7 @@ BreakMenus::BreakMenus(RunSession& session, Stage& stage, CommandMenus& commands
   cut_ = makeAction(room, tr("Cut links"), tr("Create a network partition by drawing a line between the nodes"),
                     {QKeySequence(Qt::Key_C)}, [this] { stage_.setCutting(cut_->isChecked()); });
   cut_->setCheckable(true);
-  connect(&stage, &Stage::nodeMenuWanted, this, &BreakMenus::openForNode);
-  connect(&stage, &Stage::linkMenuWanted, this, &BreakMenus::openForLink);
+  connect(&stage, &Stage::cardWanted, this, &BreakMenus::openCard);
   connect(&stage, &Stage::lineDrawn, this, [this](const Divider& line, QPoint where) {
     cut_->setChecked(false);
     stage_.setCutting(false);
@@ -42,59 +60,151 @@ BreakMenus::BreakMenus(RunSession& session, Stage& stage, CommandMenus& commands
   });
 }
 
-// Of a crowd that is one shape its group.
-std::string BreakMenus::nameOf(NodeId node) const {
-  return stage_.scene().pixelsOf(node) ? stage_.scene().nameOf(node) : std::string(session_.file().node_name(node));
-}
+std::string BreakMenus::nameOf(NodeId node) const { return std::string(session_.file().node_name(node)); }
 Instant BreakMenus::now() const { return breakTime(session_.file(), session_.frame()); }
 Duration BreakMenus::lasts() const { return whileOf(session_.file().info().end.since_start()); }
 
 void BreakMenus::openAtSelection() {
-  auto node = session_.selectedNode();
-  // Nothing selected means the node that the event shown is about.
-  if (!node)
-    if (const auto shown = session_.file().event(session_.event())) node = shown->record.node;
-  if (!node || !stage_.scene().pixelsOf(*node)) {
-    stage_.selectNeighbour(1);
-    node = session_.selectedNode();
+  if (stage_.actOnSelection()) return;
+  // Nothing is selected, so it asks for the node. A large group offers its first nodes.
+  constexpr qsizetype kNodesMax = 20;
+  auto* menu = new QMenu(&room_);
+  menu->addSection(tr("Which node?"));
+  const auto& nodes = session_.file().info().nodes;
+  QMenu* list = menu;
+  for (std::uint32_t i = 0; i < nodes.size(); ++i) {
+    if (std::ssize(nodes) > kNodesMax && list->title() != qt(nodes[i].group)) list = menu->addMenu(qt(nodes[i].group));
+    if (list->actions().size() > kNodesMax) continue;
+    list->addAction(qt(nodes[i].name), this, [this, i] {
+      session_.selectNode(NodeId{i});
+      stage_.actOnSelection();
+    });
   }
-  if (!node) return;
-  const QPointF at = stage_.scene().pixelsOf(*node).value_or(QRectF(stage_.rect()).center());
-  openForNode(*node, stage_.mapToGlobal(at.toPoint()));
+  popUpMenu(menu, stage_.mapToGlobal(QPoint(stage_.width() / 2, 0)));
 }
 
-void BreakMenus::openForNode(NodeId node, QPoint where) {
-  session_.selectNode(node);
-  auto* menu = new QMenu(&room_);
-  menu->addSection(
-      tr("%1, at %2").arg(QString::fromStdString(nameOf(node)), QString::fromStdString(to_text(session_.time()))));
-  if (addCommands(*menu, session_, {.node = node})) menu->addSeparator();
-  const qsizetype firstFault = menu->actions().size();
-  add(*menu, breaksOf(session_.file(), session_.frame(), node, lasts()));
-  addLinks(*menu, node);
-  addEditing(*menu, node, where);
-  addFreely(*menu, QString::fromStdString("crash: " + nameOf(node)));
-  popUpMenu(menu, where, firstFault);
+// The card is about one moment, so it pauses playback and closes when the moment changes.
+void BreakMenus::openCard(const picture::Subject& subject, const QRectF& beside, bool takesFocus) try {
+  if (card_ != nullptr) card_->close();
+  stage_.playback().pause();
+  // Before the first event no node runs.
+  if (session_.event() == RecordId{}) session_.seek(Instant::start());
+  if (stage_.content().nodes.empty()) return;
+  auto* card = new ActionCard(room_, stage_);
+  card_ = card;
+  subject.peer == kNoNode ? fillForNode(*card, subject) : fillForLink(*card, subject);
+  connect(&session_, &RunSession::moved, card, [this, card, at = session_.time(), event = session_.event()] {
+    if (session_.time() != at || session_.event() != event) card->close();
+  });
+  connect(&session_, &RunSession::selectionChanged, card, &QWidget::close);
+  connect(&stage_, &Stage::diagramChanged, card, &QWidget::close);
+  connect(this, &BreakMenus::wanted, card, &QWidget::close);
+  connect(&commands_, &CommandMenus::wanted, card, &QWidget::close);
+  card->showBeside(beside, takesFocus);
+} catch (const SqliteError& error) {
+  session_.fail(error);
 }
 
-void BreakMenus::openForLink(NodeId from, NodeId to, QPoint where) {
-  auto* menu = new QMenu(&room_);
-  menu->addSection(tr("%1 ↔ %2, at %3")
-                       .arg(QString::fromStdString(nameOf(from)), QString::fromStdString(nameOf(to)),
-                            QString::fromStdString(to_text(session_.time()))));
-  if (commands_.addEndings(*menu, {from, to})) menu->addSeparator();
-  add(*menu, breaksOfLink(nameOf(from), nameOf(to), lasts()));
-  addEditing(*menu, from, where);
-  addFreely(*menu, QString::fromStdString("partition: " + nameOf(from) + " <-> " + nameOf(to)));
-  popUpMenu(menu, where);
+void BreakMenus::fillForNode(ActionCard& card, const picture::Subject& subject) {
+  const NodeId node = subject.node;
+  QAction* why = nullptr;
+  if (const auto change = latestChangeOf(node, stage_.marks(), session_.event())) {
+    why = card.addAction(tr("&Why?"), this, [this, change] { session_.askWhy(change); });
+    why->setToolTip(tr("Show the causes of this node's latest change"));
+  }
+  card.addTitle(qt(nameOf(node)), why);
+  const scene::Card& shown = stage_.content().nodes[index(node)];
+  const QString state = shown.state.text.empty() ? tr("running") : qt(shown.state.text);
+  card.addLine(state.left(1).toUpper() + state.mid(1), Look::instance().ink());
+  QStringList details;
+  for (const scene::Part& part : shown.parts)
+    if (part.label.text.find(' ') != std::string::npos) details << qt(part.label.text);
+  card.addLine(details.join(QStringLiteral(" · ")), Look::instance().quietInk());
+  for (const FaultSpan* fault : stage_.marks().inForce(session_.event()))
+    if (std::ranges::count(fault->hit, node) > 0)
+      card.addLine(tr("Since %1: %2").arg(qt(to_text(fault->from)), qt(fault->text)), Look::instance().of(Tone::fault));
+
+  QMenu& more = addFaults(card, breaksOf(session_.file(), session_.frame(), node), 4);
+  addLinks(more, node);
+  addFreely(more, qt("crash: " + nameOf(node)));
+
+  // Those of the chunk or route that was clicked, or else the node's.
+  constexpr qsizetype kCommandRows = 3;
+  auto* commands = new QMenu(tr("More commands"), &card);
+  if (!commands_.addFor(*commands, subject)) commands_.addFor(*commands, {.node = node});
+  QList<QAction*> rows = commands->actions();
+  if (rows.size() > kCommandRows) rows = rows.first(kCommandRows - 1) << commands->menuAction();
+  for (QAction* command : rows) {
+    commands->removeAction(command);
+    card.addRow({command}, ActionCard::Style::outlined);
+  }
+  addLastRow(card, {node});
+}
+
+void BreakMenus::fillForLink(ActionCard& card, const picture::Subject& link) {
+  const auto [from, to] = endsOf(link);
+  card.addTitle(tr("%1 ↔ %2").arg(qt(from), qt(to)), nullptr);
+  const auto shapes = stage_.shapes();
+  if (const auto line = std::ranges::find(shapes, link, &picture::Shape::subject); line != shapes.end())
+    card.addLine(qt(line->tip), Look::instance().ink());
+  addFreely(addFaults(card, breaksOfLink(from, to), 3), qt("partition: " + from + " <-> " + to));
+  addLastRow(card, {link.node, link.peer});
+}
+
+std::pair<std::string, std::string> BreakMenus::endsOf(const picture::Subject& link) const {
+  const QStringList ends = qt(link.name).split(QLatin1String(" <-> "));
+  if (ends.size() != 2) return {nameOf(link.node), nameOf(link.peer)};
+  return {ends[0].toStdString(), ends[1].toStdString()};
+}
+
+QMenu& BreakMenus::addFaults(ActionCard& card, const std::vector<Break>& all, qsizetype common) {
+  auto* more = new QMenu(tr("More faults"), &card);
+  add(*more, all);
+  card.addActions(more->actions());
+  const QList<QAction*> buttons = more->actions().mid(0, common);
+  for (QAction* action : buttons) more->removeAction(action);
+  card.addRow(buttons, ActionCard::Style::outlined);
+  card.addRow({makeDurationChooser(card), more->menuAction()}, ActionCard::Style::plain);
+  return *more;
+}
+
+QAction* BreakMenus::makeDurationChooser(ActionCard& card) {
+  auto* menu = new QMenu(&card);
+  auto* choices = new QActionGroup(menu);
+  const std::optional<Duration> lengths[] = {whileOf(lasts() / 2), whileOf(lasts() * 3), lasts(), whileOf(lasts() * 13), {}};
+  for (const std::optional<Duration>& length : lengths) {
+    const QString text = length ? tr("for %1").arg(qt(exact_text(*length))) : tr("until the run ends");
+    QAction* choice = choices->addAction(menu->addAction(text, this, [this, menu, length, text] {
+      duration_ = length;
+      menu->setTitle(text);
+    }));
+    choice->setCheckable(true);
+    if (length == duration_) choice->trigger();
+  }
+  return menu->menuAction();
+}
+
+void BreakMenus::addLastRow(ActionCard& card, const std::vector<NodeId>& nodes) {
+  QList<QAction*> row;
+  if (auto* endings = new QMenu(tr("End a fault"), &card); commands_.addEndings(*endings, nodes)) {
+    endings->actions().front()->setIconText(tr("End the fault"));
+    row << (endings->actions().size() == 1 ? endings->actions().front() : endings->menuAction());
+  }
+  const bool offersDiagram = nodes.size() == 1 && !stage_.diagrams().isShown();
+  if (const std::string id = offersDiagram ? stage_.diagrams().idFor(nodes.front()) : DiagramPane::kNone;
+      id != DiagramPane::kNone)
+    row << card.addAction(tr("Diagram"), this, [this, id] { stage_.showDiagram(id); });
+  row << card.addAction(tr("Settings"), this, [this, &card, node = nodes.front()] {
+    emit editWanted(session_.file().info().nodes[index(node)].group, card.mapToGlobal(QPoint()));
+  });
+  card.addRow(row, ActionCard::Style::filled);
 }
 
 void BreakMenus::openForLine(const Divider& line, QPoint where) {
-  const StageScene& scene = stage_.scene();
   const LayoutInput system = layoutInputOf(session_.file(), {}, 1);
   std::vector<std::optional<Vec2>> places(system.nodes.size());
   for (std::uint32_t node = 0; node < places.size(); ++node)
-    if (const auto slot = scene.slotOf(NodeId{node})) places[node] = scene.layout().at[*slot];
+    if (const auto place = stage_.placeOf(NodeId{node})) places[node] = {place->center().x(), place->center().y()};
   auto* menu = new QMenu(&room_);
   if (const auto sides = sidesOfLine(system, places, line))
     add(*menu, breaksOfCut(*sides, lasts()));
@@ -107,36 +217,34 @@ void BreakMenus::openForLine(const Divider& line, QPoint where) {
 
 // The links of a node for those who have no mouse.
 void BreakMenus::addLinks(QMenu& menu, NodeId node) {
-  const StageScene& scene = stage_.scene();
-  std::vector<NodeId> others;
-  for (const StageLayout::Edge& edge : scene.layout().edges) {
-    const NodeId from = scene.shown()[edge.from], to = scene.shown()[edge.to];
-    if (from == node) others.push_back(to);
-    if (to == node) others.push_back(from);
-  }
+  const auto& nodes = session_.file().info().nodes;
+  const std::string& group = nodes[index(node)].group;
+  std::set<std::string> linked;
+  for (const run_file::Link& link : session_.file().links())
+    if (link.from == group || link.to == group) linked.insert(link.from == group ? link.to : link.from);
+  std::vector<std::string> others;
+  for (const RunInfo::NodeInfo& other : nodes)
+    if (linked.contains(other.group) && other.name != nameOf(node)) others.push_back(other.name);
   constexpr std::size_t kMost = 20;
-  if (others.empty() || others.size() > kMost) return;
+  if (others.size() > kMost) {
+    linked.erase(group);
+    others.assign(linked.begin(), linked.end());
+  }
+  if (others.empty()) return;
   QMenu* links = menu.addMenu(tr("&Link to"));
-  for (const NodeId other : others)
-    add(*links->addMenu(QString::fromStdString(nameOf(other))), breaksOfLink(nameOf(node), nameOf(other), lasts()));
-}
-
-void BreakMenus::addEditing(QMenu& menu, NodeId node, QPoint where) {
-  const std::string group = session_.file().info().nodes[index(node)].group;
-  menu.addSeparator();
-  connect(
-      menu.addAction(tr("Edit or connect %1…").arg(withoutMnemonic(qt(group)))), &QAction::triggered, this,
-      [this, group, where] { emit editWanted(group, where); }, Qt::QueuedConnection);
+  for (const std::string& other : others) add(*links->addMenu(qt(other)), breaksOfLink(nameOf(node), other));
 }
 
 // Any fault of the language, as it stands in a scenario file.
 void BreakMenus::addFreely(QMenu& menu, const QString& suggestion) {
   menu.addSeparator();
-  connect(menu.addAction(tr("&Other fault…")), &QAction::triggered, this, [this, suggestion, at = now()] {
+  QAction* other = menu.addAction(tr("&Other fault…"));
+  card_->addAction(other);
+  connect(other, &QAction::triggered, this, [this, suggestion, at = now()] {
     // Every verb for the same nodes or link, to be chosen and changed.
     const QString whom = suggestion.section(QStringLiteral(": "), 1);
     const FaultVerb* suggested = find_fault_verb(suggestion.section(QLatin1Char(':'), 0, 0).toStdString());
-    const QString lasting = QStringLiteral(", for: ") + QString::fromStdString(duration_text(lasts()));
+    const QString lasting = duration_ ? qt(", for: " + duration_text(*duration_)) : QString();
     QStringList all{suggestion + lasting};
     for (const FaultVerb& verb : fault_verbs())
       if (suggested != nullptr && &verb != suggested && verb.target == suggested->target && !is_admin_command(verb))
@@ -171,7 +279,8 @@ void BreakMenus::addFreely(QMenu& menu, const QString& suggestion) {
 void BreakMenus::add(QMenu& menu, const std::vector<Break>& all) {
   for (const Break& one : all) {
     QAction* action = menu.addAction(one.title);
-    connect(action, &QAction::triggered, this, [this, one, at = now()] { emit wanted(one, at); });
+    action->setToolTip(qt(one.faults.front()));
+    connect(action, &QAction::triggered, this, [this, one, at = now()] { emit wanted(lastingFor(one, duration_), at); });
   }
 }
 

@@ -1,4 +1,4 @@
-// Break it: what can be done to a node, to a link, or along a line drawn over the stage, as menus at the place.
+// Break it: what can be done to a node, to a link, or along a line drawn over the stage, in a card or menu there.
 #pragma once
 
 #include <functional>
@@ -7,8 +7,11 @@
 
 #include <QObject>
 #include <QPoint>
+#include <QPointer>
 
 #include "models/breaks.h"
+#include "presentation/picture.h"
+#include "views/stage/action_card.h"
 
 class QAction;
 class QMenu;
@@ -26,7 +29,7 @@ class BreakMenus final : public QObject {
   // The first three must outlive this. The actions are `room`'s.
   BreakMenus(RunSession& session, Stage& stage, CommandMenus& commands, QWidget& room);
 
-  // A menu for the selected node.
+  // Opens the selected node's card.
   QAction* breakNode() const { return breakNode_; }
   // While it is checked, the mouse draws a line over the stage.
   QAction* cut() const { return cut_; }
@@ -42,14 +45,20 @@ class BreakMenus final : public QObject {
 
  private:
   void openAtSelection();
-  void openForNode(NodeId node, QPoint where);
-  void openForLink(NodeId from, NodeId to, QPoint where);
+  void openCard(const picture::Subject& subject, const QRectF& beside, bool takesFocus);
+  void fillForNode(ActionCard& card, const picture::Subject& subject);
+  void fillForLink(ActionCard& card, const picture::Subject& link);
+  // The first `common` ones get a button. Returns the menu with the others.
+  QMenu& addFaults(ActionCard& card, const std::vector<Break>& all, qsizetype common);
+  QAction* makeDurationChooser(ActionCard& card);
+  void addLastRow(ActionCard& card, const std::vector<NodeId>& nodes);
   void openForLine(const Divider& line, QPoint where);
   void add(QMenu& menu, const std::vector<Break>& all);
   void addLinks(QMenu& menu, NodeId node);
-  void addEditing(QMenu& menu, NodeId node, QPoint where);
   void addFreely(QMenu& menu, const QString& suggestion);
   std::string nameOf(NodeId node) const;
+  // As selectors of the fault language.
+  std::pair<std::string, std::string> endsOf(const picture::Subject& link) const;
   Instant now() const;
   Duration lasts() const;
 
@@ -60,6 +69,8 @@ class BreakMenus final : public QObject {
   QAction* breakNode_ = nullptr;
   QAction* cut_ = nullptr;
   QAction* operate_ = nullptr;
+  QPointer<ActionCard> card_;
+  std::optional<Duration> duration_;  // of the next fault; nothing: until the run ends
 };
 
 }  // namespace orrery::gui

@@ -8,13 +8,8 @@
 
 namespace orrery::gui {
 
-namespace {
-
-QRectF belowButtons(const QRectF& pane) { return pane.adjusted(6, stageButtonHeight(), -4, -2); }
-
-}  // namespace
-
-DiagramPane::DiagramPane(RunSession& session) : session_(session), offered_(picture::diagrams_of(session.file())) {}
+DiagramPane::DiagramPane(RunSession& session)
+    : session_(session), offered_(picture::diagrams_of(session.file())), chosen_(offered_.size()) {}
 
 bool DiagramPane::choose(const std::string& id) {
   const auto found = std::ranges::find_if(
@@ -44,33 +39,20 @@ const picture::Diagram& DiagramPane::diagram() {
   return diagram_;
 }
 
-double DiagramPane::scaleIn(const QRectF& area) {
-  const QRectF room = belowButtons(area);
-  return std::max(
-      0.01, std::min(room.width() / std::max(diagram().width, 1.0), room.height() / std::max(diagram().height, 1.0)));
-}
-
-QSize DiagramPane::claim(QSize stage, bool takesAll) {
-  // The share of the nodes. They get more where the diagram has no use for the width.
-  constexpr double kLeastShare = 0.35, kMostShare = 0.45, kStackingGain = 1.1;
-  const QRectF whole({}, QSizeF(stage));
-  area_ = isShown() ? whole : QRectF();
-  if (!isShown() || takesAll) return stage;
-  const QRectF beside = whole.adjusted(std::round(whole.width() * kLeastShare), 0, 0, 0);
-  const QRectF below = whole.adjusted(0, std::round(whole.height() * kLeastShare), 0, 0);
-  if (scaleIn(below) > kStackingGain * scaleIn(beside)) {
-    area_ = below;
-    return {stage.width(), qRound(below.top())};
+std::string DiagramPane::idFor(NodeId node) {
+  const auto& nodes = session_.file().info().nodes;
+  const auto isOfGroup = [&](const picture::Shape& shape) {
+    return shape.subject.node != kNoNode && nodes[index(shape.subject.node)].group == nodes[index(node)].group;
+  };
+  for (const auto& one : offered_) {
+    one.source->refresh();
+    if (std::ranges::any_of(one.source->at(session_.frame()).shapes, isOfGroup)) return one.id;
   }
-  const double unused = belowButtons(beside).width() - diagram().width * scaleIn(beside);
-  area_.setLeft(std::round(std::min(beside.left() + unused, whole.width() * kMostShare)));
-  return {qRound(area_.left()), stage.height()};
+  return kNone;
 }
 
 ShapeMapping DiagramPane::mapping() {
-  const double scale = scaleIn(area_);
-  const QPointF origin = belowButtons(area_).center() - QPointF(diagram().width, diagram().height) * scale / 2;
-  return {[=](picture::Point point) { return origin + QPointF(point.x, point.y) * scale; }, scale, {}, session_.time()};
+  return fittedMapping(diagram(), QRectF({}, size_).adjusted(6, stageButtonHeight(), -6, -2), session_.time());
 }
 
 void DiagramPane::paint(QPainter& painter) {
@@ -78,10 +60,6 @@ void DiagramPane::paint(QPainter& painter) {
   const Look& look = Look::instance();
   const ShapeMapping placed = mapping();
   painter.save();
-  painter.setClipRect(area_);
-  painter.fillRect(area_, look.ground());
-  if (area_.left() > 0) painter.fillRect(QRectF(area_.topLeft(), QSizeF(1, area_.height())), look.hairline());
-  if (area_.top() > 0) painter.fillRect(QRectF(area_.topLeft(), QSizeF(area_.width(), 1)), look.hairline());
   paintShapes(painter, diagram().shapes, placed);
   // What is selected anywhere in the window is outlined here too.
   const picture::Shape* outlined = focused();
@@ -98,12 +76,6 @@ void DiagramPane::paint(QPainter& painter) {
     painter.drawRoundedRect(boundsOf(*outlined, placed).adjusted(-3, -3, 3, 3), 4, 4);
   }
   painter.restore();
-}
-
-const picture::Shape* DiagramPane::shapeUnder(QPointF pixels) {
-  if (!area_.contains(pixels)) return nullptr;
-  const ShapeMapping placed = mapping();
-  return shapeAt(diagram().shapes, placed, pixels);
 }
 
 const picture::Shape* DiagramPane::focused() {

@@ -1,4 +1,4 @@
-// The part of the stage that shows one of the run's pattern diagrams.
+// One of the run's pattern diagrams, which the stage shows in place of the scene.
 #pragma once
 
 #include <optional>
@@ -16,7 +16,7 @@ class DiagramPane {
  public:
   static constexpr const char* kNone = "nodes";  // in place of an id: no diagram
 
-  // The session must outlive this. Shows the first diagram.
+  // The session must outlive this. Shows no diagram at first.
   explicit DiagramPane(RunSession& session);
 
   const std::vector<picture::Offered<picture::DiagramSource>>& offered() const { return offered_; }
@@ -29,14 +29,15 @@ class DiagramPane {
   // The run file has grown.
   void invalidate();
 
-  // Takes the larger part of the stage, on the right or below, or all of it. Returns the size left at the top left.
-  QSize claim(QSize stage, bool takesAll);
-  // Empty while no diagram is shown. Its top row is left to the buttons.
-  const QRectF& area() const { return area_; }
+  // The id of the diagram that shows the node's group at this moment; kNone if there is none.
+  std::string idFor(NodeId node);
+
+  // Its top row is left to the buttons.
+  void setSize(QSizeF size) { size_ = size; }
+  ShapeMapping mapping();
   void paint(QPainter& painter);
 
   const picture::Diagram& diagram();
-  const picture::Shape* shapeUnder(QPointF pixels);
   // Moves the keyboard focus among the subjects of the shapes. False if there are none.
   bool moveFocus(int step);
   void setFocus(std::optional<picture::Subject> subject) { focus_ = std::move(subject); }
@@ -46,13 +47,11 @@ class DiagramPane {
 
  private:
   std::string idAt(std::size_t i) const { return i < offered_.size() ? offered_[i].id : kNone; }
-  double scaleIn(const QRectF& area);
-  ShapeMapping mapping();
 
   RunSession& session_;
   std::vector<picture::Offered<picture::DiagramSource>> offered_;
   std::size_t chosen_ = 0;  // offered_.size(): none
-  QRectF area_;
+  QSizeF size_;
   bool isSourceStale_ = true;
   std::optional<std::pair<RecordId, Instant>> moment_;  // of diagram_
   picture::Diagram diagram_;

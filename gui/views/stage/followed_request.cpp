@@ -14,10 +14,6 @@ FollowedRequest::FollowedRequest(RunSession& session, std::optional<RecordId> in
 
 std::size_t FollowedRequest::begun() const { return trace_.hopsBegun(session_.event(), session_.time()); }
 
-std::size_t FollowedRequest::known() const {
-  return std::max(begun(), trace_.hopsBegun(session_.lastSeen(), session_.seenUntil()));
-}
-
 void FollowedRequest::step(int direction) {
   const std::vector<Hop>& hops = trace_.hops;
   if (hops.empty()) return;

@@ -18,9 +18,8 @@ class FollowedRequest {
   FollowedRequest(RunSession& session, std::optional<RecordId> invoked);
 
   const RequestTrace& trace() const { return trace_; }
-  // Of the hops: how many have begun at the moment shown, and how many may be revealed.
+  // Of the hops: how many have begun at the moment shown.
   std::size_t begun() const;
-  std::size_t known() const;
   // Seeks to the end of the next or previous hop; from the last to the first.
   void step(int direction);
 

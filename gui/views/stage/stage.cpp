@@ -3,64 +3,54 @@
 #include <algorithm>
 
 #include <QBuffer>
-#include <QHelpEvent>
-#include <QMouseEvent>
-#include <QSettings>
 #include <QSvgGenerator>
-#include <QToolTip>
-#include <QWheelEvent>
 
 #include "models/qt_text.h"
 #include "models/save_file.h"
 #include "presenters/playback.h"
 #include "presenters/run_session.h"
 #include "run_file/sqlite.h"
-#include "views/common/command_menu.h"
+#include "views/common/local_commands.h"
 #include "views/common/look.h"
-#include "views/stage/stage_layers.h"
 
 namespace orrery::gui {
 
 namespace {
 
 constexpr double kZoomStep = 1.25;
-// How long after the last turn of the wheel the static layer is painted anew.
-constexpr int kSettleMs = 120;
 
 }  // namespace
 
 Stage::Stage(RunSession& session, const Marks& marks, Playback& playback, const Show& show, QWidget* parent)
     : QWidget(parent),
       session_(session),
+      marks_(marks),
       playback_(playback),
-      scene_(session, marks, show),
-      diagrams_(session),
-      painted_(session.event()) {
+      pane_(session, [this] { return overlay(); }),
+      diagrams_(session) {
   setAttribute(Qt::WA_OpaquePaintEvent);
   setMouseTracking(true);
   setFocusPolicy(Qt::StrongFocus);
   setAccessibleName(tr("Stage"));
   setMinimumSize(240, 180);
-  recallPlaces();
   if (!show.picture.empty()) diagrams_.choose(show.picture);
-  settle_.setSingleShot(true);
-  connect(&settle_, &QTimer::timeout, this, [this] {
-    scene_.settle();
+  const auto redraw = [this] {
+    pane_.redraw();
     update();
-  });
-  connect(&scene_.force(), &ForceJob::done, this, [this] {
-    scene_.layOutAnew();
-    update();
-  });
-  connect(&session_, &RunSession::moved, this, &Stage::follow);
-  connect(&session_, &RunSession::selectionChanged, this, qOverload<>(&QWidget::update));
-  connect(&session_, &RunSession::chainChanged, this, qOverload<>(&QWidget::update));
-  connect(&playback_, &Playback::animated, this, qOverload<>(&QWidget::update));
-  connect(&Look::instance(), &Look::changed, this, [this] {
-    scene_.rescale();
-    arrange();
-  });
+  };
+  connect(&session_, &RunSession::moved, this, redraw);
+  connect(&session_, &RunSession::selectionChanged, this, redraw);
+  connect(&session_, &RunSession::chainChanged, this, redraw);
+  connect(&playback_, &Playback::changed, this, redraw);
+  connect(&Look::instance(), &Look::changed, this, &Stage::arrange);
+  for (const bool opens : {true, false})
+    addLocalCommand(*this, opens ? tr("Unfold the selected node's group") : tr("Fold the selected node's group"),
+                    QKeySequence(Qt::SHIFT | (opens ? Qt::Key_Down : Qt::Key_Up)), [this, opens] {
+                      if (const auto node = session_.selectedNode())
+                        setGroupOpen(session_.file().info().nodes[index(*node)].group, opens);
+                    });
   connect(&session_, &RunSession::grew, this, [this] {
+    pane_.invalidate();
     diagrams_.invalidate();
     if (session_.isRecording()) return update();
     if (followed_ != nullptr)
@@ -71,46 +61,74 @@ Stage::Stage(RunSession& session, const Marks& marks, Playback& playback, const 
 
 Stage::~Stage() = default;
 
+const scene::Content& Stage::content() {
+  static const scene::Content kNothing;
+  const scene::Content* present = &kNothing;
+  guarded([&] { present = &pane_.content(); });
+  return *present;
+}
+
+std::span<const picture::Shape> Stage::shapes() {
+  std::span<const picture::Shape> shown;
+  guarded([&] { shown = (diagrams_.isShown() ? diagrams_.diagram() : pane_.diagram()).shapes; });
+  return shown;
+}
+
+std::optional<QRectF> Stage::placeOf(NodeId node) {
+  std::optional<QRectF> place;
+  guarded([&] { place = pane_.placeOf(node); });
+  return place;
+}
+
 QString Stage::textEquivalent() const {
-  QStringList parts{qt(scene_.glyphs().describe(session_.frame())), flowsText(scene_, scene_.flows())};
+  QStringList parts;
   // Reading a diagram only fills its cache.
   auto& self = const_cast<Stage&>(*this);
-  self.guarded([&] { parts.prepend(qt(self.diagrams_.diagram().summary)); });
+  self.guarded([&] { parts << qt(self.diagrams_.diagram().summary) << qt(self.pane_.diagram().summary); });
+  for (const FaultSpan* fault : marks_.inForce(session_.event())) parts << tr("Active fault: %1.").arg(qt(fault->text));
   if (followed_ != nullptr) parts << followed_->heading() << followed_->currentStep();
   parts.removeAll(QString());
   return parts.join(u'\n');
 }
 
-void Stage::follow() {
-  const RecordId now = session_.event();
-  // What is played fades. Whoever steps sees what the event shown did, as long as it is shown.
-  if (!playback_.isPlaying()) {
-    scene_.forgetPassing();
-    painted_ = now > RecordId{} ? RecordId{static_cast<std::uint64_t>(now) - 1} : now;
+scene::Overlay Stage::overlay() const {
+  // Faster than a tenth of real time, a message is gone before its name can be read.
+  const Rate realTime = Playback::rates()[static_cast<std::size_t>(Playback::stepOfLife())];
+  scene::Overlay made{!playback_.isPlaying() || playback_.effectiveRate() * 10 <= realTime, session_.selectedNode()};
+  if (followed_ != nullptr) {
+    made.hops = followed_->trace().hops;
+    made.hops.resize(followed_->begun());
+    return made;
   }
-  guarded([&] { scene_.follow(painted_, now, playback_.animationTime()); });
-  painted_ = session_.event();
-  update();
+  for (const run_file::Cause& cause : session_.chain().causes)
+    if (const auto hop = hopOfMessage(session_.file(), cause.event.record)) made.hops.push_back(*hop);
+  return made;
 }
 
 void Stage::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  paintAll(painter, false);
+  paintAll(painter);
 }
 
-void Stage::paintAll(QPainter& painter, bool directly) {
-  const StageViewPort& port = scene_.viewPort();
-  scene_.setWaits(playback_.waits());
-  if (!isEnlarged())
-    guarded([&] {
-      directly ? scene_.paintDirectly(painter, playback_.animationTime())
-               : scene_.paint(painter, devicePixelRatioF(), playback_.animationTime());
-    });
-  if (line_)
-    paintDivider(painter, scene_, {port.toPlace(line_->p1()), port.toPlace(line_->p2())});
-  else if (drawn_)
-    paintDivider(painter, scene_, *drawn_);
-  guarded([&] { diagrams_.paint(painter); });
+void Stage::paintCut(QPainter& painter, const Divider& line) {
+  if (line.from == line.to) return;
+  const Vec2 along = (line.to - line.from) * ((width() + height()) / norm(line.to - line.from));
+  const auto at = [&](double ahead, double aside) {
+    return picture::Point{line.from.x + along.x * ahead - along.y * aside, line.from.y + along.y * ahead + along.x * aside};
+  };
+  const picture::Shape cut[] = {{.form = picture::Form::series,
+                                 .points = {at(-1, 0), at(1, 0), at(1, 1), at(-1, 1)},
+                                 .fill = {picture::Ink::refusing, 0, 0.08},
+                                 .stroke = {picture::Ink::refusing},
+                                 .stroke_width = 4,
+                                 .is_dashed = true}};
+  paintShapes(painter, cut, uniformMapping({}, 1));
+}
+
+void Stage::paintAll(QPainter& painter) {
+  painter.fillRect(rect(), Look::instance().ground());
+  guarded([&] { diagrams_.isShown() ? diagrams_.paint(painter) : pane_.paint(painter); });
+  if (line_) paintCut(painter, *line_);
   if (followed_ != nullptr) followed_->paintCaption(painter, caption_, width() - buttons_.front().area.left());
   paintButtons(painter, buttons_);
 }
@@ -140,247 +158,123 @@ QString Stage::exportPicture(const QString& path) {
   svg.setDescription(textEquivalent());
   QPainter painter;
   if (!painter.begin(&svg)) return tr("%1 cannot be written").arg(path);
-  paintAll(painter, true);
+  paintAll(painter);
   return painter.end() ? saveFile(path, bytes.data()) : tr("%1 cannot be written").arg(path);
 }
 
 void Stage::fit() {
-  scene_.viewPort().fit();
-  scene_.restyle();
+  pane_.resetZoom();
   update();
 }
 
-void Stage::zoomIn() { zoomAt(kZoomStep, QRectF({}, scene_.viewPort().size()).center()); }
-void Stage::zoomOut() { zoomAt(1 / kZoomStep, QRectF({}, scene_.viewPort().size()).center()); }
+void Stage::zoomIn() { zoomAt(kZoomStep, rect().center()); }
+void Stage::zoomOut() { zoomAt(1 / kZoomStep, rect().center()); }
 
 void Stage::zoomAt(double factor, QPointF cursor) {
-  scene_.viewPort().zoomBy(factor, cursor);
-  scene_.restyle();
+  if (!diagrams_.isShown()) guarded([&] { pane_.zoomBy(factor, cursor); });
   update();
 }
 
 void Stage::setHiddenShown(bool shown) {
-  scene_.setHiddenShown(shown);
+  pane_.setHiddenShown(shown);
   update();
 }
 
-void Stage::selectNeighbour(int step) {
-  const std::vector<NodeId>& shown = scene_.shown();
-  if (shown.empty()) return;
-  diagrams_.setFocus(std::nullopt);
-  const auto count = static_cast<std::ptrdiff_t>(shown.size());
-  const auto known =
-      session_.selectedNode() ? std::find(shown.begin(), shown.end(), *session_.selectedNode()) : shown.end();
-  const std::ptrdiff_t at = known == shown.end() ? (step > 0 ? -1 : 0) : known - shown.begin();
-  session_.selectNode(shown[static_cast<std::size_t>((at + step + count) % count)]);
-}
-
-void Stage::mousePressEvent(QMouseEvent* event) {
-  if (event->button() != Qt::LeftButton) return;
-  hasMoved_ = false;
-  if (const StageButton* button = buttonAt(event->position())) {
-    // Pressing it replaces the buttons.
-    const std::function<void()> press = button->press;
-    return press();
-  }
-  diagrams_.setFocus(std::nullopt);
-  if (!isCutting_ && !isOnNodes(event->position())) {
-    if (const picture::Shape* shape = shapeUnder(event->position())) select(*shape);
-    return update();
-  }
-  if (isCutting_) {
-    line_ = QLineF(event->position(), event->position());
-    drawn_.reset();
-    return;
-  }
-  grabbed_ = event->position();
-  dragged_ = scene_.nodeAt(event->position());
-}
-
-void Stage::mouseMoveEvent(QMouseEvent* event) {
-  if (line_) {
-    line_->setP2(event->position());
-    return update();
-  }
-  if (isCutting_) return;
-  if (!grabbed_) {
-    const QPointF at = event->position();
-    const bool canBeClicked =
-        buttonAt(at) != nullptr ||
-        (isOnNodes(at) ? scene_.nodeAt(at) || scene_.messageAt(at) || scene_.linkAt(at) : shapeUnder(at) != nullptr);
-    setCursor(canBeClicked ? Qt::PointingHandCursor : Qt::ArrowCursor);
-    return;
-  }
-  const QPointF way = event->position() - *grabbed_;
-  constexpr double kClickReach = 4;
-  if (!hasMoved_ && way.manhattanLength() < kClickReach) return;
-  hasMoved_ = true;
-  if (dragged_) {
-    scene_.placeByHand(*dragged_, scene_.viewPort().toPlace(event->position()));
-  } else {
-    scene_.viewPort().panBy(way);
-    grabbed_ = event->position();
-    settle_.start(kSettleMs);
-  }
+void Stage::setOpenGroups(std::map<std::string, bool> groups) {
+  pane_.setOpenGroups(std::move(groups));
   update();
-}
-
-void Stage::mouseReleaseEvent(QMouseEvent* event) {
-  if (line_ && event->button() == Qt::LeftButton) {
-    const StageViewPort& port = scene_.viewPort();
-    const Divider drawn{port.toPlace(line_->p1()), port.toPlace(line_->p2())};
-    line_.reset();
-    drawn_ = drawn;
-    scene_.setDrawnLine(drawn);
-    update();
-    return emit lineDrawn(drawn, event->globalPosition().toPoint());
-  }
-  if (!grabbed_) return;
-  grabbed_.reset();
-  if (hasMoved_) {
-    if (dragged_) rememberPlaces();
-    dragged_.reset();
-    return;
-  }
-  dragged_.reset();
-  if (const auto node = scene_.nodeAt(event->position())) return session_.selectNode(node);
-  if (const auto message = scene_.messageAt(event->position())) return session_.selectEvent(message);
-  if (const auto link = scene_.linkAt(event->position()))
-    return emit linkMenuWanted(link->first, link->second, event->globalPosition().toPoint());
-  session_.selectNode(std::nullopt);
-  session_.selectEvent(std::nullopt);
-}
-
-void Stage::mouseDoubleClickEvent(QMouseEvent* event) {
-  if (buttonAt(event->position()) != nullptr) return mousePressEvent(event);
-  if (diagrams_.area().contains(event->position())) return setEnlarged(!isEnlarged());
-  if (!scene_.nodeAt(event->position())) fit();
-}
-
-void Stage::wheelEvent(QWheelEvent* event) {
-  constexpr double kNotch = 120;
-  if (!isOnNodes(event->position())) return;
-  const double notches = event->angleDelta().y() / kNotch;
-  double factor = 1;
-  for (double i = 0; i < std::abs(notches); i += 0.5) factor *= notches > 0 ? 1.1 : 1 / 1.1;
-  zoomAt(factor, event->position());
-}
-
-void Stage::keyPressEvent(QKeyEvent* event) {
-  switch (event->key()) {
-    case Qt::Key_Down:
-      if (moveInDiagram(1)) return;
-      [[fallthrough]];
-    case Qt::Key_Right: return selectNeighbour(1);
-    case Qt::Key_Up:
-      if (moveInDiagram(-1)) return;
-      [[fallthrough]];
-    case Qt::Key_Left: return selectNeighbour(-1);
-    default: QWidget::keyPressEvent(event);
-  }
-}
-
-void Stage::contextMenuEvent(QContextMenuEvent* event) {
-  if (event->reason() == QContextMenuEvent::Keyboard) {
-    const picture::Shape* shape = nullptr;
-    guarded([&] { shape = diagrams_.focused(); });
-    if (shape != nullptr) return openMenuOf(*shape, mapToGlobal(diagrams_.pixelsOf(*shape).center().toPoint()));
-    const auto node = session_.selectedNode();
-    if (!node) return;
-    return emit nodeMenuWanted(*node, mapToGlobal(scene_.pixelsOf(*node).value_or(event->pos()).toPoint()));
-  }
-  const QPointF at = event->pos();
-  if (!isOnNodes(at)) {
-    if (const picture::Shape* shape = shapeUnder(at)) openMenuOf(*shape, event->globalPos());
-    return;
-  }
-  if (const auto node = scene_.nodeAt(at)) return emit nodeMenuWanted(*node, event->globalPos());
-  if (const auto link = scene_.linkAt(at)) emit linkMenuWanted(link->first, link->second, event->globalPos());
+  emit diagramChanged();
 }
 
 void Stage::setCutting(bool on) {
   isCutting_ = on;
-  if (on) setEnlarged(false);
-  line_.reset();
+  if (on) showDiagram(DiagramPane::kNone);
+  if (std::exchange(grabbed_, std::nullopt)) forgetLine();
   setCursor(on ? Qt::CrossCursor : Qt::ArrowCursor);
-  update();
 }
 
 void Stage::forgetLine() {
-  drawn_.reset();
+  line_.reset();
   update();
 }
 
-QString Stage::tipAt(QPointF position) {
-  if (const StageButton* button = buttonAt(position)) return button->tip;
-  if (caption_.contains(position) && followed_ != nullptr) return followed_->currentStep();
-  if (!isOnNodes(position)) {
-    const picture::Shape* shape = shapeUnder(position);
-    if (shape == nullptr) return {};
-    const QString hint = shape->subject == picture::Subject{} ? QString() : tr("\nRight-click for commands.");
-    return (qt(shape->tip) + hint).trimmed();
-  }
-  if (const auto node = scene_.nodeAt(position))
-    return QString::fromStdString(scene_.glyphs().describe(*node, session_.frame())) +
-           tr("\nClick to select. Right-click or press X to inject a fault; Y follows a request.");
-  const auto message = scene_.messageAt(position);
-  if (!message) {
-    const auto link = scene_.linkAt(position);
-    if (!link) return {};
-    std::vector<Flow> flows = scene_.flows();
-    std::erase_if(flows, [&](const Flow& flow) {
-      return std::minmax(flow.from, flow.to) != std::minmax(link->first, link->second);
-    });
-    if (!flows.empty())
-      return flowsText(scene_, flows) + tr("\nClick to cut the link, or to drop or delay its messages.");
-    return tr("%1 and %2\nClick to cut the link, or to drop or delay its messages.")
-        .arg(QString::fromStdString(std::string(session_.file().node_name(link->first))),
-             QString::fromStdString(std::string(session_.file().node_name(link->second))));
-  }
-  for (const run_file::MessageUnderWay& one : session_.frame().messages) {
-    if (one.ends != *message) continue;
-    const std::string traits = MessageReader::describe(scene_.messages().of(one.ends));
-    return tr("%1 from %2 to %3%7\nsent at %4, %5 %6")
-        .arg(QString::fromUtf8(session_.file().name(one.name).data(),
-                               static_cast<qsizetype>(session_.file().name(one.name).size())),
-             QString::fromStdString(std::string(session_.file().node_name(one.from))),
-             QString::fromStdString(std::string(session_.file().node_name(one.to))),
-             QString::fromStdString(to_text(one.sent, Duration::microseconds(1))),
-             one.is_lost ? tr("lost by") : tr("arrives at"),
-             QString::fromStdString(to_text(one.arrives, Duration::microseconds(1))),
-             traits.empty() ? QString() : QStringLiteral(", ") + QString::fromStdString(traits));
-  }
-  return {};
+void Stage::arrange() {
+  const int caption = followed_ == nullptr ? 0 : qRound(FollowedRequest::captionHeight());
+  caption_ = QRectF(0, height() - caption, width(), caption);
+  pane_.setSize(QSizeF(width(), caption_.top()));
+  diagrams_.setSize(QSizeF(width(), caption_.top()));
+  makeButtons();
+  update();
 }
 
-bool Stage::event(QEvent* event) {
-  if (event->type() != QEvent::ToolTip) return QWidget::event(event);
-  const auto* help = static_cast<QHelpEvent*>(event);
-  QString tip;
-  guarded([&] { tip = tipAt(help->pos()); });
-  if (tip.isEmpty())
-    QToolTip::hideText();
-  else
-    QToolTip::showText(help->globalPos(), tip, this);
+// Those of the caption come first.
+void Stage::makeButtons() {
+  buttons_.clear();
+  if (followed_ != nullptr) {
+    buttons_ = {{tr("Previous"), tr("Previous step (Alt+Left)"), [this] { stepRequest(-1); }},
+                {tr("Next"), tr("Next step (Alt+Right)"), [this] { stepRequest(1); }},
+                {tr("Stop"), tr("Stop following (Y)"), [this] { toggleFollowing(); }}};
+    placeButtons(buttons_, QRectF(caption_.topLeft(), QSizeF(caption_.width() - 2, stageButtonHeight())));
+  }
+  if (!diagrams_.isShown()) return;
+  std::vector<StageButton> tabs;
+  if (diagrams_.offered().size() > 1)
+    for (const auto& one : diagrams_.offered())
+      tabs.push_back({qt(one.title), tr("Show the diagram: %1 (I)").arg(qt(one.title)),
+                      [this, id = one.id] { showDiagram(id); }, one.id == diagrams_.chosen()});
+  tabs.push_back(
+      {tr("Back to the scene"), tr("Show the whole system (Shift+I)"), [this] { showDiagram(DiagramPane::kNone); }});
+  placeButtons(tabs, QRectF(22, 1, width() - 44, stageButtonHeight()));
+  buttons_.insert(buttons_.end(), tabs.begin(), tabs.end());
+}
+
+bool Stage::showDiagram(const std::string& id) {
+  if (id == diagrams_.chosen()) return true;
+  if (!diagrams_.choose(id)) return false;
+  arrange();
+  emit diagramChanged();
   return true;
 }
 
-QString Stage::settingsKey() const {
-  return QStringLiteral("layout/") +
-         QString::fromStdString(session_.file().head().scenario).replace(QLatin1Char('/'), QLatin1Char('.'));
+void Stage::compareWith(Stage& other) {
+  for (const auto& [one, two] : {std::pair(this, &other), std::pair(&other, this)})
+    connect(one, &Stage::diagramChanged, two, [from = one, to = two] {
+      const QSignalBlocker blocker(to);
+      to->showDiagram(from->diagrams_.chosen());
+      to->setOpenGroups(from->openGroups());
+    });
 }
 
-void Stage::rememberPlaces() const {
-  QVariantMap places;
-  for (const auto& [name, place] : scene_.handPlaces()) places[QString::fromStdString(name)] = place;
-  QSettings().setValue(settingsKey(), places);
+void Stage::setFollowed(std::unique_ptr<FollowedRequest> request) {
+  followed_ = std::move(request);
+  if (followed_ != nullptr) showDiagram(DiagramPane::kNone);
+  arrange();
 }
 
-void Stage::recallPlaces() {
-  std::map<std::string, QPointF> places;
-  const QVariantMap kept = QSettings().value(settingsKey()).toMap();
-  for (auto place = kept.begin(); place != kept.end(); ++place) places[place.key().toStdString()] = place->toPointF();
-  if (!places.empty()) scene_.setHandPlaces(std::move(places));
+void Stage::toggleFollowing() {
+  if (followed_ != nullptr) return setFollowed(nullptr);
+  guarded([&] {
+    const auto selected = session_.selectedEvent();
+    auto invoked = selected ? requestOf(session_.file(), *selected) : std::nullopt;
+    if (!invoked) invoked = requestNear(session_.file(), session_.event(), session_.selectedNode());
+    if (!invoked) invoked = requestNear(session_.file(), session_.event(), std::nullopt);
+    setFollowed(std::make_unique<FollowedRequest>(session_, invoked));
+  });
+}
+
+bool Stage::followRequestAt(NodeId node, Instant time) {
+  std::optional<RecordId> invoked;
+  guarded([&] {
+    invoked = requestNear(session_.file(), session_.file().last_until(time), node);
+    if (invoked) setFollowed(std::make_unique<FollowedRequest>(session_, invoked));
+  });
+  return invoked.has_value();
+}
+
+void Stage::stepRequest(int direction) {
+  if (followed_ == nullptr) toggleFollowing();
+  playback_.pause();
+  if (followed_ != nullptr) followed_->step(direction);
 }
 
 }  // namespace orrery::gui

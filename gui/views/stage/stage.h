@@ -1,14 +1,13 @@
 // The stage: the system at the moment shown. Paints the scene and forwards what is done with mouse and keys.
 #pragma once
 
-#include <QTimer>
 #include <QWidget>
 
 #include "views/common/text_equivalent.h"
 #include "views/stage/diagram_pane.h"
 #include "views/stage/followed_request.h"
+#include "views/stage/scene_pane.h"
 #include "views/stage/stage_buttons.h"
-#include "views/stage/stage_scene.h"
 
 namespace orrery::gui {
 
@@ -17,21 +16,29 @@ class Playback;
 class Stage final : public QWidget, public TextEquivalent {
   Q_OBJECT
  public:
-  // All must outlive this.
+  // All must outlive this. May throw SqliteError.
   Stage(RunSession& session, const Marks& marks, Playback& playback, const Show& show, QWidget* parent = nullptr);
   ~Stage() override;
 
-  StageScene& scene() { return scene_; }
+  scene::Scene& scene() { return pane_.scene(); }
+  // Of the moment shown, and valid until that moves. Empty if the file is damaged.
+  const scene::Content& content();
+  // What is painted: the scene, or the diagram that replaces it.
+  std::span<const picture::Shape> shapes();
+  // Of the node's card or dot in the scene, in pixels. Nothing if it is hidden.
+  std::optional<QRectF> placeOf(NodeId node);
+  const Marks& marks() const { return marks_; }
+  Playback& playback() { return playback_; }
   QString textEquivalent() const override;
   QSize sizeHint() const override { return {900, 560}; }
 
   DiagramPane& diagrams() { return diagrams_; }
-  // By its id, or DiagramPane::kNone. False if the run has no such diagram.
+  // Replaces the scene by the diagram with this id; DiagramPane::kNone returns. False if the run has no such diagram.
   bool showDiagram(const std::string& id);
-  // An enlarged diagram covers the nodes.
-  bool isEnlarged() const { return isEnlarged_ && diagrams_.isShown(); }
-  void setEnlarged(bool enlarged);
-  // Two stages side by side show the same diagram, and flows on one scale.
+  // The groups that the user has unfolded (true) or folded.
+  const std::map<std::string, bool>& openGroups() const { return pane_.openGroups(); }
+  void setOpenGroups(std::map<std::string, bool> groups);
+  // Two stages side by side show the same diagram, and unfold the same groups.
   void compareWith(Stage& other);
 
   // Null while none is followed.
@@ -42,27 +49,28 @@ class Stage final : public QWidget, public TextEquivalent {
   bool followRequestAt(NodeId node, Instant time);
   void stepRequest(int direction);
 
+  double zoom() const { return pane_.zoom(); }
   void fit();
   void zoomIn();
   void zoomOut();
   void setHiddenShown(bool shown);
   // The next or previous node, in their order.
   void selectNeighbour(int step);
+  // Asks for the card of what is selected. False if nothing is.
+  bool actOnSelection();
   // The error is one line; the file's ending says the format: .png or .svg.
   QString exportPicture(const QString& path);
-  // While it is on, the mouse draws a line instead of moving what it takes hold of.
+  // While it is on, the mouse draws a line instead of panning.
   void setCutting(bool on);
   // The line that was drawn last, and its two sides, are shown until this is called or another is drawn.
   void forgetLine();
-  // In places of the layout.
-  const std::optional<Divider>& drawnLine() const { return drawn_; }
 
  signals:
-  // By a click of the right button, or, on a link, of either; `where` is on the screen.
-  void nodeMenuWanted(orrery::NodeId node, QPoint where);
-  void linkMenuWanted(orrery::NodeId from, orrery::NodeId to, QPoint where);
-  // In places of the layout.
+  // For a node or a link, which lies at `beside` on the stage.
+  void cardWanted(const orrery::picture::Subject& subject, QRectF beside, bool takesFocus);
+  // The line is in the stage's pixels; `where` is on the screen.
   void lineDrawn(const orrery::gui::Divider& line, QPoint where);
+  // Another diagram is shown, or a group was folded or unfolded.
   void diagramChanged();
 
  protected:
@@ -79,41 +87,37 @@ class Stage final : public QWidget, public TextEquivalent {
 
  private:
   void guarded(const std::function<void()>& body);
-  // Shares the widget among the nodes, the diagram and the caption of a followed request.
+  scene::Overlay overlay() const;
+  // Shares the widget between the picture and the caption of a followed request.
   void arrange();
   void makeButtons();
-  void paintAll(QPainter& painter, bool directly);
+  void paintAll(QPainter& painter);
+  void paintCut(QPainter& painter, const Divider& line);
   void setFollowed(std::unique_ptr<FollowedRequest> request);
-  bool isOnNodes(QPointF position) const;
   const StageButton* buttonAt(QPointF position) const;
-  const picture::Shape* shapeUnder(QPointF position);
+  // With `mustAct`, it looks beneath shapes that have only a tooltip.
+  std::optional<picture::Shape> shapeUnder(QPointF position, bool mustAct);
+  void click(QPointF position);
   void select(const picture::Shape& shape);
   bool moveInDiagram(int step);
-  void openMenuOf(const picture::Shape& shape, QPoint where);
+  bool setGroupOpen(const std::string& group, bool isOpen);
+  void actOn(const picture::Subject& subject, QPointF position, bool takesFocus);
   void zoomAt(double factor, QPointF cursor);
-  void follow();
-  void rememberPlaces() const;
-  void recallPlaces();
-  QString settingsKey() const;
   QString tipAt(QPointF position);
 
   RunSession& session_;
+  const Marks& marks_;
   Playback& playback_;
-  StageScene scene_;
+  ScenePane pane_;
   DiagramPane diagrams_;
-  bool isEnlarged_ = false;
   std::unique_ptr<FollowedRequest> followed_;
   QRectF caption_;  // of followed_
   std::vector<StageButton> buttons_;
-  RecordId painted_{};
-  std::optional<NodeId> dragged_;
   std::optional<QPointF> grabbed_;
   bool hasMoved_ = false;
   bool isCutting_ = false;
-  std::optional<QLineF> line_;   // that is being drawn, in pixels
-  std::optional<Divider> drawn_;  // that was drawn, in places of the layout
+  std::optional<Divider> line_;  // in pixels
   bool isDamageTold_ = false;
-  QTimer settle_;
 };
 
 }  // namespace orrery::gui

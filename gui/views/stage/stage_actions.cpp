@@ -8,10 +8,12 @@ namespace orrery::gui {
 QList<QAction*> makeDiagramActions(QWidget& room, Stage& stage) {
   if (stage.diagrams().offered().empty()) return {};
   return {
-      makeAction(room, Stage::tr("Next diagram"), Stage::tr("Show the next pattern diagram, or only the nodes"),
+      makeAction(room, Stage::tr("Next diagram"), Stage::tr("Show the next pattern diagram, or the scene"),
                  {QKeySequence(Qt::Key_I)}, [&stage] { stage.showDiagram(stage.diagrams().next()); }),
-      makeAction(room, Stage::tr("Enlarge diagram"), Stage::tr("Give the diagram the whole stage, or share it again"),
-                 {QKeySequence(Qt::SHIFT | Qt::Key_I)}, [&stage] { stage.setEnlarged(!stage.isEnlarged()); })};
+      makeAction(room, Stage::tr("Diagram or scene"), Stage::tr("Switch between the pattern's diagram and the scene"),
+                 {QKeySequence(Qt::SHIFT | Qt::Key_I)}, [&stage] {
+                   stage.showDiagram(stage.diagrams().isShown() ? DiagramPane::kNone : stage.diagrams().next());
+                 })};
 }
 
 QList<QAction*> makeRequestActions(QWidget& room, Stage& stage) {

@@ -16,30 +16,13 @@
 #include "scenario/library.h"
 #include "views/common/elided_lines.h"
 #include "views/common/look.h"
+#include "views/common/shape_painter.h"
 
 namespace orrery::gui {
 
 namespace {
 
-constexpr int kCardWidth = 346, kCardHeight = 254, kPictureHeight = 104, kCardGap = 12;
-
-void paintTopology(QPainter& painter, const StageLayout& layout, const QRectF& area) {
-  Look& look = Look::instance();
-  if (layout.at.empty()) return;
-  const double scale = std::min(area.height(), area.width() / layout.aspect);
-  const QPointF corner = area.center() - QPointF(layout.aspect, 1) * scale / 2;
-  const auto pixels = [&](Vec2 place) { return corner + QPointF(place.x, place.y) * scale; };
-  painter.setBrush(Qt::NoBrush);
-  painter.setPen(QPen(look.hairline(), 1.5));
-  for (const StageLayout::Region& region : layout.regions)
-    painter.drawEllipse(pixels(region.centre), region.radius * scale, region.radius * scale);
-  for (const StageLayout::Edge& edge : layout.edges)
-    painter.drawLine(pixels(layout.at[edge.from]), pixels(layout.at[edge.to]));
-  const double radius = std::clamp(layout.room() * scale * 0.6, 1.5, 8.0);
-  painter.setPen(QPen(look.of(Standing::serving), 2));
-  painter.setBrush(look.panel());
-  for (const Vec2 place : layout.at) painter.drawEllipse(pixels(place), radius, radius);
-}
+constexpr int kCardWidth = 346, kCardHeight = 280, kCardGap = 12;
 
 // One paragraph for each meaning of the query in the glossary.
 QString definitionsHtml(const QString& query) {
@@ -86,8 +69,9 @@ class CardPainter final : public QStyledItemDelegate {
     painter->setBrush(look.panel());
     painter->drawRoundedRect(card, 6, 6);
     QRectF area = card.adjusted(12, 10, -12, -10);
-    paintTopology(*painter, entry.picture, {area.topLeft(), QSizeF(area.width(), kPictureHeight * scale)});
-    area.setTop(area.top() + kPictureHeight * scale + 4);
+    const QRectF above(area.topLeft(), QSizeF(area.width(), kThumbnailHeight * scale));
+    paintShapes(*painter, entry.thumbnail.shapes, fittedMapping(entry.thumbnail, above));
+    area.setTop(area.top() + kThumbnailHeight * scale + 4);
     const auto line = [&](const QString& text, const QFont& font, const QColor& colour) {
       painter->setFont(font);
       painter->setPen(colour);

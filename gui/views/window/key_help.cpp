@@ -147,8 +147,7 @@ QString keyTable(const QList<KeySection>& sections) {
   return QStringLiteral("<table cellspacing='0'>%1</table>").arg(rows);
 }
 
-std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, const QList<KeySection>& sections,
-                                     const std::vector<StageSign>& signs) {
+std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, const QList<KeySection>& sections) {
   auto dialog = std::make_unique<QDialog>(&window);
   dialog->setWindowTitle(QObject::tr("Shortcuts, symbols and glossary"));
   auto* column = new QVBoxLayout(dialog.get());
@@ -171,7 +170,7 @@ std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, co
   label->setWordWrap(true);
   label->setAlignment(Qt::AlignTop);
   row->addWidget(label, 3);
-  auto* legend = new StageLegend(signs, page);
+  auto* legend = new StageLegend(page);
   row->addWidget(legend, 2);
   QObject::connect(search, &QLineEdit::textChanged, label, [label, legend, sections](const QString& text) {
     label->setText(keyTable(keysWith(text.trimmed(), sections)));

@@ -7,8 +7,6 @@
 #include <QList>
 #include <QString>
 
-#include "presentation/stage_signs.h"
-
 class QDialog;
 class QWidget;
 
@@ -32,9 +30,8 @@ QList<KeyHelp> keysOf(const QWidget& widget, SingleLetters letters = SingleLette
 QList<KeySection> keysWithin(const QWidget& room);
 // Rich text: keys at the left, what they do at the right, on one baseline.
 QString keyTable(const QList<KeySection>& sections);
-// What F1 opens: the keys, and beside them the signs on the stage, those of the run at hand first. A search narrows
+// What F1 opens: the keys, and beside them the scene's legend. A search narrows
 // both, and has `program` explain the word. Before a search, the words under the pointer are explained.
-std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, const QList<KeySection>& sections,
-                                     const std::vector<StageSign>& signs);
+std::unique_ptr<QDialog> makeKeyHelp(QWidget& window, const QString& program, const QList<KeySection>& sections);
 
 }  // namespace orrery::gui

@@ -385,18 +385,6 @@ void MainWindow::carryOut(const WindowCommand& command) {
   runScenario({command.subject, command.seed, command.variant, command.set});
 }
 
-// Of the run that is seen; none in the gallery.
-std::vector<StageSign> MainWindow::signsShown() const {
-  const RunSession* session = compareRoom_ != nullptr ? compareRoom_->comparison().sides()[0].session.get()
-                              : room_ != nullptr      ? &std::as_const(*room_).session()
-                                                      : nullptr;
-  try {
-    return session != nullptr ? signsOf(session->file()) : std::vector<StageSign>();
-  } catch (const SqliteError&) {
-    return {};
-  }
-}
-
 void MainWindow::showKeys() {
   const QWidget* here = rooms_->currentWidget();
   QList<KeySection> sections;
@@ -409,7 +397,7 @@ void MainWindow::showKeys() {
     for (const KeySection& one : keysWithin(*here))
       sections << KeySection{tr("%1 (when focused)").arg(one.title), one.keys};
   // Beside the window, so that one can look at both.
-  QDialog* help = makeKeyHelp(*this, program_, sections, signsShown()).release();
+  QDialog* help = makeKeyHelp(*this, program_, sections).release();
   help->setAttribute(Qt::WA_DeleteOnClose);
   help->show();
 }

@@ -7,7 +7,6 @@
 #include <QMainWindow>
 #include <QPointer>
 
-#include "presentation/stage_signs.h"
 #include "presenters/child_run.h"
 #include "scenario/scenario.h"
 #include "window_command.h"
@@ -136,7 +135,6 @@ class MainWindow final : public QMainWindow {
   void leaveDraft();
   void showBanner(const QString& why);
   void showKeys();
-  std::vector<StageSign> signsShown() const;
   void remember(const QString& path);
   static QStringList recent();
   static RunOrder completed(RunOrder order);

@@ -141,11 +141,8 @@ void RunRoom::makeActions() {
   all.hidden = add(tr("Show hidden items"), tr("Show the nodes and messages that the scenario hides"), {key(Qt::Key_H)},
                    [this] { stage_->setHiddenShown(actions_->hidden->isChecked()); });
   all.hidden->setCheckable(true);
-  all.relayout =
-      add(tr("Reset layout"), tr("Return moved nodes to their automatic positions"), {key(Qt::Key_L)}, [this] {
-        stage_->scene().forgetHandPlaces();
-        stage_->update();
-      });
+  all.relayout = add(tr("Reset layout"), tr("Fold and unfold the groups automatically again"), {key(Qt::Key_L)},
+                     [this] { stage_->setOpenGroups({}); });
   all.picture = add(tr("Save image…"), tr("Save the stage as PNG or SVG"),
                     {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_E)}, [this] { savePicture(); });
   all.film = add(tr("Record a GIF…"), tr("Save a time range as a GIF; Shift+drag on the timeline selects the range"),

@@ -72,8 +72,8 @@ class RunRoom final : public QWidget {
     std::optional<TimeSpan> zoomed;            // nothing: the whole run
     int storyScrolled = 0, panelScrolled = 0;  // in pixels
     std::string diagram = {};
-    bool isDiagramEnlarged = false, isNarrationHidden = false;
-    std::optional<Divider> drawnLine = {};
+    bool isNarrationHidden = false;
+    std::map<std::string, bool> openGroups = {};
   };
   Sight sight() const;
   void restore(const Sight& sight);

@@ -254,9 +254,8 @@ RunRoom::Sight RunRoom::sight() const {
   sight.storyScrolled = scrollBarOf(story_)->value();
   if (const QScrollBar* bar = scrollBarOf(below_->currentWidget())) sight.panelScrolled = bar->value();
   sight.diagram = stage_->diagrams().chosen();
-  sight.isDiagramEnlarged = stage_->isEnlarged();
   sight.isNarrationHidden = hideNarration_->isChecked();
-  sight.drawnLine = stage_->scene().drawnLine();
+  sight.openGroups = stage_->openGroups();
   return sight;
 }
 
@@ -267,8 +266,7 @@ void RunRoom::restore(const Sight& sight) {
   for (int i = 0; i < below_->count(); ++i)
     if (below_->widget(i)->property(kIdProperty).toString() == sight.panel) below_->setCurrentIndex(i);
   stage_->showDiagram(sight.diagram);
-  stage_->setEnlarged(sight.isDiagramEnlarged);
-  stage_->scene().setDrawnLine(sight.drawnLine);
+  stage_->setOpenGroups(sight.openGroups);
   keepScrolled(story_, sight.storyScrolled);
   keepScrolled(below_->currentWidget(), sight.panelScrolled);
   if (sight.zoomed) SharedAxis::of(*session_).show(*sight.zoomed);

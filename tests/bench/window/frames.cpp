@@ -101,46 +101,10 @@ class Items {
   }
 
   void paintStage(QPainter& painter) {
-    const gui::Look& look = gui::Look::instance();
-    const gui::StageScene& scene = room_.stage().scene();
-    const run_file::Frame& frame = room_.session().frame();
     const QRectF where = rectOf(room_.stage());
     painter.save();
     painter.setClipRect(where);
-    painter.translate(where.topLeft());
-    painter.setPen(QPen(look.hairline(), 2));
-    for (const gui::StageLayout::Edge& edge : scene.layout().edges)
-      painter.drawLine(*scene.pixelsOf(scene.shown()[edge.from]), *scene.pixelsOf(scene.shown()[edge.to]));
-    for (const run_file::MessageUnderWay& message : frame.messages) {
-      const auto from = scene.pixelsOf(message.from), to = scene.pixelsOf(message.to);
-      if (!from || !to) continue;
-      const QPointF way = *to - *from;
-      const double share = (frame.time - message.sent).seconds() / (message.arrives - message.sent).seconds();
-      constexpr double kSize = 4;
-      QPainterPath arrow(QPointF(kSize, 0));
-      for (const QPointF& corner : {QPointF(-3, -3), QPointF(-1.4, 0), QPointF(-3, 3)}) arrow.lineTo(corner);
-      painter.save();
-      painter.translate(*from + way * share);
-      painter.rotate(std::atan2(way.y(), way.x()) * 180 / std::numbers::pi);
-      painter.fillPath(arrow, look.ink());
-      painter.restore();
-    }
-    for (const NodeId node : scene.shown()) {
-      const gui::NodeGlyph glyph = scene.glyphs().glyphOf(node, frame);
-      const double radius = scene.radiusOf(node);
-      painter.setPen(QPen(look.of(glyph.standing), std::max(1.5, radius * 0.11)));
-      painter.setBrush(look.panel());
-      painter.drawEllipse(*scene.pixelsOf(node), radius, radius);
-      if (glyph.term) {
-        painter.setPen(QPen(look.ofTerm(*glyph.term), std::max(1.5, radius * 0.1)));
-        painter.drawArc(QRectF(*scene.pixelsOf(node) - QPointF(radius, radius) * 1.2, QSizeF(radius, radius) * 2.4),
-                        160, 1120);
-      }
-      constexpr double kLeastInscribed = 8;
-      if (radius < kLeastInscribed) continue;
-      painter.setPen(look.ink());
-      painter.drawText(*scene.pixelsOf(node), QString::number(index(node) % 5 + 1));
-    }
+    gui::paintShapes(painter, room_.stage().shapes(), gui::uniformMapping(where.topLeft(), 1, room_.session().time()));
     painter.restore();
   }
 
@@ -219,9 +183,9 @@ Load load_of(const std::string& run_file) {
   OpenWindow open(run_file);
   gui::RunRoom& room = open.room();
   room.session().seek(kFrom);
-  return {static_cast<double>(room.stage().scene().shown().size()),
+  return {static_cast<double>(room.stage().content().nodes.size()),
           static_cast<double>(room.session().frame().messages.size()),
-          static_cast<double>(room.stage().scene().layout().edges.size())};
+          static_cast<double>(room.stage().content().traffic.size())};
 }
 
 double frame_of_window(const std::string& run_file) {

@@ -44,7 +44,7 @@ struct Desk {
   RunRoom& room() { return *window.room(); }
   RunSession& session() { return room().session(); }
   QPoint placeOf(std::string_view node) {
-    return room().stage().scene().pixelsOf(*session().file().find_node(node))->toPoint();
+    return room().stage().placeOf(*session().file().find_node(node))->topLeft().toPoint() + QPoint(24, 14);
   }
   Record eventShown() { return session().file().event(session().event())->record; }
   // "server-4", at the moment shown.
@@ -109,13 +109,14 @@ TEST_CASE("a leader crash is opened, played, asked why, broken again by hand and
   CHECK(desk.session().chain().causes.size() > 3);
   picture(desk.window, "why");
 
-  // The new leader is crashed by hand: its glyph is clicked, and then the menu's key.
+  // The new leader is crashed by hand: it is clicked, and then the card's key is pressed.
   const Instant before = desk.session().time();
   click(desk.room().stage(), desk.placeOf(second));
   REQUIRE(waitUntil([&] { return desk.session().selectedNode() == desk.session().file().find_node(second); }));
   pressKey("x");
   QSignalSpy opened(&desk.window, &MainWindow::roomOpened);
-  desk.choose("c");
+  picture(desk.window, "card");
+  pressKey("c");
   REQUIRE(waitUntil([&] { return opened.count() > 0 && !desk.session().isRecording(); }));
   REQUIRE(waitUntil([&] { return desk.session().time() > before; }));
   CHECK(desk.session().time() == before + 1_ns);
@@ -165,11 +166,9 @@ TEST_CASE("a line drawn over the stage partitions the nodes by side") {
   desk.session().seek(Instant::at(1_s));
   pressKey("c");
   Stage& stage = desk.room().stage();
-  const QPoint middle = (desk.placeOf("server-1") + desk.placeOf("server-2")) / 2;
-  // From the rim to the centre of the ring and beyond: server-1 stands alone on one side of it or the other.
-  const QPoint centre = stage.rect().center();
+  const int left = desk.placeOf("server-1").x();
   QSignalSpy opened(&desk.window, &MainWindow::roomOpened);
-  test::drag(stage, centre + (middle - centre) * 2, centre - (middle - centre) * 2);
+  test::drag(stage, {left, 10}, {left, stage.height() - 10});
   desk.choose("c");
   REQUIRE(waitUntil([&] { return opened.count() > 0 && !desk.session().isRecording(); }));
   const auto& overrides = desk.session().file().head().overrides;

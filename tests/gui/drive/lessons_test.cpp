@@ -10,7 +10,7 @@
 #include "models/qt_text.h"
 #include "presenters/branches.h"
 #include "views/lesson/notes_window.h"
-#include "views/stage/stage.h"
+#include "views/stage/action_card.h"
 #include "views/window/run_room.h"
 
 namespace orrery::gui {
@@ -103,7 +103,7 @@ TEST_CASE("a lecturer leaves the script, crashes a server, and returns to the sa
   test::picture(one.window, "lesson-explored");
   test::pressKey("Right");
   test::pressKey("x");
-  REQUIRE(test::waitUntil([] { return QApplication::activePopupWidget() != nullptr; }));
+  REQUIRE(test::waitUntil([&] { return one.window.findChild<ActionCard*>() != nullptr; }));
   test::pressKey("c");
   REQUIRE(test::waitUntil([&] { return one.window.room()->branch() == 1; }));
   CHECK(one.window.room()->session().isCovered());

@@ -14,6 +14,7 @@
 #include "views/common/settings_dialog.h"
 #include "views/compare/compare_room.h"
 #include "views/editor/scenario_editor.h"
+#include "views/stage/action_card.h"
 #include "views/stage/stage.h"
 #include "views/window/editor_desk.h"
 #include "views/window/main_window.h"
@@ -50,7 +51,16 @@ struct Laptop {
   void rightClick(std::string_view node) {
     Stage& stage = window.room()->stage();
     const NodeId id = session().file().find_node(node).value_or(kNoNode);
-    test::rightClick(stage, stage.scene().pixelsOf(id).value_or(QPointF()).toPoint());
+    test::rightClick(stage, stage.placeOf(id).value_or(QRectF()).topLeft().toPoint() + QPoint(24, 14));
+  }
+  void chooseOnCard(const QString& words) {
+    REQUIRE(test::waitUntil([&] { return window.findChild<ActionCard*>() != nullptr; }));
+    test::picture(window, "card " + words);
+    for (const QAbstractButton* button : window.findChild<ActionCard*>()->findChildren<QAbstractButton*>()) {
+      if (button->accessibleName().startsWith(words)) return test::click(*button, button->rect().center());
+      if (button->accessibleName() == "More commands") test::click(*button, button->rect().center());
+    }
+    choose(words);
   }
   // Clicks the entry that begins with these words, in the menu that opened last.
   static void choose(const QString& words) {
@@ -95,12 +105,12 @@ struct Laptop {
   MainWindow window{ORRERY_PROGRAM};
 };
 
-TEST_CASE("a shard is added from a shard's menu, and the branch is not dropped without a question") {
+TEST_CASE("a shard is added from a shard's card, and the branch is not dropped without a question") {
   Laptop laptop;
   laptop.window.guardBranches();
   laptop.open("sharding/first-rebalance", 1_s);
   laptop.rightClick("shard-1");
-  laptop.awaitRun([] { Laptop::choose("Add a shard"); });
+  laptop.awaitRun([&] { laptop.chooseOnCard("Add a shard"); });
   CHECK(laptop.session().isCovered());
   CHECK_THAT(laptop.window.windowTitle().toStdString(), Catch::Contains("changed"));
   test::pressKey("End");
@@ -124,12 +134,12 @@ TEST_CASE("a shard is added from a shard's menu, and the branch is not dropped w
   CHECK(laptop.window.room() != nullptr);
 }
 
-TEST_CASE("a route is rolled back from its service's menu, and a fault is ended from the keyboard") {
+TEST_CASE("a route is rolled back from its service's card, and a fault is ended from the keyboard") {
   Laptop laptop;
   laptop.open("strangler-fig/first-migration", 6_s);
   REQUIRE_FALSE(laptop.tells("rolls catalog-1 back"));
   laptop.rightClick("catalog-1");
-  laptop.awaitRun([] { Laptop::choose("Roll back catalog"); });
+  laptop.awaitRun([&] { laptop.chooseOnCard("Roll back catalog"); });
   CHECK(laptop.tells("back to the legacy system: admin command"));
 
   laptop.session().seek(Instant::at(15_s));

@@ -223,10 +223,9 @@ void RandomUser::typeText(QWidget& top) {
 }
 
 QPoint RandomUser::aimAt(QWidget& widget) {
-  if (auto* stage = qobject_cast<gui::Stage*>(&widget);
-      stage != nullptr && !stage->scene().shown().empty() && chance(50))
-    if (const auto node = stage->scene().pixelsOf(stage->scene().shown()[below(std::ssize(stage->scene().shown()))]))
-      return node->toPoint();
+  if (auto* stage = qobject_cast<gui::Stage*>(&widget); stage != nullptr && chance(50))
+    if (const auto card = stage->placeOf(static_cast<NodeId>(below(std::ssize(stage->content().nodes) + 1))))
+      return card->center().toPoint();
   if (const auto* chart = qobject_cast<gui::RunsChart*>(&widget); chart != nullptr && chance(80))
     if (const auto& runs = window_.batchRoom()->batch().results().runs; !runs.empty() && !runs[0].empty())
       if (const std::size_t level = below(std::ssize(runs[0])); !runs[0][level].empty())

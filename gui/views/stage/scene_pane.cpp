@@ -1,0 +1,128 @@
+#include "views/stage/scene_pane.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "presenters/run_session.h"
+#include "views/common/look.h"
+
+namespace orrery::gui {
+
+std::optional<Hop> hopOfMessage(const run_file::RunFile& file, const Record& record) {
+  if (record.kind != RecordKind::delivered && record.kind != RecordKind::dropped) return std::nullopt;
+  return Hop{.ends = record.id,
+             .from = record.peer,
+             .to = record.node,
+             .sent = Instant::nanoseconds(record.a),
+             .arrives = record.time,
+             .hasFailed = record.kind == RecordKind::dropped,
+             .text = std::string(file.name(record.name))};
+}
+
+ScenePane::ScenePane(RunSession& session, std::function<scene::Overlay()> overlay)
+    : session_(session), overlay_(std::move(overlay)), scene_(session.file()) {}
+
+void ScenePane::invalidate() {
+  isSourceStale_ = true;
+  moment_.reset();
+}
+
+const scene::Content& ScenePane::content() {
+  const std::pair now(session_.event(), session_.time());
+  if (moment_ == now) return content_;
+  if (std::exchange(isSourceStale_, false)) scene_.refresh();
+  content_ = scene_.reader().at(session_.frame());
+  moment_ = now;
+  redraw();
+  return content_;
+}
+
+const picture::Diagram& ScenePane::diagram() {
+  const scene::Content& present = content();
+  if (!isDrawn_) diagram_ = scene_.draw(present, session_.time(), view_, overlay_());
+  isDrawn_ = true;
+  return diagram_;
+}
+
+void ScenePane::setSize(QSizeF size) {
+  size_ = size;
+  view_.width = std::floor(size.width() / Look::instance().scale());
+  view_.height = std::max(1.0, std::floor(size.height() / Look::instance().scale()));
+  redraw();
+}
+
+void ScenePane::setHiddenShown(bool shown) {
+  view_.shows_hidden = shown;
+  redraw();
+}
+
+void ScenePane::setOpenGroups(std::map<std::string, bool> groups) {
+  view_.is_open = std::move(groups);
+  redraw();
+}
+
+bool ScenePane::setOpen(const std::string& group, bool isOpen) {
+  const auto before = view_.is_open;
+  view_.is_open[group] = isOpen;
+  redraw();
+  const auto isFolded = [&](const picture::Shape& shape) {
+    return shape.subject.type == "folded-group" && shape.subject.name == group;
+  };
+  if (!isOpen || std::ranges::none_of(diagram().shapes, isFolded)) return true;
+  setOpenGroups(before);
+  return false;
+}
+
+double ScenePane::scale() const { return zoom_ * Look::instance().scale(); }
+QSizeF ScenePane::extent() { return QSizeF(diagram().width, diagram().height) * scale(); }
+
+QPointF ScenePane::corner() {
+  const auto clamped = [](double wanted, double spare) {
+    return spare >= 0 ? std::floor(spare / 2) : std::clamp(wanted, spare, 0.0);
+  };
+  const QSizeF room = size_ - extent();
+  return {clamped(corner_.x(), room.width()), clamped(corner_.y(), room.height())};
+}
+
+void ScenePane::zoomBy(double factor, QPointF fixed) {
+  constexpr double kZoomMax = 8;
+  const double least = std::min({1.0, view_.width / diagram().width, view_.height / diagram().height});
+  const double wanted = std::clamp(zoom_ * factor, least, kZoomMax);
+  corner_ = fixed - (fixed - corner()) * wanted / zoom_;
+  zoom_ = wanted;
+}
+
+void ScenePane::reveal(NodeId node) {
+  const QRectF area({}, size_);
+  if (const auto place = placeOf(node); place && !area.contains(*place)) panBy(area.center() - place->center());
+}
+
+void ScenePane::resetZoom() {
+  zoom_ = 1;
+  corner_ = {};
+}
+
+ShapeMapping ScenePane::mapping() { return uniformMapping(corner(), scale(), session_.time()); }
+
+std::optional<QRectF> ScenePane::placeOf(NodeId node) {
+  const QPointF origin = corner();
+  const auto place = scene_.place_of(node, view_);
+  if (!place) return std::nullopt;
+  return QRectF(origin + QPointF(place->x, place->y) * scale(), QSizeF(place->width, place->height) * scale());
+}
+
+void ScenePane::paint(QPainter& painter) {
+  const ShapeMapping placed = mapping();
+  paintShapes(painter, diagram().shapes, placed);
+  // Scroll indicators show that the scene goes on beyond an edge.
+  constexpr double kThickness = 4;
+  const QColor ink = colourOf({picture::Ink::quiet, 0, 0.5});
+  if (const double share = size_.width() / extent().width(); share < 0.99)
+    painter.fillRect(QRectF(-corner().x() * share, size_.height() - kThickness, size_.width() * share, kThickness),
+                     ink);
+  if (const double share = size_.height() / extent().height(); share < 0.99)
+    painter.fillRect(QRectF(size_.width() - kThickness, -corner().y() * share, kThickness, size_.height() * share),
+                     ink);
+}
+
+}  // namespace orrery::gui
