@@ -1,26 +1,93 @@
 #include "presentation/cards/content_reader.h"
 
+#include <algorithm>
+
+#include "patterns/registry.h"
+#include "presentation/cards/generic_content.h"
+#include "presentation/record_feed.h"
 #include "run_file/closing.h"
+#include "services/protocol/service_events.h"
 
 namespace orrery::scene {
 
-ContentReader::ContentReader(const run_file::RunFile& file)
-    : file_(file), marks_(file), scenario_(run_file::scenario_of(file)) {
-  if (scenario_ && (scenario_->groups.empty() || scenario_->placements.size() != file.info().nodes.size()))
+namespace {
+
+bool has_workers(const GroupSpec& group) {
+  return std::ranges::count(group.kind->fields, service::kBusyWorkers.id(), &Field::id) > 0;
+}
+
+std::vector<CardGroup> card_groups(const RunInfo& info, const SystemGraph* system) {
+  std::vector<CardGroup> groups;
+  for (std::uint32_t i = 0; i < info.nodes.size(); ++i) {
+    const RunInfo::NodeInfo& node = info.nodes[i];
+    if (groups.empty() || groups.back().name != node.group) {
+      groups.push_back({node.group, find_node_kind(node.kind)});
+      if (const GroupSpec* spec = system == nullptr ? nullptr : system->find(node.group))
+        groups.back().workers = has_workers(*spec) ? spec->values.integer("workers") : 0;
+    }
+    groups.back().nodes.push_back(NodeId{i});
+  }
+  return groups;
+}
+
+std::vector<Name> tallied_events(const std::vector<CardGroup>& groups) {
+  std::vector<Name> events;
+  for (const CardGroup& group : groups) {
+    if (group.kind == nullptr) continue;
+    for (const CardPart& part : group.kind->card)
+      if (part.type == CardPart::Type::tally) events.push_back(part.source);
+  }
+  return events;
+}
+
+}  // namespace
+
+struct ContentReader::Generic {
+  std::vector<CardGroup> groups;
+  ActivityReader activity;
+  picture::RecordFeed feed;
+  CardTallies tallies = {};
+  std::vector<Flight> flights = {};
+};
+
+ContentReader::ContentReader(const run_file::RunFile& file) : file_(file), marks_(file) { refresh(); }
+ContentReader::~ContentReader() = default;
+
+void ContentReader::read_system() {
+  scenario_ = run_file::scenario_of(file_);
+  if (scenario_ && (scenario_->groups.empty() || scenario_->placements.size() != file_.info().nodes.size()))
     scenario_.reset();
-  if (scenario_)
-    contributors_ = pattern_contributors({file, marks_, *scenario_, system_of(scenario_->groups[0].values)});
-  refresh();
+  const Scenario* known = scenario();
+  const SystemGraph* system = known == nullptr ? nullptr : &system_of(known->groups[0].values);
+  const std::vector<CardGroup> groups = card_groups(file_.info(), system);
+  generic_ = std::make_unique<Generic>(Generic{groups, {file_, marks_, system}, {file_, tallied_events(groups)}});
+  if (known != nullptr) contributors_ = pattern_contributors({file_, marks_, *known, *system, &generic_->activity});
 }
 
 void ContentReader::refresh() {
   marks_.readOn();
+  // A file whose recording has only just begun has no nodes yet.
+  if (!generic_ || generic_->groups.empty()) read_system();
+  generic_->feed.read_all([&](const run_file::Event& event) {
+    generic_->tallies[{event.record.node, event.record.name}].push_back(event.record.id);
+  });
   for (const auto& contributor : contributors_) contributor->refresh();
 }
 
 Content ContentReader::at(const run_file::Frame& frame) {
   Content content{.nodes = std::vector<Card>(frame.state.nodes.size())};
+  if (content.nodes.empty()) return content;
+  if (frame.event > generic_->feed.position()) refresh();
+  const CardInput input{file_, frame, generic_->groups, generic_->activity.at(frame), marks_.inForce(frame.event)};
+  add_faults(input, content);
+  add_traffic(input, content);
+  add_declared_cards(input, generic_->tallies, content);
+  add_server_load(input, content);
+  add_client_requests(input, generic_->activity, content);
+  add_flights(input, scenario_ ? scenario_->show.hide : std::vector<std::string>(), generic_->flights, content);
   for (const auto& contributor : contributors_) contributor->add(frame, content);
+  mark_faulty_nodes(input, content);
+  add_steady_state(input, content);
   return content;
 }
 

@@ -11,12 +11,15 @@
 
 namespace orrery::scene {
 
+class ActivityReader;
+
 // All of these outlive the contributors.
 struct RunInput {
   const run_file::RunFile& file;
   const gui::Marks& marks;
   const Scenario& scenario;
   const SystemGraph& system;
+  ActivityReader* activity = nullptr;  // the measured rates that the generic content shows
 };
 
 class Contributor {
@@ -36,6 +39,7 @@ std::vector<std::unique_ptr<Contributor>> pattern_contributors(const RunInput& i
 class ContentReader {
  public:
   explicit ContentReader(const run_file::RunFile& file);
+  ~ContentReader();
   ContentReader(const ContentReader&) = delete;
   ContentReader& operator=(const ContentReader&) = delete;
 
@@ -48,9 +52,13 @@ class ContentReader {
   const Scenario* scenario() const { return scenario_ ? &*scenario_ : nullptr; }
 
  private:
+  struct Generic;
+  void read_system();
+
   const run_file::RunFile& file_;
   gui::Marks marks_;
   std::optional<Scenario> scenario_;
+  std::unique_ptr<Generic> generic_;
   std::vector<std::unique_ptr<Contributor>> contributors_;
 };
 

@@ -1,0 +1,182 @@
+#include "presentation/cards/activity.h"
+
+#include <algorithm>
+#include <bit>
+#include <numeric>
+
+namespace orrery::scene {
+
+namespace {
+
+// The time integral of a node's busy workers.
+struct BusyTime {
+  Instant since;
+  std::int64_t workers = 0;
+  double seconds = 0;
+};
+
+void count_observation(Activity& activity, const Observation& one) {
+  using enum Observation::Type;
+  NodeActivity& node = activity.nodes[index(one.node)];
+  const auto link = [&]() -> LinkActivity& { return activity.links[{one.node, one.peer}]; };
+  switch (one.type) {
+    case call_sent:
+      ++link().sent;
+      if (one.value > 1) ++link().retries;
+      break;
+    case call_arrived: ++link().arrived; break;
+    case call_ended: link().endings.add(one.ending); break;
+    case late_answer: ++link().late_answers; break;
+    case message: link().messages.add(one.ending, one.value); break;
+    case request_began: ++node.requests; break;
+    case request_ended:
+      node.endings.add(one.ending);
+      if (one.value >= 0) node.latencies.push_back(Duration::nanoseconds(one.value));
+      break;
+    case event: ++activity.events[{one.name, one.node}]; break;
+    case workers: break;
+  }
+}
+
+std::uint64_t records_in(const Activity& activity) {
+  return static_cast<std::uint64_t>(activity.last) - static_cast<std::uint64_t>(activity.after);
+}
+
+}  // namespace
+
+Endings& Endings::operator+=(const Endings& other) {
+  for (std::size_t i = 0; i < kEndingCount; ++i) counts[i] += other.counts[i];
+  return *this;
+}
+
+std::int64_t Endings::total() const { return std::accumulate(counts.begin(), counts.end(), std::int64_t{0}); }
+
+double Endings::share(std::int64_t count) const {
+  return static_cast<double>(count) / static_cast<double>(std::max<std::int64_t>(1, total()));
+}
+
+Ending Endings::main_failure() const {
+  const auto most = std::max_element(counts.begin() + static_cast<std::ptrdiff_t>(Ending::timeout), counts.end());
+  return 10 * *most >= 9 * failed() ? static_cast<Ending>(most - counts.begin()) : Ending::error;
+}
+
+std::int64_t LinkActivity::calls() const {
+  if (sent > retries && 2 * sent >= arrived) return sent;
+  return std::max({sent, arrived, endings.of(Ending::timeout) + endings.of(Ending::disconnected)});
+}
+
+LinkActivity& LinkActivity::operator+=(const LinkActivity& other) {
+  sent += other.sent;
+  arrived += other.arrived;
+  retries += other.retries;
+  late_answers += other.late_answers;
+  endings += other.endings;
+  messages += other.messages;
+  return *this;
+}
+
+double Activity::rate(std::int64_t count) const {
+  // The first request of a run is not a high rate.
+  const double seconds_min = is_sparse && count < 3 ? 1 : 0.1;
+  return weight * static_cast<double>(count) / std::max((until - from).seconds(), seconds_min);
+}
+
+std::int64_t Activity::count(Name event, std::span<const NodeId> at) const {
+  if (at.empty()) return 0;
+  return std::accumulate(events.lower_bound({event.id(), at.front()}), events.upper_bound({event.id(), at.back()}),
+                         std::int64_t{0}, [](std::int64_t sum, const auto& one) { return sum + one.second; });
+}
+
+LinkActivity Activity::between(std::span<const NodeId> callers, std::span<const NodeId> targets) const {
+  LinkActivity sum;
+  if (targets.empty()) return sum;
+  for (const NodeId caller : callers)
+    std::for_each(links.lower_bound({caller, targets.front()}), links.upper_bound({caller, targets.back()}),
+                  [&](const auto& link) { sum += link.second; });
+  return sum;
+}
+
+ActivityReader::ActivityReader(const run_file::RunFile& file, const gui::Marks& marks, const SystemGraph* system)
+    : file_(file), marks_(marks), observations_(file, system) {}
+
+const Activity& ActivityReader::at(const run_file::Frame& frame) {
+  constexpr std::int64_t kSteps = 4, kSparseWidening = 3;
+  constexpr double kSparseRate = 6;
+  constexpr std::uint64_t kSparseRecordsMax = 2000;
+  const Duration length =
+      Duration::seconds(std::max<std::int64_t>(1, file_.info().end.since_start() / Duration::seconds(60)));
+  const Duration elapsed = frame.time.since_start();
+  const Duration step = elapsed < length / kSteps ? length / 100 : length / kSteps;
+  measure(stepped_, frame, frame.time - elapsed % step, length);
+  std::int64_t requests = 0;
+  for (const NodeActivity& node : stepped_.nodes) requests += std::max(node.requests, node.endings.total());
+  if ((requests > 2 && stepped_.rate(requests) > kSparseRate) || records_in(stepped_) > kSparseRecordsMax)
+    return stepped_;
+  measure(sparse_, frame, frame.time, length * kSparseWidening);
+  sparse_.is_sparse = true;
+  return sparse_;
+}
+
+void ActivityReader::measure(Activity& activity, const run_file::Frame& frame, Instant until, Duration length) {
+  const RecordId last = until == frame.time ? frame.event : file_.last_until(until);
+  const bool has_same_end = last == activity.last && activity.nodes.size() == frame.state.nodes.size();
+  if (has_same_end && until == activity.until) return;
+  Instant from = std::max(Instant::start(), until - length);
+  for (const gui::FaultSpan& fault : marks_.faults())
+    for (const Instant change : {fault.from, fault.to.value_or(fault.from)})
+      if (change < until) from = std::max(from, std::min(change, until - length / 4));
+  const RecordId after = from == Instant::start() ? RecordId{} : std::min(last, file_.last_until(from));
+  if (activity.is_sparse && has_same_end && after == activity.after) {
+    activity.from = from;
+    activity.until = until;
+    return;
+  }
+  Activity measured{after, last, from, until};
+  measured.nodes.resize(frame.state.nodes.size());
+  count_window(measured);
+  activity = std::move(measured);
+}
+
+void ActivityReader::count_window(Activity& activity) {
+  constexpr std::uint64_t kExactBlocksMax = 80, kSampledBlocksMax = 32, kSize = ObservationReader::kBlockSize;
+  const std::uint64_t first = ObservationReader::block_of(activity.after),
+                      last = ObservationReader::block_of(activity.last);
+  // Multiples of a power of two, so that the next window finds most of its blocks decoded.
+  const std::uint64_t stride = last - first < kExactBlocksMax ? 1 : std::bit_ceil((last - first) / kSampledBlocksMax);
+  std::uint64_t counted = 0;
+  std::map<NodeId, BusyTime> busy;
+  for (std::uint64_t block = (first + stride - 1) / stride * stride; block <= last; block += stride) {
+    counted += std::min((block + 1) * kSize, static_cast<std::uint64_t>(activity.last) + 1) -
+               std::max(block * kSize, static_cast<std::uint64_t>(activity.after) + 1);
+    for (const Observation& one : observations_.block(block)) {
+      if (one.id <= activity.after || one.id > activity.last) continue;
+      count_observation(activity, one);
+      if (one.type != Observation::Type::workers || stride > 1) continue;
+      BusyTime& time = busy.try_emplace(one.node, BusyTime{activity.from}).first->second;
+      time = {one.time, one.value, time.seconds + static_cast<double>(one.before) * (one.time - time.since).seconds()};
+    }
+  }
+  if (counted > 0) activity.weight = static_cast<double>(records_in(activity)) / static_cast<double>(counted);
+  for (const auto& [ends, link] : activity.links) activity.nodes[index(ends.second)].incoming += link;
+  if (activity.until == activity.from) return;
+  for (const auto& [node, time] : busy)
+    activity.nodes[index(node)].busy_workers =
+        (time.seconds + static_cast<double>(time.workers) * (activity.until - time.since).seconds()) /
+        (activity.until - activity.from).seconds();
+}
+
+std::vector<Observation> ActivityReader::last_requests(NodeId client, RecordId until, std::size_t count) {
+  constexpr std::uint64_t kBlocksSearched = 16;
+  std::vector<Observation> ends;
+  const std::uint64_t last = ObservationReader::block_of(until);
+  for (std::uint64_t back = 0; back <= std::min(last, kBlocksSearched) && ends.size() < count; ++back) {
+    const std::span<const Observation> block = observations_.block(last - back);
+    for (auto one = block.rbegin(); one != block.rend() && ends.size() < count; ++one)
+      if (one->type == Observation::Type::request_ended && one->node == client && one->id <= until)
+        ends.push_back(*one);
+  }
+  std::reverse(ends.begin(), ends.end());
+  return ends;
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,53 @@
+// The content that needs no knowledge of a pattern. ContentReader calls these in the order of their declaration.
+#pragma once
+
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "kit/node_kind.h"
+#include "presentation/cards/activity.h"
+#include "presentation/cards/content.h"
+
+namespace orrery::scene {
+
+struct CardGroup {
+  std::string name;
+  const NodeKind* kind = nullptr;  // nullptr if this version does not know it
+  std::vector<NodeId> nodes = {};
+  std::int64_t workers = 0;  // of each node; 0: unknown
+};
+
+// The events that CardPart::Type::tally counts.
+using CardTallies = std::map<std::pair<NodeId, NameId>, std::vector<RecordId>>;
+
+struct CardInput {
+  const run_file::RunFile& file;
+  const run_file::Frame& frame;
+  const std::vector<CardGroup>& groups;
+  const Activity& activity;
+  std::vector<const gui::FaultSpan*> faults;  // in force
+
+  const run_file::NodeState& state(NodeId node) const { return frame.state.nodes[index(node)]; }
+  bool runs(NodeId node) const { return state(node).up && !state(node).paused; }
+};
+
+// Walls, notes on degraded links, and a condition for each fault.
+void add_faults(const CardInput& input, Content& content);
+void add_traffic(const CardInput& input, Content& content);
+void add_declared_cards(const CardInput& input, const CardTallies& tallies, Content& content);
+void add_server_load(const CardInput& input, Content& content);
+void add_client_requests(const CardInput& input, ActivityReader& reader, Content& content);
+// `hidden` is the scenario's `show.hide`. `known` caches the flights of the previous frame.
+void add_flights(const CardInput& input, const std::vector<std::string>& hidden, std::vector<Flight>& known,
+                 Content& content);
+
+// These two follow the patterns' contributors.
+void mark_faulty_nodes(const CardInput& input, Content& content);
+void add_steady_state(const CardInput& input, Content& content);
+
+// "time out", "are rejected"
+std::string_view failure_verb(Ending ending);
+
+}  // namespace orrery::scene

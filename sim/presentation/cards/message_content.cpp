@@ -1,0 +1,98 @@
+// What moves between the cards: measured traffic, and single messages with their names.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "presentation/cards/generic_content.h"
+#include "presentation/cards/phrases.h"
+#include "run_file/looks.h"
+#include "services/protocol/service_call.h"
+
+namespace orrery::scene {
+
+namespace {
+
+Text flight_name(const run_file::RunFile& file, const run_file::Event& end, MessageLook look) {
+  if (end.record.name == ServiceCall::name.id()) {
+    const std::string_view attempt = detail_of(end, "attempt");
+    if (attempt == "1") return {std::string(detail_of(end, "operation")), Ink::serving};
+    return {fmt::format("retry, attempt {}", attempt), Ink::undecided};
+  }
+  if (end.record.name == ServiceAnswer::name.id()) {
+    const std::string_view status = detail_of(end, "status");
+    if (status == "ok")
+      return detail_of(end, "full") == "no" ? Text{"fallback", Ink::undecided} : Text{"ok", Ink::good};
+    if (status == "redirected") return {"redirect", Ink::undecided};
+    return {std::string(status == "failed" ? "error" : status), Ink::refusing};
+  }
+  const std::string name = phrase::spaced(file.name(end.record.name));
+  const std::string_view granted = detail_of(end, "granted");
+  if (look == MessageLook::vote_reply && !granted.empty())
+    return {fmt::format("{}: {}", name.starts_with("pre ") ? "pre-vote" : "vote", granted),
+            granted == "yes" ? Ink::good : Ink::refusing};
+  if (look == MessageLook::vote || look == MessageLook::vote_reply) return {name, Ink::undecided};
+  if (run_file::is_refusal(end) || detail_of(end, "success") == "no") return {"rejected", Ink::refusing};
+  if (name.ends_with(" reply")) return {"ack"};
+  if (look != MessageLook::keep_alive) return {name, Ink::serving};
+  return {name.ends_with("beat") || detail_of(end, "entries") == "0" ? "heartbeat" : name};
+}
+
+Flight flight_of(const run_file::RunFile& file, const run_file::MessageUnderWay& message,
+                 const std::vector<std::string>& hidden, bool reads_details) {
+  Flight flight{message.ends, message.from, message.to, message.sent, message.arrives};
+  flight.is_lost = message.is_lost;
+  run_file::Event bare{};
+  bare.record.name = message.name;
+  const run_file::Event end = reads_details ? file.event(message.ends).value_or(bare) : bare;
+  std::optional<run_file::Event> cause;
+  flight.look = run_file::look_of(end, [&](RecordId id) -> const run_file::Event* {
+    if (reads_details) cause = file.event(id);
+    return cause ? &*cause : nullptr;
+  });
+  if (reads_details) flight.name = flight_name(file, end, flight.look);
+  flight.is_hidden = std::ranges::any_of(hidden, [&](const std::string& name) {
+    return name == file.name(message.name) || (name == "heartbeat" && flight.look == MessageLook::keep_alive);
+  });
+  return flight;
+}
+
+}  // namespace
+
+void add_traffic(const CardInput& input, Content& content) {
+  for (Wall& wall : content.walls) {
+    std::sort(wall.from.begin(), wall.from.end());
+    std::sort(wall.to.begin(), wall.to.end());
+  }
+  const auto is_cut = [&](NodeId from, NodeId to) {
+    return std::ranges::any_of(content.walls, [&](const Wall& wall) {
+      const auto crosses = [&](NodeId a, NodeId b) {
+        return std::ranges::binary_search(wall.from, a) && std::ranges::binary_search(wall.to, b);
+      };
+      return crosses(from, to) || (wall.is_both_ways && crosses(to, from));
+    });
+  };
+  for (const auto& [ends, link] : input.activity.links) {
+    const auto [from, to] = ends;
+    const bool are_calls = link.calls() > link.messages.total() || link.sent + link.arrived > 0;
+    const double rate = input.activity.rate(are_calls ? link.calls() : link.messages.total());
+    if (rate <= 0 || !input.runs(from)) continue;
+    const bool is_broken = !input.state(to).up || is_cut(from, to) || (are_calls && is_cut(to, from));
+    const double share = is_broken ? 1 : (are_calls ? link.endings : link.messages).failing();
+    content.traffic.push_back({from, to, rate, share * rate});
+  }
+}
+
+void add_flights(const CardInput& input, const std::vector<std::string>& hidden, std::vector<Flight>& known,
+                 Content& content) {
+  constexpr std::size_t kNamedMax = 400;  // more names than this could not be drawn anyway
+  const bool are_named = input.frame.messages.size() <= kNamedMax;
+  content.flights.reserve(input.frame.messages.size());
+  for (const run_file::MessageUnderWay& message : input.frame.messages) {
+    const auto found = std::ranges::lower_bound(known, message.ends, {}, &Flight::ends);
+    const bool is_known = are_named && found != known.end() && found->ends == message.ends;
+    content.flights.push_back(is_known ? *found : flight_of(input.file, message, hidden, are_named));
+  }
+  if (are_named) known = content.flights;
+}
+
+}  // namespace orrery::scene

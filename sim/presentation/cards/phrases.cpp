@@ -1,0 +1,70 @@
+#include "presentation/cards/phrases.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+namespace orrery::scene::phrase {
+
+std::string rate(double per_second) {
+  if (per_second >= 999.5) return fmt::format("{:.1f}k/s", per_second / 1000);
+  return per_second >= 9.95 ? fmt::format("{:.0f}/s", per_second) : fmt::format("{:.2g}/s", per_second);
+}
+
+std::string percent(double share) {
+  if (share <= 0 || share >= 1) return share <= 0 ? "0%" : "100%";
+  if (share < 0.0095 || share > 0.9905) return fmt::format("{:.1f}%", std::clamp(100 * share, 0.1, 99.9));
+  return fmt::format("{:.0f}%", 100 * share);
+}
+
+std::string duration(Duration length) {
+  const double seconds = std::max(0.0, length.seconds());
+  const bool is_long = seconds >= 0.9995;
+  const double value = is_long ? seconds : 1000 * seconds;
+  return (value >= 9.95 || value < 0.001 ? fmt::format("{:.0f}", value) : fmt::format("{:.2g}", value)) +
+         (is_long ? " s" : " ms");
+}
+
+std::string count(std::int64_t number, std::string_view noun) {
+  return fmt::format("{} {}{}", number, noun, number == 1 ? "" : "s");
+}
+
+const std::string& node(const run_file::RunFile& file, NodeId id) {
+  static const std::string unknown = "-";
+  const auto& all = file.info().nodes;
+  const std::size_t i = index(id);
+  if (i >= all.size()) return unknown;
+  const bool has_peers =
+      (i > 0 && all[i - 1].group == all[i].group) || (i + 1 < all.size() && all[i + 1].group == all[i].group);
+  return has_peers ? all[i].name : all[i].group;
+}
+
+std::string nodes(const run_file::RunFile& file, std::span<const NodeId> ids) {
+  if (ids.empty()) return "no node";
+  if (ids.size() == 1) return node(file, ids[0]);
+  const auto& all = file.info().nodes;
+  const std::string& group = all.at(index(ids[0])).group;
+  const bool is_one_group = std::ranges::all_of(ids, [&](NodeId id) { return all.at(index(id)).group == group; });
+  const auto size = std::ranges::count(all, group, &RunInfo::NodeInfo::group);
+  if (is_one_group && size == std::ssize(ids))
+    return size == 2 ? fmt::format("both {} nodes", group) : fmt::format("all {} {} nodes", size, group);
+  if (ids.size() == 2) return fmt::format("{} and {}", node(file, ids[0]), node(file, ids[1]));
+  if (is_one_group) return fmt::format("{} of {} {} nodes", ids.size(), size, group);
+  return fmt::format("{} and {} other nodes", node(file, ids[0]), ids.size() - 1);
+}
+
+std::string spaced(std::string_view identifier) {
+  const auto is_small = [](char letter) { return 'a' <= letter && letter <= 'z'; };
+  if (std::ranges::none_of(identifier, is_small)) return std::string(identifier);
+  std::string text;
+  char previous = 0;
+  for (const char letter : identifier) {
+    const bool is_capital = 'A' <= letter && letter <= 'Z';
+    if (is_capital && is_small(previous)) text += ' ';
+    text += is_capital ? static_cast<char>(letter - 'A' + 'a') : letter == '_' ? ' ' : letter;
+    previous = letter;
+  }
+  return text;
+}
+
+}  // namespace orrery::scene::phrase

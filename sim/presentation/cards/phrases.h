@@ -1,0 +1,24 @@
+// Figures and names as cards and headlines write them.
+#pragma once
+
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "run_file/run_file.h"
+
+namespace orrery::scene::phrase {
+
+std::string rate(double per_second);  // "0.5/s", "80/s", "1.2k/s"
+// "0.4%", "37%". Only none is "0%", and only all is "100%".
+std::string percent(double share);
+std::string duration(Duration length);                          // "40 ms", "1.2 s"
+std::string count(std::int64_t number, std::string_view noun);  // "1 request", "2 requests"
+// "shop" for the only node of its group, else "shop-2".
+const std::string& node(const run_file::RunFile& file, NodeId id);
+// "shop-1 and shop-2", "all 3 shop nodes", "4 of 9 shop nodes". The nodes are distinct.
+std::string nodes(const run_file::RunFile& file, std::span<const NodeId> ids);
+// "RequestVote" and "request_vote" become "request vote". "CONNACK" stays.
+std::string spaced(std::string_view identifier);
+
+}  // namespace orrery::scene::phrase

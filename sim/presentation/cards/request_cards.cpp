@@ -1,0 +1,245 @@
+// How requests fare: the load of servers, and the outcomes and latency that clients see.
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+
+#include "presentation/cards/generic_content.h"
+#include "presentation/cards/phrases.h"
+#include "services/calls/call_events.h"
+#include "services/protocol/service_events.h"
+
+namespace orrery::scene {
+
+namespace {
+
+constexpr double kNotableFailures = 0.02;
+
+struct EndingWords {
+  std::string_view present, past;
+};
+constexpr EndingWords kEndingWords[kEndingCount] = {{"succeed", "succeeded"},
+                                                    {"get a fallback", "got a fallback"},
+                                                    {"time out", "timed out"},
+                                                    {"fail", "failed"},
+                                                    {"are rejected", "was rejected"},
+                                                    {"hit a conflict", "hit a conflict"},
+                                                    {"cannot connect", "lost its connection"},
+                                                    {"fail fast", "failed fast"},
+                                                    {"are throttled", "was throttled"}};
+std::string_view past_tense(Ending ending) { return kEndingWords[static_cast<std::size_t>(ending)].past; }
+
+std::string failure_text(const Endings& endings) {
+  return fmt::format("{} {}", phrase::percent(endings.failing()), failure_verb(endings.main_failure()));
+}
+
+struct ServerLoad {
+  std::int64_t workers = 0, busy = 0, waiting = 0, shed = 0;
+  double busy_mean = 0;
+  LinkActivity incoming = {};
+
+  bool is_overloaded() const { return waiting >= std::max<std::int64_t>(10, workers) || (shed > 2 && waiting > 0); }
+};
+
+ServerLoad server_load(const CardInput& input, const CardGroup& group, std::span<const NodeId> nodes) {
+  ServerLoad load;
+  load.shed = input.activity.count(service::kQueueFull, nodes) + input.activity.count(service::kCodelDropped, nodes);
+  for (const NodeId node : nodes) {
+    if (!input.runs(node)) continue;
+    const NodeActivity& activity = input.activity.nodes[index(node)];
+    load.incoming += activity.incoming;
+    if (const auto* queue = input.state(node).field(service::kQueueLength.id())) load.waiting += queue->value;
+    if (const auto* busy = input.state(node).field(service::kBusyWorkers.id())) {
+      load.workers += group.workers;
+      load.busy += busy->value;
+      load.busy_mean += activity.busy_workers.value_or(static_cast<double>(busy->value));
+    }
+  }
+  return load;
+}
+
+// Under steady traffic it shows the mean, because the present number changes with every frame.
+Part workers_part(const ServerLoad& load, bool is_sparse) {
+  const bool is_exact = is_sparse || load.is_overloaded();
+  const double busy = is_exact ? static_cast<double>(load.busy) : load.busy_mean;
+  const double share = busy / static_cast<double>(load.workers);
+  std::string text = fmt::format("{:.0f} of {} busy", busy, phrase::count(load.workers, "worker"));
+  if (!is_exact && (busy < 1 || load.workers < 4))
+    text = fmt::format("{} busy ({})", phrase::percent(share), phrase::count(load.workers, "worker"));
+  return {Part::Type::gauge, {text, share > 0.95 && load.waiting > 0 ? Ink::slow : Ink::quiet}, share};
+}
+
+void show_server(const CardInput& input, const ServerLoad& load, Card& card) {
+  const Part queue{Part::Type::queue,
+                   {fmt::format("{} waiting", load.waiting), load.is_overloaded() ? Ink::slow : Ink::quiet},
+                   static_cast<double>(load.waiting)};
+  if (load.is_overloaded()) card.parts.push_back(queue);
+  const Endings& endings = load.incoming.endings;
+  const std::string rate = phrase::rate(input.activity.rate(load.incoming.calls()));
+  if (load.incoming.arrived > 0 && endings.failing() > kNotableFailures)
+    card.parts.push_back({.label = {failure_text(endings), Ink::refusing}});
+  else if (card.parts.empty() && load.workers == 0 && load.incoming.arrived > 0)
+    card.parts.push_back({.label = {fmt::format("serves {}", rate)}});
+  if (load.workers > 0) card.parts.push_back(workers_part(load, input.activity.is_sparse));
+  if (load.waiting > 0 && !load.is_overloaded()) card.parts.push_back(queue);
+}
+
+NodeActivity client_activity(const CardInput& input, std::span<const NodeId> nodes) {
+  NodeActivity sum;
+  for (const NodeId node : nodes) {
+    if (!input.runs(node)) continue;
+    const NodeActivity& one = input.activity.nodes[index(node)];
+    sum.requests += one.requests;
+    sum.endings += one.endings;
+    sum.latencies.insert(sum.latencies.end(), one.latencies.begin(), one.latencies.end());
+  }
+  return sum;
+}
+
+std::string median_text(std::vector<Duration> latencies) {
+  const auto middle = latencies.begin() + (std::ssize(latencies) - 1) / 2;
+  std::nth_element(latencies.begin(), middle, latencies.end());
+  return phrase::duration(*middle);
+}
+
+// Requests that have been unanswered for long enough to be seen.
+std::vector<std::int64_t> waiting_requests(const CardInput& input) {
+  constexpr Duration kNoticeable = Duration::milliseconds(150);
+  std::vector<std::int64_t> waiting(input.frame.state.nodes.size());
+  for (const auto& [number, timer] : input.frame.state.timers)
+    if (index(timer.node) < waiting.size() &&
+        (timer.name == calls::kPause.id() ||
+         (timer.name == calls::kTimeout.id() && input.frame.time - timer.set_at >= kNoticeable)))
+      ++waiting[index(timer.node)];
+  return waiting;
+}
+
+void show_waiting(std::int64_t waiting, Card& card) {
+  if (waiting > 0)
+    card.parts.push_back(
+        {Part::Type::queue, {fmt::format("{} kept waiting", waiting), Ink::slow}, static_cast<double>(waiting)});
+}
+
+void show_outcomes(const NodeActivity& activity, std::int64_t waiting, Card& card) {
+  const Endings& endings = activity.endings;
+  if (endings.failed() > 0) card.parts.push_back({.label = {failure_text(endings), Ink::refusing}});
+  if (const std::int64_t degraded = endings.of(Ending::fallback); degraded > 0)
+    card.parts.push_back({.label = {phrase::percent(endings.share(degraded)) + " get a fallback", Ink::undecided}});
+  if (endings.total() > 0 && endings.of(Ending::ok) == endings.total() && waiting == 0)
+    card.parts.push_back({.label = {"no errors"}});
+  show_waiting(waiting, card);
+  if (!activity.latencies.empty()) card.parts.push_back({.label = {"median " + median_text(activity.latencies)}});
+}
+
+Part request_cells(const std::vector<Observation>& ends) {
+  Part part{Part::Type::log};
+  part.items.reserve(ends.size());
+  for (const Observation& end : ends) {
+    const Ink ink = end.ending == Ending::ok         ? Ink::good
+                    : end.ending == Ending::fallback ? Ink::undecided
+                                                     : Ink::refusing;
+    const bool was_sent = end.ending != Ending::breaker && end.ending != Ending::limited;
+    const std::string outcome = end.ending == Ending::ok && end.value >= 0
+                                    ? "took " + phrase::duration(Duration::nanoseconds(end.value))
+                                    : std::string(past_tense(end.ending));
+    part.items.push_back(
+        {.colour = {ink}, .style = was_sent ? Item::Style::solid : Item::Style::hollow, .tip = outcome});
+    part.label = {"last request " + outcome, ink == Ink::good ? Ink::quiet : ink};
+  }
+  return part;
+}
+
+bool are_clients(const CardGroup& group) { return group.kind != nullptr && group.kind->has_operations; }
+
+// Empty if hardly any request fails. `whose` is " from GROUP" or empty.
+std::string failing_sentence(const Endings& endings, const std::string& whose) {
+  constexpr std::int64_t kEnoughForShare = 10;
+  if (endings.failing() <= kNotableFailures) return {};
+  const std::string_view verb = failure_verb(endings.main_failure());
+  if (endings.failed() == 1) return fmt::format("A request{} {}", whose, past_tense(endings.main_failure()));
+  if (endings.failed() == endings.total()) return fmt::format("All requests{} {}", whose, verb);
+  if (endings.total() < kEnoughForShare)
+    return fmt::format("{} of {} requests{} {}", endings.failed(), endings.total(), whose, verb);
+  return fmt::format("{} of requests{} {}", phrase::percent(endings.failing()), whose, verb);
+}
+
+}  // namespace
+
+std::string_view failure_verb(Ending ending) { return kEndingWords[static_cast<std::size_t>(ending)].present; }
+
+void add_server_load(const CardInput& input, Content& content) {
+  for (const CardGroup& group : input.groups) {
+    std::vector<NodeId> overloaded;
+    std::int64_t waiting = 0;
+    for (const NodeId& node : group.nodes) {
+      const ServerLoad load = server_load(input, group, {&node, 1});
+      show_server(input, load, content.nodes[index(node)]);
+      if (!load.is_overloaded()) continue;
+      overloaded.push_back(node);
+      waiting += load.waiting;
+    }
+    if (group.nodes.size() > 1) show_server(input, server_load(input, group, group.nodes), content.groups[group.name]);
+    if (!overloaded.empty())
+      content.conditions.push_back({Condition::Rank::fault,
+                                    fmt::format("{} {} for a worker at {}", phrase::count(waiting, "request"),
+                                                waiting == 1 ? "waits" : "wait", phrase::nodes(input.file, overloaded)),
+                                    group.name});
+  }
+}
+
+void add_client_requests(const CardInput& input, ActivityReader& reader, Content& content) {
+  constexpr std::size_t kCellsShown = 10;
+  const std::vector<std::int64_t> waiting = waiting_requests(input);
+  const bool has_several = std::ranges::count_if(input.groups, are_clients) > 1;
+  for (const CardGroup& group : input.groups) {
+    if (!are_clients(group)) continue;
+    const std::string whose = has_several ? " from " + group.name : "";
+    const NodeActivity all = client_activity(input, group.nodes);
+    std::string sentence = failing_sentence(all.endings, whose);
+    std::int64_t all_waiting = 0;
+    for (const NodeId& node : group.nodes) {
+      if (!input.runs(node)) continue;
+      Card& card = content.nodes[index(node)];
+      all_waiting += waiting[index(node)];
+      if (!input.activity.is_sparse || group.nodes.size() > 1) {
+        show_outcomes(client_activity(input, {&node, 1}), waiting[index(node)], card);
+        continue;
+      }
+      if (const auto ends = reader.last_requests(node, input.frame.event, kCellsShown); !ends.empty()) {
+        card.parts.push_back(request_cells(ends));
+        const bool has_just_failed = !sentence.empty() && ends.back().ending >= Ending::timeout;
+        sentence = has_just_failed ? fmt::format("The last request{} {}", whose, past_tense(ends.back().ending)) : "";
+      }
+      show_waiting(all_waiting, card);
+    }
+    if (group.nodes.size() > 1) show_outcomes(all, all_waiting, content.groups[group.name]);
+    if (all.endings.total() == 0 && all_waiting > 1)
+      sentence = fmt::format("{} requests{} wait for an answer", all_waiting, whose);
+    if (!sentence.empty()) content.conditions.push_back({Condition::Rank::failing, sentence, group.name});
+  }
+}
+
+void add_steady_state(const CardInput& input, Content& content) {
+  std::vector<NodeId> clients;
+  for (const CardGroup& group : input.groups)
+    if (are_clients(group)) clients.insert(clients.end(), group.nodes.begin(), group.nodes.end());
+  const NodeActivity all = client_activity(input, clients);
+  const bool is_troubled = std::ranges::any_of(
+      content.conditions, [](const Condition& condition) { return condition.rank <= Condition::Rank::failing; });
+  std::string text;
+  if (!all.latencies.empty() && !is_troubled) {
+    const std::string median = median_text(all.latencies);
+    text = all.endings.failing() > kNotableFailures ? "Requests succeed again"
+           : input.activity.is_sparse
+               ? "Requests succeed"
+               : fmt::format("{} succeed, typically in {}",
+                             all.endings.failed() == 0 ? "Requests" : "Nearly all requests", median);
+  } else if (content.conditions.empty()) {
+    const auto running = std::ranges::count(input.frame.state.nodes, true, &run_file::NodeState::up);
+    text = running == 0 ? "The system is about to start"
+                        : fmt::format("{} {} running", phrase::count(running, "node"), running == 1 ? "is" : "are");
+  }
+  if (!text.empty()) content.conditions.push_back({Condition::Rank::steady, text});
+}
+
+}  // namespace orrery::scene
