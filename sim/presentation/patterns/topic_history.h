@@ -11,7 +11,7 @@
 
 #include "kit/system_graph.h"
 #include "patterns/publish_subscribe/delivery_account.h"
-#include "presentation/patterns/message_way.h"
+#include "presentation/patterns/publish_subscribe/message_way.h"
 #include "run_file/run_file.h"
 
 namespace orrery::gui {

@@ -1,4 +1,4 @@
-#include "presentation/patterns/message_way.h"
+#include "presentation/patterns/publish_subscribe/message_way.h"
 
 #include <algorithm>
 #include <map>

@@ -8,7 +8,7 @@
 #include "patterns/event_sourcing/time_travel.h"
 #include "patterns/registry.h"
 #include "presentation/patterns/panels/lane_parts.h"
-#include "presentation/patterns/panels/log_strip.h"
+#include "presentation/patterns/event_sourcing/log_strip.h"
 #include "presentation/patterns/panels/panel_kinds.h"
 #include "run_file/closing.h"
 

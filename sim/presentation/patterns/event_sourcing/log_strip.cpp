@@ -1,4 +1,4 @@
-#include "presentation/patterns/panels/log_strip.h"
+#include "presentation/patterns/event_sourcing/log_strip.h"
 
 #include <algorithm>
 #include <cmath>

@@ -7,7 +7,7 @@
 
 #include "patterns/publish_subscribe/broker_events.h"
 #include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "presentation/patterns/diagrams/topic_progress.h"
+#include "presentation/patterns/publish_subscribe/topic_model.h"
 
 namespace orrery::picture::diagrams {
 

@@ -1,4 +1,4 @@
-#include "presentation/patterns/diagrams/topic_progress.h"
+#include "presentation/patterns/publish_subscribe/topic_model.h"
 
 #include <algorithm>
 #include <utility>
