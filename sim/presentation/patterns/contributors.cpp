@@ -1,5 +1,6 @@
 // The table of what the patterns add to the scene.
 #include "presentation/cards/content_reader.h"
+#include "presentation/patterns/event_cards.h"
 
 namespace orrery::scene {
 
@@ -10,6 +11,7 @@ std::vector<std::unique_ptr<Contributor>> pattern_contributors([[maybe_unused]] 
   // Leaders, replicas and shards.
 
   // Events.
+  all.push_back(events::make_contributor(input));
 
   std::erase(all, nullptr);
   return all;

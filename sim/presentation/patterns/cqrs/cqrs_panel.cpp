@@ -1,15 +1,16 @@
-// For each store, a line for the end of its log, with each read model as far below it as it lags; then the age of
-// reads.
+// For each group of read models, a line for the end of the write side's log, with each view as far below it as it lags;
+// then the age of reads.
 #include <algorithm>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "patterns/cqrs/cqrs_events.h"
+#include "presentation/patterns/cqrs/projection_model.h"
 #include "presentation/patterns/panels/lane_parts.h"
 #include "presentation/patterns/panels/panel_kinds.h"
 #include "presentation/patterns/recording_groups.h"
-#include "presentation/patterns/view_history.h"
+#include "presentation/record_feed.h"
+#include "run_file/closing.h"
 
 namespace orrery::picture::panels {
 
@@ -17,37 +18,44 @@ namespace {
 
 class CqrsPanel final : public PanelSource {
  public:
-  explicit CqrsPanel(const run_file::RunFile& file) : file_(file), history_(file) {}
-
-  static bool applies(const run_file::RunFile& file) {
-    return !gui::groupsWhoseKind(file, [](const NodeKind& kind) {
-              return gui::kindShows(kind, cqrs::kBehind);
-            }).empty();
+  explicit CqrsPanel(const run_file::RunFile& file)
+      : file_(file),
+        scenario_(run_file::scenario_of(file)),
+        feed_(file, Model::events(),
+              {RecordKind::restarted, RecordKind::invoked, RecordKind::ok, RecordKind::failed, RecordKind::info}),
+        samples_(file.info().end) {
+    if (!scenario_) return;
+    for (const Group& group : scenario_->groups)
+      if (is_view(*group.kind)) models_.emplace_back(system_of(group.values), file.info(), spec_of(group.values));
   }
 
-  bool read(std::size_t events) override { return history_.readOn(events); }
+  static bool applies(const run_file::RunFile& file) {
+    return !gui::groupsWhoseKind(file, is_view).empty() && run_file::scenario_of(file);
+  }
+
+  bool read(std::size_t events) override {
+    return feed_.read(events, [&](const run_file::Event& event) {
+      samples_.add(event.record);
+      for (Model& model : models_) model.follow(event.record);
+    });
+  }
 
   std::vector<Lane> lanes(const Viewport& viewport) override {
     const Axis axis(viewport, file_);
-    const std::vector<const gui::FollowedStore*> shown = stores();
-    const double room = (viewport.height - kReadsHeight) / static_cast<double>(std::max<std::size_t>(1, shown.size()));
+    const double room =
+        (viewport.height - kReadsHeight) / static_cast<double>(std::max<std::size_t>(1, models_.size()));
     std::vector<Lane> all;
-    all.reserve(shown.size() + 1);
-    for (const gui::FollowedStore* store : shown)
-      all.push_back(store_lane(*store, axis, std::clamp(room, 64.0, 130.0), viewport.seen));
+    all.reserve(models_.size() + 1);
+    for (const Model& model : models_)
+      all.push_back(lag_lane(model, axis, std::clamp(room, 64.0, 130.0), viewport.seen));
     all.push_back(reads_lane(axis));
     return all;
   }
 
-  std::vector<std::string> captions(Instant time) override {
-    std::vector<std::string> all;
-    for (const gui::FollowedStore* store : stores()) all.push_back(store_text(*store, time));
-    all.push_back(reads_text(time));
-    return all;
-  }
+  std::vector<std::string> captions(Instant time) override { return texts(file_.last_until(time), time); }
 
   std::string summary(const run_file::Frame& frame) override {
-    return fmt::format("{}\n", fmt::join(captions(frame.time), "\n"));
+    return fmt::format("{}\n", fmt::join(texts(frame.event, frame.time), "\n"));
   }
 
   Probe probe(std::size_t lane, Instant time) override {
@@ -56,47 +64,57 @@ class CqrsPanel final : public PanelSource {
   }
 
  private:
+  using Model = diagrams::ProjectionModel;
+  struct ReadCounts {
+    double all = 0, stale = 0, own_missed = 0;
+  };
   static constexpr double kReadsHeight = 62;
 
-  static std::int64_t lag_of(const gui::FollowedStore& store, const gui::ChangeCurve& view, std::size_t bucket) {
-    return std::max<std::int64_t>(0, store.written.counts[bucket] - view.counts[bucket]);
-  }
-
-  // A store that nothing follows is omitted, unless no read model has shown a change yet.
-  std::vector<const gui::FollowedStore*> stores() const {
-    const auto is_followed = [](const gui::FollowedStore& store) { return !store.shown.empty(); };
-    const bool is_any_followed = std::ranges::any_of(history_.stores(), is_followed);
-    std::vector<const gui::FollowedStore*> all;
-    for (const gui::FollowedStore& store : history_.stores())
-      if (is_followed(store) || !is_any_followed) all.push_back(&store);
+  std::vector<std::string> texts(RecordId now, Instant time) const {
+    std::vector<std::string> all;
+    all.reserve(models_.size() + 1);
+    for (const Model& model : models_) all.push_back(lag_text(model, now));
+    all.push_back(reads_text(now, time));
     return all;
   }
 
-  Lane store_lane(const gui::FollowedStore& store, const Axis& axis, double height, Instant seen) const {
-    Lane lane = node_lane(file_, store.written.node, height);
+  std::string name_of(std::span<const NodeId> nodes) const {
+    const RunInfo::NodeInfo& first = file_.info().nodes[index(nodes.front())];
+    return nodes.size() == 1 ? first.name : first.group;
+  }
+
+  std::string writers_of(const Model& model) const {
+    std::string names;
+    for (const GroupSpec* source : model.sources())
+      names.append(names.empty() ? "" : ", ").append(name_of(source->nodes));
+    return names.empty() ? "nobody" : names;
+  }
+
+  Lane lag_lane(const Model& model, const Axis& axis, double height, Instant seen) const {
+    Lane lane{.label = writers_of(model), .height = height};
     const Band band{20, height - 26};
-    const std::vector<Column> columns = axis.columns(history_.bucket(), store.written.counts.size(), 2);
+    const std::vector<Column> columns = axis.columns(samples_.interval(), diagrams::SamplePoints::kCount, 2);
     if (columns.empty()) return lane;
     std::int64_t most = 1;
-    for (const gui::ChangeCurve& view : store.shown)
+    for (const Model::Follower& view : model.followers())
       for (std::size_t i = columns.front().first; i < columns.back().end; ++i)
-        most = std::max(most, lag_of(store, view, i));
+        most = std::max(most, model.behind(view, samples_.at(i)));
     if (seen >= axis.to()) lane.legend = {{fmt::format("lag up to {}", most)}};
-    for (const gui::ChangeCurve& view : store.shown) {
-      const Colour colour{Ink::term, &view - store.shown.data() + 1};
+    for (const Model::Follower& view : model.followers()) {
+      const Colour colour{Ink::term, &view - model.followers().data() + 1};
       Shape curve = line_through({{axis.x(axis.from()), band.top}}, colour, 1.3);
       for (const Column& column : columns) {
         std::int64_t lag = 0;
-        for (std::size_t i = column.first; i < column.end; ++i) lag = std::max(lag, lag_of(store, view, i));
+        for (std::size_t i = column.first; i < column.end; ++i) lag = std::max(lag, model.behind(view, samples_.at(i)));
         curve.points.push_back(
             {column.to, band.top + band.height * static_cast<double>(lag) / static_cast<double>(most)});
       }
       curve.points.push_back({columns.back().to, band.top});
       curve.fill = {Ink::undecided, 0, 0.25};
-      curve.subject = {"projection", file_.info().nodes[index(view.node)].group, view.node};
-      if (&view == store.shown.data()) lane.subject = curve.subject;
+      curve.subject = {"projection", model.group().name, view.nodes.front()};
+      if (&view == model.followers().data()) lane.subject = curve.subject;
       lane.shapes.push_back(std::move(curve));
-      lane.legend.push_back({std::string(file_.node_name(view.node)), colour});
+      lane.legend.push_back({name_of(view.nodes), colour});
     }
     lane.shapes.push_back(
         line_through({{axis.x(axis.from()), band.top}, {columns.back().to, band.top}}, {Ink::text}, 2));
@@ -108,51 +126,53 @@ class CqrsPanel final : public PanelSource {
     Lane lane{.label = "reads",
               .height = kReadsHeight,
               .legend = {{"fresh", kLayers[2]}, {"stale", kLayers[1]}, {"own write missed", kLayers[0]}}};
-    std::vector<Column> columns = axis.columns(history_.bucket(), history_.reads().size());
+    std::vector<Column> columns = axis.columns(samples_.interval(), diagrams::SamplePoints::kCount);
     for (Column& column : columns) {
-      const gui::ReadCounts sum = reads_between(column.first, column.end);
-      const double all = std::max(1U, sum.recent + sum.old + sum.misses_own);
-      column.values = {sum.misses_own / all, sum.old / all, sum.recent / all};
+      const ReadCounts sum = reads_between(samples_.before(column.first), samples_.before(column.end));
+      const double all = std::max(1.0, sum.all);
+      column.values = {sum.own_missed / all, (sum.stale - sum.own_missed) / all, (sum.all - sum.stale) / all};
     }
     add_stack(lane, columns, kLayers, {18, 42}, 1);
     return lane;
   }
 
-  gui::ReadCounts reads_between(std::size_t first, std::size_t end) const {
-    gui::ReadCounts sum;
-    for (std::size_t i = first; i < std::min(end, history_.reads().size()); ++i) {
-      sum.recent += history_.reads()[i].recent;
-      sum.old += history_.reads()[i].old;
-      sum.misses_own += history_.reads()[i].misses_own;
+  ReadCounts reads_between(RecordId after, RecordId until) const {
+    const auto count = [&](const diagrams::Tally& tally) {
+      return static_cast<double>(tally.at(until) - tally.at(after));
+    };
+    ReadCounts sum;
+    for (const Model& model : models_) {
+      sum.all += count(model.reads().of_written);
+      sum.stale += count(model.reads().stale);
+      sum.own_missed += count(model.reads().own_missed);
     }
     return sum;
   }
 
-  std::string store_text(const gui::FollowedStore& store, Instant time) const {
-    const std::size_t bucket = history_.bucketOf(time);
-    std::string text =
-        fmt::format("changes written by {}: {}", file_.node_name(store.written.node), store.written.counts[bucket]);
-    for (const gui::ChangeCurve& view : store.shown) {
-      const std::int64_t lag = lag_of(store, view, bucket);
-      text += fmt::format("; {} {}", file_.node_name(view.node),
-                          lag > 0 ? fmt::format("lags by {}", lag) : "is up to date");
+  std::string lag_text(const Model& model, RecordId now) const {
+    std::string text = fmt::format("changes written by {}: {}", writers_of(model), model.written(now));
+    for (const Model::Follower& view : model.followers()) {
+      const std::int64_t lag = model.behind(view, now), missed = view.progress.at(now).missed;
+      text += fmt::format("; {} {}", name_of(view.nodes),
+                          lag + missed > 0 ? fmt::format("lags by {}", lag) : "is up to date");
+      if (missed > 0) text += fmt::format(" and has missed {}", missed);
     }
     return text;
   }
 
-  // Of the last tenth of a second, since a single bucket has too few reads.
-  std::string reads_text(Instant time) const {
-    const std::size_t bucket = history_.bucketOf(time);
-    const auto back = static_cast<std::size_t>(Duration::milliseconds(100) / history_.bucket());
-    const gui::ReadCounts sum = reads_between(bucket - std::min(bucket, back), bucket + 1);
-    const std::uint32_t all = sum.recent + sum.old + sum.misses_own;
-    if (all == 0) return "no reads";
-    return fmt::format("{} read{}: {} stale, {} missed the client's own write", all, all == 1 ? "" : "s",
-                       sum.old + sum.misses_own, sum.misses_own);
+  // Of the last tenth of a second.
+  std::string reads_text(RecordId now, Instant time) const {
+    const ReadCounts sum = reads_between(file_.last_until(time - Duration::milliseconds(100)), now);
+    if (sum.all <= 0) return "no reads";
+    return fmt::format("{} read{}: {} stale, {} missed the client's own write", sum.all, sum.all == 1 ? "" : "s",
+                       sum.stale, sum.own_missed);
   }
 
   const run_file::RunFile& file_;
-  gui::ViewHistory history_;
+  const std::optional<Scenario> scenario_;
+  RecordFeed feed_;
+  diagrams::SamplePoints samples_;
+  std::vector<Model> models_;
 };
 
 }  // namespace

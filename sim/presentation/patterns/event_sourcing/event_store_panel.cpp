@@ -6,10 +6,11 @@
 
 #include "patterns/event_sourcing/event_domain.h"
 #include "patterns/event_sourcing/time_travel.h"
-#include "patterns/registry.h"
-#include "presentation/patterns/panels/lane_parts.h"
 #include "presentation/patterns/event_sourcing/log_strip.h"
+#include "presentation/patterns/panels/lane_parts.h"
 #include "presentation/patterns/panels/panel_kinds.h"
+#include "presentation/patterns/recording_groups.h"
+#include "presentation/record_feed.h"
 #include "run_file/closing.h"
 
 namespace orrery::picture::panels {
@@ -18,25 +19,30 @@ namespace {
 
 class EventStorePanel final : public PanelSource {
  public:
-  explicit EventStorePanel(const run_file::RunFile& file) : file_(file) {
-    for (const NodeId store : stores_of(file)) stores_.emplace_back(file, store);
-    if (const auto scenario = run_file::scenario_of(file))
-      for (const Group& group : scenario->groups)
-        if (const GroupSpec* source = event_source(group.values)) sources_[group.name] = source->name;
+  explicit EventStorePanel(const run_file::RunFile& file)
+      : file_(file),
+        scenario_(run_file::scenario_of(file)),
+        feed_(file, diagrams::LogModel::events(), {RecordKind::restarted}) {
+    if (!scenario_) return;
+    for (const Group& group : scenario_->groups)
+      if (has_event_log(*group.kind)) stores_.emplace_back(system_of(group.values), file.info(), spec_of(group.values));
   }
 
-  static bool applies(const run_file::RunFile& file) { return !stores_of(file).empty(); }
+  static bool applies(const run_file::RunFile& file) {
+    return !gui::groupsWhoseKind(file, has_event_log).empty() && run_file::scenario_of(file);
+  }
 
-  bool read(std::size_t /*events*/) override {
-    for (gui::StoreHistory& store : stores_) store.readOn();
-    return false;
+  bool read(std::size_t events) override {
+    return feed_.read(events, [&](const run_file::Event& event) {
+      for (diagrams::LogModel& store : stores_) store.follow(event.record);
+    });
   }
 
   std::vector<Lane> lanes(const Viewport& viewport) override {
     const Axis axis(viewport, file_);
     std::vector<Lane> all;
     all.reserve(stores_.size());
-    for (const gui::StoreHistory& store : stores_) all.push_back(appends_lane(store, axis));
+    for (const diagrams::LogModel& store : stores_) all.push_back(appends_lane(store, axis));
     return all;
   }
 
@@ -46,7 +52,7 @@ class EventStorePanel final : public PanelSource {
     replay(frame.event);
     PanelMoment moment{.headlines = {{steps_.empty() ? "No events stored yet" : stream_text()}}};
     double room = viewport.height - kAppendsHeight * static_cast<double>(stores_.size());
-    for (const gui::StoreHistory& store : stores_)
+    for (const diagrams::LogModel& store : stores_)
       for (Lane& lane : strip_of(store, frame).lanes(viewport.pixels)) {
         room -= lane.height;
         moment.details.push_back(std::move(lane));
@@ -67,10 +73,11 @@ class EventStorePanel final : public PanelSource {
   std::string summary(const run_file::Frame& frame) override {
     replay(frame.event);
     std::string text;
-    for (const gui::StoreHistory& store : stores_) {
-      text += fmt::format("{} events in {}\n", store.log(frame.event).size(), file_.node_name(store.store()));
+    for (const diagrams::LogModel& store : stores_) {
+      text +=
+          fmt::format("{} events in {}\n", store.log(frame.event).size(), file_.node_name(store.store().nodes.front()));
       const LogStrip strip = strip_of(store, frame);
-      for (const gui::LogPin& reader : strip.readers) text += fmt::format("{}\n", strip.reader_text(reader));
+      for (const auto& reader : store.subscriptions()) text += fmt::format("{}\n", strip.reader_text(reader));
     }
     if (!steps_.empty()) text += stream_text() + "\n";
     for (const TravelStep& step : steps_) text += fmt::format("{}: {}\n", step.commit.event().what.text(), step.state);
@@ -138,17 +145,10 @@ class EventStorePanel final : public PanelSource {
     bool operator==(const Stream&) const = default;
   };
 
-  static std::vector<NodeId> stores_of(const run_file::RunFile& file) {
-    std::vector<NodeId> stores;
-    for (std::uint32_t i = 0; i < file.info().nodes.size(); ++i)
-      if (const NodeKind* kind = find_node_kind(file.info().nodes[i].kind); kind != nullptr && has_event_log(*kind))
-        stores.push_back(NodeId{i});
-    return stores;
-  }
-
-  Lane appends_lane(const gui::StoreHistory& store, const Axis& axis) const {
-    Lane lane{.height = kAppendsHeight, .subject = {.node = store.store()}};
-    lane.legend = {{stores_.size() == 1 ? "appends" : std::string(file_.node_name(store.store())), {Ink::serving}}};
+  Lane appends_lane(const diagrams::LogModel& store, const Axis& axis) const {
+    Lane lane{.height = kAppendsHeight, .subject = {.node = store.store().nodes.front()}};
+    lane.legend = {
+        {stores_.size() == 1 ? "appends" : std::string(file_.node_name(store.store().nodes.front())), {Ink::serving}}};
     const std::span<const Commit> log = store.log(file_.last());
     const auto bucket = Duration::nanoseconds(std::max<std::int64_t>(1, static_cast<std::int64_t>(3e9 * axis.pixel())));
     std::vector<Column> columns =
@@ -160,7 +160,7 @@ class EventStorePanel final : public PanelSource {
       column.values[0] = static_cast<double>(events_before(column.end) - events_before(column.first));
     add_stack(lane, columns, std::array{Colour{Ink::serving}}, {2, kAppendsHeight - 3});
     double drawn = -1;
-    for (const std::int64_t position : store.wrong(file_.last())) {
+    for (const auto& [event, position] : store.invalid().until(file_.last())) {
       if (position >= std::ssize(log)) continue;
       const Commit& stored = log[static_cast<std::size_t>(position)];
       if (!axis.meets(stored.time, stored.time) || (drawn >= 0 && axis.x(stored.time) < drawn + 8 * axis.pixel()))
@@ -174,13 +174,8 @@ class EventStorePanel final : public PanelSource {
     return lane;
   }
 
-  LogStrip strip_of(const gui::StoreHistory& store, const run_file::Frame& frame) const {
-    const auto& nodes = file_.info().nodes;
-    LogStrip strip{file_, store, frame.event, store.readers(frame)};
-    std::erase_if(strip.readers, [&](const gui::LogPin& reader) {
-      const auto source = sources_.find(nodes[index(reader.node)].group);
-      return source != sources_.end() && source->second != nodes[index(store.store())].group;
-    });
+  LogStrip strip_of(const diagrams::LogModel& store, const run_file::Frame& frame) const {
+    LogStrip strip{file_, store, frame.event};
     if (!shown_ || &stores_[shown_->store] != &store) return strip;
     strip.stream = shown_->key;
     if (const TravelStep* step = selected_step()) strip.position = step->commit.position;
@@ -193,9 +188,9 @@ class EventStorePanel final : public PanelSource {
     std::optional<Stream> latest;
     for (std::size_t store = 0; store < stores_.size(); ++store) {
       const std::span<const Commit> log = stores_[store].log(now);
-      const std::vector<std::int64_t> invalid = stores_[store].wrong(now);
-      if (!invalid.empty() && invalid.front() < std::ssize(log))
-        return Stream{store, log[static_cast<std::size_t>(invalid.front())].entity};
+      const auto invalid = stores_[store].invalid().until(now);
+      if (!invalid.empty() && invalid.front().value < std::ssize(log))
+        return Stream{store, log[static_cast<std::size_t>(invalid.front().value)].entity};
       if (!latest && !log.empty()) latest = Stream{store, log.back().entity};
     }
     return shown_ ? shown_ : latest;
@@ -240,7 +235,8 @@ class EventStorePanel final : public PanelSource {
     const StoredEvent event = step.commit.event();
     const bool is_invalid = !step.fault.empty();
     Lane lane{.label = fmt::format("version {}", event.version), .height = kRow};
-    lane.subject = {"stream", std::to_string(event.key), stores_[shown_.value_or(Stream()).store].store()};
+    lane.subject = {"stream", std::to_string(event.key),
+                    stores_[shown_.value_or(Stream()).store].store().nodes.front()};
     Shape& row = lane.shapes.emplace_back(
         cell_between(1, pixels, {1, kRow - 2}, is_invalid ? Colour{Ink::refusing, 0, 0.3} : Colour{Ink::surface}));
     row.tip = stored_event_text(step.commit);
@@ -260,8 +256,9 @@ class EventStorePanel final : public PanelSource {
   }
 
   const run_file::RunFile& file_;
-  std::vector<gui::StoreHistory> stores_;
-  std::map<std::string, std::string> sources_;  // the group that each consumer group reads
+  const std::optional<Scenario> scenario_;
+  RecordFeed feed_;
+  std::vector<diagrams::LogModel> stores_;
   std::optional<RecordId> selected_;
   std::optional<Stream> chosen_, shown_;
   std::optional<Alteration> alteration_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -31,8 +32,8 @@ LogWindow window_of(const LogStrip& strip, std::int64_t size, double pixels) {
   const auto least = static_cast<std::int64_t>(std::clamp(pixels / 18, 8.0, 40.0));
   LogWindow window{0, std::max(size, least)};
   window.from = window.to - least;
-  for (const gui::LogPin& reader : strip.readers)
-    window.from = std::clamp<std::int64_t>(reader.position, 0, window.from);
+  for (const diagrams::LogModel::Subscription& reader : strip.model.subscriptions())
+    window.from = std::clamp<std::int64_t>(reader.position.at(strip.now), 0, window.from);
   if (strip.position && *strip.position < window.from) {
     window.from = std::max<std::int64_t>(0, *strip.position - least / 2);
     window.to = window.from + least;
@@ -58,9 +59,10 @@ void add_log_cells(Lane& lane, const LogStrip& strip, std::span<const Commit> lo
   }
 }
 
-void add_log_marks(Lane& lane, const std::vector<std::int64_t>& positions, const LogWindow& window, Shape mark) {
+void add_log_marks(Lane& lane, std::span<const diagrams::LogModel::Positions::Entry> positions, const LogWindow& window,
+                   Shape mark) {
   double drawn = -10;
-  for (const std::int64_t position : positions) {
+  for (const auto& [event, position] : positions) {
     if (!window.contains(position) || std::abs(window.centre(position) - drawn) < 4) continue;
     mark.points[0].x = drawn = window.centre(position);
     lane.shapes.push_back(mark);
@@ -69,15 +71,17 @@ void add_log_marks(Lane& lane, const std::vector<std::int64_t>& positions, const
 
 // From right to left. A name that would overlap its neighbour is left to the tooltip.
 void add_writers(Lane& lane, const LogStrip& strip, const LogWindow& window, double pixels) {
-  const std::vector<gui::LogPin> writers = strip.history.writers(strip.now);
+  constexpr std::int64_t kLatestEvents = 500;
+  const std::span<const Commit> log = strip.model.log(strip.now);
+  std::set<NodeId> writers;
   double free = pixels;
-  for (auto writer = writers.rbegin(); writer != writers.rend(); ++writer) {
-    if (!window.contains(writer->position)) continue;
-    const double x = window.centre(writer->position);
-    const std::string name(strip.file.node_name(writer->node));
+  for (auto event = log.rbegin(); event != log.rend() && event - log.rbegin() < kLatestEvents; ++event) {
+    if (!writers.insert(event->writer).second || !window.contains(event->position)) continue;
+    const double x = window.centre(event->position);
+    const std::string name(strip.file.node_name(event->writer));
     Shape& pin = lane.shapes.emplace_back(line_through({{x, 4}, {x, kLogCells.top}}, {Ink::text}));
     pin.tip = fmt::format("the latest event written by {}", name);
-    pin.subject.node = writer->node;
+    pin.subject.node = event->writer;
     if (x > free) lane.shapes.back().points[0].y = kLogCells.top - 3;
     if (x > free || x < text_width(name)) continue;
     lane.shapes.push_back(label_at({x - 3, 8}, name, Ink::text, Align::right));
@@ -92,29 +96,29 @@ std::string stored_event_text(const Commit& stored) {
                      stored.entity, stored.version, stored.event().what.text(), stored.value, stored.position);
 }
 
-std::string LogStrip::reader_text(const gui::LogPin& reader) const {
-  const std::int64_t lag = std::ssize(history.log(now)) - reader.position;
-  return fmt::format("{} {}", file.node_name(reader.node), lag > 0 ? fmt::format("lags by {}", lag) : "is up to date");
+std::string LogStrip::reader_text(const diagrams::LogModel::Subscription& reader) const {
+  const std::int64_t lag = model.behind(reader, now);
+  return fmt::format("{} {}", reader.group->name, lag > 0 ? fmt::format("lags by {}", lag) : "is up to date");
 }
 
 std::vector<Lane> LogStrip::lanes(double pixels) const {
-  const std::span<const Commit> log = history.log(now);
+  const std::span<const Commit> log = model.log(now);
   const LogWindow window = window_of(*this, std::ssize(log), pixels);
-  Lane lane = node_lane(file, history.store(), 37);
+  Lane lane = node_lane(file, model.store().nodes.front(), 37);
   lane.is_heading = true;
   lane.legend = {{fmt::format("{} events", log.size())}};
   add_log_cells(lane, *this, log, window);
   const Point middle{0, kLogCells.middle()};
-  add_log_marks(lane, history.wrong(now), window, marker_at(middle, Symbol::square, 4, {Ink::refusing}));
-  add_log_marks(lane, history.snapshots(now), window, marker_at(middle, Symbol::diamond, 5, {Ink::serving}));
-  add_log_marks(lane, history.parked(now), window, marker_at(middle, Symbol::cross, 5, {Ink::refusing}));
+  add_log_marks(lane, model.invalid().until(now), window, marker_at(middle, Symbol::square, 4, {Ink::refusing}));
+  add_log_marks(lane, model.snapshots().until(now), window, marker_at(middle, Symbol::diamond, 5, {Ink::serving}));
+  add_log_marks(lane, model.parked().until(now), window, marker_at(middle, Symbol::cross, 5, {Ink::refusing}));
   add_writers(lane, *this, window, pixels);
   std::vector<Lane> all{lane};
-  for (const gui::LogPin& reader : readers) {
-    Lane& row = all.emplace_back(node_lane(file, reader.node, 17));
-    row.subject = {"projection", file.info().nodes[index(reader.node)].group, reader.node};
-    const double x = window.x(reader.position), end = window.x(std::ssize(log));
-    const Colour colour{reader.isLive ? Ink::serving : Ink::undecided};
+  for (const diagrams::LogModel::Subscription& reader : model.subscriptions()) {
+    Lane& row = all.emplace_back(Lane{.label = reader.group->name, .height = 17});
+    row.subject = {"projection", reader.group->name, reader.group->nodes.front()};
+    const double x = window.x(reader.position.at(now)), end = window.x(std::ssize(log));
+    const Colour colour{model.behind(reader, now) <= 1 ? Ink::serving : Ink::undecided};
     if (end > x) row.shapes.push_back(cell_between(x, end, {6, 6}, {colour.ink, 0, 0.5}));
     row.shapes.push_back(marker_at({x, 8}, Symbol::triangle, 5, colour));
     row.shapes.back().stroke = {Ink::text};

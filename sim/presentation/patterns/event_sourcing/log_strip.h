@@ -2,23 +2,22 @@
 // next one, so that lag is a distance.
 #pragma once
 
-#include "presentation/patterns/store_history.h"
+#include "presentation/patterns/event_sourcing/log_model.h"
 #include "presentation/picture.h"
 
 namespace orrery::picture::panels {
 
 struct LogStrip {
   const run_file::RunFile& file;
-  const gui::StoreHistory& history;
+  const diagrams::LogModel& model;
   RecordId now = {};
-  std::vector<gui::LogPin> readers = {};
   std::optional<std::int64_t> stream = {};    // its events are highlighted
   std::optional<std::int64_t> position = {};  // it is kept in view
 
   // For PanelMoment::details: the strip, then a lane for each reader.
   std::vector<Lane> lanes(double pixels) const;
   // "mailer-1 lags by 3"
-  std::string reader_text(const gui::LogPin& reader) const;
+  std::string reader_text(const diagrams::LogModel::Subscription& reader) const;
 };
 
 // "account 7, version 24: withdrawn 5 (log position 205)"

@@ -13,8 +13,8 @@ namespace orrery::picture::diagrams {
 
 namespace {
 
-using Fate = TopicProgress::Fate;
-using Reader = TopicProgress::Reader;
+using Fate = TopicModel::Fate;
+using Reader = TopicModel::Reader;
 
 constexpr Box kPublishers{1, kTop, 456, 24};
 constexpr Box kTopic{1, kTop + 42, 456, kBottom - kTop - 64};
@@ -32,10 +32,7 @@ class TopicDiagram final : public RecordedDiagram {
   TopicDiagram(const DiagramInput& input, const GroupSpec& broker, std::string topic);
 
  private:
-  bool follow(const Record& record) override {
-    const Invocation* invoked = record.name == pubsub::kMessageStored.id() ? invocation(record.a) : nullptr;
-    return progress_.follow(record, invoked != nullptr ? invoked->key : 0);
-  }
+  bool follow(const Record& record) override { return model_.follow(record); }
   void draw(Canvas& canvas, RecordId now) const override;
   void draw_partitions(Canvas& canvas, const Box& area, RecordId now) const;
   void draw_partition(Canvas& canvas, const Box& row, std::int32_t partition, RecordId now) const;
@@ -43,32 +40,32 @@ class TopicDiagram final : public RecordedDiagram {
                   RecordId now) const;
   void draw_subscriptions(Canvas& canvas, const Box& topic, RecordId now) const;
   void draw_dead_letters(Canvas& canvas, const Box& box, RecordId now) const;
-  std::size_t shown_readers() const { return std::min(progress_.readers().size(), kSubscriptionsMax); }
+  std::size_t shown_readers() const { return std::min(model_.readers().size(), kSubscriptionsMax); }
   // With too many readers, one more row counts the rest.
   Box box_of(std::size_t reader) const {
-    const std::size_t rows = std::min(progress_.readers().size(), kSubscriptionsMax + 1);
+    const std::size_t rows = std::min(model_.readers().size(), kSubscriptionsMax + 1);
     return row_of(kSubscriptions, reader, rows, 120, rows <= 2 ? 16 : 4);
   }
 
   const GroupSpec& broker_;
   const std::string topic_;
   const bool has_offsets_;
-  TopicProgress progress_;
+  TopicModel model_;
   std::vector<std::string> publishers_, dead_letter_topics_;
   std::vector<NodeId> publisher_nodes_;
 };
 
 TopicDiagram::TopicDiagram(const DiagramInput& input, const GroupSpec& broker, std::string topic)
-    : RecordedDiagram(input, TopicProgress::events(), {RecordKind::invoked}),
+    : RecordedDiagram(input, TopicModel::events(), {RecordKind::invoked, RecordKind::ok}),
       broker_(broker),
       topic_(std::move(topic)),
       has_offsets_(is_kind(broker, "broker")),
-      progress_(system(), broker, topic_) {
+      model_(system(), file().info(), broker, topic_) {
   for (const GroupSpec* group : system().publishers_to(broker, topic_)) {
     publishers_.push_back(group->name);
     publisher_nodes_.insert(publisher_nodes_.end(), group->nodes.begin(), group->nodes.end());
   }
-  for (const Reader& reader : progress_.readers())
+  for (const Reader& reader : model_.readers())
     if (const Link& queue = reader.group->link(LinkType::dead_letters); queue.to != nullptr) {
       const std::string name = queue.topic.empty() ? queue.to->name : std::string(queue.topic);
       if (std::ranges::count(dead_letter_topics_, name) == 0) dead_letter_topics_.push_back(name);
@@ -79,14 +76,14 @@ void TopicDiagram::draw(Canvas& canvas, RecordId now) const {
   canvas.title(fmt::format("Publish-subscribe: each {} gets its own copy of the messages",
                            has_offsets_ ? "consumer group" : "subscription"));
   canvas.card(kPublishers,
-              {.title = fmt::format("{} published by {}", counted(progress_.published().at(now), "message"),
+              {.title = fmt::format("{} published by {}", counted(model_.published(now), "message"),
                                     publishers_.empty() ? "nobody" : fmt::format("{}", fmt::join(publishers_, ", "))),
                .condition = condition_of(publisher_nodes_, now),
                .subject = {.node = publisher_nodes_.empty() ? kNoNode : publisher_nodes_.front()}});
   canvas.arrow({{kTopic.centre().x, kPublishers.bottom()}, {kTopic.centre().x, kTopic.y}}, {Ink::quiet}, 4);
 
   Box topic = kTopic;
-  if (!dead_letter_topics_.empty() || !progress_.dead_letters().until(now).empty()) {
+  if (!dead_letter_topics_.empty() || !model_.dead_letters().until(now).empty()) {
     topic.height -= kDeadLetterHeight + 6;
     draw_dead_letters(canvas, {topic.x, topic.bottom() + 6, topic.width, kDeadLetterHeight}, now);
   }
@@ -104,7 +101,7 @@ void TopicDiagram::draw(Canvas& canvas, RecordId now) const {
 
 void TopicDiagram::draw_partitions(Canvas& canvas, const Box& area, RecordId now) const {
   std::vector<std::int32_t> partitions;
-  for (const auto& [partition, extents] : progress_.partitions())
+  for (const auto& [partition, extents] : model_.partitions())
     if (!extents.until(now).empty()) partitions.push_back(partition);
   const std::string condition = condition_of(broker_.nodes, now);
   std::string heading =
@@ -124,7 +121,7 @@ void TopicDiagram::draw_partitions(Canvas& canvas, const Box& area, RecordId now
 
 // The row shows the last messages. An offset before them is marked at its left end.
 void TopicDiagram::draw_partition(Canvas& canvas, const Box& row, std::int32_t partition, RecordId now) const {
-  const TopicProgress::Extent extent = progress_.partitions().at(partition).at(now);
+  const TopicModel::Extent extent = model_.partitions().at(partition).at(now);
   const auto readers = static_cast<double>(shown_readers());
   const double cells =
       std::clamp(row.height / (readers + 1) + 4, std::min(14.0, row.height * 0.6), std::min(30.0, row.height));
@@ -147,15 +144,15 @@ void TopicDiagram::draw_partition(Canvas& canvas, const Box& row, std::int32_t p
   for (std::size_t n = 0; n < shown_readers(); ++n) {
     const Box box{kCellsLeft, row.y + cells + strip * static_cast<double>(n), kCellPitch * kCells, strip};
     if (has_strip_labels)
-      canvas.text({row.x, box.y, kCellsLeft - row.x - 2, strip}, progress_.readers()[n].name, Ink::quiet, Align::right);
+      canvas.text({row.x, box.y, kCellsLeft - row.x - 2, strip}, model_.readers()[n].name, Ink::quiet, Align::right);
     draw_strip(canvas, box, n, partition, first, now);
   }
 }
 
 void TopicDiagram::draw_strip(Canvas& canvas, const Box& strip, std::size_t reader, std::int32_t partition,
                               std::int64_t first, RecordId now) const {
-  const Reader& one = progress_.readers()[reader];
-  const TopicProgress::Position position = value_at(one.positions, partition, now);
+  const Reader& one = model_.readers()[reader];
+  const TopicModel::Position position = value_at(one.positions, partition, now);
   const double height = std::min(12.0, strip.height * 0.7), y = strip.centre().y;
   const auto x_of = [&](std::int64_t offset) {
     return strip.x + kCellPitch * static_cast<double>(std::clamp<std::int64_t>(offset - first, 0, kCells));
@@ -180,12 +177,12 @@ void TopicDiagram::draw_strip(Canvas& canvas, const Box& strip, std::size_t read
 }
 
 void TopicDiagram::draw_subscriptions(Canvas& canvas, const Box& topic, RecordId now) const {
-  const std::size_t hidden = progress_.readers().size() - shown_readers();
+  const std::size_t hidden = model_.readers().size() - shown_readers();
   if (hidden > 0) canvas.text(box_of(shown_readers()), fmt::format("and {} more", hidden), Ink::quiet);
   for (std::size_t n = 0; n < shown_readers(); ++n) {
-    const Reader& reader = progress_.readers()[n];
+    const Reader& reader = model_.readers()[n];
     const Box box = box_of(n);
-    const std::int64_t lag = progress_.lag(reader, now);
+    const std::int64_t lag = model_.lag(reader, now);
     const std::string waiting = has_offsets_ ? fmt::format("lag: {} unread", lag) : fmt::format("backlog: {}", lag);
     Card card{.title = reader.name,
               .condition = condition_of(reader.nodes, now),
@@ -193,12 +190,15 @@ void TopicDiagram::draw_subscriptions(Canvas& canvas, const Box& topic, RecordId
               .colour = colour_of_reader(n),
               .subject = {"consumer-group", reader.group->name, reader.nodes.front()}};
     if (box.height < 2 * kLine + 2) card.title += fmt::format(": lag {}", lag);
-    if (const std::int64_t skipped = reader.skipped.at(now); skipped > 0)
-      card.lines.push_back({fmt::format("{} {}", skipped, has_offsets_ ? "skipped" : "dropped"), Ink::refusing});
-    card.lines.push_back({fmt::format("{} processed", reader.processed.at(now))});
-    if (const std::int64_t repeated = reader.repeated.at(now); repeated > 0)
-      card.lines.push_back({fmt::format("{} repeated", repeated), Ink::refusing});
-    if (reader.is_rebalancing.at(now)) card.lines.push_back({"rebalancing"});
+    const SubscriptionModel& group = model_.subscriptions()[reader.subscription];
+    const auto counts =
+        group.is_counted() ? group.counts(reader.nodes, now) : SubscriptionModel::Counts{reader.processed.at(now)};
+    const bool is_whole_group = group.is_counted() && reader.nodes.size() == reader.group->nodes.size();
+    if (const std::int64_t lost = is_whole_group ? group.lost(now) : reader.skipped.at(now); lost > 0)
+      card.lines.push_back({fmt::format("{} lost", lost), Ink::refusing});
+    card.lines.push_back({fmt::format("{} processed", counts.processed)});
+    if (counts.repeated > 0) card.lines.push_back({fmt::format("{} repeated", counts.repeated), Ink::refusing});
+    if (group.is_rebalancing(now)) card.lines.push_back({"rebalancing"});
     if (reader.nodes.size() > 1) card.lines.push_back({counted(std::ssize(reader.nodes), "consumer"), Ink::quiet});
     canvas.card(box, card);
     canvas.arrow({topic.right_middle(), box.left_middle()}, colour_of_reader(n), 3).is_dashed =
@@ -208,7 +208,7 @@ void TopicDiagram::draw_subscriptions(Canvas& canvas, const Box& topic, RecordId
 
 void TopicDiagram::draw_dead_letters(Canvas& canvas, const Box& box, RecordId now) const {
   constexpr std::size_t kShown = 4;
-  const std::size_t count = progress_.dead_letters().until(now).size();
+  const std::size_t count = model_.dead_letters().until(now).size();
   canvas.cell(box, {Ink::refusing, 0, 0.1}, {Ink::refusing}).is_dashed = count == 0;
   canvas.statement({box.x + 3, box.y, box.width - 6 - kCellPitch * kShown, box.height},
                    dead_letter_topics_.empty()
@@ -216,11 +216,11 @@ void TopicDiagram::draw_dead_letters(Canvas& canvas, const Box& box, RecordId no
                        : fmt::format("Dead-letter queue {}: {}", fmt::join(dead_letter_topics_, ", "), count));
   double x = box.right() - kCellPitch * kShown - 2;
   std::set<std::size_t> senders;
-  for (const auto& [event, letter] : progress_.dead_letters().last(kShown, now)) {
+  for (const auto& [event, letter] : model_.dead_letters().last(kShown, now)) {
     Shape& shape = canvas.cell({x, box.y + 5, kCellPitch - 2, box.height - 10}, {Ink::refusing}, {}, "×");
     shape.event = event;
     shape.tip = fmt::format("Offset {} of partition {}, which {} could not process", pubsub::offset_in(letter.place),
-                            pubsub::partition_in(letter.place), progress_.readers()[letter.reader].name);
+                            pubsub::partition_in(letter.place), model_.readers()[letter.reader].name);
     if (letter.reader < shown_readers()) senders.insert(letter.reader);
     x += kCellPitch;
   }
@@ -238,13 +238,9 @@ void TopicDiagram::draw_dead_letters(Canvas& canvas, const Box& box, RecordId no
 
 std::vector<NamedDiagram> publish_subscribe_diagrams(const DiagramInput& input) {
   std::vector<NamedDiagram> made;
-  for (const GroupSpec& group : input.system->groups()) {
-    if (!is_kind(group, "broker") && !is_kind(group, "topic") && !is_kind(group, "mqtt-broker")) continue;
-    std::vector<std::string> topics = is_kind(group, "broker") ? topics_of(group) : std::vector<std::string>();
-    if (topics.empty()) topics.emplace_back();
-    for (const std::string& topic : topics)
-      made.push_back({topic.empty() ? group.name : fmt::format("{}/{}", group.name, topic),
-                      std::make_unique<TopicDiagram>(input, group, topic)});
+  for (const auto& [broker, topic] : modelled_topics(*input.system)) {
+    const std::string name = topic.empty() ? broker->name : fmt::format("{}/{}", broker->name, topic);
+    made.push_back({name, std::make_unique<TopicDiagram>(input, *broker, topic)});
   }
   return made;
 }

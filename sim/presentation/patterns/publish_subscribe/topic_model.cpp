@@ -11,6 +11,7 @@
 #include "patterns/publish_subscribe/handout_events.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_events.h"
 #include "presentation/patterns/diagrams/recorded_diagram.h"
+#include "services/data/commit_history.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery::picture::diagrams {
@@ -19,20 +20,57 @@ using pubsub::offset_in;
 using pubsub::partition_in;
 using pubsub::place_of;
 
-TopicProgress::TopicProgress(const SystemGraph& system, const GroupSpec& broker, std::string_view topic)
+namespace {
+
+std::span<const Name> topic_incidents() {
+  using namespace pubsub;
+  static constexpr Name kNames[] = {kLogCut,
+                                    kRebalanceBegan,
+                                    kRebalanceEnded,
+                                    kTransactionAborted,
+                                    kTakenBack,
+                                    kWorkFailed,
+                                    kDeadLettered,
+                                    kExpired,
+                                    kSought,
+                                    kAlarmBegan,
+                                    kAlarmEnded,
+                                    kTakenOver,
+                                    kConnectionLost,
+                                    kClientConnected,
+                                    event_sourcing::kEventParked};
+  return kNames;
+}
+
+}  // namespace
+
+std::vector<std::pair<const GroupSpec*, std::string>> modelled_topics(const SystemGraph& system) {
+  std::vector<std::pair<const GroupSpec*, std::string>> all;
+  for (const GroupSpec& group : system.groups()) {
+    if (!is_broker(*group.kind)) continue;
+    std::vector<std::string> topics = is_kind(group, "broker") ? topics_of(group) : std::vector<std::string>();
+    if (topics.empty()) topics.emplace_back();
+    for (const std::string& topic : topics) all.emplace_back(&group, topic);
+  }
+  return all;
+}
+
+TopicModel::TopicModel(const SystemGraph& system, const RunInfo& info, const GroupSpec& broker, std::string topic)
     : broker_(broker),
+      topic_(std::move(topic)),
       protocol_(is_kind(broker, "broker")  ? Protocol::offsets
                 : is_kind(broker, "topic") ? Protocol::acknowledgements
                                            : Protocol::sessions),
-      slot_(protocol_ == Protocol::offsets ? slot_of(broker, topic) : TopicSlot{}) {
+      slot_(protocol_ == Protocol::offsets ? slot_of(broker, topic_) : TopicSlot{}),
+      search_interval_(info.end.since_start() / std::int64_t{100}) {
   const std::int64_t partitions = protocol_ == Protocol::offsets ? broker.values.integer("partitions") : 1;
   for (std::int32_t partition = 0; partition < partitions; ++partition) partitions_[partition].set({}, {});
   for (const GroupSpec& group : system.groups()) {
     const Link& link = group.link(LinkType::reads);
     if (link.to != &broker || link.key == "follows") continue;
     if (protocol_ == Protocol::offsets && slot_of(broker, link.topic).index != slot_.index) continue;
-    const bool is_each_alone =
-        effect_of(*group.kind) != ConsumerRole::Effect::calls || !shares_work(*group.kind, group.values);
+    subscriptions_.emplace_back(info, group, slot_);
+    const bool is_each_alone = !shares_work(*group.kind, group.values);
     for (std::size_t n = 0; n < group.nodes.size(); ++n) {
       if (n == 0 || is_each_alone)
         readers_.push_back(
@@ -40,76 +78,124 @@ TopicProgress::TopicProgress(const SystemGraph& system, const GroupSpec& broker,
              &group,
              {}});
       readers_.back().nodes.push_back(group.nodes[n]);
+      readers_.back().subscription = subscriptions_.size() - 1;
       reader_by_node_[group.nodes[n]] = readers_.size() - 1;
     }
   }
 }
 
-std::vector<Name> TopicProgress::events() {
+std::vector<Name> TopicModel::events() {
   using namespace pubsub;
-  return {kMessageStored,   kMessageReceived,
-          kPartitionLed,    kMessagesDeleted,
-          kOffsetCommitted, kRebalanceBegan,
-          kRebalanceEnded,  kPartitionTaken,
-          kPositionDeleted, kMessageBegun,
-          kMessageDone,     kResultPublished,
-          kDeadLettered,    kAcknowledged,
-          kExpired,         kMessageFiltered,
-          kSought,          kSubscriptionCreated,
-          pubsub::kQueued,  kNotQueued,
-          kClientConnected, service::kEffectApplied,
-          cqrs::kProjected, cqrs::kSuperseded,
-          cqrs::kRelayed,   event_sourcing::kEventFinished};
+  std::vector<Name> names = CommitHistory::write_and_recovery_events();
+  const auto add = [&](std::initializer_list<Name> more) { names.insert(names.end(), more); };
+  names.insert(names.end(), topic_incidents().begin(), topic_incidents().end());
+  add({kMessageStored, kMessageReceived, kMessageConfirmed, kMessagesDeleted, kPartitionLed, kInSyncChanged,
+       kCommittedTo});
+  add({kOffsetCommitted, kCommitRefused, kPartitionTaken, kPartitionGivenUp, kPositionDeleted});
+  add({kProducerBegan, kTransactionReached, kTransactionMarked, kTransactionCommitted});
+  add({kSubscribed, kSubscriptionCreated, kHandedOut, kAcknowledged, kMessageFiltered, kMessageDiscarded,
+       kDeadLetterKept});
+  add({pubsub::kQueued, kNotQueued, kSentOn, kMessageBegun, kMessageDone, kResultPublished, service::kEffectApplied});
+  add({cqrs::kProjected, cqrs::kSuperseded, cqrs::kRelayBegan, cqrs::kRelayed, event_sourcing::kEventFinished});
+  return names;
 }
 
-TopicProgress::Reader* TopicProgress::reader_of(NodeId node) {
+std::vector<RecordKind> TopicModel::kinds() {
+  using enum RecordKind;
+  return {invoked, ok, failed, info, crashed, restarted, paused, resumed};
+}
+
+TopicModel::Reader* TopicModel::reader_of(NodeId node) {
   const auto found = reader_by_node_.find(node);
   return found == reader_by_node_.end() ? nullptr : &readers_[found->second];
 }
 
-std::optional<std::int64_t> TopicProgress::own_place(std::int64_t partition, std::int64_t offset) const {
+std::optional<std::int64_t> TopicModel::own_place(std::int64_t partition, std::int64_t offset) const {
   if (partition < 0 || partition > pubsub::kPartitionsMax || offset < 0 ||
       !slot_.has(static_cast<std::int32_t>(partition)))
     return std::nullopt;
   return place_of(static_cast<std::int32_t>(partition) / slot_.count, offset);
 }
 
-bool TopicProgress::follow(const Record& record, std::int64_t key) {
+bool TopicModel::follow(const Record& record) {
+  if (record.node == kNoNode) return false;
+  if (record.kind == RecordKind::invoked) keys_[record.a] = record.b;
   if (record.kind == RecordKind::crashed) in_progress_.erase(record.node);
-  if (record.kind != RecordKind::event) return false;
-  if (Reader* reader = reader_of(record.node)) return follow_reader(record, *reader);
-  if (!contains(broker_, record.node) || leaders_.is_outdated(record)) return false;
-  if (follow_log(record, key)) return true;
+  if (record.kind == RecordKind::crashed && contains(broker_, record.node))
+    for (const auto& [message, holder] : std::exchange(leases_, {})) leased_[holder].set(record.id, 0);
+  bool is_change = record.kind == RecordKind::event && follow_event(record);
+  for (SubscriptionModel& subscription : subscriptions_) is_change = subscription.follow(record) || is_change;
+  // Only Records that every reader of the model feeds it may start a search.
+  const bool may_search = record.kind == RecordKind::invoked || record.name == pubsub::kMessageBegun.id() ||
+                          record.name == pubsub::kExpired.id();
+  if (!may_search || record.time - searched_ <= search_interval_) return is_change;
+  find_lost(record.id, record.time);
+  return true;
+}
+
+void TopicModel::find_lost(RecordId event, Instant time) {
+  searched_ = time;
+  for (SubscriptionModel& subscription : subscriptions_) subscription.find_lost(event, time);
+}
+
+bool TopicModel::follow_event(const Record& record) {
+  Reader* actor = reader_of(record.node);
+  if (actor == nullptr && !contains(broker_, record.node)) return false;
+  if (std::ranges::count(topic_incidents(), record.name, &Name::id) > 0) {
+    recorded_.add(record.node, record);
+    if (actor == nullptr && !contains(broker_, record.peer)) recorded_.add(record.peer, record);
+  }
+  if (actor != nullptr) return follow_reader(record, *actor);
+  if (leaders_.is_outdated(record)) return false;
+  if (follow_log(record) || follow_replicas(record)) return true;
   Reader* reader = reader_of(record.peer);
   return reader != nullptr && follow_broker(record, *reader);
 }
 
-bool TopicProgress::follow_log(const Record& record, std::int64_t key) {
+bool TopicModel::follow_log(const Record& record) {
   if (record.name == pubsub::kMessageReceived.id()) received_key_ = record.c;
   if (record.name == pubsub::kMessageStored.id()) {
-    const std::int64_t message_key = std::exchange(received_key_, std::nullopt).value_or(key);
+    const std::int64_t message_key = std::exchange(received_key_, std::nullopt).value_or(keys_[record.a]);
     const std::optional<std::int64_t> place = own_place(partition_in(record.b), offset_in(record.b));
     if (!place) return false;
     partitions_[partition_in(*place)].change(record.id).end = offset_in(*place) + 1;
-    published_.add(record.id);
+    published_.set(record.id, record.a);
     stored_.insert(*place);
     places_by_key_[message_key].push_back(*place);
     if (protocol_ == Protocol::sessions) place_by_operation_[record.a] = *place;
     return true;
   }
+  const auto place = record.name == pubsub::kMessagesDeleted.id() ? own_place(record.a, record.c) : std::nullopt;
+  if (place) partitions_[partition_in(*place)].change(record.id).begin = record.c;
+  return place.has_value();
+}
+
+bool TopicModel::follow_replicas(const Record& record) {
   const bool is_led = record.name == pubsub::kPartitionLed.id();
-  if (!is_led && record.name != pubsub::kMessagesDeleted.id()) return false;
-  const std::optional<std::int64_t> place = own_place(record.a, record.c);
+  const auto place = is_led || record.name == pubsub::kInSyncChanged.id() ? own_place(record.a, 0) : std::nullopt;
   if (!place) return false;
   Extent& extent = partitions_[partition_in(*place)].change(record.id);
-  (is_led ? extent.end : extent.begin) = record.c;
+  if (is_led) {
+    if (record.c < extent.end) lacked_[record.node].change(record.id) += extent.end - record.c;
+    extent.end = record.c;
+    extent.leader = record.node;
+  } else {
+    extent.in_sync = record.b;
+  }
   return true;
 }
 
-bool TopicProgress::follow_broker(const Record& record, Reader& reader) {
+void TopicModel::lease(Reader& reader, std::int64_t offset, NodeId holder, RecordId event) {
+  if (const auto former = leases_.extract({&reader, offset})) --leased_[former.mapped()].change(event);
+  if (holder == kNoNode) return;
+  leases_[{&reader, offset}] = holder;
+  ++leased_[holder].change(event);
+}
+
+bool TopicModel::follow_broker(const Record& record, Reader& reader) {
   const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
-  if (is(pubsub::kRebalanceBegan) || is(pubsub::kRebalanceEnded)) {
-    reader.is_rebalancing.set(record.id, is(pubsub::kRebalanceBegan));
+  if (is(pubsub::kHandedOut) || is(pubsub::kTakenBack)) {
+    lease(reader, record.c, is(pubsub::kHandedOut) ? record.peer : kNoNode, record.id);
   } else if (is(pubsub::kOffsetCommitted)) {
     if (const auto place = own_place(partition_in(record.b), offset_in(record.b)))
       reader.positions[partition_in(*place)].change(record.id).committed = offset_in(*place);
@@ -117,6 +203,7 @@ bool TopicProgress::follow_broker(const Record& record, Reader& reader) {
     reader.positions[0].set(record.id, {.next = record.a, .has_started = true});
   } else if (is(pubsub::kAcknowledged) || is(pubsub::kDeadLettered) || is(pubsub::kExpired) ||
              is(pubsub::kMessageFiltered)) {
+    lease(reader, record.c, kNoNode, record.id);
     settle(reader, place_of(0, record.c),
            is(pubsub::kAcknowledged)   ? Fate::processed
            : is(pubsub::kDeadLettered) ? Fate::dead_lettered
@@ -126,28 +213,29 @@ bool TopicProgress::follow_broker(const Record& record, Reader& reader) {
   } else if (is(pubsub::kSought)) {
     seek(reader, record);
   } else if (is(pubsub::kClientConnected) && record.a == 0) {
-    for (const std::int64_t place : std::exchange(sessions_[record.peer], {}))
-      settle(reader, place, Fate::skipped, record.id);
-    reader.queued.set(record.id, 0);
+    for (const auto& [place, client] : std::map(reader.session))
+      if (client == record.peer) settle(reader, place, Fate::skipped, record.id);
   } else if (const auto message = place_by_operation_.find(record.a); message != place_by_operation_.end()) {
     if (is(pubsub::kNotQueued)) settle(reader, message->second, Fate::skipped, record.id);
-    if (is(pubsub::kQueued) && sessions_[record.peer].insert(message->second).second) ++reader.queued.change(record.id);
+    if (is(pubsub::kQueued) && reader.session.emplace(message->second, record.peer).second)
+      ++reader.queued.change(record.id);
   }
   return true;
 }
 
-bool TopicProgress::follow_reader(const Record& record, Reader& reader) {
+bool TopicModel::follow_reader(const Record& record, Reader& reader) {
   const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
   if (protocol_ == Protocol::acknowledgements) return false;
   if (protocol_ == Protocol::sessions) {
     const auto message = is(pubsub::kMessageBegun) ? place_by_operation_.find(record.a) : place_by_operation_.end();
     if (message == place_by_operation_.end()) return follow_by_key(record, reader);
-    if (sessions_[record.node].erase(message->second) > 0) --reader.queued.change(record.id);
     settle(reader, message->second, Fate::processed, record.id);
     return true;
   }
   if (is(pubsub::kPartitionTaken) || is(pubsub::kPositionDeleted)) {
-    const std::optional<std::int64_t> place = own_place(record.a, record.c);
+    // Without an offset, it starts at the end.
+    std::optional<std::int64_t> place = own_place(record.a, std::max<std::int64_t>(0, record.c));
+    if (place && record.c < 0) place = place_of(partition_in(*place), partitions_[partition_in(*place)].latest().end);
     if (place && is_kind(*reader.group, "consumer")) move_to(reader, *place, record.id);
     return place.has_value();
   }
@@ -166,7 +254,7 @@ bool TopicProgress::follow_reader(const Record& record, Reader& reader) {
 }
 
 // A subscription that has deleted its acknowledged messages (c > 0) does not get them again.
-void TopicProgress::seek(Reader& reader, const Record& sought) {
+void TopicModel::seek(Reader& reader, const Record& sought) {
   const std::int64_t end = partitions_[0].latest().end;
   Position position{.next = std::clamp<std::int64_t>(end - sought.a - sought.c, 0, end), .has_started = true};
   if (sought.c > 0) position.next = std::max(position.next, reader.positions[0].latest().next);
@@ -181,7 +269,7 @@ void TopicProgress::seek(Reader& reader, const Record& sought) {
 }
 
 // Read models, relays and event handlers record a message's key but not its offset. Messages of one key are in order.
-bool TopicProgress::follow_by_key(const Record& record, Reader& reader) {
+bool TopicModel::follow_by_key(const Record& record, Reader& reader) {
   constexpr Name kReads[] = {cqrs::kProjected, cqrs::kSuperseded, cqrs::kRelayed, event_sourcing::kEventFinished};
   const auto places = places_by_key_.find(record.b);
   if (std::ranges::count(kReads, record.name, &Name::id) == 0 || places == places_by_key_.end()) return false;
@@ -192,7 +280,7 @@ bool TopicProgress::follow_by_key(const Record& record, Reader& reader) {
 }
 
 // A consumer continues at the place. Messages that it passes over without having processed them are skipped.
-void TopicProgress::move_to(Reader& reader, std::int64_t place, RecordId event) {
+void TopicModel::move_to(Reader& reader, std::int64_t place, RecordId event) {
   const std::int32_t partition = partition_in(place);
   const Position before = reader.positions[partition].latest();
   if (before.has_started && before.next == offset_in(place)) return;
@@ -207,10 +295,12 @@ void TopicProgress::move_to(Reader& reader, std::int64_t place, RecordId event) 
                                   {.next = offset_in(place), .committed = before.committed, .has_started = true});
 }
 
-void TopicProgress::settle(Reader& reader, std::int64_t place, Fate fate, RecordId event) {
+void TopicModel::settle(Reader& reader, std::int64_t place, Fate fate, RecordId event) {
   const Fate before = reader.fates[place].latest();
   reader.fates[place].set(event, fate);
-  if (fate == Fate::processed) (before == Fate::processed ? reader.repeated : reader.processed).add(event);
+  if (reader.session.erase(place) > 0) --reader.queued.change(event);
+  if (fate == Fate::processed && before != fate) reader.processed.add(event);
+  if (fate == Fate::filtered && before != fate) reader.filtered.add(event);
   if (fate == Fate::skipped) reader.skipped.add(event);
   if (fate == Fate::dead_lettered)
     dead_letters_.set(event, {place, static_cast<std::size_t>(&reader - readers_.data())});
@@ -227,15 +317,24 @@ void TopicProgress::settle(Reader& reader, std::int64_t place, Fate fate, Record
     --position.settled_ahead;
 }
 
-std::int64_t TopicProgress::lag(const Reader& reader, RecordId now) const {
+std::int64_t TopicModel::lag(const Reader& reader, std::int32_t partition, RecordId now) const {
   if (protocol_ == Protocol::sessions) return reader.queued.at(now);
-  std::int64_t lag = 0;
-  for (const auto& [partition, extents] : partitions_) {
-    const Extent extent = extents.at(now);
-    const Position position = value_at(reader.positions, partition, now);
-    lag += std::max<std::int64_t>(0, extent.end - std::max(extent.begin, position.next) - position.settled_ahead);
-  }
-  return lag;
+  const Extent extent = value_at(partitions_, partition, now);
+  const Position position = value_at(reader.positions, partition, now);
+  return std::max<std::int64_t>(0, extent.end - std::max(extent.begin, position.next) - position.settled_ahead);
+}
+
+std::int64_t TopicModel::lag(const Reader& reader, RecordId now) const {
+  std::int64_t sum = 0;
+  for (const auto& [partition, extents] : partitions_) sum += lag(reader, partition, now);
+  return sum;
+}
+
+std::int64_t TopicModel::lag(const SubscriptionModel& subscription, RecordId now) const {
+  std::int64_t most = 0;
+  for (const Reader& reader : readers_)
+    if (reader.group == &subscription.group()) most = std::max(most, lag(reader, now));
+  return most;
 }
 
 }  // namespace orrery::picture::diagrams

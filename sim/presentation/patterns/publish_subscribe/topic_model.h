@@ -2,6 +2,7 @@
 // offset. For Cloud Pub/Sub it is the oldest unacknowledged message, and for MQTT the one after the last received.
 #pragma once
 
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -11,15 +12,23 @@
 
 #include "kit/system_graph.h"
 #include "patterns/publish_subscribe/topic_logs.h"
-#include "presentation/patterns/diagrams/timeline.h"
+#include "presentation/patterns/event_index.h"
+#include "presentation/patterns/publish_subscribe/subscription_model.h"
 
 namespace orrery::picture::diagrams {
 
-class TopicProgress {
+// The topics that have a model: those that a Kafka broker declares, or else one without a name for each broker.
+std::vector<std::pair<const GroupSpec*, std::string>> modelled_topics(const SystemGraph& system);
+
+// Refers to the system, which must outlive it.
+class TopicModel {
  public:
+  enum class Protocol : std::uint8_t { offsets, acknowledgements, sessions };
   enum class Fate : std::uint8_t { pending, processed, filtered, skipped, dead_lettered };
   struct Extent {
     std::int64_t begin = 0, end = 0;  // offsets; retention advances `begin`
+    NodeId leader = kNoNode;
+    std::int64_t in_sync = 0;  // replicas; 0: all, as at the start
   };
   struct Position {
     std::int64_t next = 0;
@@ -34,8 +43,9 @@ class TopicProgress {
     std::map<std::int32_t, Timeline<Position>> positions = {};    // by partition
     std::unordered_map<std::int64_t, Timeline<Fate>> fates = {};  // by place
     Timeline<std::int64_t> queued = {};                           // in an MQTT session
-    Timeline<bool> is_rebalancing = {};
-    Tally processed = {}, repeated = {}, skipped = {};
+    std::map<std::int64_t, NodeId> session = {};                  // the places queued there, and for whom
+    Tally processed = {}, skipped = {}, filtered = {};
+    std::size_t subscription = 0;
   };
   struct DeadLetter {
     std::int64_t place = 0;
@@ -43,28 +53,49 @@ class TopicProgress {
   };
 
   // `topic` is empty for a broker's first or only topic.
-  TopicProgress(const SystemGraph& system, const GroupSpec& broker, std::string_view topic);
+  TopicModel(const SystemGraph& system, const RunInfo& info, const GroupSpec& broker, std::string topic);
 
   static std::vector<Name> events();
-  // `key` is that of the record's operation. True if the record concerns the topic.
-  bool follow(const Record& record, std::int64_t key);
+  static std::vector<RecordKind> kinds();
+  // True if the record concerns the topic.
+  bool follow(const Record& record);
+  // `follow` calls this after each hundredth of the run. Call it once more at the end.
+  void find_lost(RecordId event, Instant time);
+
+  const GroupSpec& broker() const { return broker_; }
+  const std::string& topic() const { return topic_; }
+  Protocol protocol() const { return protocol_; }
+  const std::deque<SubscriptionModel>& subscriptions() const { return subscriptions_; }
+  // Incidents of the brokers and readers. Those of a broker are also filed under their peer.
+  const EventIndex& recorded() const { return recorded_; }
+  // Messages that the broker lacked when it became a leader.
+  std::int64_t lacked(NodeId node, RecordId now) const { return value_at(lacked_, node, now); }
+  // Messages that the topic has delivered to the subscriber, and neither seen acknowledged nor taken back.
+  std::int64_t leased(NodeId node, RecordId now) const { return value_at(leased_, node, now); }
+  // The operation of the latest message; 0 if there is none.
+  std::int64_t latest_message(RecordId now) const { return published_.at(now); }
 
   // Partitions and places are numbered within the topic.
   const std::map<std::int32_t, Timeline<Extent>>& partitions() const { return partitions_; }
   const std::vector<Reader>& readers() const { return readers_; }
+  const Reader& reader_at(NodeId member) const { return readers_[reader_by_node_.at(member)]; }
   const Timeline<DeadLetter>& dead_letters() const { return dead_letters_; }
-  const Tally& published() const { return published_; }
+  std::int64_t published(RecordId now) const { return std::ssize(published_.until(now)); }
   // The messages that wait for the reader.
   std::int64_t lag(const Reader& reader, RecordId now) const;
+  std::int64_t lag(const Reader& reader, std::int32_t partition, RecordId now) const;
+  // That of the group's slowest reader.
+  std::int64_t lag(const SubscriptionModel& subscription, RecordId now) const;
 
  private:
-  enum class Protocol : std::uint8_t { offsets, acknowledgements, sessions };
-
-  bool follow_log(const Record& record, std::int64_t key);
+  bool follow_event(const Record& record);
+  bool follow_replicas(const Record& record);
+  bool follow_log(const Record& record);
   bool follow_broker(const Record& record, Reader& reader);
   bool follow_reader(const Record& record, Reader& reader);
   bool follow_by_key(const Record& record, Reader& reader);
   void settle(Reader& reader, std::int64_t place, Fate fate, RecordId event);
+  void lease(Reader& reader, std::int64_t offset, NodeId holder, RecordId event);
   void seek(Reader& reader, const Record& sought);
   void move_to(Reader& reader, std::int64_t place, RecordId event);
   Reader* reader_of(NodeId node);
@@ -72,6 +103,7 @@ class TopicProgress {
   std::optional<std::int64_t> own_place(std::int64_t partition, std::int64_t offset) const;
 
   const GroupSpec& broker_;
+  const std::string topic_;
   const Protocol protocol_;
   const TopicSlot slot_;
   pubsub::PartitionLeaders leaders_;
@@ -79,15 +111,21 @@ class TopicProgress {
   std::vector<Reader> readers_;
   std::map<NodeId, std::size_t> reader_by_node_;
   Timeline<DeadLetter> dead_letters_;
-  Tally published_;
+  Timeline<std::int64_t> published_;
+  std::deque<SubscriptionModel> subscriptions_;
+  EventIndex recorded_;
+  std::map<NodeId, Timeline<std::int64_t>> lacked_, leased_;
+  const Duration search_interval_;
+  Instant searched_;  // for lost messages
 
   std::set<std::int64_t> stored_;             // places of messages; transaction markers have offsets too
   std::optional<std::int64_t> received_key_;  // of the message that is stored next
   std::unordered_map<std::int64_t, std::int64_t> place_by_operation_;  // of MQTT
   std::unordered_map<std::int64_t, std::vector<std::int64_t>> places_by_key_;
   std::map<std::pair<const Reader*, std::int64_t>, std::size_t> read_of_key_;
-  std::map<NodeId, std::int64_t> in_progress_;         // the place that a Kafka consumer works on
-  std::map<NodeId, std::set<std::int64_t>> sessions_;  // the places queued for an MQTT client
+  std::map<NodeId, std::int64_t> in_progress_;                       // the place that a Kafka consumer works on
+  std::unordered_map<std::int64_t, std::int64_t> keys_;              // by operation
+  std::map<std::pair<const Reader*, std::int64_t>, NodeId> leases_;  // by offset
 };
 
 }  // namespace orrery::picture::diagrams

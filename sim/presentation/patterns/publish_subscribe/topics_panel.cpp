@@ -8,8 +8,11 @@
 
 #include "presentation/patterns/panels/lane_parts.h"
 #include "presentation/patterns/panels/panel_kinds.h"
-#include "presentation/patterns/topic_history.h"
+#include "presentation/patterns/publish_subscribe/message_way.h"
+#include "presentation/patterns/publish_subscribe/topic_model.h"
+#include "presentation/record_feed.h"
 #include "presentation/timeline_axis.h"
+#include "run_file/closing.h"
 
 namespace orrery::picture::panels {
 
@@ -17,13 +20,32 @@ namespace {
 
 class TopicsPanel final : public PanelSource {
  public:
-  explicit TopicsPanel(const run_file::RunFile& file) : file_(file), history_(file) {}
+  explicit TopicsPanel(const run_file::RunFile& file)
+      : file_(file),
+        scenario_(run_file::scenario_of(file)),
+        feed_(file, {}, record_kinds()),
+        samples_(file.info().end) {
+    if (!scenario_) return;
+    const SystemGraph& system = system_of(scenario_->groups.front().values);
+    for (const auto& [broker, name] : diagrams::modelled_topics(system)) {
+      const diagrams::TopicModel& topic = topics_.emplace_back(system, file.info(), *broker, name);
+      for (const Subscription& one : topic.subscriptions()) {
+        const std::string read_topic = topic_or_first(*broker, one.group().link(LinkType::reads).topic);
+        rows_.push_back(
+            {read_topic.empty() ? broker->name : fmt::format("{}/{}", broker->name, read_topic), &topic, &one});
+      }
+    }
+    std::ranges::stable_sort(rows_, {}, &Row::heading);
+  }
 
-  static bool applies(const run_file::RunFile& file) { return !gui::readersOf(file).empty(); }
+  static bool applies(const run_file::RunFile& file) { return !TopicsPanel(file).rows_.empty(); }
 
   bool read(std::size_t events) override {
     traced_until_.reset();
-    return history_.readOn(events);
+    const bool has_more = feed_.read(events, [&](const run_file::Event& event) { follow(event.record); });
+    if (!has_more)
+      for (diagrams::TopicModel& topic : topics_) topic.find_lost(file_.last(), file_.reached());
+    return has_more;
   }
 
   std::vector<Lane> lanes(const Viewport& viewport) override {
@@ -32,31 +54,32 @@ class TopicsPanel final : public PanelSource {
     std::vector<Lane> all = way_lanes(axis, viewport);
     backlogs_.clear();
     std::string topic;
-    for (const std::size_t group : groups_by_topic()) {
-      const gui::Subscription& one = history_.subscriptions()[group];
-      if (std::exchange(topic, one.topicName) != one.topicName) {
+    for (const Row& row : rows_) {
+      const Subscription& one = *row.subscription;
+      if (std::exchange(topic, row.heading) != row.heading) {
         Lane& heading = all.emplace_back(Lane{.label = "topic", .height = 17, .is_heading = true});
-        heading.subject.name = one.topic;
+        heading.subject.name = row.topic->broker().name;
         heading.shapes = {label_at({axis.x(axis.from()), 9}, topic)};
         heading.shapes[0].is_bold = true;
       }
-      backlogs_[all.size()] = group;
+      backlogs_[all.size()] = &row;
       const auto first = std::ssize(all);
-      all.push_back(backlog_lane(one, axis));
+      all.push_back(backlog_lane(row, axis));
       for (const What what : problems_of(one)) all.push_back(problem_lane(one, what, axis));
-      if (!one.rebalances.empty()) all.push_back(rebalance_lane(one, axis));
-      for (const auto& [partition, pieces] : one.partitions) all.push_back(owner_lane(one, partition, pieces, axis));
-      for (auto lane = all.begin() + first; lane != all.end(); ++lane) lane->subject = {"consumer-group", one.group};
+      if (!one.rebalances().empty()) all.push_back(rebalance_lane(one, axis));
+      for (const auto& [partition, pieces] : one.owners()) all.push_back(owner_lane(one, partition, pieces, axis));
+      for (auto lane = all.begin() + first; lane != all.end(); ++lane)
+        lane->subject = {"consumer-group", one.group().name};
     }
     return all;
   }
 
   std::vector<std::string> captions(Instant time) override {
     std::vector<std::string> all;
-    for (const auto& [lane, group] : backlogs_) {
+    const RecordId now = file_.last_until(time);
+    for (const auto& [lane, row] : backlogs_) {
       all.resize(lane + 1);
-      if (const gui::Subscription& one = history_.subscriptions()[group]; one.hasBacklog)
-        all[lane] = fmt::format("backlog {}", backlog_at(one, time));
+      all[lane] = fmt::format("backlog {}", row->backlog(now));
     }
     return all;
   }
@@ -68,15 +91,15 @@ class TopicsPanel final : public PanelSource {
 
   std::string summary(const run_file::Frame& frame) override {
     std::string text, topic;
-    for (const std::size_t group : groups_by_topic()) {
-      const gui::Subscription& one = history_.subscriptions()[group];
-      if (std::exchange(topic, one.topicName) != one.topicName) text += fmt::format("Topic {}\n", topic);
-      text += fmt::format("{}\n", backlog_text(one, frame.time));
+    for (const Row& row : rows_) {
+      const Subscription& one = *row.subscription;
+      if (std::exchange(topic, row.heading) != row.heading) text += fmt::format("Topic {}\n", topic);
+      text += fmt::format("{}\n", backlog_text(row, frame.event));
       for (const What what : problems_of(one)) text += fmt::format("{}\n", count_text(one, what));
-      for (const auto& [partition, pieces] : one.partitions)
-        for (const gui::OwnedPiece& piece : pieces)
+      for (const auto& [partition, pieces] : one.owners())
+        for (const Subscription::Span& piece : pieces)
           if (piece.from <= frame.time && frame.time < piece.to)
-            text += fmt::format("partition {}: {}\n", partition / one.slot.count, owner_text(piece));
+            text += fmt::format("partition {}: {}\n", partition, owner_text(piece));
     }
     if (!way().empty()) text += headline() + "\n";
     for (const gui::Leg& leg : way()) text += fmt::format("{} {}\n", file_.node_name(leg.node), leg.text);
@@ -86,9 +109,10 @@ class TopicsPanel final : public PanelSource {
   Probe probe(std::size_t lane, Instant time) override {
     const auto backlog = backlogs_.find(lane);
     if (backlog == backlogs_.end()) return {};
-    const gui::Subscription& one = history_.subscriptions()[backlog->second];
-    const auto message = history_.messageAt(one, time);
-    return message ? tracing(*message, backlog_text(one, time)) : Probe{backlog_text(one, time)};
+    const RecordId now = file_.last_until(time);
+    const std::string text = backlog_text(*backlog->second, now);
+    const std::int64_t message = backlog->second->topic->latest_message(now);
+    return first_events_.contains(message) ? tracing(message, text) : Probe{text};
   }
 
   // A message stays selected until another one is, or nothing at all.
@@ -112,100 +136,111 @@ class TopicsPanel final : public PanelSource {
   }
 
  private:
-  using What = gui::Mishap::What;
+  using Subscription = diagrams::SubscriptionModel;
+  using Problem = Subscription::Problem;
+  using What = Problem::What;
+  struct Row {
+    std::string heading;  // "news/orders"
+    const diagrams::TopicModel* topic;
+    const Subscription* subscription;
+    std::int64_t backlog(RecordId now) const { return topic->lag(*subscription, now); }
+  };
   static constexpr double kRow = 15;
 
   static const char* word_of(What what) {
     switch (what) {
       case What::lost: return "lost";
-      case What::doneAgain: return "duplicated";
-      case What::outOfOrder: return "out of order";
-      case What::putAside: return "dead-lettered";
-      case What::triedAgain: break;
+      case What::duplicated: return "duplicated";
+      case What::out_of_order: return "out of order";
+      case What::dead_lettered: return "dead-lettered";
+      case What::retried: break;
     }
     return "retried";
   }
 
-  std::vector<std::size_t> groups_by_topic() const {
-    std::vector<std::size_t> groups(history_.subscriptions().size());
-    for (std::size_t i = 0; i < groups.size(); ++i) groups[i] = i;
-    std::ranges::stable_sort(groups, {}, [&](std::size_t i) { return history_.subscriptions()[i].topicName; });
-    return groups;
+  // The way of a message can include any domain event.
+  static std::vector<RecordKind> record_kinds() {
+    std::vector<RecordKind> kinds = diagrams::TopicModel::kinds();
+    kinds.push_back(RecordKind::event);
+    return kinds;
   }
 
-  std::set<What> problems_of(const gui::Subscription& one) const {
+  void follow(const Record& record) {
+    if (record.node == kNoNode) return;
+    samples_.add(record);
+    records_.push_back(record);
+    if (const auto message = gui::messageOf(record)) first_events_.try_emplace(*message, record.id);
+    for (diagrams::TopicModel& topic : topics_) topic.follow(record);
+  }
+
+  std::set<What> problems_of(const Subscription& one) const {
     std::set<What> kinds;
-    for (const gui::Mishap& mishap : one.mishaps)
-      if (mishap.since <= seen_) kinds.insert(mishap.what);
+    for (const Problem& problem : one.problems())
+      if (problem.since <= seen_) kinds.insert(problem.what);
     return kinds;
   }
 
   // Counts occurrences, but each retried message only once.
-  std::string count_text(const gui::Subscription& one, What what) const {
+  std::string count_text(const Subscription& one, What what) const {
     std::set<std::int64_t> retried;
-    const auto count = std::ranges::count_if(one.mishaps, [&](const gui::Mishap& mishap) {
-      return mishap.what == what && mishap.since <= seen_ &&
-             (what != What::triedAgain || retried.insert(mishap.operation).second);
+    const auto count = std::ranges::count_if(one.problems(), [&](const Problem& problem) {
+      return problem.what == what && problem.since <= seen_ &&
+             (what != What::retried || retried.insert(problem.operation).second);
     });
     return fmt::format("{} {}", count, word_of(what));
   }
 
-  std::int32_t backlog_at(const gui::Subscription& one, Instant time) const {
-    const auto bucket = static_cast<std::size_t>(time.since_start() / history_.bucket());
-    return one.behind.empty() ? 0 : one.behind[std::min(bucket, one.behind.size() - 1)];
+  static std::string backlog_text(const Row& row, RecordId now) {
+    return fmt::format("{}: backlog of {} messages", row.subscription->group().name, row.backlog(now));
   }
 
-  std::string backlog_text(const gui::Subscription& one, Instant time) const {
-    if (!one.hasBacklog) return one.group + ": the backlog is not recorded";
-    return fmt::format("{}: backlog of {} messages", one.group, backlog_at(one, time));
-  }
-
-  std::string owner_text(const gui::OwnedPiece& piece) const {
+  std::string owner_text(const Subscription::Span& piece) const {
     return piece.owner == kNoNode ? "unassigned" : std::string(file_.node_name(piece.owner));
   }
 
   Probe tracing(std::int64_t message, const std::string& text) const {
-    return {fmt::format("{}\nClick to trace message {}", text, message), history_.firstEventOf(message)};
+    return {fmt::format("{}\nClick to trace message {}", text, message), first_events_.at(message)};
   }
 
-  Lane backlog_lane(const gui::Subscription& one, const Axis& axis) const {
-    if (!one.hasBacklog) return {.label = one.group, .height = 20};
-    Lane lane{.label = one.group, .height = 38, .caption_y = 11};
-    const std::int32_t peak = one.behind.empty() ? 0 : std::ranges::max(one.behind);
-    lane.legend = {{seen_ < file_.reached() ? "backlog" : fmt::format("peak backlog {}", peak)}};
-    std::vector<Column> columns = axis.columns(history_.bucket(), one.behind.size(), 2);
-    for (Column& column : columns)
+  Lane backlog_lane(const Row& row, const Axis& axis) const {
+    Lane lane{.label = row.subscription->group().name, .height = 38, .caption_y = 11};
+    std::vector<Column> columns = axis.columns(samples_.interval(), diagrams::SamplePoints::kCount, 2);
+    double peak = 0;
+    for (Column& column : columns) {
       for (std::size_t i = column.first; i < column.end; ++i)
-        column.values[0] = std::max<double>(column.values[0], one.behind[i]);
-    add_stack(lane, columns, std::array{Colour{Ink::undecided, 0, 0.55}}, {5, 32}, std::max(1, peak));
+        column.values[0] = std::max(column.values[0], static_cast<double>(row.backlog(samples_.at(i))));
+      peak = std::max(peak, column.values[0]);
+    }
+    lane.legend = {{seen_ < file_.reached() ? "backlog" : fmt::format("peak backlog {}", peak)}};
+    add_stack(lane, columns, std::array{Colour{Ink::undecided, 0, 0.55}}, {5, 32}, std::max(1.0, peak));
     if (!lane.shapes.empty()) lane.shapes[0].stroke = {Ink::quiet};
     return lane;
   }
 
-  Lane problem_lane(const gui::Subscription& one, What what, const Axis& axis) const {
-    const Colour colour{what == What::triedAgain ? Ink::slow : Ink::refusing};
+  Lane problem_lane(const Subscription& one, What what, const Axis& axis) const {
+    const Colour colour{what == What::retried ? Ink::slow : Ink::refusing};
     Lane lane{.height = kRow, .legend = {{count_text(one, what), colour}}};
     double drawn = -1;
-    for (const gui::Mishap& mishap : one.mishaps) {
-      if (mishap.what != what || mishap.since > seen_ || !axis.meets(mishap.time, mishap.time)) continue;
-      const double x = axis.x(mishap.time);
+    for (const Problem& problem : one.problems()) {
+      if (problem.what != what || problem.since > seen_ || !axis.meets(problem.time, problem.time)) continue;
+      const double x = axis.x(problem.time);
       if (drawn >= 0 && x < drawn + 4 * axis.pixel()) continue;
       drawn = x;
       Shape& marker = lane.shapes.emplace_back(marker_at({x, kRow / 2}, Symbol::diamond, 5.5, colour));
-      Probe trace = tracing(mishap.operation, word_of(what));
+      Probe trace = tracing(problem.operation, word_of(what));
       marker.tip = std::move(trace.tip);
       marker.event = trace.event;
     }
     return lane;
   }
 
-  static Lane rebalance_lane(const gui::Subscription& one, const Axis& axis) {
+  static Lane rebalance_lane(const Subscription& one, const Axis& axis) {
     Lane lane{.height = kRow, .legend = {{"rebalances"}}};
     double labelled = -1;
-    for (const gui::Rebalance& rebalance : one.rebalances) {
+    for (const Subscription::Span& rebalance : one.rebalances()) {
       Shape* shape = axis.add_span(lane, rebalance.from, rebalance.to, {3, kRow - 6}, {Ink::undecided});
       if (shape == nullptr) continue;
-      shape->tip = fmt::format("{} rebalancing since {}", one.group, gui::instantText(rebalance.from));
+      shape->tip = fmt::format("{} rebalancing since {}", one.group().name, gui::instantText(rebalance.from));
       shape->event = rebalance.event;
       if (rebalance.to > axis.to() || axis.x(rebalance.to) < labelled) continue;
       const double x = axis.x(rebalance.to) + 3 * axis.pixel();
@@ -215,13 +250,13 @@ class TopicsPanel final : public PanelSource {
     return lane;
   }
 
-  Lane owner_lane(const gui::Subscription& one, std::int32_t partition, const std::vector<gui::OwnedPiece>& pieces,
+  Lane owner_lane(const Subscription& one, std::int32_t partition, const std::vector<Subscription::Span>& pieces,
                   const Axis& axis) const {
-    const std::string name = fmt::format("partition {}", partition / one.slot.count);
+    const std::string name = fmt::format("partition {}", partition);
     Lane lane{.height = kRow, .legend = {{name}}};
     const auto& nodes = file_.info().nodes;
-    const auto first = std::ranges::find(nodes, one.group, &RunInfo::NodeInfo::group) - nodes.begin();
-    for (const gui::OwnedPiece& piece : pieces) {
+    const auto first = std::ranges::find(nodes, one.group().name, &RunInfo::NodeInfo::group) - nodes.begin();
+    for (const Subscription::Span& piece : pieces) {
       const bool is_owned = piece.owner != kNoNode;
       const Colour fill = is_owned ? Colour{Ink::term, index(piece.owner) - first, 0.55} : Colour{Ink::refusing};
       Shape* shape = axis.add_span(lane, piece.from, piece.to, {1, kRow - 2}, fill, !is_owned);
@@ -229,7 +264,7 @@ class TopicsPanel final : public PanelSource {
       shape->text = owner_text(piece);
       shape->tip = fmt::format("{}: {} since {}", name, shape->text, gui::instantText(piece.from));
       shape->event = piece.event;
-      shape->subject = {"consumer-group", one.group, piece.owner};
+      shape->subject = {"consumer-group", one.group().name, piece.owner};
     }
     return lane;
   }
@@ -239,7 +274,8 @@ class TopicsPanel final : public PanelSource {
     constexpr std::ptrdiff_t kMostLegs = 40;
     if (std::exchange(traced_until_, seen_) == seen_) return way_;
     way_.clear();
-    if (message_) way_ = history_.wayOf(*message_, seen_ < file_.reached() ? file_.last_until(seen_) : file_.last());
+    const auto end = std::ranges::upper_bound(records_, seen_, {}, &Record::time);
+    if (message_) way_ = gui::wayOf(*message_, {records_.begin(), end}, file_.info());
     if (const std::ptrdiff_t more = std::ssize(way_) - kMostLegs; more > 1) {
       const auto first = way_.begin() + kMostLegs * 3 / 4;
       *first = {first->from, first[more].from, first->event,
@@ -278,37 +314,43 @@ class TopicsPanel final : public PanelSource {
 
   std::string headline() const {
     std::vector<std::string> fates;
-    for (const gui::Subscription& one : history_.subscriptions()) {
+    for (const Row& row : rows_) {
+      const Subscription& one = *row.subscription;
       std::optional<What> worst;
-      for (const gui::Mishap& mishap : one.mishaps)
-        if (mishap.operation == message_ && mishap.since <= seen_)
-          worst = std::min(mishap.what, worst.value_or(mishap.what));
-      if (worst) fates.push_back(fmt::format("{} for {}", word_of(*worst), one.group));
+      for (const Problem& problem : one.problems())
+        if (problem.operation == message_ && problem.since <= seen_)
+          worst = std::min(problem.what, worst.value_or(problem.what));
+      if (worst) fates.push_back(fmt::format("{} for {}", word_of(*worst), one.group().name));
     }
     return fmt::format("Message {}{}{}", message_.value_or(0), fates.empty() ? "" : ": ", fmt::join(fates, ", "));
   }
 
   // The worst problems come first, and the first follows the last.
   std::optional<RecordId> next_problem() const {
-    std::vector<gui::Mishap> all;
-    for (const gui::Subscription& one : history_.subscriptions())
-      all.insert(all.end(), one.mishaps.begin(), one.mishaps.end());
-    std::ranges::stable_sort(all, {}, &gui::Mishap::what);
+    std::vector<Problem> all;
+    for (const Row& row : rows_)
+      all.insert(all.end(), row.subscription->problems().begin(), row.subscription->problems().end());
+    std::ranges::stable_sort(all, {}, &Problem::what);
     std::set<std::int64_t> known;
-    std::erase_if(all,
-                  [&](const gui::Mishap& one) { return one.since > seen_ || !known.insert(one.operation).second; });
+    std::erase_if(all, [&](const Problem& one) { return one.since > seen_ || !known.insert(one.operation).second; });
     if (all.empty()) return std::nullopt;
-    auto following = std::ranges::find(all, message_.value_or(0), &gui::Mishap::operation);
+    auto following = std::ranges::find(all, message_.value_or(0), &Problem::operation);
     if (following != all.end()) ++following;
     if (following == all.end()) following = all.begin();
-    return history_.firstEventOf(following->operation);
+    return first_events_.at(following->operation);
   }
 
   const run_file::RunFile& file_;
-  gui::TopicHistory history_;
+  const std::optional<Scenario> scenario_;
+  RecordFeed feed_;
+  diagrams::SamplePoints samples_;
+  std::deque<diagrams::TopicModel> topics_;
+  std::vector<Row> rows_;
+  std::vector<Record> records_;
+  std::map<std::int64_t, RecordId> first_events_;  // by message
   Instant seen_ = Instant::max();
-  std::map<std::size_t, std::size_t> backlogs_;  // from lane to subscription
-  std::optional<std::int64_t> message_;          // the selected one
+  std::map<std::size_t, const Row*> backlogs_;  // by lane
+  std::optional<std::int64_t> message_;         // the selected one
   std::vector<gui::Leg> way_;
   std::optional<Instant> traced_until_;  // nothing: way_ is out of date
 };

@@ -1,0 +1,268 @@
+// The cards of read models and relays, of the store that they follow, and of the clients that read stale data.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "kit/client_records.h"
+#include "patterns/cqrs/cqrs_events.h"
+#include "presentation/patterns/cqrs/projection_model.h"
+#include "presentation/patterns/event_cards.h"
+
+namespace orrery::scene::events {
+
+namespace {
+
+using picture::diagrams::ProjectionModel;
+
+struct ProjectionCards {
+  using Follower = ProjectionModel::Follower;
+  using Progress = ProjectionModel::Progress;
+
+  const CardWriter& out;
+  const ProjectionModel& model;
+  const GroupSpec& group = model.group();
+  const RecordId now = out.now;
+  const bool has_one_key = model.keys(now) == 1;  // so that a version identifies a change
+
+  std::string source_name() const { return model.sources().size() == 1 ? model.sources()[0]->name : "its sources"; }
+
+  // It is behind by more than a quarter of the recent writes.
+  bool lags(const Follower& one) const {
+    const std::int64_t behind = model.behind(one, now);
+    return 4 * behind > model.changes(now) - model.changes(out.earlier) && (has_one_key || behind > 3);
+  }
+
+  // The incident, if the follower has applied nothing since.
+  const Record* stopped_by(Name incident, const Follower& one) const {
+    const Record* record = model.recorded().latest(incident, one.nodes, now);
+    if (record == nullptr || one.progress.at(record->id).applied != one.progress.at(now).applied) return nullptr;
+    return record;
+  }
+
+  const Record* poison_of(const Follower& one) const {
+    const Record* failure = stopped_by(cqrs::kNotShown, one);
+    return failure != nullptr && group.values.word("projection.on_poison") != "skip" ? failure : nullptr;
+  }
+
+  std::string version_text(std::int64_t change) const {
+    return has_one_key ? fmt::format("v{}", model.version_of(change)) : "";
+  }
+
+  Part changes_around(std::int64_t middle, const Follower& one, Text label) const {
+    const std::int64_t end = std::min(model.changes(now), std::max(kCellsMax, middle + kCellsMax / 2));
+    return log_part(std::move(label), end, [&](std::int64_t change) {
+      using enum Item::Style;
+      constexpr Item::Style kStyles[] = {hollow, solid, lost, pending};  // by Fate
+      const auto fate = one.fates[static_cast<std::size_t>(change)].at(now);
+      return Item{.text = version_text(change), .style = kStyles[static_cast<std::size_t>(fate)]};
+    });
+  }
+
+  // A folded group shows the view that is furthest from its source.
+  const Follower& shown_for(Nodes nodes) const {
+    if (nodes.size() == 1) return model.follower_of(nodes[0]);
+    return *std::ranges::max_element(model.followers(), {}, [&](const Follower& one) {
+      return std::pair(one.progress.at(now).missed + one.progress.at(now).repeated, model.behind(one, now));
+    });
+  }
+
+  Text lag_state(const Follower& one) const {
+    const std::int64_t behind = model.behind(one, now);
+    if (behind > 0) return {fmt::format("{} behind", behind), lags(one) ? Ink::slow : Ink::quiet};
+    return one.progress.at(now).missed > 0 ? Text{"incomplete", Ink::refusing} : Text{"caught up"};
+  }
+
+  Parts view_parts(Nodes nodes, Card& card) const {
+    const Follower& one = shown_for(nodes);
+    const Progress progress = one.progress.at(now);
+    out.hide(cqrs::kBehind, card);
+    card.state = lag_state(one);
+    Parts parts;
+    if (const Record* poison = poison_of(one))
+      parts.push_back({.label = {fmt::format("stuck on key {}, a poison event", poison->a), Ink::refusing}});
+    if (const auto rebuilt = model.rebuilt(nodes[0], now); rebuilt && out.is_up(nodes))
+      parts.push_back(
+          {Part::Type::gauge,
+           {fmt::format("rebuilding a second view, {} of {}", *rebuilt, model.written(now)), Ink::undecided},
+           static_cast<double>(*rebuilt) / std::max(1.0, static_cast<double>(model.written(now)))});
+    else if (model.recorded().count(cqrs::kRebuildEnded, nodes, now) > 0)
+      parts.push_back({.label = {"serves the rebuilt view", Ink::good}});
+    const Text applied{counted(progress.applied, "change") + " applied"};
+    if (progress.missed > 0)
+      parts.insert(parts.end(), {changes_around(progress.last_missed, one,
+                                                {counted(progress.missed, "change") + " missed", Ink::refusing}),
+                                 {.label = applied}});
+    else
+      parts.push_back(changes_around(progress.next, one, applied));
+    parts.push_back(count_part(progress.repeated, "", "applied again", Ink::refusing));
+    parts.push_back(count_part(progress.late, "", "applied out of order", Ink::refusing));
+    if (const std::int64_t gaps = out.value(cqrs::kHoles, one.nodes); gaps > 0)
+      parts.push_back(
+          {Part::Type::queue, {counted(gaps, "gap") + " remembered", Ink::undecided}, static_cast<double>(gaps)});
+    parts.push_back(count_part(model.recorded().count(client_history::kGet, nodes, now), "stale answer", "so far"));
+    parts.push_back(count_part(model.recorded().count(cqrs::kTooOld, nodes, now), "read", "refused as too early"));
+    return parts;
+  }
+
+  Parts relay_parts(Nodes nodes, Card& card) const {
+    const Follower& one = model.followers().front();
+    const Progress progress = one.progress.at(now);
+    if (card.state.text.empty()) card.state = lag_state(one);
+    Parts parts;
+    if (const Record* gone = stopped_by(cqrs::kPositionGone, one)) {
+      card.state = {"stuck", Ink::refusing};
+      parts.push_back(
+          lost_part(fmt::format("needs position {}, but the log starts at {}", gone->a, gone->b), gone->b - gone->a));
+      parts.push_back(count_part(model.behind(one, now), "change", "not published", Ink::refusing));
+      return parts;
+    }
+    parts.push_back(changes_around(
+        progress.next, one,
+        {fmt::format("{}{} published", nodes.size() < group.nodes.size() ? "together " : "", progress.applied)}));
+    parts.push_back(count_part(progress.repeated, "", "published again", Ink::refusing));
+    if (const Record* reset = model.recorded().latest(kLogPositionReset, nodes, now))
+      parts.push_back({.label = {reset->c == 1 ? "took a new snapshot" : "skipped ahead in the log", Ink::undecided}});
+    if (const Record* confirmed = model.recorded().latest(cqrs::kReadConfirmed, nodes, now))
+      parts.push_back({.label = {fmt::format("checkpoint at {}, log released up to {}", confirmed->b, confirmed->a),
+                                 confirmed->a > confirmed->b ? Ink::undecided : Ink::quiet}});
+    return parts;
+  }
+
+  // Event stores and replicated stores show their own logs.
+  void show_source() const {
+    const GroupSpec* source = group.linked(LinkType::reads);
+    if (!has_table(*source->kind) || replication_of(*source->kind) != StoreRole::Replication::none) return;
+    out.show(*source, [&](Nodes nodes, Card& card) {
+      if (nodes.size() < source->nodes.size()) return Parts{};
+      Parts parts;
+      if (std::ranges::count(card.parts, Part::Type::log, &Part::type) == 0)
+        parts.push_back(log_part({counted(model.written(now), "change") + " written"}, model.changes(now),
+                                 [&](std::int64_t change) { return Item{version_text(change)}; }));
+      if (is_view(*group.kind)) return parts;
+      const std::int64_t waiting = model.behind(model.followers().front(), now);
+      const std::string_view where =
+          group.values.word("reads") == "capture" ? "unpublished in the log" : "in the outbox";
+      parts.push_back({Part::Type::queue,
+                       {fmt::format("{} {}", waiting, where), lags(model.followers().front()) ? Ink::slow : Ink::quiet},
+                       static_cast<double>(waiting)});
+      return parts;
+    });
+  }
+
+  // With one key, a client's card lists the versions that it wrote or read.
+  Parts client_parts(Nodes nodes, Card& card) const {
+    const std::int64_t stale = model.recorded().count(client_history::kGet, nodes, now);
+    Part answers{Part::Type::log};
+    for (const auto& [event, done] : model.operations().last(has_one_key ? 2 * kCellsMax : 0, now)) {
+      if (!std::ranges::binary_search(nodes, done.client)) continue;
+      const std::string version = done.version > 0 ? fmt::format("v{}", done.version) : "";
+      answers.items.push_back({version.empty() ? "–" : version, {done.is_stale ? Ink::refusing : Ink::serving}});
+      answers.label = {fmt::format("last {} {}{}", done.is_query ? "read" : "wrote",
+                                   version.empty() ? "nothing" : version, done.is_stale ? ": stale" : ""),
+                       done.is_stale ? Ink::refusing : Ink::quiet};
+    }
+    if (!answers.items.empty())
+      std::erase_if(card.parts,
+                    [](const Part& part) { return part.type == Part::Type::log && part.label.ink == Ink::quiet; });
+    return {answers,
+            count_part(stale, "stale read", "so far", !has_one_key && is_often_stale() ? Ink::refusing : Ink::quiet)};
+  }
+
+  std::int64_t recent(const picture::diagrams::Tally& tally) const { return tally.at(now) - tally.at(out.earlier); }
+  bool is_often_stale() const { return 10 * recent(model.reads().stale) > recent(model.reads().of_written); }
+
+  void say_damage() const {
+    const Follower& one = shown_for(group.nodes);
+    const Progress progress = one.progress.at(now);
+    const std::string name = out.name(one.nodes);
+    const GroupSpec& source = *group.linked(LinkType::reads);
+    if (progress.late > progress.missed)
+      out.say(
+          Rank::loss, group,
+          fmt::format("{} has applied {} out of order, so its view is wrong", name, counted(progress.late, "change")));
+    if (progress.missed > 0)
+      out.say_lost(group, fmt::format("{} has missed {}", name, counted(progress.missed, "change")));
+    if (progress.repeated > 0)
+      out.say(Rank::loss, group,
+              fmt::format("{} has applied {} again, {}", name, counted(progress.repeated, "change"),
+                          is_broker(*source.kind) ? "since it does not detect the duplicates from " + source.name
+                                                  : "after restarting from an older checkpoint"));
+    if (const Record* poison = poison_of(one))
+      out.say(Rank::failing, group,
+              fmt::format("{} is stuck on a poison event for key {}, and all later changes wait", name, poison->a));
+  }
+
+  void say_one_key(const std::string& name, std::int64_t behind) const {
+    const ProjectionModel::Completed last = model.operations().at(now);
+    const std::string newest = version_text(model.changes(now) - 1);
+    if (behind == 0)
+      out.say(Rank::steady, group, fmt::format("{} has caught up with {}, so a read now is fresh", name, newest));
+    else if (last.is_stale)
+      out.say(Rank::failing, group,
+              fmt::format("{} got a stale answer: {} is written, but {} has not applied it yet", out.name(last.client),
+                          newest, name));
+    else
+      out.say(Rank::transition, group, fmt::format("{} has not applied {} yet, so a read now is stale", name, newest));
+  }
+
+  void say_progress() const {
+    const Follower& one = model.slowest(now);
+    const std::string name = out.name(one.nodes);
+    const std::int64_t behind = model.behind(one, now);
+    for (const NodeId& node : group.nodes)
+      if (model.rebuilt(node, now) && out.is_up({&node, 1}))
+        out.say(Rank::transition, group,
+                out.name(node) + " replays all changes into a new view, while the old one answers");
+    if (has_one_key && one.progress.at(now).missed == 0) return say_one_key(name, behind);
+    const std::string lag = fmt::format("{} is {} behind {}", name, counted(behind, "change"), source_name());
+    if (lags(one))
+      out.say(is_often_stale() ? Rank::failing : Rank::transition, group,
+              is_often_stale() ? lag + ", so reads are stale" : lag);
+    if (20 * recent(model.reads().own_missed) > recent(model.reads().of_written))
+      out.say(Rank::failing, group,
+              fmt::format("Some reads miss the client's own write, since {} applies it a moment later", group.name));
+    if (const std::int64_t gaps = out.value(cqrs::kHoles, one.nodes); gaps > 0)
+      out.say(Rank::transition, group,
+              fmt::format("{} remembers {} in the log, in case a change still fills one", name, counted(gaps, "gap")));
+    if (model.recorded().count(cqrs::kRebuildEnded, group.nodes, now) > 0)
+      out.say(Rank::steady, group, group.name + " has switched to its rebuilt view");
+    if (!lags(one) && out.is_up(one.nodes) && one.progress.at(now).applied > 0 && one.progress.at(now).missed == 0)
+      out.say(Rank::steady, group,
+              fmt::format("{} keeps up with the changes of {}{}", group.name, source_name(),
+                          is_often_stale() ? ", but a read just after a write is stale" : ""));
+  }
+
+  void say_relay() const {
+    const Follower& one = model.followers().front();
+    if (stopped_by(cqrs::kPositionGone, one) != nullptr)
+      return out.say_lost(group, fmt::format("{} is stuck: the log that it needs is gone", group.name));
+    if (lags(one))
+      out.say(Rank::failing, group,
+              fmt::format("{} holds {} that {} has not published", source_name(),
+                          counted(model.behind(one, now), "change"), group.name));
+    if (const std::int64_t repeated = one.progress.at(now).repeated; repeated > 0)
+      out.say(Rank::transition, group,
+              fmt::format("{} has published {} again", group.name, counted(repeated, "change")));
+    if (one.progress.at(now).applied > one.progress.at(out.earlier).applied && out.is_up(group.nodes))
+      out.say(Rank::steady, group, fmt::format("{} publishes the changes of {}", group.name, source_name()));
+  }
+};
+
+}  // namespace
+
+void add_projection_cards(const CardWriter& out, const ProjectionModel& model) {
+  const ProjectionCards cards{out, model};
+  cards.show_source();
+  if (!is_view(*model.group().kind)) {
+    out.show(model.group(), [&](Nodes nodes, Card& card) { return cards.relay_parts(nodes, card); });
+    return cards.say_relay();
+  }
+  out.show(model.group(), [&](Nodes nodes, Card& card) { return cards.view_parts(nodes, card); });
+  for (const GroupSpec& group : out.run.system.groups())
+    if (group.kind->has_operations && group.kind->caller)
+      out.show(group, [&](Nodes nodes, Card& card) { return cards.client_parts(nodes, card); });
+  cards.say_damage();
+  cards.say_progress();
+}
+
+}  // namespace orrery::scene::events

@@ -1,0 +1,188 @@
+#include "presentation/patterns/event_cards.h"
+
+#include <algorithm>
+#include <deque>
+
+#include <fmt/format.h>
+
+#include "presentation/patterns/cqrs/projection_model.h"
+#include "presentation/patterns/event_sourcing/log_model.h"
+#include "presentation/patterns/publish_subscribe/topic_model.h"
+#include "presentation/record_feed.h"
+#include "run_file/event_text.h"
+
+namespace orrery::scene::events {
+
+namespace {
+
+using picture::diagrams::LogModel;
+using picture::diagrams::ProjectionModel;
+using picture::diagrams::TopicModel;
+
+class EventCards final : public Contributor {
+ public:
+  explicit EventCards(const RunInput& input) : input_(input), samples_(input.file.info().end) {
+    const RunInfo& info = input.file.info();
+    for (const GroupSpec& group : input.system.groups()) {
+      if (has_event_log(*group.kind)) logs_.emplace_back(input.system, info, group);
+      if (group.linked(LinkType::reads) != nullptr && (is_view(*group.kind) || group.kind->name == "relay"))
+        projections_.emplace_back(input.system, info, group);
+    }
+    for (const auto& [broker, topic] : picture::diagrams::modelled_topics(input.system))
+      topics_.emplace_back(input.system, info, *broker, topic);
+    std::vector<Name> names;
+    if (!logs_.empty()) names = LogModel::events();
+    if (!projections_.empty()) std::ranges::copy(ProjectionModel::events(), std::back_inserter(names));
+    if (!topics_.empty()) std::ranges::copy(TopicModel::events(), std::back_inserter(names));
+    std::vector<RecordKind> kinds = TopicModel::kinds();
+    kinds.push_back(RecordKind::ordered);
+    if (!names.empty()) feed_.emplace(input.file, names, kinds);
+  }
+
+  void refresh() override {
+    if (feed_) feed_->read_all([&](const run_file::Event& event) { follow(event.record); });
+    if (input_.file.completeness() != run_file::Completeness::complete || std::exchange(is_complete_, true)) return;
+    for (TopicModel& topic : topics_) topic.find_lost(input_.file.last(), input_.file.reached());
+    if (const std::optional<RunResult> result = input_.file.result()) read_losses(result->data);
+  }
+
+  void add(const run_file::Frame& frame, Content& content) override {
+    constexpr std::size_t kRecentSamples = picture::diagrams::SamplePoints::kCount / 12;
+    const auto sample = static_cast<std::size_t>(frame.time.since_start() / samples_.interval());
+    const CardWriter out{input_,  frame,       content,
+                         losses_, frame.event, samples_.before(sample - std::min(sample, kRecentSamples))};
+    for (const ProjectionModel& model : projections_)
+      if (is_view(*model.group().kind)) add_projection_cards(out, model);
+    for (const ProjectionModel& model : projections_)
+      if (!is_view(*model.group().kind)) add_projection_cards(out, model);
+    for (const LogModel& model : logs_) add_log_cards(out, model);
+    for (const TopicModel& model : topics_) add_consumer_cards(out, model);
+    for (const TopicModel& model : topics_) add_broker_cards(out, model);
+    for (const auto& [place, loss] : losses_by_group_)
+      if (const GroupSpec* group = input_.system.find(place); group != nullptr && loss.since <= frame.event)
+        mark_loss(out, *group, loss);
+  }
+
+ private:
+  struct GroupLoss {
+    RecordId since{};
+    NodeId node = kNoNode;  // that caused the first
+    std::int64_t count = 0;
+  };
+
+  void follow(const Record& record) {
+    samples_.add(record);
+    for (LogModel& model : logs_) model.follow(record);
+    for (ProjectionModel& model : projections_) model.follow(record);
+    for (TopicModel& model : topics_) model.follow(record);
+  }
+
+  // Where the ledger names only the operation and not the event that lost it, the loss is known from the end on.
+  void read_losses(const DataReport& report) {
+    for (const DataAccount& account : report.accounts)
+      for (const DataIncident& incident : account.losses) {
+        if (incident.place != account.group) continue;
+        losses_.push_back(incident);
+        GroupLoss& loss = losses_by_group_.try_emplace(incident.place, GroupLoss{input_.file.last()}).first->second;
+        loss.count += incident.count;
+        const std::optional<run_file::Event> act = input_.file.event(incident.record);
+        if (act && act->record.id < loss.since && act->record.kind != RecordKind::ok &&
+            act->record.kind != RecordKind::invoked)
+          loss = {act->record.id, act->record.node, loss.count};
+      }
+  }
+
+  // The count is that of the whole run, so it appears only at the end.
+  void mark_loss(const CardWriter& out, const GroupSpec& group, const GroupLoss& loss) const {
+    const auto reports_it = [&](const Condition& one) { return one.rank == Rank::loss && one.group == group.name; };
+    if (std::ranges::any_of(out.content.conditions, reports_it)) return;
+    const std::string noun = group.kind->consumer ? "event" : "write";
+    const std::string what = out.now == input_.file.last() ? counted(loss.count, noun) : noun + "s";
+    const bool is_member = std::ranges::binary_search(group.nodes, loss.node);
+    out.show(group, [&](Nodes nodes, Card&) {
+      if (is_member && !std::ranges::binary_search(nodes, loss.node)) return Parts{};
+      return Parts{{.label = {what + " lost", Ink::refusing}}};
+    });
+    out.say_lost(group, fmt::format("{} has lost {}", group.name, what));
+  }
+
+  const RunInput input_;
+  std::optional<picture::RecordFeed> feed_;
+  picture::diagrams::SamplePoints samples_;
+  std::deque<LogModel> logs_;
+  std::deque<ProjectionModel> projections_;
+  std::deque<TopicModel> topics_;
+  bool is_complete_ = false;
+  std::vector<DataIncident> losses_;
+  std::map<std::string, GroupLoss> losses_by_group_;
+};
+
+}  // namespace
+
+bool CardWriter::is_up(Nodes nodes) const {
+  return std::ranges::any_of(nodes, [&](NodeId node) { return frame.state.nodes[index(node)].up; });
+}
+
+std::int64_t CardWriter::value(const Field& field, Nodes nodes) const {
+  std::int64_t sum = 0;
+  for (const NodeId node : nodes)
+    if (const run_file::ShownField* shown = frame.state.nodes[index(node)].field(field.id())) sum += shown->value;
+  return sum;
+}
+
+std::string CardWriter::name(Nodes nodes) const {
+  const GroupSpec* group = run.system.group_of(nodes.front());
+  if (group != nullptr && group->nodes.size() == nodes.size()) return group->name;
+  return std::string(run.file.node_name(nodes.front()));
+}
+
+void CardWriter::show(const GroupSpec& group, const std::function<Parts(Nodes, Card&)>& parts) const {
+  const auto fill = [&](Nodes nodes, Card& card) {
+    Parts added = parts(nodes, card);
+    std::erase_if(added, [](const Part& part) { return part.label.text.empty() && part.items.empty(); });
+    card.parts.insert(card.parts.begin(), std::move_iterator(added.begin()), std::move_iterator(added.end()));
+  };
+  for (const NodeId& node : group.nodes) fill({&node, 1}, content.nodes[index(node)]);
+  if (group.nodes.size() > 1) fill(group.nodes, content.groups[group.name]);
+}
+
+void CardWriter::hide(const Field& load, Card& card) const {
+  std::erase_if(card.parts, [&](const Part& part) {
+    return part.label.text == run_file::caption_of(run.file.info(), load, static_cast<std::int64_t>(part.value));
+  });
+}
+
+void CardWriter::say(Rank rank, const GroupSpec& group, std::string text) const {
+  content.conditions.push_back({rank, std::move(text), group.name});
+}
+
+void CardWriter::say_lost(const GroupSpec& group, const std::string& text) const {
+  const auto loss = std::ranges::find(losses, group.name, &DataIncident::place);
+  // The sentence without the setting's name and without advice.
+  std::string cause =
+      loss == losses.end() ? "" : loss->setting.substr(0, std::min(loss->setting.find(" ("), loss->setting.find(';')));
+  if (cause.starts_with(group.name + " ")) cause.replace(0, group.name.size(), "it");
+  say(Rank::loss, group, cause.empty() ? text : fmt::format("{}, because {}", text, cause));
+}
+
+Part count_part(std::int64_t count, std::string_view noun, std::string_view rest, Ink ink) {
+  if (count <= 0) return {};
+  return {.label = {fmt::format("{} {}", noun.empty() ? std::to_string(count) : counted(count, noun), rest), ink}};
+}
+
+Part log_part(Text label, std::int64_t end, const std::function<Item(std::int64_t)>& cell) {
+  Part part{Part::Type::log, std::move(label)};
+  part.items.reserve(kCellsMax);
+  for (std::int64_t n = std::max<std::int64_t>(0, end - kCellsMax); n < end; ++n) part.items.push_back(cell(n));
+  return part;
+}
+
+Part lost_part(std::string label, std::int64_t count) {
+  if (count <= 0) return {};
+  return log_part({std::move(label), Ink::refusing}, count,
+                  [](std::int64_t) { return Item{.style = Item::Style::lost}; });
+}
+
+std::unique_ptr<Contributor> make_contributor(const RunInput& input) { return std::make_unique<EventCards>(input); }
+
+}  // namespace orrery::scene::events

@@ -1,0 +1,310 @@
+// The cards of an event store, of its command handlers and of its event handlers.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "patterns/cqrs/cqrs_events.h"
+#include "patterns/event_sourcing/event_sourcing_events.h"
+#include "patterns/event_sourcing/store_orders.h"
+#include "presentation/patterns/event_cards.h"
+#include "presentation/patterns/event_sourcing/log_model.h"
+
+namespace orrery::scene::events {
+
+namespace {
+
+namespace es = event_sourcing;
+using picture::diagrams::entity_text;
+using picture::diagrams::LogModel;
+using picture::diagrams::text_of_event;
+
+struct LogCards {
+  using Subscription = LogModel::Subscription;
+  static constexpr std::int64_t kLongReplay = 200, kNotableLag = 10;  // events
+
+  const CardWriter& out;
+  const LogModel& model;
+  const GroupSpec& store = model.store();
+  const RecordId now = out.now;
+  const std::span<const Commit> log = model.log(now);
+
+  std::int64_t count(Name event, Nodes nodes) const { return model.recorded().count(event, nodes, now); }
+  const Record* latest(Name event, Nodes nodes) const { return model.recorded().latest(event, nodes, now); }
+
+  // nullptr if the log has no such position.
+  const Commit* event_at(std::int64_t position) const {
+    return position >= 0 && position < std::ssize(log) ? &log[static_cast<std::size_t>(position)] : nullptr;
+  }
+  const Commit* last_of(const LogModel::Positions& positions) const {
+    const auto known = positions.until(now);
+    const Commit* commit = known.empty() ? nullptr : event_at(known.back().value);
+    return commit != nullptr && commit->made <= known.back().since ? commit : nullptr;
+  }
+
+  Item event_row(const Commit& commit, bool names_entity, bool is_wrong = false) const {
+    const LogModel::State state = model.state_after(commit, now);
+    const std::string what = text_of_event(commit.event());
+    return {.text = names_entity ? entity_text(commit) : what,
+            .colour = {is_wrong || state.is_invalid ? Ink::refusing : Ink::serving},
+            .note = names_entity ? what : state.text,
+            .tip = fmt::format("Position {}: {} {} → {}", commit.position, entity_text(commit), what, state.text),
+            .subject = {"stream", std::to_string(commit.entity), store.nodes.front()}};
+  }
+
+  // The event, after the one before it in its stream.
+  Part wrong_event(const Commit& commit, std::string label) const {
+    constexpr std::int64_t kSearched = 500;
+    Part part{Part::Type::rows, {std::move(label), Ink::refusing}};
+    for (std::int64_t back = 1; back <= kSearched && part.items.empty(); ++back)
+      if (const Commit* before = event_at(commit.position - back); before != nullptr && before->entity == commit.entity)
+        part.items.push_back(event_row(*before, false));
+    part.items.push_back(event_row(commit, false, true));
+    return part;
+  }
+
+  Part latest_events() const {
+    constexpr std::size_t kStreamRows = 4, kMixedRows = 3, kCompared = 30;
+    const bool is_one_stream = std::ranges::all_of(log.last(std::min(kCompared, log.size())),
+                                                   [&](const Commit& one) { return one.entity == log.back().entity; });
+    if (log.empty()) return {.label = {"the event log is empty"}};
+    Part part{Part::Type::rows, {is_one_stream ? "latest events of " + entity_text(log.back()) : "latest events"}};
+    for (const Commit& commit : log.last(std::min(is_one_stream ? kStreamRows : kMixedRows, log.size())))
+      part.items.push_back(event_row(commit, !is_one_stream));
+    return part;
+  }
+
+  // Sagas that have stayed unfinished throughout the recent past.
+  bool is_overdue(std::int64_t LogModel::Unfinished::* what) const {
+    constexpr std::uint64_t kSamples = 32;
+    const auto from = static_cast<std::uint64_t>(out.earlier), span = static_cast<std::uint64_t>(now) - from;
+    for (std::uint64_t n = 0; n <= kSamples; ++n)
+      if (model.unfinished(RecordId{from + span * n / kSamples}).*what <= 0) return false;
+    return !model.subscriptions().empty();
+  }
+
+  Parts store_parts(Nodes nodes, Card& card) const {
+    card.state = {counted(std::ssize(log), "event")};
+    Parts parts;
+    if (const Commit* invalid = last_of(model.invalid()))
+      parts.push_back(wrong_event(
+          *invalid, fmt::format("{} became invalid, at version {}", entity_text(*invalid), invalid->version)));
+    else if (const Commit* twice = last_of(model.duplicates()))
+      parts.push_back(wrong_event(
+          *twice, fmt::format("{} stored twice, last for {}",
+                              counted(std::ssize(model.duplicates().until(now)), "event"), entity_text(*twice))));
+    else
+      parts.push_back(latest_events());
+    if (is_overdue(&LogModel::Unfinished::orders))
+      parts.push_back(count_part(model.unfinished(now).orders, "paid order", "not shipped", Ink::refusing));
+    if (is_overdue(&LogModel::Unfinished::coins))
+      parts.push_back(count_part(model.unfinished(now).coins, "coin", "sent but not received", Ink::refusing));
+    if (const Record* cut = latest(es::kTruncated, nodes))
+      parts.push_back({.label = {fmt::format("stream {} truncated, {} deleted", cut->a, counted(cut->c, "event")),
+                                 Ink::undecided}});
+    parts.push_back(count_part(count(es::kBuried, nodes), "stream", "deleted", Ink::undecided));
+    parts.push_back(count_part(count(es::kEventParked, nodes), "", "in the parked list", Ink::undecided));
+    parts.push_back(count_part(count(es::kSnapshotKept, nodes), "snapshot", "saved"));
+    return parts;
+  }
+
+  // nullptr if the node has crashed since.
+  const Record* last_replay(Nodes nodes) const {
+    const Record* load = latest(es::kAggregateLoaded, nodes);
+    return load != nullptr && load->time >= out.frame.state.nodes[index(load->node)].since ? load : nullptr;
+  }
+
+  Parts writer_parts(Nodes nodes, Card& card) const {
+    if (const std::int64_t upgrades = count(es::kUpgrade, nodes); upgrades >= std::ssize(nodes))
+      card.state = {"upgraded", Ink::good};
+    Parts parts;
+    if (const Record* failure = latest(es::kRebuildFailed, nodes); out.is_recent(failure))
+      parts.push_back({.label = {fmt::format("cannot load stream {}, no usable snapshot", failure->c), Ink::refusing}});
+    if (const Record* load = last_replay(nodes)) {
+      const Text label{
+          fmt::format("replayed {}, in {}", counted(load->a, "event"), to_text(Duration::nanoseconds(load->b))),
+          load->a > kLongReplay ? Ink::slow : Ink::quiet};
+      parts.push_back({Part::Type::queue, label, static_cast<double>(load->a)});
+    } else {
+      parts.push_back({.label = {"no state in memory"}});
+    }
+    parts.push_back(count_part(count(es::kAppendConflicted, nodes), "version conflict", "so far"));
+    parts.push_back(count_part(count(es::kCommandRecognised, nodes) + count(es::kAppendRepeated, nodes), "duplicate",
+                               "detected", Ink::good));
+    return parts;
+  }
+
+  // A recent redelivery of an event that has failed repeatedly and is not parked.
+  const Record* failing_event(Nodes nodes, const Subscription& one) const {
+    const Record *retry = latest(es::kEventRetried, nodes), *parked = latest(es::kEventParked, one.group->nodes);
+    return out.is_recent(retry) && retry->b > 2 && (parked == nullptr || parked->id < retry->id) ? retry : nullptr;
+  }
+
+  Parts reader_parts(const Subscription& one, Nodes nodes, Card& card) const {
+    out.hide(cqrs::kBehind, card);
+    const std::int64_t behind = model.behind(one, now), position = one.position.at(now);
+    if (one.position.until(now).empty()) {
+      card.state = {"not subscribed"};
+      return {};
+    }
+    if (card.state.ink != Ink::refusing && !one.group->values.has("election"))
+      card.state = {behind > 0 ? fmt::format("{} behind", behind) : "caught up",
+                    behind > kNotableLag ? Ink::slow : Ink::quiet};
+    Parts parts;
+    if (const Record* retry = failing_event(nodes, one))
+      parts.push_back({.label = {fmt::format("event {} fails, attempt {}", retry->a, retry->b), Ink::refusing}});
+    parts.push_back(log_part({counted(count(es::kEventHandled, nodes), "event") + " handled"},
+                             std::min(std::ssize(log), position + kCellsMax / 2), [&](std::int64_t n) {
+                               return Item{.style = n < position ? Item::Style::solid : Item::Style::hollow};
+                             }));
+    parts.push_back(count_part(one.repeated.count(es::kEventHandled, nodes, now), "", "handled again", Ink::refusing));
+    parts.push_back(count_part(one.late.count(es::kEventHandled, nodes, now), "", "out of order", Ink::refusing));
+    parts.push_back(count_part(count(es::kEventParked, nodes), "", "parked", Ink::undecided));
+    parts.push_back(count_part(count(es::kCompensated, nodes), "compensation", "sent", Ink::good));
+    return parts;
+  }
+
+  void say_store() const {
+    if (const Commit* invalid = last_of(model.invalid())) {
+      const GroupSpec* writers = out.run.system.group_of(invalid->writer);
+      const bool is_blind = writers != nullptr && writers->values.word("expects") == "nothing";
+      out.say(Rank::loss, store,
+              fmt::format("{} left {} with {}{}", out.name(invalid->writer), entity_text(*invalid),
+                          model.state_after(*invalid, now).text,
+                          is_blind ? ", because it appends without a version check" : ""));
+    }
+    if (const std::int64_t twice = std::ssize(model.duplicates().until(now)); twice > 0)
+      out.say(Rank::loss, store,
+              fmt::format("{} has stored {} twice, because a retried command was executed again", store.name,
+                          counted(twice, "event")));
+    const bool is_drained = std::ranges::all_of(
+        model.subscriptions(), [&](const Subscription& one) { return model.behind(one, now) <= kNotableLag; });
+    const auto ignores_old_events = [&](const GroupSpec* group) {
+      return count(es::kUpgrade, group->nodes) > 0 && !group->values.boolean("upcast");
+    };
+    if (is_overdue(&LogModel::Unfinished::orders))
+      out.say(is_drained ? Rank::failing : Rank::transition, store,
+              fmt::format("{} has {} not shipped{}", store.name, counted(model.unfinished(now).orders, "paid order"),
+                          std::ranges::any_of(model.writers(), ignores_old_events)
+                              ? ", and the upgraded code ignores their old events"
+                              : ""));
+    if (is_drained && is_overdue(&LogModel::Unfinished::coins))
+      out.say(Rank::failing, store,
+              fmt::format("Transfers of {} are debited but neither credited nor refunded",
+                          counted(model.unfinished(now).coins, "coin")));
+  }
+
+  void say_writer(const GroupSpec& group) const {
+    if (const Record* failure = latest(es::kRebuildFailed, group.nodes); out.is_recent(failure))
+      out.say(Rank::loss, group,
+              fmt::format("{} cannot load stream {}, since its old events are deleted and no snapshot replaces them",
+                          group.name, failure->c));
+    const Record* load = last_replay(group.nodes);
+    if (load == nullptr && !log.empty() && count(es::kAggregateLoaded, group.nodes) > 0 && group.nodes.size() == 1)
+      out.say(Rank::transition, group,
+              fmt::format("{} has lost its memory, but {} still has {}", group.name, store.name,
+                          counted(std::ssize(log), "event")));
+    if (load == nullptr) return;
+    const std::string events = counted(load->a, "event");
+    if (const Record* first = model.recoveries().latest(es::kAggregateLoaded, group.nodes, now))
+      out.say(out.is_recent(first) ? Rank::transition : Rank::steady, group,
+              fmt::format("After its crash {} rebuilt the state by replaying {}", out.name(first->node),
+                          counted(first->a, "event")));
+    if (count(es::kUpgrade, group.nodes) > 0 && count(es::kSnapshotKept, group.nodes) > 0)
+      out.say(Rank::transition, group,
+              fmt::format("The upgrade made the old snapshots unusable, and {} replayed up to {} for one command",
+                          group.name, counted(model.longest_replay(now), "event")));
+    if (const std::int64_t repeats =
+            count(es::kCommandRecognised, group.nodes) + count(es::kAppendRepeated, group.nodes);
+        repeats > 0)
+      out.say(Rank::steady, group,
+              fmt::format("Event ids have kept {} from being stored again", counted(repeats, "retried command")));
+    if (const std::int64_t conflicts = count(es::kAppendConflicted, group.nodes); 50 * conflicts > std::ssize(log))
+      out.say(
+          Rank::steady, group,
+          fmt::format("The version check has rejected {} from {}", counted(conflicts, "outdated append"), group.name));
+    out.say(
+        load->a > kLongReplay ? Rank::transition : Rank::steady, group,
+        fmt::format(
+            "{} replayed {} to get the state for its last command{}", group.name, events,
+            model.snapshot_of(load->c, load->id) == 0 && load->a > kLongReplay ? ", since there is no snapshot" : ""));
+  }
+
+  void say_reader(const Subscription& one) const {
+    const GroupSpec& group = *one.group;
+    const auto starts = one.position.until(now);
+    if (starts.empty())
+      return out.say(Rank::steady, group, fmt::format("{} has not subscribed to {} yet", group.name, store.name));
+    if (const std::int64_t late = one.late.count(es::kEventHandled, group.nodes, now); late > 0)
+      out.say(Rank::failing, group,
+              fmt::format("{} has handled {} out of order{}", group.name, counted(late, "event"),
+                          group.nodes.size() > 1 ? ", as its instances compete for one stream" : ""));
+    if (const std::int64_t missed = one.missed.at(now); missed > 0) {
+      out.content.nodes[index(store.nodes[0])].parts.push_back(
+          count_part(missed, "", "deleted undelivered", Ink::refusing));
+      out.say(Rank::loss, group,
+              fmt::format("{} deleted {} before {} got them", store.name, counted(missed, "event"), group.name));
+    }
+    if (const std::int64_t twice = one.parked_again.at(now); twice > 0)
+      out.say(Rank::failing, group,
+              fmt::format(
+                  "{} has parked {} twice{}", store.name, counted(twice, "poison event"),
+                  store.values.word("delivery.late_answers") == "obeyed" ? ", because it accepts late responses" : ""));
+    const auto waits_for_handlers = [&](const Link& link) {
+      return std::ranges::count(model.writers(), link.to) > 0 && link.to->values.word("answers") == "handled";
+    };
+    const std::int64_t behind = model.behind(one, now);
+    if (const auto call = std::ranges::find_if(group.links, waits_for_handlers);
+        call != group.links.end() && behind > kNotableLag)
+      out.content.conditions.insert(
+          out.content.conditions.begin(),
+          {Rank::failing,
+           fmt::format("Deadlock: {0} waits for {1}, which waits until {0} handles the new event", group.name,
+                       call->to->name),
+           group.name});
+    if (const Record* retry = failing_event(group.nodes, one))
+      out.say(
+          Rank::failing, group,
+          fmt::format("{} keeps failing on event {}, and {} keeps redelivering it", group.name, retry->a, store.name));
+    const Record* began = latest(es::kSubscriptionBegan, group.nodes);
+    const bool has_resumed = began != nullptr && began->id != starts.front().since;
+    if (const std::int64_t again = one.repeated.count(es::kEventHandled, group.nodes, now); again > 0)
+      out.say(
+          has_resumed ? Rank::failing : Rank::transition, group,
+          fmt::format(
+              "{} has handled {} again{}", group.name, counted(again, "event"),
+              has_resumed ? fmt::format(", since {} restarted from its checkpoint at {}", store.name, began->a) : ""));
+    if (began != nullptr && !has_resumed && began->b > kNotableLag && group.values.duration("begins_at") > Duration())
+      out.say(Rank::loss, group,
+              fmt::format("{} has acted on {} from before it subscribed", group.name,
+                          counted(std::min(began->b, one.position.at(now) - began->a), "old event")));
+    if (behind > kNotableLag)
+      out.say(Rank::transition, group,
+              fmt::format("{} is {} behind {}", group.name, counted(behind, "event"), store.name));
+    if (const std::int64_t parked = count(es::kEventParked, group.nodes); parked > 0)
+      out.say(Rank::steady, group,
+              fmt::format("{} has parked {}, so that {} can go on", store.name, counted(parked, "failing event"),
+                          group.name));
+    if (const std::int64_t undone = count(es::kCompensated, group.nodes); undone > 0)
+      out.say(Rank::steady, group, fmt::format("{} has compensated {}", group.name, counted(undone, "rejected step")));
+    if (behind <= kNotableLag && out.is_up(group.nodes) && out.is_up(store.nodes))
+      out.say(Rank::steady, group, fmt::format("{} keeps up with the events of {}", group.name, store.name));
+  }
+};
+
+}  // namespace
+
+void add_log_cards(const CardWriter& out, const LogModel& model) {
+  const LogCards cards{out, model};
+  out.show(model.store(), [&](Nodes nodes, Card& card) { return cards.store_parts(nodes, card); });
+  cards.say_store();
+  for (const LogModel::Subscription& one : model.subscriptions()) {
+    out.show(*one.group, [&](Nodes nodes, Card& card) { return cards.reader_parts(one, nodes, card); });
+    cards.say_reader(one);
+  }
+  for (const GroupSpec* group : model.writers()) {
+    out.show(*group, [&](Nodes nodes, Card& card) { return cards.writer_parts(nodes, card); });
+    cards.say_writer(*group);
+  }
+}
+
+}  // namespace orrery::scene::events

@@ -1,0 +1,197 @@
+#include "presentation/patterns/event_sourcing/log_model.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "kit/node_kind.h"
+#include "patterns/event_sourcing/event_sourcing_events.h"
+#include "presentation/patterns/diagrams/recorded_diagram.h"
+#include "services/data/accounts.h"
+#include "services/data/orders.h"
+#include "services/protocol/service_events.h"
+
+namespace orrery::picture::diagrams {
+
+namespace {
+
+std::span<const Name> indexed_log_events() {
+  using namespace event_sourcing;
+  static constexpr Name kNames[] = {kAggregateLoaded,   kAppendConflicted, kAppendRepeated, kCommandRecognised,
+                                    kSnapshotKept,      kTruncated,        kBuried,         kRebuildFailed,
+                                    kSubscriptionBegan, kEventHandled,     kEventRetried,   kEventParked,
+                                    kEventsMissed,      kCompensated};
+  return kNames;
+}
+
+}  // namespace
+
+const EventDomain* domain_of(const GroupSpec& group) {
+  for (const EventDomain& domain : event_domains())
+    if (group.values.has("data") && group.values.word("data") == domain.name) return &domain;
+  return nullptr;
+}
+
+std::string text_of_event(const StoredEvent& event) {
+  if (event.value == 0) return std::string(event.what.text());
+  return fmt::format("{} {}{}", event.what.text(), event.value, orders::unit_of(event.what) > 1 ? " ct" : "");
+}
+
+std::string entity_text(const Commit& commit) {
+  return fmt::format("{} {}", find_event_domain(commit.name)->entity, commit.entity);
+}
+
+LogModel::LogModel(const SystemGraph& system, const RunInfo& info, const GroupSpec& store) : store_(store), eras_(1) {
+  history_.on_start(info.nodes);
+  if (!has_event_log(*store.kind)) return;
+  writers_ = system.linked_to(store, LinkType::stores_in);
+  for (const GroupSpec* reader : system.linked_to(store, LinkType::reads))
+    if (is_kind(*reader, "event-handler")) subscriptions_.push_back({reader});
+}
+
+std::vector<Name> LogModel::events() {
+  std::vector<Name> names = CommitHistory::write_and_recovery_events();
+  names.insert(names.end(), indexed_log_events().begin(), indexed_log_events().end());
+  names.push_back(service::kEffectApplied);
+  return names;
+}
+
+bool LogModel::follow(const Record& record) {
+  if (record.kind == RecordKind::invoked && !has_event_log(*store_.kind)) commands_[record.a] = {record.name, record.c};
+  if (record.kind == RecordKind::ordered) recorded_.add(record.node, record);
+  if (record.kind == RecordKind::restarted) restarted_.insert(record.node);
+  if (record.kind != RecordKind::event && record.kind != RecordKind::restarted) return false;
+  const bool is_of_store = contains(store_, record.node);
+  const bool is_indexed = std::ranges::count(indexed_log_events(), record.name, &Name::id) > 0;
+  if (is_indexed) {
+    recorded_.add(record.node, record);
+    if (is_of_store && record.peer != kNoNode) recorded_.add(record.peer, record);
+    if (record.name == event_sourcing::kAggregateLoaded.id() &&
+        std::ranges::any_of(writers_, [&](const GroupSpec* group) { return contains(*group, record.node); })) {
+      if (restarted_.erase(record.node) > 0) recoveries_.add(record.node, record);
+      if (record.a > longest_replay_.latest()) longest_replay_.set(record.id, record.a);
+    }
+    for (Subscription& one : subscriptions_)
+      if (contains(*one.group, is_of_store ? record.peer : record.node)) follow_subscription(record, one);
+  }
+  return (is_of_store && follow_store(record)) || is_indexed;
+}
+
+void LogModel::follow_subscription(const Record& record, Subscription& subscription) {
+  using namespace event_sourcing;
+  if (record.name == kSubscriptionBegan.id()) subscription.position.set(record.id, record.a);
+  if (record.name == kEventsMissed.id()) subscription.missed.change(record.id) += record.a;
+  if (record.name != kEventHandled.id() && record.name != kEventParked.id()) return;
+  subscription.position.set(record.id, std::max(subscription.position.latest(), record.a + 1));
+  if (record.name == kEventParked.id()) {
+    parked_.set(record.id, record.a);
+    if (!subscription.parked.insert(record.a).second) subscription.parked_again.add(record.id);
+    return;
+  }
+  std::int64_t& latest = subscription.latest[record.c];
+  if (!subscription.handled.insert(record.a).second)
+    subscription.repeated.add(record.node, record);
+  else if (record.a < latest)
+    subscription.late.add(record.node, record);
+  latest = std::max(latest, record.a);
+}
+
+bool LogModel::follow_store(const Record& record) {
+  const CommitHistory::Update update = history_.follow(record);
+  if (update.kind == CommitHistory::Update::appended && history_.commits().back().form == Commit::Form::event) {
+    append(history_.commits().back());
+  } else if (update.kind == CommitHistory::Update::appended) {
+    derive(history_.commits().back());
+  } else if (update.kind == CommitHistory::Update::attributed) {
+    find_duplicates(update.commit, record.id);
+  } else if (update.kind == CommitHistory::Update::recovered && store_.nodes.size() == 1) {
+    cut_to(history_.log_length(record.node), record.id);
+  } else if (record.name == event_sourcing::kSnapshotKept.id()) {
+    snapshot_versions_[record.a].set(record.id, record.b);
+    if (const Commit* last = history_.find(record.node, record.a, record.b)) snapshots_.set(record.id, last->position);
+  }
+  return update.kind != CommitHistory::Update::none;
+}
+
+void LogModel::derive(Commit commit) {
+  const EventDomain* domain = domain_of(store_);
+  const auto command = commands_.find(commit.origin.operation);
+  if (domain == nullptr || command == commands_.end()) return;
+  const auto what = std::ranges::find(domain->operations, command->second.first, &Name::id);
+  if (what == domain->operations.end()) return;
+  const Aggregate::Decision decision =
+      aggregate_of(*domain, commit.entity)
+          .decide({.what = *what, .key = commit.entity, .value = command->second.second}, {}, {});
+  commit.form = Commit::Form::event;
+  for (const StoredEvent& event : decision.events) {
+    commit.name = event.what.id();
+    commit.version = event.version;
+    commit.value = event.value;
+    append(commit);
+  }
+}
+
+void LogModel::append(Commit commit) {
+  commit.position = std::ssize(eras_.back().log);
+  fold(commit, commit.made);
+  if (state_after(commit, commit.made).is_invalid) invalid_.set(commit.made, commit.position);
+}
+
+void LogModel::fold(const Commit& commit, RecordId event) {
+  Aggregate& aggregate = aggregate_of(*find_event_domain(commit.name), commit.entity);
+  aggregate.evolve(commit.event());
+  eras_.back().log.push_back(commit);
+  eras_.back().states.push_back(aggregate.read(commit.entity));
+
+  const auto is = [&](Name name) { return commit.name == name.id(); };
+  if (is(accounts::kSent)) unfinished_.change(event).coins += commit.value;
+  if (is(accounts::kReceived) || is(accounts::kReturned)) unfinished_.change(event).coins -= commit.value;
+  if ((is(orders::kBought) || is(orders::kPaid)) && is_shipped_.emplace(commit.entity, false).second)
+    ++unfinished_.change(event).orders;
+  if (is(orders::kShipped) && !std::exchange(is_shipped_[commit.entity], true)) --unfinished_.change(event).orders;
+}
+
+void LogModel::cut_to(std::int64_t length, RecordId since) {
+  if (length >= std::ssize(eras_.back().log)) return;
+  const std::vector<Commit> kept(eras_.back().log.begin(), eras_.back().log.begin() + length);
+  eras_.push_back({since});
+  aggregates_.clear();
+  is_shipped_.clear();
+  unfinished_.set(since, {});
+  for (const Commit& commit : kept) fold(commit, since);
+}
+
+void LogModel::find_duplicates(std::uint32_t first_commit, RecordId event) {
+  for (std::uint32_t number = first_commit; number < history_.commits().size(); ++number) {
+    const Commit& commit = history_.commits()[number];
+    if (commit.origin.operation == 0) continue;
+    const auto [known, is_new] = commits_.try_emplace({commit.origin.operation, commit.entity, commit.name}, number);
+    if (!is_new && !history_.commits()[std::exchange(known->second, number)].is_erased())
+      duplicates_.set(event, commit.position);
+  }
+}
+
+Aggregate& LogModel::aggregate_of(const EventDomain& domain, std::int64_t key) {
+  return aggregates_.try_emplace(key, domain, domain.schemas).first->second;
+}
+
+const LogModel::Era& LogModel::era_at(RecordId now) const {
+  return *std::prev(std::ranges::upper_bound(eras_, now, {}, &Era::since));
+}
+
+std::span<const Commit> LogModel::log(RecordId now) const {
+  const std::vector<Commit>& all = era_at(now).log;
+  return {all.begin(), std::ranges::upper_bound(all, now, {}, &Commit::made)};
+}
+
+LogModel::State LogModel::state_after(const Commit& commit, RecordId now) const {
+  const EventDomain& domain = *find_event_domain(commit.name);
+  const Result& state = era_at(now).states.at(static_cast<std::size_t>(commit.position));
+  return {domain.state_text(state), domain.fault != nullptr && !domain.fault(state).empty()};
+}
+
+std::int64_t LogModel::behind(const Subscription& subscription, RecordId now) const {
+  return std::max<std::int64_t>(0, std::ssize(log(now)) - subscription.position.at(now));
+}
+
+}  // namespace orrery::picture::diagrams

@@ -1,0 +1,111 @@
+// An event log, the handlers that write it and the subscriptions that read it, at any event. An event store records its
+// events. Other stores of accounts or orders record only that an operation committed, so their events are derived.
+#pragma once
+
+#include <map>
+#include <set>
+#include <tuple>
+#include <unordered_map>
+#include <vector>
+
+#include "kit/system_graph.h"
+#include "patterns/event_sourcing/aggregate.h"
+#include "presentation/patterns/diagrams/timeline.h"
+#include "presentation/patterns/event_index.h"
+#include "services/data/commit_history.h"
+
+namespace orrery::picture::diagrams {
+
+// Of a group whose `data` is kept as events; otherwise nullptr.
+const EventDomain* domain_of(const GroupSpec& group);
+// "deposited 50", "placed 2000 ct", "shipped"
+std::string text_of_event(const StoredEvent& event);
+// "account 7"
+std::string entity_text(const Commit& commit);
+
+// Refers to the system, which must outlive it.
+class LogModel {
+ public:
+  // An aggregate after one of its events.
+  struct State {
+    std::string text;
+    bool is_invalid = false;
+  };
+  // Of sagas that have begun and not ended, as in the metrics money_under_way and orders_unshipped.
+  struct Unfinished {
+    std::int64_t coins = 0, orders = 0;
+  };
+  struct Subscription {
+    const GroupSpec* group = nullptr;
+    Timeline<std::int64_t> position = {};  // after the furthest event that it has finished
+    Timeline<std::int64_t> missed = {};    // deleted before their delivery
+    EventIndex repeated = {}, late = {};
+    Tally parked_again = {};
+    std::set<std::int64_t> handled = {}, parked = {};  // positions
+    std::map<std::int64_t, std::int64_t> latest = {};  // position, by stream
+  };
+  using Positions = Timeline<std::int64_t>;
+
+  LogModel(const SystemGraph& system, const RunInfo& info, const GroupSpec& store);
+
+  static std::vector<Name> events();
+  // Also takes restarts, invocations and admin commands. True if the Record concerns the model.
+  bool follow(const Record& record);
+
+  const GroupSpec& store() const { return store_; }
+  const SystemGraph::Groups& writers() const { return writers_; }
+  const std::vector<Subscription>& subscriptions() const { return subscriptions_; }
+  std::span<const Commit> log(RecordId now) const;  // by position
+  // Of an event of log(now).
+  State state_after(const Commit& commit, RecordId now) const;
+  std::int64_t behind(const Subscription& subscription, RecordId now) const;
+  Unfinished unfinished(RecordId now) const { return unfinished_.at(now); }
+  std::int64_t longest_replay(RecordId now) const { return longest_replay_.at(now); }
+  std::int64_t snapshot_of(std::int64_t key, RecordId now) const { return value_at(snapshot_versions_, key, now); }
+
+  // A crash may since have erased the events at these positions.
+  const Positions& snapshots() const { return snapshots_; }
+  const Positions& parked() const { return parked_; }
+  const Positions& invalid() const { return invalid_; }        // they left their aggregate in an invalid state
+  const Positions& duplicates() const { return duplicates_; }  // their operation had appended the same before
+  // Under the node that made each Record; those of the store also under their peer.
+  const EventIndex& recorded() const { return recorded_; }
+  // The first load of each handler after each of its restarts.
+  const EventIndex& recoveries() const { return recoveries_; }
+
+ private:
+  // The log from the start, or from a crash that cut its end off.
+  struct Era {
+    RecordId since{};
+    std::vector<Commit> log = {};
+    std::vector<Result> states = {};
+  };
+
+  const Era& era_at(RecordId now) const;
+  bool follow_store(const Record& record);
+  void follow_subscription(const Record& record, Subscription& subscription);
+  void derive(Commit commit);
+  void append(Commit commit);
+  void fold(const Commit& commit, RecordId event);
+  void cut_to(std::int64_t length, RecordId since);
+  void find_duplicates(std::uint32_t first_commit, RecordId event);
+  Aggregate& aggregate_of(const EventDomain& domain, std::int64_t key);
+
+  const GroupSpec& store_;
+  SystemGraph::Groups writers_;
+  std::vector<Subscription> subscriptions_;
+  CommitHistory history_;
+  std::vector<Era> eras_;
+  std::map<std::int64_t, Aggregate> aggregates_;
+  std::map<std::int64_t, bool> is_shipped_;  // by paid order
+  Timeline<Unfinished> unfinished_;
+  Timeline<std::int64_t> longest_replay_;
+  std::map<std::int64_t, Timeline<std::int64_t>> snapshot_versions_;
+  Positions snapshots_, parked_, invalid_, duplicates_;
+  std::map<std::tuple<std::int64_t, std::int64_t, NameId>, std::uint32_t> commits_;  // by operation, stream and event
+  std::unordered_map<std::int64_t, std::pair<NameId, std::int64_t>> commands_;       // name and value, by operation
+  std::set<NodeId> restarted_;
+  EventIndex recorded_, recoveries_;
+};
+
+}  // namespace orrery::picture::diagrams

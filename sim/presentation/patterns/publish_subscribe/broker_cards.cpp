@@ -1,0 +1,207 @@
+// The cards of brokers: Kafka's partitions on their leaders, a topic's backlog, and MQTT's sessions.
+#include <algorithm>
+
+#include "patterns/publish_subscribe/broker_events.h"
+#include "patterns/publish_subscribe/handout_events.h"
+#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
+#include "presentation/patterns/publish_subscribe/topic_cells.h"
+
+namespace orrery::scene::events {
+
+namespace {
+
+struct BrokerCards {
+  static constexpr std::size_t kLogsMax = 4, kRowsMax = 6;
+
+  const CardWriter& out;
+  const TopicModel& model;
+  const GroupSpec& group = model.broker();
+  const RecordId now = out.now;
+
+  TopicModel::Extent extent_of(std::int32_t partition) const { return model.partitions().at(partition).at(now); }
+  const Record* latest(Name event) const { return model.recorded().latest(event, group.nodes, now); }
+
+  std::int64_t unread(std::int32_t partition) const {
+    std::int64_t most = 0;
+    for (const TopicModel::Reader& reader : model.readers()) most = std::max(most, model.lag(reader, partition, now));
+    return most;
+  }
+
+  // Of many partitions, those with the most unread messages.
+  Part partition_rows(std::vector<std::int32_t> partitions) const {
+    constexpr std::int64_t kScaleMin = 50;
+    Part part{Part::Type::rows};
+    if (partitions.size() > kRowsMax) {
+      part.label = {fmt::format("{} of {} partitions", kRowsMax, partitions.size())};
+      std::ranges::stable_sort(partitions, std::greater(), [&](std::int32_t one) { return unread(one); });
+      partitions.resize(kRowsMax);
+      std::ranges::sort(partitions);
+    }
+    std::int64_t scale = kScaleMin;
+    for (const std::int32_t partition : partitions) scale = std::max(scale, unread(partition));
+    for (const std::int32_t partition : partitions) {
+      const std::int64_t waiting = unread(partition);
+      part.items.push_back({.text = partition_name(partition),
+                            .colour = {waiting >= kScaleMin ? Ink::slow : Ink::serving},
+                            .share = static_cast<double>(waiting) / static_cast<double>(scale),
+                            .note = fmt::format("{} unread", waiting)});
+    }
+    return part;
+  }
+
+  Part replication_part(std::span<const std::int32_t> partitions) const {
+    const std::int64_t replicas = group.values.integer("replication_factor");
+    std::int64_t in_sync = replicas;
+    for (const std::int32_t partition : partitions)
+      if (extent_of(partition).in_sync > 0) in_sync = std::min(in_sync, extent_of(partition).in_sync);
+    if (replicas == 1 || partitions.empty()) return {};
+    return {.label = {fmt::format("{} of {} replicas in sync", in_sync, replicas),
+                      in_sync < replicas ? Ink::undecided : Ink::quiet}};
+  }
+
+  Parts kafka_parts(Nodes nodes, Card& card) const {
+    const bool is_whole = nodes.size() == group.nodes.size();
+    const bool is_only_topic = slot_of(group, model.topic()).count == 1;
+    std::vector<std::int32_t> led = partitions_at(model, now);
+    std::erase_if(led, [&](std::int32_t one) { return !is_whole && extent_of(one).leader != nodes[0]; });
+    if (is_whole)
+      card.state = {is_only_topic ? counted(model.published(now), "message") : ""};
+    else if (is_only_topic && card.state.ink == Ink::in_charge)
+      card.state = led.empty() ? Text{"replaced leader", Ink::undecided} : Text{"leader"};
+
+    std::int64_t lacked = 0, truncated = 0, deleted = 0;
+    for (const NodeId node : nodes) {
+      lacked += model.lacked(node, now);
+      for (const Record& cut : model.recorded().until(pubsub::kLogCut, node, now))
+        if (slot_of(group, model.topic()).has(static_cast<std::int32_t>(cut.a))) truncated += cut.b;
+    }
+    for (const std::int32_t partition : led) deleted += extent_of(partition).begin;
+    Parts parts;
+    if (!is_only_topic && !led.empty()) parts.push_back({.label = {"topic " + model.topic(), Ink::text}});
+    if (lacked > 0) parts.push_back({.label = {"elected without " + counted(lacked, "message"), Ink::refusing}});
+    if (!is_whole) parts.push_back(lost_part(counted(truncated, "message") + " truncated", truncated));
+    if (!is_whole && partitions_at(model, now).size() > kLogsMax) {
+      Part& owned = parts.emplace_back(Part{Part::Type::owned});
+      for (const std::int32_t partition : led) owned.items.push_back({partition_name(partition)});
+    } else if (led.size() > kLogsMax) {
+      parts.push_back(partition_rows(led));
+    } else {
+      for (const std::int32_t partition : led) parts.push_back(partition_cells(model, partition, model.readers(), now));
+    }
+    if (out.is_up(nodes)) parts.push_back(replication_part(led));
+    parts.push_back(count_part(deleted, "", "deleted by retention"));
+    return parts;
+  }
+
+  bool has_alarm() const {
+    const Record *began = latest(pubsub::kAlarmBegan), *ended = latest(pubsub::kAlarmEnded);
+    return began != nullptr && (ended == nullptr || ended->id < began->id) &&
+           began->time >= out.frame.state.nodes[index(began->node)].since;
+  }
+
+  // A row for each subscription or session.
+  Parts queue_parts(Nodes nodes, Card& card) const {
+    constexpr std::int64_t kScaleMin = 100;
+    const bool has_sessions = model.protocol() == TopicModel::Protocol::sessions;
+    out.hide(pubsub::kBacklog, card);
+    card.state = has_alarm() ? Text{"memory alarm", Ink::refusing} : Text{counted(model.published(now), "message")};
+    Part rows{Part::Type::rows,
+              {model.readers().empty() ? "no subscriptions"
+               : has_sessions          ? "sessions"
+                                       : "subscriptions"}};
+    const auto scale = static_cast<double>(std::max(kScaleMin, unread(0)));
+    for (const TopicModel::Reader& reader :
+         std::span(model.readers()).first(std::min(kRowsMax, model.readers().size()))) {
+      const std::int64_t backlog = model.lag(reader, now);
+      rows.items.push_back({.text = reader.name,
+                            .colour = {is_notable_lag(out, model, backlog) ? Ink::slow : Ink::serving},
+                            .share = static_cast<double>(backlog) / scale,
+                            .note = fmt::format("backlog {}", backlog),
+                            .subject = {"consumer-group", reader.group->name, reader.nodes.front()}});
+    }
+    if (model.readers().size() > kRowsMax)
+      rows.label.text = fmt::format("{} of {} {}", kRowsMax, model.readers().size(), rows.label.text);
+    const std::int64_t expired = model.recorded().count(pubsub::kExpired, nodes, now);
+    return {rows, lost_part(fmt::format("{} expired unread", expired), expired),
+            count_part(model.recorded().count(pubsub::kTakenBack, nodes, now), "", "requeued"),
+            count_part(model.recorded().count(pubsub::kTakenOver, nodes, now), "session takeover", "so far",
+                       Ink::undecided)};
+  }
+
+  void say_replication() const {
+    for (const NodeId node : group.nodes)
+      if (const std::int64_t lacked = model.lacked(node, now); lacked > 0)
+        out.say(Rank::transition, group,
+                fmt::format("{} took over without the last {} of the old leader", out.name(node),
+                            counted(lacked, "message")));
+    if (const Part part = replication_part(partitions_at(model, now)); part.label.ink != Ink::quiet)
+      out.say(Rank::transition, group, fmt::format("Partitions of {} have only {}", group.name, part.label.text));
+  }
+
+  void say_alarm() const {
+    const auto is_blocked = [](const TopicModel::Reader& reader) {
+      return reader.group->kind->name == "subscriber" && reader.group->values.has("connection_of");
+    };
+    const bool is_deadlock = std::ranges::any_of(model.readers(), is_blocked);
+    out.content.conditions.insert(out.content.conditions.begin(),
+                                  {Rank::failing,
+                                   fmt::format("A memory alarm at {} blocks publishers{}", group.name,
+                                               is_deadlock ? ", and the acknowledgements on their connection" : ""),
+                                   group.name});
+  }
+
+  // The clients of an MQTT broker that only publish have no subscription, so they get their cards here.
+  void show_connections() const {
+    for (const GroupSpec* clients : out.run.system.linked_to(group, LinkType::connects)) {
+      const bool retains = clients->values.boolean("retain") && model.published(now) > 0;
+      if (retains)
+        out.content.nodes[index(group.nodes[0])].parts.push_back(
+            {.label = {"retains the last message, from " + clients->name, Ink::undecided}});
+      out.show(*clients, [&](Nodes nodes, Card& card) {
+        if (const auto* status = out.frame.state.nodes[index(nodes[0])].field(pubsub::kAnnounced.id()))
+          return Parts{status_part(*clients, status->value == pubsub::kOnline.value(), card)};
+        return Parts{count_part(model.recorded().count(pubsub::kTakenOver, nodes, now), "time",
+                                "disconnected, same client ID", Ink::refusing)};
+      });
+    }
+    const Record* takeover = latest(pubsub::kTakenOver);
+    const auto recent = model.recorded().count(pubsub::kTakenOver, group.nodes, now) -
+                        model.recorded().count(pubsub::kTakenOver, group.nodes, out.earlier);
+    if (out.is_recent(takeover))
+      out.say(recent > 1 ? Rank::failing : Rank::transition, group,
+              fmt::format("{} disconnected {}, because another connection uses the same client ID", group.name,
+                          out.name(takeover->peer)));
+  }
+
+  // What a watcher has last heard about the clients that announce their status.
+  Part status_part(const GroupSpec& watcher, bool is_online, Card& card) const {
+    SystemGraph::Groups watched = out.run.system.linked_to(group, LinkType::connects);
+    std::erase_if(watched, [](const GroupSpec* one) { return !one->values.boolean("announces"); });
+    const std::string shows = fmt::format("shows {} as {}", watched.size() == 1 ? watched[0]->name : "a client",
+                                          is_online ? "online" : "offline");
+    if (card.state.text == pubsub::kOffline.text()) card.state = {};
+    std::string reason = is_online ? "" : " after a last will";
+    if (!is_online && watched.size() == 1)
+      for (const NodeId& node : watched[0]->nodes)
+        if (out.value(pubsub::kConnection, {&node, 1}) == pubsub::kConnected.value())
+          reason = fmt::format(" after a last will, although {} is connected", out.name(node));
+    out.say(is_online ? Rank::transition : Rank::failing, watcher, fmt::format("{} {}{}", watcher.name, shows, reason));
+    return {.label = {shows, is_online ? Ink::good : Ink::refusing}};
+  }
+};
+
+}  // namespace
+
+void add_broker_cards(const CardWriter& out, const TopicModel& model) {
+  const BrokerCards cards{out, model};
+  const bool has_offsets = model.protocol() == TopicModel::Protocol::offsets;
+  out.show(model.broker(), [&](Nodes nodes, Card& card) {
+    std::erase_if(card.parts, [](const Part& part) { return part.label.text.starts_with("serves "); });
+    return has_offsets ? cards.kafka_parts(nodes, card) : cards.queue_parts(nodes, card);
+  });
+  if (has_offsets) cards.say_replication();
+  if (cards.has_alarm()) cards.say_alarm();
+  if (model.protocol() == TopicModel::Protocol::sessions) cards.show_connections();
+}
+
+}  // namespace orrery::scene::events

@@ -1,0 +1,248 @@
+// The cards of the groups that process a topic's messages. Read models and relays have their own.
+#include <algorithm>
+
+#include <fmt/ranges.h>
+
+#include "patterns/cqrs/cqrs_events.h"
+#include "patterns/event_sourcing/event_sourcing_events.h"
+#include "patterns/publish_subscribe/broker_events.h"
+#include "patterns/publish_subscribe/handout_events.h"
+#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
+#include "presentation/patterns/publish_subscribe/topic_cells.h"
+
+namespace orrery::scene::events {
+
+namespace {
+
+using picture::diagrams::SubscriptionModel;
+
+struct ConsumerCards {
+  static constexpr std::size_t kLogsMax = 2;
+
+  const CardWriter& out;
+  const TopicModel& model;
+  const SubscriptionModel& subscription;
+  const GroupSpec& group = subscription.group();
+  const RecordId now = out.now;
+  const std::vector<std::int32_t> partitions = partitions_at(model, now);
+  const bool has_offsets = model.protocol() == TopicModel::Protocol::offsets;
+
+  std::int64_t count(Name event, Nodes nodes) const { return model.recorded().count(event, nodes, now); }
+  const Record* latest(Name event, Nodes nodes) const { return model.recorded().latest(event, nodes, now); }
+
+  // A recent failure of a message that has failed before, and that is not set aside.
+  const Record* poison(Nodes nodes) const {
+    const Record *failure = latest(pubsub::kWorkFailed, nodes), *letter = latest(pubsub::kDeadLettered, group.nodes);
+    if (!out.is_recent(failure) || failure->b < 3 || (letter != nullptr && letter->id > failure->id)) return nullptr;
+    const bool has_gone_on = subscription.counts({&failure->node, 1}, now).processed >
+                             subscription.counts({&failure->node, 1}, failure->id).processed;
+    return has_offsets && has_gone_on ? nullptr : failure;
+  }
+
+  Parts partition_parts(Nodes nodes, Card& card) const {
+    const TopicModel::Reader& reader = model.reader_at(nodes[0]);
+    const bool is_whole = nodes.size() == group.nodes.size();
+    Part owned{Part::Type::owned};
+    Parts logs;
+    std::int64_t lag = 0;
+    for (const std::int32_t partition : partitions) {
+      const NodeId owner = subscription.owner_of(partition, now);
+      if (!is_whole && owner != nodes[0]) continue;
+      const std::int64_t unread = model.lag(reader, partition, now);
+      lag += unread;
+      owned.items.push_back({partition_name(partition),
+                             {is_notable_lag(out, model, unread) ? Ink::slow : Ink::serving},
+                             owner == kNoNode ? Item::Style::pending : Item::Style::solid});
+      if (partitions.size() <= kLogsMax) logs.push_back(partition_cells(model, partition, {&reader, 1}, now));
+    }
+    const Text lag_text{fmt::format("lag {}", lag), is_notable_lag(out, model, lag) ? Ink::slow : Ink::quiet};
+    Parts parts = logs.empty() ? Parts{owned} : logs;
+    const bool is_consuming = card.state.ink == Ink::serving && out.is_up(nodes);
+    if (is_consuming) card.state = owned.items.empty() ? Text{"no partition"} : lag_text;
+    if (card.state.ink == Ink::undecided && subscription.is_rebalancing(now)) card.state.text = "rebalancing";
+    if (!is_consuming && lag > 0) parts.push_back({.label = lag_text});
+    return parts;
+  }
+
+  Part lease_part(Nodes nodes) const {
+    std::int64_t leased = 0;
+    for (const NodeId node : nodes) leased += model.leased(node, now);
+    if (!out.is_up(nodes) && leased == 0) return {};
+    const bool is_notable = !out.is_up(nodes) || is_notable_lag(out, model, leased);
+    return {Part::Type::queue,
+            {fmt::format("{} {}", leased, out.is_up(nodes) ? "unacknowledged" : "still leased to it"),
+             is_notable ? Ink::slow : Ink::quiet},
+            static_cast<double>(leased)};
+  }
+
+  Parts parts_of(Nodes nodes, Card& card) const {
+    for (const Field& load : {pubsub::kLag, pubsub::kHeld, cqrs::kBehind}) out.hide(load, card);
+    const TopicModel::Reader& reader = model.reader_at(nodes[0]);
+    if (!subscription.is_counted())
+      return {count_part(model.lag(reader, now), "", "behind"),
+              count_part(count(event_sourcing::kEventParked, nodes), "", "parked", Ink::undecided)};
+    Parts parts;
+    if (has_offsets) parts = partition_parts(nodes, card);
+    if (model.protocol() == TopicModel::Protocol::acknowledgements) parts.push_back(lease_part(nodes));
+    if (const Record* failure = poison(nodes))
+      parts.push_back({.label = {fmt::format("a message keeps failing, attempt {}", failure->b), Ink::refusing}});
+    // A loss belongs to the group, so an open group shows it once.
+    if (const std::int64_t lost = subscription.lost(now); nodes[0] == group.nodes[0])
+      parts.push_back(lost_part(nodes.size() == group.nodes.size() ? counted(lost, "message") + " lost"
+                                                                   : fmt::format("{} lost by the group", lost),
+                                lost));
+    const SubscriptionModel::Counts counts = subscription.counts(nodes, now);
+    parts.push_back(count_part(counts.repeated, "", "processed again", Ink::refusing));
+    parts.push_back(count_part(counts.late, "", "out of order", Ink::refusing));
+    parts.push_back(count_part(count(pubsub::kDeadLettered, nodes), "", "dead-lettered", Ink::undecided));
+    parts.push_back(count_part(counts.processed, "", "processed"));
+    parts.push_back(count_part(reader.filtered.at(now), "", "filtered out"));
+    parts.push_back(count_part(count(pubsub::kTransactionAborted, nodes), "transaction", "aborted"));
+    return parts;
+  }
+
+  // Empty if the Records do not tell.
+  std::string cause_of_repeats(const SubscriptionModel::Counts& counts) const {
+    const std::string& broker = model.broker().name;
+    if (count(pubsub::kSought, group.nodes) > 0) return ", after a seek to an earlier time";
+    if (2 * counts.reread < counts.repeated) return fmt::format(", because {} received them twice", broker);
+    const bool has_crashed = subscription.crashes(now) > 0;
+    if (has_offsets)
+      return has_crashed ? ", because a crash came before their offsets were committed"
+                         : ", because their offsets were not committed";
+    if (model.protocol() == TopicModel::Protocol::sessions)
+      return fmt::format(", because {} resends after a reconnect", broker);
+    if (has_crashed) return ", because a crash came before their acknowledgement";
+    const Record* requeued = latest(pubsub::kTakenBack, group.nodes);
+    return requeued != nullptr && requeued->b == 1 ? ", because it missed their acknowledgement deadline" : "";
+  }
+
+  void say_problems() const {
+    const SubscriptionModel::Counts counts = subscription.counts(group.nodes, now);
+    if (const std::int64_t lost = subscription.lost(now); lost > 0)
+      out.say_lost(group, fmt::format("{} has lost {}", group.name, counted(lost, "message")));
+    if (const Record* failure = poison(group.nodes);
+        failure != nullptr && count(pubsub::kDeadLettered, group.nodes) == 0)
+      out.say(Rank::failing, group,
+              has_offsets ? out.name(failure->node) + " keeps retrying a poison message, and all behind it wait"
+                          : group.name + " keeps retrying poison messages, which take the place of the others");
+    if (counts.repeated > 0)
+      out.say(Rank::failing, group,
+              fmt::format("{} has processed {}{}", group.name, counted(counts.repeated, "duplicate"),
+                          cause_of_repeats(counts)));
+    if (counts.late > 0 && has_offsets)
+      out.say(Rank::failing, group,
+              fmt::format("{} has processed {} out of order{}", group.name, counted(counts.late, "message"),
+                          partitions.size() > partitions_at(model, {}).size()
+                              ? ", because keys moved to the added partitions"
+                              : ""));
+    for (const NodeId& node : group.nodes)
+      if (const std::int64_t leased = model.leased(node, now); leased > 0 && !out.is_up({&node, 1}))
+        out.say(Rank::transition, group,
+                fmt::format("{} cannot redeliver {} until the leases of {} expire", model.broker().name,
+                            counted(leased, "message"), out.name(node)));
+  }
+
+  void say_rebalance() const {
+    const auto idle =
+        std::ranges::count_if(partitions, [&](std::int32_t one) { return subscription.owner_of(one, now) == kNoNode; });
+    if (idle == 0 || !out.is_up(group.nodes)) return;
+    std::vector<NodeId> awaited = group.nodes;
+    std::erase_if(
+        awaited, [&](NodeId node) { return out.value(pubsub::kMembership, {&node, 1}) != pubsub::kConsuming.value(); });
+    std::string reason;
+    if (subscription.is_rebalancing(now))
+      reason = awaited.size() == 1 ? ", while the rebalance waits for " + out.name(awaited[0])
+                                   : ", while the group rebalances";
+    out.say(Rank::transition, group,
+            fmt::format("{} reads {} of {}{}", group.name,
+                        idle == std::ssize(partitions) ? "none" : fmt::format("only {}", std::ssize(partitions) - idle),
+                        counted(std::ssize(partitions), "partition"), reason));
+  }
+
+  void say_lag() const {
+    const std::int64_t lag = model.lag(subscription, now);
+    if (!out.is_up(group.nodes) && lag > 0)
+      return out.say(Rank::transition, group,
+                     fmt::format("{} keeps {} for {}", model.broker().name, counted(lag, "message"), group.name));
+    if (!is_notable_lag(out, model, lag)) return;
+    const TopicModel::Reader& reader = model.reader_at(group.nodes[0]);
+    for (const std::int32_t partition : partitions) {
+      const NodeId owner = subscription.owner_of(partition, now);
+      if (const std::int64_t own = model.lag(reader, partition, now);
+          group.nodes.size() > 1 && owner != kNoNode && 5 * own > 4 * lag)
+        return out.say(Rank::transition, group,
+                       fmt::format("{} wait in partition {}, which gets {}% of all and only {} may read",
+                                   counted(own, "message"), partition,
+                                   100 * model.partitions().at(partition).at(now).end /
+                                       std::max<std::int64_t>(1, model.published(now)),
+                                   out.name(owner)));
+    }
+    for (const NodeId node : reader.nodes)
+      if (const std::int64_t own = model.leased(node, now); reader.nodes.size() > 1 && 5 * own > 4 * lag)
+        return out.say(
+            Rank::transition, group,
+            fmt::format("{} holds {}, which the others cannot take", out.name(node), counted(own, "message")));
+    out.say(Rank::transition, group,
+            fmt::format("{} is {} behind{}", group.name, counted(lag, "message"),
+                        lag < model.lag(subscription, out.earlier) ? ", and catching up" : ""));
+  }
+
+  void say_history() const {
+    if (const std::int64_t letters = count(pubsub::kDeadLettered, group.nodes); letters > 0)
+      out.say(Rank::steady, group,
+              fmt::format("{} has set {} aside and goes on", group.name, counted(letters, "poison message")));
+    if (const std::int64_t filtered = model.reader_at(group.nodes[0]).filtered.at(now); filtered > 0)
+      out.say(Rank::steady, group,
+              fmt::format("A filter has spared {} {} of {}", group.name, filtered,
+                          counted(model.published(now), "message")));
+    // The first one only forms the group.
+    const Record* rebalance = latest(pubsub::kRebalanceEnded, group.nodes);
+    if (const std::int64_t again = count(pubsub::kRebalanceEnded, group.nodes) - 1;
+        rebalance != nullptr && again > 0 && group.nodes.size() > 1)
+      out.say(Rank::steady, group,
+              fmt::format("{} has been through {}, and the last took {}", group.name, counted(again, "rebalance"),
+                          to_text(Duration::nanoseconds(rebalance->c))));
+  }
+};
+
+void say_fan_out(const CardWriter& out, const TopicModel& model) {
+  constexpr std::size_t kNamesMax = 3;
+  std::vector<std::string_view> names;
+  const TopicModel::Reader* last = nullptr;
+  for (const TopicModel::Reader& reader : model.readers()) {
+    if (!out.is_up(reader.nodes) || reader.processed.at(out.now) == 0 ||
+        is_notable_lag(out, model, model.lag(reader, out.now)))
+      continue;
+    names.emplace_back(reader.name);
+    last = &reader;
+  }
+  if (last == nullptr || !out.is_up(model.broker().nodes)) return;
+  std::string text = fmt::format("{} keeps up with the messages of {}", last->name, model.broker().name);
+  if (names.size() > kNamesMax)
+    text = fmt::format("{} subscribers each get their own copy of the messages", names.size());
+  else if (names.size() > 1)
+    text = fmt::format("{} and {} each get their own copy of the messages",
+                       fmt::join(names.begin(), names.end() - 1, ", "), last->name);
+  else if (last->nodes.size() > 1)
+    text = fmt::format("The instances of {} share the messages, so each goes to one of them", last->name);
+  out.say(Rank::steady, *last->group, text);
+}
+
+}  // namespace
+
+void add_consumer_cards(const CardWriter& out, const TopicModel& model) {
+  for (const SubscriptionModel& subscription : model.subscriptions()) {
+    const ConsumerRole::Effect effect = effect_of(*subscription.group().kind);
+    if (effect == ConsumerRole::Effect::view || effect == ConsumerRole::Effect::relay) continue;
+    const ConsumerCards cards{out, model, subscription};
+    out.show(cards.group, [&](Nodes nodes, Card& card) { return cards.parts_of(nodes, card); });
+    cards.say_problems();
+    if (cards.has_offsets && subscription.is_counted()) cards.say_rebalance();
+    cards.say_lag();
+    cards.say_history();
+  }
+  if (std::ranges::any_of(model.subscriptions(), &SubscriptionModel::is_counted)) say_fan_out(out, model);
+}
+
+}  // namespace orrery::scene::events

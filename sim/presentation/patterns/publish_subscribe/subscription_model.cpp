@@ -1,0 +1,99 @@
+#include "presentation/patterns/publish_subscribe/subscription_model.h"
+
+#include <algorithm>
+
+#include "patterns/publish_subscribe/broker_events.h"
+#include "patterns/publish_subscribe/handout_events.h"
+#include "patterns/publish_subscribe/mqtt/mqtt_events.h"
+#include "presentation/patterns/diagrams/recorded_diagram.h"
+#include "presentation/patterns/publish_subscribe/message_way.h"
+#include "presentation/patterns/recording_groups.h"
+
+namespace orrery::picture::diagrams {
+
+SubscriptionModel::SubscriptionModel(const RunInfo& info, const GroupSpec& group, TopicSlot slot)
+    : group_(group),
+      slot_(slot),
+      is_counted_(gui::kindRecords(*group.kind, pubsub::kMessageBegun.id())),
+      account_([&group](NodeId node) { return contains(group, node); }) {
+  account_.on_start(info);
+}
+
+bool SubscriptionModel::follow(const Record& record) {
+  using enum Problem::What;
+  if (is_counted_) account_.on_record(record);
+  for (const pubsub::DeliveryAccount::Done& done : account_.done()) {
+    Counts& member = counts_[done.member].change(record.id);
+    ++(done.is_repeated ? member.repeated : member.processed);
+    if (done.is_late) ++member.late;
+    if (done.is_reread) ++member.reread;
+    if ((done.is_repeated || done.is_late) && done.message->operation != 0)
+      problems_.push_back({done.is_repeated ? duplicated : out_of_order, done.message->operation, record.time});
+  }
+  if (!contains(group_, record.node) && !contains(group_, record.peer)) return false;
+  follow_membership(record);
+  const auto is = [&](Name name) { return record.name == name.id(); };
+  const bool is_retry =
+      ((is(pubsub::kHandedOut) || is(pubsub::kWorkFailed)) && record.b > 1) || (is(pubsub::kSentOn) && record.c == 1);
+  if ((is_retry || is(pubsub::kDeadLettered)) && gui::messageOf(record))
+    problems_.push_back({is_retry ? retried : dead_lettered, record.a, record.time});
+  return !account_.done().empty();
+}
+
+void SubscriptionModel::follow_membership(const Record& record) {
+  const auto is = [&](Name name) { return record.name == name.id(); };
+  const auto partition = static_cast<std::int32_t>(record.a / slot_.count);
+  if (record.kind == RecordKind::crashed) {
+    crashes_.add(record.id);
+    for (const auto& [owned, spans] : owners_)
+      if (spans.back().owner == record.node) assign(owned, kNoNode, record);
+  } else if (is(pubsub::kRebalanceBegan) || is(pubsub::kRebalanceEnded)) {
+    if (is_rebalancing_.latest()) rebalances_.back().to = record.time;
+    if (is(pubsub::kRebalanceBegan)) rebalances_.push_back({.from = record.time, .event = record.id});
+    is_rebalancing_.set(record.id, is(pubsub::kRebalanceBegan));
+  } else if (is(pubsub::kPartitionTaken)) {
+    assign(partition, record.node, record);
+  } else if (is(pubsub::kPartitionGivenUp) && owner_of(partition, record.id) == record.node) {
+    assign(partition, kNoNode, record);
+  }
+}
+
+void SubscriptionModel::assign(std::int32_t partition, NodeId owner, const Record& record) {
+  std::vector<Span>& spans = owners_[partition];
+  if (!spans.empty() && spans.back().owner == owner) return;
+  if (!spans.empty()) spans.back().to = record.time;
+  spans.push_back({.from = record.time, .event = record.id, .owner = owner});
+}
+
+void SubscriptionModel::find_lost(RecordId event, Instant time) {
+  const std::vector<const pubsub::DeliveryAccount::Message*> messages = account_.lost();
+  if (messages.empty() && lost_.latest() == 0) return;
+  lost_.set(event, std::ssize(messages));
+  const auto is_lost = [](const Problem& problem) { return problem.what == Problem::What::lost; };
+  std::map<std::int64_t, Instant> since;
+  for (const Problem& problem : problems_)
+    if (is_lost(problem)) since[problem.operation] = problem.since;
+  std::erase_if(problems_, is_lost);
+  for (const auto* message : messages)
+    problems_.push_back({Problem::What::lost, message->operation, message->published,
+                         since.try_emplace(message->operation, time).first->second});
+  std::ranges::stable_sort(problems_, {}, &Problem::time);
+}
+
+SubscriptionModel::Counts SubscriptionModel::counts(std::span<const NodeId> members, RecordId now) const {
+  Counts sum;
+  for (const NodeId member : members) {
+    const Counts own = value_at(counts_, member, now);
+    sum = {sum.processed + own.processed, sum.repeated + own.repeated, sum.late + own.late, sum.reread + own.reread};
+  }
+  return sum;
+}
+
+NodeId SubscriptionModel::owner_of(std::int32_t partition, RecordId now) const {
+  const auto spans = owners_.find(partition);
+  if (spans == owners_.end()) return kNoNode;
+  const auto later = std::ranges::upper_bound(spans->second, now, {}, &Span::event);
+  return later == spans->second.begin() ? kNoNode : std::prev(later)->owner;
+}
+
+}  // namespace orrery::picture::diagrams
