@@ -171,10 +171,11 @@ class Annealer {
       const double side = advance == 0 ? 0 : advance > 0 ? 0.5 : -0.5, weight = link.carries_data ? 1 : 0.4;
       const Segment line =
           segments_[i] = {from.centre() + Vec2{side * from.width, 0}, to.centre() - Vec2{side * to.width, 0}};
-      if (link.carries_data && advance <= 0) flaws += advance == 0 ? 1.0 : 1.3;
+      if (link.carries_data && advance <= 0) flaws += advance == 0 ? 1.1 : 1.8;
       flaws += weight * 0.6 * std::max(0, std::abs(advance) - 1);
       const double rise = std::abs(line.to.y - line.from.y) / room_.y;
       untidiness += weight * (rise * rise + (advance != 0 && rise > 0.002 ? 0.05 : 0));
+      if (!link.carries_data && advance != 0) untidiness += 0.4;
       for (const Rect& box : areas)
         if (&box != &from && &box != &to && line.meets(box)) flaws += 4 * weight;
       for (std::size_t other = 0; other < i; ++other)

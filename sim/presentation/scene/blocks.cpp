@@ -128,17 +128,20 @@ Block BlockMaker::make(const SceneGroup& group, Unfolding unfolding, const Densi
     std::ranges::sort(places, {}, [&](const Place& place) {
       return std::pair(group.zones[index(place.nodes[0]) - index(group.nodes[0])], place.nodes[0]);
     });
-  const auto is_cut_off = [&](const Place& place) { return std::ranges::count(group.cut_off, place.nodes[0]) > 0; };
-  const bool suits_ring = group.are_peers && group.set_size == 0 && density.open_groups > 1;
+  const auto stays_connected = [&](const Place& place) {
+    return std::ranges::count(group.cut_off, place.nodes[0]) == 0;
+  };
+  const bool suits_ring =
+      group.are_peers && group.set_size == 0 && survey_.groups.size() <= 3 && density.open_groups > 1;
   block.is_ring = !stacks && places.size() <= kRingNodesMax &&
                   (wish == "ring" ? density.open_groups > 1 : suits_ring && (wish.empty() || wish == "map"));
   if (block.is_ring) {
     // The sides of a partition stand apart, so that a straight wall divides them.
-    const auto rest = std::stable_partition(places.begin(), places.end(), is_cut_off);
+    const auto rest = std::stable_partition(places.begin(), places.end(), stays_connected);
     card.y = std::max(kCardHeightMin, std::min(card.y, std::floor((room.y - top - 12 - density.gap * 0.6) / 2)));
     const Vec2 gap{density.gap * 0.45, std::clamp(room.y - top - 12 - 2 * card.y, 0.0, density.gap * 1.2)};
     const double left = arrange_in_ring({places.begin(), rest}, 0, card, gap);
-    arrange_in_ring({rest, places.end()}, left > 0 ? left + 20 : 0, card, gap);
+    arrange_in_ring({rest, places.end()}, left + 20, card, gap);
     enclose(block, 12, top);
     return block;
   }

@@ -25,6 +25,8 @@ void draw_transfers(const Drawing& drawing);
 // Those in flight, or the hops of the overlay.
 void draw_messages(const Drawing& drawing);
 
+// The part of a way from the node up to the wall that stops it.
+Polyline up_to_wall(const Drawing& drawing, NodeId from, const Polyline& way);
 // No message passes from any of these nodes to any of those.
 bool is_walled(const Content& content, std::span<const NodeId> from, std::span<const NodeId> to);
 

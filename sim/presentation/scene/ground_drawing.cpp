@@ -26,11 +26,16 @@ void draw_ground(Sheet& sheet, const Rect& area, const SceneGroup& group, const 
   sheet.take(line);
 }
 
-// False unless one vertical line has each card of the block on its side of the wall.
-bool draw_divided(Sheet& sheet, const Block& block, const SceneGroup& group, const Wall& wall) {
+struct Division {
+  double x;
+  std::size_t on_left;  // nodes
+  bool from_is_left;
+};
+
+// The vertical line that has each card of the block on its side of the wall, if there is one.
+std::optional<Division> division_of(const Block& block, const Wall& wall) {
   const bool from_is_left = includes_all(wall.from, block.places.front().nodes);
-  const Rect& area = block.area;
-  double left_end = area.x, right_begin = area.right();
+  double left_end = block.area.x, right_begin = block.area.right();
   std::size_t on_left = 0;
   for (const Place& place : block.places) {
     if (includes_all(from_is_left ? wall.from : wall.to, place.nodes)) {
@@ -39,11 +44,20 @@ bool draw_divided(Sheet& sheet, const Block& block, const SceneGroup& group, con
     } else if (includes_all(from_is_left ? wall.to : wall.from, place.nodes)) {
       right_begin = std::min(right_begin, place.area.x);
     } else {
-      return false;
+      return std::nullopt;
     }
   }
+  if (on_left == 0 || right_begin - left_end < 24) return std::nullopt;
+  return Division{(left_end + right_begin) / 2, on_left, from_is_left};
+}
+
+// False if the wall does not divide the block by a straight line.
+bool draw_divided(Sheet& sheet, const Block& block, const SceneGroup& group, const Wall& wall) {
+  const std::optional<Division> division = division_of(block, wall);
+  if (!division) return false;
+  const auto [x, on_left, from_is_left] = *division;
+  const Rect& area = block.area;
   const std::size_t count = group.nodes.size();
-  if (on_left == 0 || on_left == count || right_begin - left_end < 24) return false;
   const auto heading = [&](std::size_t side, bool is_from) -> Text {
     if (!block.has_heading) return {};
     const std::string_view size = 2 * side > count ? "Majority" : 2 * side < count ? "Minority" : "Half";
@@ -51,7 +65,6 @@ bool draw_divided(Sheet& sheet, const Block& block, const SceneGroup& group, con
         fmt::format("{}: {} of {}{}", size, side, count, is_from && !wall.is_both_ways ? ", cannot send across" : ""),
         2 * side > count ? Ink::good : Ink::refusing};
   };
-  const double x = (left_end + right_begin) / 2;
   draw_ground(sheet, {area.x, area.y, x - 8 - area.x, area.height}, group, heading(on_left, from_is_left));
   draw_ground(sheet, {x + 8, area.y, area.right() - x - 8, area.height}, group,
               heading(count - on_left, !from_is_left));
@@ -82,6 +95,14 @@ bool is_walled(const Content& content, std::span<const NodeId> from, std::span<c
     return (includes_all(wall.from, from) && includes_all(wall.to, to)) ||
            (wall.is_both_ways && includes_all(wall.to, from) && includes_all(wall.from, to));
   });
+}
+
+Polyline up_to_wall(const Drawing& drawing, NodeId from, const Polyline& way) {
+  double length = polylineLength(way) / 2;
+  for (const Wall& wall : drawing.content.walls)
+    if (const auto division = division_of(drawing.plan.blocks[drawing.plan.seats[index(from)].block], wall))
+      length = gui::Divider{{division->x, 0}, {division->x, 1}}.crossing(way).value_or(length);
+  return slice(way, 0, length);
 }
 
 void draw_grounds(const Drawing& drawing) {

@@ -19,7 +19,8 @@ struct End {
 struct Line {
   End from, to;
   double rate = 0, failing = 0;
-  bool is_minor = false;  // control or replication: thin, and without its rate
+  bool is_minor = false;   // control or replication: thin, and without its rate
+  bool is_within = false;  // a group
   LinkNote note = {};
 
   bool is_failing() const { return failing > 0.02 * rate; }
@@ -44,6 +45,12 @@ Text rate_label(const Line& line) {
   return {fmt::format("{}, {:.0f}% fail", rate, 100 * std::min(1.0, line.failing / line.rate)), Ink::refusing};
 }
 
+// The upper or lower end of a column, where a line does not cross those to its cards.
+Rect end_towards(const Rect& column, const Rect& other) {
+  if (std::abs(other.centre().y - column.centre().y) < 40) return column;
+  return {column.x, other.centre().y < column.centre().y ? column.y + 1 : column.bottom() - 28, column.width, 27};
+}
+
 // One line, or one for each card at an end where lines can reach them all.
 std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
   constexpr std::size_t kFanMax = 6;
@@ -59,7 +66,7 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
   const bool concerns_whole =
       std::ranges::any_of(notes, [](const LinkNote* note) { return note->endpoint == kNoNode; });
   std::vector<Line> lines;
-  if (link.carries_data && is_sideways && !concerns_whole) {
+  if (link.carries_data && is_sideways && !concerns_whole && !drawing.survey.is_large()) {
     if (to.is_column || to.is_ring)
       for (const Place& place : to.places)
         lines.push_back(measured(drawing.content, whole.from, {place.area, place.nodes}));
@@ -71,6 +78,10 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
   if (lines.empty() || lines.size() > (to.is_ring ? 2 : kFanMax)) lines = {whole};
   for (Line& line : lines) {
     line.is_minor = !link.carries_data;
+    if (line.is_minor && is_sideways) {
+      if (to.is_column) line.to.area = end_towards(to.area, from.area);
+      if (from.is_column) line.from.area = end_towards(from.area, to.area);
+    }
     for (const LinkNote* note : notes) {
       if (note->endpoint != kNoNode && !line.to.has(note->endpoint) && !line.from.has(note->endpoint)) continue;
       const bool is_partial = note->endpoint != kNoNode && line.to.has(note->endpoint) && line.to.nodes.size() > 1;
@@ -89,13 +100,22 @@ std::vector<Line> lines_within(const Content& content, const Block& block) {
   for (const Place& from : block.places)
     for (const Place& to : block.places) {
       Line line = measured(content, {from.area, from.nodes}, {to.area, to.nodes});
-      line.is_minor = true;
+      line.is_minor = line.is_within = true;
       const bool leads =
           content.nodes[index(from.nodes[0])].state.ink == Ink::in_charge && !is_walled(content, from.nodes, to.nodes);
       if (&from != &to && (line.rate > 0 || leads)) lines.push_back(line);
     }
   if (lines.size() > 2 * block.places.size()) lines.clear();
   return lines;
+}
+
+// As a fault names it.
+std::string selector_of(const Drawing& drawing, const End& end) {
+  const SceneGroup& group = drawing.survey.groups[drawing.plan.seats[index(end.nodes[0])].block];
+  if (end.nodes.size() == group.nodes.size()) return group.name;
+  std::string names;
+  for (const NodeId node : end.nodes) names.append(names.empty() ? "" : " and ").append(group.name_of(node));
+  return names;
 }
 
 void draw_switch(Sheet& sheet, Vec2 hinge, Vec2 contact, LinkNote::Switch state) {
@@ -111,8 +131,7 @@ void draw_switch(Sheet& sheet, Vec2 hinge, Vec2 contact, LinkNote::Switch state)
 
 void draw_line(const Drawing& drawing, const Line& line, const Polyline& way) {
   Sheet& sheet = drawing.sheet;
-  const bool is_within =
-      drawing.plan.seats[index(line.from.nodes[0])].block == drawing.plan.seats[index(line.to.nodes[0])].block;
+  const bool is_within = line.is_within;
   const bool is_busy = line.rate > 0 && (!line.is_minor || is_within);
   const bool is_cut = is_walled(drawing.content, line.from.nodes, line.to.nodes);
   const Ink ink = !is_busy ? Ink::quiet : line.is_failing() || is_cut ? Ink::refusing : Ink::serving;
@@ -122,13 +141,16 @@ void draw_line(const Drawing& drawing, const Line& line, const Polyline& way) {
     Shape& shape = sheet.line(part, tinted(is_live ? ink : Ink::quiet, 0.5), is_live ? width : 1.4);
     shape.is_dashed = !is_live && !is_within;
     shape.has_arrow = is_last && (is_live || !line.is_minor);
-    shape.subject = {"link", {}, line.from.nodes.front(), line.to.nodes.front()};
+    shape.subject = {"link", fmt::format("{} <-> {}", selector_of(drawing, line.from), selector_of(drawing, line.to)),
+                     line.from.nodes.front(), line.to.nodes.front()};
     shape.tip = rate_label(line).text;
   };
   const double length = polylineLength(way), half_gap = std::min(16.0, length / 4);
   const bool is_open = line.note.breaker == LinkNote::Switch::open;
   if (is_cut && is_within) {
-    // The wall shows the cut.
+    const Polyline part = up_to_wall(drawing, line.from.nodes[0], way);
+    stroke(part, true, false);
+    sheet.cross(part.back());
   } else if (is_cut || line.note.breaker != LinkNote::Switch::none) {
     const Polyline before = slice(way, 0, length / 2 - half_gap), after = slice(way, length / 2 + half_gap, length);
     stroke(before, is_busy && !is_open, false);
@@ -142,6 +164,8 @@ void draw_line(const Drawing& drawing, const Line& line, const Polyline& way) {
       draw_switch(sheet, before.back(), after.front(), line.note.breaker);
     }
   } else {
+    // A line that a wall does not concern passes over it.
+    if (!drawing.content.walls.empty() && !is_within && is_busy) sheet.line(way, {Ink::ground}, width + 8);
     stroke(way, is_busy, true);
   }
   if (!is_busy || is_cut || is_open || drawing.overlay.names_messages || !drawing.overlay.hops.empty()) return;
@@ -161,13 +185,20 @@ void draw_links(const Drawing& drawing) {
   for (const Block& block : drawing.plan.blocks)
     if (block.is_ring) append(lines_within(drawing.content, block));
   for (const GroupLink& link : drawing.survey.links) append(lines_of(drawing, link));
-  const auto way_of = [&](const Line& line) { return drawing.plan.router.way(line.from.area, line.to.area); };
+  const auto way_of = [&](const Line& line) {
+    const Router& router = drawing.plan.router;
+    return line.is_within ? router.direct_way(line.from.area, line.to.area) : router.way(line.from.area, line.to.area);
+  };
   for (const Line& line : lines) draw_line(drawing, line, way_of(line));
   if (!drawing.overlay.hops.empty()) return;
   // Notes choose their places before the rates do.
   for (const Line& line : lines) drawing.sheet.label(way_of(line), line.note.label, 84);
+  const auto is_notable = [&](const Line& line) {
+    return !drawing.survey.is_large() || line.is_failing() ||
+           drawing.survey.groups[drawing.plan.seats[index(line.from.nodes[0])].block].are_clients;
+  };
   for (const Line& line : lines)
-    if (line.note.label.text.empty())
+    if (line.note.label.text.empty() && is_notable(line))
       drawing.sheet.label(way_of(line), rate_label(line),
                           line.is_failing() || line.note.breaker != LinkNote::Switch::none ? 36 : 0);
 }

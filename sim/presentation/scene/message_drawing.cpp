@@ -18,12 +18,24 @@ Polyline way_between(const Plan& plan, NodeId from, NodeId to, double length_min
   if (source == target)
     return source->dot_pitch > 0 ? Polyline{plan.spot_of(from).centre(), plan.spot_of(to).centre()} : Polyline{};
   const Block &first = plan.blocks[plan.seats[index(from)].block], &second = plan.blocks[plan.seats[index(to)].block];
+  if (&first == &second && first.is_ring && length_min == 0) return plan.router.direct_way(source->area, target->area);
   if (&first == &second)
     return plan.router.way(source->area, target->area, std::max(length_min, first.is_ring ? 0.0 : 40.0));
   const auto end = [](const Block& block, const Place& place) {
     return block.is_column || block.is_ring ? place.area : block.area;
   };
   return plan.router.way(end(first, *source), end(second, *target), length_min);
+}
+
+// One message among dozens a second needs no name: its line has the rate.
+bool is_routine(const Drawing& drawing, const Flight& flight) {
+  const auto groups_of = [&](NodeId one, NodeId other) {
+    return std::minmax({drawing.plan.seats[index(one)].block, drawing.plan.seats[index(other)].block});
+  };
+  double rate = 0;
+  for (const Traffic& traffic : drawing.content.traffic)
+    if (groups_of(traffic.from, traffic.to) == groups_of(flight.from, flight.to)) rate += traffic.rate;
+  return !drawing.overlay.names_all && (rate >= 30 || drawing.survey.is_large());
 }
 
 void draw_hops(const Drawing& drawing) {
@@ -84,29 +96,29 @@ void draw_transfers(const Drawing& drawing) {
 }
 
 void draw_messages(const Drawing& drawing) {
-  constexpr std::size_t kMessagesMax = 200, kNamedMax = 8;
+  constexpr std::size_t kMessagesMax = 200, kNamedMax = 6, kOnOneWayMax = 2;
   if (!drawing.overlay.hops.empty()) return draw_hops(drawing);
-  std::set<std::pair<const Place*, const Place*>> named;
-  std::size_t count = 0;
+  std::map<std::pair<const Place*, const Place*>, std::size_t> on_way;
+  std::size_t count = 0, named = 0;
   for (const Flight& flight : drawing.content.flights) {
     const bool is_vote = flight.look == MessageLook::vote || flight.look == MessageLook::vote_reply;
     if ((flight.is_hidden && !drawing.shows_hidden) || (!drawing.overlay.names_messages && !is_vote)) continue;
+    const Place *from = drawing.plan.place_of(flight.from), *to = drawing.plan.place_of(flight.to);
+    const std::size_t earlier = on_way[{from, to}]++;
+    if (from != to && earlier >= kOnOneWayMax) continue;
+    // A stream retransmits across a partition for as long as it lasts. Only new messages are shown at the wall.
+    const bool is_stopped = is_walled(drawing.content, {&flight.from, 1}, {&flight.to, 1});
+    if (is_stopped && drawing.time - flight.sent > Duration::milliseconds(20)) {
+      --on_way[{from, to}];
+      continue;
+    }
     Polyline way = way_between(drawing.plan, flight.from, flight.to);
     if (way.empty()) continue;
     if (++count > kMessagesMax) break;
-    const bool is_stopped = flight.is_lost && is_walled(drawing.content, {&flight.from, 1}, {&flight.to, 1});
-    if (is_stopped) way = slice(way, 0, polylineLength(way) / 2);
+    if (is_stopped) way = up_to_wall(drawing, flight.from, way);
     const Ink ink = is_stopped ? Ink::refusing : flight.name.ink;
-    const Place *from = drawing.plan.place_of(flight.from), *to = drawing.plan.place_of(flight.to);
-    // One request among hundreds a second needs no name: its line has the rate.
-    double rate = 0;
-    if (from != to && named.size() < kNamedMax)
-      for (const Traffic& traffic : drawing.content.traffic)
-        if (std::minmax({drawing.plan.place_of(traffic.from), drawing.plan.place_of(traffic.to)}) ==
-            std::minmax({from, to}))
-          rate += traffic.rate;
-    if (from != to && named.size() < kNamedMax && (is_vote || rate < 100) &&
-        named.insert(std::minmax({from, to})).second) {
+    if (from != to && earlier == 0 && named < kNamedMax && (is_vote || !is_routine(drawing, flight))) {
+      ++named;
       drawing.sheet.line(way, tinted(ink, 0.5), 1.2).has_arrow = !is_stopped;
       if (is_stopped) drawing.sheet.cross(way.back());
       drawing.sheet.label(way, {flight.name.text, ink}, 12);

@@ -59,8 +59,8 @@ double draw_gauge(Sheet& sheet, const Part& part, const Rect& room) {
 
 double draw_queue(Sheet& sheet, const Part& part, const Rect& room) {
   const std::size_t places = times_within(room.width, kQueuePitch), waiting = times_within(part.value, 1);
-  for (std::size_t i = 0; i < std::min(places, waiting); ++i) {
-    Colour colour = accent_of(part);
+  for (std::size_t i = 0; i < std::min(places, std::max<std::size_t>(waiting, 6)); ++i) {
+    Colour colour = i < waiting ? accent_of(part) : tinted(Ink::hairline, 0.7);
     // A longer queue fades out.
     if (waiting > places) colour.opacity = std::min(1.0, static_cast<double>(places - i) / 4);
     sheet.dot({room.x + 4 + kQueuePitch * static_cast<double>(i), room.y + 5}, 4, colour);

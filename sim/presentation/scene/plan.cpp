@@ -18,11 +18,12 @@ struct Choice {
   double cost;  // in the unit of Arrangement::flaws
 };
 constexpr Choice kChoices[] = {
-    {{1.34, 250, 280, 92, 100, 4}, 0}, {{1.17, 250, 280, 80, 96, 4}, 0.2}, {{1.09, 250, 280, 76, 88, 4}, 0.4},
-    {{1, 260, 280, 76, 84, 4}, 0.6},   {{1, 215, 260, 74, 76, 3}, 1.1},    {{1, 185, 240, 72, 68, 3}, 1.9},
-    {{1, 215, 240, 72, 72, 1}, 2.2},   {{1, 176, 190, 54, 62, 1}, 3},      {{1, 152, 130, 54, 54, 1}, 5},
-    {{1, 136, 100, 54, 48, 1}, 8},     {{1, 176, 150, 54, 60, 0}, 9},      {{1, 136, 76, 54, 48, 0}, 12},
-    {{1, 124, 56, 54, 36, 0}, 20},     {{1, 70, 30, 30, 18, 2}, 200},      {{1, 56, 30, 30, 14, 0}, 200.5},
+    {{1.5, 260, 280, 92, 130, 4}, 0},   {{1.34, 250, 280, 92, 100, 4}, 0.1}, {{1.17, 250, 280, 80, 96, 4}, 0.2},
+    {{1.09, 250, 280, 76, 88, 4}, 0.4}, {{1, 260, 280, 76, 84, 4}, 0.6},     {{1, 215, 260, 74, 76, 3}, 1.1},
+    {{1, 185, 240, 72, 68, 3}, 1.9},    {{1, 215, 240, 72, 72, 1}, 2.2},     {{1, 176, 190, 54, 62, 1}, 3},
+    {{1, 152, 130, 54, 54, 1}, 5},      {{1, 136, 100, 54, 48, 1}, 8},       {{1, 176, 150, 54, 60, 0}, 9},
+    {{1, 136, 76, 54, 48, 0}, 12},      {{1, 124, 56, 54, 36, 0}, 20},       {{1, 70, 30, 30, 18, 2}, 200},
+    {{1, 56, 30, 30, 14, 0}, 200.5},
 };
 constexpr Density kStacked{1, 260, 260, 0, 0, 3}, kOverflowing{1, 136, 76, 54, 48, 0};
 
@@ -95,7 +96,13 @@ class Planner {
     if (!arranged.fits || cost + arranged.flaws >= least_) return;
     for (std::size_t i = 0; i < shown_.size(); ++i) {
       Block& block = plan.blocks[shown_[i]];
-      block.area.x = std::round(arranged.areas[i].x + margin.x);
+      // Single cards of one column have the same width.
+      const double middle = arranged.areas[i].centre().x;
+      if (block.places.size() == 1)
+        for (const Rect& other : arranged.areas)
+          if (std::abs(other.centre().x - middle) < 1 && other.width <= density.card_width + 16)
+            block.area.width = block.places[0].area.width = std::max(block.area.width, other.width);
+      block.area.x = std::round(middle - block.area.width / 2 + margin.x);
       block.area.y = std::round(arranged.areas[i].y + margin.y);
       for (Place& place : block.places) {
         place.area.x += block.area.x;

@@ -82,6 +82,12 @@ Polyline Router::search(const Rect& from, const Rect& to, double length_min) con
                                                                         : 150);
       if (out == in) consider(curve(port(from, out), port(to, in), 56), out == kLeft ? 220 : 120);
     }
+  if (const double y = from.centre().y; across > 120 && (y < to.y - 16 || y > to.bottom() + 16)) {
+    const Rect near_end{to.x, to.y, std::min(to.width, 80.0), to.height};
+    Polyline way = curve({{to.x - 30, y}, kRight}, port(near_end, y < to.y ? kUp : kDown));
+    way.insert(way.begin(), port(from, kRight).at);
+    consider(way, 60);
+  }
   for (const Rect& card : cards_) {
     if (across > 120)
       for (const double y : {card.y - 14, card.bottom() + 14})
@@ -95,6 +101,15 @@ Polyline Router::search(const Rect& from, const Rect& to, double length_min) con
       }
   }
   return best;
+}
+
+Polyline Router::direct_way(const Rect& from, const Rect& to) const {
+  if (from.bottom() >= to.y && to.bottom() >= from.y) return way(from, to);
+  const double down = from.y < to.y ? 1 : -1;
+  const Vec2 lean{std::clamp((to.centre().x - from.centre().x) / 6, -from.width / 3, from.width / 3), 0};
+  const Polyline straight{port(from, {0, down}).at + lean, port(to, {0, -down}).at - lean};
+  const auto is_between = [&](const Rect& card) { return card.contains(pose_at(straight, 0.5).at); };
+  return std::ranges::any_of(cards_, is_between) ? way(from, to) : straight;
 }
 
 Polyline Router::way(const Rect& from, const Rect& to, double length_min) const {

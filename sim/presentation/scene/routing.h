@@ -19,6 +19,9 @@ class Router {
   // it.
   Polyline way(const Rect& from, const Rect& to, double length_min = 0) const;
 
+  // A straight line if no card is in its way.
+  Polyline direct_way(const Rect& from, const Rect& to) const;
+
  private:
   Polyline search(const Rect& from, const Rect& to, double length_min) const;
   double length_hidden(const Polyline& way) const;

@@ -27,6 +27,7 @@ struct Overlay {
   bool names_messages = true;  // paused or in slow motion: single messages, in place of dots that stand for a rate
   std::optional<NodeId> selected = {};
   std::vector<gui::Hop> hops = {};  // of a followed request or a causal chain: numbered, in place of other messages
+  bool names_all = false;           // in slow motion: also the messages on busy lines
 };
 
 struct Rect {

@@ -44,7 +44,18 @@ Survey structure_of(const gui::LayoutInput& input, const Scenario* scenario) {
     survey.groups.back().names.push_back(node.name);
     survey.groups.back().zones.push_back(node.zone);
   }
+  for (SceneGroup& group : survey.groups)
+    if (group.nodes.size() == 1) group.names = {group.name};
   add_links(survey, input.links);
+  for (const GroupLink& link : survey.links) {
+    if (link.carries_data) continue;
+    // Candidates that share a coordinator do not talk to one another, and the coordinator is rarely the subject.
+    if (survey.groups[link.to].are_peers) survey.groups[link.from].are_peers = false;
+    const auto has_data = [&](const GroupLink& other) {
+      return other.carries_data && (other.from == link.to || other.to == link.to);
+    };
+    if (std::ranges::none_of(survey.links, has_data)) survey.groups[link.to].interest = -2;
+  }
   if (scenario == nullptr) return survey;
   survey.wish = scenario->show.layout;
   for (SceneGroup& group : survey.groups) {

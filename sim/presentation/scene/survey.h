@@ -34,6 +34,9 @@ struct Survey {
   std::vector<GroupLink> links;  // at most one for each pair of groups
   std::vector<Content> samples;
   std::string wish;  // `show.layout`
+
+  // A large system shows fewer routine figures.
+  bool is_large() const { return groups.size() > 9; }
 };
 
 Survey survey_of(ContentReader& reader);
