@@ -8,7 +8,6 @@
 #include "gui/reference_runs.h"
 #include "patterns/ambassador/ambassador_events.h"
 #include "presentation/patterns/breaker_history.h"
-#include "presentation/patterns/election.h"
 #include "presentation/patterns/proxy_requests.h"
 #include "views/panels/panel.h"
 #include "views/panels/panel_view.h"
@@ -71,38 +70,6 @@ TEST_CASE("a run whose nodes show their state in words has a panel of states, wh
   CHECK(has(offered(*election), "states"));
   CHECK(has(offered(*breaker), "states"));
   CHECK_FALSE(has(offered(*slowReplica().session()), "states"));
-}
-
-TEST_CASE("a candidate's votes are a majority, itself included") {
-  const auto session = leaderCrash().session();
-  const auto elected =
-      session->file().events_of(RecordKind::event, name_id("became_leader"), RecordId{1}, 2).back().record;
-  const auto votes = votesBetween(session->file(), {Instant::at(2_s), elected.time - Instant::at(2_s)}, 100);
-  std::int64_t forIt = 0;
-  for (const Vote& vote : votes)
-    if (vote.candidate == elected.node && vote.term == elected.a) ++forIt;
-  CHECK(forIt >= elected.b);
-}
-
-TEST_CASE("the logs are what the servers' events made them, and a crashed server's stays as it was") {
-  const auto session = leaderCrash().session();
-  const auto crash = session->file().events_of(RecordKind::crashed, kNoName, RecordId{1}, 1).front().record;
-  std::vector<NodeId> servers;
-  for (std::uint32_t i = 0; i < 5; ++i) servers.push_back(NodeId{i});
-  const RecordId then = session->file().last_until(Instant::at(4_s));
-  const LogGrid grid = logGridAt(session->file(), then, servers, 12);
-  REQUIRE(grid.rows.size() == 5);
-  std::int64_t most = 0;
-  for (const LogRow& row : grid.rows) most = std::max(most, row.last);
-  CHECK(grid.first + 12 - 1 == most);
-  for (const LogRow& row : grid.rows) {
-    const auto latest = session->file().latest_of(RecordKind::event, name_id("entry_appended"), row.node, then, 1);
-    CHECK(row.last == latest.front().record.a);
-    CHECK(row.applied <= row.last);
-    if (row.node == crash.node) CHECK(row.last < most);
-    for (std::size_t i = 0; i < row.terms.size(); ++i)
-      CHECK((row.terms[i] != 0) == (grid.first + static_cast<std::int64_t>(i) <= row.last));
-  }
 }
 
 TEST_CASE("a breaker's states follow one another without a gap, and its counts are those of the events") {

@@ -1,6 +1,7 @@
 // The table of what the patterns add to the scene.
 #include "presentation/cards/content_reader.h"
 #include "presentation/patterns/event_cards.h"
+#include "presentation/patterns/replicas/replica_cards.h"
 
 namespace orrery::scene {
 
@@ -9,6 +10,9 @@ std::vector<std::unique_ptr<Contributor>> pattern_contributors([[maybe_unused]] 
   // Calls.
 
   // Leaders, replicas and shards.
+  for (const auto make : {replicas::raft_cards, replicas::database_cards, replicas::shard_cards,
+                          replicas::candidate_cards, replicas::config_cards})
+    for (const GroupSpec& group : input.system.groups()) all.push_back(make(input, group));
 
   // Events.
   all.push_back(events::make_contributor(input));

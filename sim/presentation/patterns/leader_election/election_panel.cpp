@@ -8,11 +8,13 @@
 
 #include "patterns/leader_election/classic/classic_events.h"
 #include "presentation/patterns/leader_election/candidacies.h"
-#include "presentation/patterns/election.h"
+#include "presentation/patterns/leader_election/raft_model.h"
 #include "presentation/patterns/panels/outage_spans.h"
 #include "presentation/patterns/panels/panel_kinds.h"
 #include "presentation/patterns/recording_groups.h"
+#include "presentation/record_feed.h"
 #include "presentation/run_scenario.h"
+#include "presentation/timeline_axis.h"
 #include "run/state_text.h"
 #include "services/election/candidate_events.h"
 #include "services/election/election_events.h"
@@ -28,7 +30,8 @@ class ElectionPanel final : public PanelSource {
         roles_(file, election::kRole.id()),
         terms_(file, election::kTerm.id()),
         outages_(file),
-        candidacies_(file, roles_, outages_) {
+        candidacies_(file, roles_, outages_),
+        feed_(file, RaftModel::events(), {RecordKind::restarted}) {
     for (const run_file::Link& link : file.links())
       if (const std::size_t size = gui::setSizeOf(link); size > 0) set_sizes_[link.from] = size;
   }
@@ -49,7 +52,7 @@ class ElectionPanel final : public PanelSource {
            std::ranges::any_of(gui::groupsWhoseKind(file, has_terms), has_rivals);
   }
 
-  bool read(std::size_t /*events*/) override {
+  bool read(std::size_t events) override {
     roles_.update();
     terms_.update();
     outages_.update();
@@ -60,7 +63,7 @@ class ElectionPanel final : public PanelSource {
     find_clusters();
     for (const std::vector<NodeId>& cluster : clusters_)
       for (const NodeId node : cluster) rows_.push_back({node, nullptr});
-    return false;
+    return feed_.read(events, [this](const run_file::Event& event) { model_.follow(event.record); });
   }
 
   std::vector<Lane> lanes(const Viewport& viewport) override {
@@ -107,9 +110,11 @@ class ElectionPanel final : public PanelSource {
         text += fmt::format("{}: {}\n", file_.node_name(node), candidate_text(node, frame.time));
     }
     for (const std::vector<NodeId>& cluster : clusters_)
-      for (const gui::LogRow& log : gui::logGridAt(file_, frame.event, cluster, 1).rows)
-        text += fmt::format("{}: {}; log up to {}, applied up to {}\n", file_.node_name(log.node),
-                            server_text(log.node, frame.time), log.last, log.applied);
+      for (const NodeId node : cluster) {
+        const RaftModel::Log log = model_.log(node, frame.event);
+        text += fmt::format("{}: {}; log up to {}, applied up to {}\n", file_.node_name(node),
+                            server_text(node, frame.time), log.last, log.applied);
+      }
     return text;
   }
 
@@ -226,13 +231,13 @@ class ElectionPanel final : public PanelSource {
 
   // A diamond at the voter, and a line from there to the candidate, which has a segment in each lane that it crosses.
   void add_votes(std::vector<Lane>& lanes, const Axis& axis) const {
-    constexpr std::size_t kMostVotes = 4000, kLongestLine = 12;
+    constexpr std::size_t kLongestLine = 12;
     std::map<NodeId, std::size_t> row_of;
     for (std::size_t row = 0; row < rows_.size(); ++row) row_of[rows_[row].node] = row;
     std::set<std::pair<std::size_t, std::int64_t>> drawn;
-    for (const gui::Vote& vote : gui::votesBetween(file_, {axis.from(), axis.to() - axis.from()}, kMostVotes)) {
-      if (!row_of.contains(vote.voter) || !row_of.contains(vote.candidate)) continue;
-      const std::size_t voter = row_of[vote.voter], candidate = row_of[vote.candidate];
+    for (const Record& vote : model_.votes_between(axis.from(), axis.to())) {
+      if (!row_of.contains(vote.node) || !row_of.contains(vote.peer)) continue;
+      const std::size_t voter = row_of[vote.node], candidate = row_of[vote.peer];
       const double x = axis.x(vote.time), y = kUpper.middle();
       if (!drawn.emplace(voter, static_cast<std::int64_t>(x / axis.pixel() / 3)).second) continue;
       const auto [top, bottom] = std::minmax(voter, candidate);
@@ -240,11 +245,11 @@ class ElectionPanel final : public PanelSource {
         for (std::size_t row = top; row <= bottom; ++row)
           lanes[row].shapes.push_back(
               line_through({{x, row == top ? y : 0}, {x, row == bottom ? y : kHeight}}, {Ink::text}));
-      Shape& diamond = lanes[voter].shapes.emplace_back(marker_at({x, y}, Symbol::diamond, 5, {Ink::term, vote.term}));
+      Shape& diamond = lanes[voter].shapes.emplace_back(marker_at({x, y}, Symbol::diamond, 5, {Ink::term, vote.a}));
       diamond.stroke = {Ink::text};
-      diamond.tip = fmt::format("{} votes for {} in term {}", file_.node_name(vote.voter),
-                                file_.node_name(vote.candidate), vote.term);
-      diamond.event = vote.event;
+      diamond.tip =
+          fmt::format("{} votes for {} in term {}", file_.node_name(vote.node), file_.node_name(vote.peer), vote.a);
+      diamond.event = vote.id;
     }
   }
 
@@ -267,10 +272,11 @@ class ElectionPanel final : public PanelSource {
     return status_of(shown == all.end() ? all.front() : *shown, time);
   }
 
-  Lane log_lane(const gui::LogGrid& grid, const gui::LogRow& log, double width) const {
-    Lane lane = node_lane(file_, log.node, 20);
-    for (std::size_t column = 0; column < grid.columns; ++column) {
-      const std::int64_t entry = grid.first + static_cast<std::int64_t>(column), term = log.terms[column];
+  Lane log_lane(NodeId node, RecordId now, std::int64_t first, std::size_t columns, double width) const {
+    const RaftModel::Log log = model_.log(node, now);
+    Lane lane = node_lane(file_, node, 20);
+    for (std::size_t column = 0; column < columns; ++column) {
+      const std::int64_t entry = first + static_cast<std::int64_t>(column), term = model_.term_of(log, entry);
       if (entry > log.last) break;
       const double left = 4 + width * static_cast<double>(column);
       const Colour hue = term > 0 ? Colour{Ink::term, term} : Colour{Ink::hairline};
@@ -281,15 +287,15 @@ class ElectionPanel final : public PanelSource {
       cell.text_size = 10;
       cell.align = Align::centre;
     }
-    if (log.last < grid.first)
+    if (log.last < first)
       lane.shapes.push_back(
           label_at({4, 10}, log.last > 0 ? fmt::format("ends at entry {}", log.last) : "empty", Ink::quiet));
-    lane.shapes.push_back(label_at({10 + width * static_cast<double>(grid.columns), 10},
+    lane.shapes.push_back(label_at({10 + width * static_cast<double>(columns), 10},
                                    fmt::format("applied {} of {}", log.applied, log.last), Ink::quiet));
     return lane;
   }
 
-  // Each log costs several queries for every frame, so their number is limited. The selected node's are always shown.
+  // The number of logs is limited. The selected node's are always shown.
   std::vector<Lane> log_lanes(RecordId event, double pixels) const {
     constexpr std::size_t kMostLogs = 15;
     constexpr double kEntryWidth = 36;
@@ -307,8 +313,10 @@ class ElectionPanel final : public PanelSource {
         cluster.resize(room);
         all[0].shapes[0].text = "number: index; colour: term; filled: applied. Select a server to see its log";
       }
-      const gui::LogGrid grid = gui::logGridAt(file_, event, cluster, columns);
-      for (const gui::LogRow& log : grid.rows) all.push_back(log_lane(grid, log, kEntryWidth));
+      std::int64_t first = 1;
+      for (const NodeId node : cluster)
+        first = std::max(first, model_.log(node, event).last - static_cast<std::int64_t>(columns) + 1);
+      for (const NodeId node : cluster) all.push_back(log_lane(node, event, first, columns, kEntryWidth));
     }
     return all;
   }
@@ -317,6 +325,8 @@ class ElectionPanel final : public PanelSource {
   gui::Ribbons roles_, terms_;
   gui::Outages outages_;
   gui::Candidacies candidacies_;
+  RecordFeed feed_;
+  RaftModel model_;
   std::map<std::string, std::size_t> set_sizes_;  // of the groups that hold several replica sets
   std::vector<std::vector<NodeId>> clusters_;     // the Raft servers
   std::vector<Row> rows_;

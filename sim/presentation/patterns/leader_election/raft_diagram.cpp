@@ -6,6 +6,7 @@
 
 #include "patterns/leader_election/raft_events.h"
 #include "presentation/patterns/diagrams/recorded_diagram.h"
+#include "presentation/patterns/leader_election/raft_model.h"
 
 namespace orrery::picture::diagrams {
 
@@ -20,19 +21,13 @@ class RaftDiagram final : public RecordedDiagram {
  public:
   // Any message or timer can reset an election timeout.
   RaftDiagram(const DiagramInput& input, const GroupSpec& servers)
-      : RecordedDiagram(input,
-                        {raft::kEntryAppended, raft::kLogTruncated, raft::kLogRecalled, raft::kEntryRecalled,
-                         raft::kEntryApplied, raft::kSnapshotInstalled},
+      : RecordedDiagram(input, RaftModel::events(),
                         {RecordKind::started, RecordKind::delivered, RecordKind::timer_fired, RecordKind::synced,
                          RecordKind::state}),
         servers_(servers),
         shown_(std::span(servers.nodes).first(std::min(servers.nodes.size(), kRaftRowsMax))) {}
 
  private:
-  struct Log {
-    std::int64_t last = 0, applied = 0;
-  };
-
   bool follow(const Record& record) override;
   void draw(Canvas& canvas, RecordId now) const override;
   void draw_nodes(Canvas& canvas, const run_file::Frame& frame) const override;
@@ -42,23 +37,12 @@ class RaftDiagram final : public RecordedDiagram {
 
   const GroupSpec& servers_;
   const std::span<const NodeId> shown_;
-  std::map<NodeId, Timeline<Log>> logs_;
-  std::map<std::pair<NodeId, std::int64_t>, Timeline<std::int64_t>> terms_;  // of each entry; 0: in a snapshot
+  RaftModel model_;
 };
 
 bool RaftDiagram::follow(const Record& record) {
   if (!contains(servers_, record.node)) return false;
-  if (record.kind != RecordKind::event) return true;
-  const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
-  Log& log = logs_[record.node].change(record.id);
-  if (is(raft::kEntryApplied)) {
-    log.applied = std::max(log.applied, record.a);
-  } else if (is(raft::kSnapshotInstalled)) {
-    log = {std::max(log.last, record.a), std::max(log.applied, record.a)};
-  } else {
-    log.last = record.a;
-    if (is(raft::kEntryAppended) || is(raft::kEntryRecalled)) terms_[{record.node, record.a}].set(record.id, record.b);
-  }
+  model_.follow(record);
   return true;
 }
 
@@ -74,7 +58,7 @@ void RaftDiagram::draw(Canvas& canvas, RecordId /*now*/) const {
 
 void RaftDiagram::draw_nodes(Canvas& canvas, const run_file::Frame& frame) const {
   std::int64_t last = 0;
-  for (const NodeId node : shown_) last = std::max(last, value_at(logs_, node, frame.event).last);
+  for (const NodeId node : shown_) last = std::max(last, model_.log(node, frame.event).last);
   for (std::size_t n = 0; n < shown_.size(); ++n) {
     const Box row = row_of(kRaftRows, n, shown_.size(), 80, shown_.size() <= 3 ? 12 : 4);
     draw_server(canvas, row, shown_[n], frame);
@@ -122,9 +106,9 @@ void RaftDiagram::draw_timeout(Canvas& canvas, const Box& row, const run_file::P
 }
 
 void RaftDiagram::draw_log(Canvas& canvas, const Box& row, NodeId node, std::int64_t first, RecordId now) const {
-  const Log log = value_at(logs_, node, now);
+  const RaftModel::Log log = model_.log(node, now);
   for (std::int64_t entry = first; entry <= log.last; ++entry) {
-    const std::int64_t term = value_at(terms_, {node, entry}, now);
+    const std::int64_t term = model_.term_of(log, entry);
     const bool is_committed = entry <= log.applied;
     const Colour colour = term == 0 ? Colour{Ink::quiet} : Colour{Ink::term, term};
     Shape& shape = canvas.cell(

@@ -7,18 +7,14 @@
 #include <vector>
 
 #include "presentation/patterns/diagrams/canvas.h"
-#include "presentation/patterns/diagrams/chunk_map.h"
+#include "presentation/patterns/sharding/shard_model.h"
 
 namespace orrery::picture::diagrams {
 
 inline constexpr Box kKeyMapArea{0, kTop + kLine + 2, 350, kBottom - kTop - 2 * kLine - 4};
-// Up to this many chunks are drawn one by one, with their numbers.
-inline constexpr std::size_t kNumberedChunks = 24;
 
 struct KeyMap {
-  struct Key {
-    std::int64_t key = 0, position = 0;
-  };
+  using Key = ShardModel::Key;
   // The position of a shard on the ring.
   struct Token {
     double turn = 0;

@@ -12,11 +12,19 @@ namespace {
 
 constexpr std::size_t kPerRead = 1'000'000;
 
-bool isOpen(const KeyStay& stay) { return stay.to == Instant::max(); }
+void endStay(KeyStay& stay, const Record& record) {
+  if (stay.to != Instant::max()) return;
+  stay.to = record.time;
+  stay.ended = record.id;
+}
 
 }  // namespace
 
-KeySpace::KeySpace(const run_file::RunFile& file, std::string store) : file_(file), store_(std::move(store)) {
+KeySpace::KeySpace(const run_file::RunFile& file, std::string store)
+    : file_(file),
+      feed_(file, {sharding::kPlaced, sharding::kMoveOrdered, sharding::kMoveCancelled, sharding::kKeyHot,
+                   sharding::kKeyCooled}),
+      store_(std::move(store)) {
   update();
 }
 
@@ -25,34 +33,28 @@ bool KeySpace::isMember(NodeId node) const {
   return !held_.empty() && nodes.at(index(node)).group == nodes.at(index(held_.begin()->first)).group;
 }
 
-std::vector<run_file::Event> KeySpace::newEvents(const DomainEvent& name) const {
-  return file_.events_of(RecordKind::event, name.id(), next(read_), kPerRead);
+void KeySpace::update() {
+  bool hasChanged = false;
+  feed_.read_all([&](const run_file::Event& event) {
+    const Record& record = event.record;
+    if (record.name == sharding::kKeyHot.id() || record.name == sharding::kKeyCooled.id()) return followHotKey(record);
+    followPlacement(record);
+    hasChanged = true;
+  });
+  if (hasChanged) arrange();
 }
 
-void KeySpace::update() {
-  if (read_ == file_.last()) return;
-  std::vector<run_file::Event> changes = newEvents(sharding::kPlaced);
-  for (const DomainEvent* name : {&sharding::kMoveOrdered, &sharding::kMoveCancelled}) {
-    const auto more = newEvents(*name);
-    changes.insert(changes.end(), more.begin(), more.end());
-  }
-  sortById(changes);
-  for (const run_file::Event& event : changes) {
-    const Record& record = event.record;
-    const std::string& group = file_.info().nodes.at(index(record.node)).group;
-    if (store_.empty()) store_ = group;
-    if (group != store_) continue;
-    const KeyStay stay{record.time, Instant::max(), record.peer, record.id};
-    if (record.name == sharding::kPlaced.id()) own(record);
-    forEachIn({record.a, record.b}, [&](KeyStrip& strip) {
-      // A range that has changed hands, or is to stay, is on its way no more.
-      if (!strip.moving.empty() && isOpen(strip.moving.back())) strip.moving.back().to = record.time;
-      if (record.name == sharding::kMoveOrdered.id()) strip.moving.push_back(stay);
-    });
-  }
-  readHotKeys();
-  read_ = file_.last();
-  if (!changes.empty()) arrange();
+void KeySpace::followPlacement(const Record& record) {
+  const std::string& group = file_.info().nodes.at(index(record.node)).group;
+  if (store_.empty()) store_ = group;
+  if (group != store_) return;
+  const KeyStay stay{record.time, Instant::max(), record.peer, record.id};
+  if (record.name == sharding::kPlaced.id()) own(record);
+  forEachIn({record.a, record.b}, [&](KeyStrip& strip) {
+    // A range that has changed hands, or is to stay, is on its way no more.
+    if (!strip.moving.empty()) endStay(strip.moving.back(), record);
+    if (record.name == sharding::kMoveOrdered.id()) strip.moving.push_back(stay);
+  });
 }
 
 void KeySpace::own(const Record& record) {
@@ -65,7 +67,7 @@ void KeySpace::own(const Record& record) {
   forEachIn({record.a, record.b}, [&](KeyStrip& strip) {
     const std::int64_t length = strip.range.to - strip.range.from;
     if (!strip.owned.empty()) {
-      strip.owned.back().to = record.time;
+      endStay(strip.owned.back(), record);
       change(strip.owned.back().shard, -length);
     }
     strip.owned.push_back({record.time, Instant::max(), record.peer, record.id});
@@ -141,19 +143,19 @@ double KeySpace::placeOf(std::int64_t position) const {
   return 0;
 }
 
-void KeySpace::readHotKeys() {
-  std::vector<run_file::Event> events = newEvents(sharding::kKeyHot);
-  const auto cooled = newEvents(sharding::kKeyCooled);
-  events.insert(events.end(), cooled.begin(), cooled.end());
-  sortById(events);
-  for (const run_file::Event& event : events) {
-    const Record& record = event.record;
-    if (!isMember(record.node)) continue;
-    for (HotSpot& spot : hot_)
-      if (spot.stay.shard == record.node && isOpen(spot.stay)) spot.stay.to = record.time;
-    if (record.name == sharding::kKeyHot.id())
-      hot_.push_back({record.a, record.b, record.c, {record.time, Instant::max(), record.node, record.id}});
-  }
+const KeyStrip& KeySpace::stripOf(std::int64_t position) const {
+  static const KeyStrip kUnplaced{};
+  const auto after = cells_.upper_bound(position);
+  if (after == cells_.begin() || !std::prev(after)->second.range.contains(position)) return kUnplaced;
+  return std::prev(after)->second;
+}
+
+void KeySpace::followHotKey(const Record& record) {
+  if (!isMember(record.node)) return;
+  for (HotSpot& spot : hot_)
+    if (spot.stay.shard == record.node) endStay(spot.stay, record);
+  if (record.name == sharding::kKeyHot.id())
+    hot_.push_back({record.a, record.b, record.c, {record.time, Instant::max(), record.node, record.id}});
 }
 
 void HotRanges::update(const KeySpace& space) {

@@ -8,7 +8,7 @@
 #include <set>
 #include <vector>
 
-#include "run_file/run_file.h"
+#include "presentation/record_feed.h"
 #include "services/data/shard_map.h"
 
 namespace orrery::gui {
@@ -18,6 +18,8 @@ struct KeyStay {
   Instant from, to;        // Instant::max(): still so
   NodeId shard = kNoNode;  // that has them, or is to have them
   RecordId event{};
+  RecordId ended{};  // 0: still so
+  bool holdsAt(RecordId now) const { return event <= now && (ended == RecordId{} || now < ended); }
 };
 
 // Neighbouring positions that have always been together.
@@ -48,6 +50,8 @@ class KeySpace {
   const std::vector<KeyStrip>& strips() const { return strips_; }
   const std::vector<HotSpot>& hotSpots() const { return hot_; }
   const KeyStrip* stripAt(double place) const;
+  // Without any stay if the position has not been placed.
+  const KeyStrip& stripOf(std::int64_t position) const;
   // Of the strip with the position; 0 to 1.
   double placeOf(std::int64_t position) const;
 
@@ -66,15 +70,15 @@ class KeySpace {
 
  private:
   void own(const Record& record);
-  void readHotKeys();
+  void followPlacement(const Record& record);
+  void followHotKey(const Record& record);
   void arrange();
   void cutAt(std::int64_t position);
   template <class Visit>
   void forEachIn(ShardMap::Range range, Visit visit);
-  std::vector<run_file::Event> newEvents(const DomainEvent& name) const;
 
   const run_file::RunFile& file_;
-  RecordId read_{};
+  picture::RecordFeed feed_;
   std::string store_;
   Order order_ = Order::placement;
   std::int64_t end_ = 0;

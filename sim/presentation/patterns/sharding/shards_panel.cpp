@@ -7,10 +7,10 @@
 #include <fmt/format.h>
 
 #include "patterns/sharding/sharding_events.h"
-#include "presentation/patterns/sharding/key_space.h"
 #include "presentation/patterns/panels/lane_parts.h"
 #include "presentation/patterns/panels/panel_kinds.h"
 #include "presentation/patterns/recording_groups.h"
+#include "presentation/patterns/sharding/key_space.h"
 #include "presentation/timeline_axis.h"
 
 namespace orrery::picture::panels {

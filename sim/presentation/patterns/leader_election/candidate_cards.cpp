@@ -1,0 +1,236 @@
+// The cards of elections without a log: leases with their queue and fencing tokens, Bully and the ring.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "patterns/leader_election/classic/classic_events.h"
+#include "patterns/leader_election/lease/stale_writes.h"
+#include "presentation/patterns/leader_election/candidacies.h"
+#include "presentation/patterns/recording_groups.h"
+#include "presentation/patterns/replicas/succession.h"
+#include "services/election/candidate_events.h"
+#include "services/election/fenced_task.h"
+
+namespace orrery::scene::replicas {
+
+namespace {
+
+// Adds the part to the card of the whole group, and its label to that of its leader.
+void add_to_group(const GroupScene& scene, const GroupSpec& group, const Part& part) {
+  Card& card = group.nodes.size() == 1 ? scene.card(group.nodes.front()) : scene.content.groups[group.name];
+  card.parts.insert(card.parts.begin(), part);
+  if (group.nodes.size() == 1) return;
+  for (const NodeId node : scene.with_role(group.nodes, election::kLeader))
+    scene.card(node).parts.insert(scene.card(node).parts.begin(), Part{.label = part.label});
+}
+
+class CandidateCards final : public GroupCards {
+ public:
+  // `coordinator` is nullptr where the highest id wins.
+  CandidateCards(const RunInput& input, const GroupSpec& group, const GroupSpec* coordinator)
+      : GroupCards(input, group, {election::kCandidateWoken, election::kLeaderWrote, election::kWriteFenced}),
+        system_(input.system),
+        coordinator_(coordinator),
+        roles_(input.file, kRoleField.id()),
+        outages_(input.file),
+        candidacies_(input.file, roles_, outages_) {}
+
+  void refresh() override {
+    GroupCards::refresh();
+    roles_.update();
+    outages_.update();
+    candidacies_.update();
+  }
+
+ private:
+  struct Overwrite {
+    Record write = {};
+    std::int64_t token = 0;  // of the write that it replaced
+    std::int64_t count = 0;
+  };
+
+  void follow(const Record& record) override;
+  void describe(const GroupScene& scene) override;
+  void add_ranks(const GroupScene& scene, NodeSpan leaders) const;
+  void add_leases(const GroupScene& scene, NodeSpan queue) const;
+  void add_holder(const GroupScene& scene, NodeSpan queue, NodeSpan leaders) const;
+  void add_vacancy(const GroupScene& scene, NodeSpan queue) const;
+  void add_wakeups(const GroupScene& scene) const;
+  void add_writes(const GroupScene& scene) const;
+
+  const SystemGraph& system_;
+  const GroupSpec* coordinator_;
+  gui::Ribbons roles_;
+  gui::Outages outages_;
+  gui::Candidacies candidacies_;
+  Succession succession_;
+  RecordIndex records_;
+  StaleWrites stale_writes_;
+  Timeline<Overwrite> overwrites_;
+};
+
+void CandidateCards::follow(const Record& record) {
+  if (!contains(group_, record.node)) return;
+  succession_.follow(record, election::kLeader);
+  if (record.kind == RecordKind::event) records_.add(record, record.node);
+  if (!is(record, election::kLeaderWrote)) return;
+  if (const std::optional<std::int64_t> token = stale_writes_.take(record))
+    overwrites_.set(record.id, {record, *token, overwrites_.latest().count + 1});
+}
+
+void CandidateCards::describe(const GroupScene& scene) {
+  const auto contest = std::ranges::find(candidacies_.contests(), group_.name, &gui::Contest::name);
+  if (contest == candidacies_.contests().end()) return;
+  const std::vector<NodeId> leaders = scene.with_role(group_.nodes, election::kLeader);
+  scene.set_summary(group_, {leaders_text(scene, leaders)});
+  if (coordinator_ == nullptr) {
+    add_ranks(scene, leaders);
+  } else {
+    const std::vector<NodeId> queue = candidacies_.queueAt(*contest, scene.frame.time);
+    add_leases(scene, queue);
+    add_holder(scene, queue, leaders);
+    add_writes(scene);
+    add_wakeups(scene);
+    if (leaders.empty()) add_vacancy(scene, queue);
+  }
+  if (leaders.size() > 1) {
+    scene.say(Rank::loss, fmt::format("Split brain: {} each believe that they lead", scene.names(leaders)));
+    for (const NodeId node : leaders)
+      scene.card(node).parts.push_back({.label = {fmt::format("one of {} leaders", leaders.size()), Ink::refusing}});
+  }
+  if (leaders.size() != 1) return;
+  // A split brain that is over within a few messages is how Bully hands over.
+  const auto later = std::ranges::upper_bound(contest->splitBrains, scene.frame.time, {}, &gui::Contest::Overlap::to);
+  const gui::Contest::Overlap split =
+      later == contest->splitBrains.begin() ? gui::Contest::Overlap{} : *std::prev(later);
+  if (split.to - split.from > Duration::milliseconds(100) &&
+      split.to >= succession_.tenure(leaders[0], scene.now).since)
+    scene.say(Rank::steady, fmt::format("{} leads alone, after {} of split brain", scene.name(leaders[0]),
+                                        length_text(split.to - split.from)));
+  else
+    scene.say(Rank::steady, succession_.sentence(scene, leaders[0]));
+}
+
+void CandidateCards::add_ranks(const GroupScene& scene, NodeSpan leaders) const {
+  for (const NodeId node : group_.nodes) {
+    if (!scene.state(node).up) continue;
+    const NodeId known = scene.node_field(node, election::kKnownLeader);
+    Text text{known == node ? "highest id in reach" : "follows " + scene.name(known)};
+    if (known == kNoNode) text = {"knows no leader", Ink::undecided};
+    text.text += fmt::format(" (own id {})", scene.field(node, election::kElectionId));
+    scene.set_parts(node, {Part{.label = text}});
+  }
+  if (!leaders.empty()) return;
+  const bool is_electing = !scene.with_role(group_.nodes, election::kCandidate).empty();
+  scene.say(Rank::transition, fmt::format("{} has no leader, and {}", group_.name,
+                                          is_electing ? "looks for the highest id" : "has not started an election"));
+}
+
+void CandidateCards::add_leases(const GroupScene& scene, NodeSpan queue) const {
+  for (const NodeId node : group_.nodes) {
+    std::vector<Part> parts;
+    const std::int64_t token = scene.field(node, election::kFencingToken);
+    const gui::LeaseRenewal* renewal = candidacies_.renewalAt(node, scene.frame.time);
+    const bool is_valid = renewal != nullptr && renewal->expires > scene.frame.time;
+    if (const std::string left = candidacies_.leaseText(node, scene.frame.time); !left.empty()) {
+      const Text label{"lease: " + left, token > 0 && !is_valid                ? Ink::refusing
+                                         : is_valid && !scene.is_running(node) ? Ink::undecided
+                                                                               : Ink::quiet};
+      parts.push_back(is_valid ? scene.countdown(label, renewal->time, renewal->expires)
+                               : Part{Part::Type::gauge, label});
+    }
+    if (token > 0) {
+      scene.set_state(node, {"leader", Ink::in_charge});
+      parts.push_back({.label = {fmt::format("fencing token {}", token), Ink::text}});
+    } else if (scene.state(node).up) {
+      const auto place = std::ranges::find(queue, node);
+      parts.push_back(
+          {.label = {place == queue.end() ? "waits for the lease"
+                                          : fmt::format("number {} in the queue", place - queue.begin() + 1)}});
+    }
+    std::vector<Part>& shown = scene.card(node).parts;
+    shown.insert(shown.begin(), parts.begin(), parts.end());
+  }
+}
+
+void CandidateCards::add_holder(const GroupScene& scene, NodeSpan queue, NodeSpan leaders) const {
+  constexpr std::size_t kQueueRows = 3;
+  if (queue.empty() && leaders.size() != 1) return;
+  if (std::ranges::none_of(coordinator_->nodes, [&](NodeId node) { return scene.state(node).up; })) return;
+  Part part{Part::Type::rows, {scene.name(queue.empty() ? leaders[0] : queue[0]) + " holds the lease", Ink::text}};
+  if (queue.size() > kQueueRows) part.label.text += fmt::format(", {} wait", queue.size() - 1);
+  part.items.reserve(kQueueRows);
+  for (const NodeId node : queue.first(std::min(queue.size(), kQueueRows))) {
+    const bool holds = part.items.empty();
+    part.items.push_back({.text = scene.name(node),
+                          .colour = {holds ? Ink::in_charge : Ink::quiet},
+                          .style = holds ? Item::Style::solid : Item::Style::hollow,
+                          .note = !scene.state(node).up ? "down"
+                                  : holds               ? "holder"
+                                                        : "waits",
+                          .subject = {.node = node}});
+  }
+  add_to_group(scene, *coordinator_, part);
+}
+
+void CandidateCards::add_vacancy(const GroupScene& scene, NodeSpan queue) const {
+  const Record left = succession_.departure(scene.now);
+  if (!exists(left))
+    return scene.say(Rank::transition, fmt::format("The nodes of {} compete for the lease", group_.name));
+  const NodeId holder = queue.empty() ? left.node : queue.front();
+  const gui::LeaseRenewal* renewal = candidacies_.renewalAt(holder, scene.frame.time);
+  std::string reason = "no candidate has taken over the lease yet";
+  if (scene.with_role(coordinator_->nodes, election::kLeader).empty())
+    reason = fmt::format("no lease can be renewed while {} is unavailable", coordinator_->name);
+  else if (renewal != nullptr && renewal->expires > scene.frame.time && !scene.is_running(holder))
+    reason = fmt::format("the lease of {} still runs for {}", scene.name(holder),
+                         length_text(renewal->expires - scene.frame.time));
+  scene.say(Rank::failing, fmt::format("No {} leads: {}", group_.name, reason));
+}
+
+void CandidateCards::add_wakeups(const GroupScene& scene) const {
+  const Record left = succession_.departure(scene.now);
+  if (!exists(left)) return;
+  std::vector<NodeId> woken;
+  for (const NodeId node : group_.nodes)
+    if (records_.latest({election::kCandidateWoken}, node, scene.now).id > left.id) woken.push_back(node);
+  // With fewer than three standbys, a herd cannot be told from a queue.
+  if (woken.empty() || group_.nodes.size() <= 3) return;
+  for (const NodeId node : scene.with_role(woken, election::kFollower))
+    scene.set_state(node, {"woken in vain", Ink::undecided});
+  const std::string text = fmt::format("woke {} of {} candidates", woken.size(), group_.nodes.size() - 1);
+  scene.content.groups[group_.name].parts.push_back(
+      {.label = {"the failover " + text, woken.size() > 1 ? Ink::undecided : Ink::text}});
+  scene.say(Rank::steady, fmt::format("The departure of {} {} for one lease", scene.name(left.node), text));
+}
+
+void CandidateCards::add_writes(const GroupScene& scene) const {
+  const auto mark = [&](const Record& write, Text text) {
+    if (const GroupSpec* store = system_.group_of(write.peer)) add_to_group(scene, *store, {.label = std::move(text)});
+  };
+  if (const Record write = records_.latest({election::kLeaderWrote}, group_.nodes, scene.now); exists(write))
+    mark(write, {fmt::format("last write: {}, token {}", scene.name(write.node), write.a)});
+  if (const Record write = records_.latest({election::kWriteFenced}, group_.nodes, scene.now); exists(write)) {
+    mark(write, {counted(records_.count(election::kWriteFenced, group_.nodes, scene.now), "stale write") + " rejected",
+                 Ink::good});
+    scene.say(Rank::steady, fmt::format("A late write of {} was rejected at {}: its token {} is below {}",
+                                        scene.name(write.node), time_text(write.time), write.a, write.c));
+  }
+  if (const Overwrite stale = overwrites_.at(scene.now); stale.count > 0) {
+    mark(stale.write, {counted(stale.count, "stale write") + " accepted", Ink::refusing});
+    scene.say(Rank::loss,
+              fmt::format("The former leader {} overwrote newer data at {}: token {} was accepted after {}",
+                          scene.name(stale.write.node), time_text(stale.write.time), stale.write.a, stale.token));
+  }
+}
+
+}  // namespace
+
+std::unique_ptr<Contributor> candidate_cards(const RunInput& input, const GroupSpec& group) {
+  const auto link = std::ranges::find(group.links, std::string_view("election.coordinator"), &Link::key);
+  if (link != group.links.end()) return std::make_unique<CandidateCards>(input, group, link->to);
+  if (is_program(*group.kind) || !gui::kindShows(*group.kind, election::kKnownLeader)) return nullptr;
+  return std::make_unique<CandidateCards>(input, group, nullptr);
+}
+
+}  // namespace orrery::scene::replicas

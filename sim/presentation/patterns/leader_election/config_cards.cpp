@@ -1,0 +1,70 @@
+// The version of the configuration that each instance has received, against the one that its source has stored.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "presentation/patterns/replicas/replica_cards.h"
+#include "services/coordination/config_events.h"
+
+namespace orrery::scene::replicas {
+
+namespace {
+
+class ConfigCards final : public GroupCards {
+ public:
+  ConfigCards(const RunInput& input, const GroupSpec& group, const GroupSpec& source)
+      : GroupCards(input, group, {config::kConfigCommitted, config::kConfigWatched, config::kConfigReceived}),
+        source_(source) {}
+
+ private:
+  void follow(const Record& record) override {
+    if (is(record, config::kConfigCommitted) && record.a > commits_[record.b].latest().a)
+      commits_[record.b].set(record.id, record);
+    if (!contains(group_, record.node)) return;
+    if (is(record, config::kConfigWatched)) key_ = record.b;
+    if (is(record, config::kConfigReceived)) receipts_.set(record.id, record);
+  }
+
+  void describe(const GroupScene& scene) override {
+    const auto prepend = [](Card& card, Text text) {
+      card.parts.insert(card.parts.begin(), Part{.label = std::move(text)});
+    };
+    const Record commit = value_at(commits_, key_, scene.now);
+    const Text current{fmt::format("config v{}", commit.a), commit.a > 0 ? Ink::good : Ink::quiet};
+    std::vector<NodeId> stale;
+    for (const NodeId node : group_.nodes) {
+      if (!scene.state(node).up) continue;
+      const std::int64_t version = scene.field(node, config::kConfigVersion);
+      if (version < commit.a) stale.push_back(node);
+      prepend(scene.card(node),
+              version < commit.a ? Text{fmt::format("stale config v{}", version), Ink::refusing} : current);
+    }
+    if (group_.nodes.size() > 1)
+      prepend(scene.content.groups[group_.name],
+              stale.empty() ? current : Text{fmt::format("{} with stale config", stale.size()), Ink::refusing});
+    const Text stored{fmt::format("config v{} for {}", commit.a, group_.name), Ink::text};
+    if (source_.nodes.size() > 1) prepend(scene.content.groups[source_.name], stored);
+    if (!exists(commit)) return;
+    prepend(scene.card(commit.node), stored);
+    if (!stale.empty())
+      scene.say(Rank::failing, fmt::format("Configuration v{} has not reached {} after {}", commit.a,
+                                           scene.names(stale), length_text(scene.frame.time - commit.time)));
+    else if (const Record last = receipts_.at(scene.now); last.a == commit.a)
+      scene.say(Rank::steady, fmt::format("Configuration v{} reached {} last, {} after the change", commit.a,
+                                          scene.name(last.node), length_text(last.time - commit.time)));
+  }
+
+  const GroupSpec& source_;
+  std::int64_t key_ = 0;
+  std::map<std::int64_t, Timeline<Record>> commits_;  // by key
+  Timeline<Record> receipts_;
+};
+
+}  // namespace
+
+std::unique_ptr<Contributor> config_cards(const RunInput& input, const GroupSpec& group) {
+  const auto link = std::ranges::find(group.links, std::string_view("config.from"), &Link::key);
+  return link == group.links.end() ? nullptr : std::make_unique<ConfigCards>(input, group, *link->to);
+}
+
+}  // namespace orrery::scene::replicas

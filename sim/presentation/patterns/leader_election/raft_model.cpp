@@ -1,0 +1,101 @@
+#include "presentation/patterns/leader_election/raft_model.h"
+
+#include <algorithm>
+
+#include "patterns/leader_election/raft_events.h"
+#include "patterns/leader_election/raft_messages.h"
+#include "run_file/looks.h"
+
+namespace orrery::picture {
+
+namespace {
+
+bool grants_vote(const run_file::Event& event, const Record& campaign) {
+  if (event.record.kind != RecordKind::delivered || event.record.node != campaign.node) return false;
+  const MessageType& reply = campaign.name == raft::kPreVoteStarted.id() ? message_type<raft::PreVoteReply>
+                                                                         : message_type<raft::RequestVoteReply>;
+  if (event.record.name != reply.name.id() || run_file::is_refusal(event)) return false;
+  const Description description = event.description();
+  for (const auto& [part, value] : description.items())
+    if (part == raft::kTerm.text()) return value == std::to_string(campaign.a);
+  return false;
+}
+
+}  // namespace
+
+std::vector<Name> RaftModel::events() {
+  using namespace raft;
+  return {kEntryAppended,     kEntryRecalled,   kEntryApplied,     kLogTruncated,     kLogRecalled,
+          kSnapshotInstalled, kSnapshotSent,    kSnapshotTaken,    kEntriesCommitted, kVoteGranted,
+          kCampaignStarted,   kPreVoteStarted,  kCampaignTimedOut, kBecameLeader,     kSteppedDown,
+          kQuorumLost,        kTransferStarted, kTransferAborted,  kChangeCommitted,  kConfigurationAdopted};
+}
+
+void RaftModel::follow(const Record& record) {
+  const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
+  const auto changed = [&]() -> Log& { return logs_[record.node].change(record.id); };
+  if (record.kind == RecordKind::restarted && record.a == 0) changed() = {};
+  if (record.kind != RecordKind::event) return;
+  if (is(raft::kEntryAppended) || is(raft::kEntryRecalled)) return append(changed(), record.a, record.b);
+  if (is(raft::kEntryApplied)) {
+    changed().applied = record.a;
+    return;
+  }
+  records_.add(record, is(raft::kSnapshotSent) ? record.peer : record.node);
+  if (is(raft::kVoteGranted)) {
+    votes_.push_back(record);
+  } else if (is(raft::kLogTruncated)) {
+    changed().last = record.a;
+  } else if (is(raft::kLogRecalled)) {
+    Log& recalled = changed();
+    recalled.last = record.a;
+    recalled.applied = record.b;
+  } else if (is(raft::kSnapshotInstalled)) {
+    // Section 7: only a log that agrees with the snapshot keeps its later entries.
+    Log& replaced = changed();
+    if (term_of(replaced, record.a) != record.b) {
+      replaced = {};
+      append(replaced, record.a, record.b);
+    }
+    replaced.applied = record.a;
+  }
+}
+
+std::size_t RaftModel::stretch_of(const Log& log, std::int64_t entry) const {
+  std::size_t found = log.stretch;
+  while (found != 0 && stretches_[found].first > entry) found = stretches_[found].previous;
+  return found;
+}
+
+void RaftModel::append(Log& log, std::int64_t entry, std::int64_t term) {
+  log.stretch = stretch_of(log, entry - 1);
+  log.last = entry;
+  if (stretches_[log.stretch].term == term) return;
+  stretches_.push_back({entry, term, log.stretch});
+  log.stretch = stretches_.size() - 1;
+}
+
+std::int64_t RaftModel::term_of(const Log& log, std::int64_t entry) const {
+  return entry > log.last ? 0 : stretches_[stretch_of(log, entry)].term;
+}
+
+std::span<const Record> RaftModel::votes_between(Instant from, Instant to) const {
+  return {std::ranges::lower_bound(votes_, from, {}, &Record::time),
+          std::ranges::upper_bound(votes_, std::max(from, to), {}, &Record::time)};
+}
+
+// A reply can be lost, so the voters' own events do not tell this. Messages have no index and are read on demand.
+std::int64_t RaftModel::votes_held(const run_file::RunFile& file, const Record& campaign, RecordId now) {
+  constexpr std::uint64_t kCampaignEventsMax = 50'000;
+  Ballots& ballots = ballots_[campaign.node];
+  if (ballots.campaign != campaign.id) ballots = {campaign.id, campaign.id};
+  if (const RecordId end{std::min(number(now), number(campaign.id) + kCampaignEventsMax)}; end > ballots.read) {
+    for (const run_file::Event& event : file.events(next(ballots.read), number(end) - number(ballots.read))) {
+      if (grants_vote(event, campaign)) ballots.arrived.try_emplace(event.record.peer, event.record.id);
+    }
+    ballots.read = end;
+  }
+  return 1 + std::ranges::count_if(ballots.arrived, [&](const auto& vote) { return vote.second <= now; });
+}
+
+}  // namespace orrery::picture

@@ -1,0 +1,110 @@
+#include "presentation/patterns/replicas/replica_cards.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+namespace orrery::scene::replicas {
+
+namespace {
+
+bool is_warning(const Text& text) {
+  return text.ink == Ink::refusing || text.ink == Ink::slow || text.ink == Ink::down;
+}
+
+void replace_routine_parts(Card& card, std::vector<Part> parts) {
+  for (Part& part : card.parts)
+    if (is_warning(part.label)) parts.push_back(std::move(part));
+  card.parts = std::move(parts);
+}
+
+std::vector<RecordKind> with_life_cycle(std::vector<RecordKind> kinds) {
+  kinds.push_back(RecordKind::crashed);
+  kinds.push_back(RecordKind::restarted);
+  return kinds;
+}
+
+}  // namespace
+
+std::string length_text(Duration length) {
+  const double seconds = length.seconds();
+  return seconds < 0.9995 ? fmt::format("{:.{}f} ms", seconds * 1000, seconds < 0.001 ? 1 : 0)
+                          : fmt::format("{:.1f} s", seconds);
+}
+
+std::string bytes_text(std::int64_t bytes) {
+  const double kibibytes = static_cast<double>(bytes) / 1024;
+  if (kibibytes < 1) return counted(bytes, "byte");
+  return kibibytes < 1024 ? fmt::format("{:.0f} KiB", kibibytes) : fmt::format("{:.0f} MiB", kibibytes / 1024);
+}
+
+std::string GroupScene::names(NodeSpan nodes) const {
+  if (nodes.size() > 3) return counted(std::ssize(nodes), "node");
+  std::string text;
+  for (std::size_t i = 0; i < nodes.size(); ++i)
+    text += fmt::format("{}{}", i == 0 ? "" : i + 1 == nodes.size() ? " and " : ", ", name(nodes[i]));
+  return text;
+}
+
+std::int64_t GroupScene::field(NodeId node, const Field& shown, std::int64_t otherwise) const {
+  const run_file::ShownField* found = state(node).field(shown.id());
+  return found == nullptr ? otherwise : found->value;
+}
+
+NodeId GroupScene::node_field(NodeId node, const Field& shown) const {
+  const auto value = static_cast<NodeId>(field(node, shown, index(kNoNode)));
+  return index(value) < content.nodes.size() ? value : kNoNode;
+}
+
+std::vector<NodeId> GroupScene::with_role(NodeSpan nodes, const Word& role) const {
+  std::vector<NodeId> found;
+  for (const NodeId node : nodes)
+    if (field(node, {kRoleField}) == role.value()) found.push_back(node);
+  return found;
+}
+
+std::int64_t GroupScene::reachable(NodeId node, NodeSpan nodes) const {
+  std::vector<bool> is_cut(content.nodes.size());
+  for (const Wall& wall : content.walls)
+    for (const auto& [near, far] : {std::pair{&wall.from, &wall.to}, std::pair{&wall.to, &wall.from}})
+      if (std::ranges::count(*near, node) > 0)
+        for (const NodeId other : *far) is_cut[index(other)] = other != node;
+  return std::ranges::count_if(nodes, [&](NodeId other) { return is_running(other) && !is_cut[index(other)]; });
+}
+
+std::map<NodeId, run_file::PendingTimer> GroupScene::timers(Name timer) const {
+  std::map<NodeId, run_file::PendingTimer> found;
+  for (const auto& [serial, pending] : frame.state.timers)
+    if (pending.name == timer.id() && is_running(pending.node)) found[pending.node] = pending;
+  return found;
+}
+
+Part GroupScene::countdown(Text label, Instant from, Instant due) const {
+  const double left = ratio((due - frame.time).nanoseconds(), (due - from).nanoseconds());
+  return {Part::Type::gauge, std::move(label), std::clamp(left, 0.0, 1.0)};
+}
+
+void GroupScene::set_state(NodeId node, Text text) const {
+  if (is_running(node) && !is_warning(card(node).state)) card(node).state = std::move(text);
+}
+
+void GroupScene::set_parts(NodeId node, std::vector<Part> parts) const {
+  replace_routine_parts(card(node), std::move(parts));
+}
+
+void GroupScene::set_summary(const GroupSpec& folded, Card summary) const {
+  if (folded.nodes.size() < 2) return;
+  Card& shown = content.groups[folded.name];
+  if (!is_warning(shown.state)) shown.state = std::move(summary.state);
+  replace_routine_parts(shown, std::move(summary.parts));
+}
+
+GroupCards::GroupCards(const RunInput& input, const GroupSpec& group, const std::vector<Name>& events,
+                       std::vector<RecordKind> kinds)
+    : file_(input.file), group_(group), feed_(input.file, events, with_life_cycle(std::move(kinds)), {kRoleField}) {}
+
+void GroupCards::refresh() {
+  feed_.read_all([this](const run_file::Event& event) { follow(event.record); });
+}
+
+}  // namespace orrery::scene::replicas

@@ -1,0 +1,36 @@
+#include "presentation/patterns/replicas/succession.h"
+
+#include <fmt/format.h>
+
+namespace orrery::scene::replicas {
+
+void Succession::follow(const Record& record, const Word& role) {
+  const bool is_role = record.kind == RecordKind::state && is(record, kRoleField);
+  if (is_role && record.a == role.value()) {
+    const Record left = departures_.latest();
+    tenures_[record.node].set(record.id, leaders_.empty()
+                                             ? Tenure{record.time, record.id, left.node, record.time - left.time}
+                                             : Tenure{record.time, record.id, *leaders_.begin()});
+    leaders_.insert(record.node);
+  } else if ((is_role || record.kind == RecordKind::crashed) && leaders_.erase(record.node) > 0) {
+    departures_.set(record.id, record);
+  }
+}
+
+std::string Succession::sentence(const GroupScene& scene, NodeId leader) const {
+  const Tenure held = tenure(leader, scene.now);
+  std::string text = fmt::format("{} has led since {}", scene.name(leader), time_text(held.since));
+  if (held.predecessor == kNoNode) return text;
+  text +=
+      held.predecessor == leader ? ", when it was re-elected" : ", when it replaced " + scene.name(held.predecessor);
+  if (held.vacancy > Duration()) text += fmt::format(" after {} without a leader", length_text(held.vacancy));
+  return text;
+}
+
+Text leaders_text(const GroupScene& scene, NodeSpan leaders) {
+  if (leaders.empty()) return {"no leader", Ink::undecided};
+  if (leaders.size() == 1) return {scene.name(leaders.front()) + " leads"};
+  return {fmt::format("{} leaders", leaders.size()), Ink::refusing};
+}
+
+}  // namespace orrery::scene::replicas

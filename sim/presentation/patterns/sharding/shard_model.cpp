@@ -1,0 +1,258 @@
+#include "presentation/patterns/sharding/shard_model.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "kit/client_records.h"
+#include "kit/store_operations.h"
+#include "patterns/sharding/leaderless/quorum_store.h"
+#include "patterns/sharding/shard_zones.h"
+#include "patterns/sharding/sharding_events.h"
+#include "presentation/patterns/diagrams/recorded_diagram.h"
+#include "services/calls/call_events.h"
+
+namespace orrery::picture {
+
+namespace {
+
+constexpr std::int64_t kSampleRequests = 40;  // in a run, so that each stays long enough to be read
+
+// As the directory divides its keys. The salt of `hash: seeded` is not recorded.
+sharding::Keyspace keyspace_of(const ParameterValues& directory) {
+  sharding::Keyspace keyspace{.pieces = directory.integer("chunks"),
+                              .is_ordered = directory.form("placement").name == "ranges",
+                              .items = directory.integer("items"),
+                              .value_size = directory.size("value_size"),
+                              .keys_per_tag = directory.integer("keys_per_tag"),
+                              .span = directory.integer(directory.has("span") ? "span" : "items")};
+  if (const auto zones = sharding::ShardZones::read(directory)) zones->split_chunks(keyspace);
+  return keyspace;
+}
+
+const gui::KeyStay* stay_at(const std::vector<gui::KeyStay>& stays, RecordId event) {
+  const auto later = std::ranges::upper_bound(stays, event, {}, &gui::KeyStay::event);
+  return later != stays.begin() && std::prev(later)->holdsAt(event) ? &*std::prev(later) : nullptr;
+}
+
+}  // namespace
+
+std::size_t chunk_index(const std::vector<Chunk>& chunks, std::int64_t position) {
+  const auto after =
+      std::ranges::upper_bound(chunks, position, {}, [](const Chunk& chunk) { return chunk.range.from; });
+  return static_cast<std::size_t>(std::max<std::ptrdiff_t>(after - chunks.begin() - 1, 0));
+}
+
+const GroupSpec* ShardModel::store_of(const GroupSpec& group) {
+  const GroupSpec* found = diagrams::is_kind(group, "shard-directory")
+                               ? system_of(group.values).linked(group.values, "shards")
+                           : diagrams::is_kind(group, "quorum-store") ? &group
+                                                                      : nullptr;
+  return found != nullptr && !found->nodes.empty() ? found : nullptr;
+}
+
+ShardModel::ShardModel(const run_file::RunFile& file, const GroupSpec& placing, const GroupSpec& storing)
+    : placer(placing),
+      store(storing),
+      is_quorum(&placer == &store),
+      placement(is_quorum ? "ring" : placer.values.form("placement").name),
+      is_salted(!is_quorum && placer.values.word("hash") == "seeded"),
+      replicas(is_quorum
+                   ? 1
+                   : std::clamp<std::size_t>(static_cast<std::size_t>(replica_set_size(*store.kind, store.values)), 1,
+                                             store.nodes.size())),
+      keyspace(is_quorum ? sharding::Keyspace{.pieces = 1} : keyspace_of(placer.values)),
+      unit(is_quorum                                                                        ? "range"
+           : diagrams::is_kind(store, "shard") && store.values.word("hand_over") == "redis" ? "slot"
+                                                                                            : "chunk"),
+      end(is_quorum ? TokenRing::kPositions : keyspace.end()),
+      file_(file),
+      space_(file, placer.name),
+      members_(shard_count()) {
+  for (std::int64_t piece = 0; piece < keyspace.pieces; ++piece) cut(keyspace.piece(piece).from, {});
+  const std::int64_t members = placer.values.has("members") ? placer.values.integer("members") : std::ssize(members_);
+  for (std::size_t shard = 0; shard < members_.size(); ++shard)
+    members_[shard].set({}, std::cmp_less(shard, members) ? Membership{"", true} : Membership{"spare"});
+  if (is_quorum || is_salted || keyspace.is_ordered) return;
+  // 40 keys for each position miss one with a probability of e^-40.
+  for (std::int64_t key = 1; std::ssize(key_in_chunk_) < keyspace.end() && key <= 40 * keyspace.end(); ++key) {
+    const std::int64_t first_of_tag = (key - 1) * keyspace.keys_per_tag + 1;
+    key_in_chunk_.try_emplace(keyspace.position(first_of_tag), first_of_tag);
+  }
+}
+
+std::vector<Name> ShardModel::events() {
+  return {sharding::kPlaced,
+          sharding::kMoveOrdered,
+          sharding::kMoveCancelled,
+          sharding::kRangeSplit,
+          sharding::kReshardingBegan,
+          sharding::kReshardingEnded,
+          sharding::kShardAdded,
+          sharding::kShardDrained,
+          sharding::kShardRemoved,
+          sharding::kShardGivenUp,
+          sharding::kKeyHot,
+          sharding::kKeyCooled,
+          sharding::kStored,
+          quorum::kJoins,
+          quorum::kLeaves,
+          quorum::kChanged,
+          calls::kAttempted};
+}
+
+std::optional<std::int64_t> ShardModel::position_of(std::int64_t key) const {
+  if (is_salted) return std::nullopt;
+  return is_quorum ? static_cast<std::int64_t>(TokenRing::hash_of(key) >> 32) : keyspace.position(key);
+}
+
+void ShardModel::cut(std::int64_t position, RecordId since) {
+  if (position >= 0 && position < end) cuts_.try_emplace(position, since);
+}
+
+bool ShardModel::follow(const Record& record) {
+  if (record.kind == RecordKind::invoked) invoked_[record.a] = {record.name, record.b};
+  if (record.kind != RecordKind::event) return false;
+  if (record.name == calls::kAttempted.id() || record.name == sharding::kStored.id()) return follow_request(record);
+  space_.update();
+  records_.add(record, record.node);
+  if (record.name == sharding::kKeyHot.id() || record.name == sharding::kKeyCooled.id())
+    return diagrams::contains(store, record.node);
+  return diagrams::contains(placer, record.node) && follow_placer(record);
+}
+
+// With a salted hash, only a shard's record of a write tells the position of a key.
+bool ShardModel::follow_request(const Record& record) {
+  const bool is_write = record.name == sharding::kStored.id();
+  if (is_write != is_salted || !diagrams::contains(store, is_write ? record.node : record.peer)) return false;
+  if (!request_.is_empty() && record.time - sampled_.time < file_.info().end.since_start() / kSampleRequests) {
+    if (!is_write && record.cause == sampled_.cause && record.a == sampled_.a)
+      request_.change(record.id).asked.insert(record.peer);
+    return false;
+  }
+  if (is_write) {
+    request_.set(record.id, {kNoName, {record.a, record.b}, record});
+  } else {
+    const auto invoked = invoked_.find(record.a);
+    if (invoked == invoked_.end()) return false;
+    const auto [operation, key] = invoked->second;
+    if (operation == store_operations::kCount.id() || operation == client_history::kCreate.id()) return false;
+    request_.set(record.id, {operation, {key, position_of(key).value_or(0)}, record, {record.peer}});
+  }
+  sampled_ = record;
+  return true;
+}
+
+bool ShardModel::follow_placer(const Record& record) {
+  const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
+  if (is(sharding::kPlaced) || is(sharding::kMoveOrdered)) {
+    cut(record.a, record.id);
+    cut(record.b, record.id);
+  }
+  if (is(sharding::kPlaced)) {
+    for (auto chunk = cuts_.lower_bound(record.a); chunk != cuts_.end() && chunk->first < record.b; ++chunk)
+      if (const gui::KeyStay* before = stay_at(space_.stripOf(chunk->first).owned, RecordId{number(record.id) - 1});
+          before != nullptr && before->shard != record.peer)
+        ++rebalance_.change(record.id).moved;
+  } else if (is(sharding::kMoveOrdered)) {
+    // A balancer or an admin command moves chunks after the latest change of members is complete.
+    if (const Rebalance last = rebalance_.latest();
+        !last.is_running && (last.began == RecordId{} || !last.cause.empty()))
+      rebalance_.set(record.id, {.began = record.id});
+  } else if (is(sharding::kRangeSplit)) {
+    cut(record.c, record.id);
+  } else if (is(sharding::kReshardingBegan)) {
+    Rebalance& begun = rebalance_.change(record.id);
+    begun.planned = begun.moved + record.a;
+    begun.is_running = true;
+  } else if (is(sharding::kReshardingEnded)) {
+    rebalance_.change(record.id).is_running = false;
+  } else if (is(sharding::kShardAdded)) {
+    change_members(record, record.peer, {"", true}, "was added");
+  } else if (is(sharding::kShardDrained)) {
+    change_members(record, record.peer, {"draining"}, "was told to drain");
+  } else if (is(sharding::kShardGivenUp)) {
+    change_members(record, record.peer, {"abandoned"}, "was abandoned");
+  } else if (is(sharding::kShardRemoved)) {
+    members_[number_of(record.peer)].set(record.id, {"removed"});
+  } else if (is(quorum::kJoins) || is(quorum::kLeaves)) {
+    change_members(record, record.node, {is(quorum::kJoins) ? "joining" : "leaving", true},
+                   is(quorum::kJoins) ? "was added" : "was told to leave");
+  } else if (is(quorum::kChanged)) {
+    members_[number_of(record.node)].set(record.id, {record.b == 1 ? "" : "removed", record.b == 1});
+    rebalance_.change(record.id).is_running = false;
+  }
+  return true;
+}
+
+void ShardModel::change_members(const Record& record, NodeId shard, Membership changed, std::string_view cause) {
+  members_[number_of(shard)].set(record.id, changed);
+  rebalance_.set(record.id, {.began = record.id, .shard = shard, .cause = cause, .is_running = true});
+}
+
+std::vector<Chunk> ShardModel::chunks(RecordId now) const {
+  const RecordId before = rebalance_.at(now).began;
+  std::vector<Chunk> all;
+  for (const auto& [from, since] : cuts_) {
+    if (since > now) continue;
+    if (!all.empty()) all.back().range.to = from;
+    Chunk& chunk = all.emplace_back(Chunk{{from, end}});
+    const gui::KeyStrip& strip = space_.stripOf(from);
+    const gui::KeyStay *owned = stay_at(strip.owned, now), *former = stay_at(strip.owned, before);
+    if (owned == nullptr) continue;
+    chunk.owner = owned->shard;
+    chunk.former = former == nullptr ? owned->shard : former->shard;
+    chunk.placed = owned->from;
+    const gui::KeyStay* move = stay_at(strip.moving, now);
+    if (move == nullptr) continue;
+    chunk.target = move->shard;
+    chunk.ordered = move->event;
+    chunk.departs = move->from;
+    if (const gui::KeyStay* then = stay_at(strip.owned, move->ended); then != nullptr && then->shard == move->shard)
+      chunk.arrives = move->to;
+  }
+  return all;
+}
+
+std::vector<ShardModel::Holding> ShardModel::holdings(const std::vector<Chunk>& all) const {
+  std::vector<Holding> held(shard_count());
+  for (const Chunk& chunk : all) {
+    if (chunk.owner == kNoNode) continue;
+    const std::int64_t amount = is_quorum ? chunk.range.to - chunk.range.from : 1;
+    held[number_of(chunk.owner)].now += amount;
+    held[number_of(chunk.former)].before += amount;
+  }
+  return held;
+}
+
+const gui::HotSpot* ShardModel::hot_key(std::size_t shard, RecordId now) const {
+  for (const gui::HotSpot& spot : space_.hotSpots())
+    if (spot.stay.holdsAt(now) && number_of(spot.stay.shard) == shard) return &spot;
+  return nullptr;
+}
+
+std::string ShardModel::percent(std::int64_t positions) const {
+  return fmt::format("{}%", (100 * positions + end / 2) / end);
+}
+
+std::string ShardModel::tip_of(const Chunk& chunk) const {
+  const std::int64_t base = keyspace.is_ordered ? 1 : 0, first = chunk.range.from + base,
+                     last = chunk.range.to - 1 + base;
+  const std::string_view noun = keyspace.is_ordered ? "key"
+                                : is_quorum         ? "token"
+                                                    : unit,
+                         owner = file_.node_name(chunk.owner);
+  std::string tip = first == last ? fmt::format("{} owns {} {}", owner, noun, first)
+                                  : fmt::format("{} owns {}s {} to {}", owner, noun, first, last);
+  if (chunk.target != kNoNode) tip += fmt::format(", moving to {}", file_.node_name(chunk.target));
+  return tip;
+}
+
+Subject ShardModel::subject_of(const Chunk& chunk) const {
+  if (keyspace.is_ordered) return {"chunk", std::to_string(chunk.range.from + 1), chunk.owner};
+  const auto key = key_in_chunk_.find(chunk.range.from);
+  return key == key_in_chunk_.end() ? Subject{.node = chunk.owner}
+                                    : Subject{"chunk", std::to_string(key->second), chunk.owner};
+}
+
+}  // namespace orrery::picture

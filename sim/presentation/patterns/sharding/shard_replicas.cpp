@@ -1,0 +1,114 @@
+// The replicas of sharded stores without a log: Redis Cluster's masters, and the nodes of a leaderless ring.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "patterns/sharding/leaderless/quorum_events.h"
+#include "patterns/sharding/sharding_events.h"
+#include "presentation/patterns/sharding/shard_scene.h"
+#include "run/phrase_text.h"
+
+namespace orrery::scene::replicas {
+
+namespace {
+
+// The start of the migration of a large key that blocks the node at the event, if any.
+Record blockage(const ShardScene& scene, NodeId node, RecordId event) {
+  const Record last =
+      scene.model.records().latest({sharding::kLargeKeyMoves, sharding::kStalled, sharding::kWritesLost}, node, event);
+  return is(last, sharding::kLargeKeyMoves) && last.time >= scene.state(node).since ? last : Record{};
+}
+
+void add_redis_node(const ShardScene& scene, NodeId node, NodeId master) {
+  if (const Record blocked = blockage(scene, node, scene.now); exists(blocked)) {
+    scene.set_state(node, {"blocked", Ink::refusing});
+    scene.note(node, fmt::format("migrates a key of {} MB", blocked.a), Ink::refusing);
+    scene.say(Rank::failing,
+              fmt::format("{} answers nobody while it migrates a key of {} MB", scene.name(node), blocked.a));
+  }
+  if (scene.model.replicas > 1)
+    scene.set_state(node, node == master ? Text{"master", Ink::in_charge} : Text{"replica"});
+  if (node != master) scene.card(node).parts.front() = {.label = {"its master is " + scene.name(master)}};
+  if (const Record promoted = scene.latest({sharding::kPromoted}, node); exists(promoted) && node == master)
+    scene.note(node, fmt::format("replaced {}, at {}", scene.name(promoted.peer), time_text(promoted.time)), Ink::text);
+  if (const std::int64_t lost = scene.model.records().sum(sharding::kWritesLost, node, scene.now); lost > 0)
+    scene.note(node, counted(lost, "write") + " discarded", Ink::refusing);
+  if (const Record health = scene.latest({sharding::kClusterDown, sharding::kClusterUp}, node);
+      is(health, sharding::kClusterDown) && node == master && health.time >= scene.state(node).since)
+    scene.note(node, "rejects all requests", Ink::refusing);
+}
+
+std::string level_text(const Record& request) {
+  return fill_phrase("{b|a quorum|ANY|ONE|TWO|THREE|QUORUM|ALL|LOCAL_ONE|LOCAL_QUORUM|EACH_QUORUM}",
+                     [&](std::string_view) { return std::optional(std::to_string(request.b)); });
+}
+
+}  // namespace
+
+void add_redis_roles(const ShardScene& scene) {
+  const ShardModel& model = scene.model;
+  std::vector<NodeId> failed;
+  std::size_t masters = 0;
+  for (std::size_t shard = 0; shard < model.shard_count(); ++shard) {
+    if (!model.membership(shard, scene.now).is_member && scene.held[shard].now == 0) continue;
+    const NodeId master = scene.server_of(shard);
+    for (const NodeId node : model.nodes_of(shard)) add_redis_node(scene, node, master);
+    if (scene.held[shard].now == 0) continue;
+    ++masters;
+    if (!scene.is_running(master)) failed.push_back(master);
+  }
+  if (model.replicas == 1 || scene.frame.time == Instant()) return;
+  if (!failed.empty())
+    scene.say(Rank::failing,
+              2 * failed.size() >= masters
+                  ? fmt::format("No replica can be promoted: only {} of {} masters can vote", masters - failed.size(),
+                                masters)
+                  : fmt::format("The slots of {} have no master until the other masters promote a replica",
+                                scene.names(failed)));
+  if (const Record promoted = scene.latest({sharding::kPromoted}, scene.group.nodes);
+      exists(promoted) && scene.is_running(promoted.node)) {
+    const bool was_alive = exists(blockage(scene, promoted.peer, promoted.id));
+    scene.say(was_alive ? Rank::fault : Rank::steady,
+              fmt::format("{} was promoted at {} in place of {}{}", scene.name(promoted.node), time_text(promoted.time),
+                          scene.name(promoted.peer), was_alive ? ", which was only blocked by a large key" : ""));
+  }
+}
+
+void add_quorum_health(const ShardScene& scene) {
+  const RecordIndex& records = scene.model.records();
+  const NodeSpan nodes = scene.group.nodes;
+  std::int64_t members = 0, up = 0;
+  for (const NodeId node : nodes) {
+    if (!scene.model.membership(scene.model.number_of(node), scene.now).is_member) continue;
+    ++members;
+    if (!scene.state(node).up) {
+      if (scene.group.values.has("grace") &&
+          scene.frame.time - scene.state(node).since > scene.group.values.duration("grace")) {
+        scene.note(node, "misses purged deletes", Ink::refusing);
+        scene.say(Rank::fault, fmt::format("The others purge tombstones that {} has never seen", scene.name(node)));
+      }
+      continue;
+    }
+    ++up;
+    if (const std::int64_t rows = records.sum(quorum::kReturned, node, scene.now); rows > 0)
+      scene.note(node, counted(rows, "deleted row") + " returned", Ink::refusing);
+    if (const std::int64_t hints = scene.count(quorum::kHintStored, node); hints > 0)
+      scene.note(node,
+                 fmt::format("{} stored, {} delivered", counted(hints, "hint"),
+                             records.sum(quorum::kHintsDelivered, node, scene.now)),
+                 Ink::text);
+    if (const std::int64_t repairs = scene.count(quorum::kReadRepaired, node); repairs > 0)
+      scene.note(node, counted(repairs, "read repair"), Ink::quiet);
+  }
+  if (exists(scene.latest({quorum::kReturned}, nodes)))
+    scene.say(Rank::loss,
+              "Deleted rows are back: a repair copied them from a replica that missed their purged tombstones");
+  const Record request = scene.latest({quorum::kLevelReached, quorum::kUnavailable}, nodes);
+  if (is(request, quorum::kUnavailable))
+    scene.say(Rank::failing,
+              fmt::format("Too few replicas answer for {}, with {} of {} nodes up", level_text(request), up, members));
+  else if (exists(request) && scene.frame.time - request.time < Duration::milliseconds(200))
+    scene.say(Rank::steady, fmt::format("Requests reach {} with {} of {} nodes up", level_text(request), up, members));
+}
+
+}  // namespace orrery::scene::replicas
