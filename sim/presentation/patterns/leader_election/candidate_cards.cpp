@@ -106,7 +106,7 @@ void CandidateCards::describe(const GroupScene& scene) {
   if (split.to - split.from > Duration::milliseconds(100) &&
       split.to >= succession_.tenure(leaders[0], scene.now).since)
     scene.say(Rank::steady, fmt::format("{} leads alone, after {} of split brain", scene.name(leaders[0]),
-                                        length_text(split.to - split.from)));
+                                        phrase::duration(split.to - split.from)));
   else
     scene.say(Rank::steady, succession_.sentence(scene, leaders[0]));
 }
@@ -184,7 +184,7 @@ void CandidateCards::add_vacancy(const GroupScene& scene, NodeSpan queue) const 
     reason = fmt::format("no lease can be renewed while {} is unavailable", coordinator_->name);
   else if (renewal != nullptr && renewal->expires > scene.frame.time && !scene.is_running(holder))
     reason = fmt::format("the lease of {} still runs for {}", scene.name(holder),
-                         length_text(renewal->expires - scene.frame.time));
+                         phrase::duration(renewal->expires - scene.frame.time));
   scene.say(Rank::failing, fmt::format("No {} leads: {}", group_.name, reason));
 }
 

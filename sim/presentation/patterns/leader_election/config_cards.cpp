@@ -48,10 +48,10 @@ class ConfigCards final : public GroupCards {
     prepend(scene.card(commit.node), stored);
     if (!stale.empty())
       scene.say(Rank::failing, fmt::format("Configuration v{} has not reached {} after {}", commit.a,
-                                           scene.names(stale), length_text(scene.frame.time - commit.time)));
+                                           scene.names(stale), phrase::duration(scene.frame.time - commit.time)));
     else if (const Record last = receipts_.at(scene.now); last.a == commit.a)
       scene.say(Rank::steady, fmt::format("Configuration v{} reached {} last, {} after the change", commit.a,
-                                          scene.name(last.node), length_text(last.time - commit.time)));
+                                          scene.name(last.node), phrase::duration(last.time - commit.time)));
   }
 
   const GroupSpec& source_;

@@ -151,7 +151,7 @@ Part RaftSet::leader_part(NodeId node) const {
 }
 
 Part RaftSet::follower_part(NodeId node, const run_file::PendingTimer& timer) const {
-  Text label{"election timeout in " + length_text(std::max(Duration(), timer.due - scene_.frame.time))};
+  Text label{"election timeout in " + phrase::duration(std::max(Duration(), timer.due - scene_.frame.time))};
   if (const NodeId chosen = scene_.node_field(node, raft::kVotedFor);
       chosen != node && votes_.contains(chosen) && !asks_pre_votes(chosen) && term(chosen) == term(node))
     label = {"voted for " + scene_.name(chosen), Ink::text};
@@ -225,7 +225,7 @@ std::string RaftSet::tenure_text(NodeId leader) const {
   const std::string name = scene_.name(leader), since = time_text(tenure.since);
   if (is(transfer, raft::kTransferStarted) && transfer.peer == leader && transfer.a + 1 == won.a)
     return fmt::format("{} handed leadership to {} at {}, with {} without a leader", scene_.name(transfer.node), name,
-                       since, length_text(tenure.vacancy));
+                       since, phrase::duration(tenure.vacancy));
   if (is(ended, raft::kSteppedDown))
     return fmt::format("{} has led since {}, after the higher term of {} forced an election", name, since,
                        scene_.name(ended.peer));
@@ -234,7 +234,7 @@ std::string RaftSet::tenure_text(NodeId leader) const {
                        scene_.name(ended.node));
   if (const std::int64_t splits = split_votes(); splits > 0 && tenure.vacancy > Duration())
     return fmt::format("{} has led since {}, after {} without a majority took {}", name, since,
-                       counted(splits, "election"), length_text(tenure.vacancy));
+                       counted(splits, "election"), phrase::duration(tenure.vacancy));
   if (tenure.predecessor != kNoNode) return succession_.sentence(scene_, leader);
   return fmt::format("{} has led since {}, when it won a majority of {}", name, since, counted(won.b, "vote"));
 }

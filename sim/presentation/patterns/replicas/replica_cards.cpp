@@ -26,24 +26,10 @@ std::vector<RecordKind> with_life_cycle(std::vector<RecordKind> kinds) {
 
 }  // namespace
 
-std::string length_text(Duration length) {
-  const double seconds = length.seconds();
-  return seconds < 0.9995 ? fmt::format("{:.{}f} ms", seconds * 1000, seconds < 0.001 ? 1 : 0)
-                          : fmt::format("{:.1f} s", seconds);
-}
-
 std::string bytes_text(std::int64_t bytes) {
   const double kibibytes = static_cast<double>(bytes) / 1024;
   if (kibibytes < 1) return counted(bytes, "byte");
   return kibibytes < 1024 ? fmt::format("{:.0f} KiB", kibibytes) : fmt::format("{:.0f} MiB", kibibytes / 1024);
-}
-
-std::string GroupScene::names(NodeSpan nodes) const {
-  if (nodes.size() > 3) return counted(std::ssize(nodes), "node");
-  std::string text;
-  for (std::size_t i = 0; i < nodes.size(); ++i)
-    text += fmt::format("{}{}", i == 0 ? "" : i + 1 == nodes.size() ? " and " : ", ", name(nodes[i]));
-  return text;
 }
 
 std::int64_t GroupScene::field(NodeId node, const Field& shown, std::int64_t otherwise) const {

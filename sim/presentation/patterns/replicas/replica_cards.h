@@ -5,6 +5,7 @@
 #include <string>
 
 #include "presentation/cards/content_reader.h"
+#include "presentation/cards/phrases.h"
 #include "presentation/patterns/diagrams/recorded_diagram.h"
 #include "presentation/patterns/replicas/record_index.h"
 #include "presentation/record_feed.h"
@@ -33,8 +34,6 @@ inline bool exists(const Record& record) { return record.id != RecordId{}; }
 inline double ratio(std::int64_t part, std::int64_t whole) {
   return whole > 0 ? static_cast<double>(part) / static_cast<double>(whole) : 0;
 }
-// "212 ms", "3.4 s"
-std::string length_text(Duration length);
 // "12 KiB"
 std::string bytes_text(std::int64_t bytes);
 
@@ -46,9 +45,8 @@ struct GroupScene {
   Content& content;
   const RecordId now = frame.event;
 
-  std::string name(NodeId node) const { return std::string(file.node_name(node)); }
-  // "a and b"; "4 nodes" if there are more than three.
-  std::string names(NodeSpan nodes) const;
+  std::string name(NodeId node) const { return phrase::node(file, node); }
+  std::string names(NodeSpan nodes) const { return phrase::nodes(file, nodes); }
   const run_file::NodeState& state(NodeId node) const { return frame.state.nodes.at(index(node)); }
   bool is_running(NodeId node) const { return state(node).up && !state(node).paused; }
   std::int64_t field(NodeId node, const Field& shown, std::int64_t otherwise = 0) const;
@@ -62,7 +60,7 @@ struct GroupScene {
   Part countdown(Text label, Instant from, Instant due) const;
 
   Card& card(NodeId node) const { return content.nodes.at(index(node)); }
-  // Keeps a state that names a fault.
+  // Keeps a warning, and ignores a node that is not running.
   void set_state(NodeId node, Text text) const;
   // Replaces the routine parts, and keeps the warnings after the new ones.
   void set_parts(NodeId node, std::vector<Part> parts) const;

@@ -21,9 +21,8 @@ std::string Succession::sentence(const GroupScene& scene, NodeId leader) const {
   const Tenure held = tenure(leader, scene.now);
   std::string text = fmt::format("{} has led since {}", scene.name(leader), time_text(held.since));
   if (held.predecessor == kNoNode) return text;
-  text +=
-      held.predecessor == leader ? ", when it was re-elected" : ", when it replaced " + scene.name(held.predecessor);
-  if (held.vacancy > Duration()) text += fmt::format(" after {} without a leader", length_text(held.vacancy));
+  text += held.predecessor == leader ? ", when it was re-elected" : " in place of " + scene.name(held.predecessor);
+  if (held.vacancy > Duration()) text += fmt::format(", after {} without a leader", phrase::duration(held.vacancy));
   return text;
 }
 

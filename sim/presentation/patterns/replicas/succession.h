@@ -22,7 +22,7 @@ class Succession {
   Tenure tenure(NodeId leader, RecordId now) const { return value_at(tenures_, leader, now); }
   // The latest crash or change of role with which a node ceased to lead.
   Record departure(RecordId now) const { return departures_.at(now); }
-  // "server-4 has led since 2.2 s, when it replaced server-2 after 212 ms without a leader"
+  // "server-4 has led since 2.2 s in place of server-2, after 212 ms without a leader"
   std::string sentence(const GroupScene& scene, NodeId leader) const;
 
  private:
