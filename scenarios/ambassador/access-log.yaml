@@ -56,3 +56,5 @@ expect:
   - { metric: endpoint_latency, stat: p50, of: backend-3, during: 2s..8s, at_least: 90ms }
   - { metric: latency, stat: p99, of: app, during: 2s..8s, at_least: 100ms }
   - { metric: latency, stat: p99, of: app, during: 9s..12s, at_most: 30ms }
+
+show: { claim: endpoint_error_rate of backend-3 }

@@ -35,3 +35,5 @@ expect:
   - { invariants: entity-order, is: violated, variant: adds }
   - { invariants: all, variant: knows }
   - { metric: success_rate, of: customer, at_least: 99.9% }
+
+show: { claim: changes_shown of page }

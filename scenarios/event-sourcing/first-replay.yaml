@@ -42,4 +42,4 @@ expect:
   - { metric: events_loaded, stat: min, of: handler, during: 6s..10s, is: 4 }
   - { metric: success_rate, of: depositor and spender, is: 100% }
 
-show: { layout: layers, slow_motion: [fault] }
+show: { layout: layers, slow_motion: [fault], claim: max events_loaded of handler }

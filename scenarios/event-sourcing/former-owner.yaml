@@ -36,3 +36,5 @@ faults:
 expect:
   - { invariants: commands-once, is: violated, variant: any }
   - { invariants: all, variant: version }
+
+show: { claim: appends_repeated of journal }

@@ -32,3 +32,5 @@ variants:
 expect:
   - { invariants: sound-entities, is: violated, variant: careless }
   - { invariants: all, variant: careful }
+
+show: { claim: append_conflicts of ledger }

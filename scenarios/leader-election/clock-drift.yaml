@@ -68,4 +68,4 @@ expect:
   - { metric: success_rate, of: reader, during: 4s..5s, at_least: 99% }
   - { metric: success_rate, of: writer, during: 4s..5s, at_least: 99% }
 
-show: { layout: ring, hide: [heartbeat], slow_motion: [fault, became_leader, quorum_lost] }
+show: { layout: ring, hide: [heartbeat], slow_motion: [fault, became_leader, quorum_lost], claim: stale_reads of reader }

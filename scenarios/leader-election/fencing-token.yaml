@@ -50,4 +50,4 @@ expect:
   - { metric: stale_writes, of: worker, is: 0, variant: with-fencing }
   - { metric: fenced_writes, of: worker, is: 1, variant: with-fencing }
 
-show: { hide: [heartbeat], slow_motion: [fault, leadership_acquired, late_write_accepted, write_fenced] }
+show: { hide: [heartbeat], slow_motion: [fault, leadership_acquired, late_write_accepted, write_fenced], claim: stale_writes of worker }

@@ -44,3 +44,5 @@ expect:
   - { state: announced, of: dashboard, is: online, during: 45s..60s, variant: own-name }
   - { state: announced, of: dashboard, is: offline, during: 45s..60s, variant: new-name }
   - { state: connection, of: sensor-2, is: connected, during: 45s..60s }
+
+show: { claim: messages_delivered of dashboard }

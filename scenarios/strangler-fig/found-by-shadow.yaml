@@ -47,3 +47,5 @@ expect:
   - { metric: new_share, of: facade, is: 0%, variant: with-shadow }
   - { metric: wrong_answers, of: facade, at_least: 50, variant: no-shadow }
   - { metric: rollbacks, of: migration, is: 0, variant: no-shadow }
+
+show: { claim: wrong_answers of facade }

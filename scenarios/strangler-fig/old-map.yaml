@@ -44,3 +44,5 @@ expect:
   - { invariants: both-sides-agree, is: violated, variant: no-epochs }
   - { invariants: linearizability, is: violated, variant: no-epochs }
   - { metric: success_rate, of: browser, at_least: 99%, variant: epochs }
+
+show: { claim: stale_reads of browser }

@@ -43,3 +43,5 @@ expect:
   - { invariants: linearizability, is: violated, variant: one-way }
   - { invariants: both-sides-agree, is: violated, variant: one-way }
   - { metric: rollbacks, of: migration, is: 1 }
+
+show: { claim: stale_reads of browser }

@@ -70,4 +70,4 @@ expect:
   - { metric: rollbacks, of: migration, is: 0 }
   - { metric: wrong_answers, of: facade, is: 0 }
 
-show: { layout: layers, hide: [capture, migration] }
+show: { layout: layers, hide: [capture, migration], claim: new_share of facade }

@@ -48,6 +48,7 @@ bool Marks::readOn() {
     for (const Field& field : run_file::fields_with_words(file_.info()))
       if (field.weight == Weight::story) readChanges(field, first);
     readNotes(first, last);
+    readMilestones(first);
     read_ = last;
   }
   if (!hasViolations_ && file_.completeness() == run_file::Completeness::complete) {
@@ -155,6 +156,22 @@ void Marks::readNotes(RecordId first, RecordId last) {
     all_.push_back(
         {note.event, note.time, MarkKind::note, node.value_or(kNoNode), note.tone, note.who + " " + note.text});
   }
+}
+
+void Marks::readMilestones(RecordId first) {
+  constexpr std::size_t kMost = 100;  // far more than a timeline has room for
+  const auto& nodes = file_.info().nodes;
+  if (reached_.size() >= kMost) return;
+  for (const Milestone& milestone : milestones()) {
+    if (std::ranges::count(file_.head().patterns, milestone.pattern) == 0) continue;
+    for (const run_file::Event& event : file_.events_of(RecordKind::event, milestone.event.id(), first, kMost)) {
+      const Record& record = event.record;
+      const std::string peer = index(record.peer) < nodes.size() ? nodes[index(record.peer)].group : "";
+      reached_.push_back({record.id, record.time, MarkKind::note, record.node, milestone.event.tone,
+                          fmt::format(fmt::runtime(milestone.chapter), peer)});
+    }
+  }
+  std::ranges::sort(reached_, {}, &Mark::event);
 }
 
 void Marks::readViolations() {

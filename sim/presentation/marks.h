@@ -3,6 +3,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -47,6 +48,14 @@ struct FaultSpan {
 // False of a fault that strikes and is over, such as an order.
 bool staysInForce(const run_file::RunFile& file, const Record& began);
 
+// An event that begins a chapter in a scenario of this pattern. Their table is patterns/milestones.cpp.
+struct Milestone {
+  std::string_view pattern;
+  DomainEvent event;
+  std::string_view chapter;  // {} is the group of the event's peer
+};
+std::span<const Milestone> milestones();
+
 class Marks {
  public:
   // The file must outlive this. May throw SqliteError, as readOn() may.
@@ -57,6 +66,8 @@ class Marks {
 
   const std::vector<Mark>& all() const { return all_; }
   const std::vector<FaultSpan>& faults() const { return faults_; }
+  // The first milestones of the scenario's patterns, in order; each text is the name of a chapter.
+  const std::vector<Mark>& reached() const { return reached_; }
 
   // The moments next to an event: of what happens at one instant, the last mark. nullptr where there is none.
   const Mark* after(RecordId event) const;
@@ -73,10 +84,12 @@ class Marks {
   void readChanges(const Field& field, RecordId first);
   void readNotes(RecordId first, RecordId last);
   void readViolations();
+  void readMilestones(RecordId first);
 
   const run_file::RunFile& file_;
   std::vector<Mark> all_;  // by event
   std::vector<FaultSpan> faults_;
+  std::vector<Mark> reached_;
   RecordId read_{};  // everything up to this event is in
   bool hasViolations_ = false;
 };

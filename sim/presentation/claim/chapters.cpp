@@ -41,6 +41,24 @@ std::vector<Chapter> fault_chapters(const run_file::RunFile& file, const std::ve
   return chapters;
 }
 
+// A pattern's chapter lasts until its next one. Only once it has settled do faults begin chapters again.
+void add_milestones(std::vector<Chapter>& chapters, const std::vector<gui::Mark>& reached) {
+  if (reached.empty() || reached.size() > 3 * kChaptersMax) return;
+  // Those of several nodes would interleave.
+  if (std::ranges::count(reached, reached.front().node, &gui::Mark::node) < std::ssize(reached)) return;
+  if (chapters.empty()) chapters.push_back({Instant::start(), "start"});
+  for (std::size_t i = 0; i < reached.size(); ++i) {
+    const gui::Mark& mark = reached[i];
+    const Instant end = mark.tone == Tone::serving ? mark.time
+                        : i + 1 < reached.size()   ? reached[i + 1].time
+                                                   : Instant::max();
+    std::erase_if(chapters, [&](const Chapter& chapter) { return mark.time <= chapter.from && chapter.from <= end; });
+    chapters.push_back({mark.time, mark.text});
+  }
+  std::ranges::stable_sort(chapters, {}, &Chapter::from);
+  chapters.erase(std::ranges::unique(chapters, {}, &Chapter::name).begin(), chapters.end());
+}
+
 }  // namespace
 
 std::vector<FaultBar> fault_bars(const run_file::RunFile& file, const gui::Marks& marks, Instant seen) {
@@ -76,6 +94,13 @@ std::vector<FaultBar> fault_bars(const run_file::RunFile& file, const gui::Marks
 
 std::vector<Chapter> chapters_of(const run_file::RunFile& file, const gui::Marks& marks, Instant seen) {
   std::vector<Chapter> chapters = fault_chapters(file, fault_bars(file, marks, Instant::max()));
+  add_milestones(chapters, marks.reached());
+  // A run in which little else happens is divided by the changes of role.
+  if (chapters.empty() && marks.all().size() < kChaptersMax) {
+    std::vector<gui::Mark> roles = marks.all();
+    std::erase_if(roles, [](const gui::Mark& mark) { return mark.kind != gui::MarkKind::role; });
+    add_milestones(chapters, roles);
+  }
   std::erase_if(chapters,
                 [&](const Chapter& chapter) { return chapter.from > seen || chapter.from >= file.info().end; });
   for (Chapter& chapter : chapters) chapter.name = sentence_case(file, chapter.name);

@@ -1,6 +1,7 @@
 #include "presentation/claim/claim.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -129,7 +130,17 @@ bool is_goal(const Metric& metric, const gui::ExpectedBound& bound) {
 
 Expectation claimed_figure(const Scenario& scenario) {
   if (scenario.show.claim) return *scenario.show.claim;
-  for (const auto* figures : {&scenario.result.figures, &scenario.expectations})
+  std::vector<Expectation> told = scenario.result.figures;
+  std::erase_if(told, [](const Expectation& figure) { return figure.kind != ExpectationKind::metric; });
+  std::ranges::stable_sort(told, {}, [&](const Expectation& figure) {
+    const bool is_rare =
+        !figure.statistic.empty() && caption_of(*find_metric(figure.subject)).aggregation == Aggregation::so_far;
+    return std::pair(is_rare,
+                     scenario.variants.size() > 1
+                         ? 0
+                         : -std::ranges::count(scenario.result.figures, figure.subject, &Expectation::subject));
+  });
+  for (const auto* figures : {&std::as_const(told), &scenario.expectations})
     for (const Expectation& figure : *figures) {
       const bool is_own =
           figure.variant.empty() || figure.variant == scenario.variant || figure.than == scenario.variant;
@@ -185,7 +196,9 @@ Reading reading_at(const Claim& claim, Instant time) {
   if (claim.values.empty()) return {};
   const std::size_t position = claim.index_at(time);
   const std::optional<double> value = claim.values[position];
-  std::string period = caption_of(*claim.metric).aggregation == Aggregation::level ? "" : " so far";
+  const Caption declared = caption_of(*claim.metric);
+  std::string period =
+      declared.aggregation == Aggregation::level || declared.text.starts_with("total") ? "" : " so far";
   if (claim.trailing) period = fmt::format(" (last {})", exact_text(*claim.trailing));
   if (claim.is_stalled[position])
     return {"none",
@@ -193,6 +206,10 @@ Reading reading_at(const Claim& claim, Instant time) {
             picture::Ink::refusing};
   const std::string caption = caption_text(*claim.metric, claim.figure.statistic, claim.scope, value == 1.0);
   if (!value) return {"–", caption + (claim.trailing ? " (no recent sample)" : " (no sample yet)")};
+  if (const double failed = claim.left_out[position]; failed >= 0.05)
+    return {short_figure(claim.metric->unit, *value),
+            fmt::format("{}, but {} fail{}", caption, short_figure(MetricUnit::percent, failed), period),
+            picture::Ink::refusing};
   return {short_figure(claim.metric->unit, *value), caption + period, ink_of_value(claim, *value, time)};
 }
 

@@ -21,6 +21,7 @@ struct Claim {
   // In the metric's base unit, at each multiple of `step` and at `end`. Each depends only on earlier events.
   std::vector<std::optional<double>> values = {};
   std::vector<bool> is_stalled = {};  // by value: it is missing because requests hang or fail
+  std::vector<double> left_out = {};  // by value: the share of requests that it omits because they failed
   Duration step = Duration::seconds(1);
 
   std::string variant = {};  // its id, for where the name does not fit
@@ -37,7 +38,8 @@ struct Claim {
 };
 
 // The first that can be measured over time of: `show.claim`, the figures of `result`, the expectations, the success
-// rate, the metrics of the run's summary.
+// rate, the metrics of the run's summary. In `result`, a statistic of rare events comes last; without variants, the
+// metric that is named most often comes first.
 Expectation claimed_figure(const Scenario& scenario);
 
 // Reads a whole run by a connection of its own, so any thread can call it. `like`: measures the figure of this claim,

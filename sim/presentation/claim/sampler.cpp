@@ -21,6 +21,7 @@ void divide_run(Claim& claim, double steps_max) {
   claim.step = round_share(claim.end, 1 / steps_max);
   const auto steps = (claim.end.since_start() + claim.step - Duration::nanoseconds(1)) / claim.step;
   claim.values.assign(static_cast<std::size_t>(steps) + 1, std::nullopt);
+  claim.left_out.assign(claim.values.size(), 0);
   claim.is_stalled.assign(claim.values.size(), false);
 }
 
@@ -103,7 +104,7 @@ class TrailingSampler final : public Sink {
   Duration suitable_window() const {
     const double wanted = query_.statistic.starts_with("p99") ? 500 : 40;
     const double requests = std::max(1.0, own_requests_ > 0 ? own_requests_ : other_requests_);
-    return round_share(claim_.end, std::clamp(wanted / requests, 1.0 / 60, std::clamp(2 / requests, 1.0 / 12, 0.25)));
+    return round_share(claim_.end, std::clamp(wanted / requests, 1.0 / 60, std::clamp(1 / requests, 1.0 / 12, 0.25)));
   }
 
   void sample_all() {
@@ -123,6 +124,7 @@ class TrailingSampler final : public Sink {
       metrics.on_batch({fed, {}});
       metrics.on_finish(now);
       claim_.values[i] = metrics.figure(0);
+      claim_.left_out[i] = metrics.left_out(0);
       const auto has = [&](RecordKind kind) { return std::ranges::find(fed, kind, &Record::kind) != fed.end(); };
       claim_.is_stalled[i] = is_of_operations() && !claim_.values[i] && !has(RecordKind::ok) &&
                              (!open_.empty() || has(RecordKind::failed) || has(RecordKind::info));

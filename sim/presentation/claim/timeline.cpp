@@ -49,7 +49,11 @@ class TimelineDrawing {
       if (right <= left) continue;
       add_rule({left, 3}, {left, track_}, {Ink::hairline}).tip = chapters[i].name;
       const bool is_current = chapters[i].from <= view_.time && view_.time < end;
-      add_label(picture::clauses_within(chapters[i].name, right - left - 8, kBold), {left + 6, 10},
+      std::string name = chapters[i].name;
+      if (const std::size_t colon = name.find(": ");
+          colon != std::string::npos && picture::text_width(name, kBold) > right - left - 8)
+        name.erase(0, colon + 2);
+      add_label(picture::clauses_within(name, right - left - 8, kBold), {left + 6, 10},
                 {is_current ? Ink::text : Ink::quiet}, kBold);
       if (is_current) summary_ += fmt::format("Chapter: {}. ", chapters[i].name);
     }
@@ -109,7 +113,7 @@ class TimelineDrawing {
     for (const double y : {kTop, bottom_}) add_rule({0, y}, {view_.width, y}, {Ink::hairline, 0, 0.6});
     tag("scale");
     std::vector<double> ends(lines.size());
-    for (std::size_t i = 0; i < lines.size(); ++i) ends[i] = add_line(*lines[i], colour_of(i), i == 0);
+    for (std::size_t i = lines.size(); i-- > 0;) ends[i] = add_line(*lines[i], colour_of(i), i == 0);
     for (const double value : {high_, low_}) add_scale_label(short_figure(own.metric->unit, value), y_of(value));
     tag("scale");
     for (std::size_t i = 0; i < lines.size() && lines.size() > 1; ++i) {

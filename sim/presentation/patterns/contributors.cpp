@@ -1,5 +1,6 @@
 // The table of what the patterns add to the scene.
 #include "presentation/cards/content_reader.h"
+#include "presentation/claim/headline.h"
 #include "presentation/patterns/event_cards.h"
 #include "presentation/patterns/replicas/replica_cards.h"
 
@@ -18,6 +19,7 @@ std::vector<std::unique_ptr<Contributor>> pattern_contributors([[maybe_unused]] 
   all.push_back(events::make_contributor(input));
 
   std::erase(all, nullptr);
+  all.push_back(narration_contributor(input));
   return all;
 }
 

@@ -1,0 +1,31 @@
+// The table of the patterns' events that begin a chapter of the timeline.
+#include "patterns/sharding/sharding_events.h"
+#include "patterns/strangler_fig/strangler_events.h"
+#include "presentation/marks.h"
+#include "services/calls/breaker/breaker_events.h"
+
+namespace orrery::gui {
+
+std::span<const Milestone> milestones() {
+  static constexpr Milestone kMilestones[] = {
+      {"circuit-breaker", calls::kBreakerOpened, "breaker open"},
+      {"circuit-breaker", calls::kBreakerReopened, "breaker open"},
+      {"circuit-breaker", calls::kBreakerOverdue, "breaker open"},
+      {"circuit-breaker", calls::kBreakerProbing, "half-open"},
+      {"circuit-breaker", calls::kBreakerClosed, "breaker closed"},
+      {"circuit-breaker", calls::kBreakerReset, "breaker closed"},
+      {"circuit-breaker", calls::kBreakerForcedOpen, "breaker forced open"},
+      {"circuit-breaker", calls::kBreakerDisabled, "breaker disabled"},
+      {"circuit-breaker", calls::kBreakerMetricsOnly, "breaker only measures"},
+      {"sharding", sharding::kReshardingBegan, "rebalancing"},
+      {"sharding", sharding::kReshardingEnded, "after rebalancing"},
+      {"strangler-fig", strangler::kShadowed, "{}: shadow"},
+      {"strangler-fig", strangler::kSplit, "{}: canary"},
+      {"strangler-fig", strangler::kSwitched, "{}: cutover"},
+      {"strangler-fig", strangler::kRetired, "{}: migrated"},
+      {"strangler-fig", strangler::kRolledBack, "{}: rolled back"},
+  };
+  return kMilestones;
+}
+
+}  // namespace orrery::gui
