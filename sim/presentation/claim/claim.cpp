@@ -101,11 +101,11 @@ picture::Ink ink_of_value(const Claim& claim, double value, Instant time) {
   if ((is_success && value < 0.95) || (caption.better == Better::zero && value > 0)) return Ink::refusing;
   if (const auto& expected = claim.bound; expected && is_goal(*claim.metric, *expected)) {
     const double limit = expected->bound.value_or(0);
-    const bool is_met = expected->isLeast ? is_at_least(value, limit) : is_at_most(value, limit);
+    const bool is_met = caption.better == Better::higher ? is_at_least(value, limit) : is_at_most(value, limit);
     const Instant begin = std::max(Instant::start(), time - claim.trailing.value_or(Duration()));
     // Only a total or a maximum that is too high cannot be made up for in the rest of the bound's window.
-    const bool is_decided =
-        !expected->isLeast && (caption.aggregation == Aggregation::total || claim.figure.statistic == "max");
+    const bool is_decided = caption.better != Better::higher &&
+                            (caption.aggregation == Aggregation::total || claim.figure.statistic == "max");
     if (begin >= expected->from && time <= expected->to)
       return is_met ? Ink::good : is_decided ? Ink::refusing : Ink::serving;
   }
@@ -125,6 +125,8 @@ Instant Claim::time_of(std::size_t position) const {
 
 bool is_goal(const Metric& metric, const gui::ExpectedBound& bound) {
   const Better better = caption_of(metric).better;
+  if (bound.figure.starts_with("exactly"))
+    return better != Better::neither && bound.bound == (better == Better::higher ? 1.0 : 0.0);
   return better != Better::neither && bound.isLeast == (better == Better::higher);
 }
 

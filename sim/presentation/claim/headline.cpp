@@ -40,7 +40,7 @@ class NarrationContributor final : public Contributor {
         continue;
       content.conditions.push_back(
           {Condition::Rank::steady,
-           fmt::format("At {} {}", time_text(mark->time), mark->text.substr(0, mark->text.find_first_of(":;"))),
+           fmt::format("At {}, {}", time_text(mark->time), mark->text.substr(0, mark->text.find_first_of(":;"))),
            std::string(kNarratedGroup)});
       break;
     }

@@ -24,7 +24,7 @@ class TimelineDrawing {
 
  public:
   explicit TimelineDrawing(const TimelineView& view)
-      : view_(view), axis_(view.span, view.width), track_(view.height - 26), bottom_(track_ - 14) {}
+      : view_(view), axis_(view.span, view.width), track_(view.height - 26), bottom_(track_ - 16) {}
 
   void add_track() {
     shapes_.push_back({.points = {{0, track_ - 2}, {view_.width, track_ + 2}}, .fill = {Ink::hairline}, .size = 2});
@@ -123,10 +123,14 @@ class TimelineDrawing {
       const Point end{x_of(view_.time), ends[i]};
       const std::string shorter = picture::clauses_within(name.substr(0, name.find(": ")), view_.width / 2);
       for (const std::string& title : {name, shorter, lines[i]->variant})
-        if (!title.empty() && add_plot_label(fmt::format("{}: {}", title, value), end, colour_of(i))) break;
+        if (!title.empty() &&
+            add_plot_label(fmt::format("{}: {}", title, value), end, colour_of(i), false, {.is_bold = i == 0}))
+          break;
     }
     tag("playhead");
-    if (own.bound) add_bound(*own.bound, {is_goal(*own.metric, *own.bound) ? Ink::good : Ink::quiet});
+    // Beside other variants, a bound that only documents the failure would look like one more of them.
+    if (own.bound && (lines.size() == 1 || is_goal(*own.metric, *own.bound)))
+      add_bound(*own.bound, {is_goal(*own.metric, *own.bound) ? Ink::good : Ink::quiet});
     tag("scale");
   }
 
@@ -136,7 +140,7 @@ class TimelineDrawing {
   }
 
  private:
-  static constexpr double kTop = 26, kRow = 15;
+  static constexpr double kTop = 25, kRow = 15;
   static constexpr picture::Font kBold{picture::kTextSizeMin, true};
 
   double x_of(Instant time) const { return axis_.xOf(std::clamp(time, view_.span.from, view_.span.to())); }
@@ -187,8 +191,8 @@ class TimelineDrawing {
   }
 
   // As near to the point as possible, and off the lines and the playhead if there is room.
-  bool add_plot_label(const std::string& text, Point near, Colour colour, bool prefers_left = false) {
-    const double width = picture::text_width(text), playhead = x_of(view_.time);
+  bool add_plot_label(const std::string& text, Point near, Colour colour, bool prefers_left, picture::Font font = {}) {
+    const double width = picture::text_width(text, font), playhead = x_of(view_.time);
     std::vector<double> xs{near.x + 10, near.x - 10 - width, 3}, ys{near.y, near.y - 9, near.y + 9, kTop, bottom_};
     for (const auto& [at, other_width] : taken_) {
       if (at.y < kTop || at.y > bottom_) continue;
@@ -207,7 +211,7 @@ class TimelineDrawing {
         if (cost < least) best = {x, y};
         least = std::min(least, cost);
       }
-    return add_label(text, best, colour, {}, 0.85);
+    return add_label(text, best, colour, font, 0.85);
   }
 
   // At the right edge, until the playhead needs that room.
