@@ -62,6 +62,11 @@ class Annealer {
     }
     const int fitting = std::max(1, static_cast<int>((room.x + gap) / widths * static_cast<double>(sizes.size())));
     columns_ = fitting + 2;
+    is_origin_.resize(sizes.size());
+    for (const GroupLink& link : links)
+      if (link.carries_data) is_origin_[link.from] = true;
+    for (const GroupLink& link : links)
+      if (link.carries_data) is_origin_[link.to] = false;
     for (const int layer : layers_of(sizes.size(), links)) {
       const int turn = layer / fitting, along = layer % fitting;
       cells_.push_back(
@@ -171,8 +176,8 @@ class Annealer {
       const double side = advance == 0 ? 0 : advance > 0 ? 0.5 : -0.5, weight = link.carries_data ? 1 : 0.4;
       const Segment line =
           segments_[i] = {from.centre() + Vec2{side * from.width, 0}, to.centre() - Vec2{side * to.width, 0}};
-      if (link.carries_data && advance <= 0) flaws += advance == 0 ? 1.1 : 1.8;
-      flaws += weight * 0.6 * std::max(0, std::abs(advance) - 1);
+      if (link.carries_data && advance <= 0) flaws += advance == 0 ? 0.9 : 1.8;
+      flaws += weight * 1.3 * std::max(0, std::abs(advance) - 1);
       const double rise = std::abs(line.to.y - line.from.y) / room_.y;
       untidiness += weight * (rise * rise + (advance != 0 && rise > 0.002 ? 0.05 : 0));
       if (!link.carries_data && advance != 0) untidiness += 0.4;
@@ -182,6 +187,7 @@ class Annealer {
         if (line.crosses(segments_[other])) flaws += links_[other].carries_data ? weight : 0.4;
     }
     for (std::size_t i = 0; i < order_.size(); ++i) {
+      if (is_origin_[i]) untidiness += 0.5 * (cells_[i].column - 1);
       const double off_centre = areas[i].centre().y / room_.y - 0.5;
       untidiness += 0.3 * off_centre * off_centre + (i > 0 && order_[i] < order_[i - 1] ? 0.02 : 0);
     }
@@ -195,6 +201,7 @@ class Annealer {
   double gap_;
   int columns_ = 1;
   std::vector<Cell> cells_;
+  std::vector<bool> is_origin_;     // of data: it belongs on the left
   std::vector<std::size_t> order_;  // by column and level
   std::vector<Segment> segments_;   // by link
   Arrangement present_;

@@ -36,10 +36,10 @@ std::vector<Place> places_of(const SceneGroup& group, Unfolding unfolding, bool 
   return places;
 }
 
-void arrange_in_grid(Block& block, Vec2 card, double columns) {
+void arrange_in_grid(Block& block, Vec2 card, double columns, double gutter) {
   for (std::size_t i = 0; i < block.places.size(); ++i) {
     const double row = std::floor(static_cast<double>(i) / columns), column = static_cast<double>(i) - row * columns;
-    block.places[i].area = {column * (card.x + kGridGap), row * (card.y + kGridGap), card.x, card.y};
+    block.places[i].area = {column * (card.x + gutter), row * (card.y + kGridGap), card.x, card.y};
   }
   block.is_column = columns == 1;
 }
@@ -139,7 +139,8 @@ Block BlockMaker::make(const SceneGroup& group, Unfolding unfolding, const Densi
     // The sides of a partition stand apart, so that a straight wall divides them.
     const auto rest = std::stable_partition(places.begin(), places.end(), stays_connected);
     card.y = std::max(kCardHeightMin, std::min(card.y, std::floor((room.y - top - 12 - density.gap * 0.6) / 2)));
-    const Vec2 gap{density.gap * 0.45, std::clamp(room.y - top - 12 - 2 * card.y, 0.0, density.gap * 1.2)};
+    const Vec2 gap{density.gap * (survey_.groups.size() == 1 && places.size() <= 4 ? 1.5 : 0.45),
+                   std::clamp(room.y - top - 12 - 2 * card.y, 0.0, density.gap * 1.2)};
     const double left = arrange_in_ring({places.begin(), rest}, 0, card, gap);
     arrange_in_ring({rest, places.end()}, left + 20, card, gap);
     enclose(block, 12, top);
@@ -154,8 +155,11 @@ Block BlockMaker::make(const SceneGroup& group, Unfolding unfolding, const Densi
     while (columns < count && height() < std::min(card.y, density.crowded_height + dots)) ++columns;
     card.y = std::max(kCardHeightMin + dots, std::min(card.y, height()));
   }
-  arrange_in_grid(block, card, columns);
+  // Data travels between the columns, or beside a single one.
+  const double lane = group.moves_data && !stacks && density.open_groups > 1 ? 56 : 0;
+  arrange_in_grid(block, card, columns, kGridGap + lane);
   enclose(block, kGridGap, top);
+  if (columns == 1) block.area.width += lane;
   return block;
 }
 

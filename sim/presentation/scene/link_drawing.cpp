@@ -45,43 +45,39 @@ Text rate_label(const Line& line) {
   return {fmt::format("{}, {:.0f}% fail", rate, 100 * std::min(1.0, line.failing / line.rate)), Ink::refusing};
 }
 
-// The upper or lower end of a column, where a line does not cross those to its cards.
-Rect end_towards(const Rect& column, const Rect& other) {
-  if (std::abs(other.centre().y - column.centre().y) < 40) return column;
-  return {column.x, other.centre().y < column.centre().y ? column.y + 1 : column.bottom() - 28, column.width, 27};
-}
-
 // One line, or one for each card at an end where lines can reach them all.
 std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
-  constexpr std::size_t kFanMax = 6;
   const Block &from = drawing.plan.blocks[link.from], &to = drawing.plan.blocks[link.to];
   const SceneGroup &source = drawing.survey.groups[link.from], &target = drawing.survey.groups[link.to];
   if (from.places.empty() || to.places.empty()) return {};
-  const Line whole = measured(drawing.content, {from.area, source.nodes}, {to.area, target.nodes});
+  const Joint &exit = drawing.plan.joints.at({link.from, link.to}),
+              &entry = drawing.plan.joints.at({link.to, link.from});
+  const Line whole = measured(drawing.content, {exit.area, source.nodes}, {entry.area, target.nodes});
   std::vector<const LinkNote*> notes;
   for (const LinkNote& note : drawing.content.links)
     if (std::minmax(note.from, note.to) == std::minmax(source.name, target.name)) notes.push_back(&note);
 
-  const bool is_sideways = from.area.right() < to.area.x || to.area.right() < from.area.x;
-  const bool concerns_whole =
-      std::ranges::any_of(notes, [](const LinkNote* note) { return note->endpoint == kNoNode; });
   std::vector<Line> lines;
-  if (link.carries_data && is_sideways && !concerns_whole && !drawing.survey.is_large()) {
-    if (to.is_column || to.is_ring)
+  if (std::ranges::none_of(notes, [](const LinkNote* note) { return note->endpoint == kNoNode; })) {
+    if (entry.fans)
       for (const Place& place : to.places)
         lines.push_back(measured(drawing.content, whole.from, {place.area, place.nodes}));
-    else if (from.is_column)
+    if (exit.fans)
       for (const Place& place : from.places)
         lines.push_back(measured(drawing.content, {place.area, place.nodes}, whole.to));
-    if (to.is_ring) std::erase_if(lines, [&](const Line& line) { return line.rate <= 0.05 * whole.rate; });
   }
-  if (lines.empty() || lines.size() > (to.is_ring ? 2 : kFanMax)) lines = {whole};
+  if (to.is_ring) {
+    // Lines enter a ring only to its leader, or to an old and a new one.
+    std::erase_if(lines, [&](const Line& line) { return line.rate <= 0.05 * whole.rate; });
+    if (lines.size() > 2) lines.clear();
+    if (lines.size() == 2) {
+      lines[lines[0].to.area.y <= lines[1].to.area.y ? 0 : 1].from.area.y -= 12;
+      lines[lines[0].to.area.y <= lines[1].to.area.y ? 1 : 0].from.area.y += 12;
+    }
+  }
+  if (lines.empty()) lines = {whole};
   for (Line& line : lines) {
     line.is_minor = !link.carries_data;
-    if (line.is_minor && is_sideways) {
-      if (to.is_column) line.to.area = end_towards(to.area, from.area);
-      if (from.is_column) line.from.area = end_towards(from.area, to.area);
-    }
     for (const LinkNote* note : notes) {
       if (note->endpoint != kNoNode && !line.to.has(note->endpoint) && !line.from.has(note->endpoint)) continue;
       const bool is_partial = note->endpoint != kNoNode && line.to.has(note->endpoint) && line.to.nodes.size() > 1;
@@ -165,7 +161,7 @@ void draw_line(const Drawing& drawing, const Line& line, const Polyline& way) {
     }
   } else {
     // A line that a wall does not concern passes over it.
-    if (!drawing.content.walls.empty() && !is_within && is_busy) sheet.line(way, {Ink::ground}, width + 8);
+    if (!drawing.content.walls.empty() && !is_within && is_busy) sheet.line(way, {Ink::ground}, width + 4);
     stroke(way, is_busy, true);
   }
   if (!is_busy || is_cut || is_open || drawing.overlay.names_messages || !drawing.overlay.hops.empty()) return;

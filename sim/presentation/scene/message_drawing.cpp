@@ -17,17 +17,18 @@ Polyline way_between(const Plan& plan, NodeId from, NodeId to, double length_min
   if (source == nullptr || target == nullptr || from == to) return {};
   if (source == target)
     return source->dot_pitch > 0 ? Polyline{plan.spot_of(from).centre(), plan.spot_of(to).centre()} : Polyline{};
-  const Block &first = plan.blocks[plan.seats[index(from)].block], &second = plan.blocks[plan.seats[index(to)].block];
-  if (&first == &second && first.is_ring && length_min == 0) return plan.router.direct_way(source->area, target->area);
-  if (&first == &second)
-    return plan.router.way(source->area, target->area, std::max(length_min, first.is_ring ? 0.0 : 40.0));
-  const auto end = [](const Block& block, const Place& place) {
-    return block.is_column || block.is_ring ? place.area : block.area;
+  const std::size_t first = plan.seats[index(from)].block, second = plan.seats[index(to)].block;
+  if (first == second && plan.blocks[first].is_ring && (length_min == 0 || source->area.y != target->area.y))
+    return plan.router.direct_way(source->area, target->area);
+  if (first == second) return plan.router.way(source->area, target->area, std::max(length_min, 40.0));
+  const auto end = [&](std::size_t group, std::size_t other, const Place& place) {
+    const auto joint = plan.joints.find({group, other});
+    return joint == plan.joints.end() || joint->second.fans ? place.area : joint->second.area;
   };
-  return plan.router.way(end(first, *source), end(second, *target), length_min);
+  return plan.router.way(end(first, second, *source), end(second, first, *target));
 }
 
-// One message among dozens a second needs no name: its line has the rate.
+// One of dozens a second, of a transfer, or of a large system.
 bool is_routine(const Drawing& drawing, const Flight& flight) {
   const auto groups_of = [&](NodeId one, NodeId other) {
     return std::minmax({drawing.plan.seats[index(one)].block, drawing.plan.seats[index(other)].block});
@@ -35,6 +36,8 @@ bool is_routine(const Drawing& drawing, const Flight& flight) {
   double rate = 0;
   for (const Traffic& traffic : drawing.content.traffic)
     if (groups_of(traffic.from, traffic.to) == groups_of(flight.from, flight.to)) rate += traffic.rate;
+  for (const Transfer& transfer : drawing.content.transfers)
+    if (groups_of(transfer.from, transfer.to) == groups_of(flight.from, flight.to)) return true;
   return !drawing.overlay.names_all && (rate >= 30 || drawing.survey.is_large());
 }
 
@@ -72,7 +75,8 @@ void draw_transfers(const Drawing& drawing) {
   std::set<std::pair<NodeId, NodeId>> drawn;
   for (const Transfer& transfer : drawing.content.transfers) {
     if (drawing.plan.place_of(transfer.from) == drawing.plan.place_of(transfer.to)) continue;
-    const Polyline way = way_between(drawing.plan, transfer.from, transfer.to, 90);
+    const Polyline way = way_between(drawing.plan, transfer.from, transfer.to, 60);
+    if (drawing.plan.router.length_hidden(way) > 30) continue;
     if (way.empty() || drawn.size() == kTransfersMax || !drawn.emplace(transfer.from, transfer.to).second) continue;
     Shape& line = drawing.sheet.line(way, {transfer.item.colour.ink, transfer.item.colour.index, 0.55}, 5);
     line.has_arrow = true;
@@ -113,11 +117,13 @@ void draw_messages(const Drawing& drawing) {
       continue;
     }
     Polyline way = way_between(drawing.plan, flight.from, flight.to);
-    if (way.empty()) continue;
+    if (way.empty() || (from != to && drawing.plan.router.length_hidden(way) > 30)) continue;
+    // The line of a transfer or a rate already stands for it.
+    if (from != to && !is_vote && is_routine(drawing, flight)) continue;
     if (++count > kMessagesMax) break;
     if (is_stopped) way = up_to_wall(drawing, flight.from, way);
     const Ink ink = is_stopped ? Ink::refusing : flight.name.ink;
-    if (from != to && earlier == 0 && named < kNamedMax && (is_vote || !is_routine(drawing, flight))) {
+    if (from != to && earlier == 0 && named < kNamedMax) {
       ++named;
       drawing.sheet.line(way, tinted(ink, 0.5), 1.2).has_arrow = !is_stopped;
       if (is_stopped) drawing.sheet.cross(way.back());

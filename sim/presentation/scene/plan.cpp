@@ -123,6 +123,37 @@ class Planner {
   double least_ = std::numeric_limits<double>::infinity();
 };
 
+// Spreads the lines on one side of a block, in the order of their other ends. Side 0 is above and below.
+void add_joints(Plan& plan, const Survey& survey, std::size_t group, int side) {
+  const Block& block = plan.blocks[group];
+  std::vector<std::tuple<double, std::size_t, bool>> ends;
+  int with_data = 0;
+  for (const GroupLink& link : survey.links) {
+    const std::size_t other = link.from == group ? link.to : link.from;
+    if ((link.from != group && link.to != group) || plan.blocks[other].places.empty()) continue;
+    const Rect& area = plan.blocks[other].area;
+    if (side != (area.x > block.area.right() ? 1 : area.right() < block.area.x ? -1 : 0)) continue;
+    ends.emplace_back(area.centre().y, other, link.carries_data);
+    with_data += link.carries_data ? 1 : 0;
+  }
+  std::ranges::sort(ends);
+  const bool fans = side != 0 && !survey.is_large() &&
+                    (block.is_ring || (block.is_column && with_data == 1 && block.places.size() <= 6));
+  const auto count = static_cast<double>(ends.size());
+  const double pitch = side == 0 ? 0
+                       : fans && block.is_column
+                           ? (block.area.height - 24) / std::max(1.0, count - 1)
+                           : std::min(block.area.height / (count + 1), 16.0 * static_cast<double>(block.places.size()));
+  double offset = -pitch * (count - 1) / 2;
+  for (const auto& [y, other, carries_data] : ends) {
+    const double shift = fans && carries_data && block.is_column ? 0 : offset;
+    plan.joints[{group, other}] = {{block.area.x, block.area.y + std::max(0.0, 2 * shift), block.area.width,
+                                    block.area.height - 2 * std::abs(shift)},
+                                   fans && carries_data};
+    offset += pitch;
+  }
+}
+
 }  // namespace
 
 const Place* Plan::place_of(NodeId node) const {
@@ -147,6 +178,11 @@ Plan plan_of(const Survey& survey, const View& view) {
       for (const NodeId node : places[place].nodes) plan.seats[index(node)].place = place;
     }
   }
+  for (std::size_t group = 0; group < plan.blocks.size(); ++group)
+    for (const int side : {-1, 0, 1}) add_joints(plan, survey, group, side);
+  for (const GroupLink& link : survey.links)
+    if (plan.joints[{link.to, link.from}].fans || plan.blocks[link.from].is_ring)
+      plan.joints[{link.from, link.to}].fans = false;
   plan.router = Router(plan.bounds, std::move(cards));
   return plan;
 }

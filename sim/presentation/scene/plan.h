@@ -29,6 +29,12 @@ struct Block {
   bool has_heading = false;
 };
 
+// Where the line of a link meets a group.
+struct Joint {
+  Rect area = {};     // a part of the block, so that lines on one side keep apart
+  bool fans = false;  // the line can divide, to reach each card
+};
+
 struct Plan {
   double scale = 1;  // a small system is enlarged; all coordinates are before that
   Rect bounds = {};
@@ -36,7 +42,8 @@ struct Plan {
   struct Seat {
     std::size_t block = 0, place = 0;
   };
-  std::vector<Seat> seats = {};  // by node
+  std::vector<Seat> seats = {};                                      // by node
+  std::map<std::pair<std::size_t, std::size_t>, Joint> joints = {};  // by a group and the one that it is linked to
   Router router = {};
 
   // nullptr if the node is hidden or unknown.

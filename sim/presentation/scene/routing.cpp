@@ -117,7 +117,7 @@ Polyline Router::way(const Rect& from, const Rect& to, double length_min) const 
     const Polyline back = way(to, from, length_min);
     return {back.rbegin(), back.rend()};
   }
-  Polyline& known = known_[{from.x, from.y, to.x, to.y, length_min}];
+  Polyline& known = known_[{from.x, from.y, from.height, to.x, to.y, to.height, length_min}];
   if (known.empty()) known = search(from, to, length_min);
   return known;
 }

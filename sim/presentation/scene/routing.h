@@ -22,13 +22,15 @@ class Router {
   // A straight line if no card is in its way.
   Polyline direct_way(const Rect& from, const Rect& to) const;
 
+  // Behind cards or outside the scene.
+  double length_hidden(const Polyline& way) const;
+
  private:
   Polyline search(const Rect& from, const Rect& to, double length_min) const;
-  double length_hidden(const Polyline& way) const;
 
   Rect bounds_;
   std::vector<Rect> cards_;
-  mutable std::map<std::array<double, 5>, Polyline> known_;
+  mutable std::map<std::array<double, 7>, Polyline> known_;
 };
 
 }  // namespace orrery::scene

@@ -76,7 +76,7 @@ Survey structure_of(const gui::LayoutInput& input, const Scenario* scenario) {
   return survey;
 }
 
-// Evenly spaced, and in the middle of the first faults.
+// Evenly spaced, in the middle of the first faults, and just after some narrated events.
 std::set<Instant> instants_to_sample(const ContentReader& reader) {
   const run_file::RunFile& file = reader.file();
   const std::int64_t count = file.info().nodes.size() > 300 ? 3 : 10;
@@ -88,6 +88,9 @@ std::set<Instant> instants_to_sample(const ContentReader& reader) {
     instants.insert(fault.from +
                     Duration::nanoseconds((fault.to.value_or(file.reached()) - fault.from).nanoseconds() / 2));
   }
+  const std::vector<gui::Mark>& marks = reader.marks().all();
+  for (std::size_t i = marks.size() / 8; i < marks.size() && count > 3; i += marks.size() / 8 + 1)
+    instants.insert(std::min(file.reached(), marks[i].time + Duration::milliseconds(2)));
   return instants;
 }
 
@@ -101,6 +104,9 @@ void weigh(SceneGroup& group, const std::vector<gui::FaultSpan>& faults, const s
       is_singled_out = true;
       if (fault.cuts && group.cut_off.empty() && 2 * members.size() <= group.nodes.size()) group.cut_off = members;
     }
+  for (const Content& sample : samples)
+    for (const Transfer& transfer : sample.transfers)
+      group.moves_data |= group.has(transfer.from) && group.has(transfer.to);
   const auto states_differ = [&](const Content& sample) {
     return std::ranges::any_of(group.nodes, [&](NodeId node) {
       return sample.nodes[index(node)].state.ink != sample.nodes[index(group.nodes.front())].state.ink;

@@ -17,6 +17,7 @@ struct SceneGroup {
   bool is_hidden = false;
   bool are_peers = false;  // its nodes exchange messages
   bool are_clients = false;
+  bool moves_data = false;   // among its nodes
   std::size_t set_size = 0;  // of its replica sets; 0: it has none
   int interest = 0;          // how much the run concerns its single nodes; at 0 or less it is folded
 
