@@ -1,4 +1,5 @@
 orrery_python_test("measured: the metrics of outages agree with the event log" delays_test.py)
+orrery_python_test("measured: the report on medians" medians_test.py)
 orrery_python_test("measured: failovers agree with the real systems" compare.py
   ARGUMENTS etcd-kill-3 etcd-pause-3-nodes-2500 etcd-lease-5s-leader redis-kill-2000 zookeeper patroni mongodb-kill mosquitto)
 orrery_python_test("measured: proxies agree with the real systems" compare.py
