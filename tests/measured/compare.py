@@ -107,7 +107,8 @@ def main(arguments):
     if not cases or (parts and "--write" in arguments):
         print(__doc__, "Cases:", *sorted(case.name for case in CASES.iterdir()), sep="\n", file=sys.stderr)
         return 2
-    lines = ["| Case | Figure | Predicted | Measured | 95% interval of its median | Error of the median | Trials | Check |",
+    lines = ["| Case | Figure | Predicted | Measured | 95% interval of its median "
+             "| Error of the median | Trials | Check |",
              "|---|---|---|---|---|---:|---:|---|"]
     print(*lines, sep="\n")
     figures = []
