@@ -19,6 +19,12 @@ using picture::diagrams::LogModel;
 using picture::diagrams::ProjectionModel;
 using picture::diagrams::TopicModel;
 
+bool shows_light_load(const Part& part) {
+  const bool is_idle =
+      part.type == Part::Type::gauge && part.value < 0.25 && part.label.text.find("busy") != std::string::npos;
+  return part.label.ink == Ink::quiet && (is_idle || part.label.text.starts_with("serves "));
+}
+
 class EventCards final : public Contributor {
  public:
   explicit EventCards(const RunInput& input) : input_(input), samples_(input.file.info().end) {
@@ -96,7 +102,8 @@ class EventCards final : public Contributor {
   void mark_loss(const CardWriter& out, const GroupSpec& group, const GroupLoss& loss) const {
     const auto reports_it = [&](const Condition& one) { return one.rank == Rank::loss && one.group == group.name; };
     if (std::ranges::any_of(out.content.conditions, reports_it)) return;
-    const std::string noun = group.kind->consumer ? "event" : "write";
+    const GroupSpec* source = group.linked(LinkType::reads);
+    const std::string noun = source == nullptr ? "acknowledged write" : is_broker(*source->kind) ? "message" : "event";
     const std::string what = out.now == input_.file.last() ? counted(loss.count, noun) : noun + "s";
     const bool is_member = std::ranges::binary_search(group.nodes, loss.node);
     out.show(group, [&](Nodes nodes, Card&) {
@@ -140,6 +147,7 @@ void CardWriter::show(const GroupSpec& group, const std::function<Parts(Nodes, C
   const auto fill = [&](Nodes nodes, Card& card) {
     Parts added = parts(nodes, card);
     std::erase_if(added, [](const Part& part) { return part.label.text.empty() && part.items.empty(); });
+    if (!added.empty()) std::erase_if(card.parts, shows_light_load);
     card.parts.insert(card.parts.begin(), std::move_iterator(added.begin()), std::move_iterator(added.end()));
   };
   for (const NodeId& node : group.nodes) fill({&node, 1}, content.nodes[index(node)]);

@@ -48,14 +48,49 @@ struct ProjectionCards {
     return has_one_key ? fmt::format("v{}", model.version_of(change)) : "";
   }
 
+  // Without the changes that a crash of the store has erased.
   Part changes_around(std::int64_t middle, const Follower& one, Text label) const {
-    const std::int64_t end = std::min(model.changes(now), std::max(kCellsMax, middle + kCellsMax / 2));
-    return log_part(std::move(label), end, [&](std::int64_t change) {
-      using enum Item::Style;
-      constexpr Item::Style kStyles[] = {hollow, solid, lost, pending};  // by Fate
-      const auto fate = one.fates[static_cast<std::size_t>(change)].at(now);
-      return Item{.text = version_text(change), .style = kStyles[static_cast<std::size_t>(fate)]};
-    });
+    using enum Item::Style;
+    constexpr Item::Style kStyles[] = {hollow, solid, lost};  // by Fate
+    constexpr std::int64_t kSearched = 100;
+    Part part{Part::Type::log, std::move(label)};
+    const auto extend = [&](std::int64_t from, std::int64_t step, std::int64_t cells) {
+      const std::int64_t first = std::max<std::int64_t>(0, from - kSearched),
+                         end = std::min(model.changes(now), from + kSearched);
+      for (std::int64_t change = from; change >= first && change < end && std::ssize(part.items) < cells;
+           change += step)
+        if (const auto fate = one.fates[static_cast<std::size_t>(change)].at(now);
+            fate != ProjectionModel::Fate::erased)
+          part.items.insert(step > 0 ? part.items.end() : part.items.begin(),
+                            {.text = version_text(change), .style = kStyles[static_cast<std::size_t>(fate)]});
+    };
+    extend(middle, 1, kCellsMax / 2);
+    extend(middle - 1, -1, kCellsMax);
+    return part;
+  }
+
+  // Of a batch that takes long enough to watch.
+  Part batch_progress(NodeId node) const {
+    for (const auto& [number, timer] : out.frame.state.timers) {
+      const Duration whole = timer.due - timer.set_at, left = std::max(Duration(), timer.due - out.frame.time);
+      if (timer.node == node && timer.name == name_id("projecting") &&
+          whole * 50 > out.run.file.info().end.since_start())
+        return {Part::Type::gauge,
+                {"applies the next in " + phrase::duration(left), Ink::slow},
+                1 - left.seconds() / whole.seconds()};
+    }
+    return {};
+  }
+
+  // With few requests, what a line carries says more than its rate.
+  void name_links() const {
+    if (!has_one_key || model.reads().from_views.at(now) < model.reads().all.at(now)) return;
+    const GroupSpec& source = *group.linked(LinkType::reads);
+    out.content.links.push_back({source.name, group.name, {"changes", Ink::serving}});
+    for (const GroupSpec* router : out.run.system.linked_to(source, LinkType::writes_to)) {
+      out.content.links.push_back({router->name, source.name, {"commands", Ink::serving}});
+      out.content.links.push_back({router->name, group.name, {"queries", Ink::serving}});
+    }
   }
 
   // A folded group shows the view that is furthest from its source.
@@ -78,6 +113,7 @@ struct ProjectionCards {
     out.hide(cqrs::kBehind, card);
     card.state = lag_state(one);
     Parts parts;
+    if (!out.is_up(nodes)) parts.push_back(count_part(model.behind(one, now), "change", "behind", Ink::slow));
     if (const Record* poison = poison_of(one))
       parts.push_back({.label = {fmt::format("stuck on key {}, a poison event", poison->a), Ink::refusing}});
     if (const auto rebuilt = model.rebuilt(nodes[0], now); rebuilt && out.is_up(nodes))
@@ -94,6 +130,7 @@ struct ProjectionCards {
                                  {.label = applied}});
     else
       parts.push_back(changes_around(progress.next, one, applied));
+    if (has_one_key && nodes.size() == 1 && poison_of(one) == nullptr) parts.push_back(batch_progress(nodes[0]));
     parts.push_back(count_part(progress.repeated, "", "applied again", Ink::refusing));
     parts.push_back(count_part(progress.late, "", "applied out of order", Ink::refusing));
     if (const std::int64_t gaps = out.value(cqrs::kHoles, one.nodes); gaps > 0)
@@ -171,6 +208,17 @@ struct ProjectionCards {
   std::int64_t recent(const picture::diagrams::Tally& tally) const { return tally.at(now) - tally.at(out.earlier); }
   bool is_often_stale() const { return 10 * recent(model.reads().stale) > recent(model.reads().of_written); }
 
+  std::string duplicate_cause(const GroupSpec& broker) const {
+    const SystemGraph::Groups senders = out.run.system.publishers_to(broker, group.link(LinkType::reads).topic);
+    if (senders.size() != 1 || group.values.word("projection.checkpoint") == "after-view")
+      return "since it does not detect duplicates";
+    const GroupSpec& sender = *senders[0];
+    const bool competes = sender.kind->consumer && sender.nodes.size() > 1 &&
+                          !shares_work(*sender.kind, sender.values) && !sender.values.has("election");
+    return competes ? fmt::format("because every instance of {} publishes them", sender.name)
+                    : fmt::format("since it does not detect duplicates from {}", sender.name);
+  }
+
   void say_damage() const {
     const Follower& one = shown_for(group.nodes);
     const Progress progress = one.progress.at(now);
@@ -183,10 +231,10 @@ struct ProjectionCards {
     if (progress.missed > 0)
       out.say_lost(group, fmt::format("{} has missed {}", name, counted(progress.missed, "change")));
     if (progress.repeated > 0)
-      out.say(Rank::loss, group,
-              fmt::format("{} has applied {} again, {}", name, counted(progress.repeated, "change"),
-                          is_broker(*source.kind) ? "since it does not detect the duplicates from " + source.name
-                                                  : "after restarting from an older checkpoint"));
+      out.say(
+          Rank::loss, group,
+          fmt::format("{} has applied {} again, {}", name, counted(progress.repeated, "change"),
+                      is_broker(*source.kind) ? duplicate_cause(source) : "after restarting from an older checkpoint"));
     if (const Record* poison = poison_of(one))
       out.say(Rank::failing, group,
               fmt::format("{} is stuck on a poison event for key {}, and all later changes wait", name, poison->a));
@@ -218,7 +266,7 @@ struct ProjectionCards {
     if (lags(one))
       out.say(is_often_stale() ? Rank::failing : Rank::transition, group,
               is_often_stale() ? lag + ", so reads are stale" : lag);
-    if (20 * recent(model.reads().own_missed) > recent(model.reads().of_written))
+    if (is_often_stale() && recent(model.reads().own_missed) > 0)
       out.say(Rank::failing, group,
               fmt::format("Some reads miss the client's own write, since {} applies it a moment later", group.name));
     if (const std::int64_t gaps = out.value(cqrs::kHoles, one.nodes); gaps > 0)
@@ -226,6 +274,15 @@ struct ProjectionCards {
               fmt::format("{} remembers {} in the log, in case a change still fills one", name, counted(gaps, "gap")));
     if (model.recorded().count(cqrs::kRebuildEnded, group.nodes, now) > 0)
       out.say(Rank::steady, group, group.name + " has switched to its rebuilt view");
+    const std::int64_t reads = recent(model.reads().all), from_views = recent(model.reads().from_views);
+    if (reads > 0 && from_views == 0 && out.is_up(group.nodes))
+      out.say(
+          Rank::transition, group,
+          fmt::format("{} answers the reads as well as the writes, and {} answers none", source_name(), group.name));
+    if (reads > 0 && from_views == reads && !is_often_stale())
+      out.say(
+          Rank::steady, group,
+          fmt::format("{} answers the reads from its own copy, and {} takes the writes", group.name, source_name()));
     if (!lags(one) && out.is_up(one.nodes) && one.progress.at(now).applied > 0 && one.progress.at(now).missed == 0)
       out.say(Rank::steady, group,
               fmt::format("{} keeps up with the changes of {}{}", group.name, source_name(),
@@ -234,8 +291,13 @@ struct ProjectionCards {
 
   void say_relay() const {
     const Follower& one = model.followers().front();
-    if (stopped_by(cqrs::kPositionGone, one) != nullptr)
-      return out.say_lost(group, fmt::format("{} is stuck: the log that it needs is gone", group.name));
+    if (const Record* gone = stopped_by(cqrs::kPositionGone, one)) {
+      const Record* confirmed = model.recorded().latest(cqrs::kReadConfirmed, group.nodes, gone->id);
+      const std::string text = group.name + " has lost its place in the log";
+      if (confirmed == nullptr || confirmed->a < gone->b) return out.say_lost(group, text);
+      return out.say(Rank::loss, group,
+                     fmt::format("{}, because it let {} delete the log beyond its checkpoint", text, source_name()));
+    }
     if (lags(one))
       out.say(Rank::failing, group,
               fmt::format("{} holds {} that {} has not published", source_name(),
@@ -261,6 +323,7 @@ void add_projection_cards(const CardWriter& out, const ProjectionModel& model) {
   for (const GroupSpec& group : out.run.system.groups())
     if (group.kind->has_operations && group.kind->caller)
       out.show(group, [&](Nodes nodes, Card& card) { return cards.client_parts(nodes, card); });
+  if (out.is_up(model.group().nodes)) cards.name_links();
   cards.say_damage();
   cards.say_progress();
 }

@@ -233,6 +233,7 @@ bool ProjectionModel::follow_operation(const Record& record) {
   done.is_stale = age && age->versions > 0;
   operations_.set(record.id, done);
   if (done.is_query) reads_.all.add(record.id);
+  if (done.is_query && contains(group_, done.server)) reads_.from_views.add(record.id);
   if (age) reads_.of_written.add(record.id);
   if (!done.is_stale) return true;
   reads_.stale.add(record.id);

@@ -50,7 +50,7 @@ class ProjectionModel {
     bool is_query = false, is_stale = false;
   };
   struct Reads {
-    Tally all, stale, own_missed;
+    Tally all, from_views, stale, own_missed;
     Tally of_written;  // those whose key had been written, so that they could be stale
   };
 

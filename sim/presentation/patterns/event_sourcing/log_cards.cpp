@@ -121,9 +121,12 @@ struct LogCards {
       parts.push_back({.label = {fmt::format("cannot load stream {}, no usable snapshot", failure->c), Ink::refusing}});
     if (const Record* load = last_replay(nodes)) {
       const Text label{
-          fmt::format("replayed {}, in {}", counted(load->a, "event"), to_text(Duration::nanoseconds(load->b))),
+          fmt::format("replayed {} ({})", counted(load->a, "event"), phrase::duration(Duration::nanoseconds(load->b))),
           load->a > kLongReplay ? Ink::slow : Ink::quiet};
-      parts.push_back({Part::Type::queue, label, static_cast<double>(load->a)});
+      const auto numbered = [](std::int64_t n) { return Item{std::to_string(n + 1)}; };
+      parts.push_back(model.longest_replay(now) <= kCellsMax
+                          ? log_part(label, load->a, numbered)
+                          : Part{Part::Type::queue, label, static_cast<double>(load->a)});
     } else {
       parts.push_back({.label = {"no state in memory"}});
     }
@@ -206,7 +209,7 @@ struct LogCards {
     if (load == nullptr) return;
     const std::string events = counted(load->a, "event");
     if (const Record* first = model.recoveries().latest(es::kAggregateLoaded, group.nodes, now))
-      out.say(out.is_recent(first) ? Rank::transition : Rank::steady, group,
+      out.say(Rank::steady, group,
               fmt::format("After its crash {} rebuilt the state by replaying {}", out.name(first->node),
                           counted(first->a, "event")));
     if (count(es::kUpgrade, group.nodes) > 0 && count(es::kSnapshotKept, group.nodes) > 0)
@@ -218,12 +221,13 @@ struct LogCards {
         repeats > 0)
       out.say(Rank::steady, group,
               fmt::format("Event ids have kept {} from being stored again", counted(repeats, "retried command")));
-    if (const std::int64_t conflicts = count(es::kAppendConflicted, group.nodes); 50 * conflicts > std::ssize(log))
+    if (const std::int64_t conflicts = count(es::kAppendConflicted, group.nodes); 10 * conflicts > std::ssize(log))
       out.say(
           Rank::steady, group,
           fmt::format("The version check has rejected {} from {}", counted(conflicts, "outdated append"), group.name));
+    if (load->a == 0) return;
     out.say(
-        load->a > kLongReplay ? Rank::transition : Rank::steady, group,
+        Rank::steady, group,
         fmt::format(
             "{} replayed {} to get the state for its last command{}", group.name, events,
             model.snapshot_of(load->c, load->id) == 0 && load->a > kLongReplay ? ", since there is no snapshot" : ""));

@@ -79,6 +79,10 @@ struct BrokerCards {
     Parts parts;
     if (!is_only_topic && !led.empty()) parts.push_back({.label = {"topic " + model.topic(), Ink::text}});
     if (lacked > 0) parts.push_back({.label = {"elected without " + counted(lacked, "message"), Ink::refusing}});
+    if (const std::int64_t stranded = model.stranded(nodes[0], now) - truncated; !is_whole && stranded > 0)
+      parts.push_back(
+          log_part({fmt::format("{} that the new leader lacks", stranded), Ink::refusing}, stranded,
+                   [](std::int64_t) { return Item{.colour = {Ink::refusing}, .style = Item::Style::pending}; }));
     if (!is_whole) parts.push_back(lost_part(counted(truncated, "message") + " truncated", truncated));
     if (!is_whole && partitions_at(model, now).size() > kLogsMax) {
       Part& owned = parts.emplace_back(Part{Part::Type::owned});
@@ -196,7 +200,6 @@ void add_broker_cards(const CardWriter& out, const TopicModel& model) {
   const BrokerCards cards{out, model};
   const bool has_offsets = model.protocol() == TopicModel::Protocol::offsets;
   out.show(model.broker(), [&](Nodes nodes, Card& card) {
-    std::erase_if(card.parts, [](const Part& part) { return part.label.text.starts_with("serves "); });
     return has_offsets ? cards.kafka_parts(nodes, card) : cards.queue_parts(nodes, card);
   });
   if (has_offsets) cards.say_replication();

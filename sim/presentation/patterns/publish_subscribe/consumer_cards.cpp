@@ -64,9 +64,14 @@ struct ConsumerCards {
     return parts;
   }
 
+  std::int64_t leased_to(Nodes nodes) const {
+    std::int64_t sum = 0;
+    for (const NodeId node : nodes) sum += model.leased(node, now);
+    return sum;
+  }
+
   Part lease_part(Nodes nodes) const {
-    std::int64_t leased = 0;
-    for (const NodeId node : nodes) leased += model.leased(node, now);
+    const std::int64_t leased = leased_to(nodes);
     if (!out.is_up(nodes) && leased == 0) return {};
     const bool is_notable = !out.is_up(nodes) || is_notable_lag(out, model, leased);
     return {Part::Type::queue,
@@ -110,8 +115,13 @@ struct ConsumerCards {
     if (has_offsets)
       return has_crashed ? ", because a crash came before their offsets were committed"
                          : ", because their offsets were not committed";
-    if (model.protocol() == TopicModel::Protocol::sessions)
-      return fmt::format(", because {} resends after a reconnect", broker);
+    if (model.protocol() == TopicModel::Protocol::sessions) {
+      const auto retains = [](const GroupSpec* client) { return client->values.boolean("retain"); };
+      const bool is_retained =
+          std::ranges::any_of(out.run.system.linked_to(model.broker(), LinkType::connects), retains);
+      return fmt::format(", because {} resends {} after a reconnect", broker,
+                         is_retained ? "the retained message" : "messages");
+    }
     if (has_crashed) return ", because a crash came before their acknowledgement";
     const Record* requeued = latest(pubsub::kTakenBack, group.nodes);
     return requeued != nullptr && requeued->b == 1 ? ", because it missed their acknowledgement deadline" : "";
@@ -126,8 +136,9 @@ struct ConsumerCards {
       out.say(Rank::failing, group,
               has_offsets ? out.name(failure->node) + " keeps retrying a poison message, and all behind it wait"
                           : group.name + " keeps retrying poison messages, which take the place of the others");
+    // A stray duplicate is normal with at-least-once delivery.
     if (counts.repeated > 0)
-      out.say(Rank::failing, group,
+      out.say(counts.repeated > 3 || 100 * counts.repeated > counts.processed ? Rank::failing : Rank::steady, group,
               fmt::format("{} has processed {}{}", group.name, counted(counts.repeated, "duplicate"),
                           cause_of_repeats(counts)));
     if (counts.late > 0 && has_offsets)
@@ -137,7 +148,8 @@ struct ConsumerCards {
                               ? ", because keys moved to the added partitions"
                               : ""));
     for (const NodeId& node : group.nodes)
-      if (const std::int64_t leased = model.leased(node, now); leased > 0 && !out.is_up({&node, 1}))
+      if (const std::int64_t leased = model.leased(node, now);
+          leased > 0 && !out.is_up({&node, 1}) && out.is_up(group.nodes))
         out.say(Rank::transition, group,
                 fmt::format("{} cannot redeliver {} until the leases of {} expire", model.broker().name,
                             counted(leased, "message"), out.name(node)));
@@ -154,7 +166,8 @@ struct ConsumerCards {
     if (subscription.is_rebalancing(now))
       reason = awaited.size() == 1 ? ", while the rebalance waits for " + out.name(awaited[0])
                                    : ", while the group rebalances";
-    out.say(Rank::transition, group,
+    out.say(reason.empty() || count(pubsub::kRebalanceEnded, group.nodes) == 0 ? Rank::transition : Rank::failing,
+            group,
             fmt::format("{} reads {} of {}{}", group.name,
                         idle == std::ssize(partitions) ? "none" : fmt::format("only {}", std::ssize(partitions) - idle),
                         counted(std::ssize(partitions), "partition"), reason));
@@ -183,9 +196,15 @@ struct ConsumerCards {
         return out.say(
             Rank::transition, group,
             fmt::format("{} holds {}, which the others cannot take", out.name(node), counted(own, "message")));
-    out.say(Rank::transition, group,
-            fmt::format("{} is {} behind{}", group.name, counted(lag, "message"),
-                        lag < model.lag(subscription, out.earlier) ? ", and catching up" : ""));
+    if (const std::int64_t held = leased_to(reader.nodes); 5 * held > 4 * lag)
+      return out.say(Rank::transition, group,
+                     fmt::format("{} has {} that it has not acknowledged yet", group.name, counted(held, "message")));
+    const std::int64_t before = model.lag(subscription, out.earlier);
+    std::string_view trend = lag < before ? ", and catching up" : "";
+    if (lag > before && before > lag / 2 && model.readers().size() > 1 && reader.filtered.at(now) == 0 &&
+        reader.processed.at(now) > reader.processed.at(out.earlier))
+      trend = ", since it gets every message and cannot keep pace";
+    out.say(Rank::transition, group, fmt::format("{} is {} behind{}", group.name, counted(lag, "message"), trend));
   }
 
   void say_history() const {
@@ -199,15 +218,17 @@ struct ConsumerCards {
     // The first one only forms the group.
     const Record* rebalance = latest(pubsub::kRebalanceEnded, group.nodes);
     if (const std::int64_t again = count(pubsub::kRebalanceEnded, group.nodes) - 1;
-        rebalance != nullptr && again > 0 && group.nodes.size() > 1)
+        rebalance != nullptr && again > 1 && group.nodes.size() > 1)
       out.say(Rank::steady, group,
               fmt::format("{} has been through {}, and the last took {}", group.name, counted(again, "rebalance"),
-                          to_text(Duration::nanoseconds(rebalance->c))));
+                          phrase::duration(Duration::nanoseconds(rebalance->c))));
   }
 };
 
 void say_fan_out(const CardWriter& out, const TopicModel& model) {
   constexpr std::size_t kNamesMax = 3;
+  if (model.published(out.now) == 0)
+    return out.say(Rank::steady, model.broker(), model.broker().name + " has not received a message yet");
   std::vector<std::string_view> names;
   const TopicModel::Reader* last = nullptr;
   for (const TopicModel::Reader& reader : model.readers()) {
@@ -237,10 +258,11 @@ void add_consumer_cards(const CardWriter& out, const TopicModel& model) {
     if (effect == ConsumerRole::Effect::view || effect == ConsumerRole::Effect::relay) continue;
     const ConsumerCards cards{out, model, subscription};
     out.show(cards.group, [&](Nodes nodes, Card& card) { return cards.parts_of(nodes, card); });
-    cards.say_problems();
+
     if (cards.has_offsets && subscription.is_counted()) cards.say_rebalance();
-    cards.say_lag();
     cards.say_history();
+    cards.say_problems();
+    cards.say_lag();
   }
   if (std::ranges::any_of(model.subscriptions(), &SubscriptionModel::is_counted)) say_fan_out(out, model);
 }

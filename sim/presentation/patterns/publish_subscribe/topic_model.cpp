@@ -120,6 +120,8 @@ std::optional<std::int64_t> TopicModel::own_place(std::int64_t partition, std::i
 bool TopicModel::follow(const Record& record) {
   if (record.node == kNoNode) return false;
   if (record.kind == RecordKind::invoked) keys_[record.a] = record.b;
+  // What survives a crash is unknown.
+  if (record.kind == RecordKind::restarted) stranded_[record.node].set(record.id, 0);
   if (record.kind == RecordKind::crashed) in_progress_.erase(record.node);
   if (record.kind == RecordKind::crashed && contains(broker_, record.node))
     for (const auto& [message, holder] : std::exchange(leases_, {})) leased_[holder].set(record.id, 0);
@@ -146,7 +148,11 @@ bool TopicModel::follow_event(const Record& record) {
     if (actor == nullptr && !contains(broker_, record.peer)) recorded_.add(record.peer, record);
   }
   if (actor != nullptr) return follow_reader(record, *actor);
-  if (leaders_.is_outdated(record)) return false;
+  if (leaders_.is_outdated(record)) {
+    if (record.name == pubsub::kMessageStored.id() && slot_.has(partition_in(record.b)))
+      ++stranded_[record.node].change(record.id);
+    return false;
+  }
   if (follow_log(record) || follow_replicas(record)) return true;
   Reader* reader = reader_of(record.peer);
   return reader != nullptr && follow_broker(record, *reader);
@@ -177,6 +183,8 @@ bool TopicModel::follow_replicas(const Record& record) {
   Extent& extent = partitions_[partition_in(*place)].change(record.id);
   if (is_led) {
     if (record.c < extent.end) lacked_[record.node].change(record.id) += extent.end - record.c;
+    if (record.c < extent.end && extent.leader != record.node)
+      stranded_[extent.leader].change(record.id) += extent.end - record.c;
     extent.end = record.c;
     extent.leader = record.node;
   } else {

@@ -70,6 +70,8 @@ class TopicModel {
   const EventIndex& recorded() const { return recorded_; }
   // Messages that the broker lacked when it became a leader.
   std::int64_t lacked(NodeId node, RecordId now) const { return value_at(lacked_, node, now); }
+  // Messages that the broker stored as a leader and that its successors lack.
+  std::int64_t stranded(NodeId node, RecordId now) const { return value_at(stranded_, node, now); }
   // Messages that the topic has delivered to the subscriber, and neither seen acknowledged nor taken back.
   std::int64_t leased(NodeId node, RecordId now) const { return value_at(leased_, node, now); }
   // The operation of the latest message; 0 if there is none.
@@ -114,7 +116,7 @@ class TopicModel {
   Timeline<std::int64_t> published_;
   std::deque<SubscriptionModel> subscriptions_;
   EventIndex recorded_;
-  std::map<NodeId, Timeline<std::int64_t>> lacked_, leased_;
+  std::map<NodeId, Timeline<std::int64_t>> lacked_, stranded_, leased_;
   const Duration search_interval_;
   Instant searched_;  // for lost messages
 
