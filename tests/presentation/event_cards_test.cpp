@@ -111,7 +111,7 @@ TEST_CASE("event cards: losses and duplicates are those of the ledger") {
            {"publish-subscribe/fail-over", "leader", "9s", "mailer", "data_lost", "messages lost"},
            {"publish-subscribe/away-for-too-long", "short", "25s", "reporter", "data_lost", "messages lost"},
            {"publish-subscribe/old-command", "retained", "90s", "gate", "data_duplicated", "processed again"},
-           {"event-sourcing/refused-transfer", "ticked", "7s", "clerk", "data_lost", "events lost"}}) {
+           {"event-sourcing/refused-transfer", "ticked", "7s", "clerk", "data_lost", "event lost"}}) {
     INFO(one.scenario);
     EventRun run(one.scenario, one.variant, one.until);
     CHECK_THAT(run.card(one.group, run.end()),
@@ -136,7 +136,8 @@ TEST_CASE("event cards: an event store's figures are those of its state and its 
 
 TEST_CASE("event cards: the starters show a stale read, a replay and a lagging consumer") {
   EventRun stale("cqrs/first-stale-read", "", "7s");
-  CHECK_THAT(stale.card("reader", stale.at(6500)), Catch::Contains("last read v1: stale"));
+  CHECK_THAT(stale.card("reader", stale.at(6500)),
+             Catch::Contains("last read v1: stale") && Catch::Contains("|2 stale reads"));
   EventRun replay("event-sourcing/first-replay", "", "7s");
   CHECK_THAT(replay.card("store", replay.at(5500)), Catch::Contains("balance 60"));
   CHECK_THAT(replay.card("handler", replay.at(6500)), Catch::Contains("replayed 4 events"));

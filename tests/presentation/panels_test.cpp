@@ -257,7 +257,7 @@ TEST_CASE("each of several stores is shown") {
   CHECK_THAT(run.summary(2_s), Contains("east-2 has 50% of the data") && Contains("west-3 has 33% of the data"));
   CHECK_THAT(texts_of(run.lanes()), Contains("east\n") && Contains("west\n"));
   run.open("events");
-  CHECK_THAT(run.summary(2_s), Contains("events in ledger-1\nauditor-1 ") && Contains("events in vault-1\naccount "));
+  CHECK_THAT(run.summary(2_s), Contains("events in ledger-1\nauditor ") && Contains("events in vault-1\naccount "));
 }
 
 TEST_CASE("the event store panel replays an aggregate with one event removed or changed") {

@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include "kit/client_records.h"
 #include "patterns/cqrs/cqrs_events.h"
 #include "presentation/patterns/cqrs/projection_model.h"
 #include "presentation/patterns/event_cards.h"
@@ -15,6 +14,7 @@ namespace {
 using picture::diagrams::ProjectionModel;
 
 struct ProjectionCards {
+  using Counts = ProjectionModel::NodeCounts;
   using Follower = ProjectionModel::Follower;
   using Progress = ProjectionModel::Progress;
 
@@ -123,7 +123,8 @@ struct ProjectionCards {
            static_cast<double>(*rebuilt) / std::max(1.0, static_cast<double>(model.written(now)))});
     else if (model.recorded().count(cqrs::kRebuildEnded, nodes, now) > 0)
       parts.push_back({.label = {"serves the rebuilt view", Ink::good}});
-    const Text applied{counted(progress.applied, "change") + " applied"};
+    const Text applied{counted(model.count(&Counts::applied, nodes.size() == 1 ? nodes : one.nodes, now), "change") +
+                       " applied"};
     if (progress.missed > 0)
       parts.insert(parts.end(), {changes_around(progress.last_missed, one,
                                                 {counted(progress.missed, "change") + " missed", Ink::refusing}),
@@ -136,7 +137,8 @@ struct ProjectionCards {
     if (const std::int64_t gaps = out.value(cqrs::kHoles, one.nodes); gaps > 0)
       parts.push_back(
           {Part::Type::queue, {counted(gaps, "gap") + " remembered", Ink::undecided}, static_cast<double>(gaps)});
-    parts.push_back(count_part(model.recorded().count(client_history::kGet, nodes, now), "stale answer", "so far"));
+    parts.push_back(count_part(model.count(&Counts::stale, nodes, now), "stale answer", "so far",
+                               !has_one_key && is_often_stale() ? Ink::refusing : Ink::quiet));
     parts.push_back(count_part(model.recorded().count(cqrs::kTooOld, nodes, now), "read", "refused as too early"));
     return parts;
   }
@@ -148,15 +150,13 @@ struct ProjectionCards {
     Parts parts;
     if (const Record* gone = stopped_by(cqrs::kPositionGone, one)) {
       card.state = {"stuck", Ink::refusing};
-      parts.push_back(
-          lost_part(fmt::format("needs position {}, but the log starts at {}", gone->a, gone->b), gone->b - gone->a));
+      parts.push_back(lost_part(fmt::format("needs entry {}, log starts at {}", gone->a, gone->b), gone->b - gone->a));
       parts.push_back(count_part(model.behind(one, now), "change", "not published", Ink::refusing));
       return parts;
     }
-    parts.push_back(changes_around(
-        progress.next, one,
-        {fmt::format("{}{} published", nodes.size() < group.nodes.size() ? "together " : "", progress.applied)}));
-    parts.push_back(count_part(progress.repeated, "", "published again", Ink::refusing));
+    parts.push_back(
+        changes_around(progress.next, one, {fmt::format("{} published", model.count(&Counts::applied, nodes, now))}));
+    parts.push_back(count_part(model.count(&Counts::repeated, nodes, now), "", "published again", Ink::refusing));
     if (const Record* reset = model.recorded().latest(kLogPositionReset, nodes, now))
       parts.push_back({.label = {reset->c == 1 ? "took a new snapshot" : "skipped ahead in the log", Ink::undecided}});
     if (const Record* confirmed = model.recorded().latest(cqrs::kReadConfirmed, nodes, now))
@@ -188,7 +188,7 @@ struct ProjectionCards {
 
   // With one key, a client's card lists the versions that it wrote or read.
   Parts client_parts(Nodes nodes, Card& card) const {
-    const std::int64_t stale = model.recorded().count(client_history::kGet, nodes, now);
+    const std::int64_t stale = model.count(&Counts::stale, nodes, now);
     Part answers{Part::Type::log};
     for (const auto& [event, done] : model.operations().last(has_one_key ? 2 * kCellsMax : 0, now)) {
       if (!std::ranges::binary_search(nodes, done.client)) continue;

@@ -161,6 +161,8 @@ void ProjectionModel::apply(Follower& follower, const Record& record, RecordId e
   if (record.name != cqrs::kProjected.id() && record.name != cqrs::kRelayed.id()) return;
   Progress& progress = follower.progress.change(event);
   ++progress.applied;
+  by_node_[record.node].applied.add(event);
+  if (fate == Fate::applied) by_node_[record.node].repeated.add(event);
   if (fate == Fate::applied) ++progress.repeated;
   if (fate == Fate::missed && version < before) ++progress.late;
   if (found != last) progress.delay = record.time - changes_[found->second].time;
@@ -238,8 +240,15 @@ bool ProjectionModel::follow_operation(const Record& record) {
   if (!done.is_stale) return true;
   reads_.stale.add(record.id);
   if (age && age->misses_own) reads_.own_missed.add(record.id);
-  for (const NodeId node : {done.client, done.server}) recorded_.add(node, record);
+  for (const NodeId node : {done.client, done.server}) by_node_[node].stale.add(record.id);
   return true;
+}
+
+std::int64_t ProjectionModel::count(Tally NodeCounts::* what, std::span<const NodeId> nodes, RecordId now) const {
+  std::int64_t sum = 0;
+  for (const NodeId node : nodes)
+    if (const auto counts = by_node_.find(node); counts != by_node_.end()) sum += (counts->second.*what).at(now);
+  return sum;
 }
 
 std::int64_t ProjectionModel::behind(const Follower& follower, RecordId now) const {

@@ -49,6 +49,10 @@ class ProjectionModel {
     std::int64_t newest = 0;  // on the write side, when it ended
     bool is_query = false, is_stale = false;
   };
+  struct NodeCounts {
+    Tally applied, repeated;
+    Tally stale;  // answers that it gave or got
+  };
   struct Reads {
     Tally all, from_views, stale, own_missed;
     Tally of_written;  // those whose key had been written, so that they could be stale
@@ -79,7 +83,8 @@ class ProjectionModel {
 
   const Timeline<Completed>& operations() const { return operations_; }
   const Reads& reads() const { return reads_; }
-  // The group's events other than applied changes, and the stale answers of each client and view.
+  std::int64_t count(Tally NodeCounts::* what, std::span<const NodeId> nodes, RecordId now) const;
+  // The group's events other than applied changes.
   const EventIndex& recorded() const { return recorded_; }
 
  private:
@@ -120,6 +125,7 @@ class ProjectionModel {
   std::unordered_map<std::int64_t, Completed> open_;  // by operation
   Timeline<Completed> operations_;
   Reads reads_;
+  std::map<NodeId, NodeCounts> by_node_;
   EventIndex recorded_;
 };
 

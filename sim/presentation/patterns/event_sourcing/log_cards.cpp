@@ -55,10 +55,14 @@ struct LogCards {
   Part wrong_event(const Commit& commit, std::string label) const {
     constexpr std::int64_t kSearched = 500;
     Part part{Part::Type::rows, {std::move(label), Ink::refusing}};
+    const auto add = [&](const Commit& one) {
+      part.items.push_back(event_row(one, false, &one == &commit));
+      part.items.back().text += fmt::format(" ({})", out.name(one.writer));
+    };
     for (std::int64_t back = 1; back <= kSearched && part.items.empty(); ++back)
       if (const Commit* before = event_at(commit.position - back); before != nullptr && before->entity == commit.entity)
-        part.items.push_back(event_row(*before, false));
-    part.items.push_back(event_row(commit, false, true));
+        add(*before);
+    add(commit);
     return part;
   }
 
@@ -71,6 +75,19 @@ struct LogCards {
     for (const Commit& commit : log.last(std::min(is_one_stream ? kStreamRows : kMixedRows, log.size())))
       part.items.push_back(event_row(commit, !is_one_stream));
     return part;
+  }
+
+  // By position. One that is listed again is red.
+  Part parked_events() const {
+    const auto parked = model.parked().until(now);
+    if (parked.empty()) return {};
+    return log_part({counted(std::ssize(parked), "event") + " parked", Ink::undecided}, std::ssize(parked),
+                    [&](std::int64_t n) {
+                      const auto entry = parked.begin() + n;
+                      const bool is_repeated = std::any_of(entry - std::min(n, kCellsMax), entry,
+                                                           [&](const auto& one) { return one.value == entry->value; });
+                      return Item{std::to_string(entry->value), {is_repeated ? Ink::refusing : Ink::undecided}};
+                    });
   }
 
   // Sagas that have stayed unfinished throughout the recent past.
@@ -86,8 +103,8 @@ struct LogCards {
     card.state = {counted(std::ssize(log), "event")};
     Parts parts;
     if (const Commit* invalid = last_of(model.invalid()))
-      parts.push_back(wrong_event(
-          *invalid, fmt::format("{} became invalid, at version {}", entity_text(*invalid), invalid->version)));
+      parts.push_back(wrong_event(*invalid, fmt::format("{} went wrong at {}", entity_text(*invalid),
+                                                        picture::diagrams::time_text(invalid->time))));
     else if (const Commit* twice = last_of(model.duplicates()))
       parts.push_back(wrong_event(
           *twice, fmt::format("{} stored twice, last for {}",
@@ -102,7 +119,7 @@ struct LogCards {
       parts.push_back({.label = {fmt::format("stream {} truncated, {} deleted", cut->a, counted(cut->c, "event")),
                                  Ink::undecided}});
     parts.push_back(count_part(count(es::kBuried, nodes), "stream", "deleted", Ink::undecided));
-    parts.push_back(count_part(count(es::kEventParked, nodes), "", "in the parked list", Ink::undecided));
+    parts.push_back(parked_events());
     parts.push_back(count_part(count(es::kSnapshotKept, nodes), "snapshot", "saved"));
     return parts;
   }

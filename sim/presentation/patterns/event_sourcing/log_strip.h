@@ -16,7 +16,7 @@ struct LogStrip {
 
   // For PanelMoment::details: the strip, then a lane for each reader.
   std::vector<Lane> lanes(double pixels) const;
-  // "mailer-1 lags by 3"
+  // "mailer lags by 3"
   std::string reader_text(const diagrams::LogModel::Subscription& reader) const;
 };
 

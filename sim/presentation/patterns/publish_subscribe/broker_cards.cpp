@@ -11,7 +11,7 @@ namespace orrery::scene::events {
 namespace {
 
 struct BrokerCards {
-  static constexpr std::size_t kLogsMax = 4, kRowsMax = 6;
+  static constexpr std::size_t kLogsMax = 4, kRowsMax = 8;
 
   const CardWriter& out;
   const TopicModel& model;
@@ -27,25 +27,33 @@ struct BrokerCards {
     return most;
   }
 
-  // Of many partitions, those with the most unread messages.
-  Part partition_rows(std::vector<std::int32_t> partitions) const {
+  bool is_unassigned(std::int32_t partition) const {
+    return std::ranges::any_of(model.subscriptions(), [&](const auto& one) {
+      return one.is_counted() && one.owner_of(partition, now) == kNoNode;
+    });
+  }
+
+  // A row for each partition, or a cell if there are many. Those that a group has not assigned are dashed.
+  Part partition_rows(std::span<const std::int32_t> partitions) const {
     constexpr std::int64_t kScaleMin = 50;
-    Part part{Part::Type::rows};
-    if (partitions.size() > kRowsMax) {
-      part.label = {fmt::format("{} of {} partitions", kRowsMax, partitions.size())};
-      std::ranges::stable_sort(partitions, std::greater(), [&](std::int32_t one) { return unread(one); });
-      partitions.resize(kRowsMax);
-      std::ranges::sort(partitions);
-    }
-    std::int64_t scale = kScaleMin;
+    const bool has_rows = partitions.size() <= kRowsMax;
+    Part part{has_rows ? Part::Type::rows : Part::Type::owned};
+    std::int64_t scale = kScaleMin, total = 0, unassigned = 0;
     for (const std::int32_t partition : partitions) scale = std::max(scale, unread(partition));
     for (const std::int32_t partition : partitions) {
       const std::int64_t waiting = unread(partition);
+      total += waiting;
+      if (is_unassigned(partition)) ++unassigned;
       part.items.push_back({.text = partition_name(partition),
                             .colour = {waiting >= kScaleMin ? Ink::slow : Ink::serving},
-                            .share = static_cast<double>(waiting) / static_cast<double>(scale),
-                            .note = fmt::format("{} unread", waiting)});
+                            .style = is_unassigned(partition) ? Item::Style::pending : Item::Style::solid,
+                            .share = has_rows ? static_cast<double>(waiting) / static_cast<double>(scale) : 1,
+                            .note = model.readers().empty() ? counted(extent_of(partition).end, "message")
+                                                            : fmt::format("{} unread", waiting)});
     }
+    part.label = {counted(std::ssize(partitions), "partition")};
+    if (unassigned > 0) part.label = {counted(unassigned, "partition") + " unassigned", Ink::undecided};
+    if (!has_rows && !model.readers().empty()) part.label.text += fmt::format(", {} unread", total);
     return part;
   }
 
@@ -81,7 +89,7 @@ struct BrokerCards {
     if (lacked > 0) parts.push_back({.label = {"elected without " + counted(lacked, "message"), Ink::refusing}});
     if (const std::int64_t stranded = model.stranded(nodes[0], now) - truncated; !is_whole && stranded > 0)
       parts.push_back(
-          log_part({fmt::format("{} that the new leader lacks", stranded), Ink::refusing}, stranded,
+          log_part({fmt::format("has {} the new leader lacks", stranded), Ink::refusing}, stranded,
                    [](std::int64_t) { return Item{.colour = {Ink::refusing}, .style = Item::Style::pending}; }));
     if (!is_whole) parts.push_back(lost_part(counted(truncated, "message") + " truncated", truncated));
     if (!is_whole && partitions_at(model, now).size() > kLogsMax) {
@@ -164,8 +172,9 @@ struct BrokerCards {
       out.show(*clients, [&](Nodes nodes, Card& card) {
         if (const auto* status = out.frame.state.nodes[index(nodes[0])].field(pubsub::kAnnounced.id()))
           return Parts{status_part(*clients, status->value == pubsub::kOnline.value(), card)};
-        return Parts{count_part(model.recorded().count(pubsub::kTakenOver, nodes, now), "time",
-                                "disconnected, same client ID", Ink::refusing)};
+        const std::int64_t takeovers = model.recorded().count(pubsub::kTakenOver, nodes, now);
+        if (takeovers == 0) return Parts{};
+        return Parts{{.label = {"session taken over " + counted(takeovers, "time"), Ink::refusing}}};
       });
     }
     const Record* takeover = latest(pubsub::kTakenOver);

@@ -30,6 +30,10 @@ struct ConsumerCards {
   std::int64_t count(Name event, Nodes nodes) const { return model.recorded().count(event, nodes, now); }
   const Record* latest(Name event, Nodes nodes) const { return model.recorded().latest(event, nodes, now); }
 
+  bool promises_order() const {
+    return model.protocol() == TopicModel::Protocol::acknowledgements ? group.values.boolean("ordering") : has_offsets;
+  }
+
   // A recent failure of a message that has failed before, and that is not set aside.
   const Record* poison(Nodes nodes) const {
     const Record *failure = latest(pubsub::kWorkFailed, nodes), *letter = latest(pubsub::kDeadLettered, group.nodes);
@@ -60,6 +64,7 @@ struct ConsumerCards {
     const bool is_consuming = card.state.ink == Ink::serving && out.is_up(nodes);
     if (is_consuming) card.state = owned.items.empty() ? Text{"no partition"} : lag_text;
     if (card.state.ink == Ink::undecided && subscription.is_rebalancing(now)) card.state.text = "rebalancing";
+    if (card.state.ink == Ink::undecided && owned.items.empty()) parts.push_back({.label = {"waits for partitions"}});
     if (!is_consuming && lag > 0) parts.push_back({.label = lag_text});
     return parts;
   }
@@ -98,7 +103,7 @@ struct ConsumerCards {
                                 lost));
     const SubscriptionModel::Counts counts = subscription.counts(nodes, now);
     parts.push_back(count_part(counts.repeated, "", "processed again", Ink::refusing));
-    parts.push_back(count_part(counts.late, "", "out of order", Ink::refusing));
+    if (promises_order()) parts.push_back(count_part(counts.late, "", "out of order", Ink::refusing));
     parts.push_back(count_part(count(pubsub::kDeadLettered, nodes), "", "dead-lettered", Ink::undecided));
     parts.push_back(count_part(counts.processed, "", "processed"));
     parts.push_back(count_part(reader.filtered.at(now), "", "filtered out"));
@@ -141,7 +146,7 @@ struct ConsumerCards {
       out.say(counts.repeated > 3 || 100 * counts.repeated > counts.processed ? Rank::failing : Rank::steady, group,
               fmt::format("{} has processed {}{}", group.name, counted(counts.repeated, "duplicate"),
                           cause_of_repeats(counts)));
-    if (counts.late > 0 && has_offsets)
+    if (counts.late > 0 && promises_order())
       out.say(Rank::failing, group,
               fmt::format("{} has processed {} out of order{}", group.name, counted(counts.late, "message"),
                           partitions.size() > partitions_at(model, {}).size()

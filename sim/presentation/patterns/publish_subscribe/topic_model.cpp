@@ -67,7 +67,7 @@ TopicModel::TopicModel(const SystemGraph& system, const RunInfo& info, const Gro
   for (std::int32_t partition = 0; partition < partitions; ++partition) partitions_[partition].set({}, {});
   for (const GroupSpec& group : system.groups()) {
     const Link& link = group.link(LinkType::reads);
-    if (link.to != &broker || link.key == "follows") continue;
+    if (link.to != &broker) continue;
     if (protocol_ == Protocol::offsets && slot_of(broker, link.topic).index != slot_.index) continue;
     subscriptions_.emplace_back(info, group, slot_);
     const bool is_each_alone = !shares_work(*group.kind, group.values);
