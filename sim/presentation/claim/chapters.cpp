@@ -14,13 +14,13 @@ namespace {
 
 constexpr std::size_t kChaptersMax = 12;
 
-std::string victims_name(const run_file::RunFile& file, const std::vector<NodeId>& hit) {
+std::string victims_name(const run_file::RunFile& file, const std::set<NodeId>& hit) {
   const auto& nodes = file.info().nodes;
-  const std::string& group = nodes[index(hit.front())].group;
+  const std::string& group = nodes[index(*hit.begin())].group;
   if (std::ranges::count(nodes, group, &RunInfo::NodeInfo::group) == std::ssize(hit) &&
       std::ranges::all_of(hit, [&](NodeId node) { return nodes[index(node)].group == group; }))
     return group;
-  return hit.size() == 1 ? nodes[index(hit.front())].name : fmt::format("{} nodes", hit.size());
+  return hit.size() == 1 ? nodes[index(*hit.begin())].name : fmt::format("{} nodes", hit.size());
 }
 
 std::vector<Chapter> fault_chapters(const run_file::RunFile& file, const std::vector<FaultBar>& bars) {
@@ -63,7 +63,7 @@ void add_milestones(std::vector<Chapter>& chapters, const std::vector<gui::Mark>
 
 std::vector<FaultBar> fault_bars(const run_file::RunFile& file, const gui::Marks& marks, Instant seen) {
   std::vector<FaultBar> bars;
-  std::vector<NodeId> hit;
+  std::set<NodeId> hit;
   const gui::FaultSpan* previous = nullptr;
   for (const gui::FaultSpan& span : marks.faults()) {
     if (span.from > seen) break;
@@ -74,8 +74,7 @@ std::vector<FaultBar> fault_bars(const run_file::RunFile& file, const gui::Marks
       hit.clear();
     }
     previous = &span;
-    for (const NodeId node : span.hit)
-      if (std::ranges::count(hit, node) == 0) hit.push_back(node);
+    hit.insert(span.hit.begin(), span.hit.end());
 
     FaultBar& bar = bars.back();
     const FaultVerb* verb = find_fault_verb(file.name(span.verb));

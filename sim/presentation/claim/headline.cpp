@@ -5,8 +5,10 @@
 
 #include <fmt/format.h>
 
+#include "patterns/registry.h"
 #include "presentation/claim/chapters.h"
 #include "presentation/claim/framing.h"
+#include "services/metrics/operation_metrics.h"
 
 namespace orrery::scene {
 
@@ -73,7 +75,7 @@ class NarrationContributor final : public Contributor {
 };
 
 // How much each group has to do with the point of the scenario.
-std::map<std::string, int> relevance_by_group(const Scenario& scenario) {
+std::map<std::string, int> relevance_by_group(const Scenario& scenario, const Expectation& figure) {
   std::map<std::string, int> relevance;
   const auto group_of = [](const Selector& nodes) {
     return nodes.instance.empty() ? nodes.group : std::string(group_of_instance(nodes.instance));
@@ -82,7 +84,7 @@ std::map<std::string, int> relevance_by_group(const Scenario& scenario) {
     if (const auto* target = std::get_if<Selector>(&fault.target)) relevance[group_of(*target)] = 1;
   for (const Group& group : scenario.groups)
     if (!scenario.patterns.empty() && group.kind->pattern == scenario.patterns.front()) relevance[group.name] += 2;
-  if (const Expectation figure = claimed_figure(scenario); figure.of) relevance[group_of(*figure.of)] += 2;
+  if (figure.of) relevance[group_of(*figure.of)] += 2;
   return relevance;
 }
 
@@ -94,10 +96,15 @@ std::unique_ptr<Contributor> narration_contributor(const RunInput& input) {
 
 std::string headline_of(const ContentReader& reader, const Content& content) {
   using Rank = Condition::Rank;
-  constexpr std::size_t kUsualLength = 110, kLengthMax = 165, kSentencesMax = 3;
+  constexpr std::size_t kUsualLength = 110, kThreeSentencesMax = 140, kLengthMax = 160, kSentencesMax = 3;
   std::vector<Condition> candidates = content.conditions;
   std::map<std::string, int> relevance;
-  if (reader.scenario() != nullptr) relevance = relevance_by_group(*reader.scenario());
+  bool is_about_requests = true;
+  if (const Scenario* scenario = reader.scenario()) {
+    const Expectation figure = claimed_figure(*scenario);
+    relevance = relevance_by_group(*scenario, figure);
+    is_about_requests = &family_of(*find_metric(figure.subject)) == &operation_metrics;
+  }
   relevance[""] = -1;
   relevance[std::string(kNarratedGroup)] = -2;
   std::ranges::stable_sort(candidates, {}, [&](const Condition& condition) { return -relevance[condition.group]; });
@@ -125,15 +132,20 @@ std::string headline_of(const ContentReader& reader, const Content& content) {
   };
 
   // The effect, its cause and the pattern's reaction come before a second sentence of any rank.
-  const bool has_effect = take(Rank::loss, kLengthMax, any) || take(Rank::failing, kLengthMax, any);
-  take(Rank::fault, kLengthMax, any);
-  bool has_reaction = take(Rank::transition, kLengthMax, any);
+  if (!take(Rank::loss, kLengthMax, any)) take(Rank::failing, kLengthMax, any);
+  const bool has_cause = !chosen.empty() && chosen.front().text.find(", because") != std::string::npos;
+  const auto room = [&] { return has_cause ? kUsualLength : chosen.size() < 2 ? kLengthMax : kThreeSentencesMax; };
+  take(Rank::fault, room(), any);
+  const bool has_loss = !chosen.empty() && chosen.front().rank == Rank::loss;
+  const bool has_reaction =
+      take(Rank::transition, room(), any) || (!has_loss && take(Rank::steady, room(), is_of_pattern));
   for (const Rank rank : {Rank::failing, Rank::fault, Rank::transition}) take(rank, kUsualLength, any);
-  if (!has_reaction)
-    has_reaction = take(Rank::steady, chosen.size() < 2 && !has_effect ? kLengthMax : kUsualLength, is_of_pattern);
-  if (chosen.size() < 2)
+  if (chosen.size() < 2 && !has_loss) take(Rank::steady, kUsualLength, is_of_pattern);
+  // That requests succeed would only distract from a claim about something else.
+  if (chosen.size() < 2 && (is_about_requests || !has_reaction))
     take(Rank::steady, kUsualLength, [](const Condition& condition) { return condition.group.empty(); });
   if (chosen.size() < 2 && !has_reaction) take(Rank::steady, kUsualLength, is_narrated);
+  if (chosen.empty()) return "No fault is active.";
 
   std::ranges::stable_sort(chosen, {}, &Condition::rank);
   std::string headline;

@@ -8,6 +8,7 @@
 #include "patterns/registry.h"
 #include "presentation/claim/captions.h"
 #include "services/metrics/operation_metrics.h"
+#include "services/metrics/service_metrics.h"
 
 namespace orrery::scene {
 
@@ -79,7 +80,7 @@ class TrailingSampler final : public Sink {
     reads_all_nodes_ = measure->reads_rows() || measure->reads_invocations();
   }
 
-  bool reads_traffic() const override { return &family_ == &traffic_metrics; }
+  bool reads_traffic() const override { return &family_ == &traffic_metrics || &family_ == &arrival_metrics; }
   void on_start(const RunInfo& info) override { info_ = info; }
   void on_batch(const RecordBatch& batch) override {
     for (const Record& record : batch.records) {

@@ -67,6 +67,7 @@ class TimelineDrawing {
     for (const FaultBar& bar : bars) {
       if (bar.to < view_.span.from || bar.from > view_.span.to()) continue;
       const std::size_t row = bar.from < ends[0] && ends[1] < ends[0] && view_.height >= kTimelineHeight ? 1 : 0;
+      if (!rows[row].empty() && x_of(bar.to) < x_of(ends[row]) + 2) continue;  // hidden by earlier bars
       rows[row].push_back(&bar);
       ends[row] = std::max(ends[row], bar.to);
     }
