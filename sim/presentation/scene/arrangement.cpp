@@ -159,7 +159,7 @@ class Annealer {
       }
       widths += width;
     }
-    const double between = std::clamp((room_.x - widths) / std::max(1, used - 1), gap_, 2.4 * gap_);
+    const double between = std::clamp((room_.x - widths) / std::max(1, used - 1), gap_, 2.8 * gap_);
     const double spare = room_.x - widths - between * (used - 1);
     for (const std::size_t box : order_) present_.areas[box].x += spare / 2 + between * (cells_[box].column - 1);
     return excess + std::max(0.0, -spare);
@@ -180,7 +180,7 @@ class Annealer {
       flaws += weight * 1.3 * std::max(0, std::abs(advance) - 1);
       const double rise = std::abs(line.to.y - line.from.y) / room_.y;
       untidiness += weight * (rise * rise + (advance != 0 && rise > 0.002 ? 0.05 : 0));
-      if (!link.carries_data && advance != 0) untidiness += 0.4;
+      if (!link.carries_data && (links_.size() > 1 ? advance != 0 : advance != 1)) untidiness += 0.4;
       for (const Rect& box : areas)
         if (&box != &from && &box != &to && line.meets(box)) flaws += 4 * weight;
       for (std::size_t other = 0; other < i; ++other)

@@ -107,7 +107,7 @@ Block BlockMaker::make(const SceneGroup& group, Unfolding unfolding, const Densi
   const bool is_paired = stacks && places.size() > 2 && 2 * title + 3 * kGridGap <= room.x;
   if (stacks) card.x = std::min(card.x, std::floor(is_paired ? (room.x - 3 * kGridGap) / 2 : room.x - 2 * kGridGap));
   if (const auto count = static_cast<double>(places.front().nodes.size());
-      count > 1 && (!group.are_clients || group.interest > 0)) {
+      count > 1 && (group.interest > 0 ? count > 4 || !group.is_uniform : !group.are_clients && !group.is_uniform)) {
     if (count > 60 && !stacks) card.x = std::max(card.x, density.card_width * 1.6);
     for (Place& place : places) {
       place.area.width = card.x;

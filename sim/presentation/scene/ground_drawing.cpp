@@ -75,12 +75,15 @@ bool draw_divided(Sheet& sheet, const Block& block, const SceneGroup& group, con
 // A wall that is not straight surrounds the cards of its smaller side. Between whole groups it stands on their link.
 void draw_fences(const Drawing& drawing, const Wall& wall) {
   const std::vector<NodeId>& side = wall.from.size() <= wall.to.size() ? wall.from : wall.to;
-  const bool divides_all = wall.from.size() + wall.to.size() == drawing.plan.seats.size();
+  const auto is_one_group = [&](const std::vector<NodeId>& nodes) {
+    return std::ranges::any_of(drawing.survey.groups, [&](const SceneGroup& group) {
+      return std::ranges::is_permutation(group.nodes, nodes);
+    });
+  };
+  if (is_one_group(wall.from) && is_one_group(wall.to)) return;
   for (const Block& block : drawing.plan.blocks) {
-    const auto is_inside = [&](const Place& place) { return includes_all(side, place.nodes); };
-    if (!divides_all && std::ranges::all_of(block.places, is_inside)) continue;
     for (const Place& place : block.places) {
-      if (!is_inside(place)) continue;
+      if (!includes_all(side, place.nodes)) continue;
       Shape& fence = drawing.sheet.box(place.area.grown(4.5), kGroundRadius, tinted(Ink::refusing), {Ink::refusing});
       fence.stroke_width = 3;
       fence.is_dashed = true;

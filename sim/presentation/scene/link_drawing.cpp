@@ -38,6 +38,9 @@ Line measured(const Content& content, const End& from, const End& to) {
 
 Text rate_label(const Line& line) {
   if (line.rate <= 0 || line.is_minor) return {};
+  // A window holds too few of such rare requests to give a rate.
+  if (line.rate < 1.95)
+    return {line.failing >= line.rate ? "failed" : line.is_failing() ? "some failed" : "", Ink::refusing};
   const std::string rate = line.rate >= 999.5  ? fmt::format("{:.1f}k/s", line.rate / 1000)
                            : line.rate >= 9.95 ? fmt::format("{:.0f}/s", line.rate)
                                                : fmt::format("{:.2g}/s", line.rate);
@@ -75,7 +78,7 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
       lines[lines[0].to.area.y <= lines[1].to.area.y ? 1 : 0].from.area.y += 12;
     }
   }
-  if (lines.empty()) lines = {whole};
+  if (lines.empty() || (whole.rate == 0 && notes.empty() && drawing.content.walls.empty())) lines = {whole};
   for (Line& line : lines) {
     line.is_minor = !link.carries_data;
     for (const LinkNote* note : notes) {
@@ -90,18 +93,22 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
   return lines;
 }
 
-// Among the cards of a ring, unless nearly all talk to all.
+// Among the cards of a ring. Where nearly all talk to all, only those between its rows.
 std::vector<Line> lines_within(const Content& content, const Block& block) {
   std::vector<Line> lines;
   for (const Place& from : block.places)
     for (const Place& to : block.places) {
       Line line = measured(content, {from.area, from.nodes}, {to.area, to.nodes});
       line.is_minor = line.is_within = true;
-      const bool leads =
-          content.nodes[index(from.nodes[0])].state.ink == Ink::in_charge && !is_walled(content, from.nodes, to.nodes);
+      const bool leads = (content.nodes[index(from.nodes[0])].state.ink == Ink::in_charge ||
+                          (block.places.size() <= 3 && &from < &to)) &&
+                         !is_walled(content, from.nodes, to.nodes) &&
+                         content.nodes[index(to.nodes[0])].state.ink != Ink::down &&
+                         content.nodes[index(from.nodes[0])].state.ink != Ink::down;
       if (&from != &to && (line.rate > 0 || leads)) lines.push_back(line);
     }
-  if (lines.size() > 2 * block.places.size()) lines.clear();
+  if (lines.size() > 2 * block.places.size())
+    std::erase_if(lines, [](const Line& line) { return line.from.area.y >= line.to.area.y; });
   return lines;
 }
 
@@ -136,7 +143,7 @@ void draw_line(const Drawing& drawing, const Line& line, const Polyline& way) {
   const auto stroke = [&](const Polyline& part, bool is_live, bool is_last) {
     Shape& shape = sheet.line(part, tinted(is_live ? ink : Ink::quiet, 0.5), is_live ? width : 1.4);
     shape.is_dashed = !is_live && !is_within;
-    shape.has_arrow = is_last && (is_live || !line.is_minor);
+    shape.has_arrow = is_last && !line.is_minor;
     shape.subject = {"link", fmt::format("{} <-> {}", selector_of(drawing, line.from), selector_of(drawing, line.to)),
                      line.from.nodes.front(), line.to.nodes.front()};
     shape.tip = rate_label(line).text;

@@ -28,7 +28,7 @@ Polyline way_between(const Plan& plan, NodeId from, NodeId to, double length_min
   return plan.router.way(end(first, second, *source), end(second, first, *target));
 }
 
-// One of dozens a second, of a transfer, or of a large system.
+// One of many a second, of a transfer or of a large system, or a periodic one that has not left its card.
 bool is_routine(const Drawing& drawing, const Flight& flight) {
   const auto groups_of = [&](NodeId one, NodeId other) {
     return std::minmax({drawing.plan.seats[index(one)].block, drawing.plan.seats[index(other)].block});
@@ -38,7 +38,7 @@ bool is_routine(const Drawing& drawing, const Flight& flight) {
     if (groups_of(traffic.from, traffic.to) == groups_of(flight.from, flight.to)) rate += traffic.rate;
   for (const Transfer& transfer : drawing.content.transfers)
     if (groups_of(transfer.from, transfer.to) == groups_of(flight.from, flight.to)) return true;
-  return !drawing.overlay.names_all && (rate >= 30 || drawing.survey.is_large());
+  return !drawing.overlay.names_all && (rate >= 10 || flight.sent == drawing.time || drawing.survey.is_large());
 }
 
 void draw_hops(const Drawing& drawing) {
@@ -71,13 +71,14 @@ void draw_hops(const Drawing& drawing) {
 }  // namespace
 
 void draw_transfers(const Drawing& drawing) {
-  constexpr std::size_t kTransfersMax = 4;
   std::set<std::pair<NodeId, NodeId>> drawn;
   for (const Transfer& transfer : drawing.content.transfers) {
     if (drawing.plan.place_of(transfer.from) == drawing.plan.place_of(transfer.to)) continue;
     const Polyline way = way_between(drawing.plan, transfer.from, transfer.to, 60);
     if (drawing.plan.router.length_hidden(way) > 30) continue;
-    if (way.empty() || drawn.size() == kTransfersMax || !drawn.emplace(transfer.from, transfer.to).second) continue;
+    const bool has_room = drawing.plan.blocks[drawing.plan.seats[index(transfer.from)].block].is_ring;
+    if (way.empty() || drawn.size() >= (has_room ? 6U : 2U) || !drawn.emplace(transfer.from, transfer.to).second)
+      continue;
     Shape& line = drawing.sheet.line(way, {transfer.item.colour.ink, transfer.item.colour.index, 0.55}, 5);
     line.has_arrow = true;
     line.tip = transfer.label;
@@ -95,7 +96,7 @@ void draw_transfers(const Drawing& drawing) {
                                 : drawing.sheet.dot(part.front(), 6, item.colour))
         .motion = motion;
     drawing.sheet.take(now);
-    drawing.sheet.label(way, {transfer.label, Ink::quiet}, 24);
+    if (drawn.size() == 1) drawing.sheet.label(way, {transfer.label, Ink::quiet}, 24);
   }
 }
 

@@ -37,7 +37,10 @@ double draw_words(Sheet& sheet, const Text& text, const Rect& room) {
   const Font font = font_of(text);
   const std::size_t lines_max = std::min<std::size_t>(2, times_within(room.height, kLineHeight));
   for (std::string rest = text.text; !rest.empty(); rest = clauses_within(rest, text_width(rest, font) - 1, font)) {
-    const std::vector<std::string> lines = wrapped_lines(rest, room.width, font);
+    std::vector<std::string> lines = wrapped_lines(rest, room.width, font);
+    if (const std::size_t comma = rest.find(", ");
+        lines.size() == 2 && comma < lines[0].size() && text_width(rest.substr(comma + 2), font) <= room.width)
+      lines = {rest.substr(0, comma + 1), rest.substr(comma + 2)};
     if (lines.size() > lines_max) continue;
     double height = 0;
     for (const std::string& line : lines) {
@@ -51,7 +54,7 @@ double draw_words(Sheet& sheet, const Text& text, const Rect& room) {
 
 double draw_gauge(Sheet& sheet, const Part& part, const Rect& room) {
   Rect bar{room.x, room.y + 1, room.width, 6};
-  sheet.box(bar, 3, {Ink::hairline});
+  sheet.box(bar, 3, tinted(Ink::quiet));
   bar.width = std::round(bar.width * std::clamp(part.value, 0.0, 1.0));
   if (bar.width > 0) sheet.box(bar, std::min(3.0, bar.width / 2), accent_of(part));
   return 8;
@@ -205,9 +208,13 @@ Shape& draw_item(Sheet& sheet, const Item& item, const Rect& area) {
   if (is_lost)
     sheet.line({{area.x + 1, area.bottom() - 1}, {area.right() - 1, area.y + 1}}, tinted(Ink::refusing, 0.55), 1.2);
   Shape& cell =
-      is_solid ? sheet.box(area, 4, colour) : sheet.box(area, 4, is_lost ? tinted(Ink::refusing) : Colour{}, colour);
+      is_solid
+          ? sheet.box(area, 4,
+                      {colour.ink, colour.index,
+                       std::min(colour.opacity, colour.ink == Ink::owner || colour.ink == Ink::refusing ? 1 : 0.55)})
+          : sheet.box(area, 4, is_lost ? tinted(Ink::refusing) : Colour{}, colour);
   cell.is_dashed = item.style == ItemStyle::pending;
-  if (area.height >= 16 && text_width(item.text, kStrong) + 2 <= area.width) cell.text = item.text;
+  if (area.height >= 16 && text_width(item.text, kStrong) + 7 <= area.width) cell.text = item.text;
   if (!is_solid) cell.text_colour = {colour.ink, colour.index};
   cell.is_bold = true;
   cell.tip = item.tip;

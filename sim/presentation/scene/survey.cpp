@@ -112,7 +112,8 @@ void weigh(SceneGroup& group, const std::vector<gui::FaultSpan>& faults, const s
       return sample.nodes[index(node)].state.ink != sample.nodes[index(group.nodes.front())].state.ink;
     });
   };
-  group.interest += is_singled_out ? 3 : std::ranges::any_of(samples, states_differ) ? 1 : 0;
+  group.is_uniform = !is_singled_out && std::ranges::none_of(samples, states_differ);
+  group.interest += (is_singled_out ? 3 : group.is_uniform ? 0 : 1) + (group.set_size > 0 ? 2 : 0);
 }
 
 // A session with a broker is declared by the client, whichever way its messages flow.

@@ -1,6 +1,7 @@
 // What the layout knows of a whole run: its groups and links, and samples of what their cards will have to show.
 #pragma once
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -17,6 +18,7 @@ struct SceneGroup {
   bool is_hidden = false;
   bool are_peers = false;  // its nodes exchange messages
   bool are_clients = false;
+  bool is_uniform = true;    // its nodes always have the same state
   bool moves_data = false;   // among its nodes
   std::size_t set_size = 0;  // of its replica sets; 0: it has none
   int interest = 0;          // how much the run concerns its single nodes; at 0 or less it is folded
@@ -37,7 +39,7 @@ struct Survey {
   std::string wish;  // `show.layout`
 
   // A large system shows fewer routine figures.
-  bool is_large() const { return groups.size() > 9; }
+  bool is_large() const { return std::ranges::count(groups, false, &SceneGroup::is_hidden) > 9; }
 };
 
 Survey survey_of(ContentReader& reader);
