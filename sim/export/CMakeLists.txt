@@ -20,9 +20,9 @@ function(orrery_page result html)
   set(${result} "${page}" PARENT_SCOPE)
 endfunction()
 
-set(renderers support colours shapes data events view playback pointing diagram panel stage_layout stage)
+set(renderers support colours shapes data events view playback pointing frames diagram panel)
 orrery_page(ORRERY_PLAYER_PAGE player STYLES shared player
-  MODULES ${renderers} space_time timeline narration inspector address main)
+  MODULES ${renderers} run_scene space_time timeline narration inspector address main)
 orrery_page(ORRERY_LESSON_PAGE lesson/lesson STYLES shared lesson/text lesson/lesson
   MODULES ${renderers} lesson/progress lesson/terms lesson/pace lesson/scene lesson/scenes lesson/question lesson/task
           lesson/cards lesson/worksheet lesson/main)

@@ -4,29 +4,33 @@
 #include "export/page/events.h"
 #include "export/page/pace.h"
 #include "export/page/pictures.h"
-#include "export/page/stage.h"
+#include "export/page/run_frame.h"
 #include "export/page/story.h"
+#include "export/page/theme_style.h"
 #include "export/player_page.h"
 
 namespace orrery {
 
 void write_page(std::span<const ExportedRun> runs, const TextOutput& out) {
   constexpr std::string_view kDataPlace = "<!--DATA-->";
-  const std::string_view player = kPlayerPage;
+  const std::string player = page::themed(kPlayerPage);
   const std::size_t place = player.find(kDataPlace);
   out(player.substr(0, place));
   std::vector<page::Source> sources;
   sources.reserve(runs.size());
   for (const ExportedRun& run : runs) sources.emplace_back(run);
+  const auto claims = page::claims_of(sources);
   page::ShapeTable shapes;
   page::Json all = page::Json::array();
   for (const page::Source& source : sources) {
     page::Json json = page::story_json(source, sources);
     out("<script type=\"text/plain\" class=\"events\">");
-    json.update(page::write_events(source, shapes, out));
+    json.update(page::write_events(source, out));
     out("</script>\n");
-    json["stage"] = page::stage_json(source, shapes);
-    json["pace"] = page::pace_json(source);
+    const page::Pace pace(source);
+    json["pace"] = pace.json();
+    json["scene"] = page::run_scene_json(source, pace, shapes);
+    json["timeline"] = page::timeline_json(source, claims[all.size()], shapes);
     json["diagrams"] = page::diagrams_json(source, shapes);
     json["panels"] = page::panels_json(source, shapes);
     all.push_back(std::move(json));

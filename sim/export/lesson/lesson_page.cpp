@@ -32,6 +32,7 @@ class StepWriter {
     Json json{{"title", step.title},    {"say", step.say},         {"points", step.points},
               {"table", Json::array()}, {"scenes", Json::array()}, {"explanation", step.explanation}};
     for (const std::vector<std::string>& row : step.table) json["table"].push_back(row);
+    has_form_ = step.type == StepType::ask || step.type == StepType::attempt;
     if (step.type != StepType::attempt) json["scenes"] = add(step.scenes, step.type == StepType::ask);
     if (step.type == StepType::ask) json["question"] = question_json(step.question);
     if (step.type == StepType::attempt) json["task"] = task_json(step.task);
@@ -41,11 +42,17 @@ class StepWriter {
   const std::vector<PlannedScene>& scenes() const { return scenes_; }
 
  private:
+  // What lesson.css leaves for the picture in a window of 1280 pixels.
+  double width_of(const lesson::Scene& scene, std::size_t side_by_side) const {
+    if (side_by_side > 1 || (!scene.panel.empty() && !has_form_)) return page::kHalfSlideWidth;
+    return has_form_ ? 830 : 1210;
+  }
+
   Json add(const std::vector<lesson::Scene>& scenes, bool is_question) {
     Json indices = Json::array();
     for (const lesson::Scene& scene : scenes) {
       indices.push_back(scenes_.size());
-      scenes_.push_back({{scene, is_question}});
+      scenes_.push_back({{scene, is_question, width_of(scene, scenes.size())}});
     }
     return indices;
   }
@@ -67,12 +74,13 @@ class StepWriter {
       controls.push_back({{"label", control.label}, {"options", control.options}, {"isCommand", control.is_command}});
     for (const lesson::Attempt& attempt : task.attempts) {
       attempts.push_back({{"options", attempt.options}, {"scene", scenes_.size()}, {"meetsGoal", attempt.meets_goal}});
-      scenes_.push_back({{attempt.scene}, true});
+      scenes_.push_back({{attempt.scene, false, width_of(attempt.scene, 1)}, true});
     }
     return {{"controls", std::move(controls)}, {"attempts", std::move(attempts)}, {"hint", task.hint}};
   }
 
   std::vector<PlannedScene> scenes_;
+  bool has_form_ = false;  // the current step has a question or task beside its picture
 };
 
 Json terms_json(const lesson::Lesson& lesson, const lesson::Entry& entry) {
@@ -101,12 +109,11 @@ tl::expected<std::string, std::string> scenes_text(const lesson::Lesson& lesson,
   }
   const std::size_t bytes_per_weight = bytes / std::max<std::size_t>(weights, 1);
   page::ShapeTable shapes;
-  page::TextTable layouts;
   std::vector<Json> scenes(planned.size());
   for (const auto& [run, indices] : by_run) {
     const auto file = run_file::RunFile::open((std::filesystem::path(folder) / lesson.runs.at(run).file).string());
     if (!file) return tl::unexpected(file.error());
-    page::SceneWriter writer(*file, shapes, layouts);
+    page::SceneWriter writer(*file, shapes);
     for (const std::size_t i : indices) {
       page::SceneOrder order = planned[i].order;
       order.bytes = std::min(bytes_per_weight * planned[i].weight(), kMostSceneBytes);
@@ -118,8 +125,7 @@ tl::expected<std::string, std::string> scenes_text(const lesson::Lesson& lesson,
       scenes[i]["title"] = planned[i].is_attempt ? "" : lesson.runs[run].title;
     }
   }
-  return fmt::format(R"("scenes":{},"layouts":{},{})", page::script_text(scenes), layouts.array_text(),
-                     shapes.members_text());
+  return fmt::format(R"("scenes":{},{})", page::script_text(scenes), shapes.members_text());
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "export/page/theme_style.h"
 #include "reference/lookup.h"
 #include "text/safe_text.h"
 
@@ -11,8 +12,8 @@ std::string filled_page(std::string_view html, std::string_view title, std::stri
   constexpr std::string_view kTitlePlace = "<!--TITLE-->", kDataPlace = "<!--DATA-->";
   const std::size_t title_at = html.find(kTitlePlace), data_at = html.find(kDataPlace);
   const std::size_t between = title_at + kTitlePlace.size();
-  return fmt::format("{}{}{}{}{}", html.substr(0, title_at), xml_text(title), html.substr(between, data_at - between),
-                     markup, html.substr(data_at + kDataPlace.size()));
+  return fmt::format("{}{}{}{}{}", html.substr(0, title_at), xml_text(title),
+                     themed(html.substr(between, data_at - between)), markup, html.substr(data_at + kDataPlace.size()));
 }
 
 std::string slug_of(std::string_view text) {

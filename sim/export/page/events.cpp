@@ -5,11 +5,9 @@
 #include <set>
 #include <tuple>
 
-#include "export/page/signs.h"
 #include "presentation/event_blocks.h"
 #include "run/state_text.h"
 #include "run_file/event_text.h"
-#include "run_file/frame.h"
 #include "run_file/looks.h"
 
 namespace orrery::page {
@@ -56,8 +54,8 @@ class Base64Output {
 
 class EventWriter {
  public:
-  EventWriter(const Source& source, ShapeTable& shapes, const TextOutput& out)
-      : source_(source), file_(source.file), shapes_(shapes), teller_(source.file), blocks_(source.file), out_(out) {
+  EventWriter(const Source& source, const TextOutput& out)
+      : source_(source), file_(source.file), teller_(source.file), blocks_(source.file), out_(out) {
     if (source.is_long())
       for (const run_file::Note& note : source.notes) add_chain(note.event);
   }
@@ -65,7 +63,7 @@ class EventWriter {
   Json write() {
     Instant before = source_.begin;
     std::size_t count = 0;
-    const auto write_event = [&](const run_file::Event& event) {
+    for_each_event(source_.run, [&](const run_file::Event& event) {
       const Record& record = event.record;
       ++count;
       add(kind_of(event));
@@ -76,27 +74,13 @@ class EventWriter {
       add(record.cause == kNoCause ? 0
                                    : static_cast<std::uint64_t>(record.id) - static_cast<std::uint64_t>(record.cause));
       if (is_traffic(record.kind)) add(static_cast<std::uint64_t>(record.time.nanoseconds() - record.a));
-      add(source_.is_scene ? 0 : text_of(event));
-    };
-    source_.for_each(write_event);
-    if (source_.is_scene) for_each_in_flight(write_event);
+      add(text_of(event));
+    });
     out_.finish();
     return {{"kinds", std::move(kinds_)}, {"texts", std::move(texts_)}, {"count", count}};
   }
 
  private:
-  // That a message will be lost is not known yet.
-  void for_each_in_flight(const std::function<void(const run_file::Event&)>& visit) const {
-    constexpr std::size_t kMost = 100;
-    run_file::FrameReader frames(file_);
-    const std::vector<run_file::MessageUnderWay>& messages = frames.after(source_.run.last).messages;
-    for (std::size_t i = 0; i < std::min(messages.size(), kMost); ++i)
-      if (auto event = file_.event(messages[i].ends)) {
-        event->record.kind = RecordKind::delivered;
-        visit(*event);
-      }
-  }
-
   void add_chain(RecordId id) {
     for (std::size_t i = 0; i < kLongestChain && id != kNoCause && told_.insert(id).second; ++i) {
       const auto event = file_.event(id);
@@ -128,11 +112,8 @@ class EventWriter {
       const std::string name(record.name == kNoName ? "" : file_.name(record.name));
       Json kind{{"what", record_kind_text(record.kind)}, {"name", name}, {"takesTime", is_traffic(record.kind)}};
       const bool is_lost = record.kind == RecordKind::dropped;
-      const char* answer = is_lost ? ": lost" : refuses ? ": no" : look == MessageLook::vote_reply ? ": yes" : "";
       if (is_message)
-        kind["message"] = {{"label", name + answer},
-                           {"shapes", shapes_.add(message_shapes(look, refuses, is_lost))},
-                           {"hidden", gui::hides(source_.hidden, file_, record.name, look)},
+        kind["message"] = {{"hidden", gui::hides(source_.hidden, file_, record.name, look)},
                            {"faint", look == MessageLook::keep_alive},
                            {"bad", refuses || is_lost},
                            {"lost", is_lost ? file_.name(reason) : ""}};
@@ -157,7 +138,6 @@ class EventWriter {
 
   const Source& source_;
   const run_file::RunFile& file_;
-  ShapeTable& shapes_;
   run_file::EventTeller teller_;
   gui::EventBlocks blocks_;
   Base64Output out_;
@@ -169,8 +149,6 @@ class EventWriter {
 
 }  // namespace
 
-Json write_events(const Source& source, ShapeTable& shapes, const TextOutput& out) {
-  return EventWriter(source, shapes, out).write();
-}
+Json write_events(const Source& source, const TextOutput& out) { return EventWriter(source, out).write(); }
 
 }  // namespace orrery::page

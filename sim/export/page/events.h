@@ -8,8 +8,7 @@
 
 namespace orrery::page {
 
-// Returns an object with `kinds`, `texts` and `count`. A scene has no texts, and ends with the messages that are in
-// flight at its stop.
-Json write_events(const Source& source, ShapeTable& shapes, const TextOutput& out);
+// Returns an object with `kinds`, `texts` and `count`.
+Json write_events(const Source& source, const TextOutput& out);
 
 }  // namespace orrery::page

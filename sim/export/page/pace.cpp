@@ -1,6 +1,7 @@
 #include "export/page/pace.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include "presentation/run_scenario.h"
 
@@ -14,41 +15,38 @@ constexpr std::int64_t kLongestPlaybackMs = 30'000;
 // Nobody watches more than this in slow motion, and finding what to follow is costly.
 constexpr std::size_t kMostStretches = 3'000, kMostHolds = 300;
 
-Json waits_json(const std::vector<gui::FollowedWait>& waits) {
-  Json json = Json::array();
-  for (const gui::FollowedWait& wait : waits)
-    json.push_back({index(wait.node), wait.what == gui::FollowedWait::For::disk ? "syncing to disk" : "processing"});
-  return json;
-}
-
 }  // namespace
 
-Json pace_json(const Source& source) {
-  gui::SlowMotion slow = gui::slowMotionOf(source.file, source.show);
+Pace::Pace(const Source& source) : times{source.begin.nanoseconds()}, watched{0} {
+  gui::SlowMotion motion = gui::slowMotionOf(source.file, source.show);
   const gui::Rate usual = std::max(kRealTime, (source.end - source.begin).nanoseconds() / kLongestPlaybackMs);
-  std::vector<std::int64_t> times{source.begin.nanoseconds()};
-  std::vector<double> watched{0};
-  Track waits, is_slow;
   Instant now = source.begin;
   std::size_t stretches = 0;
   do {
     const bool follows = ++stretches < kMostStretches;
-    const gui::PacedStretch* stretch = follows ? slow.at(now) : nullptr;
+    const gui::PacedStretch* stretch = follows ? motion.at(now) : nullptr;
     const gui::Rate rate = stretch == nullptr ? usual : std::min(usual, stretch->rate);
-    is_slow.set(now.nanoseconds(), rate < usual);
-    waits.set(now.nanoseconds(), follows ? waits_json(slow.waits(now)) : Json::array());
-    const Instant then = follows ? std::min(slow.nextChange(now), source.end) : source.end;
+    const Instant then = follows ? std::min(motion.nextChange(now), source.end) : source.end;
+    if (rate < usual) slow.push_back({now, then - now});
     times.push_back(then.nanoseconds());
     watched.push_back(watched.back() + static_cast<double>((then - now).nanoseconds()) / static_cast<double>(rate));
     now = then;
   } while (now < source.end);
-  std::vector<std::int64_t> holds;
-  for (const auto* moment = slow.after(source.before_first());
+  for (const auto* moment = motion.after(source.before_first());
        moment != nullptr && moment->event <= source.run.last && holds.size() < kMostHolds;
-       moment = slow.after(moment->event))
+       moment = motion.after(moment->event))
     holds.push_back(source.position(moment->event));
-  return {
-      {"times", times}, {"watched", watched}, {"holds", holds}, {"waits", waits.json()}, {"isSlow", is_slow.json()}};
 }
+
+double Pace::watched_at(Instant time) const {
+  const auto after = static_cast<std::size_t>(std::ranges::upper_bound(times, time.nanoseconds()) - times.begin());
+  if (after == 0) return 0;
+  if (after == times.size()) return watched.back();
+  const auto length = static_cast<double>(times[after] - times[after - 1]);
+  return std::lerp(watched[after - 1], watched[after],
+                   static_cast<double>(time.nanoseconds() - times[after - 1]) / length);
+}
+
+Json Pace::json() const { return {{"times", times}, {"watched", watched}, {"holds", holds}}; }
 
 }  // namespace orrery::page

@@ -3,9 +3,19 @@
 
 #include "export/page/source.h"
 #include "export/page/tables.h"
+#include "presentation/timeline_axis.h"
 
 namespace orrery::page {
 
-Json pace_json(const Source& source);
+struct Pace {
+  explicit Pace(const Source& source);
+  double watched_at(Instant time) const;
+  Json json() const;
+
+  std::vector<std::int64_t> times;  // in nanoseconds, at which the speed changes
+  std::vector<double> watched;      // milliseconds of playback up to each of them
+  std::vector<gui::TimeSpan> slow;
+  std::vector<std::int64_t> holds;  // the positions of the events at which playback rests
+};
 
 }  // namespace orrery::page

@@ -50,7 +50,6 @@ Json lane_json(const picture::Lane& lane, ShapeTable& shapes) {
   Json json{{"label", shapes.add_string(lane.label)}, {"height", lane.height}};
   for (const picture::LegendEntry& entry : lane.legend)
     json["legend"].push_back({shapes.add_string(entry.text), colour_json(entry.colour), entry.is_hatched});
-  if (lane.caption_y != picture::Lane().caption_y) json["captionY"] = lane.caption_y;
   if (lane.is_heading) json["heading"] = true;
   return json;
 }

@@ -12,7 +12,8 @@ constexpr std::size_t kMostNarrated = 100;
 // The part of the budget that early samples may use in advance.
 constexpr double kAdvance = 0.4;
 
-// Keeps the last instant in each of `most` equal intervals.
+}  // namespace
+
 void thin(std::vector<Instant>& instants, const Sampling& sampling, std::size_t most) {
   std::erase_if(instants, [&](Instant time) { return time < sampling.begin || time > sampling.end; });
   std::ranges::sort(instants);
@@ -24,8 +25,6 @@ void thin(std::vector<Instant>& instants, const Sampling& sampling, std::size_t 
   });
   instants.erase(instants.begin(), kept.base());
 }
-
-}  // namespace
 
 void take_samples(Sampling sampling, const std::function<std::size_t(Instant)>& take) {
   std::vector<Instant>&all = sampling.changes, &required = sampling.narrated;

@@ -17,6 +17,9 @@ struct Sampling {
   std::size_t bytes = 0;               // what they may add to the page
 };
 
+// Sorts the instants from `begin` to `end`. Of more than `most`, keeps the last in each of `most` equal intervals.
+void thin(std::vector<Instant>& instants, const Sampling& sampling, std::size_t most);
+
 // Calls `take` at ascending instants from `begin` to `end`; it returns the bytes that it added. Every change is taken
 // while the limits allow. Beyond them, changes are skipped evenly, but never the last one before a pause.
 void take_samples(Sampling sampling, const std::function<std::size_t(Instant)>& take);

@@ -7,8 +7,6 @@
 #include <optional>
 #include <set>
 
-#include "export/page/events.h"
-#include "export/page/stage.h"
 #include "lesson/highlight.h"
 #include "presentation/followed.h"
 #include "run/tone_text.h"
@@ -34,15 +32,18 @@ std::vector<Instant> instants_between(Instant from, Instant to, std::size_t coun
 }
 
 // The messages that lead to the stop and to the last narrated events.
-std::vector<gui::FollowedMessage> messages_to_follow(const Source& source, const lesson::Scene& scene,
+std::vector<gui::FollowedMessage> messages_to_follow(const scene::ContentReader& reader, const lesson::Scene& scene,
                                                      const std::vector<run_file::Note>& notes) {
   if (scene.from_ns >= scene.time_ns || scene.event == 0) return {};
   std::set<RecordId> moments{RecordId{scene.event}};
   for (const run_file::Note& note : notes) moments.insert(note.event);
-  gui::EventBlocks blocks(source.file);
+  gui::EventBlocks blocks(reader.file());
+  gui::Hidden hidden;
+  if (const Scenario* scenario = reader.scenario())
+    hidden.insert(scenario->show.hide.begin(), scenario->show.hide.end());
   std::vector<gui::FollowedMessage> messages;
   for (const RecordId moment : moments)
-    for (const gui::FollowedMessage& message : gui::followedAround(blocks, moment, Duration(), source.hidden).messages)
+    for (const gui::FollowedMessage& message : gui::followedAround(blocks, moment, Duration(), hidden).messages)
       if (message.arrives > start_of(scene) && message.sent < stop_of(scene)) messages.push_back(message);
   std::ranges::sort(messages, {}, &gui::FollowedMessage::ends);
   messages.erase(std::ranges::unique(messages, {}, &gui::FollowedMessage::ends).begin(), messages.end());
@@ -73,11 +74,9 @@ std::vector<picture::Lane> plain_lanes(picture::PanelSource& panel, const pictur
 
 }  // namespace
 
-SceneWriter::SceneWriter(const run_file::RunFile& file, ShapeTable& shapes, TextTable& layouts)
+SceneWriter::SceneWriter(const run_file::RunFile& file, ShapeTable& shapes)
     : file_(file),
       shapes_(shapes),
-      layouts_(layouts),
-      source_({file, RecordId{1}, file.last()}),
       frames_(file),
       stop_(frames_.after(RecordId{})),
       diagrams_(picture::diagrams_of(file)) {}
@@ -89,52 +88,53 @@ const run_file::Frame& SceneWriter::frame_at(const lesson::Scene& scene, Instant
   return stop_;
 }
 
-Json SceneWriter::stage(const lesson::Scene& scene, RecordId before, const std::vector<run_file::Note>& notes,
-                        std::size_t bytes) {
-  // Where events are skipped, more changes from one stored event to the next.
-  constexpr std::size_t kEventBytes = 40, kSampleBytes = 1'000, kMostEvents = 1'500, kMostSamples = 80;
-  const RecordId stop{scene.event};
-  const std::vector<gui::FollowedMessage> followed = messages_to_follow(source_, scene, notes);
-  const std::uint64_t count = scene.event - static_cast<std::uint64_t>(before);
-  const std::size_t most = std::clamp<std::size_t>(bytes / kEventBytes, 4, kMostEvents);
-  std::set<RecordId> stored;
-  for (std::uint64_t back = 0; back < (count <= most ? count : most / 4); ++back)
-    stored.insert(RecordId{scene.event - back});
-  if (count > most) {
-    for (const Instant time :
-         instants_between(start_of(scene), stop_of(scene), std::min(bytes / kSampleBytes, kMostSamples)))
-      stored.insert(file_.last_until(time));
-    for (const run_file::Note& note : notes) stored.insert(file_.last_until(note.time));
-    for (const gui::FollowedMessage& message : followed) stored.insert(file_.last_until(message.arrives));
-    for (const gui::FollowedMessage& message : followed) stored.insert(message.ends);
-    std::erase_if(stored, [&](RecordId event) { return event <= before || event > stop; });
+// The picture at the stop has the step's highlight, and keeps the messages that have just arrived.
+void SceneWriter::add_stop(const lesson::Scene& scene, const std::vector<scene::View>& views, Json& json) {
+  const Instant stop = stop_of(scene);
+  std::vector<scene::Flight> arrived;
+  if (stop > Instant::start()) arrived = cards_->reader().at(frame_at(scene, stop - Duration::nanoseconds(1))).flights;
+  std::erase_if(arrived, [&](const scene::Flight& flight) { return flight.ends > RecordId{scene.event}; });
+  scene::Content content = cards_->reader().at(frame_at(scene, stop));
+  content.flights.insert(content.flights.begin(), arrived.begin(), arrived.end());
+  scene::Overlay overlay{.names_all = true};
+  lesson::Highlight highlight = scene.highlight;
+  if (const auto event = file_.event(RecordId{highlight.event}); event && event->record.node != kNoNode) {
+    const Record& marked = event->record;
+    if (gui::isMessage(marked.kind))
+      overlay.hops = {{.ends = marked.id,
+                       .from = marked.peer,
+                       .to = marked.node,
+                       .sent = Instant::nanoseconds(marked.a),
+                       .arrives = marked.time,
+                       .hasFailed = marked.kind == RecordKind::dropped}};
+    else
+      highlight.nodes.emplace_back(file_.node_name(marked.node));
   }
-  source_.select(before, {stored.begin(), stored.end()}, start_of(scene), stop_of(scene));
+  for (std::size_t view = 0; view < views.size(); ++view) {
+    picture::Diagram drawn = cards_->draw(content, stop, views[view], overlay);
+    std::ranges::move(lesson::outlines(drawn, highlight, file_.info()), std::back_inserter(drawn.shapes));
+    json["views"][view]["stop"] = shapes_.add(drawn.shapes);
+  }
+}
 
-  std::string encoded;
-  Json json = write_events(source_, shapes_, [&](std::string_view text) { encoded += text; });
-  Json shown = stage_json(source_, shapes_);
-  const std::size_t layouts = layouts_.add(script_text(shown["layouts"]));
-  shown.erase("layouts");
-  Json flights = Json::array(), nodes = Json::array(), message;
-  for (const gui::FollowedMessage& one : followed)
-    flights.push_back({one.sent.nanoseconds(), one.arrives.nanoseconds()});
-  const auto& all = file_.info().nodes;
-  for (std::size_t node = 0; node < all.size(); ++node)
-    if (std::ranges::count(scene.highlight.nodes, all[node].name) > 0) nodes.push_back(node);
-  if (const auto event = file_.event(RecordId{scene.highlight.event}); event && event->record.node != kNoNode) {
-    nodes.push_back(index(event->record.node));
-    if (gui::isMessage(event->record.kind) && event->record.peer != kNoNode)
-      message = {index(event->record.peer), index(event->record.node)};
-  }
-  json.update({{"begin", scene.from_ns},
-               {"encoded", encoded},
-               {"past", stored.size()},
-               {"stage", std::move(shown)},
-               {"layouts", layouts},
-               {"followed", std::move(flights)},
-               {"markedNodes", std::move(nodes)},
-               {"markedMessage", std::move(message)}});
+Json SceneWriter::stage(const SceneOrder& order, const std::vector<run_file::Note>& notes, std::size_t bytes) {
+  constexpr double kHeight = 360, kHeightAbovePanel = 280, kPlaybackMs = 4'000;
+  const lesson::Scene& scene = order.scene;
+  if (!cards_) cards_ = std::make_unique<scene::Scene>(file_);
+  SceneSampling sampling{start_of(scene), stop_of(scene), {kPhoneView, {kHalfSlideWidth, kHeight}}};
+  if (order.width > kHalfSlideWidth)
+    sampling.views.push_back({order.width, scene.panel.empty() ? kHeight : kHeightAbovePanel});
+  sampling.bytes = bytes;
+  sampling.watched = [&](Instant time) {
+    return kPlaybackMs * (time - sampling.begin).seconds() / std::max(1e-9, (sampling.end - sampling.begin).seconds());
+  };
+  for (const gui::FollowedMessage& message : messages_to_follow(cards_->reader(), scene, notes))
+    sampling.slow.insert(sampling.slow.begin(), {message.sent, message.arrives - message.sent});
+  Json json = scene_frames_json(*cards_, sampling, std::bind_front(&SceneWriter::frame_at, this, scene), shapes_);
+  add_stop(scene, sampling.views, json);
+  json["followed"] = Json::array();
+  for (const gui::TimeSpan& span : sampling.slow)
+    json["followed"].push_back({span.from.nanoseconds(), span.to().nanoseconds()});
   return json;
 }
 
@@ -217,7 +217,7 @@ tl::expected<Json, std::string> SceneWriter::write(const SceneOrder& order) {
       drawn != diagrams_.end())
     json["diagram"] = diagram(*drawn->source, scene, bytes);
   else
-    json["run"] = stage(scene, before, notes, bytes);
+    json["stage"] = stage(order, notes, bytes);
   for (const picture::PanelKind& kind : picture::panel_kinds()) {
     if (kind.id != scene.panel) continue;
     auto sizes = panel(kind, scene, bytes);

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <vector>
 
@@ -16,18 +15,13 @@ namespace orrery::page {
 struct Source {
   explicit Source(const ExportedRun& exported);
 
-  // Narrows the source to a lesson's scene, which shows the events after `before`. Only the ascending `events` are
-  // stored; the last of them is the stop.
-  void select(RecordId before, std::vector<RecordId> events, Instant from, Instant to);
-  void for_each(const std::function<void(const run_file::Event&)>& visit) const;
-
   // The index of an event among those exported; negative before the first.
   std::int64_t position(RecordId event) const;
   // How many exported events have happened once this one has.
   std::int64_t count_after(RecordId event) const { return position(event) + 1; }
   RecordId before_first() const { return RecordId{static_cast<std::uint64_t>(run.first) - 1}; }
   std::int64_t count() const { return count_after(run.last); }
-  // A long run has sentences only for the causes of its narrated events, and its stage is sampled.
+  // A long run has sentences only for the causes of its narrated events.
   bool is_long() const;
 
   ExportedRun run;
@@ -38,8 +32,6 @@ struct Source {
   gui::Marks marks;
   std::vector<run_file::Note> notes;
   Instant begin, end;
-  bool is_scene = false;
-  std::vector<RecordId> selected;  // of a scene
 };
 
 }  // namespace orrery::page

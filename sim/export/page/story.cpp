@@ -44,14 +44,6 @@ std::string difference_of(const Source& source, std::span<const Source> all) {
   return fmt::format("{}", fmt::join(parts, ", "));
 }
 
-std::string label_of(const Source& source, std::span<const Source> all) {
-  const std::string label = difference_of(source, all);
-  const auto alike =
-      std::ranges::count_if(all, [&](const Source& other) { return difference_of(other, all) == label; });
-  if (alike == 1) return label.empty() ? "Original" : label;
-  return fmt::format("Run {}{}{}", &source - all.data() + 1, label.empty() ? "" : ": ", label);
-}
-
 std::string result_of(const Source& source, std::span<const Source> all) {
   if (!source.scenario || source.run.last != source.file.last()) return {};
   std::vector<run_file::RunFile> others;
@@ -80,11 +72,20 @@ Json state_json(const Source& source) {
 
 }  // namespace
 
+std::string label_of(const Source& source, std::span<const Source> all) {
+  const std::string label = difference_of(source, all);
+  const auto alike =
+      std::ranges::count_if(all, [&](const Source& other) { return difference_of(other, all) == label; });
+  if (alike == 1) return label.empty() ? "Original" : label;
+  return fmt::format("Run {}{}{}", &source - all.data() + 1, label.empty() ? "" : ": ", label);
+}
+
 Json story_json(const Source& source, std::span<const Source> all) {
   const run_file::RunFile& file = source.file;
   const run_file::Head& head = file.head();
-  Json nodes = Json::array(), notes = Json::array(), violations = Json::array(), expectations = Json::array();
-  for (const RunInfo::NodeInfo& node : file.info().nodes) nodes.push_back({{"name", node.name}, {"kind", node.kind}});
+  Json nodes = Json::array(), notes = Json::array(), expectations = Json::array();
+  for (const RunInfo::NodeInfo& node : file.info().nodes)
+    nodes.push_back({{"name", node.name}, {"kind", node.kind}, {"hidden", source.hidden.contains(node.group)}});
   for (const run_file::Note& note : source.notes) {
     const auto node = file.find_node(note.who);
     notes.push_back({{"at", source.position(note.event)},
@@ -94,8 +95,6 @@ Json story_json(const Source& source, std::span<const Source> all) {
                      {"tone", tone_text(note.tone)},
                      {"text", note.text}});
   }
-  for (const run_file::StoredViolation& violation : file.violations())
-    violations.push_back({{"at", source.position(violation.event)}, {"time", violation.time.nanoseconds()}});
   if (const auto result = file.result(); result && result->program_failure)
     expectations.push_back({{"claim", "the program makes no error"},
                             {"figure", program_failure_text(*result)},
@@ -122,7 +121,6 @@ Json story_json(const Source& source, std::span<const Source> all) {
           {"nodes", std::move(nodes)},
           {"state", state_json(source)},
           {"notes", std::move(notes)},
-          {"violations", std::move(violations)},
           {"expectations", std::move(expectations)}};
 }
 

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "presentation/text_metrics.h"
 #include "text/safe_text.h"
 
 namespace orrery::page {
@@ -79,6 +80,15 @@ std::size_t ShapeTable::add_style(const picture::Shape& shape) {
   return styles_.add(text + "}");
 }
 
+std::size_t ShapeTable::add_path(const picture::Motion& motion) {
+  const auto point_text = [](picture::Point point) {
+    return fmt::format(",[{},{}]", rounded(point.x, kPixelSteps), rounded(point.y, kPixelSteps));
+  };
+  std::string text = "[[0,0]";
+  for (const picture::Point point : motion.via) text += point_text(point);
+  return paths_.add(text + point_text(motion.by) + "]");
+}
+
 std::size_t ShapeTable::add_shape(const picture::Shape& shape, Axis axis) {
   std::vector<double> coordinates;
   coordinates.reserve(2 * shape.points.size() + 2);
@@ -95,8 +105,8 @@ std::size_t ShapeTable::add_shape(const picture::Shape& shape, Axis axis) {
   while (!shape.motion && !references.empty() && references.back() == 0) references.pop_back();
   for (const std::uint64_t reference : references) text += fmt::format(",{}", reference);
   if (const auto& motion = shape.motion)
-    text += fmt::format(",[{},{},{},{}]", motion->from.nanoseconds(), motion->to.nanoseconds(),
-                        rounded(motion->by.x, kPixelSteps), rounded(motion->by.y, kPixelSteps));
+    text += fmt::format(",[{},{},{},{}]", motion->from.nanoseconds(), (motion->to - motion->from).nanoseconds(),
+                        add_path(*motion), static_cast<int>(motion->outside));
   return shapes_.add(text + "]");
 }
 
@@ -107,9 +117,29 @@ Indices ShapeTable::add(std::span<const picture::Shape> shapes, Axis axis) {
   return indices;
 }
 
+Indices ShapeTable::add_after(std::span<const picture::Shape> shapes, std::span<const picture::Shape> previous,
+                              const Indices& known) {
+  constexpr std::size_t kLookahead = 64;
+  Indices indices;
+  indices.reserve(shapes.size());
+  std::size_t matched = 0;
+  for (const picture::Shape& shape : shapes) {
+    const auto ahead = previous.subspan(matched, std::min(kLookahead, previous.size() - matched));
+    const auto found = std::ranges::find(ahead, shape);
+    if (found != ahead.end()) matched += static_cast<std::size_t>(found - ahead.begin()) + 1;
+    indices.push_back(found != ahead.end() ? known[matched - 1] : add_shape(shape, Axis::pixels));
+  }
+  return indices;
+}
+
 std::string ShapeTable::members_text() const {
-  return fmt::format(R"("styles":{},"shapes":{},"strings":{})", styles_.array_text(), shapes_.array_text(),
-                     strings_.array_text());
+  Json advances;
+  for (const bool is_bold : {false, true})
+    for (char character = ' '; character <= '~'; ++character)
+      advances[is_bold ? "bold" : "regular"].push_back(
+          std::lround(picture::text_width({&character, 1}, {100, is_bold})));
+  return fmt::format(R"("styles":{},"shapes":{},"strings":{},"paths":{},"advances":{})", styles_.array_text(),
+                     shapes_.array_text(), strings_.array_text(), paths_.array_text(), advances.dump());
 }
 
 bool Track::set(std::int64_t key, Json value) {
@@ -120,12 +150,9 @@ bool Track::set(std::int64_t key, Json value) {
 }
 
 Json delta_json(const Indices& previous, const Indices& list) {
-  std::unordered_map<std::size_t, std::size_t> places;
-  for (std::size_t place = 0; place < previous.size(); ++place) places.try_emplace(previous[place], place);
   Json delta = Json::array();
   for (std::size_t at = 0; at < list.size();) {
-    const auto found = places.find(list[at]);
-    const std::size_t start = found == places.end() ? previous.size() : found->second;
+    const auto start = static_cast<std::size_t>(std::ranges::find(previous, list[at]) - previous.begin());
     std::size_t length = 0;
     while (at + length < list.size() && start + length < previous.size() &&
            list[at + length] == previous[start + length])

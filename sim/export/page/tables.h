@@ -32,24 +32,28 @@ class TextTable {
   std::string joined_;
 };
 
-// Stores each distinct shape, style and string of a page once. All its runs share them.
+// Stores each distinct shape, style, path and string of a page once. All its runs share them.
 class ShapeTable {
  public:
   enum class Axis : std::uint8_t { pixels, seconds };  // the unit of x, which decides how it is rounded
 
   ShapeTable() { strings_.add("\"\""); }
   Indices add(std::span<const picture::Shape> shapes, Axis axis = Axis::pixels);
-  std::size_t add_style(const picture::Shape& shape);
+  // The same as `add`, but faster where the shapes resemble `previous`, whose indices are `known`.
+  Indices add_after(std::span<const picture::Shape> shapes, std::span<const picture::Shape> previous,
+                    const Indices& known);
   // The empty string is 0.
   std::size_t add_string(const std::string& text);
-  std::size_t bytes() const { return styles_.bytes() + shapes_.bytes() + strings_.bytes(); }
-  // The three tables as members of a JSON object.
+  std::size_t bytes() const { return styles_.bytes() + shapes_.bytes() + strings_.bytes() + paths_.bytes(); }
+  // The tables, and the widths of characters that the layouts assume, as members of a JSON object.
   std::string members_text() const;
 
  private:
+  std::size_t add_style(const picture::Shape& shape);
+  std::size_t add_path(const picture::Motion& motion);
   std::size_t add_shape(const picture::Shape& shape, Axis axis);
 
-  TextTable styles_, shapes_, strings_;
+  TextTable styles_, shapes_, strings_, paths_;
 };
 
 // A value that changes at ascending keys.

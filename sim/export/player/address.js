@@ -1,7 +1,7 @@
 // The page's address: "#2.5s" or "#12345" (an event), and options joined by "&", as in "#2.5s&variant=ring&narration=off".
 import { page } from "./data.js";
 import { pause } from "./playback.js";
-import { explain, show, showEvent, showRun, view } from "./view.js";
+import { explain, openDetails, show, showEvent, showRun, view } from "./view.js";
 
 /** @param {string} fragment with its "#" */
 export function followAddress(fragment) {
@@ -10,8 +10,7 @@ export function followAddress(fragment) {
   const named = page.runs.findIndex(run => run.variant === variant);
   pause();
   view.isNarrated = options.get("narration") !== "off";
-  view.diagram = options.get("diagram")?.replace(/-diagram$/, "") ?? view.diagram;
-  view.panel = options.get("panel") ?? view.panel;
+  view.diagram = options.get("diagram") ?? view.diagram;
   if (variant && (named >= 0 || page.runs[+variant - 1])) showRun(named >= 0 ? named : +variant - 1);
   const time = parseFloat(moment) * (moment.endsWith("ms") ? 1e6 : 1e9), position = +moment - view.run.first;
   if (moment === "end") {
@@ -26,4 +25,8 @@ export function followAddress(fragment) {
   } else {
     showEvent(-1);
   }
+  const panel = options.get("panel");
+  if (!panel) return;
+  openDetails(panel);
+  view.draw();
 }

@@ -6,6 +6,8 @@ export const page = JSON.parse(element("data").textContent ?? "");
 
 /** @type {import("./types.js").Shape[]} */
 const decodedShapes = [];
+// In the order of picture::Motion::Outside.
+const OUTSIDE = ["rests", "vanishes", "repeats"];
 
 /** @param {import("./types.js").StoredShape} stored @returns {import("./types.js").Shape} */
 function decodeShape([index, coordinates, text = 0, tip = 0, event = 0, node = 0, motion]) {
@@ -14,26 +16,32 @@ function decodeShape([index, coordinates, text = 0, tip = 0, event = 0, node = 0
   const points = [];
   for (let i = 0; i < coordinates.length - (isArc ? 2 : 0); i += 2) points.push([coordinates[i], coordinates[i + 1]]);
   return { style, points, turns: isArc ? coordinates.slice(-2) : undefined, text: page.strings[text], tip: page.strings[tip],
-    event, node: node ? node - 1 : undefined, motion };
+    event, node: node ? node - 1 : undefined,
+    motion: motion && { from: motion[0], to: motion[0] + motion[1], path: page.paths[motion[2]], outside: OUTSIDE[motion[3]] } };
 }
 
 /** @param {number[]} indices */
 export const shapesOf = indices => indices.map(i => decodedShapes[i] ?? (decodedShapes[i] = decodeShape(page.shapes[i])));
 
 /** @type {WeakMap<object, number[][]>} */
-const expandedTracks = new WeakMap();
+const expandedLists = new WeakMap();
+
+/**
+ * Applies each list's edits to the previous list, once for each owner.
+ * @param {object} owner @param {() => import("./types.js").Delta[]} deltas
+ */
+export function expanded(owner, deltas) {
+  /** @type {number[]} */
+  let previous = [];
+  const lists = expandedLists.get(owner) ?? deltas().map(delta =>
+    previous = delta.flatMap(edit => typeof edit === "number" ? edit : previous.slice(edit[0], edit[0] + edit[1])));
+  expandedLists.set(owner, lists);
+  return lists;
+}
 
 /**
  * The indices of the shapes in each value of a track.
  * @param {import("./types.js").Track<unknown[]>} track whose values end in a Delta
  */
-export function shapeListsOf(track) {
-  /** @type {number[]} */
-  let previous = [];
-  const lists = expandedTracks.get(track) ?? track.values.map(value => {
-    const source = previous, delta = /** @type {import("./types.js").Delta} */ (value[value.length - 1]);
-    return previous = delta.flatMap(edit => typeof edit === "number" ? edit : source.slice(edit[0], edit[0] + edit[1]));
-  });
-  expandedTracks.set(track, lists);
-  return lists;
-}
+export const shapeListsOf = track =>
+  expanded(track, () => track.values.map(value => /** @type {import("./types.js").Delta} */ (value[value.length - 1])));

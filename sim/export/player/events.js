@@ -34,7 +34,7 @@ export class Events {
 
   /** @param {string} bytes */
   decode(bytes) {
-    const { spotOf } = this.run.stage;
+    const { nodes } = this.run;
     let at = 0, now = this.run.begin;
     const number = () => {
       let value = 0, scale = 1, byte;
@@ -54,7 +54,7 @@ export class Events {
       this.cause[i] = back ? Math.max(-1, i - back) : -1;
       this.from[i] = takesTime ? now - number() : now;
       this.text[i] = number();
-      if (!message || message.hidden || !(spotOf[this.node[i]] >= 0 && spotOf[this.peer[i]] >= 0)) continue;
+      if (!message || message.hidden || (nodes[this.node[i]]?.hidden ?? true) || (nodes[this.peer[i]]?.hidden ?? true)) continue;
       this.messages.push(i);
       this.longestMessage = Math.max(this.longestMessage, now - this.from[i]);
     }

@@ -1,5 +1,5 @@
 // The state of the selected node, or a summary of all nodes and the run's expectations.
-import { glyphOf } from "./stage.js";
+import { sceneSummary } from "./run_scene.js";
 import { element, make, seconds } from "./support.js";
 import { view } from "./view.js";
 
@@ -8,12 +8,10 @@ const inspectorTable = rows => make("table", "", ...rows.map(([name, value, rema
   make("tr", "", make("td", "quiet", name), make("td", "", value), make("td", "quiet", remark))));
 
 function systemSummary() {
-  const { stage, expectations, end } = view.run;
-  const rows = [["leader", "in-charge"], ["rejecting", "refusing"], ["down", "down"]].map(([label, standing]) => [label,
-    stage.spots.filter(spot => glyphOf(spot).standing === standing).map(spot => spot.name).join(", ")]);
+  const { expectations, end } = view.run;
   const verdicts = view.now < end ? [] : expectations.map(({ claim, figure, verdict }) =>
     make("div", "", `${verdict === "held" ? "✓" : verdict === "failed" ? "✗" : "?"} ${claim} `, make("span", "quiet", figure)));
-  return [make("h2", "", "Now"), inspectorTable(rows.filter(row => row[1])), make("p", "quiet", "Click a node to inspect it."), ...verdicts];
+  return [...verdicts, make("p", "", sceneSummary())];
 }
 
 /** @param {number} node */

@@ -2,28 +2,31 @@
 import { followAddress } from "./address.js";
 import { forgetColours } from "./colours.js";
 import { page } from "./data.js";
-import { currentDiagram, drawDiagram, toggleFit } from "./diagram.js";
+import { SCENE_LEGEND } from "./frames.js";
 import { drawInspector } from "./inspector.js";
-import { allEventsBox, drawEveryEvent, drawNarration } from "./narration.js";
+import { allEventsBox, drawEveryEvent, drawNarration, drawSentence } from "./narration.js";
 import { drawPanel, zoomPanel } from "./panel.js";
 import { pause, seek, stepBack, stepForward, togglePlay, toNextNote, toPreviousNote } from "./playback.js";
+import { currentDiagram, drawHeadline, drawScene, toggleFit } from "./run_scene.js";
 import { drawSpaceTime, zoomSpaceTime } from "./space_time.js";
-import { drawLegend, drawStage } from "./stage.js";
 import { clamp, element, fillTabs, seconds, setText } from "./support.js";
-import { drawTimeline } from "./timeline.js";
-import { currentNote, explain, showEvent, showRun, toggleCover, view } from "./view.js";
+import { connectTimeline, drawTimeline } from "./timeline.js";
+import { currentNote, EVENTS, explain, openDetails, showEvent, showRun, toggleCover, view } from "./view.js";
 
 const SPACE_TIME = "space-time";
-/** @type {{run?: import("./types.js").Run, panel?: import("./types.js").Panel}} */
+/** @type {{run?: import("./types.js").Run, tab?: string}} */
 const shownTabs = {};
 
-/** Undefined for the space-time diagram. */
-function currentPanel() {
-  const { panels, picture } = view.run;
-  if (view.panel === SPACE_TIME || (view.panel || picture) === "spacetime") return undefined;
-  const named = (/** @type {string | undefined} */ name) => panels.find(one => one.id === name?.replace(/-panel$/, ""));
-  return named(view.panel) ?? named(picture) ?? panels[0];
+/** @param {string} id */
+const selectOf = id => /** @type {HTMLSelectElement} */ (element(id));
+const detailTabs = () => [{ id: EVENTS, title: "Events" }, ...view.run.panels, { id: SPACE_TIME, title: "Space-time" }];
+
+function currentTab() {
+  const name = (view.panel || view.run.picture).replace(/-panel$/, "").replace("spacetime", SPACE_TIME);
+  return detailTabs().some(({ id }) => id === name) ? name : EVENTS;
 }
+
+const currentPanel = () => view.run.panels.find(({ id }) => id === currentTab());
 
 /** @param {number} index */
 function switchRun(index) {
@@ -32,50 +35,64 @@ function switchRun(index) {
 }
 
 function drawTabs() {
-  const { run } = view, panel = currentPanel();
-  Object.assign(shownTabs, { run, panel });
+  const { run } = view, tab = currentTab(), tabs = detailTabs();
+  Object.assign(shownTabs, { run, tab });
   element("title").textContent = document.title = run.title;
   element("what").textContent = `${run.scenario}${run.variant ? ", variant " + run.variant : ""}, seed ${run.seed}`;
   element("what").title = run.fingerprint;
   fillTabs(element("variants"), page.runs.map(one => one.label), page.runs.indexOf(run), switchRun);
-  const tabs = [...run.panels, { id: SPACE_TIME, title: "Space-time" }];
-  fillTabs(element("panel-tabs"), tabs.map(one => one.title), panel ? tabs.indexOf(panel) : tabs.length - 1, index => {
+  fillTabs(element("panel-tabs"), tabs.map(one => one.title), tabs.findIndex(({ id }) => id === tab), index => {
     view.panel = tabs[index].id;
     view.draw();
   });
-  element("panel").hidden = !panel;
-  element("space-time").hidden = !!panel;
-  element("diagram-room").hidden = !currentDiagram();
-  element("stage-room").classList.toggle("crowded", run.stage.spots.length > 12);
-  drawLegend();
+  element("picture").replaceChildren(new Option("Scene", "stage"), ...run.diagrams.map(({ id, title }) => new Option(title, id)));
+  element("picture").hidden = !run.diagrams.length;
+  element("node").replaceChildren(new Option("All nodes"), ...run.nodes.map(({ name }) => new Option(name)));
+  element("history").hidden = element("zoom").hidden = tab === EVENTS;
+  element("story-room").hidden = element("all-label").hidden = tab !== EVENTS;
+  element("panel").hidden = tab === SPACE_TIME;
+  element("space-time").hidden = tab !== SPACE_TIME;
 }
 
-// The views whose height depends on their content come first, because they take room from the others.
-view.draw = () => {
+function drawDetails() {
   const panel = currentPanel();
-  if (shownTabs.run !== view.run || shownTabs.panel !== panel) drawTabs();
-  document.body.classList.toggle("silent", !view.isNarrated);
-  document.body.classList.toggle("inspecting", view.selected >= 0);
-  /** @type {HTMLInputElement} */ (element("narrated")).checked = view.isNarrated;
-  setText(element("here"), seconds(view.now, 6));
-  setText(element("play"), view.isPlaying ? "❚❚" : "▶");
-  drawNarration();
+  if (panel) return drawPanel(panel);
+  if (currentTab() === SPACE_TIME) return drawSpaceTime();
+  selectOf("node").selectedIndex = view.selected + 1;
   drawInspector();
-  if (panel) drawPanel(panel);
-  else drawSpaceTime();
-  drawDiagram();
-  drawStage();
+  drawNarration();
+}
+
+// The scene comes last, because it gets the room that the others leave.
+view.draw = () => {
+  const opensDetails = view.hasDetails && element("drawer").hidden;
+  if (shownTabs.run !== view.run || shownTabs.tab !== currentTab()) drawTabs();
+  document.body.classList.toggle("silent", !view.isNarrated);
+  document.body.classList.toggle("detailed", view.hasDetails);
+  element("drawer").hidden = !view.hasDetails;
+  element("more").setAttribute("aria-expanded", String(view.hasDetails));
+  /** @type {HTMLInputElement} */ (element("narrated")).checked = view.isNarrated;
+  selectOf("picture").value = currentDiagram()?.id ?? "stage";
+  setText(element("here"), seconds(view.now, view.hasDetails ? 6 : 3));
+  setText(element("play"), view.isPlaying ? "❚❚" : "▶");
+  element("play").setAttribute("aria-label", view.isPlaying ? "Pause" : "Play");
+  drawHeadline();
+  drawSentence();
+  if (view.hasDetails) drawDetails();
   drawTimeline();
+  drawScene();
+  if (opensDetails) element(view.selected >= 0 && currentTab() === EVENTS ? "node-room" : "drawer").scrollIntoView({ block: "nearest" });
 };
 
 /** @param {number} by */
 function changeSpeed(by) {
-  const speed = /** @type {HTMLSelectElement} */ (element("speed"));
+  const speed = selectOf("speed");
   speed.selectedIndex = clamp(speed.selectedIndex + by, 0, speed.length - 1);
 }
 
 /** @param {number} factor */
 function zoomHistory(factor) {
+  openDetails(currentTab() === EVENTS ? detailTabs()[1].id : currentTab());
   if (currentPanel()) zoomPanel(factor);
   else zoomSpaceTime(factor);
   view.draw();
@@ -83,7 +100,7 @@ function zoomHistory(factor) {
 
 function toggleChain() {
   const at = currentNote()?.at ?? -1;
-  explain(view.chain[view.chain.length - 1] === at ? -1 : at);
+  explain(view.hasDetails && currentTab() === EVENTS && view.chain[view.chain.length - 1] === at ? -1 : at);
 }
 
 /**
@@ -106,7 +123,8 @@ const COMMANDS = [
   ["zoom-in", ["+"], () => zoomHistory(2)],
   ["zoom-out", ["-"], () => zoomHistory(0.5)],
   ["narrated", ["t"], () => { view.isNarrated = !view.isNarrated; view.draw(); }],
-  ["", ["a"], () => allEventsBox().click()],
+  ["", ["a"], () => { openDetails(EVENTS); allEventsBox().click(); }],
+  ["more", ["d"], () => { view.hasDetails = !view.hasDetails; view.draw(); }],
   ["", ["v"], () => switchRun((page.runs.indexOf(view.run) + 1) % page.runs.length)],
   ["", ["Escape"], () => { view.selected = -1; explain(-1); }],
 ];
@@ -126,8 +144,11 @@ element("history").onwheel = event => {
   event.preventDefault();
   zoomHistory(Math.exp(-event.deltaY / 400));
 };
-element("legend-room").ontoggle = () => { drawLegend(); view.draw(); };
-matchMedia("(prefers-color-scheme: dark)").onchange = () => { forgetColours(); drawLegend(); view.draw(); };
+element("picture").onchange = () => { view.diagram = selectOf("picture").value; view.draw(); };
+element("node").onchange = () => { view.selected = selectOf("node").selectedIndex - 1; view.draw(); };
+setText(element("legend"), SCENE_LEGEND);
+connectTimeline();
+matchMedia("(prefers-color-scheme: dark)").onchange = () => { forgetColours(); view.draw(); };
 addEventListener("resize", view.draw);
 addEventListener("hashchange", () => followAddress(location.hash));
 followAddress(location.hash);

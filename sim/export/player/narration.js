@@ -3,7 +3,7 @@ import { pause } from "./playback.js";
 import { durationText, element, make, seconds, setText } from "./support.js";
 import { currentNote, explain, isRevealed, show, showEvent, view } from "./view.js";
 
-const ROW_HEIGHT = 22;  // of #every .row in player.css
+const ROW_HEIGHT = 24;  // of #every .row in player.css
 /** @type {{run?: import("./types.js").Run, rows: HTMLElement[], chain: number[], count: number}} */
 const shownStory = { rows: [], chain: [], count: -1 };
 
@@ -93,19 +93,17 @@ function drawChain() {
   why.scrollTop = why.scrollHeight;
 }
 
-function drawSentence() {
+export function drawSentence() {
   const { run } = view, result = view.now >= run.end ? run.result : "", note = result ? undefined : currentNote();
   setText(element("clock"), seconds(note?.time ?? view.now));
   setText(element("speaker"), note ? speakerOf(note) + " " : "");
   element("speaker").className = note?.tone ?? "";
   setText(element("told"), result || (note?.text ?? run.story));
-  element("sentence").classList.toggle("long", !note);
   element("ask").hidden = !currentNote();
 }
 
 export function drawNarration() {
   if (shownStory.run !== view.run) openStory();
   if (shownStory.chain !== view.chain) drawChain();
-  drawSentence();
   drawLog();
 }

@@ -1,4 +1,4 @@
-// A pattern's panel: headlines, lanes along the time axis with captions at the playhead, and details of the moment.
+// A pattern's panel: headlines, lanes along the time axis with their captions, and details of the moment.
 import { colour, cssColour } from "./colours.js";
 import { page, shapeListsOf, shapesOf } from "./data.js";
 import { seek } from "./playback.js";
@@ -33,7 +33,7 @@ export function zoomPanel(factor) {
 }
 
 /** @param {Lane} lane @returns {LaneRow} */
-function laneRow({ label, height, legend = [], captionY = 9, heading, marked }) {
+function laneRow({ label, height, legend = [], heading, marked }) {
   const canvas = make("canvas", ""), caption = make("span", "caption");
   const keys = legend.map(([text, role, isHatched]) => {
     const swatch = make("i", isHatched ? "hatched" : "");
@@ -42,8 +42,7 @@ function laneRow({ label, height, legend = [], captionY = 9, heading, marked }) 
   });
   canvas.style.height = height + "px";
   canvas.setAttribute("role", "img");
-  canvas.setAttribute("aria-label", page.strings[label]);
-  caption.style.top = captionY - 7 + "px";
+  canvas.setAttribute("aria-label", page.strings[label] || "Chart");
   const gutter = make("div", "gutter", make("b", "", page.strings[label]), ...keys);
   const classes = `lane${heading ? " heading" : ""}${marked ? " marked" : ""}`;
   return { row: make("div", classes, gutter, make("div", "plot", canvas, caption)), canvas, caption };
@@ -65,7 +64,7 @@ function drawPanelAxis(shown, times) {
   for (let time = Math.ceil(from / step) * step; time <= from + length; time += step) {
     const align = x(time) < 20 ? "left" : x(time) > width - 20 ? "right" : "center";
     paintShapes(g, [lineShape([[x(time), height - 4], [x(time), height]], colour("quiet")),
-      labelShape([x(time), 7], +(time / 1e9).toPrecision(9) + " s", { textSize: 11, textColour: colour("quiet"), align })]);
+      labelShape([x(time), 7], +(time / 1e9).toPrecision(9) + " s", { textColour: colour("quiet"), align })]);
   }
 }
 
@@ -92,7 +91,7 @@ function drawMoment(shown, { moments, detailsWidth }, now) {
   if (moment !== shown.moment) {
     shown.moment = moment;
     shown.detailRows = lanes.map(laneRow);
-    for (const { canvas } of shown.detailRows) canvas.style.minWidth = detailsWidth + "px";
+    for (const { canvas } of shown.detailRows) Object.assign(canvas, { tabIndex: 0 }).style.minWidth = detailsWidth + "px";
     shown.part("details").replaceChildren(...shown.detailRows.map(({ row }) => row));
     shown.part("headlines").replaceChildren(...headlines.map(([text, isAlert]) => make("div", isAlert ? "fault" : "", page.strings[text])));
   }
@@ -117,12 +116,9 @@ export function paintPanel(shown, panel, times) {
   }
   drawMoment(shown, panel, times.now);
   drawPanelAxis(shown, times);
-  const width = shown.part("axis").clientWidth, playhead = panelAxis(shown, times, width).x(times.now);
   shown.rows.forEach(({ canvas, caption }, k) => {
     drawLane(shown, times, shapesOf(lanes[k].shapes), canvas);
     setText(caption, panel.captions[k] ? page.strings[valueAt(panel.captions[k], times.now)] : "");
-    const fitsAfter = playhead + 6 + caption.offsetWidth <= width;
-    caption.style.left = Math.max(0, fitsAfter ? playhead + 6 : playhead - 6 - caption.offsetWidth) + "px";
   });
 }
 

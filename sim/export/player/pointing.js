@@ -1,7 +1,7 @@
 // Tooltips and clicks on the shapes of a canvas.
 import { pause } from "./playback.js";
 import { clamp, element, pointerOf } from "./support.js";
-import { explain, showEvent, view } from "./view.js";
+import { EVENTS, explain, openDetails, showEvent, view } from "./view.js";
 
 /** @param {string} text empty to hide the tooltip @param {MouseEvent} event */
 function showTip(text, { clientX, clientY }) {
@@ -38,6 +38,7 @@ export function makeShapesClickable(canvas, find, onBackground) {
       return explain(position);
     }
     if (view.selected < 0) onBackground?.(pointerOf(event));
+    else openDetails(EVENTS);
     view.draw();
   };
 }

@@ -1,5 +1,6 @@
 // Paints and hit-tests picture::Shape (sim/presentation/picture.h). It knows no pattern.
-import { colour, cssColour, inkOn } from "./colours.js";
+import { colour, cssColour, inkOn, textColour } from "./colours.js";
+import { page } from "./data.js";
 import { clamp } from "./support.js";
 
 /** @typedef {import("./types.js").Canvas} Canvas */
@@ -10,18 +11,37 @@ import { clamp } from "./support.js";
 
 /** @type {Mapping} */
 export const IN_PIXELS = { toPixels: point => point, scale: 1 };
-const LINE_HEIGHT = 1.25, CELL_PADDING = 3, CELL_OVERHANG = 64, HIT_REACH = 3;
+const LINE_HEIGHT = 1.25, CELL_PADDING = 3, CELL_OVERHANG = 64, HIT_REACH = 3, ROUNDING = 0.3;
 // The part of a text that is left of its point.
 const TEXT_BEFORE = { left: 0, center: 0.5, right: 1 };
 
 /** @param {number} pixels */
-export const fontOf = (pixels, bold = false) => `${bold ? 600 : 400} ${pixels}px Inter, system-ui, sans-serif`;
+export const fontOf = (pixels, bold = false) => `${bold ? 600 : 400} ${pixels}px Inter, Helvetica, Arial, sans-serif`;
 
-/** @param {Shape} shape @param {Mapping} mapping */
-function pixelsOfShape({ points, motion }, { toPixels, time = 0 }) {
+/**
+ * None while the shape is invisible. It moves as in picture::offset_at.
+ * @param {Shape} shape @param {Mapping} mapping
+ */
+function pixelsOfShape({ points, motion }, { toPixels, time = 0, watched = time }) {
   if (!motion) return points.map(toPixels);
-  const [from, to, x, y] = motion, done = time >= to ? 1 : time <= from ? 0 : (time - from) / (to - from);
-  return points.map(point => toPixels([point[0] + x * done, point[1] + y * done]));
+  const { from, to, path, outside } = motion, repeats = outside === "repeats" && to > from;
+  if (outside === "vanishes" && (time < from || time > to)) return [];
+  const elapsed = to > from ? ((repeats ? watched : time) - from) / (to - from) : +(time >= from);
+  const steps = (repeats ? elapsed - Math.floor(elapsed) : clamp(elapsed, 0, 1)) * (path.length - 1);
+  const step = Math.min(Math.floor(steps), path.length - 2);
+  const [x, y] = [0, 1].map(axis => path[step][axis] + (path[step + 1][axis] - path[step][axis]) * (steps - step));
+  return points.map(point => toPixels([point[0] + x, point[1] + y]));
+}
+
+/**
+ * The width that the layout has left for a line. A wider font than Inter is squeezed to it.
+ * @param {Canvas} g @param {string} line @param {number} size
+ */
+function expectedWidth(g, line, size, bold = false) {
+  const advances = bold ? page.advances.bold : page.advances.regular;
+  let width = 0;
+  for (const character of line) width += advances[character.charCodeAt(0) - 32] * size / 100 || g.measureText(character).width;
+  return width;
 }
 
 /**
@@ -153,7 +173,7 @@ function paintText(g, { style, text = "" }, points, mapping) {
   const size = (style.textSize ?? 12) * mapping.scale, align = style.align ?? "center";
   let lines = text.split("\n"), [x, y] = points[0];
   g.font = fontOf(size, style.bold);
-  const width = Math.max(...lines.map(line => g.measureText(line).width));
+  const width = Math.max(...lines.map(line => Math.min(g.measureText(line).width, expectedWidth(g, line, size, style.bold))));
   if (style.form === "label" && mapping.width) {
     const before = width * TEXT_BEFORE[align];
     if (x - before + width < 0) return;
@@ -163,7 +183,7 @@ function paintText(g, { style, text = "" }, points, mapping) {
     const [x0, top, x1, bottom] = cellBounds(points), left = Math.max(x0, mapping.width ? 0 : x0);
     const room = Math.min(x1, mapping.width ?? x1) - left;
     if (room < size / 2) return;
-    const spare = room - width, most = CELL_PADDING * mapping.scale;
+    const spare = room + ROUNDING - width, most = CELL_PADDING * mapping.scale;
     const padding = spare < 0 ? most : Math.min(most, spare / 2);
     if (spare < 0 && mapping.width) return;
     if (spare < 0) lines = lines.map(line => elided(g, line, room - 2 * padding));
@@ -171,9 +191,9 @@ function paintText(g, { style, text = "" }, points, mapping) {
     y = (top + bottom) / 2;
   }
   const fill = style.form !== "label" && !style.textColour && !style.hatched && style.fill;
-  g.fillStyle = fill && fill[2] > 0.6 ? inkOn(fill) : cssColour(style.textColour ?? colour("text"));
+  g.fillStyle = fill && fill[2] > 0.6 ? inkOn(fill) : textColour(style.textColour ?? colour("text"));
   g.textAlign = align;
-  lines.forEach((line, row) => g.fillText(line, x, y + size * (0.36 + LINE_HEIGHT * (row - (lines.length - 1) / 2))));
+  lines.forEach((line, row) => g.fillText(line, x, y + size * (0.36 + LINE_HEIGHT * (row - (lines.length - 1) / 2)), width));
 }
 
 /**
@@ -231,7 +251,4 @@ export const markerShape = (point, size, style) => ({ style: { form: "marker", s
  * For shapes that are given around the origin.
  * @param {Point} origin @param {number} scale @returns {Mapping}
  */
-export function placedAt([x, y], scale, angle = 0) {
-  const cos = scale * Math.cos(angle), sin = scale * Math.sin(angle);
-  return { toPixels: ([u, v]) => [x + u * cos - v * sin, y + u * sin + v * cos], scale };
-}
+export const placedAt = ([x, y], scale) => ({ toPixels: ([u, v]) => [x + u * scale, y + v * scale], scale });

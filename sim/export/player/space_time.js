@@ -39,12 +39,13 @@ function messageLines(begin, x, y) {
 
 export function drawSpaceTime() {
   const canvas = canvasOf("space-time"), [g, width, height] = surface(canvas), { x, timeAt } = spaceTimeAxis(width);
-  const { spots, spotOf } = view.run.stage, pitch = (height - 24) / spots.length, textSize = clamp(pitch, 9, 12);
-  const y = (/** @type {number} */ node) => 4 + pitch * (spotOf[node] + 0.5), begin = timeAt(0);
-  g.font = fontOf(textSize);
-  paintShapes(g, spots.flatMap(({ name, node }) => [lineShape([[NAMES_WIDTH, y(node)], [width - 12, y(node)]], colour("hairline")),
-    labelShape([NAMES_WIDTH - 8, y(node)], pitch > 8 ? elided(g, name, NAMES_WIDTH - 10) : "", { textSize, align: "right" })]));
-  const notes = view.run.notes.filter(note => spotOf[note.node] >= 0 && note.at < view.count && note.time >= begin);
+  const rows = new Map(view.run.nodes.flatMap(({ hidden }, node) => hidden ? [] : [node]).map((node, row) => [node, row]));
+  const pitch = (height - 30) / rows.size, labelled = [...rows.keys()].filter((_, row) => row % Math.ceil(14 / pitch) === 0);
+  const y = (/** @type {number} */ node) => 8 + pitch * ((rows.get(node) ?? 0) + 0.5), begin = timeAt(0);
+  g.font = fontOf(12);
+  paintShapes(g, labelled.flatMap(node => [lineShape([[NAMES_WIDTH, y(node)], [width - 12, y(node)]], colour("hairline")),
+    labelShape([NAMES_WIDTH - 8, y(node)], elided(g, view.run.nodes[node].name, NAMES_WIDTH - 10), { align: "right" })]));
+  const notes = view.run.notes.filter(note => rows.has(note.node) && note.at < view.count && note.time >= begin);
   g.save();
   g.beginPath();
   g.rect(NAMES_WIDTH, 0, width, height);
@@ -56,6 +57,6 @@ export function drawSpaceTime() {
   const ticks = [];
   for (let at = NAMES_WIDTH + 34; at < width - 34; at += 130) ticks.push(at);
   const digits = new Set(ticks.map(at => seconds(timeAt(at)))).size < ticks.length ? 6 : 3;
-  paintShapes(g, ticks.map(at => labelShape([at, height - 8], seconds(timeAt(at), digits), { textSize: 11, textColour: colour("quiet") })));
+  paintShapes(g, ticks.map(at => labelShape([at, height - 8], seconds(timeAt(at), digits), { textColour: colour("quiet") })));
   canvas.onclick = event => seek(timeAt(pointerOf(event)[0]));
 }

@@ -1,28 +1,43 @@
-// The slider over the whole run, with its narrated events and violations.
-import { colour, colourOfTone } from "./colours.js";
+// The claim over the whole run, which is also the slider.
+import { colour } from "./colours.js";
+import { shapesOf } from "./data.js";
+import { frameAt } from "./frames.js";
 import { seek } from "./playback.js";
-import { cellShape, markerShape, paintShapes } from "./shapes.js";
-import { canvasOf, pointerOf, seconds, surface } from "./support.js";
-import { isRevealed, view } from "./view.js";
+import { showTips } from "./pointing.js";
+import { lineShape, paintShapes, shapeAt } from "./shapes.js";
+import { canvasOf, clamp, pointerOf, seconds, surface } from "./support.js";
+import { view } from "./view.js";
 
 export function drawTimeline() {
-  const canvas = canvasOf("timeline"), [g, width, height] = surface(canvas), { begin, end, notes, violations } = view.run;
-  const x = (/** @type {number} */ time) => 6 + (width - 12) * (time - begin) / Math.max(1, end - begin), y = height / 2;
-  paintShapes(g, [
-    cellShape([6, y - 2], [width - 6, y + 2], colour("hairline")),
-    cellShape([6, y - 2], [x(view.now), y + 2], colour("serving")),
-    ...notes.filter(note => note.tone !== "plain" && isRevealed(note.at)).map(({ time, tone }) => tone === "fault"
-      ? markerShape([x(time), 6], 4, { symbol: "diamond", fill: colourOfTone(tone) })
-      : cellShape([x(time) - 1, y - 8], [x(time) + 1, y + 8], colourOfTone(tone))),
-    ...violations.filter(({ at }) => isRevealed(at))
-      .map(({ time }) => markerShape([x(time), height - 6], 4, { symbol: "square", stroke: colour("refusing"), width: 2 })),
-    markerShape([x(view.now), y], 6, { fill: colour("text") }),
-  ]);
-  canvas.setAttribute("aria-valuetext", seconds(view.now));
-  const scrub = (/** @type {PointerEvent} */ event) => seek(begin + (end - begin) * (pointerOf(event)[0] - 6) / (width - 12));
-  canvas.onpointerdown = event => {
+  const canvas = canvasOf("timeline"), { begin, end, timeline } = view.run, shown = view.isCovered ? view.now : end;
+  const frame = frameAt(timeline, shown, canvas.clientWidth), growing = new Set(shapesOf(frame.growing));
+  const [g, width, height] = surface(canvas), x = (/** @type {number} */ time) => width * (time - begin) / Math.max(1, end - begin);
+  /** @type {import("./types.js").Mapping} */
+  const mapping = { toPixels: ([u, v]) => [u * width / frame.width, v], scale: 1 };
+  for (const shape of frame.shapes) {
+    g.save();
+    if (growing.has(shape)) {
+      g.beginPath();
+      g.rect(0, 0, x(shape.style.form === "cell" ? view.now : shown), height);
+      g.clip();
+    }
+    paintShapes(g, [shape], mapping);
+    g.restore();
+  }
+  const playhead = clamp(x(view.now), 1, width - 1);
+  paintShapes(g, [lineShape([[playhead, 21], [playhead, height - 16]], colour("text"), 1.5)]);
+  for (const [name, value] of Object.entries({ min: begin / 1e9, max: end / 1e9, now: view.now / 1e9, text: seconds(view.now) }))
+    canvas.setAttribute("aria-value" + name, String(value));
+  showTips(canvas, pointer => shapeAt(frame.shapes.filter(shape => !growing.has(shape)), mapping, pointer));
+}
+
+export function connectTimeline() {
+  const canvas = canvasOf("timeline");
+  const scrub = (/** @type {PointerEvent} */ event) => seek(view.run.begin + (view.run.end - view.run.begin) * pointerOf(event)[0] / canvas.clientWidth);
+  canvas.style.height = view.run.timeline.views[0].height + "px";
+  canvas.addEventListener("pointerdown", event => {
     canvas.setPointerCapture(event.pointerId);
     scrub(event);
-  };
-  canvas.onpointermove = event => event.buttons && scrub(event);
+  });
+  canvas.addEventListener("pointermove", event => event.buttons && scrub(event));
 }

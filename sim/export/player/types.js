@@ -24,9 +24,9 @@
  */
 
 /**
- * `style`, `text` and `tip` are indices. An arc's two turns follow its centre. `event` and `node` count from 1.
+ * `style`, `text`, `tip` and `path` are indices. An arc's two turns follow its centre. `event` and `node` count from 1.
  * @typedef {[style: number, coordinates: number[], text?: number, tip?: number, event?: number, node?: number,
- *   motion?: [from: number, to: number, x: number, y: number]]} StoredShape
+ *   motion?: [from: number, duration: number, path: number, outside: number]]} StoredShape
  */
 
 /**
@@ -38,7 +38,7 @@
  * @property {string} [tip]
  * @property {number} [event] its number in the run
  * @property {number} [node]
- * @property {number[]} [motion]
+ * @property {{from: number, to: number, path: Point[], outside: string}} [motion]
  */
 
 /** @typedef {(pointer: Point) => Shape | undefined} FindShape */
@@ -48,6 +48,7 @@
  * @property {(point: Point) => Point} toPixels
  * @property {number} scale of sizes, stroke widths and text
  * @property {number} [time] for shapes in motion
+ * @property {number} [watched] time of playback, for repeating motion, which keeps its speed at any pace
  * @property {number} [width] of a lane's visible part: cells are cut to it, and labels are moved into it
  */
 
@@ -74,7 +75,6 @@
  * @property {number} label a string's index, like the texts of the legend
  * @property {number} height
  * @property {[text: number, colour: Colour, hatched: boolean][]} [legend]
- * @property {number} [captionY]
  * @property {boolean} [heading]
  * @property {boolean} [marked] a lesson highlights it
  */
@@ -94,48 +94,20 @@
  * @property {number} detailsWidth in pixels
  */
 
-/** @typedef {{shapes: number[], requests: number[], caption: string, standing: string}} Glyph */
-
 /**
- * A node on the stage, or a crowd of clients.
- * @typedef {object} Spot
- * @property {string} name
- * @property {string} group
- * @property {string} inscription
- * @property {number} node
- * @property {Track<number>} glyphs by count
- * @property {Track<[set: number, due: number] | null>} timers by count
+ * A picture at the ascending times, laid out for ascending widths.
+ * @template Extra
+ * @typedef {{at: number[], views: ({width: number, height: number, frames: Delta[]} & Extra)[]}} Frames
  */
 
 /**
- * Places in a rectangle of height 1 and width `aspect`.
- * @typedef {object} Layout
- * @property {number} aspect
- * @property {Point[]} places
- * @property {Point[]} outward
- * @property {[name: string, centre: Point, radius: number][]} regions
- * @property {[from: number, to: number, via: Point[]][]} links
- * @property {[from: number, to: number, via: Point[]][]} detours of messages between spots without a link
+ * `outlines` has a shape for each node, or -1. The tracks have strings, by time.
+ * @typedef {Frames<{outlines: number[]}> & {headlines: Track<number>, summaries: Track<number>}} SceneFrames
  */
 
 /**
- * A flow, a traffic share or a data transfer, drawn along the link between two spots.
- * @typedef {[from: number, to: number, style: number, label: string, isFlow: boolean]} Band
- */
-
-/** @typedef {{from: number, to: number, text: string, cuts: [number, number][]}} Fault `from` and `to` are counts */
-
-/**
- * @typedef {object} Stage
- * @property {number} radius at which the shapes of glyphs and messages are given
- * @property {number} requestsWidth of the shapes of a client's recent requests
- * @property {Spot[]} spots
- * @property {number[]} spotOf by node; -1 if it is hidden
- * @property {Glyph[]} glyphs
- * @property {Layout[]} layouts
- * @property {Track<Band[]>} bands by count
- * @property {Fault[]} faults
- * @property {[text: string, shapes: number[], scale: number][]} legend
+ * The `growing` shapes are shown up to the playhead.
+ * @typedef {Frames<{growing: number[]}> & {readings: Track<[value: string, caption: number, colour: Colour]>}} Timeline
  */
 
 /**
@@ -143,8 +115,6 @@
  * @property {number[]} times at which the speed changes
  * @property {number[]} watched milliseconds of playback up to each of those times
  * @property {number[]} holds positions at which playback rests for a moment
- * @property {Track<[node: number, caption: string][]>} waits by time
- * @property {Track<boolean>} isSlow by time
  */
 
 /**
@@ -152,7 +122,7 @@
  * @property {string} what
  * @property {string} name
  * @property {boolean} takesTime
- * @property {{label: string, shapes: number[], hidden: boolean, faint: boolean, bad: boolean, lost: string}} [message]
+ * @property {{hidden: boolean, faint: boolean, bad: boolean, lost: string}} [message]
  */
 
 /** @typedef {{at: number, time: number, who: string, node: number, tone: string, text: string}} Note */
@@ -173,19 +143,27 @@
  * @property {number} count
  * @property {number} begin
  * @property {number} end
- * @property {{name: string, kind: string}[]} nodes
+ * @property {{name: string, kind: string, hidden: boolean}[]} nodes
  * @property {NodeState[]} state before the first exported event
  * @property {Note[]} notes
- * @property {{at: number, time: number}[]} violations
  * @property {{claim: string, figure: string, verdict: string}[]} expectations
  * @property {EventKind[]} kinds
  * @property {string[]} texts
- * @property {Stage} stage
+ * @property {SceneFrames} scene
+ * @property {Timeline} timeline
  * @property {Pace} pace
  * @property {Diagram[]} diagrams
  * @property {Panel[]} panels
  */
 
-/** @typedef {{runs: Run[], styles: Style[], shapes: StoredShape[], strings: string[]}} Page */
+/**
+ * @typedef {object} Page
+ * @property {Run[]} runs
+ * @property {Style[]} styles
+ * @property {StoredShape[]} shapes
+ * @property {string[]} strings
+ * @property {Point[][]} paths the offsets of moving shapes, at equal intervals
+ * @property {{regular: number[], bold: number[]}} advances of the printable ASCII characters, in hundredths of the font size
+ */
 
 export {};

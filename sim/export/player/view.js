@@ -11,7 +11,7 @@ function eventsOfRun(index) {
   return decodedRuns[index] ?? (decodedRuns[index] = new Events(page.runs[index], encoded));
 }
 
-// A lesson has no runs. It sets the run and the moment of a scene before it paints the stage.
+// A lesson has no runs.
 export const view = {
   run: page.runs[0],
   events: page.runs[0] && eventsOfRun(0),
@@ -33,6 +33,7 @@ export const view = {
   /** The ids of the chosen diagram and panel. */
   diagram: "",
   panel: "",
+  hasDetails: false,
   draw: () => {},
 };
 
@@ -62,9 +63,18 @@ export function showRun(index) {
   else showEvent(-1);
 }
 
+/** The id of the tab with the events, the causal chain and the inspector. */
+export const EVENTS = "events";
+
+/** @param {string} panel the id of a tab */
+export function openDetails(panel) {
+  Object.assign(view, { hasDetails: true, panel });
+}
+
 /** @param {number} position -1 for none */
 export function explain(position) {
   view.chain = view.events.causes(position);
+  if (position >= 0) openDetails(EVENTS);
   view.draw();
 }
 

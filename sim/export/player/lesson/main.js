@@ -125,7 +125,7 @@ function actionOfKey({ key, target }) {
   const choice = /^[1-9]$/.test(key) ? choiceInputs()[+key - 1] : undefined;
   if (choice) return () => { choice.click(); choice.focus(); };
   // Inputs and a diagram that scrolls use the arrow keys themselves.
-  if (target instanceof HTMLInputElement || (target instanceof HTMLElement && target.matches(".diagram, .plot, .rows"))) return undefined;
+  if (target instanceof HTMLInputElement || (target instanceof HTMLElement && target.matches(".diagram, .plot, .plot canvas, .rows"))) return undefined;
   return new Map([["ArrowRight", goForward], ["ArrowLeft", goBack], ["Home", () => goTo(0)], ["End", () => goTo(lastStep)]]).get(key);
 }
 

@@ -24,6 +24,5 @@ export function paceOf([from, to], movements, changes) {
   for (const stretch of [...stretches].reverse()) left -= stretch.added = Math.min(left, stretch.added / haste);
   const watched = [0];
   for (const { plain, added } of stretches) watched.push(watched[watched.length - 1] + plain + added);
-  return { times, watched, holds: [], waits: { at: [from], values: [[]] },
-    isSlow: { at: times.slice(0, -1), values: stretches.map(({ added }) => added > 0) } };
+  return { times, watched, holds: [] };
 }

@@ -1,20 +1,14 @@
 // The data that sim/export/lesson writes into a lesson's page. Times are nanoseconds; scenes are referred to by index.
 
 /**
- * The part of a run that the stage shows in a scene. Of Run it has `begin`, `count`, `kinds` and `stage`.
- * @typedef {object} StagedParts
- * @property {string} encoded its events, followed by the messages that are in flight at the stop
- * @property {number} past how many of these have happened at the stop
- * @property {number} layouts an index into the page's layouts
- * @property {Span[]} followed the flights of the messages that lead to the stop and to narrated events
- * @property {number[]} markedNodes
- * @property {[from: number, to: number] | null} markedMessage
+ * `stop` is the picture at the stop. `followed` has the messages that lead to the stop and to narrated events.
+ * @typedef {import("../types.js").Frames<{stop: number[]}> & {followed: Span[]}} Stage
  */
 
 /** @typedef {[from: number, to: number]} Span */
 
 /**
- * It has either `diagram` or `run`.
+ * It has either `diagram` or `stage`.
  * @typedef {object} Scene
  * @property {string} title of its run
  * @property {number} from
@@ -23,7 +17,7 @@
  * @property {[label: string, value: string][]} figures
  * @property {{time: number, who: string, tone: string, text: string}[]} notes
  * @property {{frames: import("../types.js").Diagram["frames"], outlines: number[]}} [diagram]
- * @property {import("../types.js").Run & StagedParts} [run]
+ * @property {Stage} [stage]
  * @property {import("../types.js").Panel[]} [panel] laid out for ascending widths
  */
 
@@ -69,6 +63,6 @@
  * @property {{title: string, file: string}} [next]
  */
 
-/** @typedef {import("../types.js").Page & {lesson: Lesson, scenes: Scene[], layouts: import("../types.js").Layout[][]}} LessonPage */
+/** @typedef {import("../types.js").Page & {lesson: Lesson, scenes: Scene[]}} LessonPage */
 
 export {};

@@ -1,0 +1,19 @@
+// What a run's page always shows: the scene with its headline, and the claim as the timeline.
+#pragma once
+
+#include <span>
+#include <vector>
+
+#include "export/page/pace.h"
+#include "presentation/claim/claim.h"
+
+namespace orrery::page {
+
+// For each run its own claim, then those of the page's other runs of its scenario. None if it cannot be read.
+std::vector<std::vector<scene::Claim>> claims_of(std::span<const Source> all);
+
+// The members `scene` and `timeline` of the type Run in player/types.js.
+Json run_scene_json(const Source& source, const Pace& pace, ShapeTable& shapes);
+Json timeline_json(const Source& source, std::span<const scene::Claim> claims, ShapeTable& shapes);
+
+}  // namespace orrery::page

@@ -1,0 +1,13 @@
+// Gives a page the colours of presentation/theme.h, as CSS variables.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace orrery::page {
+
+// `--INK` has an ink's hues, `--INK-text` their readable forms, and `--on-INK` the colours of text on them. `--inks`
+// lists the inks in order. They replace the placeholder in player/shared.css.
+std::string themed(std::string_view html);
+
+}  // namespace orrery::page

@@ -1,0 +1,32 @@
+// Pictures that are stored for several widths at the same instants: the scene and the timeline.
+import { expanded, shapesOf } from "./data.js";
+import { clamp, countUpTo } from "./support.js";
+
+const LARGEST_SCENE_SCALE = 1.6, LARGEST_STACK_SCALE = 1.15;
+
+export const SCENE_LEGEND = [
+  "Stacked card: a group; its dots are its nodes.",
+  "Grey card: a node that has crashed, has stopped or has not started.",
+  "Line: measured traffic; wider with its rate, red if requests fail, dashed if idle.",
+  "Moving dot: one message in slow motion; otherwise the direction of traffic.",
+  "Switch on a line: a circuit breaker.",
+  "Dashed red wall: a network partition.",
+  "Cell: a log entry, chunk or partition. Dashed: uncommitted or in transit. Outlined: not yet read. Crossed out: lost.",
+].join("\n");
+
+/**
+ * The latest sample at a time, in the widest layout that fits the room.
+ * @template Extra
+ * @param {import("./types.js").Frames<Extra>} frames @param {number} time @param {number} room in pixels
+ */
+export function frameAt({ at, views }, time, room) {
+  const layout = views.filter(({ width }) => width <= room).pop() ?? views[0], sample = Math.max(0, countUpTo(at, time) - 1);
+  return { ...layout, time, sampled: at[sample], shapes: shapesOf(expanded(layout.frames, () => layout.frames)[sample]) };
+}
+
+/**
+ * A scene is never scaled down, so that its text stays readable.
+ * @param {{width: number, height: number}} frame @param {HTMLElement} box @param {boolean} mayGrow the box, in height
+ */
+export const sceneScale = ({ width, height }, box, mayGrow) =>
+  clamp(Math.min(box.clientWidth / width, mayGrow ? LARGEST_STACK_SCALE : box.clientHeight / height), 1, LARGEST_SCENE_SCALE);

@@ -1,0 +1,62 @@
+// A run's scene with its headline and the claim's value, or on request a pattern's diagram in its place.
+import { colour, textColour } from "./colours.js";
+import { page, shapesOf } from "./data.js";
+import { diagramAt, paintDiagram } from "./diagram.js";
+import { frameAt, sceneScale } from "./frames.js";
+import { watchedAt } from "./playback.js";
+import { makeShapesClickable } from "./pointing.js";
+import { canvasOf, countUpTo, element, isNarrow, seconds, setText, valueAt } from "./support.js";
+import { view } from "./view.js";
+
+let isDiagramFitted = false;
+
+export function toggleFit() {
+  isDiagramFitted = !isDiagramFitted;
+  view.draw();
+}
+
+export const currentDiagram = () => view.run.diagrams.find(one => one.id === (view.diagram || view.run.picture).replace(/-diagram$/, ""));
+
+/** The cards in words, as of the latest fault or narrated event. */
+export function sceneSummary() {
+  const { at, values } = view.run.scene.summaries, latest = Math.max(0, countUpTo(at, view.now) - 1);
+  return `At ${seconds(at[latest])}: ${page.strings[values[latest]]}`;
+}
+
+export function drawHeadline() {
+  const { scene, timeline } = view.run, [value, caption, role] = valueAt(timeline.readings, view.now);
+  const headline = page.strings[valueAt(scene.headlines, view.now)];
+  setText(element("headline"), headline);
+  setText(element("value"), value);
+  setText(element("measure"), value ? page.strings[caption] : "");
+  element("value").style.color = textColour(role);
+}
+
+/** @param {number[]} outlines by node @param {number[]} nodes @param {Partial<import("./types.js").Style>} style */
+const outlinesOf = (outlines, nodes, style) => shapesOf([...new Set(nodes.map(node => outlines[node]))].filter(index => index >= 0))
+  .map(shape => ({ ...shape, style: { ...shape.style, ...style } }));
+
+/** @param {number} room in pixels */
+function currentScene(room) {
+  const frame = frameAt(view.run.scene, view.now, room), causes = view.chain.map(i => view.events.node[i]);
+  frame.shapes.push(...outlinesOf(frame.outlines, causes, { stroke: colour("in-charge"), width: 2, dashed: true }),
+    ...outlinesOf(frame.outlines, [view.selected], { stroke: colour("text"), width: 1.5 }));
+  return { ...frame, summary: sceneSummary(), watched: 1e6 * watchedAt(view.now) };
+}
+
+export function drawScene() {
+  const diagram = currentDiagram(), canvas = canvasOf("scene"), box = element("scene-box");
+  const scene = diagram ? undefined : currentScene(box.clientWidth), frame = diagram ? diagramAt(diagram.frames, view.now) : scene;
+  if (!frame) return;
+  const lags = scene && !view.isPlaying && seconds(scene.sampled) !== seconds(view.now), overflows = frame.width > box.clientWidth;
+  setText(element("sampled"), lags ? `Cards as of ${seconds(scene.sampled)}` : "");
+  element("fit").hidden = !overflows;
+  setText(element("fit"), isDiagramFitted ? "Enlarge" : "Fit to the screen");
+  box.style.minHeight = isNarrow() ? "" : frame.height + "px";
+  const scale = overflows && isDiagramFitted ? box.clientWidth / frame.width : sceneScale(frame, box, isNarrow());
+  const find = paintDiagram(canvas, frame, scale);
+  makeShapesClickable(canvas, pointer => {
+    const shape = find(pointer);
+    return shape && { ...shape, tip: shape.tip || view.run.nodes[shape.node ?? -1]?.name };
+  });
+}
