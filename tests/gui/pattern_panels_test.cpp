@@ -7,8 +7,8 @@
 #include "gui/patience.h"
 #include "gui/reference_runs.h"
 #include "patterns/ambassador/ambassador_events.h"
-#include "presentation/patterns/breaker_history.h"
-#include "presentation/patterns/proxy_requests.h"
+#include "presentation/patterns/ambassador/proxy_requests.h"
+#include "presentation/patterns/circuit_breaker/breaker_history.h"
 #include "views/panels/panel.h"
 #include "views/panels/panel_view.h"
 

@@ -1,4 +1,4 @@
-#include "presentation/patterns/route_history.h"
+#include "presentation/patterns/strangler_fig/route_history.h"
 
 #include <catch2/catch.hpp>
 

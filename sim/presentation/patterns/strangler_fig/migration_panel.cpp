@@ -7,7 +7,7 @@
 #include "presentation/patterns/panels/lane_parts.h"
 #include "presentation/patterns/panels/panel_kinds.h"
 #include "presentation/patterns/recording_groups.h"
-#include "presentation/patterns/route_history.h"
+#include "presentation/patterns/strangler_fig/route_history.h"
 #include "presentation/timeline_axis.h"
 
 namespace orrery::picture::panels {

@@ -1,4 +1,4 @@
-#include "presentation/patterns/proxy_requests.h"
+#include "presentation/patterns/ambassador/proxy_requests.h"
 
 #include <algorithm>
 #include <array>

@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "presentation/patterns/breaker_history.h"
+#include "presentation/patterns/circuit_breaker/breaker_history.h"
 #include "presentation/patterns/panels/lane_parts.h"
 #include "presentation/patterns/panels/panel_kinds.h"
 #include "presentation/timeline_axis.h"

@@ -1,4 +1,4 @@
-#include "presentation/patterns/breaker_history.h"
+#include "presentation/patterns/circuit_breaker/breaker_history.h"
 
 #include <algorithm>
 #include <iterator>

@@ -7,7 +7,7 @@
 #include "patterns/ambassador/ambassador_events.h"
 #include "presentation/patterns/panels/lane_parts.h"
 #include "presentation/patterns/panels/panel_kinds.h"
-#include "presentation/patterns/proxy_requests.h"
+#include "presentation/patterns/ambassador/proxy_requests.h"
 #include "presentation/patterns/recording_groups.h"
 
 namespace orrery::picture::panels {
