@@ -103,25 +103,25 @@ TEST_CASE("a breaker's states follow one another without a gap, and its counts a
 TEST_CASE("every request of an ambassador has its attempts in order and ends as its last event says") {
   const auto session = slowReplica().session();
   ProxyRequests model(session->file());
-  const ProxyPicture& picture = model.between({Instant::at(11_s), 500_ms});
-  REQUIRE(picture.requests.size() > 10);
+  while (model.readOn(1000)) {
+  }
+  const auto requests = model.between(Instant::at(11_s), Instant::at(11500_ms));
+  REQUIRE(requests.size() > 10);
   std::size_t retried = 0;
-  for (const ProxyRequest& request : picture.requests) {
-    if (request.outcome == kNoName) continue;
-    const Record end = session->file().event(request.ended)->record;
+  for (const ProxyRequest& request : requests) {
+    if (request.outcome.end == AttemptEnd::open) continue;
+    const Record end = session->file().event(request.outcome.event)->record;
     CHECK(static_cast<std::int64_t>(request.attempts.size()) == end.b);
-    CHECK(request.from + Duration::nanoseconds(end.c) == request.to);
+    CHECK(request.from + Duration::nanoseconds(end.c) == request.outcome.time);
     for (std::size_t i = 0; i < request.attempts.size(); ++i) {
       CHECK(request.attempts[i].number == static_cast<std::int64_t>(i) + 1);
       if (i + 1 == request.attempts.size()) continue;
       ++retried;
-      CHECK(request.attempts[i].end == AttemptEnd::timedOut);
-      CHECK(request.attempts[i].to - request.attempts[i].from == 100_ms);
+      CHECK(request.attempts[i].outcome.end == AttemptEnd::timedOut);
+      CHECK(request.attempts[i].outcome.time - request.attempts[i].from == 100_ms);
     }
-    const auto alone = model.request(request.accepted);
-    REQUIRE(alone.has_value());
-    CHECK(alone->attempts.size() == request.attempts.size());
-    CHECK(model.arrivalOf(request.ended) == request.accepted);
+    CHECK(&model.until(request.accepted).back() == &request);
+    CHECK(model.arrivalOf(request.outcome.event) == request.accepted);
     CHECK(model.arrivalOf(request.attempts.back().event) == request.accepted);
   }
   CHECK(retried > 0);

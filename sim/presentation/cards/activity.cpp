@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <cmath>
 #include <numeric>
 
 namespace orrery::scene {
@@ -24,7 +25,10 @@ void count_observation(Activity& activity, const Observation& one) {
       ++link().sent;
       if (one.value > 1) ++link().retries;
       break;
-    case call_arrived: ++link().arrived; break;
+    case call_arrived:
+      ++link().arrived;
+      ++activity.operations[{one.node, one.peer, one.name}];
+      break;
     case call_ended: link().endings.add(one.ending); break;
     case late_answer: ++link().late_answers; break;
     case message: link().messages.add(one.ending, one.value); break;
@@ -33,7 +37,10 @@ void count_observation(Activity& activity, const Observation& one) {
       node.endings.add(one.ending);
       if (one.value >= 0) node.latencies.push_back(Duration::nanoseconds(one.value));
       break;
-    case event: ++activity.events[{one.name, one.node}]; break;
+    case event:
+      ++activity.events[{one.name, one.node}];
+      activity.sums[{one.name, one.node}] += static_cast<double>(one.value);
+      break;
     case workers: break;
   }
 }
@@ -85,6 +92,13 @@ std::int64_t Activity::count(Name event, std::span<const NodeId> at) const {
   if (at.empty()) return 0;
   return std::accumulate(events.lower_bound({event.id(), at.front()}), events.upper_bound({event.id(), at.back()}),
                          std::int64_t{0}, [](std::int64_t sum, const auto& one) { return sum + one.second; });
+}
+
+Duration Activity::mean_duration(Name event, std::span<const NodeId> at) const {
+  double sum = 0;
+  for (const NodeId node : at)
+    if (const auto found = sums.find({event.id(), node}); found != sums.end()) sum += found->second;
+  return Duration::nanoseconds(std::llround(sum / static_cast<double>(std::max<std::int64_t>(1, count(event, at)))));
 }
 
 LinkActivity Activity::between(std::span<const NodeId> callers, std::span<const NodeId> targets) const {

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <span>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -55,10 +56,13 @@ struct Activity {
   std::vector<NodeActivity> nodes = {};
   std::map<std::pair<NodeId, NodeId>, LinkActivity> links = {};
   std::map<std::pair<NameId, NodeId>, std::int64_t> events = {};
+  std::map<std::pair<NameId, NodeId>, double> sums = {};                       // of each event's b
+  std::map<std::tuple<NodeId, NodeId, NameId>, std::int64_t> operations = {};  // calls by caller, target and name
 
   double rate(std::int64_t count) const;  // per second
   // The nodes in each span are consecutive.
   std::int64_t count(Name event, std::span<const NodeId> at) const;
+  Duration mean_duration(Name event, std::span<const NodeId> at) const;  // of an event whose b is one
   LinkActivity between(std::span<const NodeId> callers, std::span<const NodeId> targets) const;
 };
 

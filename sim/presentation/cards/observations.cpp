@@ -140,7 +140,7 @@ void ObservationReader::decode(Step step, std::int64_t cancelled_timeouts, std::
         break;
       case RecordKind::event:
         if (sends_call(record)) add(Observed::call_sent, record.peer, record.b);
-        add(Observed::event, record.peer);
+        add(Observed::event, record.peer, record.b);
         break;
       case RecordKind::state:
         if (record.name == service::kBusyWorkers.id()) add(Observed::workers, kNoNode, record.a);
@@ -156,7 +156,8 @@ void ObservationReader::decode_message(const run_file::Event& event, bool was_aw
   const NodeId from = record.peer, to = record.node;
   const bool is_lost = record.kind == RecordKind::dropped;
   if (record.name == ServiceCall::name.id())
-    return out.push_back({record.id, record.time, Observed::call_arrived, from, to});
+    return out.push_back({record.id, record.time, Observed::call_arrived, from, to, 0, Ending::ok,
+                          name_id(detail_of(event, "operation"))});
   if (record.name == ServiceAnswer::name.id()) {
     if (!is_lost)
       out.push_back({record.id, record.time, was_awaited ? Observed::call_ended : Observed::late_answer, to, from, 0,

@@ -128,7 +128,9 @@ void show_outcomes(const NodeActivity& activity, std::int64_t waiting, Card& car
   if (endings.total() > 0 && endings.of(Ending::ok) == endings.total() && waiting == 0)
     card.parts.push_back({.label = {"no errors"}});
   show_waiting(waiting, card);
-  if (!activity.latencies.empty()) card.parts.push_back({.label = {"median " + median_text(activity.latencies)}});
+  if (!activity.latencies.empty())
+    card.parts.push_back({.label = {fmt::format("median {}, max {}", median_text(activity.latencies),
+                                                phrase::duration(std::ranges::max(activity.latencies)))}});
 }
 
 Part request_cells(const std::vector<Observation>& ends) {
@@ -153,14 +155,12 @@ bool are_clients(const CardGroup& group) { return group.kind != nullptr && group
 
 // Empty if hardly any request fails. `whose` is " from GROUP" or empty.
 std::string failing_sentence(const Endings& endings, const std::string& whose) {
-  constexpr std::int64_t kEnoughForShare = 10;
   if (endings.failing() <= kNotableFailures) return {};
   const std::string_view verb = failure_verb(endings.main_failure());
   if (endings.failed() == 1) return fmt::format("A request{} {}", whose, past_tense(endings.main_failure()));
   if (endings.failed() == endings.total()) return fmt::format("All requests{} {}", whose, verb);
-  if (endings.total() < kEnoughForShare)
-    return fmt::format("{} of {} requests{} {}", endings.failed(), endings.total(), whose, verb);
-  return fmt::format("{} of requests{} {}", phrase::percent(endings.failing()), whose, verb);
+  const double share = endings.failing();
+  return fmt::format("{} requests{} {}", share > 0.6 ? "Most" : share > 0.25 ? "Many" : "Some", whose, verb);
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 // The table of what the patterns add to the scene.
 #include "presentation/cards/content_reader.h"
 #include "presentation/claim/headline.h"
+#include "presentation/patterns/call_cards.h"
 #include "presentation/patterns/event_cards.h"
 #include "presentation/patterns/replicas/replica_cards.h"
 
@@ -9,6 +10,10 @@ namespace orrery::scene {
 std::vector<std::unique_ptr<Contributor>> pattern_contributors([[maybe_unused]] const RunInput& input) {
   std::vector<std::unique_ptr<Contributor>> all;
   // Calls.
+  all.push_back(breaker_cards(input));
+  all.push_back(migration_cards(input));
+  all.push_back(ambassador_cards(input));
+  all.push_back(policy_cards(input));
 
   // Leaders, replicas and shards.
   for (const auto make : {replicas::raft_cards, replicas::database_cards, replicas::shard_cards,

@@ -5,10 +5,12 @@
 #include <fmt/format.h>
 
 #include "patterns/ambassador/ambassador_events.h"
+#include "presentation/patterns/ambassador/endpoint_history.h"
+#include "presentation/patterns/ambassador/proxy_requests.h"
 #include "presentation/patterns/panels/lane_parts.h"
 #include "presentation/patterns/panels/panel_kinds.h"
-#include "presentation/patterns/ambassador/proxy_requests.h"
 #include "presentation/patterns/recording_groups.h"
+#include "presentation/timeline_axis.h"
 
 namespace orrery::picture::panels {
 
@@ -18,7 +20,8 @@ class AmbassadorPanel final : public PanelSource {
  public:
   explicit AmbassadorPanel(const run_file::RunFile& file)
       : file_(file),
-        requests_(file),
+        requests_(file, [this](std::size_t number, const Record&) { count(requests_.all()[number]); }),
+        endpoints_(file),
         hosts_(requests_.hosts()),
         bucket_(std::max(Duration::nanoseconds(1), file.info().end.since_start() / std::int64_t{kBuckets})) {
     for (const NodeId host : hosts_) counts_[host].resize(kBuckets + 1);
@@ -28,25 +31,11 @@ class AmbassadorPanel final : public PanelSource {
     return !gui::groupsRecording(file, ambassador::kAccepted.id()).empty();
   }
 
-  // Counts one batch of requests. While the file grows, it waits at the first request that has not ended.
-  bool read(std::size_t /*events*/) override {
-    requests_.forget();
-    outages_ = requests_.outages();
-    if (counted_ > file_.reached()) return false;
-    const bool is_growing = file_.completeness() == run_file::Completeness::recording;
-    const gui::ProxyPicture& batch = requests_.between({counted_, file_.reached() - counted_});
-    for (const gui::ProxyRequest& request : batch.requests) {
-      if (request.accepted <= last_counted_) continue;
-      if (is_growing && request.outcome == kNoName) {
-        counted_ = request.from;
-        return false;
-      }
-      for (const gui::ProxyAttempt& attempt : request.attempts) count(attempt);
-      last_counted_ = request.accepted;
-    }
-    if (batch.requests.empty()) return false;
-    counted_ = std::max(batch.requests.back().from, counted_ + Duration::nanoseconds(batch.isCut ? 1 : 0));
-    return batch.isCut;
+  bool read(std::size_t events) override {
+    endpoints_.refresh();
+    outages_ = endpoints_.all();
+    std::erase_if(outages_, [](const gui::ProxySpan& span) { return !span.excludesHost(); });
+    return requests_.readOn(events);
   }
 
   std::vector<Lane> lanes(const Viewport& viewport) override {
@@ -59,12 +48,12 @@ class AmbassadorPanel final : public PanelSource {
       Lane& lane = all.emplace_back(node_lane(file_, host, height));
       lane.shapes.push_back(
           line_through({{axis.x(axis.from()), height - 0.5}, {axis.x(axis.to()), height - 0.5}}, {Ink::hairline}));
-      for (const gui::HostOutage& outage : outages_) {
+      for (const gui::ProxySpan& outage : outages_) {
         if (outage.host != host) continue;
-        const Colour fill{outage.isEjected ? Ink::refusing : Ink::quiet};
+        const Colour fill{outage.state == gui::ProxyState::ejected ? Ink::refusing : Ink::quiet};
         if (Shape* shape = axis.add_span(lane, outage.from, outage.to, {2, height - 4}, fill, true)) {
           shape->tip = shape->text = outage_text(outage);
-          shape->event = outage.event;
+          shape->event = outage.began;
         }
       }
     }
@@ -89,7 +78,7 @@ class AmbassadorPanel final : public PanelSource {
       text = describe(*request) + "\n";
       for (const gui::ProxyAttempt& attempt : request->attempts) text += fmt::format("{}\n", describe(attempt));
     }
-    for (const gui::HostOutage& outage : outages_)
+    for (const gui::ProxySpan& outage : outages_)
       if (outage.from <= frame.time && frame.time < outage.to)
         text += fmt::format("{}: {}\n", file_.node_name(outage.host), outage_text(outage));
     return text;
@@ -104,6 +93,8 @@ class AmbassadorPanel final : public PanelSource {
   }
 
   void select(std::optional<RecordId> event, std::optional<NodeId> /*node*/) override {
+    while (event && requests_.position() < *event && requests_.readOn(kRequestsMax)) {
+    }
     selected_ = event ? requests_.arrivalOf(*event) : std::nullopt;
   }
 
@@ -113,15 +104,15 @@ class AmbassadorPanel final : public PanelSource {
       return {.seek = found.empty() ? std::nullopt : std::optional(found.front().record.id)};
     };
     const auto earlier = [this, now = frame.event](std::int64_t) -> PanelAction::Effect {
-      const auto current = requests_.latestArrival(now);
-      if (!current) return {};
-      return {.seek = requests_.latestArrival(RecordId{static_cast<std::uint64_t>(*current) - 1})};
+      const auto arrived = requests_.until(now);
+      if (arrived.size() < 2) return {};
+      return {.seek = arrived[arrived.size() - 2].accepted};
     };
     return {{"Next request", later, 'J', "Next request"}, {"Previous request", earlier, 'K'}};
   }
 
  private:
-  static constexpr std::size_t kBuckets = 2000;
+  static constexpr std::size_t kBuckets = 2000, kTracks = 5, kRequestsMax = 4000;
   static constexpr Colour kEnds[] = {{Ink::refusing}, {Ink::serving}, {Ink::down}, {Ink::undecided}};
 
   struct Counts {
@@ -129,51 +120,46 @@ class AmbassadorPanel final : public PanelSource {
     RecordId example = {};  // an attempt that failed, if there is one
   };
 
-  static std::size_t layer_of(gui::AttemptEnd end) {
-    switch (end) {
-      case gui::AttemptEnd::failed:
-      case gui::AttemptEnd::timedOut: return 0;
-      case gui::AttemptEnd::answered: return 1;
-      case gui::AttemptEnd::givenUp: return 2;
-      case gui::AttemptEnd::open: break;
-    }
-    return 3;
+  static std::size_t layer_of(const gui::ProxyOutcome& outcome) {
+    if (outcome.isFailure()) return 0;
+    return outcome.end == gui::AttemptEnd::answered ? 1 : outcome.end == gui::AttemptEnd::givenUp ? 2 : 3;
   }
 
-  static const char* outage_text(const gui::HostOutage& outage) {
-    return outage.isEjected ? "ejected" : "failing health checks";
+  static std::string_view outage_text(const gui::ProxySpan& outage) {
+    return outage.state == gui::ProxyState::unhealthy ? "failing health checks" : outage.text();
   }
 
-  static const char* outcome_text(NameId outcome) {
-    if (outcome == ambassador::kAnswered.id()) return "succeeded";
-    if (outcome == ambassador::kProxyFailed.id()) return "failed";
-    if (outcome == ambassador::kProxyTimedOut.id()) return "timed out";
-    return outcome == ambassador::kProxyOverflowed.id() ? "rejected" : "in flight";
+  Instant end_time(const gui::ProxyOutcome& outcome) const {
+    return outcome.end == gui::AttemptEnd::open ? file_.reached() : outcome.time;
   }
 
   std::string describe(const gui::ProxyRequest& request) const {
     std::string text = fmt::format("Operation {} from {} at {}: {}", request.operation, file_.node_name(request.client),
-                                   file_.node_name(request.proxy), outcome_text(request.outcome));
-    if (request.outcome == kNoName) return text;
-    return fmt::format("{} after {}, {} attempt{}", text, to_text(request.to - request.from), request.attempts.size(),
-                       request.attempts.size() == 1 ? "" : "s");
+                                   file_.node_name(request.proxy), request.outcome.text());
+    if (request.outcome.end == gui::AttemptEnd::open) return text;
+    return fmt::format("{} after {}, {} attempt{}", text, to_text(end_time(request.outcome) - request.from),
+                       request.attempts.size(), request.attempts.size() == 1 ? "" : "s");
   }
 
   std::string describe(const gui::ProxyAttempt& attempt) const {
     return fmt::format("{} at {}: {} after {}", attempt.isHedge ? "hedge" : fmt::format("attempt {}", attempt.number),
-                       file_.node_name(attempt.host), gui::textOf(attempt.end), to_text(attempt.to - attempt.from));
+                       file_.node_name(attempt.host), attempt.outcome.text(),
+                       to_text(end_time(attempt.outcome) - attempt.from));
   }
 
   std::size_t bucket_of(Instant time) const {
     return std::min(kBuckets, static_cast<std::size_t>(time.since_start() / bucket_));
   }
 
-  void count(const gui::ProxyAttempt& attempt) {
-    const auto host = counts_.find(attempt.host);
-    if (host == counts_.end()) return;
-    Counts& here = host->second[bucket_of(attempt.from)];
-    if (here.attempts[0] == 0) here.example = attempt.event;
-    ++here.attempts[layer_of(attempt.end)];
+  void count(const gui::ProxyRequest& request) {
+    if (request.outcome.end == gui::AttemptEnd::open) return;
+    for (const gui::ProxyAttempt& attempt : request.attempts) {
+      const auto host = counts_.find(attempt.host);
+      if (host == counts_.end()) continue;
+      Counts& here = host->second[bucket_of(attempt.from)];
+      if (here.attempts[0] == 0) here.example = attempt.event;
+      ++here.attempts[layer_of(attempt.outcome)];
+    }
   }
 
   // An estimate.
@@ -202,7 +188,7 @@ class AmbassadorPanel final : public PanelSource {
 
   // A hedge is hollow, and a failure ends in a cross.
   void add_attempt(Lane& lane, const gui::ProxyAttempt& attempt, Shape bar, std::string tip) const {
-    const Colour colour = kEnds[layer_of(attempt.end)];
+    const Colour colour = kEnds[layer_of(attempt.outcome)];
     bar.fill = attempt.isHedge ? Colour{Ink::surface} : colour;
     bar.stroke = colour;
     bar.tip = std::move(tip);
@@ -210,31 +196,49 @@ class AmbassadorPanel final : public PanelSource {
     bar.subject.node = attempt.host;
     const Point end{bar.points[1].x, (bar.points[0].y + bar.points[1].y) / 2};
     lane.shapes.push_back(std::move(bar));
-    if (layer_of(attempt.end) == 0) lane.shapes.push_back(marker_at(end, Symbol::cross, 3, {Ink::text}));
+    if (layer_of(attempt.outcome) == 0) lane.shapes.push_back(marker_at(end, Symbol::cross, 3, {Ink::text}));
+  }
+
+  // By attempt: the first track of its host that is free when it begins, or else the one that is free first.
+  std::map<RecordId, int> tracks_of(std::span<const gui::ProxyRequest> requests) const {
+    std::map<RecordId, const gui::ProxyAttempt*> attempts;
+    for (const gui::ProxyRequest& request : requests)
+      for (const gui::ProxyAttempt& attempt : request.attempts) attempts[attempt.event] = &attempt;
+    std::map<NodeId, std::array<Instant, kTracks>> free_from;
+    std::map<RecordId, int> tracks;
+    for (const auto& [event, attempt] : attempts) {
+      auto& ends = free_from[attempt->host];
+      const auto track =
+          std::ranges::min_element(ends, {}, [from = attempt->from](Instant end) { return std::max(end, from); });
+      tracks[event] = static_cast<int>(track - ends.begin());
+      *track = end_time(attempt->outcome);
+    }
+    return tracks;
   }
 
   void add_attempts(std::vector<Lane>& lanes, const Axis& axis) {
     // Includes the requests that began shortly before the viewport.
     const Instant from = axis.from() - std::min(axis.from().since_start(), (axis.to() - axis.from()) / 2);
-    const std::vector<gui::ProxyRequest>& shown = requests_.between({from, axis.to() - from}).requests;
+    std::span<const gui::ProxyRequest> shown = requests_.between(from, axis.to());
+    shown = shown.last(std::min(shown.size(), kRequestsMax));
+    const std::map<RecordId, int> track_of = tracks_of(shown);
     int tracks = 2;
-    for (const gui::ProxyRequest& request : shown)
-      for (const gui::ProxyAttempt& attempt : request.attempts) tracks = std::max(tracks, attempt.track + 1);
+    for (const auto& [event, track] : track_of) tracks = std::max(tracks, track + 1);
     for (const gui::ProxyRequest& request : shown)
       for (const gui::ProxyAttempt& attempt : request.attempts) {
         const auto host = std::ranges::find(hosts_, attempt.host);
-        if (host == hosts_.end() || !axis.meets(attempt.from, attempt.to)) continue;
+        if (host == hosts_.end() || !axis.meets(attempt.from, end_time(attempt.outcome))) continue;
         Lane& lane = lanes[static_cast<std::size_t>(host - hosts_.begin())];
         const double track = (lane.height - 6) / tracks;
-        const Band band{4 + attempt.track * track, std::max(1.0, track - 2)};
-        add_attempt(lane, attempt, cell_between(axis.x(attempt.from), axis.x(attempt.to), band, {}),
+        const Band band{4 + track_of.at(attempt.event) * track, std::max(1.0, track - 2)};
+        add_attempt(lane, attempt, cell_between(axis.x(attempt.from), axis.x(end_time(attempt.outcome)), band, {}),
                     fmt::format("{}\n{}", describe(request), describe(attempt)));
       }
   }
 
   // It has a time axis of its own, from the request's arrival to its end.
   std::vector<Lane> waterfall(const gui::ProxyRequest& request, double pixels) const {
-    const Duration length = std::max(request.to - request.from, Duration::nanoseconds(1000));
+    const Duration length = std::max(end_time(request.outcome) - request.from, Duration::nanoseconds(1000));
     const gui::TimelineAxis own({Instant::start(), length}, std::max(10.0, pixels - 60));
     const auto x = [&](Instant time) { return 4 + own.xOf(Instant::at(time - request.from)); };
     Lane head{.label = "one request", .height = 36, .subject = {.node = request.proxy}, .is_heading = true};
@@ -253,7 +257,7 @@ class AmbassadorPanel final : public PanelSource {
     for (const gui::ProxyAttempt& attempt : request.attempts) {
       Lane& lane = all.emplace_back(node_lane(file_, attempt.host, 19));
       const std::string text = describe(attempt);
-      const double left = x(attempt.from), right = x(attempt.to), width = text_width(text) + 8;
+      const double left = x(attempt.from), right = x(end_time(attempt.outcome)), width = text_width(text) + 8;
       Shape bar = cell_between(left, right, {2, 15}, {});
       if (right + width < pixels)
         lane.shapes.push_back(label_at({right + 8, 9.5}, text));
@@ -268,23 +272,20 @@ class AmbassadorPanel final : public PanelSource {
 
   // The request of the selected event, or else the latest one.
   const gui::ProxyRequest* chosen(const run_file::Frame& frame) {
-    const std::optional<RecordId> arrival = selected_ ? selected_ : requests_.latestArrival(frame.event);
-    if (!arrival) return nullptr;
-    if (!chosen_ || chosen_->accepted != *arrival || chosen_->outcome == kNoName) chosen_ = requests_.request(*arrival);
-    return chosen_ ? &*chosen_ : nullptr;
+    const RecordId event = selected_.value_or(frame.event);
+    const auto arrived = requests_.until(event);
+    return arrived.empty() || requests_.position() < event ? nullptr : &arrived.back();
   }
 
   const run_file::RunFile& file_;
   gui::ProxyRequests requests_;
+  gui::EndpointHistory endpoints_;
   std::vector<NodeId> hosts_;
-  std::vector<gui::HostOutage> outages_;
+  std::vector<gui::ProxySpan> outages_;
   Duration bucket_;
   std::map<NodeId, std::vector<Counts>> counts_;  // by host, then by bucket
-  Instant counted_;                               // earlier requests are in counts_
-  RecordId last_counted_ = {};
-  bool is_dense_ = false;  // the latest lanes show counts instead of single attempts
+  bool is_dense_ = false;                         // the latest lanes show counts instead of single attempts
   std::optional<RecordId> selected_;
-  std::optional<gui::ProxyRequest> chosen_;
 };
 
 }  // namespace

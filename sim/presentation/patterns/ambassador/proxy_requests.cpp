@@ -1,199 +1,139 @@
 #include "presentation/patterns/ambassador/proxy_requests.h"
 
 #include <algorithm>
-#include <array>
 #include <set>
 
 #include "patterns/ambassador/ambassador_events.h"
 #include "presentation/patterns/recording_groups.h"
-#include "presentation/ribbon.h"
 #include "services/calls/call_events.h"
-#include "services/protocol/service_call.h"
 
 namespace orrery::gui {
 
 namespace {
 
-using run_file::Event;
+constexpr std::pair<Name, std::string_view> kProxyRemarks[] = {{calls::kBreakerRefused, "circuit breaker open"},
+                                                               {calls::kThrottleRefused, "throttled"},
+                                                               {calls::kRateLimitRefused, "rate limit"},
+                                                               {calls::kBulkheadRefused, "bulkhead full"},
+                                                               {calls::kLimitRefused, "connection or request limit"},
+                                                               {calls::kNoHost, "no healthy endpoint"},
+                                                               {calls::kBudgetRefused, "retry budget exhausted"},
+                                                               {calls::kCacheHit, "from the cache"},
+                                                               {calls::kFellBack, "fallback"}};
 
-constexpr Name kEnds[] = {ambassador::kAnswered, ambassador::kProxyFailed, ambassador::kProxyTimedOut,
-                          ambassador::kProxyOverflowed};
-constexpr std::size_t kMostOutages = 20'000;
-// Requests and attempts of others among which those of one are looked for.
-constexpr std::size_t kOpenAtOnce = 1000;
-
-bool isEndOf(NameId event) {
-  return std::any_of(std::begin(kEnds), std::end(kEnds), [&](Name name) { return name.id() == event; });
-}
-
-// The first track of its host that is free when an attempt begins; where none is, the one that is free first.
-void giveTracks(std::vector<ProxyRequest>& requests) {
-  std::vector<ProxyAttempt*> attempts;
-  for (ProxyRequest& request : requests)
-    for (ProxyAttempt& attempt : request.attempts) attempts.push_back(&attempt);
-  std::sort(attempts.begin(), attempts.end(), [](const auto* a, const auto* b) { return a->event < b->event; });
-  std::map<NodeId, std::array<Instant, ProxyRequests::kTracks>> freeFrom;
-  for (ProxyAttempt* attempt : attempts) {
-    auto& tracks = freeFrom[attempt->host];
-    auto track = std::find_if(tracks.begin(), tracks.end(), [&](Instant free) { return free <= attempt->from; });
-    if (track == tracks.end()) track = std::min_element(tracks.begin(), tracks.end());
-    attempt->track = static_cast<int>(track - tracks.begin());
-    *track = attempt->to;
-  }
+std::vector<Name> proxyEvents() {
+  std::vector<Name> events{ambassador::kAccepted, ambassador::kForwarded, calls::kAttempted, calls::kHedged};
+  events.insert(events.end(), std::begin(ambassador::kEnds), std::end(ambassador::kEnds));
+  for (const auto& [event, remark] : kProxyRemarks) events.push_back(event);
+  return events;
 }
 
 }  // namespace
 
-std::string_view textOf(AttemptEnd end) {
-  switch (end) {
-    case AttemptEnd::answered: return "succeeded";
-    case AttemptEnd::failed: return "failed";
-    case AttemptEnd::timedOut: return "timed out";
-    case AttemptEnd::givenUp: return "abandoned";
-    case AttemptEnd::open: return "in flight";
-  }
-  return "?";
+std::string_view ProxyOutcome::text() const {
+  constexpr std::string_view kTexts[] = {
+      "succeeded", "failed", "timed out", "abandoned", "in flight", "rejected", "lost in the sidecar's crash"};
+  return kTexts[static_cast<std::size_t>(end)];
 }
 
-void ProxyRequests::fill(std::map<Key, std::size_t>& open, std::vector<ProxyRequest>& requests, RecordId first,
-                         std::size_t limit) const {
-  std::vector<Event> events;
-  const auto add = [&](Name name) {
-    for (Event& event : file_.events_of(RecordKind::event, name.id(), first, limit)) events.push_back(std::move(event));
-  };
-  for (const Name name : {ambassador::kForwarded, calls::kAttempted, calls::kHedged}) add(name);
-  for (const Name name : kEnds) add(name);
-  sortById(events);
-  for (const Event& event : events) {
-    const Record& record = event.record;
-    const bool isEnd = isEndOf(record.name);
-    // An end says in c how long the request was here; everything else says there whose it is.
-    auto found = isEnd
-                     ? std::find_if(open.begin(), open.end(),
-                                    [&](const auto& one) {
-                                      return one.first.first == record.node && one.first.second.second == record.a &&
-                                             requests[one.second].from + Duration::nanoseconds(record.c) == record.time;
-                                    })
-                     : open.find({record.node, {NodeId{static_cast<std::uint32_t>(record.c)}, record.a}});
-    if (found == open.end()) continue;
-    ProxyRequest& request = requests[found->second];
-    if (record.id < request.accepted) continue;
-    if (isEnd) {
-      request.to = record.time;
-      request.outcome = record.name;
-      request.ended = record.id;
-      open.erase(found);
-    } else if (record.name == ambassador::kForwarded.id()) {
-      request.forwarded = record.time;
-    } else {
-      const bool isHedge = record.name == calls::kHedged.id();
-      request.attempts.push_back(
-          {record.id, record.peer, record.b, isHedge, record.time, file_.reached(), AttemptEnd::open, 0});
-    }
-  }
+std::span<const ProxyAttempt> ProxyRequest::attemptsUntil(RecordId now) const {
+  return {attempts.begin(), std::ranges::upper_bound(attempts, now, {}, &ProxyAttempt::event)};
 }
 
-void ProxyRequests::endAttempts(ProxyRequest& request) const {
-  if (request.outcome == kNoName) return;
-  const auto end = file_.event(request.ended);
-  for (std::size_t i = 0; i < request.attempts.size(); ++i) {
-    ProxyAttempt& attempt = request.attempts[i];
-    // A retry comes of what ended the attempt before it, perhaps after a pause.
-    std::optional<Event> cause;
-    for (std::size_t j = i + 1; j < request.attempts.size() && !cause; ++j)
-      if (!request.attempts[j].isHedge && request.attempts[j].number > attempt.number) {
-        const auto retry = file_.event(request.attempts[j].event);
-        if (retry) cause = file_.event(retry->record.cause);
-        if (cause && cause->record.kind == RecordKind::timer_fired && cause->record.name == calls::kPause.id())
-          cause = file_.event(cause->record.cause);
-      }
-    if (cause) {
-      attempt.to = cause->record.time;
-      const bool isAnswer = cause->record.kind == RecordKind::delivered && cause->record.peer == attempt.host;
-      const bool isTimeout =
-          cause->record.kind == RecordKind::timer_fired && cause->record.name == calls::kTimeout.id();
-      attempt.end = isAnswer ? AttemptEnd::failed : isTimeout ? AttemptEnd::timedOut : AttemptEnd::givenUp;
-      continue;
-    }
-    attempt.to = request.to;
-    const bool isItsAnswer = end && end->record.peer == attempt.host;
-    if (request.outcome == ambassador::kAnswered.id())
-      attempt.end = isItsAnswer ? AttemptEnd::answered : AttemptEnd::givenUp;
-    else if (request.outcome == ambassador::kProxyTimedOut.id())
-      attempt.end = AttemptEnd::timedOut;
-    else
-      attempt.end = isItsAnswer ? AttemptEnd::failed : AttemptEnd::givenUp;
-  }
+ProxyRequests::ProxyRequests(const run_file::RunFile& file, Listener listener)
+    : file_(file), feed_(file, proxyEvents(), {RecordKind::crashed}), listener_(std::move(listener)) {}
+
+bool ProxyRequests::readOn(std::size_t count) {
+  return feed_.read(count, [&](const run_file::Event& event) { follow(event.record); });
 }
 
-const ProxyPicture& ProxyRequests::between(const TimeSpan& span) {
-  if (isKnown_ && span_ == span) return picture_;
-  span_ = span;
-  isKnown_ = true;
-  picture_ = ProxyPicture();
-  const RecordId first = next(file_.last_until(span.from - Duration::nanoseconds(1)));
-  std::map<Key, std::size_t> open;
-  for (const Event& event : file_.events_of(RecordKind::event, ambassador::kAccepted.id(), first, kMost + 1)) {
-    const Record& record = event.record;
-    if (record.time > span.to()) break;
-    if (picture_.requests.size() == kMost) {
-      picture_.isCut = true;
-      break;
-    }
-    open[{record.node, {NodeId{static_cast<std::uint32_t>(record.c)}, record.a}}] = picture_.requests.size();
-    picture_.requests.push_back({record.id,
-                                 record.node,
-                                 NodeId{static_cast<std::uint32_t>(record.c)},
-                                 record.a,
-                                 record.time,
-                                 file_.reached(),
-                                 {},
-                                 kNoName,
-                                 {},
-                                 {}});
+void ProxyRequests::follow(const Record& record) {
+  if (record.kind == RecordKind::crashed) {
+    std::erase_if(open_, [&](const auto& open) {
+      if (open.first.first == record.node) end(open.second, record, AttemptEnd::lost);
+      return open.first.first == record.node;
+    });
+    return;
   }
-  fill(open, picture_.requests, first, picture_.requests.size() * 6 + kOpenAtOnce);
-  for (ProxyRequest& request : picture_.requests) endAttempts(request);
-  giveTracks(picture_.requests);
-  return picture_;
+  if (record.name == ambassador::kAccepted.id()) {
+    open_.emplace(std::pair(record.node, record.a), requests_.size());
+    requests_.push_back(
+        {record.id, record.node, record.peer, NodeId{static_cast<std::uint32_t>(record.c)}, record.a, record.time});
+    if (listener_) listener_(requests_.size() - 1, record);
+    return;
+  }
+  // An application that retries can have two requests of one operation open.
+  const auto [first, last] = open_.equal_range({record.node, record.a});
+  if (first == last) return;
+  if (const std::optional<std::size_t> way = ambassador::end_of(record)) {
+    constexpr AttemptEnd kWays[ambassador::kWaysToEnd] = {AttemptEnd::answered, AttemptEnd::failed,
+                                                          AttemptEnd::timedOut, AttemptEnd::rejected};
+    // The duration is by the proxy's clock, which can drift.
+    const auto open = std::ranges::min_element(first, last, {}, [&](const auto& one) {
+      return std::abs((record.time - requests_[one.second].from).nanoseconds() - record.c);
+    });
+    end(open->second, record, kWays[*way]);
+    open_.erase(open);
+    return;
+  }
+  const std::size_t number = std::prev(last)->second;
+  ProxyRequest& request = requests_[number];
+  if (record.name == ambassador::kForwarded.id()) request.forwarded = record.time;
+  for (const auto& [event, remark] : kProxyRemarks)
+    if (record.name == event.id()) request.remark = remark;
+  if (record.name != calls::kAttempted.id() && record.name != calls::kHedged.id()) return;
+  addAttempt(request, record);
+  if (listener_) listener_(number, record);
 }
 
-std::optional<RecordId> ProxyRequests::latestArrival(RecordId event) const {
-  std::optional<RecordId> latest;
-  const std::vector<std::string> proxies = groupsRecording(file_, ambassador::kAccepted.id());
-  for (std::uint32_t i = 0; i < file_.info().nodes.size(); ++i)
-    if (std::ranges::count(proxies, file_.info().nodes[i].group) > 0)
-      for (const Event& found : file_.latest_of(RecordKind::event, ambassador::kAccepted.id(), NodeId{i}, event, 1))
-        latest = std::max(latest.value_or(RecordId{}), found.record.id);
-  return latest;
+// A retry is caused by the response or the timeout that ended the attempt before it, perhaps after a pause.
+void ProxyRequests::addAttempt(ProxyRequest& request, const Record& record) const {
+  const bool isHedge = record.name == calls::kHedged.id();
+  if (!isHedge && !request.attempts.empty()) {
+    const auto causeOf = [&](const Record& effect) {
+      const std::optional<run_file::Event> cause = file_.event(effect.cause);
+      return cause && cause->record.id > request.attempts.back().event ? cause->record : effect;
+    };
+    Record reason = causeOf(record);
+    if (reason.kind == RecordKind::timer_fired && reason.name == calls::kPause.id()) reason = causeOf(reason);
+    const bool isTimeout = reason.kind == RecordKind::timer_fired && reason.name == calls::kTimeout.id();
+    for (ProxyAttempt& attempt : request.attempts)
+      if (attempt.outcome.end == AttemptEnd::open)
+        attempt.outcome = {isTimeout ? AttemptEnd::timedOut : AttemptEnd::failed, reason.id, reason.time};
+  }
+  request.attempts.push_back({record.id, record.peer, record.b, isHedge, record.time});
+}
+
+void ProxyRequests::end(std::size_t number, const Record& record, AttemptEnd how) {
+  ProxyRequest& request = requests_[number];
+  request.outcome = {how, record.id, record.time};
+  for (ProxyAttempt& attempt : request.attempts) {
+    if (attempt.outcome.end != AttemptEnd::open) continue;
+    const bool isDecisive = attempt.host == record.peer || how == AttemptEnd::timedOut;
+    attempt.outcome = {isDecisive ? how : AttemptEnd::givenUp, record.id, record.time};
+  }
+  if (listener_) listener_(number, record);
+}
+
+std::span<const ProxyRequest> ProxyRequests::until(RecordId event) const {
+  return {requests_.begin(), std::ranges::upper_bound(requests_, event, {}, &ProxyRequest::accepted)};
+}
+
+std::span<const ProxyRequest> ProxyRequests::between(Instant from, Instant to) const {
+  const auto first = std::ranges::lower_bound(requests_, from, {}, &ProxyRequest::from);
+  return {first, std::ranges::upper_bound(first, requests_.end(), to, {}, &ProxyRequest::from)};
 }
 
 std::optional<RecordId> ProxyRequests::arrivalOf(RecordId event) const {
   const auto about = file_.event(event);
   if (!about || about->record.kind != RecordKind::event) return std::nullopt;
   const Record& record = about->record;
-  for (const Event& found :
-       file_.latest_of(RecordKind::event, ambassador::kAccepted.id(), record.node, event, kOpenAtOnce)) {
-    const bool isEnd = isEndOf(record.name);
-    const bool isSame =
-        found.record.a == record.a &&
-        (isEnd ? found.record.time + Duration::nanoseconds(record.c) == record.time : found.record.c == record.c);
-    if (isSame) return found.record.id;
-  }
-  return std::nullopt;
-}
-
-std::optional<ProxyRequest> ProxyRequests::request(RecordId arrival) const {
-  const auto accepted = file_.event(arrival);
-  if (!accepted || accepted->record.name != ambassador::kAccepted.id()) return std::nullopt;
-  const Record& record = accepted->record;
-  const NodeId client{static_cast<std::uint32_t>(record.c)};
-  std::vector<ProxyRequest> one{
-      {record.id, record.node, client, record.a, record.time, file_.reached(), {}, kNoName, {}, {}}};
-  std::map<Key, std::size_t> open{{{record.node, {client, record.a}}, 0}};
-  fill(open, one, record.id, kOpenAtOnce);
-  endAttempts(one.front());
-  return one.front();
+  const std::span<const ProxyRequest> earlier = until(event);
+  const auto found = std::find_if(earlier.rbegin(), earlier.rend(), [&](const ProxyRequest& request) {
+    if (request.proxy != record.node || request.operation != record.a) return false;
+    return ambassador::end_of(record) ? request.outcome.event == event : index(request.client) == record.c;
+  });
+  return found == earlier.rend() ? std::nullopt : std::optional(found->accepted);
 }
 
 std::vector<NodeId> ProxyRequests::hosts() const {
@@ -205,29 +145,6 @@ std::vector<NodeId> ProxyRequests::hosts() const {
   for (std::uint32_t i = 0; i < file_.info().nodes.size(); ++i)
     if (groups.contains(file_.info().nodes[i].group)) hosts.push_back(NodeId{i});
   return hosts;
-}
-
-std::vector<HostOutage> ProxyRequests::outages() const {
-  std::vector<Event> events;
-  for (const Name name :
-       {calls::kHostEjected, calls::kHostRestored, ambassador::kCheckFailed, ambassador::kCheckPassed})
-    for (Event& event : file_.events_of(RecordKind::event, name.id(), RecordId{1}, kMostOutages))
-      events.push_back(std::move(event));
-  sortById(events);
-  std::vector<HostOutage> outages;
-  for (const Event& event : events) {
-    const Record& record = event.record;
-    const bool isEjection = record.name == calls::kHostEjected.id() || record.name == calls::kHostRestored.id();
-    const bool begins = record.name == calls::kHostEjected.id() || record.name == ambassador::kCheckFailed.id();
-    if (begins) {
-      outages.push_back({record.peer, record.time, Instant::max(), record.id, isEjection});
-      continue;
-    }
-    for (HostOutage& outage : outages)
-      if (outage.host == record.peer && outage.isEjected == isEjection && outage.to == Instant::max())
-        outage.to = record.time;
-  }
-  return outages;
 }
 
 }  // namespace orrery::gui

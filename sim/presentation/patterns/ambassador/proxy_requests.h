@@ -2,86 +2,85 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
-#include <string>
+#include <span>
 #include <vector>
 
-#include "presentation/timeline_axis.h"
-#include "run_file/run_file.h"
+#include "presentation/record_feed.h"
 
 namespace orrery::gui {
 
-enum class AttemptEnd { answered, failed, timedOut, givenUp, open };
+enum class AttemptEnd : std::uint8_t { answered, failed, timedOut, givenUp, open, rejected, lost };
+
+// The end of an attempt or of a request.
+struct ProxyOutcome {
+  AttemptEnd end = AttemptEnd::open;
+  RecordId event{};
+  Instant time = {};
+
+  bool isKnown(RecordId now) const { return end != AttemptEnd::open && event <= now; }
+  bool isFailure() const {
+    return end != AttemptEnd::answered && end != AttemptEnd::givenUp && end != AttemptEnd::open;
+  }
+  // "succeeded", "failed", "timed out" ...
+  std::string_view text() const;
+};
 
 struct ProxyAttempt {
   RecordId event{};
   NodeId host = kNoNode;
   std::int64_t number = 1;  // from 1
   bool isHedge = false;
-  Instant from, to;  // to: when it ended, or when the file ends
-  AttemptEnd end = AttemptEnd::open;
-  int track = 0;  // attempts at one host and time have different ones, as far as these go
+  Instant from;
+  ProxyOutcome outcome = {};
 };
 
 struct ProxyRequest {
   RecordId accepted{};
-  NodeId proxy = kNoNode, client = kNoNode;
+  NodeId proxy = kNoNode, caller = kNoNode, client = kNoNode;
   std::int64_t operation = 0;
-  Instant from, to;
-  std::optional<Instant> forwarded;
-  NameId outcome = kNoName;  // ambassador_observed.h: answered, failed, timed out, overflowed; none while it is open
-  RecordId ended{};
-  std::vector<ProxyAttempt> attempts;
-};
+  Instant from;
+  std::optional<Instant> forwarded = {};
+  std::vector<ProxyAttempt> attempts = {};
+  ProxyOutcome outcome = {};
+  std::string_view remark = {};  // the policy that rejected or answered it
 
-// A stretch in which a host was not called.
-struct HostOutage {
-  NodeId host = kNoNode;
-  Instant from, to;  // Instant::max(): still so
-  RecordId event{};
-  bool isEjected = false;  // for its errors; otherwise its health checks failed
-};
-
-struct ProxyPicture {
-  std::vector<ProxyRequest> requests;  // in the order in which they came
-  bool isCut = false;                  // there are more than can be told apart
+  std::span<const ProxyAttempt> attemptsUntil(RecordId now) const;
 };
 
 // Refers to the file, which must outlive it.
 class ProxyRequests {
  public:
-  explicit ProxyRequests(const run_file::RunFile& file) : file_(file) {}
+  // Is told of each arrival, attempt and end, with the request's place in all().
+  using Listener = std::function<void(std::size_t request, const Record& record)>;
 
-  // Those that were accepted in the stretch, at most kMost. Valid until the next call.
-  const ProxyPicture& between(const TimeSpan& span);
-  // The latest arrival of a request at or before the event; nothing where there is none.
-  std::optional<RecordId> latestArrival(RecordId event) const;
+  explicit ProxyRequests(const run_file::RunFile& file, Listener listener = {});
+
+  // Reads at most so many events of each name. True if there are more.
+  bool readOn(std::size_t count);
+  RecordId position() const { return feed_.position(); }
+
+  // These are in the order of arrival, and valid until the next readOn().
+  std::span<const ProxyRequest> all() const { return requests_; }
+  std::span<const ProxyRequest> until(RecordId event) const;
+  std::span<const ProxyRequest> between(Instant from, Instant to) const;
   // The arrival of the request that an event of an ambassador is about; nothing where it is about none.
   std::optional<RecordId> arrivalOf(RecordId event) const;
-  // The request that came by this arrival.
-  std::optional<ProxyRequest> request(RecordId arrival) const;
-  // Whom ambassadors have called, in the order of the nodes, and when which of them was left out.
+  // Whom ambassadors call, in the order of the nodes.
   std::vector<NodeId> hosts() const;
-  std::vector<HostOutage> outages() const;
-  void forget() { isKnown_ = false; }
-
-  static constexpr std::size_t kMost = 4000;
-  static constexpr int kTracks = 5;
 
  private:
-  using Key = std::pair<NodeId, std::pair<NodeId, std::int64_t>>;  // ambassador, client, operation
-  void fill(std::map<Key, std::size_t>& open, std::vector<ProxyRequest>& requests, RecordId first,
-            std::size_t limit) const;
-  void endAttempts(ProxyRequest& request) const;
+  void follow(const Record& record);
+  void addAttempt(ProxyRequest& request, const Record& record) const;
+  void end(std::size_t number, const Record& record, AttemptEnd how);
 
   const run_file::RunFile& file_;
-  ProxyPicture picture_;
-  TimeSpan span_;
-  bool isKnown_ = false;
+  picture::RecordFeed feed_;
+  Listener listener_;
+  std::vector<ProxyRequest> requests_;
+  std::multimap<std::pair<NodeId, std::int64_t>, std::size_t> open_;  // by ambassador and operation
 };
-
-// "answered", "failed", "timed out" ...
-std::string_view textOf(AttemptEnd end);
 
 }  // namespace orrery::gui

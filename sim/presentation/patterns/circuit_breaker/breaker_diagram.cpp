@@ -4,114 +4,76 @@
 
 #include <fmt/format.h>
 
+#include "presentation/patterns/circuit_breaker/breaker_history.h"
 #include "presentation/patterns/diagrams/recorded_diagram.h"
 #include "services/calls/breaker/breaker_state.h"
 #include "services/calls/breaker/counting_breaker.h"
-#include "services/calls/call_events.h"
 
 namespace orrery::picture::diagrams {
 
 namespace {
 
-struct BreakerTransition {
-  Name event;
-  BreakerState to;
-};
-constexpr BreakerTransition kBreakerTransitions[] = {
-    {calls::kBreakerOpened, BreakerState::open},       {calls::kBreakerProbing, BreakerState::half_open},
-    {calls::kBreakerReopened, BreakerState::open},     {calls::kBreakerOverdue, BreakerState::open},
-    {calls::kBreakerClosed, BreakerState::closed},     {calls::kBreakerForcedOpen, BreakerState::forced_open},
-    {calls::kBreakerDisabled, BreakerState::disabled}, {calls::kBreakerMetricsOnly, BreakerState::metrics_only},
-    {calls::kBreakerReset, BreakerState::closed}};
 constexpr std::size_t kCallCellsMax = 20;
-
-std::vector<Name> breaker_events() {
-  std::vector<Name> events{calls::kBreakerHeard, calls::kBreakerRefused};
-  for (const BreakerTransition& transition : kBreakerTransitions) events.push_back(transition.event);
-  return events;
-}
 
 class BreakerDiagram final : public RecordedDiagram {
  public:
   BreakerDiagram(const DiagramInput& input, NodeId caller, const GroupSpec& target, const BreakerSettings& settings)
-      : RecordedDiagram(input, breaker_events()), caller_(caller), target_(target), settings_(settings) {}
+      : RecordedDiagram(input, {}), caller_(caller), target_(target), settings_(settings), history_(input.file) {}
 
  private:
   enum class Outcome : std::uint8_t { succeeded, slow, failed, rejected };
-  struct Phase {
-    BreakerState state = BreakerState::closed;
-    Instant since = {};
-    RecordId window_began{};
-    bool counts_probes = false;  // the window is that of the latest half-open period
-  };
+  using Phase = gui::BreakerPhase;
+  using Entry = gui::BreakerLog::Calls::Entry;
 
-  bool follow(const Record& record) override;
+  const gui::BreakerLog& log() const { return history_.log(caller_, target_.nodes.front()); }
+  Outcome outcome_of(const gui::BreakerCall& call) const {
+    if (call.isRejected) return Outcome::rejected;
+    return call.hasFailed ? Outcome::failed : call.took > settings_.slow_call ? Outcome::slow : Outcome::succeeded;
+  }
+
+  void read_model() override;
   void draw(Canvas& canvas, RecordId now) const override;
   void draw_path(Canvas& canvas, const Phase& phase, RecordId now) const;
   void draw_states(Canvas& canvas, const Phase& phase) const;
   void draw_window(Canvas& canvas, const Phase& phase, RecordId now) const;
-  static void draw_calls(Canvas& canvas, double y, std::span<const Timeline<Outcome>::Entry> calls, std::size_t slots);
+  void draw_calls(Canvas& canvas, double y, std::span<const Entry> calls, std::size_t slots) const;
 
   const NodeId caller_;
   const GroupSpec& target_;
   const BreakerSettings settings_;
-  Timeline<Phase> phase_;
-  Timeline<Outcome> recorded_;  // the calls that the breaker let through
-  Timeline<Outcome> calls_;     // those and the rejected ones
-  Tally failures_, rejections_;
+  gui::BreakerHistory history_;
 };
 
-bool BreakerDiagram::follow(const Record& record) {
-  if (record.node != caller_) return false;
-  if (record.kind != RecordKind::event) {  // a crash or restart loses the breaker's state
-    phase_.set(record.id, {BreakerState::closed, record.time, record.id});
-    return true;
+void BreakerDiagram::read_model() {
+  const auto on_read = [&](const Record& record) {
+    if (record.node == caller_) add_change(record.time);
+  };
+  while (history_.readOn(kEventsPerRead, on_read)) {
   }
-  if (!contains(target_, record.peer)) return false;
-  if (record.name == calls::kBreakerRefused.id()) {
-    calls_.set(record.id, Outcome::rejected);
-    rejections_.add(record.id);
-  } else if (record.name == calls::kBreakerHeard.id()) {
-    const bool is_slow = Duration::nanoseconds(record.b) > settings_.slow_call;
-    const Outcome outcome = record.a != 0 ? Outcome::failed : is_slow ? Outcome::slow : Outcome::succeeded;
-    recorded_.set(record.id, outcome);
-    calls_.set(record.id, outcome);
-    if (outcome == Outcome::failed) failures_.add(record.id);
-  }
-  for (const BreakerTransition& transition : kBreakerTransitions) {
-    if (transition.event.id() != record.name) continue;
-    Phase& phase = phase_.change(record.id);
-    phase.state = transition.to;
-    phase.since = record.time;
-    if (transition.to == BreakerState::open) break;  // it keeps the window that opened it
-    phase.window_began = record.id;
-    phase.counts_probes = transition.to == BreakerState::half_open;
-  }
-  return true;
 }
 
 void BreakerDiagram::draw(Canvas& canvas, RecordId now) const {
-  const Phase phase = phase_.at(now);
+  const Phase phase = log().phases.at(now);
   canvas.title(fmt::format("The circuit breaker of {} is {}{}", name_of(caller_), breaker_state_text(phase.state),
-                           phase.since == Instant{} ? "" : " since " + time_text(phase.since)));
+                           phase.change.time == Instant{} ? "" : " since " + time_text(phase.change.time)));
   draw_path(canvas, phase, now);
   draw_states(canvas, phase);
   draw_window(canvas, phase, now);
   canvas.text({0, 286, kWidth}, "Latest calls, oldest first (✓ succeeded, × failed, – rejected without being sent)",
               Ink::quiet);
-  draw_calls(canvas, 307, calls_.last(kCallCellsMax, now), 0);
+  draw_calls(canvas, 307, log().calls.last(kCallCellsMax, now), 0);
 }
 
 void BreakerDiagram::draw_path(Canvas& canvas, const Phase& phase, RecordId now) const {
   constexpr Box kCaller{1, kTop, 210, 62}, kTarget{kWidth - 211, kTop, 210, 62};
-  const std::int64_t sent = std::ssize(recorded_.until(now));
+  const std::int64_t sent = std::ssize(log().recorded.until(now));
   canvas.card(kCaller, {.title = name_of(caller_),
                         .condition = condition_of({&caller_, 1}, now),
-                        .lines = {{counted(rejections_.at(now), "call") + " rejected"}},
+                        .lines = {{counted(log().rejections.at(now), "call") + " rejected"}},
                         .subject = {.node = caller_}});
   canvas.card(kTarget, {.title = target_.name,
                         .condition = condition_of(target_.nodes, now),
-                        .lines = {{fmt::format("{}, {} failed", counted(sent, "call"), failures_.at(now))}},
+                        .lines = {{fmt::format("{}, {} failed", counted(sent, "call"), log().failures.at(now))}},
                         .subject = {.node = target_.nodes.front()}});
   // A switch, as in a circuit diagram: current flows while it is closed.
   const bool is_open = phase.state == BreakerState::open || phase.state == BreakerState::forced_open;
@@ -154,26 +116,24 @@ void BreakerDiagram::draw_states(Canvas& canvas, const Phase& phase) const {
 }
 
 void BreakerDiagram::draw_window(Canvas& canvas, const Phase& phase, RecordId now) const {
-  const auto size = static_cast<std::size_t>(phase.counts_probes ? settings_.half_open_calls : settings_.window_calls);
-  const std::size_t known = recorded_.until(now).size() - recorded_.until(phase.window_began).size();
-  const auto window = recorded_.last(std::min(size, known), now);
+  const auto size = static_cast<std::size_t>(phase.countsProbes ? settings_.half_open_calls : settings_.window_calls);
+  const auto window = log().window(static_cast<std::int64_t>(size), now);
   const auto count = [&](Outcome outcome) {
-    return std::ranges::count(window, outcome, &Timeline<Outcome>::Entry::value);
+    return std::ranges::count(window, outcome, [&](const Entry& call) { return outcome_of(call.value); });
   };
   const std::int64_t slow = count(Outcome::slow);
   canvas.statement(
       {0, 224, kWidth},
       fmt::format(
           "{}: {}{}",
-          phase.counts_probes ? "Probe calls" : fmt::format("Sliding window of {} calls, oldest first", size),
+          phase.countsProbes ? "Probe calls" : fmt::format("Sliding window of {} calls, oldest first", size),
           window.empty() ? "no result yet" : fmt::format("{} of {} failed", count(Outcome::failed), window.size()),
           slow > 0 ? fmt::format(", {} more were slow", slow) : ""));
   draw_calls(canvas, 246, window.last(std::min(window.size(), kCallCellsMax)), std::min(size, kCallCellsMax));
 }
 
 // Vacant cells fill the row up to `slots`.
-void BreakerDiagram::draw_calls(Canvas& canvas, double y, std::span<const Timeline<Outcome>::Entry> calls,
-                                std::size_t slots) {
+void BreakerDiagram::draw_calls(Canvas& canvas, double y, std::span<const Entry> calls, std::size_t slots) const {
   constexpr std::pair<Ink, const char*> kLooks[] = {
       {Ink::serving, "✓"}, {Ink::slow, "✓"}, {Ink::refusing, "×"}, {Ink::down, "–"}};  // by Outcome
   for (std::size_t n = 0; n < std::max(slots, calls.size()); ++n) {
@@ -182,7 +142,7 @@ void BreakerDiagram::draw_calls(Canvas& canvas, double y, std::span<const Timeli
       canvas.cell(box, {}, {Ink::quiet}).is_dashed = true;
       continue;
     }
-    const auto& [ink, sign] = kLooks[static_cast<std::size_t>(calls[n].value)];
+    const auto& [ink, sign] = kLooks[static_cast<std::size_t>(outcome_of(calls[n].value))];
     canvas.cell(box, {ink, 0, 0.5}, {}, sign).event = calls[n].since;
   }
 }

@@ -25,16 +25,20 @@ constexpr Change kChanges[] = {{calls::kBreakerOpened, BreakerState::open},
                                {calls::kBreakerDisabled, BreakerState::disabled, true},
                                {calls::kBreakerMetricsOnly, BreakerState::metrics_only, true},
                                {calls::kBreakerReset, BreakerState::closed, true}};
-constexpr std::size_t kMostChanges = 500'000;
+
+std::vector<Name> breakerEvents() {
+  std::vector<Name> events{calls::kBreakerReached, calls::kBreakerHeard, calls::kBreakerRefused};
+  for (const Change& one : kChanges) events.push_back(one.event);
+  return events;
+}
 
 }  // namespace
 
 BreakerHistory::BreakerHistory(const run_file::RunFile& file)
     : file_(file),
       bucket_(std::max(Duration::nanoseconds(1), file.info().end.since_start() / std::int64_t{kBuckets})),
-      counts_(file.info().nodes.size()) {
-  readChanges();
-}
+      feed_(file, breakerEvents(), {RecordKind::crashed, RecordKind::restarted}),
+      counts_(file.info().nodes.size()) {}
 
 BreakerLane& BreakerHistory::laneOf(const Record& record) {
   std::string on;
@@ -51,6 +55,9 @@ BreakerLane& BreakerHistory::laneOf(const Record& record) {
 
 void BreakerHistory::change(const Event& event) {
   const Record& record = event.record;
+  if (record.kind != RecordKind::event)
+    for (auto& [key, one] : logs_)
+      if (key.first == record.node) one.phases.set(record.id, {BreakerState::closed, record, record.id});
   if (record.kind == RecordKind::crashed) {
     // A breaker is lost with its node's memory.
     for (BreakerLane& lane : lanes_)
@@ -67,6 +74,12 @@ void BreakerHistory::change(const Event& event) {
   const auto found = std::find_if(std::begin(kChanges), std::end(kChanges),
                                   [&](const Change& one) { return one.event.id() == record.name; });
   if (found == std::end(kChanges)) return;
+  BreakerPhase& phase = logs_[{record.node, record.peer}].phases.change(record.id);
+  // An open breaker keeps the window that opened it.
+  if (found->to == BreakerState::open)
+    phase = {found->to, record, phase.windowBegan, phase.countsProbes, phase.countsProbes ? phase.reopenings + 1 : 0};
+  else
+    phase = {found->to, record, record.id, found->to == BreakerState::half_open, phase.reopenings};
   BreakerLane& lane = laneOf(record);
   if (lane.pieces.back().to == Instant::max()) lane.pieces.back().to = record.time;
   BreakerPiece& piece = lane.pieces.emplace_back();
@@ -82,47 +95,45 @@ void BreakerHistory::change(const Event& event) {
   if (piece.state == BreakerState::open) piece.why = reachedRates_.text(record).value_or("");
 }
 
-void BreakerHistory::readChanges() {
-  std::vector<Event> events;
-  const auto add = [&](std::vector<Event> found) {
-    for (Event& event : found)
-      if (event.record.id <= file_.last()) events.push_back(std::move(event));
-  };
-  const auto read = [&](Name name) {
-    add(file_.events_of(RecordKind::event, name.id(), next(changesRead_), kMostChanges));
-  };
-  read(calls::kBreakerReached);
-  for (const Change& one : kChanges) read(one.event);
-  for (const RecordKind kind : {RecordKind::crashed, RecordKind::restarted})
-    add(file_.events_of(kind, kNoName, next(changesRead_), kMostChanges));
-  std::sort(events.begin(), events.end(), [](const Event& a, const Event& b) { return a.record.id < b.record.id; });
-  for (const Event& event : events) change(event);
-  changesRead_ = file_.last();
+void BreakerHistory::count(const Record& record) {
+  if (index(record.node) >= counts_.size()) return;
+  std::vector<CallCounts>& counts = counts_[index(record.node)];
+  if (counts.empty()) counts.resize(kBuckets + 1);
+  CallCounts& here = counts[std::min(static_cast<std::size_t>(record.time.since_start() / bucket_), kBuckets)];
+  BreakerLog& breaker = logs_[{record.node, record.peer}];
+  if (record.name == calls::kBreakerRefused.id()) {
+    ++here.refused;
+    breaker.rejections.add(record.id);
+    return breaker.calls.set(record.id, {.isRejected = true});
+  }
+  const BreakerPhase phase = breaker.phases.latest();
+  BreakerCall call{Duration::nanoseconds(record.b), record.a != 0};
+  call.isLate = phase.state == BreakerState::half_open && record.time - call.took < phase.change.time;
+  ++here.heard;
+  breaker.recorded.set(record.id, call);
+  breaker.calls.set(record.id, call);
+  if (!call.hasFailed) return;
+  ++here.failed;
+  breaker.failures.add(record.id);
 }
 
-bool BreakerHistory::readOn(std::size_t count) {
-  if (changesRead_ < file_.last()) readChanges();
-  bool isMore = false;
-  const Name names[] = {calls::kBreakerHeard, calls::kBreakerRefused};
-  for (std::size_t i = 0; i < 2; ++i) {
-    const std::vector<Event> events = file_.events_of(RecordKind::event, names[i].id(), next(countsRead_[i]), count);
-    for (const Event& event : events) {
-      if (index(event.record.node) >= counts_.size()) continue;
-      std::vector<CallCounts>& counts = counts_[index(event.record.node)];
-      if (counts.empty()) counts.resize(kBuckets + 1);
-      CallCounts& here = counts[static_cast<std::size_t>(
-          std::min(event.record.time.since_start() / bucket_, static_cast<std::int64_t>(kBuckets)))];
-      if (i == 0) {
-        ++here.heard;
-        if (event.record.a != 0) ++here.failed;
-      } else {
-        ++here.refused;
-      }
-    }
-    if (events.size() == count) isMore = true;
-    if (!events.empty()) countsRead_[i] = events.back().record.id;
-  }
-  return isMore;
+bool BreakerHistory::readOn(std::size_t events, const std::function<void(const Record&)>& onRead) {
+  return feed_.read(events, [&](const Event& event) {
+    const NameId name = event.record.name;
+    name == calls::kBreakerHeard.id() || name == calls::kBreakerRefused.id() ? count(event.record) : change(event);
+    if (onRead) onRead(event.record);
+  });
+}
+
+const BreakerLog& BreakerHistory::log(NodeId node, NodeId peer) const {
+  static const BreakerLog unused;
+  const auto found = logs_.find({node, peer});
+  return found == logs_.end() ? unused : found->second;
+}
+
+std::span<const BreakerLog::Calls::Entry> BreakerLog::window(std::int64_t size, RecordId now) const {
+  const std::size_t known = recorded.until(now).size() - recorded.until(phases.at(now).windowBegan).size();
+  return recorded.last(std::min(static_cast<std::size_t>(size), known), now);
 }
 
 }  // namespace orrery::gui

@@ -1,12 +1,15 @@
 // How the circuit breakers of a run went: the states of each, and what they heard and kept back over time.
 #pragma once
 
-#include <array>
 #include <cstdint>
+#include <functional>
+#include <map>
+#include <span>
 #include <string>
 #include <vector>
 
-#include "run_file/run_file.h"
+#include "presentation/patterns/diagrams/timeline.h"
+#include "presentation/record_feed.h"
 #include "services/calls/breaker/breaker_state.h"
 #include "services/metrics/reached_rates.h"
 
@@ -32,13 +35,42 @@ struct CallCounts {
   std::uint32_t heard = 0, failed = 0, refused = 0;
 };
 
+struct BreakerCall {
+  Duration took = {};
+  bool hasFailed = false, isRejected = false;
+  bool isLate = false;  // it was sent before the half-open period in which it counts
+};
+
+struct BreakerPhase {
+  BreakerState state = BreakerState::closed;
+  Record change = {};  // which began it
+  RecordId windowBegan{};
+  bool countsProbes = false;    // the window is that of the latest half-open period
+  std::int64_t reopenings = 0;  // since it was closed
+};
+
+// One breaker, call by call.
+struct BreakerLog {
+  using Calls = picture::diagrams::Timeline<BreakerCall>;
+  picture::diagrams::Timeline<BreakerPhase> phases;
+  Calls recorded;  // those that it let through
+  Calls calls;     // those and the rejected ones
+  picture::diagrams::Tally failures, rejections;
+
+  // The last calls of its present window, oldest first.
+  std::span<const Calls::Entry> window(std::int64_t size, RecordId now) const;
+};
+
 // Refers to the file, which must outlive it. Read in pieces, so that a long run freezes nothing.
 class BreakerHistory {
  public:
   explicit BreakerHistory(const run_file::RunFile& file);
 
   // Reads on; false where all that the file holds is read.
-  bool readOn(std::size_t events);
+  bool readOn(std::size_t events, const std::function<void(const Record&)>& onRead = {});
+
+  // `peer` is as in the breaker's events. Empty if the breaker has done nothing.
+  const BreakerLog& log(NodeId node, NodeId peer) const;
 
   const std::vector<BreakerLane>& lanes() const { return lanes_; }
   // Of all breakers of a node, by equal parts of the run.
@@ -48,15 +80,15 @@ class BreakerHistory {
   static constexpr std::size_t kBuckets = 2000;
 
  private:
-  void readChanges();
+  void count(const Record& record);
   void change(const run_file::Event& event);
   BreakerLane& laneOf(const Record& record);
 
   const run_file::RunFile& file_;
   Duration bucket_;
-  RecordId changesRead_{};
+  picture::RecordFeed feed_;
   ReachedRates reachedRates_;
-  std::array<RecordId, 2> countsRead_{};  // of what was heard, of what was refused
+  std::map<std::pair<NodeId, NodeId>, BreakerLog> logs_;
   std::vector<BreakerLane> lanes_;
   std::vector<std::vector<CallCounts>> counts_;  // by node
 };

@@ -14,7 +14,6 @@ namespace orrery::picture::diagrams {
 
 namespace {
 
-constexpr std::size_t kEventsPerRead = 4096;
 constexpr std::int64_t kHoldsPerRun = 40;
 
 // Crashes and pauses have records of their own.
@@ -35,32 +34,11 @@ std::string without_id(const std::string& told, std::string_view id) {
   return told;
 }
 
-// The unread events of one kind and name, up to `last`.
-class EventCursor {
- public:
-  EventCursor(const run_file::RunFile& file, RecordKind kind, NameId name, RecordId first, RecordId last)
-      : file_(file),
-        kind_(kind),
-        name_(name),
-        last_(last),
-        events_(file.events_of(kind, name, first, kEventsPerRead)) {}
-
-  bool is_done() const { return place_ == events_.size() || event().record.id > last_; }
-  const run_file::Event& event() const { return events_[place_]; }
-  void advance() {
-    if (++place_ < kEventsPerRead) return;
-    events_ = file_.events_of(kind_, name_, next(events_.back().record.id), kEventsPerRead);
-    place_ = 0;
-  }
-
- private:
-  const run_file::RunFile& file_;
-  RecordKind kind_;
-  NameId name_;
-  RecordId last_;
-  std::vector<run_file::Event> events_;
-  std::size_t place_ = 0;
-};
+std::vector<RecordKind> with_health_kinds(std::vector<RecordKind> kinds) {
+  using enum RecordKind;
+  for (const RecordKind kind : {crashed, restarted, paused, resumed, fault_began, fault_ended}) kinds.push_back(kind);
+  return kinds;
+}
 
 }  // namespace
 
@@ -68,32 +46,12 @@ bool is_kind(const GroupSpec& group, std::string_view kind) { return group.kind-
 
 RecordedDiagram::RecordedDiagram(DiagramInput input, const std::vector<Name>& events,
                                  const std::vector<RecordKind>& kinds)
-    : input_(std::move(input)) {
-  using enum RecordKind;
-  for (const RecordKind kind : {crashed, restarted, paused, resumed, fault_began, fault_ended})
-    streams_.push_back({kind, kNoName});
-  for (const RecordKind kind : kinds) streams_.push_back({kind, kNoName});
-  for (const Name name : events) streams_.push_back({event, name.id()});
-}
+    : input_(std::move(input)), feed_(input_.file, events, with_health_kinds(kinds)) {}
 
 void RecordedDiagram::refresh() {
-  const RecordId last = file().last();
-  if (read_ == last) return;
-  std::vector<EventCursor> cursors;
-  cursors.reserve(streams_.size());
-  for (const Stream& stream : streams_)
-    if (cursors.emplace_back(file(), stream.kind, stream.name, next(read_), last).is_done()) cursors.pop_back();
-  for (;;) {
-    EventCursor* earliest = nullptr;
-    for (EventCursor& cursor : cursors)
-      if (!cursor.is_done() && (earliest == nullptr || cursor.event().record.id < earliest->event().record.id))
-        earliest = &cursor;
-    if (earliest == nullptr) break;
-    read_ = earliest->event().record.id;
-    take(earliest->event());
-    earliest->advance();
-  }
-  read_ = last;
+  if (feed_.position() == file().last()) return;
+  read_model();
+  feed_.read_all([&](const run_file::Event& event) { take(event); });
 }
 
 void RecordedDiagram::take(const run_file::Event& event) {
@@ -156,7 +114,7 @@ void RecordedDiagram::end_fault(const Record& record) {
 }
 
 Diagram RecordedDiagram::at(const run_file::Frame& frame) {
-  if (frame.event > read_) refresh();
+  if (frame.event > feed_.position()) refresh();
   Canvas canvas;
   draw(canvas, frame.event);
   draw_nodes(canvas, frame);

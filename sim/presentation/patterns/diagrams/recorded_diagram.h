@@ -11,6 +11,7 @@
 #include "kit/system_graph.h"
 #include "presentation/patterns/diagrams/canvas.h"
 #include "presentation/patterns/diagrams/timeline.h"
+#include "presentation/record_feed.h"
 
 namespace orrery::picture::diagrams {
 
@@ -46,6 +47,8 @@ class RecordedDiagram : public DiagramSource {
   std::vector<Instant> changes() const final;
 
  protected:
+  static constexpr std::size_t kEventsPerRead = 16'384;
+
   struct Invocation {
     NameId name = kNoName;
     NodeId client = kNoNode;
@@ -55,8 +58,10 @@ class RecordedDiagram : public DiagramSource {
   // `follow` receives these domain events, the records of these kinds, and every crash and restart.
   RecordedDiagram(DiagramInput input, const std::vector<Name>& events, const std::vector<RecordKind>& kinds = {});
 
+  // Brings the pattern's model up to the end of the file, and reports its changes with add_change.
+  virtual void read_model() {}
   // True if the record can change the diagram.
-  virtual bool follow(const Record& record) = 0;
+  virtual bool follow(const Record& /*record*/) { return false; }
   // Draws the state after the event.
   virtual void draw(Canvas& canvas, RecordId now) const = 0;
   // Adds what needs the nodes' fields or timers. `follow` must report the records that change them.
@@ -75,10 +80,6 @@ class RecordedDiagram : public DiagramSource {
   void add_change(Instant time) { changes_.push_back(time); }
 
  private:
-  struct Stream {
-    RecordKind kind;
-    NameId name;
-  };
   struct FaultSpan {
     RecordId began{};  // 0: no fault
     NameId id = kNoName;
@@ -98,8 +99,7 @@ class RecordedDiagram : public DiagramSource {
   void draw_fault(Canvas& canvas, RecordId now);
 
   const DiagramInput input_;
-  std::vector<Stream> streams_;
-  RecordId read_{};
+  RecordFeed feed_;
   std::vector<Instant> changes_;
   std::unordered_map<std::int64_t, Invocation> invocations_;  // by operation
   std::map<NodeId, Timeline<Health>> health_;

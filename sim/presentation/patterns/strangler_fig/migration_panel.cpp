@@ -20,7 +20,10 @@ class MigrationPanel final : public PanelSource {
     const std::size_t count = facades_of(file).size();
     facades_.reserve(count);
     for (std::size_t facade = 0; facade < count; ++facade)
-      for (const gui::RouteLane& route : facades_.emplace_back(file, facade).lanes()) routes_.push_back(&route);
+      for (const gui::RouteLane& route : facades_.emplace_back(file, facade).lanes()) {
+        routes_.push_back(&route);
+        history_of_[&route] = &facades_.back();
+      }
   }
 
   static bool applies(const run_file::RunFile& file) { return !facades_of(file).empty(); }
@@ -50,7 +53,7 @@ class MigrationPanel final : public PanelSource {
       for (const gui::RoutePiece& piece : route->pieces) {
         if (!axis.meets(piece.from, piece.to)) continue;
         if (piece.step.stage == Stage::shadow) add_mismatches(lane, axis, *route, piece, band, full_mismatch);
-        add_stage(lane, axis, *route, piece, band);
+        add_stage(lane, axis, piece, band);
       }
     }
     return all;
@@ -81,7 +84,7 @@ class MigrationPanel final : public PanelSource {
 
  private:
   using Stage = strangler::Stage;
-  static constexpr std::uint32_t kEnough = 20;  // requests
+  static constexpr std::size_t kBuckets = gui::RouteHistory::kBuckets + 1;
   static constexpr Colour kBackfilled{Ink::serving, 0, 0.35};
 
   static std::vector<std::string> facades_of(const run_file::RunFile& file) {
@@ -110,25 +113,14 @@ class MigrationPanel final : public PanelSource {
   Duration bucket() const { return facades_.front().bucket(); }
   std::size_t bucket_of(Instant time) const { return facades_.front().bucketOf(time); }
 
-  gui::RouteCounts counts_between(const gui::RouteLane& route, Instant from, Instant to) const {
-    gui::RouteCounts sum;
-    for (std::size_t i = bucket_of(from); i <= bucket_of(to); ++i) sum += route.counts[i];
-    return sum;
-  }
+  Instant start_of(std::size_t number) const { return Instant::at(bucket() * static_cast<std::int64_t>(number)); }
 
-  // Since the stage began, as the migration controller counts.
   gui::RouteCounts stage_counts(const gui::RouteLane& route, Instant time) const {
-    return counts_between(route, route.pieceAt(time).from, time);
+    return route.inStage(file_.last_until(time));
   }
 
-  // Of the last second of the stage, or of as much more as it takes to measure a share.
   gui::RouteCounts recent_counts(const gui::RouteLane& route, Instant time) const {
-    const std::size_t first = bucket_of(route.pieceAt(time).from), last = bucket_of(time);
-    const auto second = static_cast<std::size_t>(Duration::seconds(1) / bucket());
-    gui::RouteCounts sum;
-    for (std::size_t age = 0; first + age <= last && (age <= second || sum.toOld + sum.toNew < kEnough); ++age)
-      sum += route.counts[last - age];
-    return sum;
+    return history_of_.at(&route)->recent(route, file_.last_until(time), time);
   }
 
   // The rate that fills a band, for all routes.
@@ -137,7 +129,7 @@ class MigrationPanel final : public PanelSource {
     for (const gui::RouteLane* route : routes_)
       for (const gui::RoutePiece& piece : route->pieces) {
         if (piece.step.stage != Stage::shadow) continue;
-        const gui::RouteCounts sum = counts_between(*route, piece.from, std::min(piece.to, file_.reached()));
+        const gui::RouteCounts sum = route->between(piece.from, piece.to);
         most = std::max({most, 1.5 * rate(sum.differed, sum.compared), 1.5 * rate(sum.noisy, sum.controls)});
       }
     return most;
@@ -155,24 +147,29 @@ class MigrationPanel final : public PanelSource {
     add_stack(lane, differing, std::array{Colour{Ink::refusing}}, {band.bottom() + 1, 4});
   }
 
-  // A column stays within one stage, and is as wide as it takes to measure a share.
+  // A column stays within one stage, and is as wide as it takes to measure a share. It never bridges a silence.
   void add_traffic(Lane& lane, const Axis& axis, const gui::RouteLane& route, Band band) const {
     std::vector<Column> shares;
-    gui::RouteCounts sum;
-    const std::vector<Column> columns = axis.columns(bucket(), route.counts.size(), 2);
+    const std::vector<Column> columns = axis.columns(bucket(), kBuckets, 2);
     const auto piece_of = [&](const Column& column) {
-      return &route.pieceAt(Instant::at(bucket() * static_cast<std::int64_t>(column.end) - Duration::nanoseconds(1)));
+      return &route.pieceAt(start_of(column.end) - Duration::nanoseconds(1));
     };
+    const Duration silence = route.totals.latest().silence();
     for (std::size_t n = 0, first = 0; n < columns.size(); ++n) {
-      for (std::size_t i = columns[n].first; i < columns[n].end; ++i) sum += route.counts[i];
-      const std::uint32_t all = sum.toOld + sum.toNew;
-      if (all < kEnough && n + 1 < columns.size() && piece_of(columns[n]) == piece_of(columns[n + 1])) continue;
+      const Instant end = start_of(columns[n].end);
+      const gui::RouteCounts sum = route.between(start_of(columns[first].first), end);
+      const std::uint32_t all = sum.requests();
+      const bool goes_on = n + 1 < columns.size() && piece_of(columns[n]) == piece_of(columns[n + 1]) &&
+                           route.between(end, end + silence).requests() > 0 &&
+                           (all > 0 || route.between(end - silence, end).requests() > 0);
+      if (all < gui::RouteHistory::kEnough && goes_on) continue;
       const double hurt = std::min(1.0, rate(sum.wrong + sum.failed, all));
       shares.push_back({0, 0, columns[first].from, columns[n].to, {hurt, std::max(0.0, rate(sum.toNew, all) - hurt)}});
-      sum = {};
       first = n + 1;
     }
     add_stack(lane, shares, std::array{Colour{Ink::refusing}, Colour{Ink::serving}}, band, 1);
+    for (const auto& [from, to] : history_of_.at(&route)->outages())
+      if (Shape* outage = axis.add_span(lane, from, to, band, {Ink::refusing})) outage->tip = "no facade runs";
   }
 
   // Mismatches are an area and the baseline noise is a line: what exceeds the line is caused by the new service.
@@ -180,10 +177,8 @@ class MigrationPanel final : public PanelSource {
                       Band band, double full) const {
     const auto y = [&](double share) { return band.bottom() - band.height * std::min(1.0, share / full); };
     Shape area{.form = Form::series, .fill = {Ink::undecided}}, noise = line_through({}, {Ink::text}, 1.5);
-    gui::RouteCounts sum;
-    std::size_t counted = bucket_of(piece.from);
-    for (const Column& column : axis.columns(bucket(), std::min(route.counts.size(), bucket_of(piece.to) + 1))) {
-      for (; counted < column.end; ++counted) sum += route.counts[counted];
+    for (const Column& column : axis.columns(bucket(), std::min(kBuckets, bucket_of(piece.to) + 1))) {
+      const gui::RouteCounts sum = route.between(piece.from, start_of(column.end));
       const double x = std::min(column.to, axis.x(piece.to));
       if (sum.compared > 0) area.points.push_back({x, y(rate(sum.differed, sum.compared))});
       if (sum.controls > 0) noise.points.push_back({x, y(rate(sum.noisy, sum.controls))});
@@ -194,20 +189,19 @@ class MigrationPanel final : public PanelSource {
     if (!noise.points.empty()) lane.shapes.push_back(std::move(noise));
   }
 
-  void add_stage(Lane& lane, const Axis& axis, const gui::RouteLane& route, const gui::RoutePiece& piece,
-                 Band band) const {
-    const strangler::Step* before = &piece == route.pieces.data() ? nullptr : &(&piece - 1)->step;
-    const bool is_rollback = before != nullptr && piece.step.number() < before->number();
+  void add_stage(Lane& lane, const Axis& axis, const gui::RoutePiece& piece, Band band) const {
     Shape name = cell_between(axis.x(piece.from), axis.x(piece.to), {band.top, std::min(13.0, band.height)}, {});
-    name.text = is_rollback ? "rolled back to " + word_of(piece.step) : word_of(piece.step);
-    if (before != nullptr && axis.meets(piece.from, piece.from)) {
+    name.text = piece.isRollback ? "rolled back to " + word_of(piece.step) : word_of(piece.step);
+    if (piece.event != RecordId{} && axis.meets(piece.from, piece.from)) {
       const double x = axis.x(piece.from);
-      Shape& line = lane.shapes.emplace_back(line_through(
-          {{x, band.top}, {x, band.bottom()}}, {is_rollback ? Ink::refusing : Ink::text}, is_rollback ? 3 : 1.5));
+      Shape& line = lane.shapes.emplace_back(line_through({{x, band.top}, {x, band.bottom()}},
+                                                          {piece.isRollback ? Ink::refusing : Ink::text},
+                                                          piece.isRollback ? 3 : 1.5));
       line.tip = fmt::format("{} at {}", name.text, gui::instantText(piece.from));
       line.event = event_or_none(piece.event);
     }
-    if (is_rollback && text_width(name.text) + 8 > axis.pixels_between(piece.from, piece.to)) name.text = "rollback";
+    if (piece.isRollback && text_width(name.text) + 8 > axis.pixels_between(piece.from, piece.to))
+      name.text = "rollback";
     lane.shapes.push_back(std::move(name));
   }
 
@@ -239,7 +233,7 @@ class MigrationPanel final : public PanelSource {
     }
     const gui::RouteCounts sum = recent_counts(route, time);
     const std::uint32_t all = sum.toOld + sum.toNew, hurt = sum.wrong + sum.failed;
-    if (all == 0) return "";
+    if (all == 0) return "no requests";
     const std::string share = percent(rate(sum.toNew, all));
     return hurt == 0 ? share : fmt::format("{}, {} failed or wrong", share, percent(std::min(1.0, rate(hurt, all))));
   }
@@ -267,6 +261,7 @@ class MigrationPanel final : public PanelSource {
   const run_file::RunFile& file_;
   std::vector<gui::RouteHistory> facades_;
   std::vector<const gui::RouteLane*> routes_;  // of all facades
+  std::map<const gui::RouteLane*, const gui::RouteHistory*> history_of_;
 };
 
 }  // namespace

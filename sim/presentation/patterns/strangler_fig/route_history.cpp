@@ -1,7 +1,6 @@
 #include "presentation/patterns/strangler_fig/route_history.h"
 
 #include "patterns/strangler_fig/strangler_events.h"
-#include "presentation/patterns/record_piece.h"
 #include "presentation/patterns/recording_groups.h"
 #include "presentation/run_scenario.h"
 #include "services/calls/call_events.h"
@@ -13,22 +12,43 @@ namespace {
 
 using namespace strangler;
 
-constexpr Name kRead[] = {kRouteSet,         kToOld,         kToNew,        kCompared,      kNoiseCompared,
-                          kWronglyAnswered,  calls::kGaveUp, kChangeCopied, kChangeSkipped, kBackfilled,
-                          store::kPartCopied};
+constexpr Name kRead[] = {kRouteSet,          kToOld,         kToNew,        kCompared,      kNoiseCompared,
+                          kWronglyAnswered,   calls::kGaveUp, kChangeCopied, kChangeSkipped, kBackfilled,
+                          store::kPartCopied, kRolledBack,    kJudged};
+// By strangler::Reason.
+constexpr std::string_view kRollbackReasons[] = {"",
+                                                 "too many errors",
+                                                 "too slow",
+                                                 "responses differ",
+                                                 "",
+                                                 "admin command",
+                                                 "no traffic",
+                                                 "another route failed",
+                                                 "a metric guard failed"};
+
+RouteCounts totalsBefore(const RouteLane& lane, Instant time) {
+  const auto all = lane.totals.until(RecordId{UINT64_MAX});
+  const auto later = std::ranges::partition_point(all, [&](const auto& entry) { return entry.value.time < time; });
+  return later == all.begin() ? RouteCounts() : later[-1].value.counts;
+}
 
 }  // namespace
 
-RouteCounts& RouteCounts::operator+=(const RouteCounts& other) {
-  toOld += other.toOld;
-  toNew += other.toNew;
-  wrong += other.wrong;
-  failed += other.failed;
-  compared += other.compared;
-  differed += other.differed;
-  controls += other.controls;
-  noisy += other.noisy;
-  return *this;
+RouteCounts RouteCounts::operator-(const RouteCounts& other) const {
+  return {toOld - other.toOld,       toNew - other.toNew,       wrong - other.wrong,       failed - other.failed,
+          compared - other.compared, differed - other.differed, controls - other.controls, noisy - other.noisy};
+}
+
+RouteCounts RouteLane::between(Instant from, Instant before) const {
+  return totalsBefore(*this, std::max(from, before)) - totalsBefore(*this, from);
+}
+
+RouteCounts RouteLane::inStage(RecordId now) const {
+  return totals.at(now).counts - totals.at(piecesUntil(now).back().event).counts;
+}
+
+std::span<const RoutePiece> RouteLane::piecesUntil(RecordId now) const {
+  return {pieces.begin(), std::ranges::upper_bound(pieces, now, {}, &RoutePiece::event)};
 }
 
 const RoutePiece& RouteLane::pieceAt(Instant time) const {
@@ -41,27 +61,29 @@ RouteHistory::RouteHistory(const run_file::RunFile& file, std::size_t facade)
   laneOf_.resize(nodes.size());
   areFacades_.resize(nodes.size());
   const auto scenario = run_file::scenario_of(file);
-  const auto facades = scenario ? facadesIn(*scenario) : std::vector<FacadeSystems>();
+  if (!scenario) return;
+  const auto facades = facadesIn(*scenario);
   if (facade >= facades.size()) return;
   const std::vector<std::string>& systems = facades[facade].systems;
   for (std::size_t route = 0; route + 1 < systems.size(); ++route) {
     RouteLane& lane = lanes_.emplace_back();
     lane.name = systems[route + 1];
     lane.pieces = {{Instant::start(), Instant::max(), {}}};
-    lane.counts.resize(kBuckets + 1);
   }
   epochs_.resize(lanes_.size());
   for (std::uint32_t i = 0; i < nodes.size(); ++i) {
     areFacades_[i] = nodes[i].group == facades[facade].group;
     const auto system = std::find(systems.begin() + 1, systems.end(), nodes[i].group);
     if (system == systems.end()) continue;
-    laneOf_[i] = static_cast<std::size_t>(system - systems.begin()) - 1;
-    NodeId& service = lanes_[*laneOf_[i]].service;
+    const std::size_t route = static_cast<std::size_t>(system - systems.begin()) - 1;
+    laneOf_[i] = route;
+    NodeId& service = lanes_[route].service;
     service = std::min(service, NodeId{i});
   }
   const bool backfills = !groupsRecording(file, kBackfilled.id()).empty();
   if (!backfills && groupsRecording(file, kDriftFound.id()).empty()) return;
-  sides_.emplace(RoutedStores(std::ranges::find(scenario->groups, facades[facade].group, &Group::name)->values));
+  sides_ = std::make_unique<BothSides>(
+      RoutedStores(std::ranges::find(scenario->groups, facades[facade].group, &Group::name)->values));
   sides_->on_start(nodes);
   data_.resize(lanes_.size());
   for (RouteLane& lane : lanes_) lane.data.resize(kBuckets + 1);
@@ -69,12 +91,47 @@ RouteHistory::RouteHistory(const run_file::RunFile& file, std::size_t facade)
   for (Data& data : data_) data.copied = backfills ? 0 : 1;
 }
 
+RouteCounts RouteHistory::recent(const RouteLane& lane, RecordId now, Instant time) const {
+  constexpr Duration kRecent = Duration::seconds(1);
+  const auto all = lane.totals.until(now);
+  const auto isNow = [&](const auto& outage) { return outage.first <= time && time < outage.second; };
+  if (all.empty() || std::ranges::any_of(outages_, isNow)) return {};
+  const RouteTotals& last = all.back().value;
+  if (time - last.time > last.silence()) return {};
+  const RecordId began = lane.piecesUntil(now).back().event;
+  const auto first = std::ranges::partition_point(all, [&](const auto& entry) {
+    return entry.since < began ||
+           (last.time - entry.value.time >= kRecent && (last.counts - entry.value.counts).requests() >= kEnough);
+  });
+  return first == all.begin() ? last.counts : last.counts - first[-1].value.counts;
+}
+
+void RouteHistory::followFacade(const Record& record) {
+  if (record.kind == RecordKind::crashed || record.kind == RecordKind::paused)
+    stopped_.insert(record.node);
+  else
+    stopped_.erase(record.node);
+  const bool isOut = std::ssize(stopped_) == std::count(areFacades_.begin(), areFacades_.end(), true);
+  const bool wasOut = !outages_.empty() && outages_.back().second == Instant::max();
+  if (isOut && !wasOut) outages_.emplace_back(record.time, Instant::max());
+  if (wasOut && !isOut) outages_.back().second = record.time;
+}
+
 void RouteHistory::add(const Record& record) {
-  if (sides_) followData(record);
-  if (!areFacades_[index(record.node)] || index(record.peer) >= laneOf_.size() || !laneOf_[index(record.peer)]) return;
-  RouteLane& lane = lanes_[*laneOf_[index(record.peer)]];
-  RouteCounts& counts = lane.counts[bucketOf(record.time)];
-  if (record.name == kRouteSet.id()) setRoute(*laneOf_[index(record.peer)], record);
+  if (index(record.node) >= areFacades_.size()) return;
+  if (sides_ && (record.kind == RecordKind::event || record.kind == RecordKind::restarted)) followData(record);
+  if (record.kind != RecordKind::event && areFacades_[index(record.node)]) return followFacade(record);
+  if (index(record.peer) >= laneOf_.size()) return;
+  const std::size_t route = laneOf_[index(record.peer)].value_or(lanes_.size());
+  if (route == lanes_.size()) return;
+  RouteLane& lane = lanes_[route];
+  if (record.name == kJudged.id()) lane.checks.set(record.id, record);
+  if (record.name == kRolledBack.id() && static_cast<std::size_t>(record.b) < std::size(kRollbackReasons))
+    reasons_[route] = kRollbackReasons[record.b];
+  if (!areFacades_[index(record.node)]) return;
+  if (record.name == kRouteSet.id()) return setRoute(route, record);
+  auto& [time, counts] = lane.totals.change(record.id);
+  time = record.time;
   if (record.name == kToOld.id()) ++counts.toOld;
   if (record.name == kToNew.id()) ++counts.toNew;
   if (record.name == kWronglyAnswered.id()) ++counts.wrong;
@@ -93,13 +150,16 @@ void RouteHistory::add(const Record& record) {
 // The first facade that goes by a new state begins it for all: the others follow within a message's time, or are cut
 // off and go by what was before.
 void RouteHistory::setRoute(std::size_t route, const Record& record) {
-  const Step step{static_cast<Stage>(record.a), record.b};
+  const Step step{static_cast<Stage>(std::clamp<std::int64_t>(record.a, 0, static_cast<int>(Stage::retired))),
+                  std::clamp<std::int64_t>(record.b, 0, kAll)};
   RouteLane& lane = lanes_[route];
+  lane.adopted[record.node].set(record.id, step);
   if (record.c <= epochs_[route]) return;
   epochs_[route] = record.c;
   if (step == lane.pieces.back().step) return;
   lane.pieces.back().to = record.time;
-  lane.pieces.push_back({record.time, Instant::max(), step, record.id});
+  lane.pieces.push_back({record.time, Instant::max(), step, record.id, step < lane.pieces.back().step,
+                         std::exchange(reasons_[route], {})});
 }
 
 std::optional<std::size_t> RouteHistory::routeOfData(const Record& record) const {
@@ -157,13 +217,15 @@ void RouteHistory::keepData(std::size_t route, Instant until) {
 
 bool RouteHistory::readOn(std::size_t count) {
   if (lanes_.empty()) return false;
-  std::vector<Name> names = sides_ ? CommitHistory::write_and_recovery_events() : std::vector<Name>();
-  names.insert(names.end(), std::begin(kRead), std::end(kRead));
-  const RecordPiece piece = read_piece(file_, names, read_, count);
-  for (const Record& record : piece.records) add(record);
-  read_ = piece.end;
+  if (!feed_) {
+    using enum RecordKind;
+    std::vector<Name> names = sides_ ? CommitHistory::write_and_recovery_events() : std::vector<Name>();
+    names.insert(names.end(), std::begin(kRead), std::end(kRead));
+    feed_.emplace(file_, names, std::vector{crashed, restarted, paused, resumed});
+  }
+  if (feed_->read(count, [&](const run_file::Event& event) { add(event.record); })) return true;
   for (std::size_t route = 0; route < data_.size(); ++route) keepData(route, file_.reached());
-  return read_ != file_.last();
+  return false;
 }
 
 }  // namespace orrery::gui

@@ -4,13 +4,16 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "patterns/strangler_fig/both_sides.h"
-#include "run_file/run_file.h"
+#include "presentation/patterns/diagrams/timeline.h"
+#include "presentation/record_feed.h"
 
 namespace orrery::gui {
 
@@ -18,6 +21,8 @@ struct RoutePiece {
   Instant from, to;  // Instant::max(): still so
   strangler::Step step;
   RecordId event{};  // of the first facade that went by it; 0: it was so from the start
+  bool isRollback = false;
+  std::string_view reason = {};  // of a rollback; may be empty
 };
 
 // Of a part of the run.
@@ -27,7 +32,20 @@ struct RouteCounts {
   std::uint32_t failed = 0;  // requests of users that the new service did not answer
   std::uint32_t compared = 0, differed = 0;
   std::uint32_t controls = 0, noisy = 0;  // answers of the old system against its own
-  RouteCounts& operator+=(const RouteCounts& other);
+  RouteCounts operator-(const RouteCounts& other) const;
+  std::uint32_t requests() const { return toOld + toNew; }
+  double newShare() const { return toNew == 0 ? 0 : static_cast<double>(toNew) / requests(); }
+};
+
+// Since the start of the run.
+struct RouteTotals {
+  Instant time = {};
+  RouteCounts counts = {};
+
+  // A longer gap between two requests is no chance.
+  Duration silence() const {
+    return std::max(Duration::seconds(1), 10 * time.since_start() / std::max<std::int64_t>(1, counts.requests()));
+  }
 };
 
 // Of a part of the run.
@@ -41,10 +59,16 @@ struct RouteLane {
   NodeId service = kNoNode;  // the first instance of its new service
   std::string name;          // that group
   std::vector<RoutePiece> pieces;
-  std::vector<RouteCounts> counts;  // by equal parts of the run
-  std::vector<RouteData> data;      // as counts; empty where nobody keeps both sides alike
+  picture::diagrams::Timeline<RouteTotals> totals;
+  std::vector<RouteData> data;  // by equal parts of the run; empty where nobody keeps both sides alike
+  std::map<NodeId, picture::diagrams::Timeline<strangler::Step>> adopted;  // by facade
+  picture::diagrams::Timeline<Record> checks;                              // the controller's step_judged
 
   const RoutePiece& pieceAt(Instant time) const;
+  std::span<const RoutePiece> piecesUntil(RecordId now) const;
+  RouteCounts between(Instant from, Instant before) const;
+  // Since the stage began, as the migration controller counts.
+  RouteCounts inStage(RecordId now) const;
 };
 
 // Refers to the file, which must outlive it. Read in pieces, so that a long run freezes nothing.
@@ -57,6 +81,11 @@ class RouteHistory {
   bool readOn(std::size_t count);
   // In the order of the facade's calls.
   const std::vector<RouteLane>& lanes() const { return lanes_; }
+  // Of the last second of the stage, or of as much more as it takes to measure a share. Empty if requests have stopped.
+  RouteCounts recent(const RouteLane& lane, RecordId now, Instant time) const;
+  // When no facade ran. The last may end at Instant::max().
+  const std::vector<std::pair<Instant, Instant>>& outages() const { return outages_; }
+  static constexpr std::uint32_t kEnough = 20;  // requests, to measure a share
   // How long one of the equal parts is.
   Duration bucket() const { return bucket_; }
   static constexpr std::int64_t kBuckets = 1000;
@@ -73,6 +102,7 @@ class RouteHistory {
     std::size_t known = 0;             // parts of the run
   };
   void add(const Record& record);
+  void followFacade(const Record& record);
   void setRoute(std::size_t route, const Record& record);
   // Of an event that changes data, or how they are compared.
   std::optional<std::size_t> routeOfData(const Record& record) const;
@@ -83,12 +113,15 @@ class RouteHistory {
 
   const run_file::RunFile& file_;
   Duration bucket_;
-  RecordId read_{};
+  std::optional<picture::RecordFeed> feed_;
+  std::set<NodeId> stopped_;  // facades
+  std::vector<std::pair<Instant, Instant>> outages_;
+  std::map<std::size_t, std::string_view> reasons_;  // by route: of a rollback that no facade has adopted yet
   std::vector<RouteLane> lanes_;
   std::vector<std::int64_t> epochs_;                // by route: the latest
   std::vector<std::optional<std::size_t>> laneOf_;  // by node: that of its service
   std::vector<bool> areFacades_;                    // by node
-  std::optional<strangler::BothSides> sides_;       // where data are kept alike
+  std::unique_ptr<strangler::BothSides> sides_;     // where data are kept alike
   std::vector<Data> data_;                          // by route
 };
 

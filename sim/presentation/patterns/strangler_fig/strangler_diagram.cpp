@@ -8,9 +8,8 @@
 
 #include "kit/node_kind.h"
 #include "patterns/strangler_fig/route.h"
-#include "patterns/strangler_fig/strangler_events.h"
 #include "presentation/patterns/diagrams/recorded_diagram.h"
-#include "services/calls/call_events.h"
+#include "presentation/patterns/strangler_fig/route_history.h"
 
 namespace orrery::picture::diagrams {
 
@@ -26,35 +25,21 @@ constexpr std::size_t kRoutesMax = 12;
 
 class StranglerDiagram final : public RecordedDiagram {
  public:
-  StranglerDiagram(const DiagramInput& input, const GroupSpec& facade);
+  StranglerDiagram(const DiagramInput& input, const GroupSpec& facade, std::size_t number);
 
  private:
-  struct Change {
-    Step step;
-    Instant time;
-    bool is_rollback = false;
-  };
-  struct RouteState {
-    const GroupSpec* service = nullptr;
-    std::int64_t epoch = 0;
-    Timeline<Change> steps = {};
-    Timeline<std::int64_t> rollback_reasons = {};
-    Tally to_old = {}, to_new = {}, failed = {}, wrong = {}, compared = {}, differed = {};
-  };
-
-  bool follow(const Record& record) override;
+  void read_model() override;
   void draw(Canvas& canvas, RecordId now) const override;
-  void draw_slot(Canvas& canvas, const RouteState& route, const Box& row, RecordId now) const;
-  void draw_bands(Canvas& canvas, const RouteState& route, const Box& row, double full_width, RecordId now) const;
-  void draw_service(Canvas& canvas, const RouteState& route, const Box& row, RecordId now) const;
-  static void draw_rollback(Canvas& canvas, const RouteState& route, const Box& row, RecordId now);
-  static Subject subject_of(const RouteState& route) {
-    return {"route", route.service->name, route.service->nodes.front()};
-  }
+  void draw_slot(Canvas& canvas, const gui::RouteLane& route, const Box& row, RecordId now) const;
+  void draw_bands(Canvas& canvas, const gui::RouteLane& route, const Box& row, double full_width, RecordId now) const;
+  void draw_service(Canvas& canvas, const gui::RouteLane& route, const Box& row, RecordId now) const;
+  static void draw_rollback(Canvas& canvas, const gui::RouteLane& route, const Box& row, RecordId now);
+  static Subject subject_of(const gui::RouteLane& route) { return {"route", route.name, route.service}; }
 
   const GroupSpec& facade_;
   const GroupSpec& monolith_;
-  std::vector<RouteState> routes_;
+  gui::RouteHistory history_;
+  RecordId reported_{};  // the changes up to this event
 };
 
 double new_share_of(const Step& step) { return static_cast<double>(step.share) / strangler::kAll; }
@@ -62,65 +47,47 @@ double new_share_of(const Step& step) { return static_cast<double>(step.share) /
 // Bands are in the upper part of a row, and the rollback arrow is below them.
 double band_level(const Box& row) { return row.y + row.height * (row.height >= 40 ? 0.45 : 0.4); }
 
-StranglerDiagram::StranglerDiagram(const DiagramInput& input, const GroupSpec& facade)
-    : RecordedDiagram(input, {strangler::kRouteSet, strangler::kToOld, strangler::kToNew, strangler::kCompared,
-                              strangler::kWronglyAnswered, strangler::kRolledBack, calls::kGaveUp}),
+StranglerDiagram::StranglerDiagram(const DiagramInput& input, const GroupSpec& facade, std::size_t number)
+    : RecordedDiagram(input, {}),
       facade_(facade),
-      monolith_(*system().find(facade.values.calls().front().target)) {
-  for (const Call& call : facade.values.calls().subspan(1)) routes_.push_back({system().find(call.target)});
-}
+      monolith_(*system().find(facade.values.calls().front().target)),
+      history_(input.file, number) {}
 
-bool StranglerDiagram::follow(const Record& record) {
-  const auto route =
-      std::ranges::find_if(routes_, [&](const RouteState& one) { return contains(*one.service, record.peer); });
-  if (record.kind != RecordKind::event || route == routes_.end()) return false;
-  const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
-  if (is(strangler::kRolledBack)) {
-    route->rollback_reasons.set(record.id, record.b);
-    return true;
+void StranglerDiagram::read_model() {
+  while (history_.readOn(kEventsPerRead)) {
   }
-  if (!contains(facade_, record.node)) return false;
-  const Step before = route->steps.latest().step;
-  if (is(strangler::kRouteSet)) {
-    // The first facade that adopts an epoch stands for all.
-    if (record.c <= route->epoch) return false;
-    route->epoch = record.c;
-    const Step step{static_cast<Stage>(std::clamp<std::int64_t>(record.a, 0, static_cast<int>(Stage::retired))),
-                    std::clamp<std::int64_t>(record.b, 0, strangler::kAll)};
-    if (step != before) route->steps.set(record.id, {step, record.time, step < before});
-    return step != before;
+  for (const gui::RouteLane& route : history_.lanes()) {
+    for (const auto& entry : route.totals.until(file().last()).subspan(route.totals.until(reported_).size()))
+      add_change(entry.value.time);
+    for (const gui::RoutePiece& piece : route.pieces)
+      if (piece.event > reported_) add_change(piece.from);
   }
-  if (is(strangler::kToOld)) route->to_old.add(record.id);
-  if (is(strangler::kToNew)) route->to_new.add(record.id);
-  if (is(strangler::kWronglyAnswered)) route->wrong.add(record.id);
-  if (is(strangler::kCompared)) route->compared.add(record.id);
-  if (is(strangler::kCompared) && record.b != 0) route->differed.add(record.id);
-  // A shadow request that fails affects no user.
-  if (is(calls::kGaveUp) && before.stage >= Stage::canary) route->failed.add(record.id);
-  return true;
+  reported_ = file().last();
 }
 
 void StranglerDiagram::draw(Canvas& canvas, RecordId now) const {
-  const auto requests = [&](const RouteState& route) { return route.to_old.at(now) + route.to_new.at(now); };
+  const auto requests = [&](const gui::RouteLane& route) {
+    return std::int64_t{route.totals.at(now).counts.requests()};
+  };
   std::int64_t moved = 0, busiest = 0;
-  std::vector<const RouteState*> shown;
-  for (const RouteState& route : routes_) {
-    if (route.steps.at(now).step.stage >= Stage::primary) ++moved;
+  std::vector<const gui::RouteLane*> shown;
+  for (const gui::RouteLane& route : history_.lanes()) {
+    if (route.piecesUntil(now).back().step.stage >= Stage::primary) ++moved;
     busiest = std::max(busiest, requests(route));
     shown.push_back(&route);
   }
   // Of too many routes, those in the middle of their migration are shown first.
   if (shown.size() > kRoutesMax) {
-    std::ranges::stable_partition(shown, [&](const RouteState* route) {
-      const Change change = route->steps.at(now);
-      return change.is_rollback || (change.step.stage != Stage::legacy && change.step.stage != Stage::retired);
+    std::ranges::stable_partition(shown, [&](const gui::RouteLane* route) {
+      const gui::RoutePiece& change = route->piecesUntil(now).back();
+      return change.isRollback || (change.step.stage != Stage::legacy && change.step.stage != Stage::retired);
     });
     shown.resize(kRoutesMax);
     std::ranges::sort(shown);
   }
   canvas.title(fmt::format("Strangler fig: {} of {} moved out of the monolith{}", moved,
-                           counted(std::ssize(routes_), "route"),
-                           shown.size() < routes_.size() ? fmt::format(" ({} shown)", shown.size()) : ""));
+                           counted(std::ssize(history_.lanes()), "route"),
+                           shown.size() < history_.lanes().size() ? fmt::format(" ({} shown)", shown.size()) : ""));
 
   const std::string condition = condition_of(monolith_.nodes, now);
   Card monolith{.title = monolith_.name, .condition = condition, .subject = {.node = monolith_.nodes.front()}};
@@ -138,7 +105,7 @@ void StranglerDiagram::draw(Canvas& canvas, RecordId now) const {
     canvas.statement({kFacade.right() - 14, kTop + 25, 124}, facade_condition, Ink::refusing).is_bold = true;
 
   for (std::size_t n = 0; n < shown.size(); ++n) {
-    const RouteState& route = *shown[n];
+    const gui::RouteLane& route = *shown[n];
     const Box row = row_of(kRouteRows, n, shown.size(), 126, shown.size() <= 3 ? 10 : 3);
     // All bands have one scale: a route's part of all requests. The constant steadies it during the first requests.
     constexpr double kSteadying = 50;
@@ -147,13 +114,13 @@ void StranglerDiagram::draw(Canvas& canvas, RecordId now) const {
     draw_slot(canvas, route, row, now);
     draw_bands(canvas, route, row, std::min(20.0, row.height / 4) * std::round(weight * 10) / 10, now);
     draw_service(canvas, route, row, now);
-    if (route.steps.at(now).is_rollback) draw_rollback(canvas, route, row, now);
+    if (route.piecesUntil(now).back().isRollback) draw_rollback(canvas, route, row, now);
   }
 }
 
 // The route's place in the monolith empties as its traffic moves.
-void StranglerDiagram::draw_slot(Canvas& canvas, const RouteState& route, const Box& row, RecordId now) const {
-  const Step step = route.steps.at(now).step;
+void StranglerDiagram::draw_slot(Canvas& canvas, const gui::RouteLane& route, const Box& row, RecordId now) const {
+  const Step step = route.piecesUntil(now).back().step;
   const Box slot{kMonolith.x + 8, row.y, kMonolith.width - 16, row.height};
   const double left = 1 - new_share_of(step);
   if (left > 0) canvas.cell({slot.x, slot.y, slot.width * left, slot.height}, {Ink::in_charge, 0, 0.45});
@@ -161,17 +128,21 @@ void StranglerDiagram::draw_slot(Canvas& canvas, const RouteState& route, const 
   Shape& frame = canvas.cell(slot, {}, {is_retired ? Ink::quiet : Ink::in_charge});
   frame.is_dashed = is_retired;
   frame.subject = subject_of(route);
-  frame.tip = fmt::format("{} has served {} of this route", monolith_.name, counted(route.to_old.at(now), "request"));
+  frame.tip = fmt::format("{} has served {} of this route", monolith_.name,
+                          counted(route.totals.at(now).counts.toOld, "request"));
   const bool has_two_lines = slot.height >= 2 * kLine + 2;
-  canvas.text(has_two_lines ? slot.line(0) : slot, "/" + route.service->name, is_retired ? Ink::quiet : Ink::text);
+  canvas.text(has_two_lines ? slot.line(0) : slot, "/" + route.name, is_retired ? Ink::quiet : Ink::text);
   if (has_two_lines && step.stage >= Stage::primary)
     canvas.text(slot.line(1), is_retired ? "moved out" : "on standby", Ink::quiet);
 }
 
-void StranglerDiagram::draw_bands(Canvas& canvas, const RouteState& route, const Box& row, double full_width,
+void StranglerDiagram::draw_bands(Canvas& canvas, const gui::RouteLane& route, const Box& row, double full_width,
                                   RecordId now) const {
-  const Step step = route.steps.at(now).step;
-  const double y = band_level(row), share = new_share_of(step);
+  const Step step = route.piecesUntil(now).back().step;
+  const std::optional<run_file::Event> latest = file().event(now);
+  const gui::RouteCounts recent = history_.recent(route, now, latest ? latest->record.time : Instant::start());
+  if (recent.requests() == 0) return;
+  const double y = band_level(row), share = recent.newShare();
   const auto band = [&](double from, double to, double part, Colour colour, std::string text) -> Shape& {
     const double width = std::max(1.5, full_width * part);
     if (row.height >= 40)
@@ -182,59 +153,47 @@ void StranglerDiagram::draw_bands(Canvas& canvas, const RouteState& route, const
     shape.subject = subject_of(route);
     return shape;
   };
-  const auto percent = [](double part) { return fmt::format("{:g}%", 100 * part); };
+  const auto percent = [](double part) { return fmt::format("{:.0f}%", 100 * part); };
   if (share < 1) band(kFacade.x, kMonolith.right() - 8, 1 - share, {Ink::in_charge}, percent(1 - share));
   if (share > 0) band(kFacade.right(), row.x, share, {Ink::serving}, percent(share));
   if (step.stage == Stage::shadow) band(kFacade.right(), row.x, 0.2, {Ink::quiet}, "shadow copies").is_dashed = true;
 }
 
-void StranglerDiagram::draw_service(Canvas& canvas, const RouteState& route, const Box& row, RecordId now) const {
-  const Change change = route.steps.at(now);
+void StranglerDiagram::draw_service(Canvas& canvas, const gui::RouteLane& route, const Box& row, RecordId now) const {
+  const gui::RoutePiece& change = route.piecesUntil(now).back();
   const Stage stage = change.step.stage;
   constexpr std::string_view kStages[] = {"no traffic yet", "shadow: responses unused", "canary: some users",
                                           "primary: all users", "migrated: all users"};
-  Card card{.title = route.service->name,
-            .condition = condition_of(route.service->nodes, now),
+  Card card{.title = route.name,
+            .condition = condition_of(system().find(route.name)->nodes, now),
             .colour = {stage == Stage::legacy ? Ink::quiet : Ink::serving},
             .is_vacant = stage == Stage::legacy,
             .subject = subject_of(route)};
-  if (change.is_rollback)
-    card.lines.push_back({fmt::format("rolled back at {}", time_text(change.time)), Ink::refusing});
+  if (change.isRollback)
+    card.lines.push_back({fmt::format("rolled back at {}", time_text(change.from)), Ink::refusing});
   else
     card.lines.push_back({std::string(kStages[static_cast<std::size_t>(stage)])});
-  const std::int64_t served = route.to_new.at(now), failed = route.failed.at(now), wrong = route.wrong.at(now);
+  const gui::RouteCounts total = route.totals.at(now).counts;
+  const std::int64_t served = total.toNew, failed = total.failed, wrong = total.wrong;
   if (served > 0)
     card.lines.push_back({fmt::format("{}, {} {}", counted(served, "request"), wrong > failed ? wrong : failed,
                                       wrong > failed ? "wrong" : "failed"),
                           failed + wrong > 0 ? Ink::refusing : Ink::text});
-  else if (const std::int64_t compared = route.compared.at(now); compared > 0)
-    card.lines.push_back({fmt::format("{} compared, {} differ", compared, route.differed.at(now))});
+  else if (const std::int64_t compared = total.compared; compared > 0)
+    card.lines.push_back({fmt::format("{} compared, {} differ", compared, total.differed)});
   std::vector<std::string> steps;
-  for (const auto& entry : route.steps.last(3, now))
-    steps.push_back(entry.value.step.stage == Stage::retired ? "migrated" : strangler::to_text(entry.value.step));
+  const auto taken = route.piecesUntil(now).subspan(1);
+  for (const gui::RoutePiece& piece : taken.last(std::min<std::size_t>(3, taken.size())))
+    steps.push_back(piece.step.stage == Stage::retired ? "migrated" : strangler::to_text(piece.step));
   if (steps.size() > 1) card.lines.push_back({fmt::format("{}", fmt::join(steps, " → ")), Ink::quiet});
   canvas.card(row, card);
 }
 
-void StranglerDiagram::draw_rollback(Canvas& canvas, const RouteState& route, const Box& row, RecordId now) {
-  // By strangler::Reason.
-  constexpr std::string_view kReasons[] = {"",
-                                           "too many errors",
-                                           "too slow",
-                                           "responses differ",
-                                           "",
-                                           "admin command",
-                                           "no traffic",
-                                           "another route failed",
-                                           "a metric guard failed"};
-  // The controller's record counts if it came after the step that was undone.
-  const auto steps = route.steps.last(2, now);
-  const auto reasons = route.rollback_reasons.last(1, now);
-  const bool has_reason = !reasons.empty() && reasons.front().since > steps.front().since &&
-                          static_cast<std::size_t>(reasons.front().value) < std::size(kReasons);
-  const std::string_view reason = has_reason ? kReasons[reasons.front().value] : "";
+void StranglerDiagram::draw_rollback(Canvas& canvas, const gui::RouteLane& route, const Box& row, RecordId now) {
+  const gui::RoutePiece& piece = route.piecesUntil(now).back();
+  const std::string_view reason = piece.reason;
   const double y = row.bottom() - std::min(18.0, row.height / 5);
-  canvas.arrow({{row.x, y}, {kMonolith.right() - 8, y}}, {Ink::refusing}, 3).event = steps.back().since;
+  canvas.arrow({{row.x, y}, {kMonolith.right() - 8, y}}, {Ink::refusing}, 3).event = piece.event;
   const std::string text = reason.empty() ? "rollback" : fmt::format("rollback: {}", reason);
   canvas.say(text);
   if (row.height < 40) return;
@@ -245,9 +204,13 @@ void StranglerDiagram::draw_rollback(Canvas& canvas, const RouteState& route, co
 
 std::vector<NamedDiagram> strangler_diagrams(const DiagramInput& input) {
   std::vector<NamedDiagram> made;
-  for (const GroupSpec& group : input.system->groups())
-    if (splits_traffic(group) && group.values.calls().size() > 1)
-      made.push_back({group.name, std::make_unique<StranglerDiagram>(input, group)});
+  std::size_t number = 0;
+  for (const GroupSpec& group : input.system->groups()) {
+    if (!splits_traffic(group)) continue;
+    if (group.values.calls().size() > 1)
+      made.push_back({group.name, std::make_unique<StranglerDiagram>(input, group, number)});
+    ++number;
+  }
   return made;
 }
 

@@ -1,0 +1,171 @@
+// A proxy in the scene: the endpoints that it leaves out, and under light traffic the attempts of its latest request.
+#include <fmt/format.h>
+
+#include "patterns/ambassador/ambassador_events.h"
+#include "patterns/ambassador/connection_events.h"
+#include "presentation/patterns/ambassador/endpoint_history.h"
+#include "presentation/patterns/ambassador/proxy_requests.h"
+#include "presentation/patterns/call_cards.h"
+#include "presentation/patterns/recording_groups.h"
+
+namespace orrery::scene {
+namespace call_cards {
+namespace {
+
+class AmbassadorCards final : public Contributor {
+ public:
+  explicit AmbassadorCards(const RunInput& input) : input_(input), endpoints_(input.file), requests_(input.file) {}
+
+  void refresh() override { endpoints_.refresh(); }
+
+  void add(const run_file::Frame& frame, Content& content) override {
+    const std::vector<gui::ProxySpan> spans = endpoints_.at(frame.event);
+    show_proxy_states(spans, content);
+    show_exclusions(spans, content);
+    const Activity& activity = input_.activity->at(frame);
+    for (const GroupSpec& group : input_.system.groups()) {
+      if (!gui::kindRecords(*group.kind, ambassador::kAccepted.id()) || !any_runs(frame, group.nodes)) continue;
+      if (activity.is_sparse && group.nodes.size() == 1 && show_request(group, frame, activity, content)) continue;
+      if (activity.count(ambassador::kForwarded, group.nodes) > 0) show_costs(group, frame, activity, content);
+    }
+  }
+
+ private:
+  const GroupSpec& group_of(NodeId node) const { return *input_.system.group_of(node); }
+
+  void show_proxy_states(const std::vector<gui::ProxySpan>& spans, Content& content) const {
+    std::set<std::pair<gui::ProxyState, std::string>> said;
+    for (const gui::ProxySpan& span : spans) {
+      if (span.excludesHost()) continue;
+      const GroupSpec& group = group_of(span.caller);
+      const Text state{std::string(span.text()), Ink::refusing};
+      content.nodes[index(span.caller)].state = state;
+      if (!said.emplace(span.state, group.name).second) continue;
+      if (group.nodes.size() > 1) content.groups[group.name].state = state;
+      if (span.state == gui::ProxyState::panic)
+        content.conditions.push_back(
+            {Condition::Rank::transition, group.name + " panics and uses unhealthy hosts too", group.name});
+      else
+        content.conditions.push_back(
+            {Condition::Rank::fault,
+             fmt::format("The certificate of {} has expired, so it can open no new connection", group.name),
+             group.name});
+    }
+  }
+
+  void show_exclusions(const std::vector<gui::ProxySpan>& spans, Content& content) const {
+    // By state, calling group and target: each host with the spans of those who leave it out.
+    std::map<std::tuple<gui::ProxyState, std::string, std::string>, std::map<NodeId, std::vector<gui::ProxySpan>>> all;
+    for (const gui::ProxySpan& span : spans)
+      if (span.excludesHost() && span.host != kNoNode)
+        all[{span.state, group_of(span.caller).name, group_of(span.host).name}][span.host].push_back(span);
+    for (const auto& [key, by_host] : all) {
+      const auto& [state, caller, target] = key;
+      const std::size_t callers = input_.system.find(caller)->nodes.size();
+      std::vector<NodeId> hosts;
+      for (const auto& [host, own] : by_host) {
+        hosts.push_back(host);
+        Text label{std::string(own[0].text()), Ink::undecided};
+        if (own.size() < callers) label.text += fmt::format(" at {} of {}", own.size(), callers);
+        content.nodes[index(host)].state = label;
+        if (input_.system.find(target)->nodes.size() > 1)
+          content.groups[target].state = {fmt::format("{} {}", by_host.size(), own[0].text()), Ink::undecided};
+        if (std::ranges::count(spans, gui::ProxyState::panic, &gui::ProxySpan::state) == 0)
+          content.links.push_back({caller, target, label, LinkNote::Switch::none, host});
+      }
+      constexpr std::string_view kSentences[] = {"{} has ejected {} for its failures",
+                                                 "{} has removed {}, and the others take over",
+                                                 "Health checks by {} mark {} unhealthy"};
+      content.conditions.push_back({Condition::Rank::transition,
+                                    fmt::format(fmt::runtime(kSentences[static_cast<std::size_t>(state)]), caller,
+                                                phrase::nodes(input_.file, hosts)),
+                                    caller});
+    }
+  }
+
+  void show_costs(const GroupSpec& group, const run_file::Frame& frame, const Activity& activity,
+                  Content& content) const {
+    if (input_.scenario.patterns.size() > 1) return;
+    const auto overhead = [&](std::span<const NodeId> nodes) {
+      return phrase::duration(activity.mean_duration(ambassador::kForwarded, nodes));
+    };
+    for_each_card(group, frame, content, [&](Card& card, std::span<const NodeId> nodes) {
+      if (activity.count(ambassador::kForwarded, nodes) > 0)
+        card.parts.push_back({.label = {fmt::format("adds {}", overhead(nodes))}});
+    });
+    const GroupSpec* target = group.linked(LinkType::calls);
+    if (target == nullptr) return;
+    const bool has_connected =
+        !input_.file.latest_of(RecordKind::event, ambassador::kConnectionOpened.id(), group.nodes[0], frame.event, 1)
+             .empty();
+    if (has_connected && activity.count(ambassador::kConnectionOpened, group.nodes) == 0)
+      content.conditions.push_back(
+          {Condition::Rank::steady, group.name + " reuses its open connections, without a handshake", group.name});
+    else if (target->nodes.size() == 1)
+      content.conditions.push_back({Condition::Rank::steady,
+                                    fmt::format("{} adds {} to each request", group.name, overhead(group.nodes)),
+                                    group.name});
+  }
+
+  // Requests are read only as far as needed, because most runs have too many to show one.
+  bool show_request(const GroupSpec& group, const run_file::Frame& frame, const Activity& activity, Content& content) {
+    constexpr std::size_t kBatch = 256, kRowsMax = 3;
+    const RecordId horizon = input_.file.last_until(frame.time + (activity.until - activity.from));
+    while (requests_.position() < horizon && requests_.readOn(kBatch)) {
+    }
+    const gui::ProxyRequest* request = nullptr;
+    for (const gui::ProxyRequest& one : requests_.between(activity.from, frame.time))
+      if (one.proxy == group.nodes[0] && !one.attemptsUntil(frame.event).empty()) request = &one;
+    if (request == nullptr) return false;
+    const auto attempts = request->attemptsUntil(frame.event);
+    Part rows{Part::Type::rows, {fmt::format("attempts of request {}", request->operation)}};
+    for (const gui::ProxyAttempt& attempt : attempts.last(std::min(kRowsMax, attempts.size()))) {
+      const gui::ProxyOutcome& outcome = attempt.outcome;
+      const bool has_ended = outcome.isKnown(frame.event);
+      const Ink ink = !has_ended                                 ? Ink::serving
+                      : outcome.isFailure()                      ? Ink::refusing
+                      : outcome.end == gui::AttemptEnd::answered ? Ink::good
+                                                                 : Ink::quiet;
+      const std::string_view word = !has_ended ? "waiting" : ink == Ink::good ? "ok" : outcome.text();
+      rows.items.push_back(
+          {.text = fmt::format("{}. {}", &attempt - attempts.data() + 1, phrase::node(input_.file, attempt.host)),
+           .colour = {ink},
+           .style = has_ended ? Item::Style::solid : Item::Style::hollow,
+           .note =
+               fmt::format("{}, {}", word, phrase::duration((has_ended ? outcome.time : frame.time) - attempt.from))});
+      const std::string_view kind = attempt.isHedge ? "hedge" : attempt.number > 1 ? "retry" : "attempt 1";
+      content.links.insert(content.links.begin(), {group.name,
+                                                   group_of(attempt.host).name,
+                                                   {fmt::format("{}: {}", kind, word), ink},
+                                                   LinkNote::Switch::none,
+                                                   attempt.host});
+    }
+    content.nodes[index(request->proxy)].parts = {std::move(rows)};
+    const std::string& host = phrase::node(input_.file, attempts.back().host);
+    const bool is_over = request->outcome.isKnown(frame.event);
+    if (attempts.size() > 1 && !attempts.back().isHedge)
+      content.conditions.push_back(
+          {Condition::Rank::transition,
+           fmt::format("An attempt {}, so {} {} at {}", attempts[attempts.size() - 2].outcome.text(), group.name,
+                       is_over ? "retried" : "retries", host),
+           group.name});
+    else
+      content.conditions.push_back(
+          {Condition::Rank::steady,
+           fmt::format("{} {} {}", group.name, is_over ? "sent the last request to" : "waits for", host), group.name});
+    return true;
+  }
+
+  const RunInput input_;
+  gui::EndpointHistory endpoints_;
+  gui::ProxyRequests requests_;
+};
+
+}  // namespace
+}  // namespace call_cards
+
+std::unique_ptr<Contributor> ambassador_cards(const RunInput& input) {
+  return std::make_unique<call_cards::AmbassadorCards>(input);
+}
+
+}  // namespace orrery::scene

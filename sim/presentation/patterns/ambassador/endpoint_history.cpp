@@ -1,0 +1,74 @@
+#include "presentation/patterns/ambassador/endpoint_history.h"
+
+#include <algorithm>
+
+#include "patterns/ambassador/ambassador_events.h"
+#include "patterns/ambassador/connection_events.h"
+
+namespace orrery::gui {
+
+namespace {
+
+struct ProxyStateEvents {
+  Name begins, ends;
+  std::string_view text;
+};
+// By ProxyState.
+constexpr ProxyStateEvents kProxyStates[] = {
+    {calls::kHostEjected, calls::kHostRestored, "ejected"},
+    {ambassador::kEndpointRemoved, ambassador::kEndpointAdded, "removed"},
+    {ambassador::kCheckFailed, ambassador::kCheckPassed, "unhealthy"},
+    {calls::kPanicBegan, calls::kPanicEnded, "panic mode"},
+    {ambassador::kCertificateExpired, ambassador::kCertificateIssued, "certificate expired"}};
+
+std::vector<Name> proxyStateEvents() {
+  std::vector<Name> events;
+  for (const ProxyStateEvents& state : kProxyStates) events.insert(events.end(), {state.begins, state.ends});
+  return events;
+}
+
+}  // namespace
+
+std::string_view ProxySpan::text() const { return kProxyStates[static_cast<std::size_t>(state)].text; }
+
+EndpointHistory::EndpointHistory(const run_file::RunFile& file)
+    : feed_(file, proxyStateEvents(), {RecordKind::crashed}) {}
+
+void EndpointHistory::refresh() {
+  feed_.read_all([&](const run_file::Event& event) { follow(event.record); });
+}
+
+void EndpointHistory::follow(const Record& record) {
+  const auto close = [&](std::vector<ProxySpan>& spans) {
+    if (spans.empty() || spans.back().caller != record.node || spans.back().ended != RecordId{}) return;
+    spans.back().ended = record.id;
+    spans.back().to = record.time;
+  };
+  if (record.kind == RecordKind::crashed)
+    for (auto& [key, spans] : spans_) close(spans);
+  for (std::size_t n = 0; n < std::size(kProxyStates); ++n) {
+    const bool begins = record.name == kProxyStates[n].begins.id();
+    if (!begins && record.name != kProxyStates[n].ends.id()) continue;
+    const auto state = static_cast<ProxyState>(n);
+    std::vector<ProxySpan>& spans = spans_[{state, record.peer, record.node}];
+    close(spans);
+    if (begins) spans.push_back({state, record.node, record.peer, record.id, record.time});
+  }
+}
+
+std::vector<ProxySpan> EndpointHistory::all() const {
+  std::vector<ProxySpan> found;
+  for (const auto& [key, spans] : spans_) found.insert(found.end(), spans.begin(), spans.end());
+  return found;
+}
+
+std::vector<ProxySpan> EndpointHistory::at(RecordId now) const {
+  std::vector<ProxySpan> found;
+  for (const auto& [key, spans] : spans_) {
+    const auto later = std::ranges::upper_bound(spans, now, {}, &ProxySpan::began);
+    if (later != spans.begin() && (later[-1].ended == RecordId{} || now < later[-1].ended)) found.push_back(later[-1]);
+  }
+  return found;
+}
+
+}  // namespace orrery::gui

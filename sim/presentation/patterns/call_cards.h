@@ -1,0 +1,53 @@
+// What call policies, ambassadors, circuit breakers and migrations add to the scene.
+#pragma once
+
+#include <algorithm>
+
+#include "presentation/cards/activity.h"
+#include "presentation/cards/content_reader.h"
+#include "presentation/cards/phrases.h"
+
+namespace orrery::scene {
+
+std::unique_ptr<Contributor> breaker_cards(const RunInput& input);
+std::unique_ptr<Contributor> migration_cards(const RunInput& input);
+std::unique_ptr<Contributor> ambassador_cards(const RunInput& input);
+std::unique_ptr<Contributor> policy_cards(const RunInput& input);
+
+namespace call_cards {
+
+inline bool runs(const run_file::Frame& frame, NodeId node) {
+  return frame.state.nodes[index(node)].up && !frame.state.nodes[index(node)].paused;
+}
+
+inline bool any_runs(const run_file::Frame& frame, std::span<const NodeId> nodes) {
+  return std::ranges::any_of(nodes, [&](NodeId node) { return runs(frame, node); });
+}
+
+// Calls visit(card, nodes) for the card of each running node, and for the group's own.
+template <class Visit>
+void for_each_card(const GroupSpec& group, const run_file::Frame& frame, Content& content, const Visit& visit) {
+  for (const NodeId& node : group.nodes)
+    if (runs(frame, node)) visit(content.nodes[index(node)], std::span(&node, 1));
+  if (group.nodes.size() > 1 && any_runs(frame, group.nodes)) visit(content.groups[group.name], std::span(group.nodes));
+}
+
+inline void put_first(Card& card, Part part) { card.parts.insert(card.parts.begin(), std::move(part)); }
+
+inline void put_after_warnings(Card& card, Part part) {
+  const auto is_routine = [](const Part& one) { return one.label.ink == Ink::quiet && one.items.empty(); };
+  card.parts.insert(std::ranges::find_if(card.parts, is_routine), std::move(part));
+}
+
+// The latest `configure` that has reached the group, after which its policies may differ from the scenario's.
+inline const gui::FaultSpan* reconfiguration_of(const RunInput& input, const GroupSpec& group, RecordId now) {
+  const std::vector<gui::FaultSpan>& faults = input.marks.faults();
+  const auto found = std::find_if(faults.rbegin(), faults.rend(), [&](const gui::FaultSpan& fault) {
+    return fault.verb == name_id("configure") && fault.began <= now &&
+           std::ranges::find_first_of(fault.hit, group.nodes) != fault.hit.end();
+  });
+  return found == faults.rend() ? nullptr : &*found;
+}
+
+}  // namespace call_cards
+}  // namespace orrery::scene

@@ -1,0 +1,212 @@
+// A circuit breaker in the scene: a switch on its link, and its window of calls in the caller's card.
+#include <cmath>
+
+#include <fmt/format.h>
+
+#include "presentation/patterns/call_cards.h"
+#include "presentation/patterns/circuit_breaker/breaker_history.h"
+#include "services/calls/breaker/breaker_settings.h"
+#include "services/calls/call_events.h"
+
+namespace orrery::scene {
+namespace call_cards {
+namespace {
+
+// One breaker at one moment.
+struct BreakerView {
+  NodeId caller = kNoNode;
+  gui::BreakerPhase phase = {};
+  std::span<const gui::BreakerLog::Calls::Entry> window = {};
+  std::int64_t calls = 0, failed = 0, slow = 0, late = 0;
+
+  LinkNote::Switch position() const {
+    if (phase.state == BreakerState::open || phase.state == BreakerState::forced_open) return LinkNote::Switch::open;
+    return phase.state == BreakerState::half_open ? LinkNote::Switch::half_open : LinkNote::Switch::closed;
+  }
+  bool is_closed() const { return position() == LinkNote::Switch::closed; }
+  Ink ink() const {
+    return is_closed() ? Ink::quiet : position() == LinkNote::Switch::open ? Ink::refusing : Ink::undecided;
+  }
+  std::string evidence() const {
+    if (phase.change.name == calls::kBreakerOverdue.id()) return "the probes took too long";
+    if (late > 0) return phrase::count(late, "late answer") + " counted as probes";
+    return fmt::format("{} of {} {}", std::max(failed, slow),
+                       phrase::count(calls, phase.countsProbes ? "probe" : "call"),
+                       slow <= failed ? "failed"
+                       : slow == 1    ? "was slow"
+                                      : "were slow");
+  }
+};
+
+class BreakerCards final : public Contributor {
+ public:
+  explicit BreakerCards(const RunInput& input) : input_(input), history_(input.file) {
+    for (const GroupSpec& group : input.system.groups())
+      for (const Link& link : group.links) {
+        if (link.call == nullptr) continue;
+        const bool is_declared = link.call->policies.has("breaker");
+        links_.push_back(
+            {&group, link.to, is_declared ? BreakerSettings(link.call->policies) : BreakerSettings(), is_declared});
+      }
+  }
+
+  void refresh() override {
+    constexpr std::size_t kBatch = 16'384;
+    while (history_.readOn(kBatch)) {
+    }
+  }
+
+  void add(const run_file::Frame& frame, Content& content) override {
+    for (const Guarded& link : links_) {
+      if (!link.is_declared && reconfiguration_of(input_, *link.from, frame.event) == nullptr) continue;
+      if (link.settings.per != BreakerPer::endpoint) {
+        show(link, kNoNode, frame, content);
+        continue;
+      }
+      for (const NodeId endpoint : link.to->nodes) show(link, endpoint, frame, content);
+    }
+  }
+
+ private:
+  struct Guarded {
+    const GroupSpec *from, *to;
+    BreakerSettings settings;
+    bool is_declared;  // otherwise only a reconfiguration can add a breaker
+  };
+  static constexpr std::int64_t kCellsMax = 10;
+
+  BreakerView view_of(const Guarded& link, NodeId caller, NodeId endpoint, RecordId now) const {
+    const BreakerSettings& settings = link.settings;
+    const bool is_shared = settings.per == BreakerPer::caller && !history_.log(caller, kNoNode).recorded.is_empty();
+    const gui::BreakerLog& log =
+        history_.log(caller, is_shared || endpoint != kNoNode ? endpoint : link.to->nodes.front());
+    BreakerView view{caller, log.phases.at(now)};
+    const Record& change = view.phase.change;
+    const bool is_open = view.phase.state == BreakerState::open;
+    const std::int64_t size = view.phase.countsProbes ? settings.half_open_calls
+                              : settings.window_time  ? kCellsMax
+                                                      : settings.window_calls;
+    view.window = is_open ? log.window(change.a, change.id) : log.window(size, now);
+    for (const auto& [event, call] : view.window) {
+      ++view.calls;
+      view.failed += call.hasFailed ? 1 : 0;
+      view.slow += call.took > settings.slow_call ? 1 : 0;
+      view.late += call.isLate ? 1 : 0;
+    }
+    if (is_open)
+      std::tie(view.calls, view.failed, view.slow) = std::tuple(change.a, change.b, change.c % calls::kEndpointsOwn);
+    return view;
+  }
+
+  static Part window_part(const BreakerView& view, const BreakerSettings& settings) {
+    Part part{Part::Type::owned, {view.evidence(), view.ink()}};
+    const bool is_probing = view.phase.state == BreakerState::half_open;
+    if (is_probing && view.failed + view.late == 0)
+      part.label.text = fmt::format("{} of {} answered", view.calls, phrase::count(settings.half_open_calls, "probe"));
+    if (view.is_closed()) part.label.text.insert(0, "breaker: ");
+    if (view.calls > kCellsMax) {
+      part.type = Part::Type::gauge;
+      part.value = static_cast<double>(std::max(view.failed, view.slow)) / static_cast<double>(view.calls);
+      return part;
+    }
+    for (const auto& [event, call] : view.window)
+      part.items.push_back(
+          {.colour = {call.hasFailed                   ? Ink::refusing
+                      : call.took > settings.slow_call ? Ink::slow
+                                                       : Ink::good},
+           .tip = fmt::format("{} after {}", call.hasFailed ? "failed" : "succeeded", phrase::duration(call.took))});
+    if (is_probing)
+      part.items.resize(static_cast<std::size_t>(std::min(kCellsMax, settings.half_open_calls)),
+                        {.colour = {Ink::undecided}, .style = Item::Style::pending});
+    return part;
+  }
+
+  std::string switch_text(const Guarded& link, const BreakerView& view, const run_file::Frame& frame) const {
+    std::string text = "breaker " + phrase::spaced(breaker_state_text(view.phase.state));
+    if (view.phase.state != BreakerState::open || reconfiguration_of(input_, *link.from, frame.event) != nullptr)
+      return text;
+    const BreakerSettings& settings = link.settings;
+    const double wait =
+        std::min(settings.wait_open.seconds() * std::pow(settings.wait_open_factor, view.phase.reopenings),
+                 settings.wait_open_cap.value_or(Duration::max()).seconds());
+    const double left = wait - (frame.time - view.phase.change.time).seconds();
+    return left > 0 ? fmt::format("{}, probes in {:.1f} s", text, std::max(0.1, left)) : text + ", next call probes";
+  }
+
+  // What follows "The breaker"; empty while it is closed and all is well.
+  static std::string predicate(const BreakerView& view, Instant time) {
+    constexpr Duration kNews = Duration::seconds(2);
+    const Duration age = time - view.phase.change.time;
+    switch (view.phase.state) {
+      case BreakerState::open:
+        return fmt::format("is open{}: {}", view.phase.countsProbes ? " again" : "", view.evidence());
+      case BreakerState::half_open:
+        return age > kNews ? fmt::format("is stuck half-open, waiting {} for its probes", phrase::duration(age))
+                           : "is half-open and lets probes through";
+      case BreakerState::forced_open: return "is forced open by an operator";
+      case BreakerState::disabled: return "is disabled and lets every call through";
+      case BreakerState::metrics_only: return "only measures and lets every call through";
+      case BreakerState::closed: break;
+    }
+    if (view.phase.change.name == calls::kBreakerClosed.id() && age < kNews)
+      return "has closed again: its probes succeeded";
+    return view.failed + view.slow > 0 ? "is still closed: " + view.evidence() : "";
+  }
+
+  // The breakers of all the group's nodes on the target, or on one endpoint of it.
+  void show(const Guarded& link, NodeId endpoint, const run_file::Frame& frame, Content& content) const {
+    std::vector<BreakerView> views;
+    for (const NodeId caller : link.from->nodes)
+      if (frame.state.nodes[index(caller)].up) views.push_back(view_of(link, caller, endpoint, frame.event));
+    if (views.empty()) return;
+    const BreakerView& worst = *std::ranges::max_element(
+        views, {}, [](const BreakerView& view) { return std::pair(view.position(), view.failed + view.slow); });
+    if (!link.is_declared && worst.is_closed() && worst.calls == 0) return;
+    const bool is_subject =
+        endpoint == kNoNode && input_.scenario.patterns == std::vector<std::string>{"circuit-breaker"};
+    for_each_card(*link.from, frame, content, [&](Card& card, std::span<const NodeId> nodes) {
+      const BreakerView& view =
+          nodes.size() > 1 ? worst : *std::ranges::lower_bound(views, nodes[0], {}, &BreakerView::caller);
+      if (!is_subject && card.state.text == "breaker closed") card.state = {};
+      if ((view.calls > 0 || view.phase.countsProbes) && (is_subject || !view.is_closed()))
+        put_first(card, window_part(view, link.settings));
+    });
+
+    const auto alike = std::ranges::count(views, worst.position(), &BreakerView::position);
+    LinkNote note{link.from->name, link.to->name, {{}, worst.ink()}, worst.position(), endpoint};
+    if (alike < std::ssize(views)) {
+      note.breaker = LinkNote::Switch::half_open;
+      note.label.text = fmt::format("{} of {} breakers {}", alike, views.size(), breaker_state_text(worst.phase.state));
+    } else if (worst.phase.state != BreakerState::closed) {
+      note.label.text = switch_text(link, worst, frame);
+    }
+    content.links.insert(content.links.begin(), std::move(note));
+
+    const std::string what = predicate(worst, frame.time);
+    if (!is_subject && worst.is_closed()) return;
+    const std::string name =
+        alike < std::ssize(views) ? "The breaker of " + phrase::node(input_.file, worst.caller)
+        : is_subject              ? "The breaker"
+                     : "The breaker on " + (endpoint == kNoNode ? link.to->name : phrase::node(input_.file, endpoint));
+    if (std::ranges::any_of(content.conditions, [&](const Condition& one) {
+          return one.text.starts_with(name + " ") && one.rank != Condition::Rank::steady;
+        }))
+      return;
+    content.conditions.push_back({what.empty() ? Condition::Rank::steady : Condition::Rank::transition,
+                                  fmt::format("{} {}", name, what.empty() ? "is closed and lets calls through" : what),
+                                  link.to->name});
+  }
+
+  const RunInput input_;
+  gui::BreakerHistory history_;
+  std::vector<Guarded> links_;
+};
+
+}  // namespace
+}  // namespace call_cards
+
+std::unique_ptr<Contributor> breaker_cards(const RunInput& input) {
+  return std::make_unique<call_cards::BreakerCards>(input);
+}
+
+}  // namespace orrery::scene

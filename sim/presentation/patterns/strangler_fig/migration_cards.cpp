@@ -1,0 +1,289 @@
+// A migration in the scene: routes as rows in the facade and the legacy system, and measured shares on the links.
+#include <fmt/format.h>
+
+#include "patterns/strangler_fig/strangler_events.h"
+#include "presentation/patterns/call_cards.h"
+#include "presentation/patterns/strangler_fig/route_history.h"
+
+namespace orrery::scene {
+namespace call_cards {
+namespace {
+
+using strangler::Stage;
+
+Text stage_text(const strangler::Step& step) {
+  switch (step.stage) {
+    case Stage::legacy: return {"legacy"};
+    case Stage::shadow: return {"shadow", Ink::undecided};
+    case Stage::canary: return {"canary " + strangler::to_text(step), Ink::undecided};
+    case Stage::primary: return {"cut over", Ink::good};
+    case Stage::retired: break;
+  }
+  return {"migrated", Ink::good};
+}
+
+std::string percent_of(std::uint32_t part, std::uint32_t whole) {
+  return phrase::percent(static_cast<double>(part) / std::max(1U, whole));
+}
+
+// One route at one moment.
+struct RouteView {
+  const gui::RouteLane& lane;
+  const GroupSpec& service;
+  const gui::RoutePiece& piece;
+  gui::RouteCounts recent, in_stage, total;
+  gui::RouteData data;
+
+  Stage stage() const { return piece.step.stage; }
+  Text state() const { return piece.isRollback ? Text{"rolled back", Ink::refusing} : stage_text(piece.step); }
+  Item row() const { return {.text = "/" + lane.name, .subject = {"route", lane.name, lane.service}}; }
+  bool is_backfilling() const { return data.copied > 0 && data.copied < 1; }
+};
+
+class FacadeCards {
+ public:
+  FacadeCards(const RunInput& input, const GroupSpec& facade, std::size_t number)
+      : input_(input), facade_(facade), legacy_(*facade.linked(LinkType::calls)), history_(input.file, number) {}
+
+  void refresh() {
+    constexpr std::size_t kBatch = 16'384;
+    while (history_.readOn(kBatch)) {
+    }
+  }
+
+  void add(const run_file::Frame& frame, Content& content) const {
+    const Activity& activity = input_.activity->at(frame);
+    std::vector<RouteView> routes;
+    routes.reserve(history_.lanes().size());
+    for (const gui::RouteLane& lane : history_.lanes()) {
+      const gui::RoutePiece& piece = lane.piecesUntil(frame.event).back();
+      // Figures advance in the steps of all other rates.
+      const RecordId counted = activity.last > piece.event ? activity.last : frame.event;
+      routes.push_back({lane, *input_.system.find(lane.name), piece, history_.recent(lane, counted, frame.time),
+                        lane.inStage(counted), lane.totals.at(frame.event).counts,
+                        lane.data.empty() ? gui::RouteData() : lane.data[history_.bucketOf(frame.time)]});
+    }
+    show_facades(routes, frame, content);
+    show_legacy(routes, frame, content);
+    show_waiting_users(activity, frame, content);
+    for (const RouteView& route : routes) {
+      show_service(route, frame, content);
+      show_check(route, frame, content);
+      show_shares(route, activity, content);
+      say_harm(route, content);
+    }
+    if (any_runs(frame, facade_.nodes)) say_progress(routes, frame.time, content);
+  }
+
+ private:
+  void say(Content& content, Condition::Rank rank, std::string text) const {
+    content.conditions.push_back({rank, std::move(text), facade_.name});
+  }
+
+  void show_facades(const std::vector<RouteView>& routes, const run_file::Frame& frame, Content& content) const {
+    constexpr Duration kAdoption = Duration::milliseconds(200);
+    for_each_card(facade_, frame, content, [&](Card& card, std::span<const NodeId> nodes) {
+      Part rows{Part::Type::rows};
+      for (const RouteView& route : routes) {
+        const strangler::Step own = nodes.size() > 1
+                                        ? route.piece.step
+                                        : picture::diagrams::value_at(route.lane.adopted, nodes[0], frame.event);
+        const bool is_stale = own != route.piece.step && frame.time - route.piece.from > kAdoption;
+        const Text state = own == route.piece.step ? route.state() : stage_text(own);
+        Item& row = rows.items.emplace_back(route.row());
+        row.note = state.text;
+        row.colour = {is_stale ? Ink::refusing : state.ink};
+        if (!is_stale || card.state.ink == Ink::refusing) continue;
+        card.state = {"stale routes", Ink::refusing};
+        say(content, Condition::Rank::transition,
+            fmt::format("{} has stale routes{}", phrase::node(input_.file, nodes[0]),
+                        input_.activity->at(frame).count(strangler::kEpochRefused, nodes) > 0
+                            ? ", so the stores fence it"
+                            : ""));
+      }
+      std::erase_if(card.parts, [](const Part& part) { return part.type == Part::Type::queue && part.value < 10; });
+      put_first(card, std::move(rows));
+    });
+  }
+
+  void show_legacy(const std::vector<RouteView>& routes, const run_file::Frame& frame, Content& content) const {
+    Part rows{Part::Type::rows};
+    for (const RouteView& route : routes) {
+      Item& row = rows.items.emplace_back(route.row());
+      const bool has_left = route.stage() >= Stage::primary && route.recent.toOld == 0;
+      row.colour = {route.recent.toOld == 0 ? Ink::quiet : Ink::in_charge};
+      row.style = has_left ? Item::Style::pending : Item::Style::solid;
+      row.share = route.recent.toOld == 0 ? 0 : 1 - route.recent.newShare();
+      row.note = route.recent.requests() == 0 ? "idle" : phrase::percent(row.share);
+      if (has_left) row.note = route.stage() == Stage::retired ? "retired" : "standby";
+    }
+    for_each_card(legacy_, frame, content, [&](Card& card, auto) {
+      if (card.state.text.empty()) card.state = {"legacy"};
+      put_after_warnings(card, rows);
+    });
+    if (std::ranges::count(routes, Stage::retired, &RouteView::stage) < std::ssize(routes)) return;
+    for (const GroupSpec* caller : input_.system.linked_to(legacy_, LinkType::calls)) {
+      if (!caller->kind->has_operations ||
+          input_.activity->at(frame).between(caller->nodes, legacy_.nodes).calls() == 0)
+        continue;
+      content.links.push_back({caller->name, legacy_.name, {"bypasses the facade", Ink::refusing}});
+      say(content, Condition::Rank::failing,
+          fmt::format("{} still uses the retired {}, which gets no updates", caller->name, legacy_.name));
+    }
+  }
+
+  void show_waiting_users(const Activity& activity, const run_file::Frame& frame, Content& content) const {
+    if (activity.count(strangler::kHeldUp, facade_.nodes) == 0) return;
+    const std::string wait = phrase::duration(activity.mean_duration(strangler::kHeldUp, facade_.nodes));
+    for_each_card(facade_, frame, content, [&](Card& card, auto) {
+      put_after_warnings(card, {.label = {fmt::format("users wait {} for copies", wait), Ink::slow}});
+    });
+    say(content, Condition::Rank::fault, fmt::format("Users wait {} for the shadow copies", wait));
+  }
+
+  static void show_service(const RouteView& route, const run_file::Frame& frame, Content& content) {
+    std::vector<Part> parts;
+    const auto warn = [&](std::string text) { parts.push_back({.label = {std::move(text), Ink::refusing}}); };
+    if (route.piece.isRollback && !route.piece.reason.empty()) warn(std::string(route.piece.reason));
+    if (route.total.wrong > 0) warn(phrase::count(route.total.wrong, "wrong response"));
+    if (has_drift(route)) warn(phrase::count(route.data.differing, "row") + " out of sync");
+    if (route.is_backfilling())
+      parts.push_back({Part::Type::gauge, {phrase::percent(route.data.copied) + " backfilled"}, route.data.copied});
+    if (const gui::RouteCounts& seen = route.in_stage; route.stage() == Stage::shadow && seen.compared > 0) {
+      std::string text = fmt::format("{} of {} differ", seen.differed, phrase::count(seen.compared, "response"));
+      if (seen.noisy > 0) text += fmt::format(" (noise {})", percent_of(seen.noisy, seen.controls));
+      parts.push_back({.label = {text, seen.differed > 0 ? Ink::undecided : Ink::quiet}});
+    }
+    for_each_card(route.service, frame, content, [&](Card& card, auto) {
+      if (card.state.ink == Ink::quiet || card.state.ink == Ink::serving)
+        card.state = route.stage() == Stage::legacy && !route.piece.isRollback ? Text{"new, unused"} : route.state();
+      card.parts.insert(card.parts.begin(), parts.begin(), parts.end());
+    });
+  }
+
+  static bool has_drift(const RouteView& route) { return route.data.differing > 0; }
+
+  static void show_check(const RouteView& route, const run_file::Frame& frame, Content& content) {
+    constexpr std::pair<std::string_view, Ink> kVerdicts[] = {
+        {"undecided", Ink::undecided}, {"passed", Ink::good}, {"failed", Ink::refusing}};
+    constexpr std::size_t kChecksShown = 8;
+    const auto checks = route.lane.checks.last(kChecksShown, frame.event);
+    if (checks.empty() || (route.stage() >= Stage::primary && !route.piece.isRollback)) return;
+    const Record& last = checks.back().value;
+    if (!runs(frame, last.node) || content.nodes[index(last.node)].parts.size() > 1) return;
+    Part part{Part::Type::log};
+    for (const auto& [event, check] : checks) {
+      const auto& [verdict, ink] = kVerdicts[std::clamp<std::int64_t>(check.a, 0, 2)];
+      part.label.text = fmt::format("/{} check {}, {}", route.lane.name, verdict, phrase::count(check.c, "response"));
+      part.items.push_back(
+          {.colour = {ink}, .style = check.a == 0 ? Item::Style::pending : Item::Style::solid, .tip = part.label.text});
+    }
+    content.nodes[index(last.node)].parts.push_back(std::move(part));
+  }
+
+  void show_shares(const RouteView& route, const Activity& activity, Content& content) const {
+    const bool is_only = history_.lanes().size() == 1;
+    const auto note = [&](const GroupSpec& target, std::string text, Ink ink) {
+      const LinkActivity link = activity.between(facade_.nodes, target.nodes);
+      if (link.calls() == 0) return;
+      const double failing = link.endings.failing();
+      if (failing > 0.02 && ink != Ink::refusing) text += fmt::format(", {} fail", phrase::percent(failing));
+      content.links.push_back({facade_.name, target.name, {std::move(text), failing > 0.02 ? Ink::refusing : ink}});
+    };
+    if (route.recent.requests() == 0) return;
+    const double share = route.recent.newShare();
+    if (route.stage() == Stage::shadow) note(route.service, "copies", Ink::undecided);
+    if (share > 0) note(route.service, phrase::percent(share), Ink::good);
+    if (share < 1 && is_only) note(legacy_, phrase::percent(1 - share), Ink::in_charge);
+    if (share == 0 && route.stage() == Stage::legacy)
+      std::erase_if(content.traffic, [&](const Traffic& one) {
+        return std::ranges::binary_search(facade_.nodes, one.from) &&
+               std::ranges::binary_search(route.service.nodes, one.to);
+      });
+  }
+
+  void say_harm(const RouteView& route, Content& content) const {
+    if (route.recent.wrong > 0)
+      say(content, Condition::Rank::failing, fmt::format("{} gives users wrong responses", route.lane.name));
+    if (has_drift(route))
+      say(content, Condition::Rank::transition,
+          fmt::format("{} and {} disagree on {}", legacy_.name, route.lane.name,
+                      phrase::count(route.data.differing, "row")));
+  }
+
+  // Empty if the route is at rest.
+  std::string progress_of(const RouteView& route, std::int64_t alike) const {
+    const std::string& name = route.lane.name;
+    const std::string subject = alike > 1 ? fmt::format("{} routes are", alike) : fmt::format("/{} is", name);
+    if (route.piece.isRollback)
+      return fmt::format("{} rolled back{}{}{}", subject, route.piece.reason.empty() ? "" : ": ",
+                         alike > 1 && !route.piece.reason.empty() ? name + " " : "", route.piece.reason);
+    if (route.is_backfilling()) return fmt::format("The data of {} is being copied to {}", legacy_.name, name);
+    if (route.stage() == Stage::shadow)
+      return route.in_stage.differed == 0
+                 ? fmt::format("{} gets shadow copies, while {} still answers", name, legacy_.name)
+                 : fmt::format("{} gets shadow copies, and {} of its responses differ", name,
+                               percent_of(route.in_stage.differed, route.in_stage.compared));
+    if (route.stage() == Stage::canary)
+      return fmt::format("{} in canary: {} of users get the new service", subject,
+                         strangler::to_text(route.piece.step));
+    return {};
+  }
+
+  void say_progress(const std::vector<RouteView>& routes, Instant time, Content& content) const {
+    // The latest change, but of routes that were rolled back together the one that caused it.
+    const RouteView& latest = *std::ranges::max_element(routes, {}, [&](const RouteView& route) {
+      return std::tuple(!progress_of(route, 1).empty(), !route.piece.reason.starts_with("another"), route.piece.from);
+    });
+    const auto alike = std::ranges::count_if(routes, [&](const RouteView& route) {
+      return route.piece.step == latest.piece.step && route.piece.isRollback == latest.piece.isRollback;
+    });
+    const std::string progress = progress_of(latest, alike);
+    const bool is_news = input_.scenario.patterns.size() == 1 || time - latest.piece.from < Duration::seconds(2);
+    if (!progress.empty()) say(content, is_news ? Condition::Rank::transition : Condition::Rank::steady, progress);
+    const auto moved =
+        std::ranges::count_if(routes, [](const RouteView& route) { return route.stage() >= Stage::primary; });
+    if (moved == 0 && progress.empty())
+      say(content, Condition::Rank::steady, legacy_.name + " still serves every route");
+    else if (moved > 0)
+      say(content, Condition::Rank::steady,
+          routes.size() == 1 ? fmt::format("All users have moved from {} to {}", legacy_.name, routes[0].lane.name)
+                             : fmt::format("{} of {} routes {} left {}", moved, routes.size(),
+                                           moved == 1 ? "has" : "have", legacy_.name));
+  }
+
+  const RunInput input_;
+  const GroupSpec &facade_, &legacy_;
+  gui::RouteHistory history_;
+};
+
+class MigrationCards final : public Contributor {
+ public:
+  explicit MigrationCards(const RunInput& input) {
+    std::size_t number = 0;
+    for (const GroupSpec& group : input.system.groups()) {
+      if (!splits_traffic(group)) continue;
+      if (group.values.calls().size() > 1) facades_.emplace_back(input, group, number);
+      ++number;
+    }
+  }
+
+  void refresh() override {
+    for (FacadeCards& facade : facades_) facade.refresh();
+  }
+  void add(const run_file::Frame& frame, Content& content) override {
+    for (const FacadeCards& facade : facades_) facade.add(frame, content);
+  }
+
+ private:
+  std::vector<FacadeCards> facades_;
+};
+
+}  // namespace
+}  // namespace call_cards
+
+std::unique_ptr<Contributor> migration_cards(const RunInput& input) {
+  return std::make_unique<call_cards::MigrationCards>(input);
+}
+
+}  // namespace orrery::scene
