@@ -19,7 +19,11 @@ struct BusyTime {
 void count_observation(Activity& activity, const Observation& one) {
   using enum Observation::Type;
   NodeActivity& node = activity.nodes[index(one.node)];
-  const auto link = [&]() -> LinkActivity& { return activity.links[{one.node, one.peer}]; };
+  const auto link = [&]() -> LinkActivity& {
+    LinkActivity& found = activity.links[{one.node, one.peer}];
+    found.latest = one.time;
+    return found;
+  };
   switch (one.type) {
     case call_sent:
       ++link().sent;
@@ -79,6 +83,7 @@ LinkActivity& LinkActivity::operator+=(const LinkActivity& other) {
   late_answers += other.late_answers;
   endings += other.endings;
   messages += other.messages;
+  latest = std::max(latest, other.latest);
   return *this;
 }
 

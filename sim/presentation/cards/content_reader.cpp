@@ -86,6 +86,7 @@ Content ContentReader::at(const run_file::Frame& frame) {
   add_client_requests(input, generic_->activity, content);
   add_flights(input, scenario_ ? scenario_->show.hide : std::vector<std::string>(), generic_->flights, content);
   for (const auto& contributor : contributors_) contributor->add(frame, content);
+  fill_empty_cards(input, content);
   mark_faulty_nodes(input, content);
   add_steady_state(input, content);
   return content;

@@ -131,6 +131,7 @@ void add_declared_cards(const CardInput& input, const CardTallies& tallies, Cont
     const std::string epoch_name = epoch == kind.fields.end() ? "" : phrase::spaced(epoch->text());
     for (const NodeId& node : group.nodes) {
       Card& card = content.nodes[index(node)];
+      if (group.nodes.size() == 1 && card.state.ink == Ink::in_charge) card.state.ink = Ink::quiet;
       if (const auto* shown = epoch_name.empty() ? nullptr : input.state(node).field(epoch->id()))
         card.state.text += fmt::format("{}{} {}", card.state.text.empty() ? "" : ", ", epoch_name, shown->value);
       for (const CardPart& declared : kind.card)

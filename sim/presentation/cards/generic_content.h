@@ -43,11 +43,9 @@ void add_client_requests(const CardInput& input, ActivityReader& reader, Content
 void add_flights(const CardInput& input, const std::vector<std::string>& hidden, std::vector<Flight>& known,
                  Content& content);
 
-// These two follow the patterns' contributors.
+// These follow the patterns' contributors.
+void fill_empty_cards(const CardInput& input, Content& content);
 void mark_faulty_nodes(const CardInput& input, Content& content);
 void add_steady_state(const CardInput& input, Content& content);
-
-// "time out", "are rejected"
-std::string_view failure_verb(Ending ending);
 
 }  // namespace orrery::scene

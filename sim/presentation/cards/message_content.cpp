@@ -1,5 +1,6 @@
 // What moves between the cards: measured traffic, and single messages with their names.
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -15,7 +16,7 @@ namespace {
 Text flight_name(const run_file::RunFile& file, const run_file::Event& end, MessageLook look) {
   if (end.record.name == ServiceCall::name.id()) {
     const std::string_view attempt = detail_of(end, "attempt");
-    if (attempt == "1") return {std::string(detail_of(end, "operation")), Ink::serving};
+    if (attempt == "1") return {phrase::spaced(detail_of(end, "operation")), Ink::serving};
     return {fmt::format("retry, attempt {}", attempt), Ink::undecided};
   }
   if (end.record.name == ServiceAnswer::name.id()) {
@@ -76,18 +77,41 @@ void add_traffic(const CardInput& input, Content& content) {
     const bool are_calls = link.calls() > link.messages.total() || link.sent + link.arrived > 0;
     const double rate = input.activity.rate(are_calls ? link.calls() : link.messages.total());
     if (rate <= 0 || !input.runs(from)) continue;
+    // A node that is down fetches no events, and a caller may not have tried it yet.
+    if (!input.state(to).up && (link.latest <= input.state(to).since || (!are_calls && link.messages.failed() < 3)))
+      continue;
     const bool is_broken = !input.state(to).up || is_cut(from, to) || (are_calls && is_cut(to, from));
     const double share = is_broken ? 1 : (are_calls ? link.endings : link.messages).failing();
     content.traffic.push_back({from, to, rate, share * rate});
+  }
+  // A stream holds its messages back until the partition heals, so they have no Records yet.
+  std::map<std::pair<NodeId, NodeId>, std::int64_t> held;
+  for (const run_file::MessageUnderWay& message : input.frame.messages)
+    if (message.sent > input.activity.from && message.sent <= input.activity.until &&
+        is_cut(message.from, message.to) && input.runs(message.from) &&
+        !input.activity.links.contains({message.from, message.to}) && message.name != ServiceAnswer::name.id())
+      ++held[{message.from, message.to}];
+  for (const auto& [ends, count] : held) {
+    const double rate = input.activity.rate(count) / input.activity.weight;
+    content.traffic.push_back({ends.first, ends.second, rate, rate});
   }
 }
 
 void add_flights(const CardInput& input, const std::vector<std::string>& hidden, std::vector<Flight>& known,
                  Content& content) {
   constexpr std::size_t kNamedMax = 400;  // more names than this could not be drawn anyway
-  const bool are_named = input.frame.messages.size() <= kNamedMax;
-  content.flights.reserve(input.frame.messages.size());
-  for (const run_file::MessageUnderWay& message : input.frame.messages) {
+  constexpr Duration kStuck = Duration::milliseconds(400);
+  // Of the messages that are stuck between two nodes, one stands for all.
+  std::set<std::pair<NodeId, NodeId>> stuck;
+  std::vector<run_file::MessageUnderWay> messages = input.frame.messages;
+  std::erase_if(messages, [&](const run_file::MessageUnderWay& message) {
+    if (!input.state(message.from).up && message.is_lost) return true;
+    return message.arrives - message.sent > kStuck &&
+           (!input.state(message.from).up || !stuck.emplace(message.from, message.to).second);
+  });
+  const bool are_named = messages.size() <= kNamedMax;
+  content.flights.reserve(messages.size());
+  for (const run_file::MessageUnderWay& message : messages) {
     const auto found = std::ranges::lower_bound(known, message.ends, {}, &Flight::ends);
     const bool is_known = are_named && found != known.end() && found->ends == message.ends;
     content.flights.push_back(is_known ? *found : flight_of(input.file, message, hidden, are_named));

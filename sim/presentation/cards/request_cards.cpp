@@ -27,6 +27,7 @@ constexpr EndingWords kEndingWords[kEndingCount] = {{"succeed", "succeeded"},
                                                     {"cannot connect", "lost its connection"},
                                                     {"fail fast", "failed fast"},
                                                     {"are throttled", "was throttled"}};
+std::string_view failure_verb(Ending ending) { return kEndingWords[static_cast<std::size_t>(ending)].present; }
 std::string_view past_tense(Ending ending) { return kEndingWords[static_cast<std::size_t>(ending)].past; }
 
 std::string failure_text(const Endings& endings) {
@@ -75,12 +76,10 @@ void show_server(const CardInput& input, const ServerLoad& load, Card& card) {
                    static_cast<double>(load.waiting)};
   if (load.is_overloaded()) card.parts.push_back(queue);
   const Endings& endings = load.incoming.endings;
-  const std::string rate = phrase::rate(input.activity.rate(load.incoming.calls()));
   if (load.incoming.arrived > 0 && endings.failing() > kNotableFailures)
     card.parts.push_back({.label = {failure_text(endings), Ink::refusing}});
-  else if (card.parts.empty() && load.workers == 0 && load.incoming.arrived > 0)
-    card.parts.push_back({.label = {fmt::format("serves {}", rate)}});
-  if (load.workers > 0) card.parts.push_back(workers_part(load, input.activity.is_sparse));
+  if (load.workers > 0 && (load.is_overloaded() || 4 * load.busy_mean >= static_cast<double>(load.workers)))
+    card.parts.push_back(workers_part(load, input.activity.is_sparse));
   if (load.waiting > 0 && !load.is_overloaded()) card.parts.push_back(queue);
 }
 
@@ -165,7 +164,22 @@ std::string failing_sentence(const Endings& endings, const std::string& whose) {
 
 }  // namespace
 
-std::string_view failure_verb(Ending ending) { return kEndingWords[static_cast<std::size_t>(ending)].present; }
+void fill_empty_cards(const CardInput& input, Content& content) {
+  for (const CardGroup& group : input.groups) {
+    const auto fill = [&](Card& card, std::span<const NodeId> nodes) {
+      if (!card.parts.empty()) return;
+      const ServerLoad load = server_load(input, group, nodes);
+      if (load.incoming.arrived > 0)
+        card.parts.push_back({.label = {"receives " + phrase::rate(input.activity.rate(load.incoming.calls()))}});
+      else if (load.workers > 0 && load.busy == 0 && input.activity.weight == 1)
+        card.parts.push_back({.label = {"no requests"}});
+      if (load.workers > 0 && (input.activity.is_sparse ? load.busy > 0 : load.busy_mean >= 1))
+        card.parts.push_back(workers_part(load, input.activity.is_sparse));
+    };
+    for (const NodeId& node : group.nodes) fill(content.nodes[index(node)], {&node, 1});
+    if (group.nodes.size() > 1) fill(content.groups[group.name], group.nodes);
+  }
+}
 
 void add_server_load(const CardInput& input, Content& content) {
   for (const CardGroup& group : input.groups) {
@@ -227,13 +241,10 @@ void add_steady_state(const CardInput& input, Content& content) {
   const bool is_troubled = std::ranges::any_of(
       content.conditions, [](const Condition& condition) { return condition.rank <= Condition::Rank::failing; });
   std::string text;
-  if (!all.latencies.empty() && !is_troubled) {
-    const std::string median = median_text(all.latencies);
-    text = all.endings.failing() > kNotableFailures ? "Requests succeed again"
-           : input.activity.is_sparse
-               ? "Requests succeed"
-               : fmt::format("{} succeed, typically in {}",
-                             all.endings.failed() == 0 ? "Requests" : "Nearly all requests", median);
+  if (all.endings.total() > 0 && !is_troubled) {
+    text = all.endings.failing() > kNotableFailures ? "Some recent requests failed"
+           : all.endings.failed() > 0               ? "Nearly all requests succeed"
+                                                    : "Requests succeed";
   } else if (content.conditions.empty()) {
     const auto running = std::ranges::count(input.frame.state.nodes, true, &run_file::NodeState::up);
     text = running == 0 ? "The system is about to start"

@@ -16,7 +16,7 @@ struct RateSign {
   Name event;
   Ink ink;
   std::string_view label;          // with the rate
-  std::string_view sentence = {};  // with the group
+  std::string_view sentence = {};  // with the group, and the share of its attempts
 };
 constexpr RateSign kRateSigns[] = {
     {ambassador::kRequestDenied, Ink::refusing, "denies {}", "{} denies callers that are not authorized"},
@@ -28,7 +28,7 @@ constexpr RateSign kRateSigns[] = {
     {calls::kNoHost, Ink::refusing, "no healthy host, {}", "{} has no healthy host to call"},
     {calls::kBudgetRefused, Ink::undecided, "budget denies retries, {}", "The retry budget of {} holds retries back"},
     {calls::kFellBack, Ink::undecided, "fallback {}", "{} answers with a fallback"},
-    {calls::kHedged, Ink::undecided, "hedges {}", "{} hedges slow calls with a second request"},
+    {calls::kHedged, Ink::undecided, "hedges {}", "{} hedges the slowest {} of calls with a second request"},
     {ambassador::kConnectFailed, Ink::refusing, "cannot connect, {}"},
     {ambassador::kConnectionOpened, Ink::slow, "handshakes {}", "{} pays a handshake for each new connection"},
     {service::kRequestExpired, Ink::slow, "drops {} as expired"},
@@ -97,7 +97,10 @@ class PolicyCards final : public Contributor {
     const auto count = [&](std::span<const NodeId> nodes) { return now.activity.count(sign.event, nodes); };
     if (count(now.group.nodes) == 0) return;
     now.show(now.group, sign.label, sign.ink, count);
-    if (!sign.sentence.empty()) now.say(fmt::format(fmt::runtime(sign.sentence), now.group.name));
+    if (!sign.sentence.empty())
+      now.say(fmt::format(
+          fmt::runtime(sign.sentence), now.group.name,
+          phrase::percent(ratio_of(count(now.group.nodes), now.activity.count(calls::kAttempted, now.group.nodes)))));
   }
 
   void show_update(const Moment& now) const {

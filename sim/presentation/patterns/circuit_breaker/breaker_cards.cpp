@@ -167,7 +167,7 @@ class BreakerCards final : public Contributor {
     for_each_card(*link.from, frame, content, [&](Card& card, std::span<const NodeId> nodes) {
       const BreakerView& view =
           nodes.size() > 1 ? worst : *std::ranges::lower_bound(views, nodes[0], {}, &BreakerView::caller);
-      if (!is_subject && card.state.text == "breaker closed") card.state = {};
+      if (card.state.text == "breaker closed") card.state = {};
       if ((view.calls > 0 || view.phase.countsProbes) && (is_subject || !view.is_closed()))
         put_first(card, window_part(view, link.settings));
     });
@@ -177,7 +177,7 @@ class BreakerCards final : public Contributor {
     if (alike < std::ssize(views)) {
       note.breaker = LinkNote::Switch::half_open;
       note.label.text = fmt::format("{} of {} breakers {}", alike, views.size(), breaker_state_text(worst.phase.state));
-    } else if (worst.phase.state != BreakerState::closed) {
+    } else if (is_subject || worst.phase.state != BreakerState::closed) {
       note.label.text = switch_text(link, worst, frame);
     }
     content.links.insert(content.links.begin(), std::move(note));
