@@ -173,10 +173,14 @@ class Annealer {
       const GroupLink& link = links_[i];
       const Rect &from = areas[link.from], &to = areas[link.to];
       const int advance = cells_[link.to].column - cells_[link.from].column;
-      const double side = advance == 0 ? 0 : advance > 0 ? 0.5 : -0.5, weight = link.carries_data ? 1 : 0.4;
+      const double side = advance == 0  ? 0
+                          : advance > 0 ? 0.5
+                                        : -0.5,
+                   weight = link.carries_data && !link.is_background ? 1 : 0.5;
       const Segment line =
           segments_[i] = {from.centre() + Vec2{side * from.width, 0}, to.centre() - Vec2{side * to.width, 0}};
-      if (link.carries_data && advance <= 0) flaws += advance == 0 ? 0.9 : 1.8;
+      if (link.carries_data && advance <= 0) flaws += weight * (advance == 0 ? 0.9 : 1.8);
+      if (advance == 0 && std::max(to.y - from.bottom(), from.y - to.bottom()) < gap_ * 0.45) flaws += weight;
       flaws += weight * 1.3 * std::max(0, std::abs(advance) - 1);
       const double rise = std::abs(line.to.y - line.from.y) / room_.y;
       untidiness += weight * (rise * rise + (advance != 0 && rise > 0.002 ? 0.05 : 0));
@@ -184,7 +188,7 @@ class Annealer {
       for (const Rect& box : areas)
         if (&box != &from && &box != &to && line.meets(box)) flaws += 4 * weight;
       for (std::size_t other = 0; other < i; ++other)
-        if (line.crosses(segments_[other])) flaws += links_[other].carries_data ? weight : 0.4;
+        if (line.crosses(segments_[other])) flaws += links_[other].carries_data ? 2 * weight : 0.8;
     }
     for (std::size_t i = 0; i < order_.size(); ++i) {
       if (is_origin_[i]) untidiness += 0.5 * (cells_[i].column - 1);

@@ -13,7 +13,7 @@ namespace orrery::scene {
 struct Arrangement {
   std::vector<Rect> areas = {};
   bool fits = false;
-  double flaws = 0;  // lines that run backwards, cross, or meet a box; a crossing counts 1
+  double flaws = 0;  // lines that run backwards, cross, or meet a box; about 1 or 2 each
 };
 
 // The same input gives the same result. `gap` is the least distance of two columns.

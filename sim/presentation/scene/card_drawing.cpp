@@ -74,11 +74,15 @@ double height_wanted(const std::string& title, const Card& card, double width) {
 }
 
 Card card_of(const Place& place, const SceneGroup& group, const Content& content) {
-  if (place.nodes.size() == 1) return content.nodes[index(place.nodes.front())];
   if (place.nodes.size() == group.nodes.size()) {
     const auto found = content.groups.find(group.name);
-    return found == content.groups.end() ? Card{} : found->second;
+    Card card = place.nodes.size() == 1         ? content.nodes[index(place.nodes.front())]
+                : found == content.groups.end() ? Card{}
+                                                : found->second;
+    if (card.state.text.empty()) card.state.text = group.kind;
+    return card;
   }
+  if (place.nodes.size() == 1) return content.nodes[index(place.nodes.front())];
   const auto ink = [&](NodeId node) { return content.nodes[index(node)].state.ink; };
   // The dots show the other members.
   const NodeId shown = std::ranges::min(place.nodes, {}, [&](NodeId node) {

@@ -120,7 +120,10 @@ void draw_grounds(const Drawing& drawing) {
     if (wall < walls.size())
       is_drawn[wall] = true;
     else
-      draw_ground(drawing.sheet, block.area, group, {block.has_heading ? group.name : ""});
+      draw_ground(drawing.sheet, block.area, group,
+                  {!block.has_heading   ? ""
+                   : group.kind.empty() ? group.name
+                                        : fmt::format("{} ({})", group.name, group.kind)});
   }
   for (std::size_t wall = 0; wall < walls.size(); ++wall)
     if (!is_drawn[wall]) draw_fences(drawing, walls[wall]);

@@ -80,7 +80,7 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
   }
   if (lines.empty() || (whole.rate == 0 && notes.empty() && drawing.content.walls.empty())) lines = {whole};
   for (Line& line : lines) {
-    line.is_minor = !link.carries_data;
+    line.is_minor = !link.carries_data || (link.is_background && !line.is_failing());
     for (const LinkNote* note : notes) {
       if (note->endpoint != kNoNode && !line.to.has(note->endpoint) && !line.from.has(note->endpoint)) continue;
       const bool is_partial = note->endpoint != kNoNode && line.to.has(note->endpoint) && line.to.nodes.size() > 1;

@@ -37,7 +37,9 @@ class Planner {
     };
     for (const GroupLink& link : survey.links)
       if (std::max(position(link.from), position(link.to)) < shown_.size())
-        links_.push_back({position(link.from), position(link.to), link.carries_data});
+        // A background job stands behind the groups that it works on.
+        links_.push_back(link.is_background ? GroupLink{position(link.to), position(link.from), true, true}
+                                            : GroupLink{position(link.from), position(link.to), link.carries_data});
   }
 
   Plan best() {

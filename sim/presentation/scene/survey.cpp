@@ -34,6 +34,20 @@ void add_links(Survey& survey, const std::vector<gui::LayoutLink>& links) {
   }
 }
 
+void mark_if_background(Survey& survey, std::size_t group) {
+  const auto senders_to = [&](std::size_t target) {
+    return std::ranges::count_if(survey.links,
+                                 [&](const GroupLink& link) { return link.carries_data && link.to == target; });
+  };
+  const auto is_shared = [&](const GroupLink& link) {
+    return link.carries_data && link.from == group && senders_to(link.to) > 1;
+  };
+  if (senders_to(group) > 0 || std::ranges::count_if(survey.links, is_shared) < 2) return;
+  std::erase_if(survey.links,
+                [&](const GroupLink& link) { return !link.carries_data && (link.from == group || link.to == group); });
+  for (GroupLink& link : survey.links) link.is_background |= link.from == group;
+}
+
 Survey structure_of(const gui::LayoutInput& input, const Scenario* scenario) {
   Survey survey;
   for (std::uint32_t i = 0; i < input.nodes.size(); ++i) {
@@ -64,6 +78,10 @@ Survey structure_of(const gui::LayoutInput& input, const Scenario* scenario) {
     const NodeKind& kind = *declared->kind;
     group.is_hidden = std::ranges::count(scenario->show.hide, group.name) > 0;
     group.are_clients = kind.has_operations && !kind.consumer;
+    if (!group.are_clients && std::ranges::count(scenario->patterns, kind.pattern) > 0 &&
+        kind.name.find(group.name) == std::string::npos && group.name.find(kind.name) == std::string::npos)
+      group.kind = kind.name;
+    if (!group.are_clients) mark_if_background(survey, &group - survey.groups.data());
     if (group.are_clients || is_proxy(kind)) {
       group.interest = group.are_clients ? -2 : 0;
       continue;
@@ -114,6 +132,7 @@ void weigh(SceneGroup& group, const std::vector<gui::FaultSpan>& faults, const s
   };
   group.is_uniform = !is_singled_out && std::ranges::none_of(samples, states_differ);
   group.interest += (is_singled_out ? 3 : group.is_uniform ? 0 : 1) + (group.set_size > 0 ? 2 : 0);
+  if (group.is_uniform && group.nodes.size() > 8) --group.interest;
 }
 
 // A session with a broker is declared by the client, whichever way its messages flow.

@@ -15,6 +15,7 @@ struct SceneGroup {
   std::vector<NodeId> nodes = {};                   // consecutive
   std::vector<std::string> names = {}, zones = {};  // of the nodes
   std::vector<NodeId> cut_off = {};                 // the smaller side of the first partition that divides it
+  std::string kind = {};                            // shown on a card without a state; empty where the name says it
   bool is_hidden = false;
   bool are_peers = false;  // its nodes exchange messages
   bool are_clients = false;
@@ -30,6 +31,7 @@ struct SceneGroup {
 struct GroupLink {
   std::size_t from = 0, to = 0;  // in Survey::groups
   bool carries_data = true;      // false: one group only consults or controls the other
+  bool is_background = false;    // of a job that copies or compares data among groups that others call
 };
 
 struct Survey {
