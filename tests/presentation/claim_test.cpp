@@ -164,6 +164,28 @@ TEST_CASE("claim: a bound colours the value only during its window") {
   CHECK(reading_at(claim, Instant::at(1900_ms)).ink == Ink::serving);
 }
 
+TEST_CASE("claim: the cost of a fault leaves out the start-up, and compares the groups of the result") {
+  const Claim claim = ClaimedRun("leader-election/three-algorithms").claim();
+  CHECK(reading_at(claim, Instant::at(2_s)).value == "0 s");
+  CHECK(reading_at(claim, Instant::at(2100_ms)).value == "100 ms");
+  CHECK(reading_at(claim, claim.end).caption == "total time without a leader in raft (from 2 s on)");
+  REQUIRE(claim.peers.size() == 2);
+  CHECK(claim.peers[0].scope == "bully");
+}
+
+TEST_CASE("claim: a violation is in the headline only once it has happened") {
+  const ClaimedRun run("leader-election/bully-partition");
+  ContentReader reader(run.file);
+  run_file::FrameReader frames(run.file);
+  const Instant violated = run.file.violations().front().time;
+  const auto has_loss = [&](Instant time) {
+    return std::ranges::count(reader.at(frames.at(time)).conditions, Condition::Rank::loss, &Condition::rank) > 0;
+  };
+  CHECK_FALSE(has_loss(violated - 1_ms));
+  CHECK(has_loss(violated));
+  CHECK(has_loss(run.file.reached()));
+}
+
 TEST_CASE("claim: it is chosen by show, result, expect and the system, in this order") {
   std::string text;
   const auto claimed_with = [&](const char* line) { return claimed_figure(hanging_system(text += line)).subject; };

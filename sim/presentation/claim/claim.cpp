@@ -53,8 +53,16 @@ Claim unmeasured_claim(const run_file::RunFile& file, const Scenario& scenario, 
     if (variant.id == scenario.variant && !variant.title.empty()) claim.name = variant.title;
   if (figure.of && measured_nodes(scenario, figure) != measured_nodes(scenario, figure_named(figure.subject)))
     claim.scope = figure.of->text();
-  if (caption_of(*claim.metric).aggregation == Aggregation::since && figure.during)
-    claim.begin = gui::instantOf(file, figure.during->begin).value_or(claim.end);
+  // The cost of a fault leaves out that of the start-up, such as the first election.
+  const Caption caption = caption_of(*claim.metric);
+  const bool is_cost = caption.aggregation == Aggregation::total && caption.better == Better::lower;
+  if (figure.during &&
+      (caption.aggregation == Aggregation::since || (is_cost && !figure.during->begin.fault.empty()))) {
+    claim.begin = gui::instantOf(file, figure.during->begin).value_or(Instant::start());
+    // An earlier fault, such as one that the user injected, counts too.
+    for (const run_file::Event& first : file.events_of(RecordKind::fault_began, kNoName, RecordId{1}, is_cost ? 1 : 0))
+      claim.begin = std::min(claim.begin, first.record.time);
+  }
   return claim;
 }
 
@@ -81,11 +89,11 @@ std::optional<gui::ExpectedBound> bound_of(const Claim& claim, const run_file::R
     const auto found = gui::boundOf(file, scenario, expectation);
     if (!found) continue;
     gui::ExpectedBound bound = *found;
-    if (aggregation == Aggregation::total) {
+    if (aggregation == Aggregation::total && bound.from >= claim.begin) {
       const double before = claim.values[claim.index_at(bound.from)].value_or(0);
       bound.bound = bound.bound.value_or(0) + before;
       if (before > 0) bound.figure += " more";
-    } else if (aggregation != Aggregation::trailing && bound.from != claim.begin) {
+    } else if (!claim.trailing && bound.from != claim.begin) {
       continue;
     }
     if (is_goal(*claim.metric, bound)) return bound;
@@ -201,6 +209,9 @@ Reading reading_at(const Claim& claim, Instant time) {
   const Caption declared = caption_of(*claim.metric);
   std::string period =
       declared.aggregation == Aggregation::level || declared.text.starts_with("total") ? "" : " so far";
+  if (claim.begin > Instant::start())
+    period = fmt::format(" (from {} on)",
+                         short_figure(MetricUnit::duration, static_cast<double>(claim.begin.nanoseconds())));
   if (claim.trailing) period = fmt::format(" (last {})", exact_text(*claim.trailing));
   if (claim.is_stalled[position])
     return {"none",

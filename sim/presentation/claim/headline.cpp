@@ -140,7 +140,10 @@ std::string headline_of(const ContentReader& reader, const Content& content) {
   const bool has_reaction =
       take(Rank::transition, room(), any) || (!has_loss && take(Rank::steady, room(), is_of_pattern));
   for (const Rank rank : {Rank::failing, Rank::fault, Rank::transition}) take(rank, kUsualLength, any);
-  if (chosen.size() < 2 && !has_loss) take(Rank::steady, kUsualLength, is_of_pattern);
+  if (chosen.size() == 1 && !has_loss)
+    take(Rank::steady, kUsualLength, [&](const Condition& condition) {
+      return is_of_pattern(condition) && condition.group != chosen.front().group;
+    });
   // That requests succeed would only distract from a claim about something else.
   if (chosen.size() < 2 && (is_about_requests || !has_reaction))
     take(Rank::steady, kUsualLength, [](const Condition& condition) { return condition.group.empty(); });

@@ -92,7 +92,10 @@ class TrailingSampler final : public Sink {
   void on_finish(Instant /*end*/) override {
     constexpr double kRecordsFed = 2e6;
     const Duration window = suitable_window();
-    claim_.trailing = like_ != nullptr ? like_->trailing : window;
+    if (like_ != nullptr)
+      claim_.trailing = like_->trailing;
+    else if (is_of_operations() || own_requests_ + other_requests_ >= 40)
+      claim_.trailing = window;  // most windows of a few requests would be empty
     const double share_fed = is_of_operations() ? window.seconds() / std::max(claim_.end.seconds(), 1e-9) : 0.5;
     divide_run(claim_, std::clamp(kRecordsFed / (share_fed * static_cast<double>(records_.size() + 1)), 60.0, 500.0));
     sample_all();

@@ -2,6 +2,7 @@
 #include <array>
 #include <cmath>
 #include <limits>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -93,7 +94,8 @@ class TimelineDrawing {
                          .symbol = picture::Symbol::diamond,
                          .tip = mark.text,
                          .event = mark.event});
-      if (previous < 0) add_plot_label("violation", at, {Ink::refusing}, true);
+      taken_.emplace_back(Point{at.x - 3, at.y}, 6);
+      if (previous < 0) add_plot_label("first violation", at, {Ink::refusing}, true);
       previous = at.x;
     }
     tag("line");
@@ -194,7 +196,8 @@ class TimelineDrawing {
   // As near to the point as possible, and off the lines and the playhead if there is room.
   bool add_plot_label(const std::string& text, Point near, Colour colour, bool prefers_left, picture::Font font = {}) {
     const double width = picture::text_width(text, font), playhead = x_of(view_.time);
-    std::vector<double> xs{near.x + 10, near.x - 10 - width, 3}, ys{near.y, near.y - 9, near.y + 9, kTop, bottom_};
+    std::vector<double> xs{near.x + 10, near.x - 10 - width, 3},
+        ys{near.y, near.y - 9, near.y + 9, near.y - 16, near.y + 16, kTop, bottom_};
     for (const auto& [at, other_width] : taken_) {
       if (at.y < kTop || at.y > bottom_) continue;
       xs.insert(xs.end(), {at.x + other_width + 16, at.x - 16 - width});
@@ -233,8 +236,10 @@ class TimelineDrawing {
                        .size = std::min(4.0, (right - left) / 2),
                        .tip = fmt::format("{}: {}", to_text(bar.from), bar.tip),
                        .event = bar.event});
+    const bool is_repeat = std::exchange(previous_label_, bar.label) == bar.label;
     for (const bool is_inside : {true, false})
       for (const std::string& text : {bar.label, bar.noun}) {
+        if (is_repeat && !is_inside) return;
         const double x = is_inside ? left + 6 : right + 4, end = x + picture::text_width(text, kBold) + 4;
         if (end <= std::min(limit, is_inside ? right : limit) &&
             add_label(text, {x, y}, {ink}, kBold, is_inside ? 0 : 1))
@@ -295,7 +300,7 @@ class TimelineDrawing {
     for (std::size_t i = claim.index_at(view_.span.from), last = claim.index_at(until); i <= last; ++i) {
       if (const auto value = plotted_value(claim, i)) {
         extend({x_of(claim.time_of(i)), y_of(*value)});
-      } else if (!points.empty()) {
+      } else if (!points.empty() && x_of(claim.time_of(i)) > points.back().x + 8) {  // a narrower gap is bridged
         end_at(claim.time_of(i));
         points.clear();
       }
@@ -330,7 +335,7 @@ class TimelineDrawing {
   std::vector<Shape> shapes_, labels_;
   std::vector<std::pair<Point, double>> taken_;  // each label and its width
   std::vector<Point> plotted_;
-  std::string summary_;
+  std::string summary_, previous_label_;
 };
 
 }  // namespace
