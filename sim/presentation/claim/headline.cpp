@@ -1,6 +1,7 @@
 #include "presentation/claim/headline.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 
 #include <fmt/format.h>
@@ -14,8 +15,8 @@ namespace orrery::scene {
 
 namespace {
 
-// The group of a condition that quotes the narration. No real group can have this name.
-constexpr std::string_view kNarratedGroup = "(narration)";
+// The groups of conditions that quote the narration or recall a fault. No real group can have these names.
+constexpr std::string_view kNarratedGroup = "(narration)", kPastFaultGroup = "(past fault)";
 
 class NarrationContributor final : public Contributor {
  public:
@@ -24,12 +25,22 @@ class NarrationContributor final : public Contributor {
   void refresh() override {
     const auto first = std::ranges::find(marks_.all(), gui::MarkKind::violation, &gui::Mark::kind);
     if (first != marks_.all().end()) violation_ = *first;
+    faults_ = fault_bars(file_, marks_, Instant::max());
+    std::erase_if(faults_, [](const FaultBar& fault) { return fault.from == fault.to; });
   }
 
   void add(const run_file::Frame& frame, Content& content) override {
     const bool has_loss = std::ranges::count(content.conditions, Condition::Rank::loss, &Condition::rank) > 0;
     if (violation_ && violation_->event <= frame.event && !has_loss)
       content.conditions.push_back({Condition::Rank::loss, violation_text(*violation_)});
+
+    const FaultBar* last = nullptr;
+    for (const FaultBar& fault : faults_)
+      if (fault.event <= frame.event && (last == nullptr || fault.to > last->to)) last = &fault;
+    if (last != nullptr && last->to < frame.time)
+      content.conditions.push_back({Condition::Rank::steady,
+                                    fmt::format("The {} ended at {}", last->label, time_text(last->to)),
+                                    std::string(kPastFaultGroup)});
 
     const Duration recent = file_.info().end.since_start() / 15;
     for (auto mark = std::ranges::upper_bound(marks_.all(), frame.event, {}, &gui::Mark::event);
@@ -50,7 +61,7 @@ class NarrationContributor final : public Contributor {
 
  private:
   static std::string time_text(Instant time) {
-    return to_text(time, Duration::milliseconds(time.seconds() < 10 ? 10 : 100));
+    return fmt::format("{} s", std::floor(time.seconds() * 100 + 1e-6) / 100);
   }
 
   static std::string violation_text(const gui::Mark& mark) {
@@ -72,6 +83,7 @@ class NarrationContributor final : public Contributor {
   const run_file::RunFile& file_;
   const gui::Marks& marks_;
   std::optional<gui::Mark> violation_;
+  std::vector<FaultBar> faults_;  // those that last
 };
 
 // How much each group has to do with the point of the scenario.
@@ -106,7 +118,7 @@ std::string headline_of(const ContentReader& reader, const Content& content) {
     is_about_requests = &family_of(*find_metric(figure.subject)) == &operation_metrics;
   }
   relevance[""] = -1;
-  relevance[std::string(kNarratedGroup)] = -2;
+
   std::ranges::stable_sort(candidates, {}, [&](const Condition& condition) { return -relevance[condition.group]; });
 
   std::vector<Condition> chosen;
@@ -128,7 +140,7 @@ std::string headline_of(const ContentReader& reader, const Content& content) {
   const auto any = [](const Condition&) { return true; };
   const auto is_narrated = [](const Condition& condition) { return condition.group == kNarratedGroup; };
   const auto is_of_pattern = [&](const Condition& condition) {
-    return !condition.group.empty() && !is_narrated(condition);
+    return !condition.group.empty() && !condition.group.starts_with('(');
   };
 
   // The effect, its cause and the pattern's reaction come before a second sentence of any rank.
@@ -147,6 +159,10 @@ std::string headline_of(const ContentReader& reader, const Content& content) {
   // That requests succeed would only distract from a claim about something else.
   if (chosen.size() < 2 && (is_about_requests || !has_reaction))
     take(Rank::steady, kUsualLength, [](const Condition& condition) { return condition.group.empty(); });
+  // It explains a recovery, or failures that outlast their cause.
+  if ((chosen.size() < 2 && !has_reaction && !has_loss) || (!chosen.empty() && chosen.front().rank == Rank::failing))
+    take(Rank::steady, kThreeSentencesMax,
+         [](const Condition& condition) { return condition.group == kPastFaultGroup; });
   if (chosen.size() < 2 && !has_reaction) take(Rank::steady, kUsualLength, is_narrated);
   if (chosen.empty()) return "No fault is active.";
 
