@@ -26,13 +26,16 @@ picture::Diagram thumbnailOf(const Scenario& scenario) {
   return scene::outline_of(scenario, {kThumbnailWidth, kThumbnailHeight});
 }
 
-// The scenario of the lesson's first run, for its picture; empty if there is none.
-std::string firstScenarioOf(const std::string& lessonPath) {
+// The scenario that most runs use, since the first often lacks the pattern; empty if there is none.
+std::string mainScenarioOf(const std::string& lessonPath) {
   const std::optional<YamlNode> root = parse_map(read_text_file(lessonPath).value_or(""));
   if (!root) return {};
-  const YamlNode* runs = yaml_at(*root, {"runs"});
-  const YamlNode* name = runs != nullptr && !runs->entries.empty() ? yaml_at(runs->entries.front().value, {"scenario"})
-                                                                   : yaml_at(*root, {"steps", "0", "run", "scenario"});
+  const YamlNode* name = yaml_at(*root, {"steps", "0", "run", "scenario"});
+  std::map<std::string, int> uses;
+  if (const YamlNode* runs = yaml_at(*root, {"runs"}))
+    for (const YamlEntry& run : runs->entries)
+      if (const YamlNode* used = yaml_at(run.value, {"scenario"}))
+        if (const int count = ++uses[used->text]; name == nullptr || count >= uses[name->text]) name = used;
   if (name == nullptr) return {};
   const QFileInfo beside(QFileInfo(qt(lessonPath)).dir(), qt(name->text));
   return beside.isFile() ? beside.filePath().toStdString() : name->text;
@@ -221,7 +224,7 @@ bool GalleryModel::readNext() {
   if (next == entries_.end()) return false;
   GalleryEntry& entry = *next;
   entry.isRead = true;
-  if (const auto scenario = load_scenario(entry.isLesson ? firstScenarioOf(entry.path) : entry.subject.toStdString()))
+  if (const auto scenario = load_scenario(entry.isLesson ? mainScenarioOf(entry.path) : entry.subject.toStdString()))
     entry.thumbnail = thumbnailOf(*scenario);
   else if (!entry.isLesson)
     entry.story = tr("This file has errors. Open it to see them in the editor.");

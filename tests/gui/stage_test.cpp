@@ -6,11 +6,13 @@
 #include <QTest>
 #include <QToolTip>
 
+#include "gui/golden_picture.h"
 #include "gui/run_files.h"
 #include "presentation/ribbon.h"
 #include "presentation/run_scenario.h"
 #include "presentation/text_metrics.h"
 #include "presenters/playback.h"
+#include "support/temporary_folder.h"
 #include "views/common/command_menu.h"
 #include "views/common/look.h"
 #include "views/stage/break_menus.h"
@@ -104,6 +106,29 @@ TEST_CASE("a moving shape is hit only where and while it is visible") {
   CHECK(shapeAt(dot, uniformMapping({}, 2, Instant::at(2_s)), {100, 0}) != nullptr);
   CHECK(shapeAt(dot, uniformMapping({}, 2, Instant::at(2_s)), {0, 0}) == nullptr);
   CHECK(shapeAt(dot, uniformMapping({}, 2, Instant::at(4_s)), {200, 0}) == nullptr);
+}
+
+TEST_CASE("sprites look like the shapes that they stand for, at every scale") {
+  std::vector<picture::Shape> shapes;
+  for (int i = 0; i < 8; ++i) {
+    const double x = 10 + 40.0 * i;
+    const picture::Colour colour{picture::Ink::term, i % 2};
+    shapes.push_back({.points = {{x, 5}, {x + 30, 20 + 5.0 * (i % 3)}}, .fill = colour, .size = 4});
+    shapes.push_back({.form = picture::Form::marker, .points = {{x, 45}}, .fill = colour, .size = 6});
+    shapes.push_back({.form = picture::Form::label, .points = {{x, 65}}, .text = std::to_string(i % 3)});
+  }
+  ShapeSprites sprites;
+  for (const double scale : {1.0, 2.0}) {
+    QImage exact(300, 150, QImage::Format_RGB32);
+    exact.fill(Qt::white);
+    QImage cached = exact.copy();
+    QPainter onExact(&exact), onCached(&cached);
+    ShapeMapping mapping = uniformMapping({}, scale);
+    mapping.visible = exact.rect();
+    paintShapes(onExact, shapes, mapping);
+    sprites.paint(onCached, shapes, mapping);
+    CHECK(test::difference(exact, cached) < 0.01);
+  }
 }
 
 TEST_CASE("the stage paints, describes and explains the crash of a leader") {
@@ -254,7 +279,14 @@ TEST_CASE("a breaker that an operator holds open is open in the scene, on its li
 }
 
 TEST_CASE("what a scenario hides is not drawn until it is asked for") {
-  OnStage on("leader-election/leader-crash", 500_ms, {"--until", "1s", "--set", "show.hide=[client]"});
+  const test::TemporaryFolder folder;
+  OnStage on(folder.write("hidden.yaml", R"(
+orrery: 1
+run_for: 1s
+system: { client: { kind: client, calls: { web: {} } }, web: { kind: service } }
+show: { hide: [client] }
+)"),
+             500_ms);
   CHECK_FALSE(on.stage.placeOf(on.node("client-1")));
   on.stage.setHiddenShown(true);
   CHECK(on.stage.placeOf(on.node("client-1")));

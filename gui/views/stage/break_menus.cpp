@@ -26,13 +26,16 @@ namespace orrery::gui {
 
 namespace {
 
-// The event that Why? explains: the node's latest change, or the latest fault that hit it.
-std::optional<RecordId> latestChangeOf(NodeId node, const Marks& marks, RecordId now) {
+// The event that Why? explains: the node's latest narrated change or fault, or else its latest change of any field.
+std::optional<RecordId> latestChangeOf(NodeId node, const Marks& marks, const run_file::Frame& frame) {
+  const RecordId now = frame.event;
   RecordId latest{};
   for (const Mark& mark : marks.all())
     if (mark.node == node && mark.event <= now) latest = mark.event;
   for (const FaultSpan* fault : marks.inForce(now))
     if (std::ranges::count(fault->hit, node) > 0) latest = std::max(latest, fault->began);
+  if (latest != RecordId{}) return latest;
+  for (const run_file::ShownField& field : frame.state.nodes[index(node)].fields) latest = std::max(latest, field.event);
   return latest == RecordId{} ? std::nullopt : std::optional(latest);
 }
 
@@ -108,7 +111,7 @@ void BreakMenus::openCard(const picture::Subject& subject, const QRectF& beside,
 void BreakMenus::fillForNode(ActionCard& card, const picture::Subject& subject) {
   const NodeId node = subject.node;
   QAction* why = nullptr;
-  if (const auto change = latestChangeOf(node, stage_.marks(), session_.event())) {
+  if (const auto change = latestChangeOf(node, stage_.marks(), session_.frame())) {
     why = card.addAction(tr("&Why?"), this, [this, change] { session_.askWhy(change); });
     why->setToolTip(tr("Show the causes of this node's latest change"));
   }

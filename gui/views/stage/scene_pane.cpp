@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include <QPaintEngine>
+
 #include "presenters/run_session.h"
 #include "views/common/look.h"
 
@@ -92,6 +94,20 @@ void ScenePane::zoomBy(double factor, QPointF fixed) {
   zoom_ = wanted;
 }
 
+void ScenePane::panBy(QPointF pixels) {
+  corner_ = corner() + pixels;
+  const QRectF inner(size_.width() * 0.1, size_.height() * 0.1, size_.width() * 0.8, size_.height() * 0.8);
+  std::optional<QPointF> shortest;  // that brings a node into the inner area
+  for (std::uint32_t node = 0; node < content_.nodes.size() && shortest != QPointF(); ++node) {
+    const auto place = placeOf(NodeId{node});
+    if (!place) continue;
+    const QPointF way(std::clamp(0.0, inner.left() - place->right(), inner.right() - place->left()),
+                      std::clamp(0.0, inner.top() - place->bottom(), inner.bottom() - place->top()));
+    if (!shortest || way.manhattanLength() < shortest->manhattanLength()) shortest = way;
+  }
+  corner_ = corner() + shortest.value_or(QPointF());
+}
+
 void ScenePane::reveal(NodeId node) {
   const QRectF area({}, size_);
   if (const auto place = placeOf(node); place && !area.contains(*place)) panBy(area.center() - place->center());
@@ -112,8 +128,15 @@ std::optional<QRectF> ScenePane::placeOf(NodeId node) {
 }
 
 void ScenePane::paint(QPainter& painter) {
-  const ShapeMapping placed = mapping();
-  paintShapes(painter, diagram().shapes, placed);
+  panBy({});  // zooming, folding or resizing may have left no node in view
+  // Sprites snap to whole pixels, which only a crowded scene can afford.
+  constexpr std::size_t kExactShapesMax = 800;
+  ShapeMapping placed = mapping();
+  placed.visible = QRectF({}, size_);
+  if (diagram().shapes.size() > kExactShapesMax && painter.paintEngine()->type() == QPaintEngine::Raster)
+    sprites_.paint(painter, diagram().shapes, placed);
+  else
+    paintShapes(painter, diagram().shapes, placed);
   // Scroll indicators show that the scene goes on beyond an edge.
   constexpr double kThickness = 4;
   const QColor ink = colourOf({picture::Ink::quiet, 0, 0.5});

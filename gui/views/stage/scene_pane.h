@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "presentation/scene/scene.h"
-#include "views/common/shape_painter.h"
+#include "views/stage/shape_sprites.h"
 
 namespace orrery::gui {
 
@@ -39,8 +39,8 @@ class ScenePane {
   double zoom() const { return zoom_; }
   // Zooms out only until everything is visible.
   void zoomBy(double factor, QPointF fixed);
-  // Pans only as far as the scene's edges.
-  void panBy(QPointF pixels) { corner_ = corner() + pixels; }
+  // Pans only as far as the scene's edges, and keeps a node in view.
+  void panBy(QPointF pixels);
   void reveal(NodeId node);
   void resetZoom();
 
@@ -65,6 +65,7 @@ class ScenePane {
   std::optional<std::pair<RecordId, Instant>> moment_;  // of content_
   scene::Content content_;
   picture::Diagram diagram_;
+  ShapeSprites sprites_;
 };
 
 }  // namespace orrery::gui

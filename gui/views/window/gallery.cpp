@@ -22,7 +22,7 @@ namespace orrery::gui {
 
 namespace {
 
-constexpr int kCardWidth = 346, kCardHeight = 280, kCardGap = 12;
+constexpr int kCardWidth = 346, kCardHeight = 262, kCardGap = 12;
 
 // One paragraph for each meaning of the query in the glossary.
 QString definitionsHtml(const QString& query) {

@@ -221,6 +221,7 @@ double frame_of_yardstick(const std::string& run_file) {
   std::vector<double> frames;
   for (int frame = 0; frame < kFrames / 4; ++frame) {
     session.seek(kFrom + Duration::milliseconds(16) * frame);
+    open.room().stage().shapes();  // the yardstick only paints
     const double begin = thread_seconds();
     QPainter painter(&canvas);
     items.paint(painter);

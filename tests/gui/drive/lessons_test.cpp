@@ -102,6 +102,7 @@ TEST_CASE("a lecturer leaves the script, crashes a server, and returns to the sa
   CHECK(one.window.room()->session().seenUntil() == asked);
   test::picture(one.window, "lesson-explored");
   test::pressKey("Right");
+  REQUIRE(one.window.room()->session().selectedNode());
   test::pressKey("x");
   REQUIRE(test::waitUntil([&] { return one.window.findChild<ActionCard*>() != nullptr; }));
   test::pressKey("c");
