@@ -6,6 +6,8 @@ orrery_tests(export
 orrery_python_test("export: nginx runs the exported configuration" nginx_test.py)
 set_tests_properties("export: nginx runs the exported configuration" PROPERTIES TIMEOUT 600)
 
+orrery_python_test("export: a moment as SVG" svg_test.py)
+
 foreach(part files browser)
   orrery_python_test("export: lessons, ${part}" lesson_${part}_test.py)
   set_tests_properties("export: lessons, ${part}" PROPERTIES TIMEOUT 900)

@@ -155,7 +155,7 @@ class BrowserTest(ProgramTest):
             browser.value("playScenes(13000)")
             self.assertIn(MARKUP, browser.text(".figures"))
             flights = browser.value("""goTo(5); answer(null); screening.views.flatMap(({ scene, pace }) =>
-                scene.run.followed.filter(([sent, arrives]) => sent >= scene.from && arrives <= scene.to)
+                scene.stage.followed.filter(([sent, arrives]) => sent >= scene.from && arrives <= scene.to)
                     .map(flight => flight.map(time => interpolate(pace.times, pace.watched, time))))""")
             self.assertGreaterEqual(len(flights), 2)
             self.assertGreater(min(arrives - sent for sent, arrives in flights), 500)

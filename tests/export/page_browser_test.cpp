@@ -1,13 +1,15 @@
 // Exported pages in a browser, compared with the models that the window shows.
+#include <cmath>
 #include <fstream>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "export/run_html.h"
-#include "presentation/glyphs.h"
-#include "presentation/patterns/sharding/key_space.h"
-#include "presentation/picture.h"
+#include "presentation/claim/framing.h"
+#include "presentation/scene/scene.h"
+#include "presentation/text_metrics.h"
+#include "presentation/theme.h"
 #include "run_file/causes.h"
 #include "run_file/event_text.h"
 #include "support/browser.h"
@@ -15,6 +17,8 @@
 
 namespace orrery {
 namespace {
+
+const scene::View kLaptopView{1240, 430};
 
 class PageInBrowser {
  public:
@@ -58,7 +62,7 @@ class PageInBrowser {
 
 void check_notes_and_nodes(const nlohmann::json& page, const run_file::RunFile& file) {
   const gui::Marks marks(file);
-  const gui::GlyphReader glyphs(file, marks);
+  scene::Scene scene(file);
   run_file::EventTeller teller(file);
   run_file::FrameReader frames(file);
   nlohmann::json sentences = nlohmann::json::array();
@@ -73,8 +77,11 @@ void check_notes_and_nodes(const nlohmann::json& page, const run_file::RunFile& 
     nlohmann::json chain = nlohmann::json::array();
     for (const run_file::Cause& cause : run_file::chain_of(file, event).causes) chain.push_back(cause.event.record.id);
     CHECK(note.at("chain") == chain);
-    for (const nlohmann::json& node : note.at("captions"))
-      CHECK(node.at(1) == glyphs.glyphOf(node.at(0).get<NodeId>(), frames.after(event)).caption);
+    const Instant time = frames.after(event).time;
+    const scene::Content content = scene.reader().at(frames.at(time));
+    CHECK(note.at("headline") == scene::headline_of(scene.reader(), content));
+    CHECK_THAT(note.at("cards").get<std::string>(), Catch::Contains(scene.draw(content, time, kLaptopView).summary));
+    CHECK(note.at("lag") == "");
   }
 }
 
@@ -84,9 +91,10 @@ TEST_CASE("the page says of every event, sentence, cause and node what the windo
   const auto& election = page.add(test::scenario_of("leader-election/first-election"));
   const auto& trip = page.add(test::scenario_of("circuit-breaker/first-trip"));
   const auto runs = page.ask(1366, 768, R"(page.runs.map((run, k) => {
+    openDetails(EVENTS);
     showEvent(-1);
     element("variants").children[k].click();
-    const { events } = view, { spots } = run.stage, leads = run.notes.find(note => note.tone === "in-charge");
+    const { events } = view, leads = run.notes.find(note => note.tone === "in-charge");
     const revealed = () => [...element("notes").children].filter(row => !row.hidden).length, before = revealed();
     element("ahead").click();
     const all = revealed();
@@ -96,9 +104,12 @@ TEST_CASE("the page says of every event, sentence, cause and node what the windo
     return { before, all, played,
       votes: events.messages.filter(i => events.kind(i).name.includes("Vote") && i < leads.at)
         .map(i => watchedAt(events.time[i]) - watchedAt(events.from[i])),
+      unseen: events.messages.filter(i => events.kind(i).name.includes("Vote") &&
+        !frameAt(run.scene, (events.from[i] + events.time[i]) / 2, 1366).shapes.some(shape => shape.event === i + run.first)),
       sentences: Array.from({ length: run.count }, (_, i) => events.sentence(i)),
       notes: run.notes.map(({ at }) => (showEvent(at), { event: at + run.first, text: element("told").textContent,
-        chain: events.causes(at).map(i => i + run.first), captions: spots.map(spot => [spot.node, glyphOf(spot).caption]) })) };
+        chain: events.causes(at).map(i => i + run.first), headline: element("headline").textContent,
+        cards: element("scene").ariaLabel, lag: element("sampled").textContent })) };
   }))");
   check_notes_and_nodes(runs.at(0), election);
   check_notes_and_nodes(runs.at(1), trip);
@@ -107,11 +118,12 @@ TEST_CASE("the page says of every event, sentence, cause and node what the windo
   CHECK(runs.at(0).at("all") == election.note_count());
   CHECK(runs.at(0).at("played").get<int>() > 3'000);
   CHECK(runs.at(0).at("played").get<int>() < 40'000);
+  CHECK(runs.at(0).at("unseen").empty());
   REQUIRE(runs.at(0).at("votes").size() >= 3);
   for (const nlohmann::json& ms : runs.at(0).at("votes")) CHECK(ms.get<double>() >= 1'000);
 }
 
-TEST_CASE("the page draws the window's diagram, panel and transfers at the moment of its address", "[chromium]") {
+TEST_CASE("the page draws the window's scene, diagram and panel at the moment of its address", "[chromium]") {
   if (test::skip_without_browser()) return;
   PageInBrowser page;
   page.add(test::scenario_of("leader-election/first-election"));
@@ -123,15 +135,31 @@ TEST_CASE("the page draws the window's diagram, panel and transfers at the momen
       fillText.call(this, text, ...rest);
     };
     followAddress("#3.2s&variant=2&narration=off");
-    const { bands, spots } = view.run.stage;
-    return { drawn: drawn.diagram, summary: element("diagram").getAttribute("aria-label"), text: document.body.innerText,
-      lanes: [...element("lanes").querySelectorAll("b")].map(label => label.textContent),
-      moves: valueAt(bands, view.count).map(([from, to]) => [spots[from].node, spots[to].node]) };
+    const { sampled, shapes } = currentScene(1366), cards = drawn.scene.splice(0), wasClosed = element("drawer").hidden;
+    const moved = shapes.filter(shape => shape.motion?.outside === "rests")
+      .map(shape => pixelsOfShape(shape, { ...IN_PIXELS, time: view.now })[0]);
+    followAddress("#3.2s&narration=off&diagram=sharding&panel=sharding");
+    return { sampled, cards, moved, wasClosed, drawn: drawn.scene, summary: element("scene").ariaLabel,
+      text: document.body.innerText, good: cssColour(colour("good")),
+      lanes: [...element("lanes").querySelectorAll("b")].map(label => label.textContent) };
   })())");
   const Instant time = Instant::at(Duration::milliseconds(3'200));
-  const auto moves = gui::KeySpace(file).movesAt(time);
-  REQUIRE_FALSE(moves.empty());
-  CHECK(shown.at("moves") == nlohmann::json(moves));
+  const Instant sampled = Instant::nanoseconds(shown.at("sampled").get<std::int64_t>());
+  CHECK(sampled <= time);
+  CHECK(time - sampled < Duration::milliseconds(400));
+  CHECK(shown.at("wasClosed") == true);
+  CHECK(shown.at("good") == fmt::format("#{:06x}ff", picture::rgb_of({picture::Ink::good}, false)));
+  scene::Scene scene(file);
+  const scene::Content content = scene.reader().at(run_file::FrameReader(file).at(sampled));
+  std::size_t moving = 0;
+  for (const picture::Shape& shape : scene.draw(content, sampled, kLaptopView, {.names_messages = false}).shapes) {
+    if (!shape.text.empty()) CHECK_THAT(shown.at("cards").dump(), Catch::Contains(nlohmann::json(shape.text).dump()));
+    if (!shape.motion || shape.motion->outside != picture::Motion::Outside::rests) continue;
+    const picture::Point by = offset_at(*shape.motion, time).value_or(picture::Point{});
+    const auto at = shown.at("moved").at(moving++).get<std::vector<double>>();
+    CHECK(std::hypot(shape.points[0].x + by.x - at[0], shape.points[0].y + by.y - at[1]) < 0.2);
+  }
+  CHECK(moving > 0);
 
   const auto diagrams = picture::diagrams_of(file);
   REQUIRE_FALSE(diagrams.empty());
@@ -156,7 +184,7 @@ TEST_CASE("the page draws the window's diagram, panel and transfers at the momen
     if (note.who != "fault") CHECK_THAT(text, !Catch::Contains(note.who + " " + note.text));
 }
 
-TEST_CASE("at 390 pixels no sentence is cut, every node is named, and markup stays text", "[chromium]") {
+TEST_CASE("at 390 pixels no sentence is cut, no text is small or too wide, and markup stays text", "[chromium]") {
   if (test::skip_without_browser()) return;
   const std::string markup = "</script><!-- <b id=injected>bold</b> &amp;";
   PageInBrowser page;
@@ -174,13 +202,23 @@ TEST_CASE("at 390 pixels no sentence is cut, every node is named, and markup sta
       const inner = element("told").getBoundingClientRect(), outer = element("sentence").getBoundingClientRect();
       return inner.bottom > outer.bottom + 2 || inner.right > 390 || root.scrollWidth > root.clientWidth;
     });
-    return { story, cut, title: element("title").textContent, injected: !!element("injected"),
-      unnamed: run.stage.spots.filter((_, s) => !currentFit().labels[s]).map(spot => spot.name) };
+    const texts = [], g = element("scene").getContext("2d");
+    g.fillText = (text, x, y, width) => texts.push({ text, width, size: +g.font.match(/([\d.]+)px/)[1] });
+    g.measureText = text => ({ width: 13 * text.length });  // as in a much wider font
+    view.draw();
+    return { story, cut, texts, title: element("title").textContent, injected: !!element("injected"),
+      width: element("scene").clientWidth };
   }))");
   REQUIRE(runs.size() == 3);
   for (const nlohmann::json& run : runs) {
     CHECK(run.at("cut") == nlohmann::json::array());
-    CHECK(run.at("unnamed") == nlohmann::json::array());
+    CHECK(run.at("width").get<int>() <= 390);
+    CHECK(run.at("texts").size() > 5);
+    for (const nlohmann::json& text : run.at("texts")) {
+      const picture::Font font{text.at("size").get<double>(), true};
+      CHECK(font.size >= picture::kTextSizeMin);
+      CHECK(text.at("width").get<double>() < picture::text_width(text.at("text").get<std::string>(), font) + 6);
+    }
     CHECK(run.at("title") == markup);
     CHECK(run.at("story") == markup);
     CHECK(run.at("injected") == false);

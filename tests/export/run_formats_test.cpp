@@ -272,8 +272,10 @@ TEST_CASE("the page plays in a browser: it goes to the event that its address na
   CHECK(page.find("<title>Failover: the leader crashes and the followers elect another</title>") != std::string::npos);
   CHECK(page.find("Causal chain, earliest cause first") != std::string::npos);
   CHECK(page.find("timer election-timeout fires") != std::string::npos);
-  CHECK(page.find("<td class=\"quiet\">leader</td><td>server-4</td>") != std::string::npos);
-  CHECK(page.find("<td class=\"quiet\">down</td><td>server-2</td>") != std::string::npos);
+  const std::size_t inspector = page.find("id=\"inspector\"");
+  const std::string cards = page.substr(inspector, page.find("</section>", inspector) - inspector);
+  CHECK(cards.find("server-4: leader") != std::string::npos);
+  CHECK(cards.find("server-2: down") != std::string::npos);
   CHECK(page.find("becomes leader of term 2") != std::string::npos);
 }
 

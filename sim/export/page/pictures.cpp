@@ -10,7 +10,7 @@ namespace {
 
 // A source aggregates to its viewport, so lanes are stored for a phone and for a laptop.
 constexpr double kLaneWidths[] = {360, 900};
-constexpr double kDetailsWidth = 760, kLanesHeight = 150;
+constexpr double kDetailsWidth = 760, kLanesHeight = 300;
 
 // The budget grows with the run, whose events take about ten bytes each.
 Sampling sampling_of(const Source& source, std::vector<Instant> changes, std::size_t most) {

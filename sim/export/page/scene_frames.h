@@ -6,6 +6,7 @@
 
 #include "export/page/pictures.h"
 #include "presentation/scene/scene.h"
+#include "presentation/timeline_axis.h"
 
 namespace orrery::page {
 

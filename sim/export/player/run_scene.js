@@ -8,6 +8,7 @@ import { makeShapesClickable } from "./pointing.js";
 import { canvasOf, countUpTo, element, isNarrow, seconds, setText, valueAt } from "./support.js";
 import { view } from "./view.js";
 
+const DIAGRAM_MARGIN = 8;
 let isDiagramFitted = false;
 
 export function toggleFit() {
@@ -48,13 +49,14 @@ export function drawScene() {
   const diagram = currentDiagram(), canvas = canvasOf("scene"), box = element("scene-box");
   const scene = diagram ? undefined : currentScene(box.clientWidth), frame = diagram ? diagramAt(diagram.frames, view.now) : scene;
   if (!frame) return;
-  const lags = scene && !view.isPlaying && seconds(scene.sampled) !== seconds(view.now), overflows = frame.width > box.clientWidth;
+  const margin = diagram ? DIAGRAM_MARGIN : 0, size = { width: frame.width + 2 * margin, height: frame.height + 2 * margin };
+  const lags = scene && !view.isPlaying && seconds(scene.sampled) !== seconds(view.now), overflows = size.width > box.clientWidth;
   setText(element("sampled"), lags ? `Cards as of ${seconds(scene.sampled)}` : "");
   element("fit").hidden = !overflows;
   setText(element("fit"), isDiagramFitted ? "Enlarge" : "Fit to the screen");
-  box.style.minHeight = isNarrow() ? "" : frame.height + "px";
-  const scale = overflows && isDiagramFitted ? box.clientWidth / frame.width : sceneScale(frame, box, isNarrow());
-  const find = paintDiagram(canvas, frame, scale);
+  box.style.minHeight = isNarrow() ? "" : size.height + "px";
+  const scale = overflows && isDiagramFitted ? box.clientWidth / size.width : sceneScale(size, box, isNarrow());
+  const find = paintDiagram(canvas, frame, scale, margin);
   makeShapesClickable(canvas, pointer => {
     const shape = find(pointer);
     return shape && { ...shape, tip: shape.tip || view.run.nodes[shape.node ?? -1]?.name };

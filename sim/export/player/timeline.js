@@ -14,6 +14,8 @@ export function drawTimeline() {
   const [g, width, height] = surface(canvas), x = (/** @type {number} */ time) => width * (time - begin) / Math.max(1, end - begin);
   /** @type {import("./types.js").Mapping} */
   const mapping = { toPixels: ([u, v]) => [u * width / frame.width, v], scale: 1 };
+  const playhead = clamp(x(view.now), 1, width - 1) * frame.width / width, firstLabel = frame.shapes.findIndex(shape => shape.style.form === "label");
+  frame.shapes.splice(firstLabel, 0, lineShape([[playhead, 21], [playhead, height - 16]], colour("text"), 1.5));
   for (const shape of frame.shapes) {
     g.save();
     if (growing.has(shape)) {
@@ -24,8 +26,6 @@ export function drawTimeline() {
     paintShapes(g, [shape], mapping);
     g.restore();
   }
-  const playhead = clamp(x(view.now), 1, width - 1);
-  paintShapes(g, [lineShape([[playhead, 21], [playhead, height - 16]], colour("text"), 1.5)]);
   for (const [name, value] of Object.entries({ min: begin / 1e9, max: end / 1e9, now: view.now / 1e9, text: seconds(view.now) }))
     canvas.setAttribute("aria-value" + name, String(value));
   showTips(canvas, pointer => shapeAt(frame.shapes.filter(shape => !growing.has(shape)), mapping, pointer));
