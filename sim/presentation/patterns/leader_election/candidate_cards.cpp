@@ -15,13 +15,13 @@ namespace orrery::scene::replicas {
 
 namespace {
 
-// Adds the part to the card of the whole group, and its label to that of its leader.
+// Adds the part to the card of the whole group, and to that of its leader.
 void add_to_group(const GroupScene& scene, const GroupSpec& group, const Part& part) {
   Card& card = group.nodes.size() == 1 ? scene.card(group.nodes.front()) : scene.content.groups[group.name];
   card.parts.insert(card.parts.begin(), part);
   if (group.nodes.size() == 1) return;
   for (const NodeId node : scene.with_role(group.nodes, election::kLeader))
-    scene.card(node).parts.insert(scene.card(node).parts.begin(), Part{.label = part.label});
+    scene.card(node).parts.insert(scene.card(node).parts.begin(), part);
 }
 
 class CandidateCards final : public GroupCards {
@@ -143,6 +143,10 @@ void CandidateCards::add_leases(const GroupScene& scene, NodeSpan queue) const {
       scene.set_state(node, {"leader", Ink::in_charge});
       parts.push_back({.label = {fmt::format("fencing token {}", token), Ink::text}});
     } else if (scene.state(node).up) {
+      if (!scene.with_role({&node, 1}, election::kFollower).empty())
+        scene.set_state(node, {"standby"});
+      else
+        scene.set_state(node, {"candidate", Ink::undecided});
       const auto place = std::ranges::find(queue, node);
       parts.push_back(
           {.label = {place == queue.end() ? "waits for the lease"
@@ -157,7 +161,7 @@ void CandidateCards::add_holder(const GroupScene& scene, NodeSpan queue, NodeSpa
   constexpr std::size_t kQueueRows = 3;
   if (queue.empty() && leaders.size() != 1) return;
   if (std::ranges::none_of(coordinator_->nodes, [&](NodeId node) { return scene.state(node).up; })) return;
-  Part part{Part::Type::rows, {scene.name(queue.empty() ? leaders[0] : queue[0]) + " holds the lease", Ink::text}};
+  Part part{Part::Type::rows, {"lease of " + scene.name(queue.empty() ? leaders[0] : queue[0]), Ink::text}};
   if (queue.size() > kQueueRows) part.label.text += fmt::format(", {} wait", queue.size() - 1);
   part.items.reserve(kQueueRows);
   for (const NodeId node : queue.first(std::min(queue.size(), kQueueRows))) {

@@ -300,7 +300,8 @@ class RaftCards final : public GroupCards {
     for (std::size_t n = 0; n < group_.nodes.size() / set_size_; ++n) {
       const RaftSet set(scene, model_, NodeSpan(group_.nodes).subspan(n * set_size_, set_size_), successions_[n],
                         timers);
-      set.add_cards();
+      // A coordinator's own log would distract from what it stores for others.
+      if (is_main_ || has_sets_) set.add_cards();
       set.add_conditions(is_main_);
       if (!has_sets_) scene.set_summary(group_, is_main_ ? set.summary() : Card{set.summary().state});
     }

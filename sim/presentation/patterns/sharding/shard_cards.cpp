@@ -32,7 +32,7 @@ Part map_part(const ShardScene& scene) {
   const std::string all = counted(std::ssize(scene.chunks), model.unit);
   Part part{model.placement == "ring" ? Part::Type::ring : Part::Type::bar, {"", Ink::text}};
   part.label.text = model.is_quorum              ? "token ring"
-                    : model.placement == "ring"  ? "hash ring, " + all
+                    : model.placement == "ring"  ? "hash ring of " + all
                     : model.keyspace.is_ordered  ? "key ranges, " + all
                     : model.placement == "slots" ? "hashed keys, " + all
                                                  : fmt::format("{} hashing, {}", model.placement, all);

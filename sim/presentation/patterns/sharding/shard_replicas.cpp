@@ -28,7 +28,11 @@ void add_redis_node(const ShardScene& scene, NodeId node, NodeId master) {
   }
   if (scene.model.replicas > 1)
     scene.set_state(node, node == master ? Text{"master", Ink::in_charge} : Text{"replica"});
-  if (node != master) scene.card(node).parts.front() = {.label = {"its master is " + scene.name(master)}};
+  if (node != master)
+    scene.card(node).parts.front() = {
+        .label = scene.is_running(master)
+                     ? Text{"its master is " + scene.name(master)}
+                     : Text{fmt::format("master {} is silent", scene.name(master)), Ink::refusing}};
   if (const Record promoted = scene.latest({sharding::kPromoted}, node); exists(promoted) && node == master)
     scene.note(node, fmt::format("replaced {}, at {}", scene.name(promoted.peer), time_text(promoted.time)), Ink::text);
   if (const std::int64_t lost = scene.model.records().sum(sharding::kWritesLost, node, scene.now); lost > 0)
