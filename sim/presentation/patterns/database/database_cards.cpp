@@ -83,8 +83,8 @@ Part DatabaseCards::slot_part(const GroupScene& scene, NodeId primary, const Gro
   const Record slot = records_.latest({database::kSlotInvalidated, kLogPositionReset}, capture.nodes, scene.now);
   const Record promoted = records_.latest({database::kPromoted}, primary, scene.now);
   if (promoted.id > slot.id && !group_.values.boolean("slots.failover")) {
-    scene.say(Rank::failing, fmt::format("The replication slot of {} did not move to the new primary {}", capture.name,
-                                         scene.name(primary)));
+    scene.say(Rank::transition, fmt::format("The replication slot of {} did not move to the new primary {}",
+                                            capture.name, scene.name(primary)));
     return {.label = {fmt::format("slot of {} lost", capture.name), Ink::refusing}};
   }
   if (is(slot, database::kSlotInvalidated))
@@ -101,12 +101,13 @@ std::vector<Part> DatabaseCards::primary_parts(const GroupScene& scene, NodeId n
   if (ahead > kMarkedCells) {
     parts.push_back({.label = {"the latest are on no standby", Ink::refusing}});
     if (scene.is_running(node))
-      scene.say(Rank::fault, fmt::format("{} acknowledges commits that no standby has replayed", scene.name(node)));
+      scene.say(Rank::transition,
+                fmt::format("{} acknowledges commits that no standby has replayed", scene.name(node)));
   }
   if (!scene.state(node).up) return parts;
   if (records_.latest({database::kLogDiskChanged}, node, scene.now).a == 1) {
     parts.push_back({.label = {"log disk full", Ink::refusing}});
-    scene.say(Rank::failing,
+    scene.say(Rank::transition,
               fmt::format("{} fails writes, because retained log has filled its disk", scene.name(node)));
   }
   parts.reserve(parts.size() + captures_.size());
@@ -126,7 +127,7 @@ void DatabaseCards::describe(const GroupScene& scene) {
   const auto timers = scene.timers(database::kFailoverDue);
   const Record promoted = records_.latest({database::kPromoted}, group_.nodes, scene.now);
   const NodeId newest = exists(promoted) ? promoted.node : group_.nodes.front();
-  Card summary{leaders_text(scene, primaries)};
+  Card summary{succession_.summary(scene, primaries).state};
   for (const NodeId node : group_.nodes) {
     const bool is_primary = node == newest || std::ranges::count(primaries, node) > 0;
     std::vector<Part> parts = is_primary ? primary_parts(scene, node) : std::vector{standby_part(scene, node)};
@@ -154,9 +155,9 @@ void DatabaseCards::describe(const GroupScene& scene) {
   }
   scene.set_summary(group_, std::move(summary));
   if (primaries.size() > 1)
-    scene.say(Rank::loss, fmt::format("Split brain: {} each act as the primary", scene.names(primaries)));
+    scene.say(Rank::loss, fmt::format("Split brain: {} act as the primary", scene.names(primaries)));
   else if (primaries.empty() && group_.nodes.size() > 1 && exists(succession_.departure(scene.now)))
-    scene.say(Rank::failing, fmt::format("{} takes no writes until it has a primary again", group_.name));
+    scene.say(Rank::transition, fmt::format("{} takes no writes until it has a primary again", group_.name));
   else if (!primaries.empty() && exists(promoted))
     scene.say(Rank::steady, succession_.sentence(scene, primaries.front()));
 }

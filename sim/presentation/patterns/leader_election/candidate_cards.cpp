@@ -82,7 +82,7 @@ void CandidateCards::describe(const GroupScene& scene) {
   const auto contest = std::ranges::find(candidacies_.contests(), group_.name, &gui::Contest::name);
   if (contest == candidacies_.contests().end()) return;
   const std::vector<NodeId> leaders = scene.with_role(group_.nodes, election::kLeader);
-  scene.set_summary(group_, {leaders_text(scene, leaders)});
+  scene.set_summary(group_, succession_.summary(scene, leaders));
   if (coordinator_ == nullptr) {
     add_ranks(scene, leaders);
   } else {
@@ -94,7 +94,7 @@ void CandidateCards::describe(const GroupScene& scene) {
     if (leaders.empty()) add_vacancy(scene, queue);
   }
   if (leaders.size() > 1) {
-    scene.say(Rank::loss, fmt::format("Split brain: {} each believe that they lead", scene.names(leaders)));
+    scene.say(Rank::loss, fmt::format("Split brain: {} believe that they lead", scene.names(leaders)));
     for (const NodeId node : leaders)
       scene.card(node).parts.push_back({.label = {fmt::format("one of {} leaders", leaders.size()), Ink::refusing}});
   }
@@ -108,7 +108,11 @@ void CandidateCards::describe(const GroupScene& scene) {
     scene.say(Rank::steady, fmt::format("{} leads alone, after {} of split brain", scene.name(leaders[0]),
                                         phrase::duration(split.to - split.from)));
   else
-    scene.say(Rank::steady, succession_.sentence(scene, leaders[0]));
+    scene.say(Rank::steady, succession_.tenure(leaders[0], scene.now).predecessor != kNoNode
+                                ? succession_.sentence(scene, leaders[0])
+                                : fmt::format("{} leads, {}", scene.name(leaders[0]),
+                                              coordinator_ == nullptr ? "because it has the highest id"
+                                                                      : "as long as it renews its lease"));
 }
 
 void CandidateCards::add_ranks(const GroupScene& scene, NodeSpan leaders) const {
@@ -118,7 +122,7 @@ void CandidateCards::add_ranks(const GroupScene& scene, NodeSpan leaders) const 
     Text text{known == node ? "highest id in reach" : "follows " + scene.name(known)};
     if (known == kNoNode) text = {"knows no leader", Ink::undecided};
     text.text += fmt::format(" (own id {})", scene.field(node, election::kElectionId));
-    scene.set_parts(node, {Part{.label = text}});
+    scene.set_parts(node, {Part{.label = std::move(text)}});
   }
   if (!leaders.empty()) return;
   const bool is_electing = !scene.with_role(group_.nodes, election::kCandidate).empty();
@@ -140,13 +144,12 @@ void CandidateCards::add_leases(const GroupScene& scene, NodeSpan queue) const {
                                : Part{Part::Type::gauge, label});
     }
     if (token > 0) {
-      scene.set_state(node, {"leader", Ink::in_charge});
+      scene.card(node).state = {"leader", Ink::in_charge};
       parts.push_back({.label = {fmt::format("fencing token {}", token), Ink::text}});
     } else if (scene.state(node).up) {
-      if (!scene.with_role({&node, 1}, election::kFollower).empty())
-        scene.set_state(node, {"standby"});
-      else
-        scene.set_state(node, {"candidate", Ink::undecided});
+      scene.card(node).state = scene.field(node, election::kCandidateRole) == election::kFollower.value()
+                                   ? Text{"standby"}
+                                   : Text{"candidate", Ink::undecided};
       const auto place = std::ranges::find(queue, node);
       parts.push_back(
           {.label = {place == queue.end() ? "waits for the lease"
@@ -161,7 +164,7 @@ void CandidateCards::add_holder(const GroupScene& scene, NodeSpan queue, NodeSpa
   constexpr std::size_t kQueueRows = 3;
   if (queue.empty() && leaders.size() != 1) return;
   if (std::ranges::none_of(coordinator_->nodes, [&](NodeId node) { return scene.state(node).up; })) return;
-  Part part{Part::Type::rows, {"lease of " + scene.name(queue.empty() ? leaders[0] : queue[0]), Ink::text}};
+  Part part{Part::Type::rows, {"lease held by " + scene.name(queue.empty() ? leaders[0] : queue[0]), Ink::text}};
   if (queue.size() > kQueueRows) part.label.text += fmt::format(", {} wait", queue.size() - 1);
   part.items.reserve(kQueueRows);
   for (const NodeId node : queue.first(std::min(queue.size(), kQueueRows))) {
@@ -189,7 +192,7 @@ void CandidateCards::add_vacancy(const GroupScene& scene, NodeSpan queue) const 
   else if (renewal != nullptr && renewal->expires > scene.frame.time && !scene.is_running(holder))
     reason = fmt::format("the lease of {} still runs for {}", scene.name(holder),
                          phrase::duration(renewal->expires - scene.frame.time));
-  scene.say(Rank::failing, fmt::format("No {} leads: {}", group_.name, reason));
+  scene.say(Rank::failing, fmt::format("No {} leads, because {}", group_.name, reason));
 }
 
 void CandidateCards::add_wakeups(const GroupScene& scene) const {

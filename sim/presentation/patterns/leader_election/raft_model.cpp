@@ -4,7 +4,6 @@
 
 #include "patterns/leader_election/raft_events.h"
 #include "patterns/leader_election/raft_messages.h"
-#include "run_file/looks.h"
 
 namespace orrery::picture {
 
@@ -14,27 +13,31 @@ bool grants_vote(const run_file::Event& event, const Record& campaign) {
   if (event.record.kind != RecordKind::delivered || event.record.node != campaign.node) return false;
   const MessageType& reply = campaign.name == raft::kPreVoteStarted.id() ? message_type<raft::PreVoteReply>
                                                                          : message_type<raft::RequestVoteReply>;
-  if (event.record.name != reply.name.id() || run_file::is_refusal(event)) return false;
+  if (event.record.name != reply.name.id()) return false;
   const Description description = event.description();
-  for (const auto& [part, value] : description.items())
-    if (part == raft::kTerm.text()) return value == std::to_string(campaign.a);
-  return false;
+  const auto has = [&](std::string_view name, std::string_view text) {
+    for (const auto& [part, value] : description.items())
+      if (part == name) return value == text;
+    return false;
+  };
+  return has("granted", "yes") && has("term", std::to_string(campaign.a));
 }
 
 }  // namespace
 
 std::vector<Name> RaftModel::events() {
   using namespace raft;
-  return {kEntryAppended,     kEntryRecalled,   kEntryApplied,     kLogTruncated,     kLogRecalled,
-          kSnapshotInstalled, kSnapshotSent,    kSnapshotTaken,    kEntriesCommitted, kVoteGranted,
-          kCampaignStarted,   kPreVoteStarted,  kCampaignTimedOut, kBecameLeader,     kSteppedDown,
-          kQuorumLost,        kTransferStarted, kTransferAborted,  kChangeCommitted,  kConfigurationAdopted};
+  return {kEntryAppended,     kEntryRecalled,    kEntryApplied,    kLogTruncated,        kLogRecalled,
+          kSnapshotInstalled, kSnapshotSent,     kSnapshotTaken,   kVoteGranted,         kCampaignStarted,
+          kPreVoteStarted,    kCampaignTimedOut, kBecameLeader,    kSteppedDown,         kQuorumLost,
+          kTransferStarted,   kTransferAborted,  kChangeCommitted, kConfigurationAdopted};
 }
 
 void RaftModel::follow(const Record& record) {
   const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
   const auto changed = [&]() -> Log& { return logs_[record.node].change(record.id); };
   if (record.kind == RecordKind::restarted && record.a == 0) changed() = {};
+  if (record.kind == RecordKind::synced) flushes_[record.node].add(record.id);
   if (record.kind != RecordKind::event) return;
   if (is(raft::kEntryAppended) || is(raft::kEntryRecalled)) return append(changed(), record.a, record.b);
   if (is(raft::kEntryApplied)) {

@@ -8,16 +8,6 @@ namespace orrery::scene::replicas {
 
 namespace {
 
-bool is_warning(const Text& text) {
-  return text.ink == Ink::refusing || text.ink == Ink::slow || text.ink == Ink::down;
-}
-
-void replace_routine_parts(Card& card, std::vector<Part> parts) {
-  for (Part& part : card.parts)
-    if (is_warning(part.label)) parts.push_back(std::move(part));
-  card.parts = std::move(parts);
-}
-
 std::vector<RecordKind> with_life_cycle(std::vector<RecordKind> kinds) {
   kinds.push_back(RecordKind::crashed);
   kinds.push_back(RecordKind::restarted);
@@ -71,18 +61,11 @@ Part GroupScene::countdown(Text label, Instant from, Instant due) const {
 }
 
 void GroupScene::set_state(NodeId node, Text text) const {
-  if (is_running(node) && !is_warning(card(node).state)) card(node).state = std::move(text);
-}
-
-void GroupScene::set_parts(NodeId node, std::vector<Part> parts) const {
-  replace_routine_parts(card(node), std::move(parts));
+  if (is_running(node) && card(node).state.ink != Ink::refusing) card(node).state = std::move(text);
 }
 
 void GroupScene::set_summary(const GroupSpec& folded, Card summary) const {
-  if (folded.nodes.size() < 2) return;
-  Card& shown = content.groups[folded.name];
-  if (!is_warning(shown.state)) shown.state = std::move(summary.state);
-  replace_routine_parts(shown, std::move(summary.parts));
+  if (folded.nodes.size() > 1) content.groups[folded.name] = std::move(summary);
 }
 
 GroupCards::GroupCards(const RunInput& input, const GroupSpec& group, const std::vector<Name>& events,

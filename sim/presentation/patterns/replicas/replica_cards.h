@@ -62,10 +62,9 @@ struct GroupScene {
   Card& card(NodeId node) const { return content.nodes.at(index(node)); }
   // Keeps a warning, and ignores a node that is not running.
   void set_state(NodeId node, Text text) const;
-  // Replaces the routine parts, and keeps the warnings after the new ones.
-  void set_parts(NodeId node, std::vector<Part> parts) const;
-  // The same for the card of a folded group.
+  void set_parts(NodeId node, std::vector<Part> parts) const { card(node).parts = std::move(parts); }
   void set_summary(const GroupSpec& folded, Card summary) const;
+  // The headline has one sentence of each rank, so what explains a fault or failing requests is a transition.
   void say(Rank rank, std::string text) const { content.conditions.push_back({rank, std::move(text), group.name}); }
 };
 

@@ -26,10 +26,15 @@ std::string Succession::sentence(const GroupScene& scene, NodeId leader) const {
   return text;
 }
 
-Text leaders_text(const GroupScene& scene, NodeSpan leaders) {
-  if (leaders.empty()) return {"no leader", Ink::undecided};
-  if (leaders.size() == 1) return {scene.name(leaders.front()) + " leads"};
-  return {fmt::format("{} leaders", leaders.size()), Ink::refusing};
+Card Succession::summary(const GroupScene& scene, NodeSpan leaders) const {
+  if (leaders.empty()) return {{"no leader", Ink::undecided}};
+  if (leaders.size() > 1) return {{fmt::format("{} leaders", leaders.size()), Ink::refusing}};
+  Card card{{scene.name(leaders.front()) + " leads"}};
+  if (const Tenure held = tenure(leaders.front(), scene.now); held.predecessor != kNoNode && held.vacancy > Duration())
+    card.parts.push_back(
+        {.label = {fmt::format("{} took over in {}", scene.name(leaders.front()), phrase::duration(held.vacancy)),
+                   Ink::text}});
+  return card;
 }
 
 }  // namespace orrery::scene::replicas

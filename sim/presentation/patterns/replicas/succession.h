@@ -24,14 +24,13 @@ class Succession {
   Record departure(RecordId now) const { return departures_.at(now); }
   // "server-4 has led since 2.2 s in place of server-2, after 212 ms without a leader"
   std::string sentence(const GroupScene& scene, NodeId leader) const;
+  // The card of a folded group: its leader and the latest failover, or that it has no leader or several.
+  Card summary(const GroupScene& scene, NodeSpan leaders) const;
 
  private:
   std::set<NodeId> leaders_;
   std::map<NodeId, Timeline<Tenure>> tenures_;
   Timeline<Record> departures_;
 };
-
-// For a folded group: its leader, or that it has none or several.
-Text leaders_text(const GroupScene& scene, NodeSpan leaders);
 
 }  // namespace orrery::scene::replicas

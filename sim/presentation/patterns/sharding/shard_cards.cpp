@@ -5,6 +5,7 @@
 
 #include "patterns/sharding/leaderless/quorum_events.h"
 #include "patterns/sharding/sharding_events.h"
+#include "presentation/claim/claim.h"
 #include "presentation/patterns/sharding/shard_scene.h"
 #include "services/election/candidate_events.h"
 
@@ -13,10 +14,16 @@ namespace orrery::scene::replicas {
 namespace {
 
 constexpr std::size_t kMappedChunks = 100;  // more are summed by owner
-constexpr std::size_t kShownTransfers = 4;
+constexpr std::size_t kShownTransfers = 6;
 
 bool is_numbered(const ShardScene& scene) { return scene.chunks.size() <= picture::kNumberedChunks; }
 bool is_moving(const Chunk& chunk) { return chunk.target != kNoNode && chunk.target != chunk.owner; }
+
+std::string placement_text(const ShardModel& model) {
+  if (model.keyspace.is_ordered) return "key ranges";
+  if (model.placement == "slots") return "hash slots";
+  return fmt::format("{} hashing", model.placement == "ring" ? "consistent" : model.placement);
+}
 
 Item chunk_item(const ShardScene& scene, std::size_t n) {
   const Chunk& chunk = scene.chunks[n];
@@ -31,18 +38,18 @@ Part map_part(const ShardScene& scene) {
   const ShardModel& model = scene.model;
   const std::string all = counted(std::ssize(scene.chunks), model.unit);
   Part part{model.placement == "ring" ? Part::Type::ring : Part::Type::bar, {"", Ink::text}};
-  part.label.text = model.is_quorum              ? "token ring"
-                    : model.placement == "ring"  ? "hash ring of " + all
-                    : model.keyspace.is_ordered  ? "key ranges, " + all
-                    : model.placement == "slots" ? "hashed keys, " + all
-                                                 : fmt::format("{} hashing, {}", model.placement, all);
+  part.label.text = model.is_quorum             ? "token ring"
+                    : model.placement == "ring" ? "hash ring"
+                                                : fmt::format("{}, {}", placement_text(model), all);
   if (scene.chunks.size() <= kMappedChunks) {
     for (std::size_t n = 0; n < scene.chunks.size(); ++n)
       part.items.emplace_back(chunk_item(scene, n)).share =
           static_cast<double>(scene.chunks[n].range.to - scene.chunks[n].range.from);
     return part;
   }
-  part.label.text += " by owner";
+  part = {Part::Type::bar,
+          {model.is_quorum ? "shares of the ring" : fmt::format("shares of {}, by {}", all, placement_text(model)),
+           Ink::text}};
   for (std::size_t shard = 0; shard < model.shard_count(); ++shard)
     if (const NodeId node = model.node_of(shard); scene.held[shard].now > 0)
       part.items.push_back({.colour = model.colour_of(node),
@@ -59,7 +66,8 @@ Part holding_part(const ShardScene& scene, std::size_t shard, std::int64_t most)
   const auto [held, before] = scene.held[shard];
   Part part{is_numbered(scene) ? Part::Type::owned : Part::Type::bar,
             {model.is_quorum ? model.percent(held) + " of the ring" : counted(held, model.unit)}};
-  if (held != before) part.label.text += ", was " + (model.is_quorum ? model.percent(before) : std::to_string(before));
+  if (held != before && !model.rebalance(scene.now).cause.empty())
+    part.label.text += ", was " + (model.is_quorum ? model.percent(before) : std::to_string(before));
   if (is_numbered(scene)) {
     for (std::size_t n = 0; n < scene.chunks.size(); ++n)
       if (scene.chunks[n].owner == node || scene.chunks[n].target == node)
@@ -82,15 +90,15 @@ void add_holdings(const ShardScene& scene) {
     const bool is_changing = word.ends_with("ing"), has_log = can_lead(*model.store.kind);
     for (const NodeId node : model.nodes_of(shard)) {
       std::vector<Part>& parts = scene.card(node).parts;
-      if (!has_log) scene.set_parts(node, {});
-      if (word == "spare") parts.clear();
+      // Of a Raft server's parts, only those that tell of an election or a lag stay.
+      std::erase_if(parts, [&](const Part& part) { return !has_log || part.label.ink == Ink::quiet; });
       parts.insert(parts.begin(),
                    word == "spare" ? Part{.label = {"holds no data"}} : holding_part(scene, shard, most));
       if (!has_log) scene.set_state(node, {std::string(word), is_changing ? Ink::undecided : Ink::quiet});
     }
     const bool is_down = std::ranges::none_of(model.nodes_of(shard), [&](NodeId node) { return scene.state(node).up; });
     if (is_down && !model.is_quorum && scene.held[shard].now > 0 && scene.frame.time > Instant())
-      scene.say(Rank::failing,
+      scene.say(Rank::transition,
                 fmt::format("No other node can serve the {} of {}", counted(scene.held[shard].now, model.unit),
                             scene.name(model.node_of(shard))));
   }
@@ -117,9 +125,10 @@ std::string add_transfer(const ShardScene& scene, const std::vector<std::size_t>
     item.style = Item::Style::solid;
     if (is_one) item.text = std::to_string(moving.front());
     scene.content.transfers.push_back({from, to, std::move(item),
-                                       is_cutover   ? "cutover"
-                                       : copied > 0 ? bytes_text(copied) + " sent"
-                                                    : "copying",
+                                       is_cutover                        ? "cutover"
+                                       : copied > 0                      ? bytes_text(copied) + " sent"
+                                       : scene.content.transfers.empty() ? "copying"
+                                                                         : "",
                                        chunk.departs, std::min(chunk.arrives, scene.file.info().end)});
   }
   return fmt::format("{} moves from {} to {}{}", what, scene.name(from), scene.name(to),
@@ -146,8 +155,10 @@ std::vector<Part> add_rebalance(const ShardScene& scene) {
     const std::int64_t owners = std::ranges::count_if(scene.held, [](const auto& held) { return held.now > 0; });
     if (owners > 0 &&
         std::ranges::count(scene.file.head().patterns, "sharding") == std::ssize(scene.file.head().patterns))
-      scene.say(Rank::steady, model.is_quorum ? fmt::format("The ring has {} and no leader", counted(owners, "node"))
-                                              : fmt::format("The keys lie in {} on {}", all, counted(owners, "shard")));
+      scene.say(Rank::steady, model.is_quorum ? fmt::format("Any of {} takes a request and asks the key's replicas",
+                                                            counted(owners, "node"))
+                                              : fmt::format("The keys lie in {}, assigned to {} by {}", all,
+                                                            counted(owners, "shard"), placement_text(model)));
     return {};
   }
   const Rank rank = rebalance.is_running ? Rank::transition : Rank::steady;
@@ -166,7 +177,8 @@ std::vector<Part> add_rebalance(const ShardScene& scene) {
       has_plan ? fmt::format("{} of {} moved so far", rebalance.moved, counted(rebalance.planned, model.unit))
       : rebalance.is_running || rebalance.cause.empty() ? counted(rebalance.moved, model.unit) + " moved so far"
                                                         : fmt::format("{} of all {} moved", rebalance.moved, all);
-  scene.say(rank, fmt::format("{}: {}", cause, moved));
+  const bool is_computed = !model.keyspace.is_ordered && model.placement != "slots";
+  scene.say(rank, fmt::format("{}: {}{}", cause, moved, is_computed ? ", with " + placement_text(model) : ""));
   if (!has_plan) return {Part{.label = {moved, Ink::text}}};
   return {Part{Part::Type::gauge, {moved, Ink::undecided}, std::min(1.0, ratio(rebalance.moved, rebalance.planned))}};
 }
@@ -192,13 +204,15 @@ void add_obstacles(const ShardScene& scene, Card& map) {
       scene.say(Rank::failing, fmt::format("Jumbo chunk {} cannot leave {}: its {} MB cannot be split", n,
                                            scene.name(chunk.owner), jumbo.c));
   }
-  if (const std::int64_t refused = scene.count(sharding::kMoveRefused, model.placer.nodes); refused > 0) {
-    map.parts.push_back({.label = {counted(refused, "migration") + " rejected", Ink::refusing}});
-    scene.say(Rank::transition,
-              fmt::format("{} has rejected {}", model.placer.name, counted(refused, "conflicting migration")));
-    const Record last = scene.latest({sharding::kMoveRefused}, model.placer.nodes);
+  const std::int64_t refused = scene.count(sharding::kMoveRefused, model.placer.nodes);
+  if (refused == 0 && scene.claimed != "moves_refused") return;
+  map.parts.push_back(
+      {.label = {counted(refused, "migration") + " rejected", refused > 0 ? Ink::refusing : Ink::quiet}});
+  scene.say(Rank::transition,
+            fmt::format("{} has started {} and rejected {} as conflicting", model.placer.name,
+                        counted(scene.count(sharding::kMoveOrdered, model.placer.nodes), "migration"), refused));
+  if (const Record last = scene.latest({sharding::kMoveRefused}, model.placer.nodes); exists(last))
     scene.note(last.peer, "request rejected at " + time_text(last.time), Ink::undecided);
-  }
 }
 
 std::vector<Name> shard_card_events() {
@@ -217,15 +231,21 @@ class ShardCards final : public GroupCards {
   ShardCards(const RunInput& input, const GroupSpec& placer, const GroupSpec& store)
       : GroupCards(input, store, shard_card_events(), {RecordKind::invoked}),
         model_(input.file, placer, store),
-        routers_(input.system.linked_to(store, LinkType::calls)) {
+        routers_(input.system.linked_to(store, LinkType::calls)),
+
+        claimed_(claimed_figure(input.scenario).subject) {
     std::erase_if(routers_, [](const GroupSpec* caller) { return !is_kind(*caller, "shard-router"); });
+    std::map<std::string, std::string> by_host;
+    for (const run_file::Host& host : file_.hosts()) by_host[host.name] = host.zone;
+    zones_.reserve(file_.info().nodes.size());
+    for (const RunInfo::NodeInfo& node : file_.info().nodes) zones_.push_back(by_host[node.host]);
   }
 
  private:
   void follow(const Record& record) override { model_.follow(record); }
 
   void describe(const GroupScene& shards) override {
-    const ShardScene scene{shards, model_, routers_};
+    const ShardScene scene{shards, model_, routers_, zones_, claimed_};
     Card map{.parts = {map_part(scene)}};
     add_holdings(scene);
     if (scene.is_redis()) add_redis_roles(scene);
@@ -243,6 +263,8 @@ class ShardCards final : public GroupCards {
 
   ShardModel model_;
   SystemGraph::Groups routers_;
+  std::vector<std::string> zones_;
+  const std::string claimed_;
 };
 
 }  // namespace

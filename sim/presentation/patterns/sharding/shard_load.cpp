@@ -1,7 +1,6 @@
 // Why a shard is slow or an answer wrong: skewed requests, data beyond memory, orphans, and the routers' maps.
 #include <algorithm>
 #include <cmath>
-#include <numeric>
 
 #include <fmt/format.h>
 
@@ -12,48 +11,66 @@ namespace orrery::scene::replicas {
 
 namespace {
 
-// Requests per second from the routers, by shard.
-std::vector<double> request_rates(const ShardScene& scene) {
-  std::vector<double> rates(scene.model.shard_count());
-  for (const Traffic& traffic : scene.content.traffic)
-    if (contains(scene.group, traffic.to) &&
-        std::ranges::any_of(scene.routers, [&](const GroupSpec* router) { return contains(*router, traffic.from); }))
-      rates[scene.model.number_of(traffic.to)] += traffic.rate - traffic.failing;
-  return rates;
+void add_hot_spots(const ShardScene& scene) {
+  const ShardModel& model = scene.model;
+  const std::vector<double> shares = model.request_shares(scene.now, scene.frame.time);
+  for (std::size_t shard = 0; shard < shares.size(); ++shard) {
+    const NodeId node = scene.server_of(shard);
+    const gui::HotSpot* key = model.hot_key(shard, scene.now);
+    if (key != nullptr &&
+        model.number_of(scene.chunks[picture::chunk_index(scene.chunks, key->position)].owner) != shard)
+      key = nullptr;
+    const double usual = ratio(scene.held[shard].now, std::ssize(scene.chunks));
+    if (!scene.state(node).up || shares[shard] <= (key != nullptr ? usual : std::max(0.5, usual + 0.3))) continue;
+    const std::string load = phrase::percent(shares[shard]) + " of the requests";
+    if (model.replicas == 1)
+      scene.set_state(node, {key != nullptr ? fmt::format("hot key {}", key->key) : "hot spot", Ink::refusing});
+    scene.card(node).parts.push_back({Part::Type::gauge, {load, Ink::refusing}, std::min(1.0, shares[shard])});
+    scene.say(Rank::fault, fmt::format("{} gets {}{}", scene.name(node), load,
+                                       key != nullptr ? fmt::format(", because it owns the hot key {}", key->key)
+                                       : model.keyspace.is_ordered ? ", because the keys in use lie in its range"
+                                                                   : ""));
+  }
 }
 
-void add_hot_spots(const ShardScene& scene) {
-  constexpr double kRateMin = 200;  // below it, an uneven share may be chance
-  const std::vector<double> rates = request_rates(scene);
-  const double total = std::accumulate(rates.begin(), rates.end(), 0.0);
-  for (std::size_t shard = 0; shard < rates.size(); ++shard) {
-    const NodeId node = scene.server_of(shard);
-    if (!scene.state(node).up) continue;
-    const double share = total > 0 ? rates[shard] / total : 0;
-    const gui::HotSpot* key = scene.model.hot_key(shard, scene.now);
-    if (key != nullptr &&
-        scene.model.number_of(scene.chunks[picture::chunk_index(scene.chunks, key->position)].owner) != shard)
-      key = nullptr;
-    const bool is_skewed =
-        total >= kRateMin && share > 0.5 && share > 2.1 * ratio(scene.held[shard].now, std::ssize(scene.chunks));
-    if (total > 0 && (key != nullptr || is_skewed)) {
-      const std::string load = fmt::format("{:.0f}% of all requests", 100 * share);
-      if (scene.model.replicas == 1)
-        scene.set_state(node, {key != nullptr ? fmt::format("hot key {}", key->key) : "hot spot", Ink::refusing});
-      scene.card(node).parts.push_back({Part::Type::gauge, {load, Ink::refusing}, share});
-      scene.say(Rank::fault,
-                fmt::format("{} serves {}{}", scene.name(node), load,
-                            key != nullptr ? fmt::format(", because it owns the hot key {}", key->key)
-                            : scene.model.keyspace.is_ordered ? ", because the keys in use lie in its range"
-                                                              : ""));
-    }
-    std::vector<Part>& parts = scene.card(node).parts;
-    if (const std::int64_t waiting = scene.field(node, sharding::kWaiting);
-        waiting > 0 && std::ranges::count(parts, Part::Type::queue, &Part::type) == 0)
-      parts.push_back({Part::Type::queue,
-                       {fmt::format("{} waiting", waiting), waiting > 3 ? Ink::slow : Ink::quiet},
-                       static_cast<double>(waiting)});
+void add_queues(const ShardScene& scene) {
+  constexpr std::int64_t kLongQueue = 8;
+  std::vector<NodeId> saturated;
+  std::int64_t total = 0;
+  bool is_copying = false;
+  for (const NodeId node : scene.group.nodes) {
+    const std::int64_t waiting = scene.field(node, sharding::kWaiting);
+    if (waiting == 0) continue;
+    scene.card(node).parts.push_back(
+        {Part::Type::queue,
+         {fmt::format("{} waiting", waiting), waiting < kLongQueue ? Ink::quiet : Ink::slow},
+         static_cast<double>(waiting)});
+    if (waiting < kLongQueue) continue;
+    saturated.push_back(node);
+    total += waiting;
+    is_copying = is_copying || scene.field(node, sharding::kMoving) != sharding::kSteady.value();
   }
+  if (saturated.empty()) return;
+  if (is_copying)
+    scene.say(Rank::transition, fmt::format("{} requests queue at {} during the copy", total, scene.names(saturated)));
+  else
+    scene.say(Rank::steady, fmt::format("{} {} saturated, with {} requests waiting", scene.names(saturated),
+                                        saturated.size() == 1 ? "is" : "are", total));
+}
+
+// Of the router's requests, if the shards lie in several zones.
+std::optional<double> remote_share(const ShardScene& scene, const GroupSpec& router) {
+  const auto zone = [&](NodeId node) -> const auto& { return scene.zones[index(node)]; };
+  if (std::ranges::all_of(scene.group.nodes,
+                          [&](NodeId node) { return zone(node) == zone(scene.group.nodes.front()); }))
+    return std::nullopt;
+  double all = 0, remote = 0;
+  for (const Traffic& traffic : scene.content.traffic) {
+    if (!contains(router, traffic.from) || !contains(scene.group, traffic.to)) continue;
+    all += traffic.rate;
+    if (zone(traffic.from) != zone(traffic.to)) remote += traffic.rate;
+  }
+  return all > 0 ? std::optional(remote / all) : std::nullopt;
 }
 
 // Shards do not record their size, so this is their measured share of the initial data.
@@ -74,7 +91,7 @@ void add_memory(const ShardScene& scene) {
     std::vector<Part>& parts = scene.card(node).parts;
     parts.insert(parts.begin() + 1,
                  Part{Part::Type::gauge,
-                      {fmt::format("needs {:.0f}% of its memory{}", 100 * ratio(used, memory),
+                      {fmt::format("{:.0f}% of memory{}", 100 * ratio(used, memory),
                                    used > live ? fmt::format(", {} in holes", bytes_text(used - live)) : ""),
                        used > memory ? Ink::refusing : Ink::quiet},
                       std::min(1.0, ratio(used, memory))});
@@ -112,6 +129,11 @@ std::vector<Part> request_parts(const ShardScene& scene, const GroupSpec& router
       add_orphans(scene, query);
     return parts;
   }
+  if (const std::optional<double> remote = remote_share(scene, router)) {
+    scene.say(Rank::steady,
+              fmt::format("{} finds {} of its keys in another zone", router.name, phrase::percent(*remote)));
+    return {Part{Part::Type::gauge, {phrase::percent(*remote) + " leave its zone", Ink::text}, *remote}};
+  }
   const ShardModel::Request request = model.request(scene.now);
   if (!contains(router, request.sent.node)) return parts;
   const std::string_view operation = scene.file.name(request.operation);
@@ -131,25 +153,28 @@ void add_routers(const ShardScene& scene, const GroupSpec& router) {
   // Redis nodes number their own epochs.
   const std::int64_t epoch = scene.is_redis() ? 0 : scene.latest({sharding::kPlaced}, scene.model.placer.nodes).c;
   Card summary{.parts = request_parts(scene, router)};
+  const bool is_claimed = scene.claimed == "misrouted";
+  const std::int64_t redirects = scene.count(sharding::kMisrouted, scene.group.nodes);
+  if (redirects > 0 && scene.routers.size() == 1)
+    summary.parts.push_back({.label = {counted(redirects, "request") + " redirected"}});
+  const Ink ink = is_claimed ? Ink::undecided : Ink::quiet;
   std::int64_t stale = 0;
   for (const NodeId node : router.nodes) {
     if (!scene.state(node).up) continue;
     const std::int64_t known = scene.field(node, sharding::kMapEpoch);
     const bool is_stale = known > 0 && known < epoch;
     stale += is_stale ? 1 : 0;
-    scene.set_state(node, is_stale ? Text{"stale map", Ink::undecided} : Text{fmt::format("map v{}", known)});
-    if (router.nodes.size() == 1) scene.set_parts(node, summary.parts);
+    scene.set_state(node, is_stale ? Text{"stale map", ink} : Text{});
+    if (router.nodes.size() == 1 && !summary.parts.empty()) scene.set_parts(node, summary.parts);
+    if (is_claimed)
+      scene.note(node, fmt::format("map v{}{}", known, is_stale ? fmt::format(", lacks v{}", epoch) : ""), Ink::text);
   }
-  if (stale > 0) summary.state = {counted(stale, "stale map"), Ink::undecided};
-  if (const std::int64_t redirects = scene.count(sharding::kMisrouted, scene.group.nodes);
-      redirects > 0 && scene.routers.size() == 1) {
-    summary.parts.push_back({.label = {counted(redirects, "request") + " redirected", Ink::text}});
-    if (router.nodes.size() == 1)
-      scene.card(router.nodes.front()).parts.push_back(summary.parts.back());
-    else
-      scene.say(Rank::steady,
-                fmt::format("Shards have redirected {} from routers with a stale map", counted(redirects, "request")));
-  }
+  if (stale > 0) summary.state = {counted(stale, "stale map"), ink};
+  if (is_claimed)
+    scene.say(redirects > 0 ? Rank::transition : Rank::steady,
+              redirects > 0
+                  ? fmt::format("Routers with a stale map sent {} to the wrong shard", counted(redirects, "request"))
+                  : "Each router routes by its own copy of the shard map");
   scene.set_summary(router, std::move(summary));
 }
 
@@ -159,6 +184,7 @@ void add_shard_load(const ShardScene& scene) {
   add_hot_spots(scene);
   if (is_kind(scene.group, "shard") && scene.group.values.has("memory")) add_memory(scene);
   for (const GroupSpec* router : scene.routers) add_routers(scene, *router);
+  add_queues(scene);
 }
 
 }  // namespace orrery::scene::replicas

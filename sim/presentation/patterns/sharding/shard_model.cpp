@@ -124,6 +124,8 @@ bool ShardModel::follow(const Record& record) {
 // With a salted hash, only a shard's record of a write tells the position of a key.
 bool ShardModel::follow_request(const Record& record) {
   const bool is_write = record.name == sharding::kStored.id();
+  if (!is_write && record.b == 1 && diagrams::contains(store, record.peer))
+    first_attempts_.set(record.id, {record.time, record.peer});
   if (is_write != is_salted || !diagrams::contains(store, is_write ? record.node : record.peer)) return false;
   if (!request_.is_empty() && record.time - sampled_.time < file_.info().end.since_start() / kSampleRequests) {
     if (!is_write && record.cause == sampled_.cause && record.a == sampled_.a)
@@ -223,6 +225,15 @@ std::vector<ShardModel::Holding> ShardModel::holdings(const std::vector<Chunk>& 
     held[number_of(chunk.former)].before += amount;
   }
   return held;
+}
+
+std::vector<double> ShardModel::request_shares(RecordId now, Instant time) const {
+  constexpr std::size_t kRequests = 200;
+  std::vector<double> shares(shard_count());
+  const auto recent = first_attempts_.last(kRequests, now);
+  if (recent.size() < kRequests || time - recent.front().value.first > Duration::seconds(2)) return shares;
+  for (const auto& attempt : recent) shares[number_of(attempt.value.second)] += 1.0 / kRequests;
+  return shares;
 }
 
 const gui::HotSpot* ShardModel::hot_key(std::size_t shard, RecordId now) const {

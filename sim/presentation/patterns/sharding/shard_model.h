@@ -72,6 +72,8 @@ class ShardModel {
   Membership membership(std::size_t shard, RecordId now) const { return members_[shard].at(now); }
   Rebalance rebalance(RecordId now) const { return rebalance_.at(now); }
   Request request(RecordId now) const { return request_.at(now); }
+  // By shard: its share of the last 200 requests. All are 0 if these took more than two seconds.
+  std::vector<double> request_shares(RecordId now, Instant time) const;
   // nullptr if the shard has none.
   const gui::HotSpot* hot_key(std::size_t shard, RecordId now) const;
   const gui::KeySpace& space() const { return space_; }
@@ -119,6 +121,7 @@ class ShardModel {
   diagrams::Timeline<Rebalance> rebalance_;
   diagrams::Timeline<Request> request_;
   Record sampled_ = {};  // Request::sent of the latest one
+  diagrams::Timeline<std::pair<Instant, NodeId>> first_attempts_;
   RecordIndex records_;
   std::unordered_map<std::int64_t, std::pair<NameId, std::int64_t>> invoked_;  // name and key, by operation
   std::map<std::int64_t, std::int64_t> key_in_chunk_;  // by position, so that a command can name a hashed chunk

@@ -23,7 +23,7 @@ void add_redis_node(const ShardScene& scene, NodeId node, NodeId master) {
   if (const Record blocked = blockage(scene, node, scene.now); exists(blocked)) {
     scene.set_state(node, {"blocked", Ink::refusing});
     scene.note(node, fmt::format("migrates a key of {} MB", blocked.a), Ink::refusing);
-    scene.say(Rank::failing,
+    scene.say(Rank::transition,
               fmt::format("{} answers nobody while it migrates a key of {} MB", scene.name(node), blocked.a));
   }
   if (scene.model.replicas > 1)
@@ -63,7 +63,7 @@ void add_redis_roles(const ShardScene& scene) {
   }
   if (model.replicas == 1 || scene.frame.time == Instant()) return;
   if (!failed.empty())
-    scene.say(Rank::failing,
+    scene.say(Rank::transition,
               2 * failed.size() >= masters
                   ? fmt::format("No replica can be promoted: only {} of {} masters can vote", masters - failed.size(),
                                 masters)
@@ -72,7 +72,7 @@ void add_redis_roles(const ShardScene& scene) {
   if (const Record promoted = scene.latest({sharding::kPromoted}, scene.group.nodes);
       exists(promoted) && scene.is_running(promoted.node)) {
     const bool was_alive = exists(blockage(scene, promoted.peer, promoted.id));
-    scene.say(was_alive ? Rank::fault : Rank::steady,
+    scene.say(was_alive ? Rank::transition : Rank::steady,
               fmt::format("{} was promoted at {} in place of {}{}", scene.name(promoted.node), time_text(promoted.time),
                           scene.name(promoted.peer), was_alive ? ", which was only blocked by a large key" : ""));
   }
@@ -89,7 +89,8 @@ void add_quorum_health(const ShardScene& scene) {
       if (scene.group.values.has("grace") &&
           scene.frame.time - scene.state(node).since > scene.group.values.duration("grace")) {
         scene.note(node, "misses purged deletes", Ink::refusing);
-        scene.say(Rank::fault, fmt::format("The others purge tombstones that {} has never seen", scene.name(node)));
+        scene.say(Rank::transition,
+                  fmt::format("The others purge tombstones that {} has never seen", scene.name(node)));
       }
       continue;
     }
@@ -109,8 +110,7 @@ void add_quorum_health(const ShardScene& scene) {
               "Deleted rows are back: a repair copied them from a replica that missed their purged tombstones");
   const Record request = scene.latest({quorum::kLevelReached, quorum::kUnavailable}, nodes);
   if (is(request, quorum::kUnavailable))
-    scene.say(Rank::failing,
-              fmt::format("Too few replicas answer for {}, with {} of {} nodes up", level_text(request), up, members));
+    scene.say(Rank::transition, fmt::format("Too few replicas are left for {}", level_text(request)));
   else if (exists(request) && scene.frame.time - request.time < Duration::milliseconds(200))
     scene.say(Rank::steady, fmt::format("Requests reach {} with {} of {} nodes up", level_text(request), up, members));
 }

@@ -12,6 +12,8 @@ using picture::ShardModel;
 struct ShardScene : GroupScene {
   const ShardModel& model;
   const SystemGraph::Groups& routers;
+  const std::vector<std::string>& zones;  // by node
+  const std::string_view claimed;         // the metric of the claim, whose mechanism goes into the headline
   const std::vector<Chunk> chunks = model.chunks(now);
   const std::vector<ShardModel::Holding> held = model.holdings(chunks);
 

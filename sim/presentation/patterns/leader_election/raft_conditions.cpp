@@ -1,0 +1,134 @@
+// What the headline says of a Raft group: why it can or cannot commit, and how its leader came to lead.
+#include <algorithm>
+
+#include "presentation/patterns/leader_election/raft_set.h"
+
+namespace orrery::scene::replicas {
+
+// The terms without a winner before the present leader's term, or so far if there is no leader.
+std::int64_t RaftSet::split_votes() const {
+  const RecordId until = leaders_.empty() ? scene_.now : succession_.tenure(foremost_, scene_.now).event;
+  const Record failed = model_.records().latest({raft::kCampaignTimedOut}, nodes_, until);
+  if (failed.id < succession_.departure(until).id) return 0;
+  return std::max<std::int64_t>(0, failed.a - model_.records().latest({raft::kBecameLeader}, nodes_, failed.id).a);
+}
+
+void RaftSet::add_election() const {
+  std::vector<NodeId> hopeful, hopeless;
+  for (const auto& [node, votes] : votes_) (lacks_quorum(node) ? hopeless : hopeful).push_back(node);
+  // Servers that hear a leader refuse pre-votes.
+  if (has_working_leader()) std::erase_if(hopeful, [&](NodeId node) { return asks_pre_votes(node); });
+  if (!hopeful.empty()) {
+    const NodeId best =
+        std::ranges::max(hopeful, {}, [&](NodeId node) { return std::pair(term(node), votes_.at(node)); });
+    std::erase_if(hopeful, [&](NodeId node) { return term(node) != term(best) || asks_pre_votes(node); });
+    const std::int64_t missing = majority() - votes_.at(best);
+    if (asks_pre_votes(best) || missing <= 0)
+      scene_.say(Rank::transition, fmt::format("{} checks whether it can win an election", scene_.name(best)));
+    else if (hopeful.size() > 1)
+      scene_.say(Rank::transition, fmt::format("{} candidates split the vote in term {}: none has the {} votes needed",
+                                               hopeful.size(), term(best), majority()));
+    else
+      scene_.say(Rank::transition,
+                 fmt::format("{} has called an election and needs {} to lead term {}", scene_.name(best),
+                             missing == 1 ? "one more vote" : counted(missing, "more vote"), term(best)));
+  } else if (!hopeless.empty() &&
+             (!has_working_leader() ||
+              std::ranges::count(hopeless, succession_.tenure(foremost_, scene_.now).predecessor) == 0)) {
+    const NodeId node = hopeless.front();
+    scene_.say(Rank::transition, fmt::format("{} cannot win a majority, and {} {}", scene_.name(node),
+                                             asks_pre_votes(node) ? "pre-vote keeps its term at"
+                                                                  : "its elections have raised its term to",
+                                             term(node)));
+  } else if (std::ranges::none_of(leaders_, [&](NodeId node) { return scene_.is_running(node); })) {
+    const auto due = [&](NodeId node) { return timers_.contains(node) ? timers_.at(node).due : Instant::max(); };
+    if (const NodeId first = std::ranges::min(members_, {}, due); timers_.contains(first))
+      scene_.say(Rank::transition, fmt::format("No leader sends heartbeats; the election timeout of {} expires first",
+                                               scene_.name(first)));
+  }
+}
+
+std::string RaftSet::tenure_text(NodeId leader) const {
+  const Succession::Tenure tenure = succession_.tenure(leader, scene_.now);
+  const Record won = latest({raft::kBecameLeader}, leader);
+  const Record transfer = latest({raft::kTransferStarted, raft::kTransferAborted}, tenure.predecessor);
+  const Record ended = model_.records().latest({raft::kSteppedDown, raft::kQuorumLost, raft::kBecameLeader},
+                                               tenure.predecessor, RecordId{number(tenure.event) - 1});
+  const std::string name = scene_.name(leader), since = time_text(tenure.since);
+  if (is(transfer, raft::kTransferStarted) && transfer.peer == leader && transfer.a + 1 == won.a)
+    return fmt::format("{} handed leadership to {} in {}, without waiting for a timeout", scene_.name(transfer.node),
+                       name, phrase::duration(tenure.vacancy));
+  if (is(ended, raft::kSteppedDown))
+    return fmt::format("The higher term of {} forced an election, which {} won at {}", scene_.name(ended.peer), name,
+                       since);
+  if (is(ended, raft::kQuorumLost))
+    return fmt::format("{} stepped down without a quorum, and {} took over at {}", scene_.name(ended.node), name,
+                       since);
+  if (const std::int64_t splits = split_votes(); splits > 0 && tenure.vacancy > Duration())
+    return fmt::format("Electing {} took {}, because {} had no winner", name, phrase::duration(tenure.vacancy),
+                       counted(splits, "election"));
+  return tenure.predecessor == kNoNode ? routine_text(leader) : succession_.sentence(scene_, leader);
+}
+
+std::string RaftSet::routine_text(NodeId leader) const {
+  const std::string name = scene_.name(leader);
+  if (log(leader).last <= 1)
+    return fmt::format("{} won the election with {} of {} votes, and its heartbeats prevent another", name,
+                       latest({raft::kBecameLeader}, leader).b, members_.size());
+  const std::int64_t compacted = latest({raft::kSnapshotTaken}, leader).a;
+  for (const NodeId node : members_)
+    if (log(node).last < compacted && !scene_.state(node).up)
+      return fmt::format("{} has compacted entries that {} lacks into a snapshot", name, scene_.name(node));
+  if (const std::int64_t reached = scene_.reachable(leader, members_); reached < std::ssize(members_))
+    return fmt::format("{} keeps its quorum with {} of {} servers", name, reached, members_.size());
+  if (const double batch = batch_size(); batch >= kBatchMin)
+    return fmt::format("Group commit saves {:.1f} entries with each disk flush", batch);
+  if (reads_by_lease()) return fmt::format("{} answers reads alone, while its lease lasts by its own clock", name);
+  return fmt::format("{} commits each write once the fastest {} of {} servers have stored it", name, majority(),
+                     members_.size());
+}
+
+// The latest change of members or repair of a log.
+void RaftSet::add_aftermath(NodeId leader) const {
+  const Record change = latest({raft::kChangeCommitted, raft::kSnapshotInstalled, raft::kLogTruncated}, nodes_);
+  if (is(change, raft::kChangeCommitted))
+    scene_.say(Rank::steady, fmt::format("{} {} since {}, and a majority is now {} of {}", scene_.name(change.peer),
+                                         is_member(change.peer) ? "has been a voter" : "has had no vote",
+                                         time_text(change.time), majority(), members_.size()));
+  if (change.id < succession_.tenure(leader, scene_.now).event) return;
+  if (is(change, raft::kSnapshotInstalled))
+    scene_.say(Rank::steady, fmt::format("{} recovered {} from a snapshot at {}", scene_.name(change.node),
+                                         entries_text(change.a), time_text(change.time)));
+  if (is(change, raft::kLogTruncated) && overwritten(change) > kGapCells)
+    scene_.say(Rank::steady, fmt::format("{} discarded {} that never reached a majority", scene_.name(change.node),
+                                         entries_text(overwritten(change))));
+}
+
+void RaftSet::add_conditions(bool is_main) const {
+  for (const NodeId leader : leaders_)
+    if (lacks_quorum(leader))
+      scene_.say(leader == foremost_ && !votes_.empty() ? Rank::failing : Rank::transition,
+                 leader == foremost_
+                     ? fmt::format("{} cannot commit: it {}", scene_.name(leader), reach_text(leader))
+                     : fmt::format("Two leaders: {} won term {}, and {} cannot commit without a majority",
+                                   scene_.name(foremost_), term(foremost_), scene_.name(leader)));
+  if (is_main || exists(succession_.departure(scene_.now))) add_election();
+  if (!has_working_leader()) return;
+  for (const NodeId node : nodes_)
+    if (awaits_snapshot(node))
+      scene_.say(
+          Rank::transition,
+          fmt::format("{} receives a snapshot, because the entries that it lacks are compacted", scene_.name(node)));
+  if (const Record transfer = latest({raft::kTransferStarted, raft::kTransferAborted, raft::kBecameLeader}, foremost_);
+      is(transfer, raft::kTransferStarted))
+    scene_.say(Rank::transition,
+               fmt::format("{} hands leadership to {}", scene_.name(foremost_), scene_.name(transfer.peer)));
+  if (leaders_.size() > 1 && !scene_.is_running(leaders_.back()))
+    scene_.say(Rank::transition, fmt::format("{} has taken over, but {} will wake up believing that it leads",
+                                             scene_.name(foremost_), scene_.name(leaders_.back())));
+  if (is_main) add_aftermath(foremost_);
+  if (is_main || succession_.tenure(foremost_, scene_.now).predecessor != kNoNode)
+    scene_.say(Rank::steady, tenure_text(foremost_));
+}
+
+}  // namespace orrery::scene::replicas
