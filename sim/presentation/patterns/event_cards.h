@@ -44,6 +44,8 @@ struct CardWriter {
   void show(const GroupSpec& group, const std::function<Parts(Nodes, Card&)>& parts) const;
   // Removes the generic part that shows the field.
   void hide(const Field& load, Card& card) const;
+  // Labels a healthy line with what it carries. Its rate would count fetches, which carry any number of events.
+  void name_link(const GroupSpec& from, const GroupSpec& to, std::string label) const;
   void say(Rank rank, const GroupSpec& group, std::string text) const;
   // Adds the setting that the ledger holds responsible, if any.
   void say_lost(const GroupSpec& group, const std::string& text) const;
@@ -55,6 +57,9 @@ Part count_part(std::int64_t count, std::string_view noun, std::string_view rest
 Part log_part(Text label, std::int64_t end, const std::function<Item(std::int64_t)>& cell);
 // Crossed-out cells.
 Part lost_part(std::string label, std::int64_t count);
+
+// "commits before processing", if the variants differ in that setting of the group; otherwise empty.
+std::string compared_choice(const Scenario& scenario, const GroupSpec& group);
 
 void add_log_cards(const CardWriter& out, const picture::diagrams::LogModel& model);
 void add_projection_cards(const CardWriter& out, const picture::diagrams::ProjectionModel& model);

@@ -82,14 +82,15 @@ struct ProjectionCards {
     return {};
   }
 
-  // With few requests, what a line carries says more than its rate.
   void name_links() const {
-    if (!has_one_key || model.reads().from_views.at(now) < model.reads().all.at(now)) return;
     const GroupSpec& source = *group.linked(LinkType::reads);
-    out.content.links.push_back({source.name, group.name, {"changes", Ink::serving}});
+    const Follower& first = model.followers().front();
+    if (has_one_key || first.progress.at(now).applied > first.progress.at(out.earlier).applied)
+      out.name_link(source, group, "changes");
+    if (!has_one_key || !is_view(*group.kind) || model.reads().from_views.at(now) < model.reads().all.at(now)) return;
     for (const GroupSpec* router : out.run.system.linked_to(source, LinkType::writes_to)) {
-      out.content.links.push_back({router->name, source.name, {"commands", Ink::serving}});
-      out.content.links.push_back({router->name, group.name, {"queries", Ink::serving}});
+      out.name_link(*router, source, "commands");
+      out.name_link(*router, group, "queries");
     }
   }
 
@@ -272,6 +273,9 @@ struct ProjectionCards {
     if (const std::int64_t gaps = out.value(cqrs::kHoles, one.nodes); gaps > 0)
       out.say(Rank::transition, group,
               fmt::format("{} remembers {} in the log, in case a change still fills one", name, counted(gaps, "gap")));
+    if (is_often_stale() && model.reads().own_missed.at(now) == 0 &&
+        model.count(&Counts::stale, group.nodes, now) > 0 && !lags(one))
+      out.say(Rank::steady, group, "Some reads are stale, but none misses the client's own write");
     if (model.recorded().count(cqrs::kRebuildEnded, group.nodes, now) > 0)
       out.say(Rank::steady, group, group.name + " has switched to its rebuilt view");
     const std::int64_t reads = recent(model.reads().all), from_views = recent(model.reads().from_views);
@@ -279,22 +283,24 @@ struct ProjectionCards {
       out.say(
           Rank::transition, group,
           fmt::format("{} answers the reads as well as the writes, and {} answers none", source_name(), group.name));
-    if (reads > 0 && from_views == reads && !is_often_stale())
+    if (reads > 0 && from_views == reads && !lags(one) && !is_often_stale())
       out.say(
           Rank::steady, group,
           fmt::format("{} answers the reads from its own copy, and {} takes the writes", group.name, source_name()));
     if (!lags(one) && out.is_up(one.nodes) && one.progress.at(now).applied > 0 && one.progress.at(now).missed == 0)
-      out.say(Rank::steady, group,
-              fmt::format("{} keeps up with the changes of {}{}", group.name, source_name(),
-                          is_often_stale() ? ", but a read just after a write is stale" : ""));
+      out.say(
+          Rank::steady, group,
+          fmt::format("{} has applied {} and missed none, the last after {}", group.name,
+                      counted(one.progress.at(now).applied, "change"), phrase::duration(one.progress.at(now).delay)));
   }
 
   void say_relay() const {
     const Follower& one = model.followers().front();
-    if (const Record* gone = stopped_by(cqrs::kPositionGone, one)) {
-      const Record* confirmed = model.recorded().latest(cqrs::kReadConfirmed, group.nodes, gone->id);
+    if (stopped_by(cqrs::kPositionGone, one) != nullptr) {
       const std::string text = group.name + " has lost its place in the log";
-      if (confirmed == nullptr || confirmed->a < gone->b) return out.say_lost(group, text);
+      if (!group.values.has("confirm_every") || group.values.word("confirms") != "published" ||
+          has_replication_slots(*group.linked(LinkType::reads)))
+        return out.say_lost(group, text);
       return out.say(Rank::loss, group,
                      fmt::format("{}, because it let {} delete the log beyond its checkpoint", text, source_name()));
     }
@@ -306,7 +312,9 @@ struct ProjectionCards {
       out.say(Rank::transition, group,
               fmt::format("{} has published {} again", group.name, counted(repeated, "change")));
     if (one.progress.at(now).applied > one.progress.at(out.earlier).applied && out.is_up(group.nodes))
-      out.say(Rank::steady, group, fmt::format("{} publishes the changes of {}", group.name, source_name()));
+      out.say(Rank::steady, group,
+              fmt::format("{} has published {} of {}", group.name, counted(one.progress.at(now).applied, "change"),
+                          source_name()));
   }
 };
 
@@ -315,6 +323,7 @@ struct ProjectionCards {
 void add_projection_cards(const CardWriter& out, const ProjectionModel& model) {
   const ProjectionCards cards{out, model};
   cards.show_source();
+  cards.name_links();
   if (!is_view(*model.group().kind)) {
     out.show(model.group(), [&](Nodes nodes, Card& card) { return cards.relay_parts(nodes, card); });
     return cards.say_relay();
@@ -323,7 +332,6 @@ void add_projection_cards(const CardWriter& out, const ProjectionModel& model) {
   for (const GroupSpec& group : out.run.system.groups())
     if (group.kind->has_operations && group.kind->caller)
       out.show(group, [&](Nodes nodes, Card& card) { return cards.client_parts(nodes, card); });
-  if (out.is_up(model.group().nodes)) cards.name_links();
   cards.say_damage();
   cards.say_progress();
 }

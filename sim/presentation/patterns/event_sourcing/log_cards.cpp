@@ -134,17 +134,19 @@ struct LogCards {
     if (const std::int64_t upgrades = count(es::kUpgrade, nodes); upgrades >= std::ssize(nodes))
       card.state = {"upgraded", Ink::good};
     Parts parts;
+    if (const Commit* twice = last_of(model.duplicates());
+        twice != nullptr && std::ranges::binary_search(nodes, twice->writer))
+      parts.push_back({.label = {fmt::format("appended to {} again", entity_text(*twice)), Ink::refusing}});
     if (const Record* failure = latest(es::kRebuildFailed, nodes); out.is_recent(failure))
       parts.push_back({.label = {fmt::format("cannot load stream {}, no usable snapshot", failure->c), Ink::refusing}});
-    if (const Record* load = last_replay(nodes)) {
+    if (const Record* load = last_replay(nodes); load != nullptr && load->a > 0) {
       const Text label{
           fmt::format("replayed {} ({})", counted(load->a, "event"), phrase::duration(Duration::nanoseconds(load->b))),
           load->a > kLongReplay ? Ink::slow : Ink::quiet};
       const auto numbered = [](std::int64_t n) { return Item{std::to_string(n + 1)}; };
-      parts.push_back(model.longest_replay(now) <= kCellsMax
-                          ? log_part(label, load->a, numbered)
-                          : Part{Part::Type::queue, label, static_cast<double>(load->a)});
-    } else {
+      parts.push_back(std::ssize(log) <= kCellsMax ? log_part(label, load->a, numbered) : Part{.label = label});
+      if (load->a > kLongReplay) parts.back() = {Part::Type::queue, label, static_cast<double>(load->a)};
+    } else if (load == nullptr) {
       parts.push_back({.label = {"no state in memory"}});
     }
     parts.push_back(count_part(count(es::kAppendConflicted, nodes), "version conflict", "so far"));
@@ -192,10 +194,15 @@ struct LogCards {
                           model.state_after(*invalid, now).text,
                           is_blind ? ", because it appends without a version check" : ""));
     }
-    if (const std::int64_t twice = std::ssize(model.duplicates().until(now)); twice > 0)
+    if (const Commit* twice = last_of(model.duplicates())) {
+      const std::string cause =
+          model.resumed_before(*twice)
+              ? out.name(twice->writer) + " woke from a pause and finished commands that were already retried"
+              : "a retried command was executed again";
       out.say(Rank::loss, store,
-              fmt::format("{} has stored {} twice, because a retried command was executed again", store.name,
-                          counted(twice, "event")));
+              fmt::format("{} has stored {} twice, because {}", store.name,
+                          counted(std::ssize(model.duplicates().until(now)), "event"), cause));
+    }
     const bool is_drained = std::ranges::all_of(
         model.subscriptions(), [&](const Subscription& one) { return model.behind(one, now) <= kNotableLag; });
     const auto ignores_old_events = [&](const GroupSpec* group) {
@@ -308,7 +315,9 @@ struct LogCards {
     if (const std::int64_t undone = count(es::kCompensated, group.nodes); undone > 0)
       out.say(Rank::steady, group, fmt::format("{} has compensated {}", group.name, counted(undone, "rejected step")));
     if (behind <= kNotableLag && out.is_up(group.nodes) && out.is_up(store.nodes))
-      out.say(Rank::steady, group, fmt::format("{} keeps up with the events of {}", group.name, store.name));
+      out.say(Rank::steady, group,
+              fmt::format("{} has handled {} of {}", group.name,
+                          counted(count(es::kEventHandled, group.nodes), "event"), store.name));
   }
 };
 
@@ -321,6 +330,7 @@ void add_log_cards(const CardWriter& out, const LogModel& model) {
   for (const LogModel::Subscription& one : model.subscriptions()) {
     out.show(*one.group, [&](Nodes nodes, Card& card) { return cards.reader_parts(one, nodes, card); });
     cards.say_reader(one);
+    if (one.position.at(out.now) > one.position.at(out.earlier)) out.name_link(model.store(), *one.group, "events");
   }
   for (const GroupSpec* group : model.writers()) {
     out.show(*group, [&](Nodes nodes, Card& card) { return cards.writer_parts(nodes, card); });

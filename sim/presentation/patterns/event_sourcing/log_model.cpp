@@ -60,6 +60,7 @@ bool LogModel::follow(const Record& record) {
   if (record.kind == RecordKind::invoked && !has_event_log(*store_.kind)) commands_[record.a] = {record.name, record.c};
   if (record.kind == RecordKind::ordered) recorded_.add(record.node, record);
   if (record.kind == RecordKind::restarted) restarted_.insert(record.node);
+  if (record.kind == RecordKind::resumed) resumed_[record.node].set(record.id, record.time);
   if (record.kind != RecordKind::event && record.kind != RecordKind::restarted) return false;
   const bool is_of_store = contains(store_, record.node);
   const bool is_indexed = std::ranges::count(indexed_log_events(), record.name, &Name::id) > 0;
@@ -188,6 +189,11 @@ LogModel::State LogModel::state_after(const Commit& commit, RecordId now) const 
   const EventDomain& domain = *find_event_domain(commit.name);
   const Result& state = era_at(now).states.at(static_cast<std::size_t>(commit.position));
   return {domain.state_text(state), domain.fault != nullptr && !domain.fault(state).empty()};
+}
+
+bool LogModel::resumed_before(const Commit& commit) const {
+  const Instant resumed = value_at(resumed_, commit.writer, commit.made);
+  return resumed > Instant::start() && commit.time - resumed < Duration::milliseconds(500);
 }
 
 std::int64_t LogModel::behind(const Subscription& subscription, RecordId now) const {

@@ -49,7 +49,7 @@ class LogModel {
   LogModel(const SystemGraph& system, const RunInfo& info, const GroupSpec& store);
 
   static std::vector<Name> events();
-  // Also takes restarts, invocations and admin commands. True if the Record concerns the model.
+  // Also takes restarts, resumptions, invocations and admin commands. True if the Record concerns the model.
   bool follow(const Record& record);
 
   const GroupSpec& store() const { return store_; }
@@ -59,6 +59,8 @@ class LogModel {
   // Of an event of log(now).
   State state_after(const Commit& commit, RecordId now) const;
   std::int64_t behind(const Subscription& subscription, RecordId now) const;
+  // Whether the event's writer had come back from a pause just before.
+  bool resumed_before(const Commit& commit) const;
   Unfinished unfinished(RecordId now) const { return unfinished_.at(now); }
   std::int64_t longest_replay(RecordId now) const { return longest_replay_.at(now); }
   std::int64_t snapshot_of(std::int64_t key, RecordId now) const { return value_at(snapshot_versions_, key, now); }
@@ -105,6 +107,7 @@ class LogModel {
   std::map<std::tuple<std::int64_t, std::int64_t, NameId>, std::uint32_t> commits_;  // by operation, stream and event
   std::unordered_map<std::int64_t, std::pair<NameId, std::int64_t>> commands_;       // name and value, by operation
   std::set<NodeId> restarted_;
+  std::map<NodeId, Timeline<Instant>> resumed_;
   EventIndex recorded_, recoveries_;
 };
 

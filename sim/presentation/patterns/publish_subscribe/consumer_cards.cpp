@@ -118,7 +118,7 @@ struct ConsumerCards {
     if (2 * counts.reread < counts.repeated) return fmt::format(", because {} received them twice", broker);
     const bool has_crashed = subscription.crashes(now) > 0;
     if (has_offsets)
-      return has_crashed ? ", because a crash came before their offsets were committed"
+      return has_crashed ? ", because a crash came before the offset commit"
                          : ", because their offsets were not committed";
     if (model.protocol() == TopicModel::Protocol::sessions) {
       const auto retains = [](const GroupSpec* client) { return client->values.boolean("retain"); };
@@ -127,14 +127,18 @@ struct ConsumerCards {
       return fmt::format(", because {} resends {} after a reconnect", broker,
                          is_retained ? "the retained message" : "messages");
     }
-    if (has_crashed) return ", because a crash came before their acknowledgement";
+    if (has_crashed) return ", because a crash came before the acknowledgement";
     const Record* requeued = latest(pubsub::kTakenBack, group.nodes);
-    return requeued != nullptr && requeued->b == 1 ? ", because it missed their acknowledgement deadline" : "";
+    return requeued != nullptr && requeued->b == 1 ? ", because it missed the acknowledgement deadline" : "";
   }
 
   void say_problems() const {
     const SubscriptionModel::Counts counts = subscription.counts(group.nodes, now);
-    if (const std::int64_t lost = subscription.lost(now); lost > 0)
+    if (const std::int64_t lost = subscription.lost(now); lost > 0 && count(pubsub::kExpired, group.nodes) >= lost)
+      out.say(Rank::loss, group,
+              fmt::format("{} has lost {}, because the backlog expires after {}", group.name, counted(lost, "message"),
+                          to_text(group.values.duration("retention"))));
+    else if (lost > 0)
       out.say_lost(group, fmt::format("{} has lost {}", group.name, counted(lost, "message")));
     if (const Record* failure = poison(group.nodes);
         failure != nullptr && count(pubsub::kDeadLettered, group.nodes) == 0)
@@ -223,7 +227,7 @@ struct ConsumerCards {
     // The first one only forms the group.
     const Record* rebalance = latest(pubsub::kRebalanceEnded, group.nodes);
     if (const std::int64_t again = count(pubsub::kRebalanceEnded, group.nodes) - 1;
-        rebalance != nullptr && again > 1 && group.nodes.size() > 1)
+        rebalance != nullptr && again > 0 && group.nodes.size() > 1)
       out.say(Rank::steady, group,
               fmt::format("{} has been through {}, and the last took {}", group.name, counted(again, "rebalance"),
                           phrase::duration(Duration::nanoseconds(rebalance->c))));
@@ -244,14 +248,17 @@ void say_fan_out(const CardWriter& out, const TopicModel& model) {
     last = &reader;
   }
   if (last == nullptr || !out.is_up(model.broker().nodes)) return;
-  std::string text = fmt::format("{} keeps up with the messages of {}", last->name, model.broker().name);
+  const SubscriptionModel& group = model.subscriptions()[last->subscription];
+  const std::string processed = counted(
+      group.is_counted() ? group.counts(last->nodes, out.now).processed : last->processed.at(out.now), "message");
+  std::string text = fmt::format("{} has processed {} from {}", last->name, processed, model.broker().name);
   if (names.size() > kNamesMax)
     text = fmt::format("{} subscribers each get their own copy of the messages", names.size());
   else if (names.size() > 1)
     text = fmt::format("{} and {} each get their own copy of the messages",
                        fmt::join(names.begin(), names.end() - 1, ", "), last->name);
   else if (last->nodes.size() > 1)
-    text = fmt::format("The instances of {} share the messages, so each goes to one of them", last->name);
+    text = fmt::format("The instances of {} have shared {}", last->name, processed);
   out.say(Rank::steady, *last->group, text);
 }
 
