@@ -9,7 +9,7 @@
 #include "presentation/patterns/event_sourcing/log_model.h"
 #include "presentation/patterns/publish_subscribe/topic_model.h"
 #include "presentation/record_feed.h"
-#include "run_file/event_text.h"
+#include "run_file/looks.h"
 
 namespace orrery::scene::events {
 
