@@ -5,19 +5,6 @@
 
 namespace orrery::gui {
 
-double distanceToSegment(Vec2 point, Vec2 from, Vec2 to) {
-  const Vec2 along = to - from;
-  const double square = dot(along, along);
-  const double share = square == 0 ? 0 : std::clamp(dot(point - from, along) / square, 0.0, 1.0);
-  return norm(from + along * share - point);
-}
-
-double distanceToPolyline(Vec2 point, std::span<const Vec2> line) {
-  double least = std::numeric_limits<double>::infinity();
-  for (std::size_t i = 1; i < line.size(); ++i) least = std::min(least, distanceToSegment(point, line[i - 1], line[i]));
-  return least;
-}
-
 double polylineLength(std::span<const Vec2> line) {
   double length = 0;
   for (std::size_t i = 1; i < line.size(); ++i) length += norm(line[i] - line[i - 1]);
@@ -57,23 +44,6 @@ std::optional<double> Divider::crossing(std::span<const Vec2> line) const {
     distance += length;
   }
   return std::nullopt;
-}
-
-std::optional<Divider> separate(std::span<const Vec2> right, std::span<const Vec2> left) {
-  constexpr int kDirections = 720;
-  if (right.empty() || left.empty()) return std::nullopt;
-  std::optional<Divider> best;
-  double widest = 0;
-  for (int step = 0; step < kDirections; ++step) {
-    const Vec2 along = unitAt(kTurn * step / kDirections);
-    const auto offset = [along](Vec2 point) { return cross(along, point); };
-    const Vec2 one = std::ranges::min(right, {}, offset), other = std::ranges::max(left, {}, offset);
-    if (offset(one) - offset(other) <= widest) continue;
-    widest = offset(one) - offset(other);
-    const Vec2 middle = (one + other) * 0.5;
-    best = Divider{middle, middle + along};
-  }
-  return best;
 }
 
 }  // namespace orrery::gui

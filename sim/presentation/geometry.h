@@ -26,8 +26,6 @@ inline Vec2 unitAt(double radians) { return {std::cos(radians), std::sin(radians
 
 using Polyline = std::vector<Vec2>;
 
-double distanceToSegment(Vec2 point, Vec2 from, Vec2 to);
-double distanceToPolyline(Vec2 point, std::span<const Vec2> line);
 double polylineLength(std::span<const Vec2> line);
 
 struct Pose {
@@ -46,7 +44,5 @@ struct Divider {
   // The distance along the polyline to its first crossing.
   std::optional<double> crossing(std::span<const Vec2> line) const;
 };
-// The line with the widest margin that has all of `right` on its right and all of `left` on its left, if there is one.
-std::optional<Divider> separate(std::span<const Vec2> right, std::span<const Vec2> left);
 
 }  // namespace orrery::gui

@@ -22,8 +22,6 @@ struct LayoutLink {
 struct LayoutInput {
   std::vector<LayoutNode> nodes;
   std::vector<LayoutLink> links;
-  std::string wish;  // ring, row, grid, layers, map, force; empty: what fits
-  double aspect = 1.6;
 };
 
 }  // namespace orrery::gui

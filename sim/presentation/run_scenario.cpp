@@ -35,19 +35,6 @@ LayoutLink linkOf(const run_file::RunFile& file, const run_file::Link& link) {
 
 }  // namespace
 
-std::vector<std::string> crowdedGroups(const run_file::RunFile& file) {
-  constexpr std::size_t kCrowd = 30;
-  std::map<std::string, std::size_t> sizes;
-  for (const RunInfo::NodeInfo& node : file.info().nodes) {
-    const NodeKind* kind = find_node_kind(node.kind);
-    if (kind != nullptr && kind->has_operations) ++sizes[node.group];
-  }
-  std::vector<std::string> crowded;
-  for (const auto& [group, size] : sizes)
-    if (size > kCrowd) crowded.push_back(group);
-  return crowded;
-}
-
 std::size_t setSizeOf(const run_file::Link& link) {
   constexpr std::string_view kSets = "peers of ";
   return link.what.starts_with(kSets) ? std::strtoul(link.what.c_str() + kSets.size(), nullptr, 10) : 0;
@@ -68,10 +55,8 @@ std::vector<FacadeSystems> facadesIn(const Scenario& scenario) {
   return facades;
 }
 
-LayoutInput layoutInputOf(const run_file::RunFile& file, const std::string& wish, double aspect) {
+LayoutInput layoutInputOf(const run_file::RunFile& file) {
   LayoutInput input;
-  input.wish = wish;
-  input.aspect = aspect;
   std::map<std::string, std::string> zones;
   for (const run_file::Host& host : file.hosts()) zones[host.name] = host.zone;
   for (const RunInfo::NodeInfo& node : file.info().nodes)
@@ -81,10 +66,8 @@ LayoutInput layoutInputOf(const run_file::RunFile& file, const std::string& wish
   return input;
 }
 
-LayoutInput layoutInputOf(const Scenario& scenario, double aspect) {
+LayoutInput layoutInputOf(const Scenario& scenario) {
   LayoutInput input;
-  input.wish = scenario.show.layout;
-  input.aspect = aspect;
   std::map<std::string, std::string> zones;
   for (const HostSpec& host : scenario.platform.hosts) zones[host.name] = host.zone;
   for (const Scenario::Placement& node : scenario.placements)

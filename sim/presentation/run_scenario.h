@@ -10,8 +10,6 @@
 
 namespace orrery::gui {
 
-// Groups of so many clients that they are one shape.
-std::vector<std::string> crowdedGroups(const run_file::RunFile& file);
 // Of peers that are sets of nodes, each with data of its own: how many make up one; 0 where they all are one.
 std::size_t setSizeOf(const run_file::Link& link);
 
@@ -24,7 +22,7 @@ struct FacadeSystems {
 };
 std::vector<FacadeSystems> facadesIn(const Scenario& scenario);
 
-LayoutInput layoutInputOf(const run_file::RunFile& file, const std::string& wish, double aspect);
-LayoutInput layoutInputOf(const Scenario& scenario, double aspect);
+LayoutInput layoutInputOf(const run_file::RunFile& file);
+LayoutInput layoutInputOf(const Scenario& scenario);
 
 }  // namespace orrery::gui

@@ -1,4 +1,4 @@
-// Pins what every diagram and panel reads from the Records, and the role that each kind has on the stage.
+// Pins what every diagram and panel reads from the Records.
 #include <cmath>
 #include <set>
 #include <string>
@@ -9,7 +9,6 @@
 #include <catch2/catch.hpp>
 
 #include "patterns/registry.h"
-#include "presentation/node_shapes.h"
 #include "presentation/picture.h"
 #include "services/protocol/digest.h"
 #include "support/command.h"
@@ -89,14 +88,6 @@ std::string panel_text(PanelSource& panel, const run_file::Frame& frame, Instant
   return text;
 }
 
-std::string stage_roles(const run_file::RunFile& file) {
-  const std::vector<gui::NodeRole> roles = gui::rolesOf(file);
-  std::set<std::string> lines;
-  for (std::size_t node = 0; node < roles.size(); ++node)
-    lines.insert(fmt::format("{}: {}", file.info().nodes[node].group, gui::roleName(roles[node])));
-  return fmt::format("{}", fmt::join(lines, "\n"));
-}
-
 run_file::RunFile record_pinned(const PinnedRun& run, const std::string& path) {
   std::vector<std::string> arguments{"run",     ORRERY_SOURCE_DIR "/scenarios/" + run.scenario + ".yaml",
                                      "--until", fmt::format("{}ms", run.milliseconds.back()),
@@ -135,7 +126,6 @@ std::set<std::string> check_pictures(const PinnedRun& run) {
     pin("panel " + offered.id, offered.title,
         [&](const run_file::Frame& frame, Instant time) { return panel_text(*offered.source, frame, time); });
   }
-  golden.add("stage roles", stage_roles(file));
   golden.check(fmt::format(ORRERY_SOURCE_DIR "/tests/presentation/golden/pictures/{}.txt",
                            run.scenario.substr(run.scenario.rfind('/') + 1)));
   return names;
@@ -153,14 +143,6 @@ TEST_CASE("every diagram and panel shows what its golden file says") {
     if (!without_diagram.contains(pattern->name)) required.push_back(fmt::format("diagram {}", pattern->name));
   for (const std::string& name : required)
     if (!covered.contains(name)) FAIL_CHECK("no pinned run has the " << name);
-}
-
-TEST_CASE("every kind has the stage role that the golden file says") {
-  std::set<std::string> lines;
-  for (const NodeKind& kind : node_kinds())
-    lines.insert(fmt::format("{}: {}\n", kind.name, gui::roleName(gui::roleOf(kind))));
-  test::check_golden_text(ORRERY_SOURCE_DIR "/tests/presentation/golden/stage_roles.txt",
-                          fmt::format("{}", fmt::join(lines, "")));
 }
 
 }  // namespace

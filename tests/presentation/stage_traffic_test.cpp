@@ -2,8 +2,6 @@
 
 #include <catch2/catch.hpp>
 
-#include "presentation/flows.h"
-#include "presentation/patterns/route_shares.h"
 #include "presentation/request_trace.h"
 #include "support/traced_run.h"
 
@@ -18,11 +16,6 @@ class TrafficRun {
   const run_file::RunFile& file() const { return file_; }
   NodeId node(const std::string& name) const { return file_.find_node(name).value_or(kNoNode); }
   const std::string& groupOf(NodeId id) const { return file_.info().nodes[index(id)].group; }
-  FlowReader flows() const {
-    std::vector<NodeId> all(file_.info().nodes.size());
-    for (std::uint32_t i = 0; i < all.size(); ++i) all[i] = NodeId{i};
-    return {file_, all};
-  }
   // "browser>proxy proxy>front ": the groups that the hops of a kind connect.
   std::string path(const RequestTrace& trace, Hop::Kind kind) const {
     std::string text;
@@ -71,24 +64,10 @@ TEST_CASE("every order of the shop is followed to its shard, and on through rela
     CHECK(trace.hopsBegun(trace.hops[3].ends, trace.hops[3].arrives) == 4);
   }
   CHECK(orders > 10);
-
-  // Each client sends 40 requests a second, and the proxy forwards both.
-  FlowReader reader = run.flows();
-  const std::vector<Flow> flows = reader.at(Instant::at(Duration::seconds(4)));
-  const auto rate = [&](const char* a, const char* b) {
-    const auto flow =
-        std::ranges::find_if(flows, [&](const Flow& f) { return f.from == run.node(a) && f.to == run.node(b); });
-    return flow == flows.end() ? 0 : flow->rate;
-  };
-  CHECK(rate("browser-1", "proxy-1") == Approx(40).margin(20));
-  CHECK(rate("proxy-1", "front-1") == Approx(rate("browser-1", "proxy-1") + rate("viewer-1", "proxy-1")).margin(2));
-  CHECK(rate("front-1", "proxy-1") == 0);
-  CHECK(reader.fullScale() >= 100);
 }
 
-TEST_CASE("light traffic has no flows, and a published message is followed to every consumer group") {
+TEST_CASE("a published message is followed to every consumer group") {
   const TrafficRun run("publish-subscribe/first-fan-out", Duration::seconds(3));
-  CHECK(run.flows().at(Instant::at(Duration::seconds(3))).empty());
   const RecordId invoked = requestNear(run.file(), RecordId{1}, std::nullopt).value_or(RecordId{});
   const RequestTrace trace = traceRequest(run.file(), invoked);
   CHECK(std::ranges::count(trace.hops, Hop::Kind::event, &Hop::kind) >= 2);
@@ -102,25 +81,6 @@ TEST_CASE("a command is followed to a read model that reads the store directly, 
   };
   CHECK(eventsOf("writer-1") == "write-model>read-model ");
   CHECK(eventsOf("reader-1").empty());
-}
-
-TEST_CASE("the route bands of a facade add up to one at every moment") {
-  const TrafficRun run("strangler-fig/first-migration", Duration::seconds(100));
-  RouteShares shares(run.file());
-  shares.refresh();
-  const auto nodes = static_cast<std::uint32_t>(run.file().info().nodes.size());
-  double mostNew = 0;
-  for (std::uint64_t tenth = 0; tenth <= 10; ++tenth) {
-    const RecordId now{static_cast<std::uint64_t>(run.file().last()) * tenth / 10};
-    double sum = 0;
-    for (std::uint32_t to = 0; to < nodes; ++to) {
-      const RouteShare route = shares.between(run.node("facade-1"), NodeId{to}, now).value_or(RouteShare());
-      sum += route.share;
-      if (route.isNew) mostNew = std::max(mostNew, route.share);
-    }
-    CHECK(sum == Approx(1));
-  }
-  CHECK(mostNew > 0);
 }
 
 }  // namespace

@@ -27,13 +27,15 @@ inline Scenario scenario_of(const std::string& name, std::vector<std::pair<std::
 }
 
 // Runs in a child, as every run does, with a run file at `path`.
-inline RunResult run_traced(const Scenario& scenario, std::uint64_t seed, const std::string& path) {
+inline RunResult run_traced(const Scenario& scenario, std::uint64_t seed, const std::string& path,
+                            Sink* other = nullptr) {
   const auto result = launch([&]() -> tl::expected<RunResult, std::string> {
     auto writer = run_file::Writer::create(path, scenario, seed);
     if (!writer) return tl::unexpected(writer.error());
     RunRequest request;
     request.seed = seed;
     request.sinks.push_back(writer->get());
+    if (other != nullptr) request.sinks.push_back(other);
     auto made = run_scenario(scenario, request);
     if (made && !(*writer)->conclude(*made)) return tl::unexpected((*writer)->error());
     return made;

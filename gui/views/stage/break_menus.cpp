@@ -204,7 +204,7 @@ void BreakMenus::addLastRow(ActionCard& card, const std::vector<NodeId>& nodes) 
 }
 
 void BreakMenus::openForLine(const Divider& line, QPoint where) {
-  const LayoutInput system = layoutInputOf(session_.file(), {}, 1);
+  const LayoutInput system = layoutInputOf(session_.file());
   std::vector<std::optional<Vec2>> places(system.nodes.size());
   for (std::uint32_t node = 0; node < places.size(); ++node)
     if (const auto place = stage_.placeOf(NodeId{node})) places[node] = {place->center().x(), place->center().y()};

@@ -195,7 +195,16 @@ void draw_links(const Drawing& drawing) {
   for (const Line& line : lines) draw_line(drawing, line, way_of(line));
   if (!drawing.overlay.hops.empty()) return;
   // Notes choose their places before the rates do.
-  for (const Line& line : lines) drawing.sheet.label(way_of(line), line.note.label, 84);
+  for (const Line& line : lines) {
+    const Polyline way = way_of(line);
+    const double middle = polylineLength(way) / 2;
+    if (line.note.breaker == LinkNote::Switch::none)
+      drawing.sheet.label(way, line.note.label, 84);
+    else if (!line.note.label.text.empty())
+      drawing.sheet.label(slice(way, middle - 10, middle + 10), line.note.label, 120);
+    else if (line.note.breaker == LinkNote::Switch::closed)
+      drawing.sheet.label(slice(way, middle - 10, middle + 10), {"breaker closed", Ink::good}, 24);
+  }
   const auto is_notable = [&](const Line& line) {
     return !drawing.survey.is_large() || line.is_failing() ||
            drawing.survey.groups[drawing.plan.seats[index(line.from.nodes[0])].block].are_clients;

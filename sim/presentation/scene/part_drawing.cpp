@@ -226,8 +226,9 @@ double width_wanted(const Part& part) {
   if (part.type == PartType::ring) return kRingMax;
   double width = text_width(part.label.text, font_of(part.label));
   if (part.type == PartType::log || part.type == PartType::owned)
-    return std::max(width,
-                    (cell_width(part) + kCellGap) * static_cast<double>(std::min<std::size_t>(9, part.items.size())));
+    return std::max(
+        width, (cell_width(part) + kCellGap) *
+                   static_cast<double>(std::min<std::size_t>(part.type == PartType::log ? 9 : 12, part.items.size())));
   if (part.type == PartType::rows)
     for (const Item& item : part.items)
       width = std::max(width, text_width(item.text, kBody) + text_width(item.note, kStrong) + 24);

@@ -152,7 +152,7 @@ void orient_by_traffic(Survey& survey) {
 }  // namespace
 
 Survey survey_of(ContentReader& reader) {
-  Survey survey = structure_of(gui::layoutInputOf(reader.file(), {}, 1), reader.scenario());
+  Survey survey = structure_of(gui::layoutInputOf(reader.file()), reader.scenario());
   run_file::FrameReader frames(reader.file());
   for (const Instant time : instants_to_sample(reader)) survey.samples.push_back(reader.at(frames.at(time)));
   for (SceneGroup& group : survey.groups) weigh(group, reader.marks().faults(), survey.samples);
@@ -161,7 +161,7 @@ Survey survey_of(ContentReader& reader) {
 }
 
 Survey survey_of(const Scenario& scenario) {
-  Survey survey = structure_of(gui::layoutInputOf(scenario, 1), &scenario);
+  Survey survey = structure_of(gui::layoutInputOf(scenario), &scenario);
   Content& sample = survey.samples.emplace_back(Content{.nodes = std::vector<Card>(scenario.placements.size())});
   for (const Fault& fault : scenario.faults) {
     const auto* target = std::get_if<Selector>(&fault.target);
