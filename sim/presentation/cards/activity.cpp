@@ -33,7 +33,11 @@ void count_observation(Activity& activity, const Observation& one) {
       ++link().arrived;
       ++activity.operations[{one.node, one.peer, one.name}];
       break;
-    case call_ended: link().endings.add(one.ending); break;
+    case call_ended:
+      // A call that was lost before a restart is no failure of the running node.
+      if (one.ending != Ending::timeout || Instant::nanoseconds(one.value) >= activity.starts[index(one.peer)])
+        link().endings.add(one.ending);
+      break;
     case late_answer: ++link().late_answers; break;
     case message: link().messages.add(one.ending, one.value); break;
     case request_began: ++node.requests; break;
@@ -119,31 +123,59 @@ ActivityReader::ActivityReader(const run_file::RunFile& file, const gui::Marks& 
     : file_(file), marks_(marks), observations_(file, system) {}
 
 const Activity& ActivityReader::at(const run_file::Frame& frame) {
-  constexpr std::int64_t kSteps = 4, kSparseWidening = 3;
+  constexpr std::int64_t kSteps = 4, kSparseWidening = 3, kSparseRequestsMax = 30;
   constexpr double kSparseRate = 6;
   constexpr std::uint64_t kSparseRecordsMax = 2000;
   const Duration length =
       Duration::seconds(std::max<std::int64_t>(1, file_.info().end.since_start() / Duration::seconds(60)));
   const Duration elapsed = frame.time.since_start();
   const Duration step = elapsed < length / kSteps ? length / 100 : length / kSteps;
-  measure(stepped_, frame, frame.time - elapsed % step, length);
+  const Instant stepped = frame.time - elapsed % step;
+  measure(stepped_, frame, stepped - length, stepped);
   std::int64_t requests = 0;
   for (const NodeActivity& node : stepped_.nodes) requests += std::max(node.requests, node.endings.total());
-  if ((requests > 2 && stepped_.rate(requests) > kSparseRate) || records_in(stepped_) > kSparseRecordsMax)
-    return stepped_;
-  measure(sparse_, frame, frame.time, length * kSparseWidening);
-  sparse_.is_sparse = true;
-  return sparse_;
+  if ((requests <= 2 || stepped_.rate(requests) <= kSparseRate) && requests <= kSparseRequestsMax &&
+      records_in(stepped_) <= kSparseRecordsMax) {
+    const Instant change = latest_change(frame, frame.time - length * kSparseWidening);
+    measure(sparse_, frame, std::min(change, frame.time - length), frame.time);
+    sparse_.is_sparse = true;
+    return sparse_;
+  }
+  const Instant change = latest_change(frame, stepped_.from);
+  if (change == stepped_.from) return stepped_;
+  // Long enough for a few requests.
+  const Duration shortest = length / std::clamp<std::int64_t>(requests / 2, 2, 10);
+  const Instant until = stepped - change >= shortest ? stepped : frame.time - elapsed % (step / 5);
+  measure(shortened_, frame, std::min(change, until - shortest), until);
+  return shortened_;
 }
 
-void ActivityReader::measure(Activity& activity, const run_file::Frame& frame, Instant until, Duration length) {
+// What happened before it says little about the present. Roles that change all the time do not count.
+Instant ActivityReader::latest_change(const run_file::Frame& frame, Instant earliest) const {
+  constexpr std::int64_t kRoleChangesMax = 12;
+  Instant change = earliest, role_change = earliest;
+  std::int64_t role_changes = 0;
+  const std::vector<gui::Mark>& marks = marks_.all();
+  for (auto mark = std::make_reverse_iterator(std::ranges::upper_bound(marks, frame.event, {}, &gui::Mark::event));
+       mark != marks.rend() && mark->time > earliest; ++mark) {
+    const bool is_role = mark->kind == gui::MarkKind::role;
+    if (is_role && role_changes++ == 0) role_change = mark->time;
+    if (mark->kind == gui::MarkKind::fault || mark->kind == gui::MarkKind::faultOver ||
+        (is_role && mark->tone == Tone::in_charge))
+      change = std::max(change, mark->time);
+  }
+  for (const run_file::NodeState& node : frame.state.nodes) change = std::max(change, node.since);
+  return role_changes <= kRoleChangesMax ? std::max(change, role_change) : change;
+}
+
+void ActivityReader::measure(Activity& activity, const run_file::Frame& frame, Instant from, Instant until) {
+  from = std::max(from, Instant::start());
   const RecordId last = until == frame.time ? frame.event : file_.last_until(until);
-  const bool has_same_end = last == activity.last && activity.nodes.size() == frame.state.nodes.size();
-  if (has_same_end && until == activity.until) return;
-  Instant from = std::max(Instant::start(), until - length);
-  for (const gui::FaultSpan& fault : marks_.faults())
-    for (const Instant change : {fault.from, fault.to.value_or(fault.from)})
-      if (change < until) from = std::max(from, std::min(change, until - length / 4));
+  std::vector<Instant> starts(frame.state.nodes.size());
+  std::ranges::transform(frame.state.nodes, starts.begin(),
+                         [](const run_file::NodeState& node) { return node.up ? node.since : Instant::start(); });
+  const bool has_same_end = last == activity.last && starts == activity.starts;
+  if (has_same_end && from == activity.from && until == activity.until) return;
   const RecordId after = from == Instant::start() ? RecordId{} : std::min(last, file_.last_until(from));
   if (activity.is_sparse && has_same_end && after == activity.after) {
     activity.from = from;
@@ -152,6 +184,7 @@ void ActivityReader::measure(Activity& activity, const run_file::Frame& frame, I
   }
   Activity measured{after, last, from, until};
   measured.nodes.resize(frame.state.nodes.size());
+  measured.starts = std::move(starts);
   count_window(measured);
   activity = std::move(measured);
 }

@@ -55,6 +55,7 @@ struct Activity {
   double weight = 1;       // how many Records each counted one stands for
   bool is_sparse = false;  // so few requests that the eye follows each
   std::vector<NodeActivity> nodes = {};
+  std::vector<Instant> starts = {};  // of each node that is up
   std::map<std::pair<NodeId, NodeId>, LinkActivity> links = {};
   std::map<std::pair<NameId, NodeId>, std::int64_t> events = {};
   std::map<std::pair<NameId, NodeId>, double> sums = {};                       // of each event's b
@@ -72,20 +73,22 @@ class ActivityReader {
  public:
   ActivityReader(const run_file::RunFile& file, const gui::Marks& marks, const SystemGraph* system);
 
-  // The window is a second long, or more in a long or sparse run, and shorter just after a fault begins or ends. Unless
-  // requests are sparse, it advances in steps, so that its figures can be read. Valid until a call for another frame.
+  // The window is a second long, or more in a long or sparse run, and shorter just after a fault, restart or change of
+  // role. Unless requests are sparse, it advances in steps, so that its figures can be read. Valid until a call for
+  // another frame.
   const Activity& at(const run_file::Frame& frame);
   // How a client's latest requests ended, oldest first.
   std::vector<Observation> last_requests(NodeId client, RecordId until, std::size_t count);
 
  private:
-  void measure(Activity& activity, const run_file::Frame& frame, Instant until, Duration length);
+  void measure(Activity& activity, const run_file::Frame& frame, Instant from, Instant until);
+  Instant latest_change(const run_file::Frame& frame, Instant earliest) const;
   void count_window(Activity& activity);
 
   const run_file::RunFile& file_;
   const gui::Marks& marks_;
   ObservationReader observations_;
-  Activity stepped_, sparse_;
+  Activity stepped_, shortened_, sparse_;
 };
 
 }  // namespace orrery::scene

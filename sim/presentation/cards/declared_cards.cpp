@@ -42,7 +42,8 @@ void add_loads(const CardInput& input, const NodeKind& kind, std::span<const Nod
     std::optional<std::int64_t> sum;
     for (const NodeId node : nodes)
       if (const run_file::ShownField* shown = input.state(node).field(field.id())) sum = sum.value_or(0) + shown->value;
-    if (!sum) continue;
+    constexpr std::int64_t kRoutineInFlight = 20;
+    if (!sum || (is_proxy(kind) && *sum < kRoutineInFlight)) continue;
     card.parts.push_back({is_percentage(field) ? Part::Type::gauge : Part::Type::queue,
                           {run_file::caption_of(input.file.info(), field, *sum)},
                           static_cast<double>(*sum) / (is_percentage(field) ? 100 : 1)});

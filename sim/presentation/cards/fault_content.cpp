@@ -60,17 +60,19 @@ FaultPhrases node_fault_phrases(const run_file::RunFile& file, const gui::FaultS
                         options.value("factor")),
             {fmt::format("{}× load", options.value("factor")), Ink::slow}};
   if (verb == "outage")
-    return {fmt::format("{} return{} {}errors", who, s, options.has("rate") ? "some " : ""),
+    return {fmt::format("{} return{} errors{}", who, s,
+                        options.has("rate") ? fmt::format(" for {} of calls", options.value("rate")) : ""),
             {"returns errors", Ink::refusing}};
   if (verb == "stall") return {fmt::format("The disk of {} is stalled", who), {"disk stalled", Ink::slow}};
+  const std::string_view clock = fault.hit.size() == 1 ? "clock" : "clocks";
   if (verb == "skew") {
     const std::string_view by = options.value("by");
     const std::string how = by.starts_with('-') ? fmt::format("{} behind", by.substr(1)) : fmt::format("{} ahead", by);
-    return {fmt::format("The clock of {} is {}", who, how), {"clock " + how, Ink::slow}};
+    return {fmt::format("The {} of {} {} {}", clock, who, is, how), {"clock " + how, Ink::slow}};
   }
   if (verb == "drift") {
-    const std::string how = options.has("-1000000") ? "stands still" : options.has("-") ? "runs slow" : "runs fast";
-    return {fmt::format("The clock of {} {}", who, how), {"clock " + how, Ink::slow}};
+    const std::string how = options.has("-1000000") ? "stopped" : options.has("-") ? "slow" : "fast";
+    return {fmt::format("The {} of {} {} {}", clock, who, is, how), {"clock " + how, Ink::slow}};
   }
   if (verb == "isolate") {
     if (fault.bothWays) return {fmt::format("{} {} cut off from the network", who, is), {"isolated", Ink::refusing}};
@@ -92,7 +94,13 @@ FaultPhrases link_fault_phrases(const run_file::RunFile& file, const gui::FaultS
   if (fault.cuts) {
     if (!fault.bothWays || fault.fromSide == fault.toSide) return {fmt::format("No message gets through {}", where)};
     const bool is_smaller = fault.fromSide.size() <= fault.toSide.size();
-    return {fmt::format("A partition cuts {} off from {}", is_smaller ? from : to, is_smaller ? to : from)};
+    const std::size_t others = std::max(fault.fromSide.size(), fault.toSide.size());
+    const auto& nodes = file.info().nodes;
+    const bool is_within = others > 2 && nodes[index(fault.fromSide[0])].group == nodes[index(fault.toSide[0])].group;
+    return {fmt::format("A partition cuts {} off from {}", is_smaller ? from : to,
+                        is_within    ? fmt::format("{} others", others)
+                        : is_smaller ? to
+                                     : from)};
   }
   if (verb == "delay")
     return {fmt::format("Messages {} are delayed by {}", where, options.value("by")),

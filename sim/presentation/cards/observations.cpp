@@ -14,6 +14,8 @@ namespace {
 
 using Observed = Observation::Type;
 
+constexpr Name kConnectFailure{"connect_failed"};  // of any caller with a connection pool
+
 bool is_event_among(const Record& record, std::initializer_list<NameId> names) {
   return record.kind == RecordKind::event && std::find(names.begin(), names.end(), record.name) != names.end();
 }
@@ -125,7 +127,8 @@ void ObservationReader::decode(Step step, std::int64_t cancelled_timeouts, std::
       case RecordKind::delivered:
       case RecordKind::dropped: decode_message(step[i], cancelled_timeouts > 0, out); break;
       case RecordKind::timer_fired:
-        if (record.name == calls::kTimeout.id()) add(Observed::call_ended, unresponsive_node(step), 0, Ending::timeout);
+        if (record.name == calls::kTimeout.id())
+          add(Observed::call_ended, unresponsive_node(step), record.a, Ending::timeout);
         break;
       case RecordKind::reset:
         for (std::int64_t call = 0; call < cancelled_timeouts; ++call)
@@ -140,6 +143,8 @@ void ObservationReader::decode(Step step, std::int64_t cancelled_timeouts, std::
         break;
       case RecordKind::event:
         if (sends_call(record)) add(Observed::call_sent, record.peer, record.b);
+        if (record.name == kConnectFailure.id() && step[0].record.kind != RecordKind::reset)
+          add(Observed::call_ended, record.peer, 0, Ending::disconnected);
         add(Observed::event, record.peer, record.b);
         break;
       case RecordKind::state:
@@ -160,8 +165,8 @@ void ObservationReader::decode_message(const run_file::Event& event, bool was_aw
                           name_id(detail_of(event, "operation"))});
   if (record.name == ServiceAnswer::name.id()) {
     if (!is_lost)
-      out.push_back({record.id, record.time, was_awaited ? Observed::call_ended : Observed::late_answer, to, from, 0,
-                     ending_of_answer(event)});
+      out.push_back({record.id, record.time, was_awaited ? Observed::call_ended : Observed::late_answer, to, from,
+                     record.a, ending_of_answer(event)});
     return;
   }
   const MessageType* type = find_message(record.name);

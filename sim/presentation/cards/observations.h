@@ -22,9 +22,9 @@ struct Observation {
   enum class Type : std::uint8_t {
     call_sent,     // by `node` to `peer`; value: which attempt it is
     call_arrived,  // or was lost; `name`: its operation
-    call_ended,
-    late_answer,  // `node` no longer waited for it
-    message,      // any other from `node` to `peer`; value: how many events it carries, or 1
+    call_ended,    // value, of a timeout: when the call or its answer was sent
+    late_answer,   // `node` no longer waited for it
+    message,       // any other from `node` to `peer`; value: how many events it carries, or 1
     request_began,
     request_ended,  // value: its latency in nanoseconds, or -1 if that is unknown
     event,          // the domain event `name`; value: its b

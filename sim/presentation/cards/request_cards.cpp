@@ -30,8 +30,11 @@ constexpr EndingWords kEndingWords[kEndingCount] = {{"succeed", "succeeded"},
 std::string_view failure_verb(Ending ending) { return kEndingWords[static_cast<std::size_t>(ending)].present; }
 std::string_view past_tense(Ending ending) { return kEndingWords[static_cast<std::size_t>(ending)].past; }
 
-std::string failure_text(const Endings& endings) {
-  return fmt::format("{} {}", phrase::percent(endings.failing()), failure_verb(endings.main_failure()));
+// The share is on the link.
+std::string failure_text(const CardInput& input, const Endings& endings) {
+  return fmt::format(
+      "{} {}", endings.failed() == endings.total() ? "requests" : phrase::rate(input.activity.rate(endings.failed())),
+      failure_verb(endings.main_failure()));
 }
 
 struct ServerLoad {
@@ -70,14 +73,15 @@ Part workers_part(const ServerLoad& load, bool is_sparse) {
   return {Part::Type::gauge, {text, share > 0.95 && load.waiting > 0 ? Ink::slow : Ink::quiet}, share};
 }
 
-void show_server(const CardInput& input, const ServerLoad& load, Card& card) {
+void show_server(const CardInput& input, const CardGroup& group, const ServerLoad& load, Card& card) {
   const Part queue{Part::Type::queue,
                    {fmt::format("{} waiting", load.waiting), load.is_overloaded() ? Ink::slow : Ink::quiet},
                    static_cast<double>(load.waiting)};
   if (load.is_overloaded()) card.parts.push_back(queue);
   const Endings& endings = load.incoming.endings;
-  if (load.incoming.arrived > 0 && endings.failing() > kNotableFailures)
-    card.parts.push_back({.label = {failure_text(endings), Ink::refusing}});
+  // A line to a whole group does not say which of its nodes fails.
+  if (group.nodes.size() > 1 && group.workers > 0 && load.incoming.arrived > 0 && endings.failing() > kNotableFailures)
+    card.parts.push_back({.label = {failure_text(input, endings), Ink::refusing}});
   if (load.workers > 0 && (load.is_overloaded() || 4 * load.busy_mean >= static_cast<double>(load.workers)))
     card.parts.push_back(workers_part(load, input.activity.is_sparse));
   if (load.waiting > 0 && !load.is_overloaded()) card.parts.push_back(queue);
@@ -116,20 +120,19 @@ std::vector<std::int64_t> waiting_requests(const CardInput& input) {
 void show_waiting(std::int64_t waiting, Card& card) {
   if (waiting > 0)
     card.parts.push_back(
-        {Part::Type::queue, {fmt::format("{} kept waiting", waiting), Ink::slow}, static_cast<double>(waiting)});
+        {Part::Type::queue, {fmt::format("{} unanswered", waiting), Ink::slow}, static_cast<double>(waiting)});
 }
 
-void show_outcomes(const NodeActivity& activity, std::int64_t waiting, Card& card) {
+void show_outcomes(const CardInput& input, const NodeActivity& activity, std::int64_t waiting, Card& card) {
   const Endings& endings = activity.endings;
-  if (endings.failed() > 0) card.parts.push_back({.label = {failure_text(endings), Ink::refusing}});
+  if (endings.failed() > 0) card.parts.push_back({.label = {failure_text(input, endings), Ink::refusing}});
   if (const std::int64_t degraded = endings.of(Ending::fallback); degraded > 0)
     card.parts.push_back({.label = {phrase::percent(endings.share(degraded)) + " get a fallback", Ink::undecided}});
-  if (endings.total() > 0 && endings.of(Ending::ok) == endings.total() && waiting == 0)
+  if (endings.total() > 0 && endings.of(Ending::ok) == endings.total() && 10 * waiting < endings.total())
     card.parts.push_back({.label = {"no errors"}});
-  show_waiting(waiting, card);
-  if (!activity.latencies.empty())
-    card.parts.push_back({.label = {fmt::format("median {}, max {}", median_text(activity.latencies),
-                                                phrase::duration(std::ranges::max(activity.latencies)))}});
+  if (10 * waiting >= endings.total()) show_waiting(waiting, card);
+  if (!activity.latencies.empty() && endings.failing() < 0.5 && std::ranges::max(activity.latencies) > Duration())
+    card.parts.push_back({.label = {"median " + median_text(activity.latencies)}});
 }
 
 Part request_cells(const std::vector<Observation>& ends) {
@@ -173,7 +176,7 @@ void fill_empty_cards(const CardInput& input, Content& content) {
         card.parts.push_back({.label = {"receives " + phrase::rate(input.activity.rate(load.incoming.calls()))}});
       else if (load.workers > 0 && load.busy == 0 && input.activity.weight == 1)
         card.parts.push_back({.label = {"no requests"}});
-      if (load.workers > 0 && (input.activity.is_sparse ? load.busy > 0 : load.busy_mean >= 1))
+      if (load.workers > 0 && (input.activity.is_sparse ? load.busy > 0 : load.busy_mean >= 1 && load.busy > 0))
         card.parts.push_back(workers_part(load, input.activity.is_sparse));
     };
     for (const NodeId& node : group.nodes) fill(content.nodes[index(node)], {&node, 1});
@@ -187,12 +190,19 @@ void add_server_load(const CardInput& input, Content& content) {
     std::int64_t waiting = 0;
     for (const NodeId& node : group.nodes) {
       const ServerLoad load = server_load(input, group, {&node, 1});
-      show_server(input, load, content.nodes[index(node)]);
+      show_server(input, group, load, content.nodes[index(node)]);
       if (!load.is_overloaded()) continue;
       overloaded.push_back(node);
       waiting += load.waiting;
     }
-    if (group.nodes.size() > 1) show_server(input, server_load(input, group, group.nodes), content.groups[group.name]);
+    const ServerLoad all = server_load(input, group, group.nodes);
+    if (group.nodes.size() > 1) show_server(input, group, all, content.groups[group.name]);
+    const double utilisation = all.busy_mean / static_cast<double>(std::max<std::int64_t>(1, all.workers));
+    if (overloaded.empty() && utilisation >= 0.4 && !input.activity.is_sparse && group.nodes.size() == 1)
+      content.conditions.push_back({Condition::Rank::steady,
+                                    fmt::format("{} is {} busy{}", group.name, phrase::percent(utilisation),
+                                                all.waiting > 0 ? ", so requests queue" : ""),
+                                    group.name});
     if (!overloaded.empty())
       content.conditions.push_back({Condition::Rank::fault,
                                     fmt::format("{} {} for a worker at {}", phrase::count(waiting, "request"),
@@ -215,8 +225,11 @@ void add_client_requests(const CardInput& input, ActivityReader& reader, Content
       if (!input.runs(node)) continue;
       Card& card = content.nodes[index(node)];
       all_waiting += waiting[index(node)];
+      if (const Endings& own = input.activity.nodes[index(node)].endings;
+          group.nodes.size() > 1 && own.failed() > 4 && own.failed() == all.endings.failed())
+        sentence = failing_sentence(own, " from " + phrase::node(input.file, node));
       if (!input.activity.is_sparse || group.nodes.size() > 1) {
-        show_outcomes(client_activity(input, {&node, 1}), waiting[index(node)], card);
+        show_outcomes(input, client_activity(input, {&node, 1}), waiting[index(node)], card);
         continue;
       }
       if (const auto ends = reader.last_requests(node, input.frame.event, kCellsShown); !ends.empty()) {
@@ -226,7 +239,7 @@ void add_client_requests(const CardInput& input, ActivityReader& reader, Content
       }
       show_waiting(all_waiting, card);
     }
-    if (group.nodes.size() > 1) show_outcomes(all, all_waiting, content.groups[group.name]);
+    if (group.nodes.size() > 1) show_outcomes(input, all, all_waiting, content.groups[group.name]);
     if (all.endings.total() == 0 && all_waiting > 1)
       sentence = fmt::format("{} requests{} wait for an answer", all_waiting, whose);
     if (!sentence.empty()) content.conditions.push_back({Condition::Rank::failing, sentence, group.name});
@@ -248,7 +261,9 @@ void add_steady_state(const CardInput& input, Content& content) {
   } else if (content.conditions.empty()) {
     const auto running = std::ranges::count(input.frame.state.nodes, true, &run_file::NodeState::up);
     text = running == 0 ? "The system is about to start"
-                        : fmt::format("{} {} running", phrase::count(running, "node"), running == 1 ? "is" : "are");
+           : !clients.empty() && all.requests == 0
+               ? "No client sends a request at the moment"
+               : fmt::format("{} {} running", phrase::count(running, "node"), running == 1 ? "is" : "are");
   }
   if (!text.empty()) content.conditions.push_back({Condition::Rank::steady, text});
 }

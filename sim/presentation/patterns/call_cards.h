@@ -16,6 +16,9 @@ std::unique_ptr<Contributor> policy_cards(const RunInput& input);
 
 namespace call_cards {
 
+// In a larger system, routine details would crowd out what matters.
+inline bool is_small(const SystemGraph& system) { return system.groups().size() <= 8; }
+
 inline bool runs(const run_file::Frame& frame, NodeId node) {
   return frame.state.nodes[index(node)].up && !frame.state.nodes[index(node)].paused;
 }

@@ -1,4 +1,6 @@
 // A proxy in the scene: the endpoints that it leaves out, and under light traffic the attempts of its latest request.
+#include <set>
+
 #include <fmt/format.h>
 
 #include "patterns/ambassador/ambassador_events.h"
@@ -25,8 +27,8 @@ class AmbassadorCards final : public Contributor {
     const Activity& activity = input_.activity->at(frame);
     for (const GroupSpec& group : input_.system.groups()) {
       if (!gui::kindRecords(*group.kind, ambassador::kAccepted.id()) || !any_runs(frame, group.nodes)) continue;
-      if (activity.is_sparse && group.nodes.size() == 1 && show_request(group, frame, activity, content)) continue;
       if (activity.count(ambassador::kForwarded, group.nodes) > 0) show_costs(group, frame, activity, content);
+      if (activity.is_sparse && group.nodes.size() == 1) show_request(group, frame, activity, content);
     }
   }
 
@@ -85,30 +87,28 @@ class AmbassadorCards final : public Contributor {
 
   void show_costs(const GroupSpec& group, const run_file::Frame& frame, const Activity& activity,
                   Content& content) const {
-    if (input_.scenario.patterns.size() > 1) return;
+    if (!is_small(input_.system)) return;
     const auto overhead = [&](std::span<const NodeId> nodes) {
       return phrase::duration(activity.mean_duration(ambassador::kForwarded, nodes));
     };
     for_each_card(group, frame, content, [&](Card& card, std::span<const NodeId> nodes) {
-      if (activity.count(ambassador::kForwarded, nodes) > 0)
+      if (input_.marks.faults().empty() && activity.count(ambassador::kForwarded, nodes) > 0)
         card.parts.push_back({.label = {fmt::format("adds {}", overhead(nodes))}});
     });
-    const GroupSpec* target = group.linked(LinkType::calls);
-    if (target == nullptr) return;
     const bool has_connected =
         !input_.file.latest_of(RecordKind::event, ambassador::kConnectionOpened.id(), group.nodes[0], frame.event, 1)
              .empty();
     if (has_connected && activity.count(ambassador::kConnectionOpened, group.nodes) == 0)
       content.conditions.push_back(
           {Condition::Rank::steady, group.name + " reuses its open connections, without a handshake", group.name});
-    else if (target->nodes.size() == 1)
+    else if (input_.marks.faults().empty())
       content.conditions.push_back({Condition::Rank::steady,
                                     fmt::format("{} adds {} to each request", group.name, overhead(group.nodes)),
                                     group.name});
   }
 
   // Requests are read only as far as needed, because most runs have too many to show one.
-  bool show_request(const GroupSpec& group, const run_file::Frame& frame, const Activity& activity, Content& content) {
+  void show_request(const GroupSpec& group, const run_file::Frame& frame, const Activity& activity, Content& content) {
     constexpr std::size_t kBatch = 256, kRowsMax = 3;
     const RecordId horizon = input_.file.last_until(frame.time + (activity.until - activity.from));
     while (requests_.position() < horizon && requests_.readOn(kBatch)) {
@@ -116,7 +116,7 @@ class AmbassadorCards final : public Contributor {
     const gui::ProxyRequest* request = nullptr;
     for (const gui::ProxyRequest& one : requests_.between(activity.from, frame.time))
       if (one.proxy == group.nodes[0] && !one.attemptsUntil(frame.event).empty()) request = &one;
-    if (request == nullptr) return false;
+    if (request == nullptr) return;
     const auto attempts = request->attemptsUntil(frame.event);
     Part rows{Part::Type::rows, {fmt::format("attempts of request {}", request->operation)}};
     for (const gui::ProxyAttempt& attempt : attempts.last(std::min(kRowsMax, attempts.size()))) {
@@ -153,7 +153,6 @@ class AmbassadorCards final : public Contributor {
       content.conditions.push_back(
           {Condition::Rank::steady,
            fmt::format("{} {} {}", group.name, is_over ? "sent the last request to" : "waits for", host), group.name});
-    return true;
   }
 
   const RunInput input_;

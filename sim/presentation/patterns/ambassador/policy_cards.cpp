@@ -1,4 +1,6 @@
 // What the call policies of any caller do at the moment: retries, hedges, limits, fallbacks, caches, fan-out and sagas.
+#include <set>
+
 #include <fmt/format.h>
 
 #include "patterns/ambassador/connection_events.h"
@@ -27,8 +29,8 @@ constexpr RateSign kRateSigns[] = {
     {calls::kLimitRefused, Ink::refusing, "limit rejects {}", "{} is at its request limit"},
     {calls::kNoHost, Ink::refusing, "no healthy host, {}", "{} has no healthy host to call"},
     {calls::kBudgetRefused, Ink::undecided, "budget denies retries, {}", "The retry budget of {} holds retries back"},
-    {calls::kFellBack, Ink::undecided, "fallback {}", "{} answers with a fallback"},
-    {calls::kHedged, Ink::undecided, "hedges {}", "{} hedges the slowest {} of calls with a second request"},
+    {calls::kFellBack, Ink::undecided, "fallback {}"},
+    {calls::kHedged, Ink::undecided, "hedges {}", "{} hedges {} of its calls with a second request"},
     {ambassador::kConnectFailed, Ink::refusing, "cannot connect, {}"},
     {ambassador::kConnectionOpened, Ink::slow, "handshakes {}", "{} pays a handshake for each new connection"},
     {service::kRequestExpired, Ink::slow, "drops {} as expired"},
@@ -36,13 +38,40 @@ constexpr RateSign kRateSigns[] = {
     {"write_conflicted", Ink::refusing, "write conflicts {}", "Writes to {} conflict, and their clients try again"},
     {strangler::kHalfWritten, Ink::refusing, "half-written {}"},
     {strangler::kEpochRefused, Ink::undecided, "fenced {}"},
-    {strangler::kWaitsForMove, Ink::slow, "holds {} for the cutover"},
+    {strangler::kWaitsForMove, Ink::slow, "holds requests, {}"},
     {strangler::kTooLargeToCopy, Ink::undecided, "{} too large to mirror"},
     {strangler::kTooManyCopies, Ink::undecided, "{} not mirrored"},
     {strangler::kDriftFound, Ink::refusing, "finds drift {}"},
     {strangler::kDriftMended, Ink::good, "repairs {}"},
     {strangler::kChangeCopied, Ink::quiet, "replicates {}"},
     {calls::kCacheHit, Ink::quiet, "cache hits {}"}};
+
+// A policy that one variant of a scenario has and another lacks.
+struct OptionalPolicy {
+  std::string_view key, name, absence;
+};
+constexpr OptionalPolicy kOptionalPolicies[] = {
+    {"breaker", "circuit breaker", "keeps calling {}"},
+    {"bulkhead", "bulkhead", "lets calls to {} take every worker"},
+    {"hedge", "hedging", "waits for every slow call to {}"},
+    {"outlier_detection", "outlier detection", "keeps calling every {} node"},
+    {"health_check", "health checks", "keeps calling every {} node"},
+    {"rate_limit", "rate limit", "sends all its load to {}"},
+    {"retry_budget", "retry budget", "retries every failed call to {}"},
+    {"retry", "retries", "calls {} only once"}};
+
+// The variants' settings below the path.
+std::set<std::string> varied_below(const Scenario& scenario, const std::string& prefix) {
+  std::set<std::string> keys;
+  for (const Variant& variant : scenario.variants)
+    for (const auto& [path, value] : variant.set)
+      if (path.starts_with(prefix)) keys.insert(path.substr(prefix.size()));
+  return keys;
+}
+
+bool is_set(const ParameterValues& values, std::string_view key) {
+  return values.has(key) && values.text(key) != "none";
+}
 
 double ratio_of(std::int64_t part, std::int64_t whole) {
   return static_cast<double>(part) / static_cast<double>(std::max<std::int64_t>(1, whole));
@@ -63,10 +92,12 @@ class PolicyCards final : public Contributor {
       show_compensations(moment);
       for (const RateSign& sign : kRateSigns) show_rate(moment, sign);
       show_cache(moment);
+      show_variant(moment);
       for (const Link& link : group.links)
         if (link.call != nullptr) show_calls(moment, link);
     }
     show_amplification(activity, content);
+    if (activity.is_sparse) show_only_request(frame, content);
   }
 
  private:
@@ -117,6 +148,61 @@ class PolicyCards final : public Contributor {
             Condition::Rank::steady);
   }
 
+  // What distinguishes this variant from the others is the cause that the scenario is about.
+  void show_variant(const Moment& now) const {
+    if (reconfiguration_of(input_, now.group, now.frame.event) != nullptr) return;
+    std::vector<Text> labels;
+    const auto describe = [&](const ParameterValues& values, const std::string& prefix, const GroupSpec* target) {
+      constexpr std::size_t kLengthMax = 32;
+      for (const std::string& key : varied_below(input_.scenario, prefix)) {
+        const auto* policy = std::ranges::find(kOptionalPolicies, key.substr(0, key.find('.')), &OptionalPolicy::key);
+        if (policy != std::end(kOptionalPolicies) && target != nullptr && !is_set(values, policy->key)) {
+          labels.insert(labels.begin(), {fmt::format("no {}", policy->name), Ink::text});
+          now.say(fmt::format("With no {}, {} {}", policy->name, now.group.name,
+                              fmt::format(fmt::runtime(policy->absence), target->name)),
+                  Condition::Rank::steady);
+        } else if (key != "balance" && values.has(key) && !values.text(key).empty() &&
+                   key.size() + values.text(key).size() <= kLengthMax) {
+          if (key == "timeout" && target != nullptr)
+            now.say(fmt::format("{} waits up to {} for each attempt", now.group.name, values.text(key)),
+                    Condition::Rank::steady);
+          std::string name = phrase::spaced(key);
+          std::ranges::replace(name, '.', ' ');
+          labels.push_back({fmt::format("{}: {}", name, values.text(key)), Ink::text});
+        }
+      }
+    };
+    for (const Link& link : now.group.links)
+      if (link.call != nullptr)
+        describe(link.call->policies, fmt::format("system.{}.calls.{}.", now.group.name, link.to->name), link.to);
+    if (now.group.kind->pattern == "ambassador" || now.group.kind->pattern == "strangler-fig")
+      describe(now.group.values, fmt::format("system.{}.", now.group.name), now.group.linked(LinkType::calls));
+    if (!labels.empty()) now.note(labels.front());
+  }
+
+  // A single request has no rate, so its calls are counted.
+  void show_only_request(const run_file::Frame& frame, Content& content) const {
+    constexpr std::size_t kCallsMax = 2000;
+    const auto requests = input_.file.events_of(RecordKind::invoked, kNoName, RecordId{1}, 2);
+    if (requests.size() != 1) return;
+    std::map<std::pair<std::string, std::string>, std::int64_t> counts;
+    const auto attempts = input_.file.events_of(RecordKind::event, calls::kAttempted.id(), RecordId{1}, kCallsMax);
+    const auto& nodes = input_.file.info().nodes;
+    for (const auto& [call, details] : attempts)
+      if (call.id <= frame.event && call.a == requests[0].record.a &&
+          index(std::max(call.node, call.peer)) < nodes.size())
+        ++counts[{nodes[index(call.node)].group, nodes[index(call.peer)].group}];
+    if (counts.empty() || attempts.size() == kCallsMax) return;
+    for (const auto& [link, count] : counts)
+      content.links.push_back(
+          {link.first, link.second, {phrase::count(count, "call"), count > 1 ? Ink::refusing : Ink::serving}});
+    const auto& [link, most] = *std::ranges::max_element(counts, {}, [](const auto& one) { return one.second; });
+    if (most > 1)
+      content.conditions.push_back({Condition::Rank::fault,
+                                    fmt::format("One request has become {} calls to {}", most, link.second),
+                                    link.second});
+  }
+
   static void show_cache(const Moment& now) {
     constexpr Name kHit{"entry_found"}, kMiss{"entry_missing"};
     constexpr double kCold = 0.7;
@@ -127,8 +213,9 @@ class PolicyCards final : public Contributor {
       const double share = ratio_of(hits, lookups);
       put_first(card,
                 {Part::Type::gauge, {phrase::percent(share) + " hits", share < kCold ? Ink::slow : Ink::quiet}, share});
-      if (share < kCold && nodes.size() == now.group.nodes.size())
-        now.say(fmt::format("{} misses {} of its lookups", now.group.name, phrase::percent(1 - share)));
+      if (nodes.size() == now.group.nodes.size())
+        now.say(fmt::format("{} misses {} of its lookups", now.group.name, phrase::percent(1 - share)),
+                share < kCold ? Condition::Rank::transition : Condition::Rank::steady);
     });
   }
 
@@ -165,7 +252,7 @@ class PolicyCards final : public Contributor {
     const LinkActivity all = now.activity.between(now.group.nodes, link.to->nodes);
     if (all.calls() == 0) return;
     const ParameterValues& policies = link.call->policies;
-    if (all.retries > 2) {
+    if (all.retries > (now.activity.is_sparse ? 5 : 2)) {
       now.show(now.group, "retries {}", Ink::undecided,
                [&](auto nodes) { return now.activity.between(nodes, link.to->nodes).retries; });
       const double factor = ratio_of(all.sent, all.sent - all.retries);
@@ -181,8 +268,11 @@ class PolicyCards final : public Contributor {
     if (reconfiguration_of(input_, now.group, now.frame.event) != nullptr) return;
     if (const std::int64_t times = policies.has("times") ? policies.integer("times") : 1; times > 1) {
       now.note({fmt::format("{} calls for each request", times), Ink::text});
+      if (const double failing = all.endings.failing(); failing > 0)
+        now.content.links.push_back(
+            {now.group.name, link.to->name, {fmt::format("×{}, {} fail", times, phrase::percent(failing)), Ink::slow}});
       if (const std::int64_t slow = all.endings.of(Ending::timeout); slow > 0)
-        now.say(fmt::format("Each needs all of {} calls to {}, and {} of those time out", times, link.to->name,
+        now.say(fmt::format("A request needs all {} calls to {}, and {} of those time out", times, link.to->name,
                             phrase::percent(all.endings.share(slow))));
       else
         now.say(fmt::format("Each request waits for {} calls to {}", times, link.to->name), Condition::Rank::steady);
@@ -193,14 +283,17 @@ class PolicyCards final : public Contributor {
   // Only among interchangeable instances: others are chosen by key or by role.
   void show_balancing(const Moment& now, const Link& link) const {
     const NodeKind& target = *link.to->kind;
-    if (link.to->nodes.size() < 2 || input_.scenario.patterns.size() > 1 || !has_all_policies(*now.group.kind) ||
+    if (link.to->nodes.size() < 2 || !is_small(input_.system) || !has_all_policies(*now.group.kind) ||
         !is_without_data(target, link.to->values) || !link.call->policies.has("balance"))
       return;
     const std::string rule(link.call->policies.form("balance").name);
     if (rule == "own") return;
+    const bool is_compared =
+        varied_below(input_.scenario, fmt::format("system.{}.calls.{}.", now.group.name, link.to->name))
+            .contains("balance");
     now.note({rule + " balancing"});
     now.say(fmt::format("{} spreads calls over {} by {} balancing", now.group.name, link.to->name, rule),
-            Condition::Rank::steady);
+            input_.marks.faults().empty() && is_compared ? Condition::Rank::transition : Condition::Rank::steady);
   }
 
   // Retries in several layers multiply, which says more than the factor of any one layer.

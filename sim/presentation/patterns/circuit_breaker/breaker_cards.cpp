@@ -95,11 +95,14 @@ class BreakerCards final : public Contributor {
     }
     if (is_open)
       std::tie(view.calls, view.failed, view.slow) = std::tuple(change.a, change.b, change.c % calls::kEndpointsOwn);
+    // Only the slow calls explain this opening.
+    if (is_open && view.slow > 0 && view.calls > 0 && !reaches(view.failed, view.calls, settings.failure_rate))
+      view.failed = 0;
     return view;
   }
 
   static Part window_part(const BreakerView& view, const BreakerSettings& settings) {
-    Part part{Part::Type::owned, {view.evidence(), view.ink()}};
+    Part part{Part::Type::bar, {view.evidence(), view.ink()}};
     const bool is_probing = view.phase.state == BreakerState::half_open;
     if (is_probing && view.failed + view.late == 0)
       part.label.text = fmt::format("{} of {} answered", view.calls, phrase::count(settings.half_open_calls, "probe"));
@@ -118,6 +121,9 @@ class BreakerCards final : public Contributor {
     if (is_probing)
       part.items.resize(static_cast<std::size_t>(std::min(kCellsMax, settings.half_open_calls)),
                         {.colour = {Ink::undecided}, .style = Item::Style::pending});
+    else if (view.is_closed())
+      part.items.resize(static_cast<std::size_t>(std::clamp(settings.window_calls, view.calls, kCellsMax)),
+                        {.colour = {Ink::quiet}, .style = Item::Style::pending});
     return part;
   }
 
@@ -142,7 +148,7 @@ class BreakerCards final : public Contributor {
         return fmt::format("is open{}: {}", view.phase.countsProbes ? " again" : "", view.evidence());
       case BreakerState::half_open:
         return age > kNews ? fmt::format("is stuck half-open, waiting {} for its probes", phrase::duration(age))
-                           : "is half-open and lets probes through";
+                           : "is half-open: a few probes test for recovery";
       case BreakerState::forced_open: return "is forced open by an operator";
       case BreakerState::disabled: return "is disabled and lets every call through";
       case BreakerState::metrics_only: return "only measures and lets every call through";
@@ -151,6 +157,13 @@ class BreakerCards final : public Contributor {
     if (view.phase.change.name == calls::kBreakerClosed.id() && age < kNews)
       return "has closed again: its probes succeeded";
     return view.failed + view.slow > 0 ? "is still closed: " + view.evidence() : "";
+  }
+
+  static bool is_ignoring_slowness(const BreakerView& view, const BreakerSettings& settings) {
+    constexpr Duration kSlow = Duration::milliseconds(250);
+    return settings.slow_call > kSlow && 2 * std::ranges::count_if(view.window, [&](const auto& call) {
+                                           return call.value.took > kSlow;
+                                         }) > view.calls;
   }
 
   // The breakers of all the group's nodes on the target, or on one endpoint of it.
@@ -162,8 +175,7 @@ class BreakerCards final : public Contributor {
     const BreakerView& worst = *std::ranges::max_element(
         views, {}, [](const BreakerView& view) { return std::pair(view.position(), view.failed + view.slow); });
     if (!link.is_declared && worst.is_closed() && worst.calls == 0) return;
-    const bool is_subject =
-        endpoint == kNoNode && input_.scenario.patterns == std::vector<std::string>{"circuit-breaker"};
+    const bool is_subject = endpoint == kNoNode && is_small(input_.system);
     for_each_card(*link.from, frame, content, [&](Card& card, std::span<const NodeId> nodes) {
       const BreakerView& view =
           nodes.size() > 1 ? worst : *std::ranges::lower_bound(views, nodes[0], {}, &BreakerView::caller);
@@ -182,8 +194,18 @@ class BreakerCards final : public Contributor {
     }
     content.links.insert(content.links.begin(), std::move(note));
 
-    const std::string what = predicate(worst, frame.time);
+    std::string what = predicate(worst, frame.time);
     if (!is_subject && worst.is_closed()) return;
+    const Activity& activity = input_.activity->at(frame);
+    if (worst.position() == LinkNote::Switch::open && activity.count(calls::kFellBack, link.from->nodes) > 0)
+      what = "is open, so calls get a fallback";
+    if (what.empty() && is_ignoring_slowness(worst, link.settings))
+      what = "stays closed: calls are slow but do not fail";
+    // These rejections date from before the breaker let calls through again.
+    if (worst.position() != LinkNote::Switch::open && activity.from < worst.phase.change.time)
+      std::erase_if(content.conditions, [&](const Condition& one) {
+        return one.rank == Condition::Rank::failing && one.group == link.from->name;
+      });
     const std::string name =
         alike < std::ssize(views) ? "The breaker of " + phrase::node(input_.file, worst.caller)
         : is_subject              ? "The breaker"

@@ -37,6 +37,12 @@ struct RouteView {
   Stage stage() const { return piece.step.stage; }
   Text state() const { return piece.isRollback ? Text{"rolled back", Ink::refusing} : stage_text(piece.step); }
   Item row() const { return {.text = "/" + lane.name, .subject = {"route", lane.name, lane.service}}; }
+  // A percentage of very few requests would mislead.
+  std::string share_text(std::uint32_t part) const {
+    return stage() == Stage::canary && recent.requests() < 10
+               ? fmt::format("{} of {}", part, phrase::count(recent.requests(), "call"))
+               : percent_of(part, recent.requests());
+  }
   bool is_backfilling() const { return data.copied > 0 && data.copied < 1; }
 };
 
@@ -63,6 +69,12 @@ class FacadeCards {
                         lane.inStage(counted), lane.totals.at(frame.event).counts,
                         lane.data.empty() ? gui::RouteData() : lane.data[history_.bucketOf(frame.time)]});
     }
+    const std::int64_t in_transit = changes_in_transit(frame, activity);
+    for (RouteView& route : routes)
+      if (route.data.differing <= in_transit) route.data.differing = 0;
+    // The controller repeats the routes at every interval.
+    for (Flight& flight : content.flights)
+      if (flight.name.text == "route news" || flight.name.text == "route report") flight.is_hidden = true;
     show_facades(routes, frame, content);
     show_legacy(routes, frame, content);
     show_waiting_users(activity, frame, content);
@@ -70,7 +82,7 @@ class FacadeCards {
       show_service(route, frame, content);
       show_check(route, frame, content);
       show_shares(route, activity, content);
-      say_harm(route, content);
+      say_harm(route, frame.event, activity, content);
     }
     if (any_runs(frame, facade_.nodes)) say_progress(routes, frame.time, content);
   }
@@ -78,6 +90,20 @@ class FacadeCards {
  private:
   void say(Content& content, Condition::Rank rank, std::string text) const {
     content.conditions.push_back({rank, std::move(text), facade_.name});
+  }
+
+  // An upper bound on the rows that differ only because a working change capture lags.
+  std::int64_t changes_in_transit(const run_file::Frame& frame, const Activity& activity) const {
+    std::int64_t changes = 0;
+    for (const GroupSpec& group : input_.system.groups()) {
+      const std::int64_t copied = activity.count(strangler::kChangeCopied, group.nodes);
+      if (copied == 0) continue;
+      changes += copied / 10 + 1;
+      for (const NodeId node : group.nodes)
+        if (const auto* open = frame.state.nodes[index(node)].field(strangler::kChangesOpen.id()))
+          changes += open->value;
+    }
+    return changes;
   }
 
   void show_facades(const std::vector<RouteView>& routes, const run_file::Frame& frame, Content& content) const {
@@ -96,12 +122,13 @@ class FacadeCards {
         if (!is_stale || card.state.ink == Ink::refusing) continue;
         card.state = {"stale routes", Ink::refusing};
         say(content, Condition::Rank::transition,
-            fmt::format("{} has stale routes{}", phrase::node(input_.file, nodes[0]),
-                        input_.activity->at(frame).count(strangler::kEpochRefused, nodes) > 0
-                            ? ", so the stores fence it"
-                            : ""));
+            fmt::format(
+                "{} has stale routes{}", phrase::node(input_.file, nodes[0]),
+                !input_.file.latest_of(RecordKind::event, strangler::kEpochRefused.id(), nodes[0], frame.event, 1)
+                        .empty()
+                    ? ", so the stores fence it"
+                    : ""));
       }
-      std::erase_if(card.parts, [](const Part& part) { return part.type == Part::Type::queue && part.value < 10; });
       put_first(card, std::move(rows));
     });
   }
@@ -114,7 +141,7 @@ class FacadeCards {
       row.colour = {route.recent.toOld == 0 ? Ink::quiet : Ink::in_charge};
       row.style = has_left ? Item::Style::pending : Item::Style::solid;
       row.share = route.recent.toOld == 0 ? 0 : 1 - route.recent.newShare();
-      row.note = route.recent.requests() == 0 ? "idle" : phrase::percent(row.share);
+      row.note = route.recent.requests() == 0 ? "idle" : route.share_text(route.recent.toOld);
       if (has_left) row.note = route.stage() == Stage::retired ? "retired" : "standby";
     }
     for_each_card(legacy_, frame, content, [&](Card& card, auto) {
@@ -163,18 +190,19 @@ class FacadeCards {
 
   static bool has_drift(const RouteView& route) { return route.data.differing > 0; }
 
-  static void show_check(const RouteView& route, const run_file::Frame& frame, Content& content) {
+  void show_check(const RouteView& route, const run_file::Frame& frame, Content& content) const {
     constexpr std::pair<std::string_view, Ink> kVerdicts[] = {
         {"undecided", Ink::undecided}, {"passed", Ink::good}, {"failed", Ink::refusing}};
     constexpr std::size_t kChecksShown = 8;
     const auto checks = route.lane.checks.last(kChecksShown, frame.event);
     if (checks.empty() || (route.stage() >= Stage::primary && !route.piece.isRollback)) return;
     const Record& last = checks.back().value;
+    if (!is_small(input_.system) && last.a != 2) return;
     if (!runs(frame, last.node) || content.nodes[index(last.node)].parts.size() > 1) return;
     Part part{Part::Type::log};
     for (const auto& [event, check] : checks) {
       const auto& [verdict, ink] = kVerdicts[std::clamp<std::int64_t>(check.a, 0, 2)];
-      part.label.text = fmt::format("/{} check {}, {}", route.lane.name, verdict, phrase::count(check.c, "response"));
+      part.label.text = fmt::format("/{} check {} ({})", route.lane.name, verdict, phrase::count(check.c, "response"));
       part.items.push_back(
           {.colour = {ink}, .style = check.a == 0 ? Item::Style::pending : Item::Style::solid, .tip = part.label.text});
     }
@@ -187,14 +215,15 @@ class FacadeCards {
       const LinkActivity link = activity.between(facade_.nodes, target.nodes);
       if (link.calls() == 0) return;
       const double failing = link.endings.failing();
-      if (failing > 0.02 && ink != Ink::refusing) text += fmt::format(", {} fail", phrase::percent(failing));
+      if (failing > 0.02)
+        text += failing == 1 ? ", all fail" : fmt::format(", of which {} fail", phrase::percent(failing));
       content.links.push_back({facade_.name, target.name, {std::move(text), failing > 0.02 ? Ink::refusing : ink}});
     };
     if (route.recent.requests() == 0) return;
     const double share = route.recent.newShare();
     if (route.stage() == Stage::shadow) note(route.service, "copies", Ink::undecided);
-    if (share > 0) note(route.service, phrase::percent(share), Ink::good);
-    if (share < 1 && is_only) note(legacy_, phrase::percent(1 - share), Ink::in_charge);
+    if (share > 0) note(route.service, route.share_text(route.recent.toNew), Ink::good);
+    if (share < 1 && is_only) note(legacy_, route.share_text(route.recent.toOld), Ink::in_charge);
     if (share == 0 && route.stage() == Stage::legacy)
       std::erase_if(content.traffic, [&](const Traffic& one) {
         return std::ranges::binary_search(facade_.nodes, one.from) &&
@@ -202,13 +231,20 @@ class FacadeCards {
       });
   }
 
-  void say_harm(const RouteView& route, Content& content) const {
-    if (route.recent.wrong > 0)
-      say(content, Condition::Rank::failing, fmt::format("{} gives users wrong responses", route.lane.name));
-    if (has_drift(route))
-      say(content, Condition::Rank::transition,
-          fmt::format("{} and {} disagree on {}", legacy_.name, route.lane.name,
-                      phrase::count(route.data.differing, "row")));
+  void say_harm(const RouteView& route, RecordId now, const Activity& activity, Content& content) const {
+    using enum Condition::Rank;
+    const std::string& name = route.lane.name;
+    if (route.recent.wrong > 0) say(content, failing, name + " gives users wrong responses");
+    if (const std::int64_t large = route.lane.tooLargeToCopy.at(now); large > 0)
+      say(content, fault, "The shadow test has skipped " + phrase::count(large, "large request"));
+    if (activity.operations.contains({facade_.nodes[0], route.lane.service, client_history::kCreate.id()}) &&
+        activity.between(facade_.nodes, route.service.nodes).endings.of(Ending::conflict) > 0)
+      say(content, fault, name + " assigns ids that are already taken");
+    if (!has_drift(route)) return;
+    if (const std::int64_t halves = route.lane.halfWritten.at(now); halves > 0)
+      say(content, fault, phrase::count(halves, "dual write") + " reached only one system");
+    say(content, transition,
+        fmt::format("{} and {} disagree on {}", legacy_.name, name, phrase::count(route.data.differing, "row")));
   }
 
   // Empty if the route is at rest.
@@ -239,7 +275,7 @@ class FacadeCards {
       return route.piece.step == latest.piece.step && route.piece.isRollback == latest.piece.isRollback;
     });
     const std::string progress = progress_of(latest, alike);
-    const bool is_news = input_.scenario.patterns.size() == 1 || time - latest.piece.from < Duration::seconds(2);
+    const bool is_news = input_.scenario.patterns.size() <= 3 || time - latest.piece.from < Duration::seconds(2);
     if (!progress.empty()) say(content, is_news ? Condition::Rank::transition : Condition::Rank::steady, progress);
     const auto moved =
         std::ranges::count_if(routes, [](const RouteView& route) { return route.stage() >= Stage::primary; });

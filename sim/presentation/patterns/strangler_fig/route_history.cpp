@@ -14,7 +14,7 @@ using namespace strangler;
 
 constexpr Name kRead[] = {kRouteSet,          kToOld,         kToNew,        kCompared,      kNoiseCompared,
                           kWronglyAnswered,   calls::kGaveUp, kChangeCopied, kChangeSkipped, kBackfilled,
-                          store::kPartCopied, kRolledBack,    kJudged};
+                          store::kPartCopied, kRolledBack,    kJudged,       kHalfWritten,   kTooLargeToCopy};
 // By strangler::Reason.
 constexpr std::string_view kRollbackReasons[] = {"",
                                                  "too many errors",
@@ -130,6 +130,8 @@ void RouteHistory::add(const Record& record) {
     reasons_[route] = kRollbackReasons[record.b];
   if (!areFacades_[index(record.node)]) return;
   if (record.name == kRouteSet.id()) return setRoute(route, record);
+  if (record.name == kHalfWritten.id()) return lane.halfWritten.add(record.id);
+  if (record.name == kTooLargeToCopy.id()) return lane.tooLargeToCopy.add(record.id);
   auto& [time, counts] = lane.totals.change(record.id);
   time = record.time;
   if (record.name == kToOld.id()) ++counts.toOld;

@@ -64,6 +64,8 @@ struct RouteLane {
   std::map<NodeId, picture::diagrams::Timeline<strangler::Step>> adopted;  // by facade
   picture::diagrams::Timeline<Record> checks;                              // the controller's step_judged
 
+  picture::diagrams::Tally halfWritten, tooLargeToCopy;
+
   const RoutePiece& pieceAt(Instant time) const;
   std::span<const RoutePiece> piecesUntil(RecordId now) const;
   RouteCounts between(Instant from, Instant before) const;
