@@ -142,6 +142,22 @@ TEST_CASE("replica cards: a crashed server keeps its log and falls behind, unles
   CHECK(model.log(installed.node, installed.id).last == installed.a);
 }
 
+TEST_CASE("replica cards: batches grow with the load") {
+  ReplicaRun run("leader-election/overload", {{"faults.surge.for", "2s"}});
+  const NodeId leader = run.events("became_leader").front().node;
+  run.seek(2'500);
+  CHECK_THAT(run.card(leader), !Contains("per disk flush"));
+  const run_file::Frame& frame = run.seek(4'500);
+  CHECK_THAT(run.card(leader), Contains("per disk flush"));
+  double entries = 0, flushes = 0;
+  for (const run_file::Event& event : run.file().events(RecordId{number(frame.event) - 10'000}, 10'000)) {
+    if (event.record.name == name_id("entry_appended")) ++entries;
+    if (event.record.kind == RecordKind::synced) ++flushes;
+  }
+  CHECK(raft_model_of(run.file()).batch_size(run.file(), frame.event, frame.time) ==
+        Approx(entries / flushes).margin(0.15));
+}
+
 TEST_CASE("replica cards: a paused leader's lease expires, and its write is accepted only without fencing") {
   for (const bool is_fenced : {false, true}) {
     ReplicaRun run("leader-election/fencing-token", {{"system.worker.election.fencing", is_fenced ? "true" : "false"}});

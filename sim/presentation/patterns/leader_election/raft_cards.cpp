@@ -19,6 +19,7 @@ RaftSet::RaftSet(const GroupScene& scene, RaftModel& model, NodeSpan nodes, cons
       leaders_(scene.with_role(nodes, raft::kLeader)) {
   std::ranges::sort(leaders_, std::greater(), [&](NodeId node) { return term(node); });
   foremost_ = leaders_.empty() ? std::ranges::max(nodes, {}, [&](NodeId node) { return log(node).last; }) : leaders_[0];
+  if (nodes.size() == scene.group.nodes.size()) batch_ = model.batch_size(scene.file, scene.now, scene.frame.time);
   // A configuration has bits for the first 63 servers.
   const std::int64_t bits = latest({raft::kConfigurationAdopted}, foremost_).c;
   for (std::size_t i = 0; i < nodes.size(); ++i)
@@ -33,17 +34,6 @@ RaftSet::RaftSet(const GroupScene& scene, RaftModel& model, NodeSpan nodes, cons
 bool RaftSet::awaits_snapshot(NodeId node) const {
   const Record sent = latest({raft::kSnapshotSent}, node);
   return exists(sent) && log(node).applied < sent.b && leads(sent.node) && scene_.reachable(sent.node, {&node, 1}) > 0;
-}
-
-// The recently committed entries for each flush of the fastest disk; 0 if there were few.
-double RaftSet::batch_size() const {
-  constexpr std::int64_t kFlushesMin = 20;
-  if (scene_.frame.time - succession_.tenure(foremost_, scene_.now).since < kCommitWindow) return 0;
-  const RecordId then = scene_.file.last_until(scene_.frame.time - kCommitWindow);
-  std::int64_t flushes = 0;
-  for (const NodeId node : members_)
-    flushes = std::max(flushes, model_.flushes(node, scene_.now) - model_.flushes(node, then));
-  return flushes < kFlushesMin ? 0 : ratio(log(foremost_).applied - model_.log(foremost_, then).applied, flushes);
 }
 
 // All logs end in the column of the foremost one, so missing entries are empty cells.
@@ -76,10 +66,9 @@ Part RaftSet::log_part(NodeId node) const {
 Part RaftSet::leader_part(NodeId node) const {
   if (!scene_.is_running(node)) return {.label = {"still believes it leads", Ink::undecided}};
   if (lacks_quorum(node)) return {.label = {reach_text(node), Ink::refusing}};
-  if (const double batch = batch_size(); batch >= kBatchMin)
-    return {.label = {fmt::format("{:.1f} entries per disk flush", batch), Ink::text}};
+  if (batch_ >= kBatchMin) return {.label = {fmt::format("{:.1f} entries per disk flush", batch_), Ink::text}};
   if (reads_by_lease()) return {.label = {"reads need its lease"}};
-  return {.label = {"elected with " + counted(latest({raft::kBecameLeader}, node).b, "vote")}};
+  return {.label = {"elected at " + time_text(succession_.tenure(node, scene_.now).since)}};
 }
 
 Text RaftSet::vote_text(NodeId node) const {
@@ -130,7 +119,7 @@ namespace {
 class RaftCards final : public GroupCards {
  public:
   RaftCards(const RunInput& input, const GroupSpec& group)
-      : GroupCards(input, group, RaftModel::events(), {RecordKind::synced}),
+      : GroupCards(input, group, RaftModel::events()),
         has_sets_(replication_of(*group.kind) == StoreRole::Replication::sets),
         is_main_(!has_sets_ && input.system.linked_to(group, LinkType::uses).empty()),
         has_clients_(!input.system.linked_to(group, LinkType::calls).empty()),

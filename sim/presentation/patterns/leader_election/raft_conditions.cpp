@@ -73,16 +73,15 @@ std::string RaftSet::tenure_text(NodeId leader) const {
 std::string RaftSet::routine_text(NodeId leader) const {
   const std::string name = scene_.name(leader);
   if (log(leader).last <= 1)
-    return fmt::format("{} won the election with {} of {} votes, and its heartbeats prevent another", name,
-                       latest({raft::kBecameLeader}, leader).b, members_.size());
+    return fmt::format("{} became leader once it had {} of {} votes, and its heartbeats keep resetting the timeouts",
+                       name, latest({raft::kBecameLeader}, leader).b, members_.size());
   const std::int64_t compacted = latest({raft::kSnapshotTaken}, leader).a;
   for (const NodeId node : members_)
     if (log(node).last < compacted && !scene_.state(node).up)
       return fmt::format("{} has compacted entries that {} lacks into a snapshot", name, scene_.name(node));
   if (const std::int64_t reached = scene_.reachable(leader, members_); reached < std::ssize(members_))
     return fmt::format("{} keeps its quorum with {} of {} servers", name, reached, members_.size());
-  if (const double batch = batch_size(); batch >= kBatchMin)
-    return fmt::format("Group commit saves {:.1f} entries with each disk flush", batch);
+  if (batch_ >= kBatchMin) return fmt::format("Group commit saves {:.1f} entries with each disk flush", batch_);
   if (reads_by_lease()) return fmt::format("{} answers reads alone, while its lease lasts by its own clock", name);
   return fmt::format("{} commits each write once the fastest {} of {} servers have stored it", name, majority(),
                      members_.size());

@@ -37,7 +37,6 @@ void RaftModel::follow(const Record& record) {
   const auto is = [&](const DomainEvent& event) { return record.name == event.id(); };
   const auto changed = [&]() -> Log& { return logs_[record.node].change(record.id); };
   if (record.kind == RecordKind::restarted && record.a == 0) changed() = {};
-  if (record.kind == RecordKind::synced) flushes_[record.node].add(record.id);
   if (record.kind != RecordKind::event) return;
   if (is(raft::kEntryAppended) || is(raft::kEntryRecalled)) return append(changed(), record.a, record.b);
   if (is(raft::kEntryApplied)) {
@@ -99,6 +98,25 @@ std::int64_t RaftModel::votes_held(const run_file::RunFile& file, const Record& 
     ballots.read = end;
   }
   return 1 + std::ranges::count_if(ballots.arrived, [&](const auto& vote) { return vote.second <= now; });
+}
+
+double RaftModel::batch_size(const run_file::RunFile& file, RecordId now, Instant time) {
+  constexpr std::uint64_t kBlock = 4096;
+  constexpr std::int64_t kFlushesMin = 40;
+  if (number(now) < kBlock) return 0;
+  const RecordId end{number(now) / kBlock * kBlock}, start{number(end) - kBlock};
+  const std::optional<run_file::Event> first = file.event(next(start));
+  if (!first || time - first->record.time > Duration::seconds(1)) return 0;
+  const auto [batch, is_new] = batches_.try_emplace(start, 0);
+  if (!is_new) return batch->second;
+  std::map<NodeId, std::int64_t> flushes;
+  for (const run_file::Event& event : file.events(next(start), kBlock))
+    if (event.record.kind == RecordKind::synced && logs_.contains(event.record.node)) ++flushes[event.record.node];
+  const auto fastest = std::ranges::max_element(flushes, {}, [](const auto& one) { return one.second; });
+  if (fastest != flushes.end() && fastest->second >= kFlushesMin)
+    batch->second = static_cast<double>(log(fastest->first, end).last - log(fastest->first, start).last) /
+                    static_cast<double>(fastest->second);
+  return batch->second;
 }
 
 }  // namespace orrery::picture

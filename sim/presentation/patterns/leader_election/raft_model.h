@@ -20,14 +20,13 @@ class RaftModel {
   };
 
   static std::vector<Name> events();
-  // Takes these events, restarts and disk syncs, in order, and ignores other kinds of record.
+  // Takes these events and restarts, in order, and ignores other kinds of record.
   void follow(const Record& record);
 
   // The log of a crashed server stays as it was.
   Log log(NodeId server, RecordId now) const { return diagrams::value_at(logs_, server, now); }
   // 0 if the log lacks the entry, or received it in a snapshot.
   std::int64_t term_of(const Log& log, std::int64_t entry) const;
-  std::int64_t flushes(NodeId server, RecordId now) const { return diagrams::value_at(flushes_, server, now); }
   // The vote_granted events of a closed interval.
   std::span<const Record> votes_between(Instant from, Instant to) const;
   // The events other than those of single entries. snapshot_sent is filed under its receiver.
@@ -35,6 +34,9 @@ class RaftModel {
 
   // The votes that have reached a candidate, including its own, since its campaign_started or pre_vote_started.
   std::int64_t votes_held(const run_file::RunFile& file, const Record& campaign, RecordId now);
+  // The entries that the fastest disk saved with each flush, in the last whole block of events. 0 if that block began
+  // more than a second before `time`, or has few flushes.
+  double batch_size(const run_file::RunFile& file, RecordId now, Instant time);
 
  private:
   // Consecutive entries of one term. All versions of a log share their common stretches.
@@ -51,10 +53,10 @@ class RaftModel {
 
   std::vector<Stretch> stretches_ = std::vector<Stretch>(1);
   std::map<NodeId, diagrams::Timeline<Log>> logs_;
-  std::map<NodeId, diagrams::Tally> flushes_;
   std::vector<Record> votes_;
   RecordIndex records_;
-  std::map<NodeId, Ballots> ballots_;  // a cache of one campaign for each candidate
+  std::map<NodeId, Ballots> ballots_;   // a cache of one campaign for each candidate
+  std::map<RecordId, double> batches_;  // a cache, by the start of the block
 };
 
 }  // namespace orrery::picture

@@ -28,7 +28,6 @@ class RaftSet {
   static constexpr std::int64_t kGapCells = 3;         // a longer gap to the leader's log is only stated
   static constexpr std::size_t kCountedCampaigns = 5;  // counting votes reads the run file
   static constexpr double kBatchMin = 1.2;             // entries per flush that are worth a mention
-  static constexpr Duration kCommitWindow = Duration::milliseconds(500);
 
   static std::string entries_text(std::int64_t count) {
     return fmt::format("{} {}", count, count == 1 ? "entry" : "entries");
@@ -57,7 +56,6 @@ class RaftSet {
   }
   bool awaits_snapshot(NodeId node) const;
   std::int64_t split_votes() const;
-  double batch_size() const;
   bool reads_by_lease() const { return is_kind(scene_.group, "raft") && scene_.group.values.word("reads") == "lease"; }
 
   Part log_part(NodeId node) const;
@@ -76,6 +74,7 @@ class RaftSet {
   std::vector<NodeId> leaders_;  // the latest term first
   NodeId foremost_;              // that leader, or else the server with the longest log
   std::vector<NodeId> members_;
+  double batch_ = 0;
   std::map<NodeId, std::int64_t> votes_;  // by candidate
 };
 

@@ -97,7 +97,9 @@ void add_holdings(const ShardScene& scene) {
       if (!has_log) scene.set_state(node, {std::string(word), is_changing ? Ink::undecided : Ink::quiet});
     }
     const bool is_down = std::ranges::none_of(model.nodes_of(shard), [&](NodeId node) { return scene.state(node).up; });
-    if (is_down && !model.is_quorum && scene.held[shard].now > 0 && scene.frame.time > Instant())
+    // A stalled migration has its own sentence.
+    if (is_down && std::ranges::count(scene.chunks, model.node_of(shard), &Chunk::target) == 0 && !model.is_quorum &&
+        scene.held[shard].now > 0 && scene.frame.time > Instant())
       scene.say(Rank::transition,
                 fmt::format("No other node can serve the {} of {}", counted(scene.held[shard].now, model.unit),
                             scene.name(model.node_of(shard))));

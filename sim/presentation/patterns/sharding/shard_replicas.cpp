@@ -12,15 +12,15 @@ namespace orrery::scene::replicas {
 
 namespace {
 
-// The start of the migration of a large key that blocks the node at the event, if any.
-Record blockage(const ShardScene& scene, NodeId node, RecordId event) {
-  const Record last =
-      scene.model.records().latest({sharding::kLargeKeyMoves, sharding::kStalled, sharding::kWritesLost}, node, event);
+// The start of the migration of a large key that blocks the node, if any.
+Record blockage(const ShardScene& scene, NodeId node) {
+  const Record last = scene.model.records().latest(
+      {sharding::kLargeKeyMoves, sharding::kStalled, sharding::kWritesLost}, node, scene.now);
   return is(last, sharding::kLargeKeyMoves) && last.time >= scene.state(node).since ? last : Record{};
 }
 
 void add_redis_node(const ShardScene& scene, NodeId node, NodeId master) {
-  if (const Record blocked = blockage(scene, node, scene.now); exists(blocked)) {
+  if (const Record blocked = blockage(scene, node); exists(blocked)) {
     scene.set_state(node, {"blocked", Ink::refusing});
     scene.note(node, fmt::format("migrates a key of {} MB", blocked.a), Ink::refusing);
     scene.say(Rank::transition,
@@ -71,10 +71,14 @@ void add_redis_roles(const ShardScene& scene) {
                                 scene.names(failed)));
   if (const Record promoted = scene.latest({sharding::kPromoted}, scene.group.nodes);
       exists(promoted) && scene.is_running(promoted.node)) {
-    const bool was_alive = exists(blockage(scene, promoted.peer, promoted.id));
-    scene.say(was_alive ? Rank::transition : Rank::steady,
-              fmt::format("{} was promoted at {} in place of {}{}", scene.name(promoted.node), time_text(promoted.time),
-                          scene.name(promoted.peer), was_alive ? ", which was only blocked by a large key" : ""));
+    // The key blocks its receiver too.
+    const Record large = scene.model.records().latest({sharding::kLargeKeyMoves}, scene.group.nodes, promoted.id);
+    const bool was_alive = scene.state(promoted.peer).up && scene.state(promoted.peer).since < promoted.time &&
+                           (large.node == promoted.peer || large.peer == promoted.peer);
+    scene.say(
+        was_alive ? Rank::transition : Rank::steady,
+        fmt::format("{} was promoted at {} in place of {}{}", scene.name(promoted.node), time_text(promoted.time),
+                    scene.name(promoted.peer), was_alive ? ", which had not crashed but migrated a large key" : ""));
   }
 }
 
