@@ -67,6 +67,9 @@ int main(int argc, char** argv) {
   MainWindow window(ChildRun::programBesideThis());
   if (!isPicture) window.guardBranches();
   if (!isPicture) ProgramBar::askWithDialogues(window);
+  // Only the whole window has a timeline.
+  if (!command->screenshot.endsWith(QLatin1String(".svg")) && (command->gif.isEmpty() || command->view.isEmpty()))
+    window.runVariants();
   window.carryOut(*command);
   window.show();
   if (isPicture) {

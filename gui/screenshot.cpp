@@ -15,7 +15,6 @@
 #include "stage_options.h"
 #include "views/compare/batch_room.h"
 #include "views/compare/compare_room.h"
-#include "views/compare/compared_chart.h"
 #include "views/panels/charts.h"
 #include "views/panels/panel.h"
 #include "views/panels/panel_view.h"
@@ -34,7 +33,7 @@ constexpr int kChartsAndLayoutMs = 400;
 // The inspector and the log are a little behind what is played.
 constexpr int kInspectorMs = 130;
 
-// Calls when the charts that can be seen are drawn to their end.
+// Calls when the claims are read, and the charts that can be seen are drawn to their end.
 void whenCharted(MainWindow& window, std::function<void()> act) {
   constexpr int kLookEveryMs = 50;
   const auto isAnyComputing = [](const auto& charts) {
@@ -42,9 +41,9 @@ void whenCharted(MainWindow& window, std::function<void()> act) {
   };
   const auto panels = window.findChildren<PanelView*>();
   const bool areRead = std::ranges::all_of(panels, [](const PanelView* one) { return one->isReady(); });
-  if (areRead && !isAnyComputing(window.findChildren<ChartsView*>()) &&
-      !isAnyComputing(window.findChildren<ComparedChart*>()))
-    return act();
+  const bool isMeasuring = (window.room() != nullptr && window.room()->claims().isBusy()) ||
+                           (window.compareRoom() != nullptr && window.compareRoom()->claims().isBusy());
+  if (areRead && !isMeasuring && !isAnyComputing(window.findChildren<ChartsView*>())) return act();
   QTimer::singleShot(kLookEveryMs, &window, [&window, act] { whenCharted(window, act); });
 }
 
@@ -105,7 +104,7 @@ void film(MainWindow& window, const WindowCommand& command, std::function<void(i
                            [&window] { return window.grab().toImage(); }};
   auto view = std::make_shared<FreeView>(room, command.view);
   if (command.view.isEmpty()) {
-    order.settleMs = kInspectorMs;
+    if (!room.sight().sidePanel.isEmpty()) order.settleMs = kInspectorMs;
   } else if (view->widget() == nullptr) {
     return refuse(QStringLiteral("--gif records the window, the stage or a panel, not '%1'").arg(command.view));
   } else {
@@ -135,9 +134,11 @@ void takeScreenshot(MainWindow& window, const WindowCommand& command, std::funct
       cli::complain(error.toStdString(), "gui");
       return done(kBadInput);
     }
+    if (!command.gif.isEmpty()) window.room()->showDrawer(RunRoom::Drawer::none);
     QTimer::singleShot(kChartsAndLayoutMs, &window, [&window, command, done] {
-      if (!command.gif.isEmpty()) return film(window, command, done);
-      whenCharted(window, [&window, command, done] { done(write(window, command)); });
+      whenCharted(window, [&window, command, done] {
+        command.gif.isEmpty() ? done(write(window, command)) : film(window, command, done);
+      });
     });
   };
   const auto refuse = [done](const QString& why) {

@@ -78,32 +78,12 @@ std::vector<std::string> namesOf(const std::string& runFile) {
 
 EventSearch::EventSearch(std::string path) : path_(std::move(path)) {}
 
-EventSearch::~EventSearch() { cancel(); }
-
-void EventSearch::cancel() {
-  ++generation_;
-  isCancelled_ = true;
-  if (thread_.joinable()) thread_.join();
-  isRunning_ = false;
-}
-
 void EventSearch::start(const EventFilter& filter, RecordId first, RecordId last) {
-  cancel();
-  isCancelled_ = false;
-  isRunning_ = true;
-  thread_ =
-      std::thread([this, filter, first, last, generation = generation_] { run(filter, first, last, generation); });
+  job_.start([this, filter, first, last] { return run(filter, first, last); },
+             [this](const QString& error) { emit finished(error); });
 }
 
-void EventSearch::run(const EventFilter& filter, RecordId first, RecordId last, std::uint64_t generation) {
-  const auto tell = [this, generation](auto body) {
-    QMetaObject::invokeMethod(
-        this,
-        [this, generation, body] {
-          if (generation == generation_) body();
-        },
-        Qt::QueuedConnection);
-  };
+QString EventSearch::run(const EventFilter& filter, RecordId first, RecordId last) {
   QString error;
   try {
     const Database database(path_, Database::Mode::read);
@@ -111,22 +91,19 @@ void EventSearch::run(const EventFilter& filter, RecordId first, RecordId last, 
     Statement rows(database, "SELECT id FROM events WHERE id BETWEEN ?1 AND ?2" + condition(database, filter, needle) +
                                  " ORDER BY id");
     const auto end = static_cast<std::uint64_t>(last);
-    for (auto from = static_cast<std::uint64_t>(first); from <= end && !isCancelled_; from += kStep) {
+    for (auto from = static_cast<std::uint64_t>(first); from <= end && job_.isWanted(); from += kStep) {
       const std::uint64_t to = std::min(end, from + kStep - 1);
       rows.bind(1, static_cast<std::int64_t>(from)).bind(2, static_cast<std::int64_t>(to));
       if (!needle.empty()) rows.bind(3, needle);
       std::vector<RecordId> events;
-      while (!isCancelled_ && rows.step()) events.push_back(RecordId{static_cast<std::uint64_t>(rows.number(0))});
+      while (job_.isWanted() && rows.step()) events.push_back(RecordId{static_cast<std::uint64_t>(rows.number(0))});
       rows.reset();
-      tell([this, events = std::move(events), to] { emit found({events, RecordId{to}}); });
+      job_.post([this, events = std::move(events), to] { emit found({events, RecordId{to}}); });
     }
   } catch (const SqliteError& failure) {
     error = QString::fromStdString(path_ + ": " + failure.what());
   }
-  tell([this, error] {
-    isRunning_ = false;
-    emit finished(error);
-  });
+  return error;
 }
 
 }  // namespace orrery::gui

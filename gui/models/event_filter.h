@@ -1,15 +1,14 @@
 // Which events the log shows, and the search for them off the window's thread.
 #pragma once
 
-#include <atomic>
 #include <optional>
 #include <string>
-#include <thread>
 #include <vector>
 
 #include <QObject>
 
 #include "core/record.h"
+#include "models/job.h"
 
 namespace orrery::gui {
 
@@ -40,12 +39,11 @@ class EventSearch final : public QObject {
   Q_OBJECT
  public:
   explicit EventSearch(std::string path);
-  ~EventSearch() override;
 
   // Events of [first, last]. One search at a time: a new one cancels the one before.
   void start(const EventFilter& filter, RecordId first, RecordId last);
-  void cancel();
-  bool isRunning() const { return isRunning_; }
+  void cancel() { job_.cancel(); }
+  bool isRunning() const { return job_.isRunning(); }
 
  signals:
   void found(const orrery::gui::FoundEvents& found);
@@ -53,13 +51,10 @@ class EventSearch final : public QObject {
   void finished(const QString& error);
 
  private:
-  void run(const EventFilter& filter, RecordId first, RecordId last, std::uint64_t generation);
+  QString run(const EventFilter& filter, RecordId first, RecordId last);
 
   std::string path_;
-  std::thread thread_;
-  std::atomic<bool> isCancelled_ = false;
-  std::uint64_t generation_ = 0;  // of the search: what an earlier one has found comes too late
-  bool isRunning_ = false;
+  Job job_;
 };
 
 }  // namespace orrery::gui

@@ -18,19 +18,10 @@ namespace {
 
 using run_file::RunFile;
 
-// More of a story than this is not read by anyone beside another.
-constexpr std::size_t kNotesTold = 500;
-
-RunsCompared::Side sideOf(const RunFile& run, RecordId at, const std::optional<run_file::Event>& event) {
-  RunsCompared::Side side;
-  if (event) {
-    run_file::EventTeller teller(run);
-    const run_file::EventText told = teller.tell(*event);
-    side.parts = sentenceOf(told.who, told.text).toStdString();
-  }
-  side.story = run.notes(at, run.last());
-  if (side.story.size() > kNotesTold) side.story.resize(kNotesTold);
-  return side;
+std::string eventSentence(const RunFile& run, const std::optional<run_file::Event>& event) {
+  if (!event) return {};
+  const run_file::EventText told = run_file::EventTeller(run).tell(*event);
+  return sentenceOf(told.who, told.text).toStdString();
 }
 
 // What a user of the system feels, and whether more of it is better.
@@ -61,10 +52,7 @@ std::vector<RunsCompared::Metric> metricsOf(const RunResult& a, const RunResult&
     if (!one.of.empty()) name += " of " + one.of;
     RunsCompared::Metric metric{std::move(name),
                                 figure_text(declared->unit, one.a),
-                                figure_text(declared->unit, one.b),
-                                one.name,
-                                one.statistic,
-                                one.of};
+                                figure_text(declared->unit, one.b)};
     metric.change = changeOf(one.a, one.b);
     if (const std::optional<bool> isMore = isMoreBetter(one.name)) {
       constexpr double kFelt = 20;
@@ -94,8 +82,8 @@ RunsCompared compared(const RunFile& a, const RunFile& b, const std::function<bo
   found.partsAt = parting->a && parting->b ? std::min(parting->a->record.time, parting->b->record.time)
                   : parting->a             ? parting->a->record.time
                                            : parting->b->record.time;
-  found.a = sideOf(a, parting->at, parting->a);
-  found.b = sideOf(b, parting->at, parting->b);
+  found.a = eventSentence(a, parting->a);
+  found.b = eventSentence(b, parting->b);
   if (ofA && ofB) found.metrics = metricsOf(*ofA, *ofB);
   return found;
 }

@@ -13,15 +13,9 @@
 namespace orrery::gui {
 
 struct RunsCompared {
-  // One of the two runs from where they part.
-  struct Side {
-    std::string parts;                  // the event at which it goes its own way, in a sentence; empty: it has ended
-    std::vector<run_file::Note> story;  // from there on
-  };
   struct Metric {
     std::string name;                   // "p99 latency of client"
     std::string a, b;                   // figures with their units; "-": none
-    std::string metric, statistic, of;  // what it is, for whoever looks for its curve
     // Whether the second run did better; nothing where neither more nor less is better by itself.
     std::optional<bool> isBetter = {};
     double change = 0;  // by which factor, as the logarithm's size; what users feel counts for more
@@ -30,7 +24,7 @@ struct RunsCompared {
   bool areSame = false;      // then the rest is empty
   std::uint64_t common = 0;  // events that both have
   Instant partsAt;
-  Side a, b;
+  std::string a, b;             // the first event of each run that differs, in a sentence; empty: it has ended
   bool areFinished = false;     // both have come to their end: their metrics are known
   std::vector<Metric> metrics;  // those that differ, the largest changes first
 };

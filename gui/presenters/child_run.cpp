@@ -36,16 +36,11 @@ RunOrder firstOrderOf(const QString& scenario) {
   return {scenario, loaded ? loaded->seed : 1, {}, {}};
 }
 
-ChildRun::ChildRun(QString program, RunOrder order, QObject* parent)
-    : QObject(parent), program_(std::move(program)), order_(std::move(order)) {
-  connect(&process_, &QProcess::finished, this, &ChildRun::end);
-  connect(&process_, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
-    if (error == QProcess::FailedToStart) emit failed(tr("%1 cannot be started").arg(program_));
-  });
+ChildRun::ChildRun(const QString& program, RunOrder order, QObject* parent)
+    : QObject(parent), order_(std::move(order)), process_(program) {
+  connect(&process_, &ChildCommand::finished, this, &ChildRun::end);
   connect(&poll_, &QTimer::timeout, this, &ChildRun::look);
 }
-
-ChildRun::~ChildRun() { cancel(); }
 
 QString ChildRun::programBesideThis() {
   const QString named = qEnvironmentVariable("ORRERY_PROGRAM");
@@ -55,9 +50,9 @@ QString ChildRun::programBesideThis() {
 
 QString ChildRun::path() const { return folder_.filePath(QStringLiteral("run.orrery")); }
 
-void ChildRun::start() {
+void ChildRun::start(bool mayAsk) {
   const QPointer alive(this);
-  const QStringList programs = ProgramChoices::instance().argumentsFor(RunOrder(order_));
+  const QStringList programs = ProgramChoices::instance().argumentsFor(RunOrder(order_), mayAsk);
   if (alive == nullptr) return;
   const bool isDraft = !order_.draft.isEmpty();
   const bool isStored = !order_.results.isEmpty();
@@ -75,17 +70,12 @@ void ChildRun::start() {
   for (const QString& change : order_.set) arguments << QStringLiteral("--set") << change;
   if (isDraft) arguments << QStringLiteral("--as") << order_.scenario;
   poll_.start(kPollMs);
-  process_.start(program_, arguments + programs);
-  if (isDraft) process_.write(order_.draft.toUtf8());
-  process_.closeWriteChannel();
+  process_.start(arguments + programs, order_.draft.toUtf8());
 }
 
 void ChildRun::cancel() {
   poll_.stop();
-  disconnect(&process_, nullptr, this, nullptr);
-  if (!isRunning()) return;
-  process_.kill();
-  process_.waitForFinished();
+  process_.cancel();
 }
 
 bool ChildRun::canBeOpened() const {
@@ -102,15 +92,11 @@ void ChildRun::look() {
   emit opened(path());
 }
 
-void ChildRun::end(int exitCode, QProcess::ExitStatus status) {
+void ChildRun::end(const ChildCommand::Result& result) {
   look();
   poll_.stop();
-  if (status == QProcess::NormalExit && isVerdict(exitCode) && isOpen_) return emit ended();
-  QString why = QString::fromUtf8(process_.readAllStandardError()).trimmed();
-  if (why.isEmpty())
-    why = status == QProcess::CrashExit ? tr("the run was killed before it finished")
-                                        : tr("the run exited with code %1 and no error message").arg(exitCode);
-  emit failed(why);
+  if (isVerdict(result.exitCode) && isOpen_) return emit ended();
+  emit failed(result.why(tr("the run")));
 }
 
 }  // namespace orrery::gui

@@ -10,9 +10,10 @@
 
 #include <QElapsedTimer>
 #include <QObject>
-#include <QProcess>
 #include <QTemporaryDir>
 #include <QTimer>
+
+#include "presenters/child_command.h"
 
 namespace orrery::run_file {
 struct Head;
@@ -39,21 +40,20 @@ RunOrder firstOrderOf(const QString& scenario);
 class ChildRun final : public QObject {
   Q_OBJECT
  public:
-  // `program` is the command orrery. Nothing is started yet.
-  ChildRun(QString program, RunOrder order, QObject* parent = nullptr);
-  // Kills the run if it still goes on, and removes its file.
-  ~ChildRun() override;
+  // `program` is the command orrery. Nothing is started yet. The destructor kills the run and removes its file.
+  ChildRun(const QString& program, RunOrder order, QObject* parent = nullptr);
 
   // The program built beside this one; ORRERY_PROGRAM names another.
   static QString programBesideThis();
 
-  void start();
+  // `mayAsk`: a dialog may ask for the program of a group that has none.
+  void start(bool mayAsk = true);
   // Kills the child. Tells nothing more.
   void cancel();
   const RunOrder& order() const { return order_; }
   // Of the run file, which lives as long as this.
   QString path() const;
-  bool isRunning() const { return process_.state() != QProcess::NotRunning; }
+  bool isRunning() const { return process_.isRunning(); }
   qint64 processId() const { return process_.processId(); }
 
  signals:
@@ -63,13 +63,12 @@ class ChildRun final : public QObject {
 
  private:
   void look();
-  void end(int exitCode, QProcess::ExitStatus status);
+  void end(const ChildCommand::Result& result);
   bool canBeOpened() const;
 
-  QString program_;
   RunOrder order_;
   QTemporaryDir folder_;
-  QProcess process_;
+  ChildCommand process_;
   QTimer poll_;
   bool isOpen_ = false;
 };

@@ -34,11 +34,6 @@ Comparison::Comparison(std::array<Side, 2> sides) : sides_(std::move(sides)) {
   lookForParting();
 }
 
-Comparison::~Comparison() {
-  isCancelled_ = true;
-  if (search_.joinable()) search_.join();
-}
-
 // Selections go by the names of nodes: with another number of nodes their numbers differ.
 void Comparison::tie(RunSession& from, RunSession& to) {
   const auto follow = [this](auto body) {
@@ -67,22 +62,18 @@ void Comparison::readOn(Side& side) {
 }
 
 void Comparison::lookForParting() {
-  if (search_.joinable()) return;
+  if (found_ || search_.isRunning()) return;
   for (const Side& side : sides_)
     if (side.session->isRecording()) return;
-  search_ = std::thread([this, a = sides_[0].session->file().path(), b = sides_[1].session->file().path()] {
-    auto found = compareRuns(a, b, [this] { return !isCancelled_; });
-    if (isCancelled_) return;
-    auto shared = std::make_shared<decltype(found)>(std::move(found));
-    QMetaObject::invokeMethod(
-        this,
-        [this, shared] {
-          if (!*shared) return emit failed(QString::fromStdString(shared->error()));
-          found_ = **shared;
-          emit compared();
-        },
-        Qt::QueuedConnection);
-  });
+  search_.start(
+      [this, a = sides_[0].session->file().path(), b = sides_[1].session->file().path()] {
+        return compareRuns(a, b, [this] { return search_.isWanted(); });
+      },
+      [this](tl::expected<RunsCompared, std::string> result) {
+        if (!result) return emit failed(QString::fromStdString(result.error()));
+        found_ = *std::move(result);
+        emit compared();
+      });
 }
 
 }  // namespace orrery::gui

@@ -3,13 +3,12 @@
 #pragma once
 
 #include <array>
-#include <atomic>
 #include <memory>
 #include <optional>
-#include <thread>
 
 #include <QObject>
 
+#include "models/job.h"
 #include "models/runs_compared.h"
 #include "presentation/marks.h"
 #include "presenters/playback.h"
@@ -29,7 +28,6 @@ class Comparison final : public QObject {
 
   // The error is one line.
   static tl::expected<std::unique_ptr<Comparison>, QString> open(const QString& a, const QString& b);
-  ~Comparison() override;
 
   const std::array<Side, 2>& sides() const { return sides_; }
   // Drives the run that goes on for longer.
@@ -51,8 +49,7 @@ class Comparison final : public QObject {
   Playback* playback_ = nullptr;
   bool isFollowing_ = false;  // what moves now moves because the other did
   std::optional<RunsCompared> found_;
-  std::thread search_;
-  std::atomic<bool> isCancelled_ = false;
+  Job search_;
 };
 
 }  // namespace orrery::gui

@@ -3,21 +3,21 @@
 
 #include <functional>
 
-#include <QProcess>
+#include "presenters/child_command.h"
 
 namespace orrery::gui {
 
 // `tell` is called later, unless `asker` is gone by then. Of an unknown word the text names the nearest one.
 inline void explainWord(const QString& program, const QString& word, QObject& asker,
                         std::function<void(const QString& text, bool isKnown)> tell) {
-  auto* process = new QProcess;
-  process->setProcessChannelMode(QProcess::MergedChannels);
-  QObject::connect(process, &QProcess::finished, &asker, [process, tell = std::move(tell)](int exitCode) {
-    tell(QString::fromUtf8(process->readAll()).trimmed(), exitCode == 0);
-  });
-  QObject::connect(process, &QProcess::finished, process, &QObject::deleteLater);
-  QObject::connect(process, &QProcess::errorOccurred, process, &QObject::deleteLater);
-  process->start(program, {QStringLiteral("describe"), word});
+  auto* command = new ChildCommand(program);
+  command->setParent(&asker);
+  QObject::connect(command, &ChildCommand::finished, &asker,
+                   [command, tell = std::move(tell)](const ChildCommand::Result& result) {
+                     command->deleteLater();
+                     tell((QString::fromUtf8(result.output) + result.errors).trimmed(), result.exitCode == 0);
+                   });
+  command->start({QStringLiteral("describe"), word});
 }
 
 }  // namespace orrery::gui

@@ -51,16 +51,10 @@ SearchOutcome outcomeOf(const QJsonObject& report, const QString& scenario) {
 
 }  // namespace
 
-FailureSearch::FailureSearch(QString program) : program_(std::move(program)) {
-  process_.setReadChannel(QProcess::StandardError);
-  connect(&process_, &QProcess::readyRead, this, &FailureSearch::readProgress);
-  connect(&process_, &QProcess::finished, this, &FailureSearch::end);
-  connect(&process_, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
-    if (error == QProcess::FailedToStart) emit ended({.error = tr("%1 cannot be started").arg(program_)});
-  });
+FailureSearch::FailureSearch(const QString& program) : process_(program, QProcess::StandardError) {
+  connect(&process_, &ChildCommand::line, this, &FailureSearch::readProgress);
+  connect(&process_, &ChildCommand::finished, this, &FailureSearch::end);
 }
-
-FailureSearch::~FailureSearch() { cancel(); }
 
 void FailureSearch::start(const RunOrder& order, int firstSeed, int runs) {
   scenario_ = order.scenario;
@@ -72,41 +66,24 @@ void FailureSearch::start(const RunOrder& order, int firstSeed, int runs) {
   arguments << QStringLiteral("--as") << order.scenario << QStringLiteral("--out") << folder_.path();
   if (!order.variant.isEmpty()) arguments << QStringLiteral("--variant") << order.variant;
   for (const QString& change : order.set) arguments << QStringLiteral("--set") << change;
-  process_.start(program_, arguments + ProgramChoices::instance().argumentsFor(order));
-  process_.write(order.draft.toUtf8());
-  process_.closeWriteChannel();
-}
-
-void FailureSearch::cancel() {
-  if (!isRunning()) return;
-  const QSignalBlocker silence(process_);
-  process_.kill();
-  process_.waitForFinished();
+  process_.start(arguments + ProgramChoices::instance().argumentsFor(order), order.draft.toUtf8());
 }
 
 // Progress comes as JSON Lines; any other line is an error message.
-void FailureSearch::readProgress() {
-  while (process_.canReadLine()) {
-    const QByteArray line = process_.readLine();
-    const QJsonObject progress = QJsonDocument::fromJson(line).object();
-    if (progress[u"phase"] == QLatin1String("search"))
-      emit progressed(progress[u"runs"].toInt());
-    else if (progress[u"phase"] == QLatin1String("shrink"))
-      emit shrinking(progress[u"name"].toString());
-    else
-      complaint_ += QString::fromUtf8(line);
-  }
+void FailureSearch::readProgress(const QByteArray& line) {
+  const QJsonObject progress = QJsonDocument::fromJson(line).object();
+  if (progress[u"phase"] == QLatin1String("search"))
+    emit progressed(progress[u"runs"].toInt());
+  else if (progress[u"phase"] == QLatin1String("shrink"))
+    emit shrinking(progress[u"name"].toString());
+  else
+    complaint_ += QString::fromUtf8(line);
 }
 
-void FailureSearch::end(int exitCode, QProcess::ExitStatus status) {
-  readProgress();
-  const QJsonObject report = QJsonDocument::fromJson(process_.readAllStandardOutput()).object();
+void FailureSearch::end(const ChildCommand::Result& result) {
+  const QJsonObject report = QJsonDocument::fromJson(result.output).object();
   if (!report.isEmpty()) return emit ended(outcomeOf(report, scenario_));
-  QString why = (complaint_ + QString::fromUtf8(process_.readAllStandardError())).trimmed();
-  if (why.isEmpty())
-    why = status == QProcess::CrashExit ? tr("The search was killed before it finished.")
-                                        : tr("The search exited with code %1 and no error message.").arg(exitCode);
-  emit ended({.error = why});
+  emit ended({.error = complaint_.isEmpty() ? result.why(tr("The search")) : (complaint_ + result.errors).trimmed()});
 }
 
 }  // namespace orrery::gui

@@ -4,10 +4,10 @@
 #include <optional>
 
 #include <QObject>
-#include <QProcess>
 #include <QTemporaryDir>
 
 #include "core/ids.h"
+#include "presenters/child_command.h"
 #include "presenters/child_run.h"
 
 namespace orrery::gui {
@@ -31,14 +31,13 @@ class FailureSearch final : public QObject {
   Q_OBJECT
  public:
   // `program` is the command orrery.
-  explicit FailureSearch(QString program);
-  ~FailureSearch() override;
+  explicit FailureSearch(const QString& program);
 
   // Searches the order's draft, with its variant and settings, at `runs` consecutive seeds.
   void start(const RunOrder& order, int firstSeed, int runs);
   // No signal follows.
-  void cancel();
-  bool isRunning() const { return process_.state() != QProcess::NotRunning; }
+  void cancel() { process_.cancel(); }
+  bool isRunning() const { return process_.isRunning(); }
 
  signals:
   void progressed(int runs);
@@ -46,14 +45,13 @@ class FailureSearch final : public QObject {
   void ended(const orrery::gui::SearchOutcome& outcome);
 
  private:
-  void readProgress();
-  void end(int exitCode, QProcess::ExitStatus status);
+  void readProgress(const QByteArray& line);
+  void end(const ChildCommand::Result& result);
 
-  const QString program_;
   QString scenario_;
   QString complaint_;
   QTemporaryDir folder_;  // for the files that the command writes
-  QProcess process_;
+  ChildCommand process_;
 };
 
 }  // namespace orrery::gui

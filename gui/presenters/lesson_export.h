@@ -5,10 +5,10 @@
 #include <cstdint>
 
 #include <QObject>
-#include <QProcess>
 #include <QTemporaryDir>
 
 #include "lesson/lesson.h"
+#include "presenters/child_command.h"
 
 namespace orrery::gui {
 
@@ -17,7 +17,6 @@ class LessonExport final : public QObject {
  public:
   // `subject` is a lesson's name or file. Emits one of the signals later.
   LessonExport(const QString& program, QString subject, std::uint64_t seed);
-  ~LessonExport() override;
 
   const QString& subject() const { return subject_; }
   // Valid after prepared().
@@ -31,11 +30,11 @@ class LessonExport final : public QObject {
   void failed(const QString& why);
 
  private:
-  void finish(int exitCode, QProcess::ExitStatus status);
+  void finish(const ChildCommand::Result& result);
 
   QString subject_;
   QTemporaryDir folder_;
-  QProcess process_;
+  ChildCommand process_;
   lesson::Lesson lesson_;
   int scratchFiles_ = 0;
 };

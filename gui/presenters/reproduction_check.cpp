@@ -11,7 +11,8 @@
 namespace orrery::gui {
 
 ReproductionCheck::ReproductionCheck(const QString& program, const QString& runFile,
-                                     const std::function<void()>& onMismatch) {
+                                     const std::function<void()>& onMismatch)
+    : process_(program) {
   const auto file = run_file::RunFile::open(runFile.toStdString());
   if (!file || file->fingerprint().empty()) return;
   const RunOrder order = orderOf(file->head());
@@ -27,8 +28,9 @@ ReproductionCheck::ReproductionCheck(const QString& program, const QString& runF
     return;
   }
 
-  const auto compare = [this, onMismatch, stored = file->fingerprint(), version = file->head().version] {
-    const QJsonDocument result = QJsonDocument::fromJson(process_.readAllStandardOutput());
+  const auto compare = [this, onMismatch, stored = file->fingerprint(),
+                        version = file->head().version](const ChildCommand::Result& run) {
+    const QJsonDocument result = QJsonDocument::fromJson(run.output);
     const std::string fingerprint = result[u"runs"][0][u"fingerprint"].toString().toStdString();
     // If the scenario cannot be run, the branch fails with its own error.
     if (fingerprint.empty() || fingerprint == stored) return;
@@ -36,14 +38,8 @@ ReproductionCheck::ReproductionCheck(const QString& program, const QString& runF
                    .arg(QString::fromStdString(run_file::not_reproduced_text(version, stored)));
     onMismatch();
   };
-  QObject::connect(&process_, &QProcess::finished, &process_, compare);
-  process_.start(program, arguments, QIODevice::ReadOnly);
-}
-
-ReproductionCheck::~ReproductionCheck() {
-  process_.disconnect();
-  process_.kill();
-  process_.waitForFinished();
+  QObject::connect(&process_, &ChildCommand::finished, &process_, compare);
+  process_.start(arguments);
 }
 
 }  // namespace orrery::gui

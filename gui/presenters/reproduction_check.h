@@ -4,8 +4,9 @@
 
 #include <functional>
 
-#include <QProcess>
 #include <QString>
+
+#include "presenters/child_command.h"
 
 namespace orrery::gui {
 
@@ -13,15 +14,12 @@ class ReproductionCheck {
  public:
   // `program` is the command orrery. An incomplete run file has no fingerprint and is not checked.
   ReproductionCheck(const QString& program, const QString& runFile, const std::function<void()>& onMismatch);
-  ReproductionCheck(const ReproductionCheck&) = delete;
-  ReproductionCheck& operator=(const ReproductionCheck&) = delete;
-  ~ReproductionCheck();
 
   // Names both versions of Orrery; empty unless a mismatch was found.
   const QString& warning() const { return warning_; }
 
  private:
-  QProcess process_;
+  ChildCommand process_;
   QString warning_;
 };
 

@@ -70,10 +70,6 @@ ScenarioDraft::ScenarioDraft(const QString& subject, const QString& text, QObjec
   setText(onDisk_, true);
 }
 
-ScenarioDraft::~ScenarioDraft() {
-  if (thread_.joinable()) thread_.join();
-}
-
 QString ScenarioDraft::fileName() const { return QString::fromStdString(place_.path); }
 
 QString ScenarioDraft::proposedName() const {
@@ -110,10 +106,8 @@ void ScenarioDraft::setText(const QString& text, bool now) {
 
 void ScenarioDraft::startCheck() {
   // One at a time: what was typed meanwhile is checked when this one is done.
-  if (isChecking_) return;
+  if (job_.isRunning()) return;
   pause_.stop();
-  if (thread_.joinable()) thread_.join();
-  isChecking_ = true;
   isStale_ = false;
   ScenarioText text = place_;
   text.text = text_.toStdString();
@@ -121,15 +115,11 @@ void ScenarioDraft::startCheck() {
   options.variant = variant_.toStdString();
   std::vector<Knob> knobs;
   for (const KnobValue& one : check_.knobs) knobs.push_back(one.knob);
-  thread_ = std::thread([this, text = std::move(text), options, knobs = std::move(knobs)] {
-    const auto check = std::make_shared<DraftCheck>(checkText(text, options, knobs));
-    QMetaObject::invokeMethod(
-        this, [this, check] { take(std::move(*check)); }, Qt::QueuedConnection);
-  });
+  job_.start([text, options, knobs] { return checkText(text, options, knobs); },
+             [this](DraftCheck found) { take(std::move(found)); });
 }
 
 void ScenarioDraft::take(DraftCheck&& check) {
-  isChecking_ = false;
   // A text that is no YAML says nothing of its knobs: they stay, and cannot be turned.
   if (!check.isReadable) check.knobs = check_.knobs;
   check_ = std::move(check);
@@ -139,10 +129,8 @@ void ScenarioDraft::take(DraftCheck&& check) {
 
 void ScenarioDraft::finishCheck() {
   while (!isChecked()) {
-    if (!isChecking_) startCheck();
-    thread_.join();
-    // What the thread posted.
-    QCoreApplication::sendPostedEvents(this, QEvent::MetaCall);
+    if (!job_.isRunning()) startCheck();
+    job_.finish();
   }
 }
 

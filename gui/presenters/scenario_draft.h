@@ -3,12 +3,12 @@
 
 #include <memory>
 #include <optional>
-#include <thread>
 #include <vector>
 
 #include <QObject>
 #include <QTimer>
 
+#include "models/job.h"
 #include "models/knob_values.h"
 #include "scenario/loader.h"
 
@@ -30,7 +30,6 @@ class ScenarioDraft final : public QObject {
  public:
   // `subject` is what the run was asked for: a file, or a scenario of the library.
   ScenarioDraft(const QString& subject, const QString& text, QObject* parent = nullptr);
-  ~ScenarioDraft() override;
 
   // A name of the library or a file, as `orrery run` takes it.
   const QString& subject() const { return subject_; }
@@ -50,7 +49,7 @@ class ScenarioDraft final : public QObject {
   void setText(const QString& text, bool now = false);
   // Waits for what is being found out.
   void finishCheck();
-  bool isChecked() const { return !isStale_ && !isChecking_; }
+  bool isChecked() const { return !isStale_ && !job_.isRunning(); }
   const DraftCheck& check() const { return check_; }
 
   // An error, or nothing. From then on the draft is that file's.
@@ -70,8 +69,7 @@ class ScenarioDraft final : public QObject {
   bool hasCarriageReturns_ = false;
   DraftCheck check_;
   QTimer pause_;
-  std::thread thread_;
-  bool isChecking_ = false;
+  Job job_;
   bool isStale_ = true;  // what was checked last, or is being checked, is not what there is now
 };
 

@@ -26,17 +26,10 @@ MetricUnit unitOf(const QString& text) {
 
 }  // namespace
 
-SeedBatch::SeedBatch(QString program, QObject* parent) : QObject(parent), program_(std::move(program)) {
-  connect(&process_, &QProcess::readyReadStandardOutput, this, &SeedBatch::read);
-  connect(&process_, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
-    if (error == QProcess::FailedToStart) emit ended(tr("%1 cannot be started").arg(program_));
-  });
-  connect(&process_, &QProcess::finished, this, &SeedBatch::end);
-}
-
-SeedBatch::~SeedBatch() {
-  disconnect(&process_, nullptr, this, nullptr);
-  cancel();
+SeedBatch::SeedBatch(const QString& program, QObject* parent)
+    : QObject(parent), process_(program, QProcess::StandardOutput) {
+  connect(&process_, &ChildCommand::line, this, &SeedBatch::read);
+  connect(&process_, &ChildCommand::finished, this, &SeedBatch::end);
 }
 
 void SeedBatch::vary(const RunOrder& order, const QString& path, const QString& values, int seeds) {
@@ -70,8 +63,7 @@ void SeedBatch::start(QStringList arguments) {
   arguments_ = arguments;
   isCancelled_ = hasBegun_ = false;
   arguments.prepend(QStringLiteral("batch"));
-  process_.start(program_, arguments << QStringLiteral("--out") << out_ << QStringLiteral("--json"));
-  process_.closeWriteChannel();
+  process_.start(arguments << QStringLiteral("--out") << out_ << QStringLiteral("--json"));
 }
 
 QString SeedBatch::open(const QString& path) {
@@ -85,8 +77,7 @@ QString SeedBatch::open(const QString& path) {
 void SeedBatch::cancel() {
   if (!isRunning()) return;
   isCancelled_ = true;
-  process_.kill();
-  process_.waitForFinished();
+  process_.stop();
 }
 
 QString SeedBatch::save(const QString& folder) {
@@ -110,14 +101,12 @@ RunOrder SeedBatch::orderOf(std::size_t level, std::uint64_t seed) const {
 }
 
 // The first line names levels and measures; those with a seed are runs.
-void SeedBatch::read() {
-  while (process_.canReadLine()) {
-    const QJsonObject line = QJsonDocument::fromJson(process_.readLine()).object();
-    if (!hasBegun_ && line.contains(QStringLiteral("levels")))
-      begin(line);
-    else if (hasBegun_ && line.contains(QStringLiteral("seed")))
-      add(line);
-  }
+void SeedBatch::read(const QByteArray& text) {
+  const QJsonObject line = QJsonDocument::fromJson(text).object();
+  if (!hasBegun_ && line.contains(QStringLiteral("levels")))
+    begin(line);
+  else if (hasBegun_ && line.contains(QStringLiteral("seed")))
+    add(line);
   if (hasBegun_) emit grew();
 }
 
@@ -158,17 +147,12 @@ void SeedBatch::add(const QJsonObject& run) {
   }
 }
 
-void SeedBatch::end(int exitCode, QProcess::ExitStatus status) {
-  read();
+void SeedBatch::end(const ChildCommand::Result& result) {
   const QString unread = hasBegun_ ? open(path_) : QString();
   // Failed expectations and aborted runs change the exit code too, and are part of the results.
   const bool isWhole =
-      hasBegun_ && status == QProcess::NormalExit && exitCode != static_cast<int>(cli::ExitCode::bad_input);
-  const QString why = QString::fromUtf8(process_.readAllStandardError()).trimmed();
-  emit ended(isWhole         ? unread
-             : isCancelled_  ? tr("The batch was cancelled.")
-             : why.isEmpty() ? tr("The batch exited with code %1 and no error message.").arg(exitCode)
-                             : why);
+      hasBegun_ && result.exitCode >= 0 && result.exitCode != static_cast<int>(cli::ExitCode::bad_input);
+  emit ended(isWhole ? unread : isCancelled_ ? tr("The batch was cancelled.") : result.why(tr("The batch")));
 }
 
 }  // namespace orrery::gui

@@ -7,10 +7,10 @@
 #include <optional>
 
 #include <QObject>
-#include <QProcess>
 #include <QTemporaryDir>
 
 #include "models/batch_results.h"
+#include "presenters/child_command.h"
 #include "presenters/child_run.h"
 
 class QJsonObject;
@@ -21,8 +21,7 @@ class SeedBatch final : public QObject {
   Q_OBJECT
  public:
   // `program` is the command orrery.
-  explicit SeedBatch(QString program, QObject* parent = nullptr);
-  ~SeedBatch() override;
+  explicit SeedBatch(const QString& program, QObject* parent = nullptr);
 
   // Runs the scenario of `order` with `values` as --vary takes them: "3, 5, 7" or "3 to 9 by 2". A cancelled batch
   // resumes if it is started again. If the command refuses, the earlier results stay.
@@ -35,7 +34,7 @@ class SeedBatch final : public QObject {
   // Into a folder without results, with the report. Returns the error, or nothing.
   QString save(const QString& folder);
 
-  bool isRunning() const { return process_.state() != QProcess::NotRunning; }
+  bool isRunning() const { return process_.isRunning(); }
   // It has runs that exist only in a temporary folder.
   bool isUnsaved() const { return isUnsaved_; }
   std::uint64_t done() const { return done_; }
@@ -55,18 +54,17 @@ class SeedBatch final : public QObject {
     QString path;
   };
   void start(QStringList arguments);
-  void read();
+  void read(const QByteArray& text);
   void begin(const QJsonObject& head);
   void add(const QJsonObject& run);
-  void end(int exitCode, QProcess::ExitStatus status);
+  void end(const ChildCommand::Result& result);
 
-  const QString program_;
   QTemporaryDir folder_;
   int folders_ = 0;
   QStringList arguments_;  // of the latest start
   QString out_;            // where that writes
   QString path_;           // of the results that are shown
-  QProcess process_;
+  ChildCommand process_;
   bool isCancelled_ = false, isUnsaved_ = false, hasBegun_ = false;
   std::optional<Varied> asked_, varied_;  // of the latest start, and of the results
   std::uint64_t done_ = 0, total_ = 0;

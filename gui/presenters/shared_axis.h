@@ -20,6 +20,7 @@ class SharedAxis final : public QObject {
   const TimeSpan& span() const { return span_; }
   // But for a passage that is followed.
   bool showsAll() const { return showsAll_; }
+  TimeSpan chosenSpan() const { return before_.value_or(span_); }
   void show(TimeSpan span);
   void zoom(double factor, Instant fixed);
   void pan(Duration by);

@@ -32,7 +32,7 @@ FailureNote::FailureNote(QWidget* parent) : QLabel(parent) {
     if (target == QLatin1String("mend")) emit mendWanted();
   });
   connect(&Look::instance(), &Look::changed, this, &FailureNote::restyle);
-  parent->installEventFilter(this);
+  setMinimumSize(1, 1);
   restyle();
   hide();
 }
@@ -45,25 +45,12 @@ void FailureNote::restyle() {
                                                      : QColor("#FBE9DF"));
   colours.setColor(QPalette::WindowText, look.ink());
   setPalette(colours);
-  place();
-}
-
-void FailureNote::place() {
-  const int width = parentWidget()->width();
-  setGeometry(0, 0, width, heightForWidth(width));
-  raise();
-}
-
-bool FailureNote::eventFilter(QObject* watched, QEvent* event) {
-  if (watched == parentWidget() && event->type() == QEvent::Resize) place();
-  return QLabel::eventFilter(watched, event);
 }
 
 void FailureNote::tellDone(const QString& what) {
   hasFailed_ = false;
   restyle();
   setText(QStringLiteral("✓ ") + what.toHtmlEscaped() + link(QStringLiteral("close"), tr("Close (Ctrl+D)")));
-  place();
   show();
 }
 
@@ -82,7 +69,6 @@ void FailureNote::tell(const QString& why, const QString& mend, const QString& h
   setText(QStringLiteral("<b>%1</b>").arg(heading) + (mend.isEmpty() ? QString() : link(QStringLiteral("mend"), mend)) +
           (isCut ? link(QStringLiteral("all"), tr("Show all")) : QString()) +
           link(QStringLiteral("close"), tr("Close (Ctrl+D)")) + shown);
-  place();
   show();
 }
 

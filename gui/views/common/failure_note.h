@@ -1,5 +1,5 @@
-// What went wrong, or was done: at most a few lines with their links first, however long the message is. It lies over
-// the top of its parent, in no layout, so it never resizes the window.
+// What went wrong, or was done: at most a few lines with their links first, however long the message is. In a layout
+// it takes room from its neighbours, and never enlarges the window.
 #pragma once
 
 #include <QLabel>
@@ -18,11 +18,7 @@ class FailureNote final : public QLabel {
  signals:
   void mendWanted();
 
- protected:
-  bool eventFilter(QObject* watched, QEvent* event) override;
-
  private:
-  void place();
   void showAll();
   void restyle();
 

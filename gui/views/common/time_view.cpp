@@ -56,7 +56,7 @@ void TimeView::makePassive() {
 }
 
 double TimeView::scale() const { return Look::instance().scale(); }
-int TimeView::gutterWidth() const { return qRound(112 * scale()); }
+int TimeView::gutterWidth() const { return qRound(gutter_ * scale()); }
 int TimeView::rulerHeight() const { return qRound(22 * scale()); }
 
 TimelineAxis TimeView::axis() const {

@@ -22,6 +22,8 @@ class TimeView : public QAbstractScrollArea, public TextEquivalent {
   // Where `x` of the picture lies; for tests and for views that stand beside it.
   TimelineAxis axis() const;
   int gutterWidth() const;
+  // At scale 1, before the view is shown.
+  void setGutterWidth(int pixels) { gutter_ = pixels; }
   int rulerHeight() const;
   // All that the file holds so far has been read.
   bool isReady() const { return !reading_.isActive(); }
@@ -100,6 +102,7 @@ class TimeView : public QAbstractScrollArea, public TextEquivalent {
 
   RunSession& session_;
   SharedAxis& axis_;
+  int gutter_ = 112;
   QPixmap kept_;
   bool isKept_ = false;
   QString failure_;  // of reading the file

@@ -1,13 +1,13 @@
-// The whole run as a line, with what stands out in it: one scrubs along it.
+// The scenario's claim over the time of the run, with its chapters and faults. It seeks and zooms.
 #pragma once
 
 #include <optional>
 
-#include <QPixmap>
 #include <QWidget>
 
-#include "models/timeline_geometry.h"
 #include "presentation/timeline_axis.h"
+#include "presenters/claims.h"
+#include "views/common/shape_painter.h"
 #include "views/common/text_equivalent.h"
 
 namespace orrery::gui {
@@ -17,8 +17,10 @@ class RunSession;
 class Timeline final : public QWidget, public TextEquivalent {
   Q_OBJECT
  public:
-  // Both must outlive this.
-  Timeline(RunSession& session, const Marks& marks, QWidget* parent = nullptr);
+  static constexpr int kInset = 8;
+
+  // All must outlive this.
+  Timeline(RunSession& session, const Marks& marks, const Claims& claims, QWidget* parent = nullptr);
 
   // Marks the moment at which this run and another part.
   void setParting(std::optional<Instant> parting);
@@ -26,8 +28,9 @@ class Timeline final : public QWidget, public TextEquivalent {
   // What was marked by dragging with Shift; a click without it takes the mark away.
   std::optional<TimeSpan> passage() const;
 
+  // It begins at x = kInset, which leaves room for the playhead.
+  TimelineAxis axis() const;
   QString textEquivalent() const override;
-  QSize sizeHint() const override;
 
  signals:
   void scrubbed();  // by hand, with the mouse or the keys
@@ -36,28 +39,23 @@ class Timeline final : public QWidget, public TextEquivalent {
   void paintEvent(QPaintEvent*) override;
   void mousePressEvent(QMouseEvent*) override;
   void mouseMoveEvent(QMouseEvent*) override;
-  void leaveEvent(QEvent*) override;
+  void wheelEvent(QWheelEvent*) override;
   void keyPressEvent(QKeyEvent*) override;
   bool event(QEvent*) override;
 
  private:
-  TimelineGeometry geometry() const;
-  double trackTop() const;
-  // The mark under the cursor, where there is one.
-  const Mark* markAt(double x) const;
+  picture::Diagram draw() const;
+  ShapeMapping mapping() const;
+  Instant timeAt(double x) const;
+  void zoom(double factor, Instant fixed);
   QString tipAt(QPointF position) const;
   void scrub(double x);
-  // What stays while the moment shown moves on.
-  void paintKept(QPainter& painter) const;
-  void forgetKept();
 
   RunSession& session_;
   const Marks& marks_;
-  std::optional<double> hovered_;
+  const Claims& claims_;
   std::optional<Instant> parting_;
   std::optional<std::pair<Instant, Instant>> dragged_;  // from where, and to where
-  QPixmap kept_;
-  bool isKept_ = false;
 };
 
 }  // namespace orrery::gui

@@ -1,21 +1,17 @@
-// The keys of playback: play, step, speed, and the time shown. In a narrow window the lesser ones go into a menu.
+// The band at the bottom of a run: the play button, the time, the speed and the timeline.
 #pragma once
-
-#include <map>
 
 #include <QWidget>
 
 class QAction;
 class QLabel;
-class QMenu;
-class QSlider;
-class QToolButton;
 
 namespace orrery::gui {
 
-class ElidedLabel;
+class Pill;
 class Playback;
 class RunSession;
+class Timeline;
 
 // The actions that stand as buttons, in this order; made by the window, which gives them keys.
 struct TransportActions {
@@ -32,45 +28,27 @@ struct TransportActions {
 class Transport final : public QWidget {
   Q_OBJECT
  public:
-  Transport(RunSession& session, Playback& playback, const TransportActions& actions, QWidget* parent = nullptr);
+  static constexpr int kAxisLeft = 168;  // where the time axis begins, in pixels at scale 1
+
+  // Takes the timeline as its child.
+  Transport(RunSession& session, Playback& playback, const TransportActions& actions, Timeline* timeline,
+            QWidget* parent = nullptr);
+
+  // Lower, where the stage needs the room.
+  void setCompact(bool compact);
 
  protected:
-  void resizeEvent(QResizeEvent*) override;
-  void showEvent(QShowEvent*) override;
+  void paintEvent(QPaintEvent*) override;
 
  private:
-  // How much of it is shown, from everything to what cannot be done without.
-  struct Extent {
-    enum class Length { none, ofRun, withEvent };
-    Length length;       // what stands beside the time
-    int slider;          // wide, at scale 1
-    int speed;           // the words beside it
-    bool areEndsShown;   // to the start and the end, slow motion
-    bool areStepsShown;  // event by event
-  };
-  static const Extent kExtents[];
-
-  void makeButtons();
-  void makeMore();
-  QToolButton* button(QAction* action);
-  int widthOf(const Extent& extent) const;
-  bool isShown(const QAction* action, const Extent& extent) const;
-  QString lengthText(Extent::Length length) const;
-  void arrange();
-  void showTime();
-  void showSpeed();
+  void makeSpeedMenu(QAction* slowMotion);
+  void refresh();
 
   RunSession& session_;
   Playback& playback_;
-  const TransportActions actions_;
-  std::map<QAction*, QToolButton*> buttons_;
-  const Extent* extent_;
   QLabel* time_;
-  QLabel* of_;  // of how long a run, at which event
-  ElidedLabel* speedText_;
-  QSlider* speed_;
-  QToolButton* more_;
-  QMenu* moreMenu_;
+  Pill* speed_;
+  bool isCompact_ = false;
 };
 
 }  // namespace orrery::gui

@@ -1,11 +1,9 @@
 #include "views/common/verdict_button.h"
 
-#include <QLabel>
-#include <QMenu>
 #include <QRegularExpression>
-#include <QWidgetAction>
 
 #include "presenters/run_session.h"
+#include "run_file/closing.h"
 #include "views/common/look.h"
 
 namespace orrery::gui {
@@ -33,8 +31,6 @@ QString wordOf(const std::optional<Verdict>& verdict) {
   return {};
 }
 
-}  // namespace
-
 QString expectationText(const ExpectationList& list) {
   // A figure and its unit stay on one line.
   static const QRegularExpression kFigure(QStringLiteral("(\\d) (?=(?:ns|us|ms|s|min|h|kB|MB)\\b)"));
@@ -56,52 +52,35 @@ QString expectationText(const ExpectationList& list) {
   return all;
 }
 
+void followVerdict(RunSession& session, QWidget& view, const std::function<void()>& refresh) {
+  for (const auto changed : {&RunSession::grew, &RunSession::coverChanged}) QObject::connect(&session, changed, &view, refresh);
+  followLook(view, refresh);
+}
+
+}  // namespace
+
 VerdictButton::VerdictButton(RunSession& session, const std::optional<Scenario>& scenario, QWidget* parent)
-    : QToolButton(parent), session_(session), scenario_(scenario), menu_(new QMenu(this)), list_(new QLabel(menu_)) {
-  setAutoRaise(true);
-  setFocusPolicy(Qt::TabFocus);
-  list_->setWordWrap(true);
-  list_->setTextFormat(Qt::RichText);
-  list_->setMargin(12);
-  list_->setAccessibleName(tr("Expectations"));
-  auto* held = new QWidgetAction(menu_);
-  held->setDefaultWidget(list_);
-  menu_->addAction(held);
-  connect(&session_, &RunSession::grew, this, &VerdictButton::refresh);
-  connect(&session_, &RunSession::coverChanged, this, &VerdictButton::refresh);
-  connect(&Look::instance(), &Look::changed, this, &VerdictButton::refresh);
-  refresh();
+    : Pill(QString(), Style::small, parent) {
+  followVerdict(session, *this, [this, &session, &scenario] {
+    const ExpectationList list = expectationsOf(session, scenario);
+    setText(QString::fromStdString(list.summary()));
+    setAccessibleName(tr("Verdict: %1").arg(text()));
+    setInk(list.whole && list.whole->verdict == Verdict::failed ? picture::Ink::refusing : picture::Ink::quiet);
+    setVisible(!session.isCovered());
+  });
 }
 
-void VerdictButton::setColumnShown(bool shown) {
-  isColumnShown_ = shown;
-  refresh();
-}
-
-void VerdictButton::open() {
-  refresh();
-  const QPoint corner(parentWidget()->width() - menu_->sizeHint().width(), sizeHint().height());
-  menu_->popup(isVisible() ? mapToGlobal(rect().bottomLeft()) : parentWidget()->mapToGlobal(corner));
-}
-
-void VerdictButton::refresh() {
-  constexpr int kWidth = 380;
-  const ExpectationList list = expectationsOf(session_, scenario_);
+VerdictView::VerdictView(RunSession& session, QWidget* parent) : QTextBrowser(parent) {
+  setAccessibleName(tr("Expectations"));
+  setFrameShape(QFrame::NoFrame);
+  setTextInteractionFlags(Qt::TextSelectableByMouse);
+  document()->setDocumentMargin(12);
   // The expectations were written for the scenario as it stands, so a changed run may miss them and be better for it.
-  const bool isChanged = !session_.file().head().overrides.empty() && list.count(Verdict::failed) > 0;
-  setText(isChanged ? tr("Changed run: %1").arg(QString::fromStdString(list.summary()))
-                    : QString::fromStdString(list.summary()));
-  setAccessibleName(tr("Verdict: %1").arg(text()));
-  QFont font = Look::instance().words();
-  font.setWeight(list.whole ? QFont::DemiBold : QFont::Normal);
-  setFont(font);
-  QPalette colours = palette();
-  colours.setColor(QPalette::ButtonText, colourOf(list.whole ? list.whole->verdict : std::nullopt));
-  setPalette(colours);
-  list_->setFont(Look::instance().words(12));
-  list_->setFixedWidth(qRound(kWidth * Look::instance().scale()));
-  list_->setText(expectationText(list));
-  setVisible(!session_.isCovered() && (!isColumnShown_ || (list.whole && list.whole->verdict != Verdict::held)));
+  const QString caveat =
+      session.file().head().overrides.empty() ? QString() : tr("<p>Changed run: the expectations describe the original.</p>");
+  followVerdict(session, *this, [this, &session, caveat, scenario = run_file::scenario_of(session.file())] {
+    setHtml(caveat + expectationText(expectationsOf(session, scenario)));
+  });
 }
 
 }  // namespace orrery::gui

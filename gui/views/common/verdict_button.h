@@ -1,38 +1,27 @@
-// The verdict of the run in a word, where it is seen whatever columns there are; opened it says what was expected. As
-// long as the column of expectations is shown, and nothing failed, it leaves its place to the sentence beside it.
+// The verdict of a run: in a word on a button, and as a list of its expectations.
 #pragma once
 
 #include <optional>
 
-#include <QToolButton>
+#include <QTextBrowser>
 
 #include "models/expectation_list.h"
-
-class QLabel;
-class QMenu;
+#include "views/common/pill.h"
 
 namespace orrery::gui {
 
-// Rich text, a paragraph for each: a shape and a word beside the colour.
-QString expectationText(const ExpectationList& list);
-
-class VerdictButton final : public QToolButton {
+// Hidden while the run's future is covered.
+class VerdictButton final : public Pill {
   Q_OBJECT
  public:
   // Both must outlive this.
   VerdictButton(RunSession& session, const std::optional<Scenario>& scenario, QWidget* parent);
-  void setColumnShown(bool shown);
-  // Below it, or in the corner of its parent where it is hidden, until one clicks elsewhere or presses Escape.
-  void open();
+};
 
- private:
-  void refresh();
-
-  RunSession& session_;
-  const std::optional<Scenario>& scenario_;
-  QMenu* menu_;
-  QLabel* list_;
-  bool isColumnShown_ = true;
+class VerdictView final : public QTextBrowser {
+  Q_OBJECT
+ public:
+  VerdictView(RunSession& session, QWidget* parent);
 };
 
 }  // namespace orrery::gui

@@ -76,9 +76,9 @@ QString rowText(MetricUnit unit, const experiment::LevelFigures& figures) {
 
 }  // namespace
 
-BatchRoom::BatchRoom(QString program, QWidget* parent)
+BatchRoom::BatchRoom(const QString& program, QWidget* parent)
     : QWidget(parent),
-      batch_(std::move(program)),
+      batch_(program),
       title_(new ElidedLabel(this)),
       about_(new ElidedLabel(this)),
       form_(new QWidget(this)),
@@ -127,7 +127,7 @@ BatchRoom::BatchRoom(QString program, QWidget* parent)
   auto* column = new QVBoxLayout(this);
   column->setContentsMargins(16, 12, 16, 12);
   column->addLayout(head);
-  for (QWidget* part : std::initializer_list<QWidget*>{about_, form_, progress_, answer_, outcomes_})
+  for (QWidget* part : std::initializer_list<QWidget*>{about_, form_, note_, progress_, answer_, outcomes_})
     column->addWidget(part);
   column->addLayout(choice);
   column->addWidget(scroll, 1);

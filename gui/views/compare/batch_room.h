@@ -33,7 +33,7 @@ class BatchRoom final : public QWidget {
     std::function<QMessageBox::StandardButton()> unsaved;     // Save, Discard or Cancel
   };
 
-  BatchRoom(QString program, QWidget* parent);
+  BatchRoom(const QString& program, QWidget* parent);
 
   // A room does one of these three. `order` is the run that is shown, `knobs` are those of its scenario.
   void offerVariation(const RunOrder& order, const std::vector<Knob>& knobs);

@@ -6,19 +6,18 @@
 
 #include <QWidget>
 
+#include "presenters/claims.h"
 #include "presenters/comparison.h"
 
 class QLabel;
-class QListWidget;
 class QMenu;
 class QTableWidget;
-class QToolButton;
 
 namespace orrery::gui {
 
-class ComparedChart;
 class Stage;
 class Timeline;
+class TopBar;
 
 class CompareRoom final : public QWidget {
   Q_OBJECT
@@ -28,7 +27,9 @@ class CompareRoom final : public QWidget {
   ~CompareRoom() override;
 
   Comparison& comparison() { return *comparison_; }
-  Stage& stage(std::size_t side) { return *sides_[side].stage; }
+  Stage& stage(std::size_t side) { return *stages_[side]; }
+  TopBar& topBar() { return *bar_; }
+  const Claims& claims() const { return claims_; }
   // What is said of how the two differ.
   QString summary() const;
   void fillMenu(QMenu& play) const;
@@ -39,32 +40,25 @@ class CompareRoom final : public QWidget {
   void left();  // back to the room that it was opened from
 
  private:
-  struct SideViews {
-    QLabel* head = nullptr;
-    QLabel* sentence = nullptr;
-    Stage* stage = nullptr;
-    QListWidget* story = nullptr;
-    Timeline* timeline = nullptr;
-  };
-
-  QWidget* makeSide(std::size_t side, const QString& name);
-  void makeTables(QLayout& column, const QString& a, const QString& b);
+  QWidget* makeSide(std::size_t side);
+  void makeTable();
+  QLayout* makeToolRow();
   // "success rate of browser: 2.33% against 100%, better"
   QString verdict() const;
   // The scenario's result, if it compares these two variants; otherwise empty.
   QString outcome() const;
-  void showSentence(std::size_t side);
   void showFound();
-  void fillStory(std::size_t side, const RunsCompared::Side& found);
   void fillMetrics(const RunsCompared& found);
-  void restyle();
 
   std::unique_ptr<Comparison> comparison_;
-  std::array<SideViews, 2> sides_;
+  std::array<QString, 2> names_;
+  std::size_t leading_;  // the side whose faults and solid line the timeline shows
+  Claims claims_;
+  std::array<Stage*, 2> stages_{};
   QLabel* summary_ = nullptr;
-  QToolButton* back_ = nullptr;
+  TopBar* bar_ = nullptr;
+  Timeline* timeline_ = nullptr;
   QTableWidget* metrics_ = nullptr;
-  ComparedChart* chart_ = nullptr;
   QList<QAction*> actions_;
   bool isPartingWanted_ = false;
 };

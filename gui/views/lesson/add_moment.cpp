@@ -52,17 +52,11 @@ AddMomentDialog::AddMomentDialog(RunRoom& room, QString program, const QString& 
   setWindowTitle(tr("Add this moment to a lesson"));
   takeMoment(room);
   makeForm(lessonPath);
-  validation_.setProcessChannelMode(QProcess::MergedChannels);
-  connect(&validation_, &QProcess::finished, this, &AddMomentDialog::commit);
-  connect(&validation_, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
-    if (error == QProcess::FailedToStart) refuse(tr("%1 cannot be started").arg(program_));
-  });
+  connect(&validation_, &ChildCommand::finished, this, &AddMomentDialog::commit);
 }
 
 AddMomentDialog::~AddMomentDialog() {
-  disconnect(&validation_, nullptr, this, nullptr);
-  validation_.kill();
-  validation_.waitForFinished();
+  validation_.cancel();
   removeDrafts();
 }
 
@@ -152,7 +146,7 @@ tl::expected<QString, QString> AddMomentDialog::nameScenario() {
 }
 
 void AddMomentDialog::accept() {
-  if (validation_.state() != QProcess::NotRunning) return;
+  if (validation_.isRunning()) return;
   QString typed = file_->text().trimmed();
   if (say_->text().trimmed().isEmpty()) return refuse(tr("Write a sentence about this moment."));
   if (typed.isEmpty()) return refuse(tr("Name a lesson file."));
@@ -182,13 +176,13 @@ void AddMomentDialog::accept() {
   if (const QString error = saveFile(qt(candidate_.path().string()), text_); !error.isEmpty()) return refuse(error);
   add_->setEnabled(false);
   add_->setText(tr("Checking…"));
-  validation_.start(program_, {QStringLiteral("validate"), qt(candidate_.path().string())});
+  validation_.start({QStringLiteral("validate"), qt(candidate_.path().string())});
 }
 
-void AddMomentDialog::commit(int exitCode, QProcess::ExitStatus status) {
+void AddMomentDialog::commit(const ChildCommand::Result& result) {
   if (isHidden()) return;  // cancelled
-  if (status != QProcess::NormalExit || exitCode != 0) {
-    const QString said = QString::fromUtf8(validation_.readAll());
+  if (result.exitCode != 0) {
+    const QString said = QString::fromUtf8(result.output) + result.errors;
     return refuse(
         tr("The step was not added, because the lesson would not be valid:\n\n%1")
             .arg(QString(said).replace(qt(candidate_.path().filename().string()), QFileInfo(path_).fileName())));

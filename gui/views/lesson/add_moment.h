@@ -2,10 +2,10 @@
 #pragma once
 
 #include <QDialog>
-#include <QProcess>
 
 #include "models/lesson_edit.h"
 #include "output/temporary.h"
+#include "presenters/child_command.h"
 
 class QCheckBox;
 class QLineEdit;
@@ -34,7 +34,7 @@ class AddMomentDialog final : public QDialog {
   void makeForm(const QString& lessonPath);
   // How a lesson at path_ names the run's scenario. An edited or changed scenario is saved beside the lesson.
   tl::expected<QString, QString> nameScenario();
-  void commit(int exitCode, QProcess::ExitStatus status);
+  void commit(const ChildCommand::Result& result);
   void refuse(const QString& why);
   void removeDrafts();
 
@@ -47,7 +47,7 @@ class AddMomentDialog final : public QDialog {
   std::string original_;   // the lesson before the step
   output::Temporary candidate_;
   QByteArray text_;
-  QProcess validation_;
+  ChildCommand validation_{program_};
   QLineEdit *file_ = nullptr, *title_ = nullptr, *say_ = nullptr, *notes_ = nullptr;
   QCheckBox* panel_ = nullptr;
   QPlainTextEdit* error_ = nullptr;

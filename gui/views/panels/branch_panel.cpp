@@ -8,6 +8,7 @@
 
 #include "presenters/branches.h"
 #include "views/common/look.h"
+#include "views/common/pill.h"
 
 namespace orrery::gui {
 
@@ -16,27 +17,21 @@ BranchPanel::BranchPanel(Branches& branches, int shown, QWidget* parent)
       branches_(branches),
       shown_(shown),
       title_(new QLabel(tr("Branches"), this)),
-      hint_(new QLabel(tr("To inject a fault, select a node and press X, click a link, or press C and draw a line. "
-                          "Each fault creates a branch, listed here."),
-                       this)),
       tree_(new QTreeView(this)),
-      compare_(new QToolButton(this)),
-      save_(new QToolButton(this)) {
+      compare_(new Pill(QString(), Pill::Style::outlined, this)),
+      save_(new Pill(QString(), Pill::Style::outlined, this)) {
   setAccessibleName(tr("Branches"));
   auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(14, 8, 8, 8);
-  column->setSpacing(4);
-  title_->setForegroundRole(QPalette::PlaceholderText);
+  column->setContentsMargins(24, 20, 12, 6);
+  column->setSpacing(10);
+  setBackgroundRole(QPalette::Base);
+  setAutoFillBackground(true);
   column->addWidget(title_);
-  hint_->setWordWrap(true);
-  hint_->setAlignment(Qt::AlignTop);
-  column->addWidget(hint_, 1);
   tree_->setModel(&branches_);
   tree_->setHeaderHidden(true);
   tree_->setFrameShape(QFrame::NoFrame);
   tree_->setAccessibleName(tr("The run and its branches"));
   tree_->setIndentation(12);
-  tree_->setMinimumHeight(1);  // it takes the room that the hint had
   // A name begins with when and ends with whom: neither is to go.
   tree_->setTextElideMode(Qt::ElideMiddle);
   tree_->expandAll();
@@ -90,20 +85,14 @@ void BranchPanel::refresh() {
     return branches_.progress(branch) == Branches::Progress::running ||
            branches_.progress(branch) == Branches::Progress::ended;
   };
-  // As long as there is nothing to choose from, it is told how to get it.
-  const bool isAlone = branches_.count() == 1;
-  hint_->setVisible(isAlone);
-  for (QWidget* widget : {static_cast<QWidget*>(tree_), static_cast<QWidget*>(compare_), static_cast<QWidget*>(save_)})
-    widget->setVisible(!isAlone);
   compare_->setEnabled(one != other && isThere(one) && isThere(other));
   save_->setEnabled(isThere(one));
 }
 
 void BranchPanel::restyle() {
-  QFont font = Look::instance().words(12);
+  QFont font = Look::instance().words(15);
   font.setWeight(QFont::DemiBold);
   title_->setFont(font);
-  hint_->setFont(Look::instance().words(12));
   tree_->setFont(Look::instance().words(13));
 }
 

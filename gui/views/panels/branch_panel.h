@@ -37,7 +37,6 @@ class BranchPanel final : public QWidget {
   Branches& branches_;
   const int shown_;
   QLabel* title_ = nullptr;
-  QLabel* hint_ = nullptr;
   QTreeView* tree_ = nullptr;
   QToolButton* compare_ = nullptr;
   QToolButton* save_ = nullptr;

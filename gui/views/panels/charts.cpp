@@ -44,16 +44,7 @@ QColor verdictColor(const std::optional<Verdict>& verdict) {
 }  // namespace
 
 ChartsView::ChartsView(RunSession& session, QWidget* parent)
-    : TimeView(session, tr("Charts"), parent), job_(session.file().path()) {
-  connect(&job_, &SeriesJob::done, this, [this](const std::shared_ptr<const SeriesTable>& table) {
-    table_ = table;
-    showState({});
-    followRun();
-  });
-  connect(&job_, &SeriesJob::failed, this, &ChartsView::showState);
-  connect(&job_, &SeriesJob::progressed, this, [this](double share) {
-    if (table_ == nullptr) showState(tr("Computing: %1% (press C to stop)").arg(qRound(share * 100)));
-  });
+    : TimeView(session, tr("Charts"), parent) {
   connect(&session, &RunSession::grew, this, &ChartsView::followRun);
   addCommand(tr("Stop or start computing"), QKeySequence(Qt::Key_C), [this] {
     if (job_.isRunning()) {
@@ -81,7 +72,21 @@ void ChartsView::followRun() {
 void ChartsView::compute() {
   computed_ = session().last();
   if (table_ == nullptr) showState(tr("Computing (press C to stop)"));
-  job_.start(static_cast<std::uint64_t>(computed_) > kManyEvents ? kFewerBuckets : kBuckets);
+  const std::size_t buckets = static_cast<std::uint64_t>(computed_) > kManyEvents ? kFewerBuckets : kBuckets;
+  const auto progress = [this, shown = 0](double share) mutable {
+    if (const int percent = qRound(share * 100); std::exchange(shown, percent) != percent)
+      job_.post([this, percent] {
+        if (table_ == nullptr) showState(tr("Computing: %1% (press C to stop)").arg(percent));
+      });
+    return job_.isWanted();
+  };
+  job_.start([path = session().file().path(), buckets, progress] { return readSeries(path, buckets, progress); },
+             [this](tl::expected<SeriesTable, std::string> read) {
+               if (!read) return showState(QString::fromStdString(read.error()));
+               table_ = std::make_shared<const SeriesTable>(*std::move(read));
+               showState({});
+               followRun();
+             });
 }
 
 void ChartsView::showState(const QString& text) {

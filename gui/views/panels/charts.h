@@ -1,7 +1,8 @@
 // The metrics of the run over time, with the scenario's expectations drawn in.
 #pragma once
 
-#include "presenters/series_job.h"
+#include "models/job.h"
+#include "presentation/series.h"
 #include "views/common/time_view.h"
 
 namespace orrery::gui {
@@ -40,7 +41,7 @@ class ChartsView final : public TimeView {
   void compute();
   void showState(const QString& text);
 
-  SeriesJob job_;
+  Job job_;
   std::shared_ptr<const SeriesTable> table_;
   RecordId computed_{};  // how far the run was
   QString state_;        // what is said in place of charts

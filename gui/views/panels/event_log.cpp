@@ -86,6 +86,7 @@ EventLogView::EventLogView(RunSession& session, QWidget* parent)
   restyle();
   showCount();
   followMoment();
+  markRelated();
   followSelection();
 }
 

@@ -24,6 +24,8 @@ struct Panel {
   // Whether the run has what it shows.
   std::function<bool(const RunSession&)> isOffered;
   std::function<QWidget*(RunSession&, QWidget* parent)> make;
+  // Whether it draws anything for this run; null: it always does.
+  std::function<bool(const RunSession&)> hasContent = {};
 };
 
 // In the order in which they stand.

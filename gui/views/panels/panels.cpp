@@ -1,4 +1,5 @@
 // The window's own panels, and a PanelView for each of picture::panel_kinds().
+#include "views/common/verdict_button.h"
 #include "views/panels/panel.h"
 
 #include <QLabel>
@@ -32,6 +33,22 @@ QWidget* made(RunSession& session, QWidget* parent) {
   return madeWith<View>(session, parent);
 }
 
+// Judges by the first events and by the lanes that are visible without scrolling.
+bool drawsAnything(const picture::PanelKind& kind, const RunSession& session) try {
+  constexpr std::size_t kEvents = 20'000, kShapesMin = 3;
+  const auto source = kind.make(session.file());
+  source->read(kEvents);
+  const picture::Viewport viewport{Instant::start(), session.end()};
+  double top = 0;
+  for (const picture::Lane& lane : source->lanes(viewport)) {
+    if (top < viewport.height && lane.shapes.size() >= kShapesMin) return true;
+    top += lane.height;
+  }
+  return false;
+} catch (const SqliteError&) {
+  return false;
+}
+
 Panel panelOfKind(const picture::PanelKind& kind) {
   const auto applies = [&kind](const RunSession& session) {
     try {
@@ -41,14 +58,16 @@ Panel panelOfKind(const picture::PanelKind& kind) {
     }
   };
   return {qt(kind.id), qt(kind.title), Panel::Place::belowStage, applies,
-          [&kind](RunSession& session, QWidget* parent) { return madeWith<PanelView>(session, parent, kind); }};
+          [&kind](RunSession& session, QWidget* parent) { return madeWith<PanelView>(session, parent, kind); },
+          [&kind](const RunSession& session) { return drawsAnything(kind, session); }};
 }
 
 // A room opens with the first panel that applies, so the patterns' come first.
 std::vector<Panel> allPanels() {
   std::vector<Panel> all{{"inspector", QObject::tr("Inspector"), Panel::Place::right, always, made<InspectorView>},
                          {"why", QObject::tr("Why"), Panel::Place::right, always, made<WhyView>},
-                         {"log", QObject::tr("Log"), Panel::Place::right, always, made<LogView>}};
+                         {"log", QObject::tr("Log"), Panel::Place::right, always, made<LogView>},
+                         {"verdict", QObject::tr("Verdict"), Panel::Place::right, always, made<VerdictView>}};
   for (const picture::PanelKind& kind : picture::panel_kinds()) {
     // An election is best explained by its messages.
     if (kind.id == "election")

@@ -5,6 +5,7 @@
 #include <QListView>
 #include <QPainter>
 #include <QStyledItemDelegate>
+#include <QTimer>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -126,6 +127,8 @@ WhyView::WhyView(RunSession& session, QWidget* parent) : QWidget(parent), sessio
   makeCommands();
   restyle();
   refresh();
+  // Again once the list has its size.
+  QTimer::singleShot(0, list_, &QListView::scrollToBottom);
 }
 
 void WhyView::makeCommands() {

@@ -1,7 +1,6 @@
 #include "views/window/hand_out.h"
 
 #include <QFileInfo>
-#include <QProcess>
 
 #include "presenters/branches.h"
 #include "presenters/program_choices.h"
@@ -38,21 +37,14 @@ void handOut(QWidget& window, const QString& program, const run_file::RunFile& r
 
 void writePage(QWidget& owner, const QString& program, const QString& runFile, const QString& page, const Tell& tell,
                const QStringList& more) {
-  auto* process = new QProcess(&owner);
-  QObject::connect(process, &QProcess::finished, &owner, [=](int exitCode, QProcess::ExitStatus status) {
-    process->deleteLater();
-    if (status == QProcess::NormalExit && exitCode == 0)
-      return tell(QObject::tr("Exported %1. The page plays offline in a browser.").arg(page), true);
-    const QString said = QString::fromUtf8(process->readAllStandardError()).trimmed();
-    tell(said.isEmpty() ? QObject::tr("%1 could not be written").arg(page) : said, false);
+  auto* command = new ChildCommand(program);
+  command->setParent(&owner);
+  QObject::connect(command, &ChildCommand::finished, &owner, [=](const ChildCommand::Result& result) {
+    command->deleteLater();
+    if (result.exitCode != 0) return tell(result.why(QObject::tr("The export of %1").arg(page)), false);
+    tell(QObject::tr("Exported %1. The page plays offline in a browser.").arg(page), true);
   });
-  QObject::connect(process, &QProcess::errorOccurred, &owner, [=](QProcess::ProcessError error) {
-    if (error != QProcess::FailedToStart) return;
-    process->deleteLater();
-    tell(QObject::tr("%1 cannot be started").arg(program), false);
-  });
-  process->start(program, QStringList{QStringLiteral("export"), runFile} + more +
-                              QStringList{QStringLiteral("--to"), QStringLiteral("html"), QStringLiteral("-o"), page});
+  command->start(QStringList{"export", runFile} + more + QStringList{"--to", "html", "-o", page});
 }
 
 }  // namespace orrery::gui

@@ -69,6 +69,7 @@ MainWindow::MainWindow(QString program)
   column->addWidget(starting_);
   column->addWidget(makeLessonBar());
   column->addWidget(new ProgramBar(*this));
+  column->addWidget(banner_);
   column->addWidget(rooms_, 1);
   setCentralWidget(centre);
   makeMenus();
@@ -243,7 +244,6 @@ void MainWindow::leaveRoom() {
   // Also without a room: the menus may hold a lesson's commands.
   resetRoomMenus();
   if (room_ == nullptr) return;
-  room_->saveLayout();
   desk_->detach();
   // A field that loses the focus would ask for a run.
   disconnect(room_, nullptr, this, nullptr);
@@ -347,7 +347,6 @@ void MainWindow::setPresenting(bool presenting) {
   isPresenting_ = presenting;
   present_->setChecked(presenting);
   fitToLesson();
-  menuBar()->setVisible(!presenting);
   if (room_ != nullptr) room_->setPresenting(presenting);
   // What the window was besides, such as maximised, it is again afterwards.
   if (QGuiApplication::platformName() != QLatin1String("offscreen"))
@@ -366,7 +365,7 @@ void MainWindow::carryOut(const WindowCommand& command) {
   else if (!command.view.isEmpty())
     connect(this, &MainWindow::roomOpened, this, [this, view = command.view] {
       if (!room_->bringToFront(view)) room_->showFailure(room_->missingViewText(view));
-    });
+    }, Qt::SingleShotConnection);
   if (command.seek)
     connect(
         this, &MainWindow::roomOpened, this, [this, at = *command.seek] { tellIfBeyond(at); },

@@ -51,6 +51,8 @@ class MainWindow final : public QMainWindow {
   void setPresenting(bool presenting);
   // From now on, asks before unsaved branches are dropped. Off at first, for a window that nobody operates.
   void guardBranches() { guardsBranches_ = true; }
+  // From now on, the other variants of a run are simulated in the background.
+  void runVariants() { runsVariants_ = true; }
   bool isPresenting() const { return isPresenting_; }
 
   Gallery* gallery() { return gallery_; }
@@ -76,6 +78,7 @@ class MainWindow final : public QMainWindow {
   void failed(const QString& why);
 
  protected:
+  void resizeEvent(QResizeEvent*) override { fitToLesson(); }
   void closeEvent(QCloseEvent*) override;
   void dragEnterEvent(QDragEnterEvent*) override;
   void dropEvent(QDropEvent*) override;
@@ -109,7 +112,7 @@ class MainWindow final : public QMainWindow {
   void showBatch();
   void leaveBatch();
   QWidget* makeLessonBar();
-  // The scale and the lesson bar, which depend on whether the lesson is shown.
+  // The scale, the menu bar and the lesson bar, which depend on the page that is shown.
   void fitToLesson();
   void enterLesson(std::size_t step);
   void showLesson();
@@ -170,7 +173,7 @@ class MainWindow final : public QMainWindow {
   std::unique_ptr<Branches> coming_;    // whose trunk cannot be opened yet
   std::optional<Instant> seekTo_;       // in the run that is to come
   bool isPresenting_ = false;
-  bool guardsBranches_ = false;
+  bool guardsBranches_ = false, runsVariants_ = false;
   FailureFinder* finder_ = nullptr;
 };
 

@@ -1,10 +1,12 @@
 // The window's lesson: opening it, leaving its script for the ordinary run view, and adding a moment to one.
+#include <algorithm>
 #include <utility>
 
 #include <QApplication>
 #include <QDir>
 #include <QLabel>
 #include <QMenu>
+#include <QMenuBar>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScreen>
@@ -21,6 +23,7 @@
 #include "views/common/failure_note.h"
 #include "views/common/later.h"
 #include "views/common/look.h"
+#include "views/common/top_bar.h"
 #include "views/lesson/add_moment.h"
 #include "views/lesson/lesson_room.h"
 #include "views/lesson/scene_deck.h"
@@ -78,8 +81,11 @@ QWidget* MainWindow::makeLessonBar() {
 }
 
 void MainWindow::fitToLesson() {
-  constexpr double kPresentingScale = 1.6;
-  Look::instance().setRoomScale(isPresenting_ && !showsLesson() ? kPresentingScale : 1);
+  // A presentation enlarges a frame of 1200 by 670 pixels, in steps of a tenth, so that the scene keeps its detail.
+  const int tenths = std::clamp(std::min(width() / 120, height() / 67), 11, 16);
+  Look::instance().setRoomScale(isPresenting_ && !showsLesson() ? tenths / 10.0 : 1);
+  const QWidget* page = rooms_->currentWidget();
+  menuBar()->setVisible(!isPresenting_ && (page == nullptr || page->findChild<TopBar*>() == nullptr));
   Look::instance().setPictureScale(showsLesson() ? lesson_->pictureScale() : 1);
   const bool isAway = lesson_ != nullptr && !showsLesson();
   if (comingLesson_ != nullptr)

@@ -1,6 +1,7 @@
 // The runs that the window has: how a branch begins, is entered, compared with another and saved.
 #include <QFileInfo>
 #include <QMenu>
+#include <QMenuBar>
 #include <QMessageBox>
 #include <QProgressBar>
 #include <QStackedWidget>
@@ -12,9 +13,11 @@
 #include "presenters/branches.h"
 #include "presenters/lesson_export.h"
 #include "scenario/loader.h"
+#include "views/common/failure_note.h"
 #include "views/common/later.h"
 #include "views/common/look.h"
 #include "views/common/save_dialog.h"
+#include "views/common/top_bar.h"
 #include "views/compare/compare_room.h"
 #include "views/editor/scenario_editor.h"
 #include "views/stage/stage.h"
@@ -78,11 +81,13 @@ void MainWindow::enter(Branches& branches, int branch) {
   rooms_->addWidget(room_);
   rooms_->setCurrentWidget(room_);
   fillRoomMenus();
+  room_->setPresenting(isPresenting_);
   if (sight) room_->restore(*sight);
+  if (isFirst && !seekTo_ && &branches != batchTree_ && room_->child() != nullptr) room_->introduce();
+  room_->readClaims(runsVariants_ ? program_ : QString());
   // What was recorded before lies open. A branch inherits the cover.
   if ((isFirst || !seekTo_ || wasCovered) && &branches != batchTree_ && room_->child() != nullptr)
     room_->session().setCovered(true);
-  room_->setPresenting(isPresenting_);
   tellRoom();
   seekWhenThere();
   setWindowTitle(tr("%1[*] · Orrery").arg(room_->title()));
@@ -144,6 +149,10 @@ void MainWindow::offerNext() {
 }
 
 void MainWindow::tellRoom() {
+  room_->topBar().setMenus(menuBar()->actions());
+  room_->addTool(finder_->action());
+  connectLater(&room_->topBar(), &TopBar::backWanted, [this] { showGallery(); });
+  connect(room_, &RunRoom::editorWanted, this, [this] { desk_->isOpen() ? desk_->close() : desk_->open(); });
   // Later: a moment is being shown.
   connectLater(room_, &RunRoom::ended, [this] { offerNext(); });
   connectLater(room_, &RunRoom::nextWanted, [this](const RunOrder& order) {
@@ -204,6 +213,7 @@ void MainWindow::compare(int a, int b) {
   };
   compareRoom_ = new CompareRoom(*std::move(comparison), nameOf(a), nameOf(b), this);
   connectLater(compareRoom_, &CompareRoom::left, [this] { leaveComparison(); });
+  compareRoom_->topBar().setMenus(menuBar()->actions());
   rooms_->addWidget(compareRoom_);
   rooms_->setCurrentWidget(compareRoom_);
   resetRoomMenus();

@@ -3,12 +3,6 @@
 #include <QLabel>
 #include <QMenu>
 #include <QPainter>
-#include <QResizeEvent>
-#include <QSplitter>
-#include <QTabWidget>
-#include <QTimer>
-#include <QToolButton>
-#include <QVBoxLayout>
 
 #include "models/admin_commands.h"
 #include "models/branch_scenario.h"
@@ -18,20 +12,15 @@
 #include "presenters/shared_axis.h"
 #include "run_file/sqlite.h"
 #include "views/common/actions.h"
-#include "views/common/command_menu.h"
 #include "views/common/failure_note.h"
 #include "views/common/look.h"
+#include "views/common/pill.h"
 #include "views/common/playback_actions.h"
 #include "views/common/save_dialog.h"
+#include "views/common/scene_header.h"
 #include "views/common/timeline.h"
-#include "views/common/transport.h"
-#include "views/common/verdict_button.h"
 #include "views/panels/branch_panel.h"
-#include "views/panels/panel.h"
-#include "views/panels/story_panel.h"
-#include "views/stage/break_menus.h"
 #include "views/stage/stage.h"
-#include "views/stage/stage_actions.h"
 #include "views/window/passage_dialog.h"
 
 namespace orrery::gui {
@@ -41,26 +30,6 @@ namespace {
 QKeySequence key(int code) { return QKeySequence(code); }
 
 }  // namespace
-
-struct RunRoom::Actions {
-  PlaybackActions playback;
-  QAction* fit = nullptr;
-  QAction* zoomIn = nullptr;
-  QAction* zoomOut = nullptr;
-  QAction* hidden = nullptr;
-  QAction* relayout = nullptr;
-  QAction* picture = nullptr;
-  QAction* film = nullptr;
-  QAction* again = nullptr;
-  QAction* vary = nullptr;
-  QAction* blank = nullptr;
-  QAction* compare = nullptr;
-  QAction* saveBranch = nullptr;
-  QAction* why = nullptr;
-  QAction* verdict = nullptr;
-  QAction* cover = nullptr;
-  QAction* next = nullptr;
-};
 
 tl::expected<std::unique_ptr<RunRoom>, QString> RunRoom::open(Branches& branches, int branch) {
   const QString path = branches.path(branch);
@@ -80,31 +49,25 @@ RunRoom::RunRoom(std::unique_ptr<RunSession> session, Branches& branches, int br
       scenario_(run_file::scenario_of(session_->file())),
       show_(scenario_ ? scenario_->show : Show()),
       marks_(std::make_unique<Marks>(session_->file())),
-      playback_(new Playback(*session_, *marks_, this)),
-      actions_(std::make_unique<Actions>()) {
+      playback_(new Playback(*session_, *marks_, this)) {
   playback_->setSlowMotion(slowMotionOf(session_->file(), show_));
   SharedAxis::of(*session_).setMarks(marks_.get());
   makeActions();
-  makeRooms();
-  restoreLayout();
-  openChosenPanel();
+  makeFrame();
   connect(session_.get(), &RunSession::grew, this, &RunRoom::readOn);
-  connect(session_.get(), &RunSession::moved, this, &RunRoom::showSentence);
   // What is played is zoomed along with; whoever steps or seeks is there at once.
-  connect(playback_, &Playback::animated, this,
-          [this] { SharedAxis::of(*session_).follow(playback_->passage(), true); });
-  connect(session_.get(), &RunSession::moved, this, [this] {
-    if (!playback_->isPlaying()) SharedAxis::of(*session_).follow(playback_->passage(), false);
-  });
+  connect(playback_, &Playback::animated, this, [this] { followPassage(true); });
+  const auto follow = [this] {
+    if (isIntroducing_ && (playback_->isPlaying() || session_->time() > Instant::start())) showDrawer(Drawer::none);
+    if (!playback_->isPlaying()) followPassage(false);
+    showStatus();
+    offerNext();
+  };
+  connect(session_.get(), &RunSession::moved, this, follow);
+  connect(playback_, &Playback::changed, this, follow);
+  connect(&claims_, &Claims::changed, this, &RunRoom::showStatus);
   connect(playback_, &Playback::askedBeyondEnd, this, &RunRoom::goOn);
   connect(session_.get(), &RunSession::failed, this, &RunRoom::showFailure);
-  connect(&Look::instance(), &Look::changed, this, [this] {
-    showSentence();
-    fitColumns();
-    fitLeft();
-    arrangeEditor();
-  });
-  showSentence();
 }
 
 RunRoom::~RunRoom() {
@@ -127,179 +90,104 @@ QString RunRoom::title() const {
 }
 
 void RunRoom::makeActions() {
-  Actions& all = *actions_;
-  const auto add = [this](const QString& text, const QString& tip, const QList<QKeySequence>& keys,
-                          std::function<void()> act) { return makeAction(*this, text, tip, keys, std::move(act)); };
-  all.playback = makePlaybackActions(*this, *playback_, [this] {
+  const auto add = [this](QList<QAction*>& menu, const QString& text, const QString& tip,
+                          const QList<QKeySequence>& keys, std::function<void()> act) {
+    return menu.emplace_back(makeAction(*this, text, tip, keys, std::move(act)));
+  };
+  playActions_ = makePlaybackActions(*this, *playback_, [this] {
     // A presenter's remote sends this key where the screen is to be dark.
     isPresenting_ ? toggleBlank() : playback_->stepOn();
   });
-  all.fit = add(tr("Fit"), tr("Fit the stage to the window"), {key(Qt::Key_0)}, [this] { stage_->fit(); });
-  all.zoomIn = add(tr("Zoom in"), tr("Zoom in on the stage"), {key(Qt::Key_Plus), key(Qt::Key_Equal)},
-                   [this] { stage_->zoomIn(); });
-  all.zoomOut = add(tr("Zoom out"), tr("Zoom out of the stage"), {key(Qt::Key_Minus)}, [this] { stage_->zoomOut(); });
-  all.hidden = add(tr("Show hidden items"), tr("Show the nodes and messages that the scenario hides"), {key(Qt::Key_H)},
-                   [this] { stage_->setHiddenShown(actions_->hidden->isChecked()); });
-  all.hidden->setCheckable(true);
-  all.relayout = add(tr("Reset layout"), tr("Fold and unfold the groups automatically again"), {key(Qt::Key_L)},
-                     [this] { stage_->setOpenGroups({}); });
-  all.picture = add(tr("Save image…"), tr("Save the stage as PNG or SVG"),
-                    {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_E)}, [this] { savePicture(); });
-  all.film = add(tr("Record a GIF…"), tr("Save a time range as a GIF; Shift+drag on the timeline selects the range"),
-                 {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_G)}, [this] {
-                   filmPassage(*stage_, *session_, *playback_, timeline_->passage(), [this] { return filmPicture(); });
-                 });
-  all.again = add(tr("Run again"), tr("Reload the scenario file and run it with the same seed"), {key(Qt::Key_R)},
-                  [this] { emit runWanted(order()); });
-  all.vary = add(tr("Vary over seeds…"), tr("Compare values of a setting over many seeds"),
-                 {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_V)},
-                 [this] { emit variationWanted(order(), scenario_ ? scenario_->knobs : std::vector<Knob>()); });
-  all.blank = add(tr("Blank screen"), tr("Blank or restore the screen"), {key(Qt::Key_B)}, [this] { toggleBlank(); });
-  add(tr("Dismiss message"), tr("Dismiss the error or status message"), {QKeySequence(Qt::CTRL | Qt::Key_D)},
-      [this] { failure_->hide(); });
-  all.why = add(tr("Why?"), tr("Show the causes of the selected event, or of the current event"), {key(Qt::Key_W)},
-                [this] { session_->askWhy(session_->selectedEvent().value_or(eventTold())); });
-  all.verdict = add(tr("Verdict"), tr("Show the run's expectations and their results"), {key(Qt::Key_V)},
-                    [this] { verdict_->open(); });
-  all.next = add(tr("Next variant or scenario"),
-                 tr("At the end of a run, start the next variant or the pattern's next scenario"),
-                 {QKeySequence(Qt::SHIFT | Qt::Key_N)}, [this] {
-                   if (nextOrder_) emit nextWanted(*nextOrder_);
-                 });
-  all.cover = add(tr("Hide future events"), tr("Hide or reveal events that have not been played yet"), {key(Qt::Key_U)},
-                  [this] { session_->setCovered(!session_->isCovered()); });
-  all.cover->setCheckable(true);
-  connect(session_.get(), &RunSession::coverChanged, this,
-          [this] { actions_->cover->setChecked(session_->isCovered()); });
-  all.compare = add(tr("Compare"), tr("Compare the selected branch with its parent run"), {key(Qt::Key_K)},
-                    [this] { branchPanel_->compare(); });
-  all.saveBranch = add(tr("Save the branch…"), tr("Save the selected branch as a scenario file"),
-                       {QKeySequence(Qt::CTRL | Qt::Key_B)}, [this] { branchPanel_->save(); });
+  playMenu_ = playActions_.all();
+  add(playMenu_, tr("Why?"), tr("Show the causes of the selected event, or of the current event"), {key(Qt::Key_W)},
+      [this] { session_->askWhy(session_->selectedEvent().value_or(eventTold())); });
+  next_ = add(playMenu_, tr("Next variant or scenario"),
+              tr("At the end of a run, start the next variant or the pattern's next scenario"),
+              {QKeySequence(Qt::SHIFT | Qt::Key_N)}, [this] {
+                if (nextOrder_) emit nextWanted(*nextOrder_);
+              });
+
+  add(whatIfMenu_, tr("Run again"), tr("Reload the scenario file and run it with the same seed"), {key(Qt::Key_R)},
+      [this] { emit runWanted(order()); });
+  add(whatIfMenu_, tr("Vary over seeds…"), tr("Compare values of a setting over many seeds"),
+      {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_V)},
+      [this] { emit variationWanted(order(), scenario_ ? scenario_->knobs : std::vector<Knob>()); });
+  compare_ = add(whatIfMenu_, tr("Compare"), tr("Compare the selected branch with its parent run"), {key(Qt::Key_K)},
+                 [this] { branchPanel_->compare(); });
+  add(whatIfMenu_, tr("Save the branch…"), tr("Save the selected branch as a scenario file"),
+      {QKeySequence(Qt::CTRL | Qt::Key_B)}, [this] { branchPanel_->save(); });
+
+  QAction* cover = add(viewMenu_, tr("Hide future events"), tr("Hide or reveal events that have not been played yet"),
+                       {key(Qt::Key_U)}, [this] { session_->setCovered(!session_->isCovered()); });
+  connect(session_.get(), &RunSession::coverChanged, this, [this, cover] { cover->setChecked(session_->isCovered()); });
+  hideNarration_ = add(viewMenu_, tr("Hide narration"), tr("Hide or show the story, so that the pictures speak alone"),
+                       {QKeySequence(Qt::SHIFT | Qt::Key_H)}, [this] { setNarrationHidden(hideNarration_->isChecked()); });
+  QAction* hidden = add(viewMenu_, tr("Show hidden items"), tr("Show the nodes and messages that the scenario hides"),
+                        {key(Qt::Key_H)}, [] {});
+  connect(hidden, &QAction::toggled, this, [this](bool isOn) { stage_->setHiddenShown(isOn); });
+  for (QAction* toggle : {cover, hideNarration_, hidden}) toggle->setCheckable(true);
+  add(viewMenu_, tr("Fit"), tr("Fit the stage to the window"), {key(Qt::Key_0)}, [this] { stage_->fit(); });
+  add(viewMenu_, tr("Zoom in"), tr("Zoom in on the stage"), {key(Qt::Key_Plus), key(Qt::Key_Equal)},
+      [this] { stage_->zoomIn(); });
+  add(viewMenu_, tr("Zoom out"), tr("Zoom out of the stage"), {key(Qt::Key_Minus)}, [this] { stage_->zoomOut(); });
+  add(viewMenu_, tr("Reset layout"), tr("Fold and unfold the groups automatically again"), {key(Qt::Key_L)},
+      [this] { stage_->setOpenGroups({}); });
+  add(viewMenu_, tr("Save image…"), tr("Save the stage as PNG or SVG"), {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_E)},
+      [this] { savePicture(); });
+  add(viewMenu_, tr("Record a GIF…"), tr("Save a time range as a GIF; Shift+drag on the timeline selects the range"),
+      {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_G)}, [this] {
+        if (isIntroducing_) showDrawer(Drawer::none);
+        filmPassage(*stage_, *session_, *playback_, timeline_->passage(), [this] { return filmPicture(); });
+      });
+  verdict_ = add(viewMenu_, tr("Verdict"), tr("Show the run's expectations and their results"), {key(Qt::Key_V)},
+                 [this] { bringToFront(QStringLiteral("verdict")); });
+  add(viewMenu_, tr("Blank screen"), tr("Blank or restore the screen"), {key(Qt::Key_B)}, [this] { toggleBlank(); });
+  makeAction(*this, tr("Dismiss message"), tr("Dismiss the error or status message"),
+             {QKeySequence(Qt::CTRL | Qt::Key_D)}, [this] { failure_->hide(); });
 }
 
-void RunRoom::makeRooms() {
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(0);
-
-  failure_ = new FailureNote(this);
-
-  columns_ = new QSplitter(Qt::Horizontal, this);
-  columns_->setChildrenCollapsible(false);
-  columns_->setHandleWidth(1);
-  column->addWidget(columns_, 1);
-  columns_->addWidget(makeLeft());
-  middle_ = new QSplitter(Qt::Horizontal, columns_);
-  middle_->setChildrenCollapsible(false);
-  middle_->setHandleWidth(1);
-  centre_ = new QSplitter(Qt::Vertical, middle_);
-  centre_->setChildrenCollapsible(false);
-  centre_->addWidget(makeStageBox());
-  below_ = new QTabWidget(centre_);
-  below_->setDocumentMode(true);
-  below_->setAccessibleName(tr("Panels under the stage"));
-  centre_->addWidget(below_);
-  middle_->addWidget(centre_);
-  columns_->addWidget(middle_);
-  right_ = new QSplitter(Qt::Vertical, columns_);
-  right_->setChildrenCollapsible(false);
-  columns_->addWidget(right_);
-  addPanels();
-  connect(columns_, &QSplitter::splitterMoved, this, [this] { areColumnsTheirs_ = true; });
-  connect(right_, &QSplitter::splitterMoved, this, [this] { areRowsTheirs_ = true; });
-  connect(centre_, &QSplitter::splitterMoved, this, [this] { isCentreTheirs_ = true; });
-  // Once the panels know how much room they need now.
-  connect(session_.get(), &RunSession::chainChanged, this, [this] { QTimer::singleShot(0, this, &RunRoom::fitRight); });
-
-  transport_ = new Transport(*session_, *playback_, actions_->playback.transport, this);
-  timeline_ = new Timeline(*session_, *marks_, this);
-  timeline_->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-  connect(timeline_, &Timeline::scrubbed, playback_, &Playback::pause);
-  column->addWidget(transport_);
-  column->addWidget(timeline_);
-
-  blank_ = new QWidget(this);
-  QPalette black;
-  black.setColor(QPalette::Window, Qt::black);
-  blank_->setPalette(black);
-  blank_->setAutoFillBackground(true);
-  blank_->hide();
-}
-
-QWidget* RunRoom::makeLeft() {
-  left_ = new QSplitter(Qt::Vertical, columns_);
-  left_->setChildrenCollapsible(false);
-  left_->setHandleWidth(1);
-  story_ = new StoryPanel(*session_, scenario_, left_);
-  connect(story_, &StoryPanel::runWanted, this, [this](RunOrder wanted) {
-    wanted.draft = order().draft;
-    emit runWanted(wanted);
-  });
-  left_->addWidget(story_);
-  branchPanel_ = new BranchPanel(branches_, branch_, left_);
-  left_->addWidget(branchPanel_);
-  connect(branchPanel_, &BranchPanel::chosen, this, &RunRoom::branchChosen);
-  connect(branchPanel_, &BranchPanel::comparisonWanted, this, &RunRoom::comparisonWanted);
-  connect(branchPanel_, &BranchPanel::saveWanted, this, &RunRoom::saveWanted);
-  left_->setStretchFactor(0, 1);
-  left_->setStretchFactor(1, 0);
-  fitLeft();
-  return left_;
-}
-
-QWidget* RunRoom::makeStageBox() {
-  auto* box = new QWidget(centre_);
-  auto* column = new QVBoxLayout(box);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(0);
-  sentence_ = new QLabel(box);
-  sentence_->setTextFormat(Qt::RichText);
-  sentence_->setWordWrap(true);
-  sentence_->setMargin(5);
-  sentence_->installEventFilter(this);
-  sentence_->setAccessibleName(tr("Latest narration"));
-  stage_ = new Stage(*session_, *marks_, *playback_, show_, box);
-  auto* commands = new CommandMenus(*session_, scenario_ ? &*scenario_ : nullptr, *marks_, *this);
-  connect(commands, &CommandMenus::wanted, this, &RunRoom::branchWith);
-  breaks_ = new BreakMenus(*session_, *stage_, *commands, *this);
-  hideNarration_ =
-      makeAction(*this, tr("Hide narration"), tr("Hide or show the story, so that the pictures speak alone"),
-                 {QKeySequence(Qt::SHIFT | Qt::Key_H)}, [this] { showColumns(); });
-  hideNarration_->setCheckable(true);
-  stageActions_ = makeDiagramActions(*this, *stage_) + makeRequestActions(*this, *stage_) << hideNarration_;
-  QSizePolicy policy = sentence_->sizePolicy();
-  policy.setRetainSizeWhenHidden(true);
-  sentence_->setSizePolicy(policy);
-  connect(breaks_, &BreakMenus::wanted, this, &RunRoom::breakIt);
-  connect(breaks_, &BreakMenus::editWanted, this, &RunRoom::groupEditWanted);
-  auto* row = new QHBoxLayout;
-  row->addWidget(sentence_, 1);
-  verdict_ = new VerdictButton(*session_, scenario_, box);
-  verdict_->setToolTip(actions_->verdict->toolTip());
-  connect(verdict_, &QToolButton::clicked, actions_->verdict, &QAction::trigger);
-  row->addWidget(verdict_);
-  next_ = new QToolButton(box);
-  next_->setFocusPolicy(Qt::TabFocus);
-  next_->hide();
-  connect(next_, &QToolButton::clicked, actions_->next, &QAction::trigger);
-  row->addWidget(next_);
-  for (QAction* action : {breaks_->operate(), breaks_->breakNode(), breaks_->cut()}) {
-    auto* button = new QToolButton(box);
-    button->setDefaultAction(action);
-    button->setAutoRaise(true);
-    button->setFocusPolicy(Qt::TabFocus);
-    row->addWidget(button);
+std::optional<int> RunRoom::branchOfVariant(const QString& variant) const {
+  const run_file::Head& own = session_->file().head();
+  for (int other = 0; other < branches_.count(); ++other) {
+    if (branches_.order(other).variant != variant) continue;
+    const auto file = run_file::RunFile::open(branches_.path(other).toStdString());
+    if (file && !file->fingerprint().empty() && file->head().source == own.source && file->head().seed == own.seed &&
+        file->head().overrides == own.overrides)
+      return other;
   }
-  column->addLayout(row);
-  column->addWidget(stage_, 1);
-  title_ = new QLabel(title(), box);
-  title_->setTextFormat(Qt::PlainText);
-  title_->setWordWrap(true);
-  title_->setAlignment(Qt::AlignCenter);
-  title_->setForegroundRole(QPalette::PlaceholderText);
-  title_->hide();
-  column->addWidget(title_);
-  return box;
+  return std::nullopt;
+}
+
+void RunRoom::chooseVariant(const QString& variant) {
+  if (const auto known = branchOfVariant(variant); known && editor_ == nullptr) return emit branchChosen(*known);
+  RunOrder wanted = order();
+  wanted.variant = variant;
+  emit runWanted(wanted);
+}
+
+void RunRoom::readClaims(const QString& program) {
+  const auto read = [this, program] {
+    if (session_->isRecording() || claims_.hasStarted()) return;
+    // Opening a stored file starts no simulation, and neither does cancelling a run.
+    const bool mayRun = !program.isEmpty() && child() != nullptr && !session_->file().fingerprint().empty();
+    std::vector<Claims::Source> sources{{.path = branches_.path(branch_)}};
+    RunOrder other = order();
+    other.draft = scenarioText();
+    for (const Variant& variant : scenario_ ? scenario_->variants : std::vector<Variant>()) {
+      if (variant.id == session_->file().head().variant) continue;
+      other.variant = qt(variant.id);
+      const auto known = branchOfVariant(other.variant);
+      if (known || mayRun) sources.push_back({known ? branches_.path(*known) : QString(), other});
+    }
+    claims_.read(std::move(sources), program);
+  };
+  connect(session_.get(), &RunSession::grew, this, read);
+  read();
+}
+
+void RunRoom::showStatus() {
+  const QString reason = playback_->isPlaying() ? playback_->slowFor() : QString();
+  status_->setText(reason.isEmpty() ? claims_.status() : tr("Slow motion: %1").arg(reason));
 }
 
 // The run is repeated with one fault more: up to there it is the same, event for event.
@@ -317,7 +205,7 @@ void RunRoom::branchWith(const QStringList& overrides, const QString& name, Inst
 }
 
 RunOrder RunRoom::order() const {
-  RunOrder order = story_->order();
+  RunOrder order = orderOf(session_->file().head());
   // A stored run branches from its stored text: the scenario file may have changed or be gone.
   order.draft = branches_.order(branch_).results.isEmpty() ? branches_.order(branch_).draft : scenarioText();
   return order;
@@ -330,21 +218,6 @@ QString RunRoom::textAsRun() const {
   return text ? QString::fromStdString(*text) : scenarioText();
 }
 
-void RunRoom::setPresenting(bool presenting) {
-  if (presenting == isPresenting_) return;
-  if (presenting) saveLayout();
-  isPresenting_ = presenting;
-  isDrawerOpen_ = false;
-  if (presenting) openChosenPanel();
-  showColumns();
-  if (!presenting) {
-    blank_->hide();
-    restoreLayout();
-  }
-  arrangeEditor();
-  showSentence();
-}
-
 void RunRoom::toggleBlank() {
   blank_->setGeometry(rect());
   blank_->setVisible(!blank_->isVisible());
@@ -353,9 +226,7 @@ void RunRoom::toggleBlank() {
 
 void RunRoom::resizeEvent(QResizeEvent*) {
   blank_->setGeometry(rect());
-  fitColumns();
-  fitRight();
-  arrangeEditor();
+  arrange();
 }
 
 void RunRoom::readOn() {
@@ -369,9 +240,7 @@ void RunRoom::readOn() {
     showFailure(tr("The run is incomplete: the process writing it stopped at %1. Earlier events are available.")
                     .arg(QString::fromStdString(to_text(session_->reached()))));
   if (file.completeness() == run_file::Completeness::broken_off) showFailure(QString::fromStdString(file.why()));
-  // Whoever was at the end already is told what came of it.
-  if (!session_->isRecording()) showSentence();
-  timeline_->update();
+  offerNext();
 }
 
 RecordId RunRoom::eventTold() const {
@@ -392,7 +261,7 @@ void RunRoom::savePicture() {
 QImage RunRoom::filmPicture() {
   QImage stage = stage_->grab().toImage();
   if (hideNarration_->isChecked()) return stage;
-  const QImage told = sentence_->grab().toImage();
+  const QImage told = header_->grab().toImage();
   QImage both(stage.width(), told.height() + stage.height(), QImage::Format_RGB32);
   both.fill(Look::instance().ground());
   QPainter painter(&both);
@@ -402,6 +271,7 @@ QImage RunRoom::filmPicture() {
 }
 
 void RunRoom::offerNext() {
+  if (session_->isRecording() || session_->time() < session_->reached() || nextOrder_) return;
   const std::vector<Variant> variants = scenario_ ? scenario_->variants : std::vector<Variant>();
   auto variant = std::ranges::find(variants, session_->file().head().variant, &Variant::id);
   if (variant == variants.end() || ++variant == variants.end()) return emit ended();
@@ -426,13 +296,9 @@ void RunRoom::goOn() {
 
 void RunRoom::setNext(const RunOrder& order, const QString& title) {
   nextOrder_ = order;
-  // Beside it stands what came of the run.
-  constexpr int kRoomForBoth = 1500;
-  next_->setText(width() >= kRoomForBoth * Look::instance().scale() ? tr("Next: %1").arg(withoutMnemonic(title))
-                 : order.variant.isEmpty()                          ? tr("Next scenario")
-                                                                    : tr("Next variant"));
-  next_->setToolTip(title + QLatin1Char('\n') + actions_->next->toolTip());
-  next_->show();
+  nextButton_->setText(order.variant.isEmpty() ? tr("Next scenario ›") : tr("Next variant ›"));
+  nextButton_->setToolTip(title + QLatin1Char('\n') + next_->toolTip());
+  nextButton_->show();
 }
 
 QString RunRoom::withLabels(QString change) const {
@@ -444,15 +310,9 @@ QString RunRoom::withLabels(QString change) const {
 }
 
 void RunRoom::fillMenus(QMenu& play, QMenu& whatIf, QMenu& view) {
-  const Actions& all = *actions_;
-  play.addActions(all.playback.all());
-  play.addActions({all.why, all.next});
-  whatIf.addActions(
-      {breaks_->operate(), breaks_->breakNode(), breaks_->cut(), all.again, all.vary, all.compare, all.saveBranch});
-  view.addActions({all.cover, all.fit, all.zoomIn, all.zoomOut, all.hidden, all.relayout, all.picture, all.film,
-                   all.verdict, all.blank});
-  view.addActions(stageActions_);
-  view.addActions(panelKeys_);
+  play.addActions(playMenu_);
+  whatIf.addActions(whatIfMenu_);
+  view.addActions(viewMenu_);
 }
 
 }  // namespace orrery::gui

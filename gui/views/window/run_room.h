@@ -1,27 +1,28 @@
-// The room in which one run is watched: story, stage, panels, timeline.
+// The room in which one run is watched: top bar, headline, stage and timeline, and the drawers around them.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 
 #include <QWidget>
 
 #include "models/breaks.h"
-#include "models/room_plan.h"
-#include "presentation/geometry.h"
 #include "presentation/marks.h"
 #include "presentation/timeline_axis.h"
 #include "presenters/child_run.h"
+#include "presenters/claims.h"
 #include "presenters/playback.h"
 #include "presenters/run_session.h"
 #include "scenario/scenario.h"
+#include "views/common/playback_actions.h"
 
 class QAction;
+class QBoxLayout;
 class QLabel;
 class QMenu;
 class QSplitter;
-class QTabWidget;
-class QToolButton;
+class QStackedWidget;
 
 namespace orrery::gui {
 
@@ -29,15 +30,22 @@ class BranchPanel;
 class Branches;
 class BreakMenus;
 class FailureNote;
+class KnobPanel;
+class PanelTabs;
+class Pill;
+class SceneHeader;
 class Stage;
 class StoryPanel;
 class Timeline;
+class TopBar;
 class Transport;
-class VerdictButton;
 
 class RunRoom final : public QWidget {
   Q_OBJECT
  public:
+  // Left of the stage, one at a time.
+  enum class Drawer : std::uint8_t { story, knobs, branches, none };
+
   // Shows one of the branches, whose run file is there; they must outlive the room. The error is one line.
   static tl::expected<std::unique_ptr<RunRoom>, QString> open(Branches& branches, int branch);
   ~RunRoom() override;
@@ -47,6 +55,10 @@ class RunRoom final : public QWidget {
   Playback& playback() { return *playback_; }
   StoryPanel& story() { return *story_; }
   Stage& stage() { return *stage_; }
+  TopBar& topBar() { return *bar_; }
+  const Claims& claims() const { return claims_; }
+  // Reads the claim once the run has finished. With `program`, the command orrery, it then runs the other variants.
+  void readClaims(const QString& program);
   // nullptr where the file was there before.
   ChildRun* child();
   Branches& branches() { return branches_; }
@@ -59,7 +71,7 @@ class RunRoom final : public QWidget {
   QString scenarioText() const;
   // The same with what was set.
   QString textAsRun() const;
-  // Left of the stage, or under it where the window is narrow; nullptr: the one that was there is gone. It has to leave
+  // Left of the stage; nullptr: the one that was there is gone. It has to leave
   // before the room ends. A width of 0 is what it wishes, or on a large window a third of it.
   void placeEditor(QWidget* editor, int width = 0);
 
@@ -67,13 +79,15 @@ class RunRoom final : public QWidget {
   QStringList views() const;
   // What one looks at under the stage: a next run begins with it.
   struct Sight {
-    QString panel;                             // empty: none
+    QString panel, sidePanel;                  // empty: closed
     std::string scenario;                      // whose time was zoomed
     std::optional<TimeSpan> zoomed;            // nothing: the whole run
-    int storyScrolled = 0, panelScrolled = 0;  // in pixels
+    int knobsScrolled = 0, panelScrolled = 0;  // in pixels
     std::string diagram = {};
     bool isNarrationHidden = false;
     std::map<std::string, bool> openGroups = {};
+    Drawer drawer = Drawer::none;
+    bool isIntroducing = false;
   };
   Sight sight() const;
   void restore(const Sight& sight);
@@ -81,11 +95,16 @@ class RunRoom final : public QWidget {
   bool bringToFront(const QString& view);
   // One line that names the view that is missing and those that are there.
   QString missingViewText(const QString& view) const;
+  void showDrawer(Drawer drawer);
+  // Shows the story until playback starts or the playhead moves.
+  void introduce();
+  // A button in the row under the stage.
+  void addTool(QAction* action);
   void setPresenting(bool presenting);
   // Hides the sentence, the title and the side columns, so that the pictures speak alone.
   void setNarrationHidden(bool hidden);
   bool isPresenting() const { return isPresenting_; }
-  // Says what went wrong, above the rooms, until it is closed.
+  // Says what went wrong, under the stage, until it is closed.
   void showFailure(const QString& why);
   void showDone(const QString& what);
   FailureNote& note() { return *failure_; }
@@ -94,7 +113,6 @@ class RunRoom final : public QWidget {
   void setNext(const RunOrder& order, const QString& title);
   // The knobs' labels in place of their paths.
   QString withLabels(QString change) const;
-  void saveLayout() const;
 
  signals:
   // The same scenario with something changed.
@@ -104,6 +122,7 @@ class RunRoom final : public QWidget {
   // The same run with something broken, which begins at that moment.
   void breakWanted(const orrery::gui::RunOrder& order, const QString& name, orrery::Instant at);
   void groupEditWanted(const std::string& group, QPoint where);
+  void editorWanted();
   void branchChosen(int branch);
   void comparisonWanted(int a, int b);
   void saveWanted(int branch);
@@ -114,35 +133,28 @@ class RunRoom final : public QWidget {
 
  protected:
   void resizeEvent(QResizeEvent*) override;
-  bool eventFilter(QObject* watched, QEvent* event) override;
 
  private:
   RunRoom(std::unique_ptr<RunSession> session, Branches& branches, int branch);
   void makeActions();
-  void makeRooms();
-  QWidget* makeLeft();
+  void makeFrame();
+  void makeTopBar();
+  void makeDrawers();
   QWidget* makeStageBox();
+  QWidget* makeToolRow();
+  void makeDetails();
   void breakIt(const Break& what, Instant at);
   void branchWith(const QStringList& overrides, const QString& name, Instant at);
-  void addPanels();
-  void showPanel(int panel);
-  // The panel that `show.picture` names, if it names one.
-  void openChosenPanel();
-  void shareCentre();
-  void restoreLayout();
-  void setDefaultLayout();
-  // The editor, and what there is room for beside it.
-  void arrangeEditor();
-  void showColumns();
-  // Columns that nobody has moved keep to the width of the window.
-  void fitColumns();
-  void fitLeft();
-  // The same of the panels at the right, by how much there is to read in each.
-  void fitRight();
-  void showSentence();
-  void fitSentence(const QString& text);
-  // Once the run was watched to its end; empty before, and where the scenario has no such sentence.
-  QString closingSentence();
+  void setDetailsOpen(bool below, bool beside);
+  // As the user left them, or in a presentation as `show.picture` says.
+  void restoreDetails();
+  // Gives each open drawer its size, and the stage the rest.
+  void arrange();
+  void followPassage(bool glides);
+  void showStatus();
+  // A finished branch that differs from this run only in its variant.
+  std::optional<int> branchOfVariant(const QString& variant) const;
+  void chooseVariant(const QString& variant);
   void offerNext();
   void goOn();
   void toggleBlank();
@@ -161,41 +173,38 @@ class RunRoom final : public QWidget {
   std::unique_ptr<Marks> marks_;
   Playback* playback_ = nullptr;
 
-  struct Actions;
-  std::unique_ptr<Actions> actions_;
-  FailureNote* failure_ = nullptr;
-  QLabel* sentence_ = nullptr;
-  QSize sentenceFitted_;     // the room that its type was chosen for
-  QLabel* title_ = nullptr;  // while one presents
-  VerdictButton* verdict_ = nullptr;
-  QToolButton* next_ = nullptr;
-  std::optional<RunOrder> nextOrder_;
-  std::optional<QString> closing_;  // what came of the run, once it is complete
-  QSplitter* columns_ = nullptr;
-  QSplitter* middle_ = nullptr;  // the editor, where it is open, and the centre
-  QSplitter* centre_ = nullptr;
-  QSplitter* right_ = nullptr;
-  QSplitter* left_ = nullptr;
-  QTabWidget* below_ = nullptr;
+  Claims claims_;
+
+  QList<QAction*> playMenu_, whatIfMenu_, viewMenu_;
+  PlaybackActions playActions_;
+  QList<QAction*> drawerActions_;  // by Drawer
+  QAction *details_ = nullptr, *verdict_ = nullptr, *compare_ = nullptr, *next_ = nullptr, *hideNarration_ = nullptr;
+
+  TopBar* bar_ = nullptr;
+  QSplitter* rows_ = nullptr;     // the columns, and the panels under them
+  QSplitter* columns_ = nullptr;  // a drawer, the editor, the stage, and the panels beside it
+  QStackedWidget* drawers_ = nullptr;
   StoryPanel* story_ = nullptr;
+  KnobPanel* knobs_ = nullptr;
   BranchPanel* branchPanel_ = nullptr;
-  BreakMenus* breaks_ = nullptr;
+  PanelTabs *below_ = nullptr, *beside_ = nullptr;
+  SceneHeader* header_ = nullptr;
   Stage* stage_ = nullptr;
+  FailureNote* failure_ = nullptr;
+  QBoxLayout* tools_ = nullptr;
+  QLabel* status_ = nullptr;
+  Pill *editButton_ = nullptr, *nextButton_ = nullptr;
   Timeline* timeline_ = nullptr;
   Transport* transport_ = nullptr;
   QWidget* blank_ = nullptr;
   QWidget* editor_ = nullptr;
   int editorWidth_ = 0;  // wished; 0: as it comes
-  RoomPlan plan_;        // of a room without an editor, everything
+
+  std::optional<RunOrder> nextOrder_;
+  Drawer drawer_ = Drawer::none;
+  bool isIntroducing_ = false;
   bool wasCompared_ = false;  // by goOn()
   bool isPresenting_ = false;
-  bool isDrawerOpen_ = false;  // of a presentation: the panel under the stage
-  QList<QAction*> panelKeys_;
-  QAction* hideNarration_ = nullptr;
-  QList<QAction*> stageActions_;
-  // Someone has arranged them by hand: that is kept for later rooms.
-  bool areColumnsTheirs_ = false, areRowsTheirs_ = false, isCentreTheirs_ = false;
-  bool isOneInFront_ = false;  // of the panels at the right, asked for by name: in this room alone
 };
 
 }  // namespace orrery::gui

@@ -1,4 +1,4 @@
-// Where the panels of a room stand, and how that is kept from one room to the next.
+// The frame of a room, its drawers, and what is kept from one room to the next.
 #include <algorithm>
 
 #include <QAbstractScrollArea>
@@ -6,56 +6,43 @@
 #include <QScrollBar>
 #include <QSettings>
 #include <QSplitter>
-#include <QTabWidget>
+#include <QStackedWidget>
+#include <QTreeView>
 #include <QVBoxLayout>
 
 #include "models/qt_text.h"
-#include "models/room_plan.h"
 #include "presenters/branches.h"
 #include "presenters/shared_axis.h"
 #include "scenario/picture_name.h"
 #include "views/common/actions.h"
+#include "views/common/command_menu.h"
+#include "views/common/failure_note.h"
 #include "views/common/look.h"
+#include "views/common/scene_header.h"
+#include "views/common/timeline.h"
+#include "views/common/top_bar.h"
 #include "views/common/verdict_button.h"
-#include "views/panels/panel.h"
+#include "views/panels/branch_panel.h"
+#include "views/panels/panel_tabs.h"
 #include "views/panels/story_panel.h"
+#include "views/stage/break_menus.h"
 #include "views/stage/stage.h"
+#include "views/stage/stage_actions.h"
 #include "views/window/run_room.h"
 
 namespace orrery::gui {
 
 namespace {
 
-// In hundredths of the window's width, and in pixels at least and at most, which grow with the type: what is read needs
-// no more than a line that the eye can follow, and the stage has the rest.
-struct Share {
-  int percent, leastPixels, mostPixels;
-  int least() const { return qRound(leastPixels * Look::instance().scale()); }
-  int of(int width) const {
-    return std::clamp(width * percent / 100, least(), qRound(mostPixels * Look::instance().scale()));
-  }
-};
-constexpr Share kStory{17, kStoryLeast, 400}, kRight{28, kRightLeast, 800};
-constexpr const char* kIdProperty = "orreryPanel";
+// Keys of QSettings. Sizes are in pixels at scale 1.
+constexpr const char *kBelowOpen = "details/belowOpen", *kBelowHeight = "details/height";
+constexpr const char *kBesideOpen = "details/besideOpen", *kBesideWidth = "details/width", *kDrawerWidth = "drawer/width";
 
-// A panel at the right with its name above it.
-QWidget* titled(const QString& title, QWidget* panel, QWidget* parent) {
-  auto* box = new QWidget(parent);
-  auto* column = new QVBoxLayout(box);
-  column->setContentsMargins(6, 6, 6, 0);
-  column->setSpacing(3);
-  auto* head = new QLabel(title, box);
-  const auto restyle = [head] {
-    QFont font = Look::instance().words(12);
-    font.setWeight(QFont::DemiBold);
-    head->setFont(font);
-  };
-  restyle();
-  QObject::connect(&Look::instance(), &Look::changed, head, restyle);
-  head->setForegroundRole(QPalette::PlaceholderText);
-  column->addWidget(head);
-  column->addWidget(panel, 1);
-  return box;
+QSplitter* makeSplitter(Qt::Orientation orientation, QWidget* parent) {
+  auto* splitter = new QSplitter(orientation, parent);
+  splitter->setChildrenCollapsible(false);
+  splitter->setHandleWidth(1);
+  return splitter;
 }
 
 // nullptr where the view does not scroll.
@@ -76,182 +63,278 @@ void keepScrolled(QWidget* view, int pixels) {
 
 }  // namespace
 
-void RunRoom::addPanels() {
-  for (const Panel& panel : panels()) {
-    if (!panel.isOffered(*session_)) continue;
-    if (panel.place == Panel::Place::right) {
-      QWidget* widget = panel.make(*session_, right_);
-      QWidget* box = titled(panel.title, widget, right_);
-      box->setProperty(kIdProperty, panel.id);
-      right_->addWidget(box);
-    } else {
-      QWidget* widget = panel.make(*session_, below_);
-      widget->setProperty(kIdProperty, panel.id);
-      below_->addTab(widget, panel.title);
-    }
-  }
-  right_->setVisible(right_->count() > 0);
-  below_->setVisible(below_->count() > 0);
-  for (int i = 0; i < std::min(below_->count(), 9); ++i) {
-    const QString tip = tr("Show the %1 panel; in presentation mode, toggle it").arg(below_->tabText(i));
-    panelKeys_ << makeAction(*this, below_->tabText(i), tip, {QKeySequence(Qt::Key_1 + i)},
-                             [this, i] { showPanel(i); });
-  }
+void RunRoom::makeFrame() {
+  bar_ = new TopBar(tr("Gallery"), this);
+  rows_ = makeSplitter(Qt::Vertical, this);
+  columns_ = makeSplitter(Qt::Horizontal, rows_);
+  rows_->addWidget(columns_);
+  timeline_ = new Timeline(*session_, *marks_, claims_);
+  connect(timeline_, &Timeline::scrubbed, playback_, &Playback::pause);
+  transport_ = new Transport(*session_, *playback_, playActions_.transport, timeline_, this);
+  makeDrawers();
+  columns_->addWidget(makeStageBox());
+  makeDetails();
+  makeTopBar();
+  rows_->setStretchFactor(0, 1);
+  columns_->setStretchFactor(1, 1);
+  auto* column = new QVBoxLayout(this);
+  column->setContentsMargins(0, 0, 0, 0);
+  column->setSpacing(0);
+  column->addWidget(bar_);
+  column->addWidget(rows_, 1);
+  column->addWidget(transport_);
+
+  blank_ = new QWidget(this);
+  blank_->setPalette(QPalette(Qt::black, Qt::black));
+  blank_->setAutoFillBackground(true);
+  blank_->hide();
+
+  connect(rows_, &QSplitter::splitterMoved, this,
+          [this] { QSettings().setValue(kBelowHeight, below_->height() / Look::instance().scale()); });
+  connect(columns_, &QSplitter::splitterMoved, this, [this] {
+    if (drawers_->isVisible()) QSettings().setValue(kDrawerWidth, drawers_->width() / Look::instance().scale());
+    if (beside_->isVisible()) QSettings().setValue(kBesideWidth, beside_->width() / Look::instance().scale());
+    if (editor_ != nullptr) editorWidth_ = editor_->width();
+  });
+  connect(&Look::instance(), &Look::changed, this, &RunRoom::arrange);
+  setNarrationHidden(false);
+  restoreDetails();
 }
 
-// While one presents the stage has all the room, but for a panel that is asked for.
-void RunRoom::showPanel(int panel) {
-  const bool isOpen = below_->isVisible() && below_->currentIndex() == panel;
-  below_->setCurrentIndex(panel);
-  if (!isPresenting_) return;
-  isDrawerOpen_ = !isOpen;
-  showColumns();
-  shareCentre();
+void RunRoom::makeTopBar() {
+  if (scenario_) bar_->setVariants(scenario_->variants, session_->file().head().variant);
+  connect(bar_, &TopBar::variantWanted, this, &RunRoom::chooseVariant);
+  auto* verdict = new VerdictButton(*session_, scenario_, bar_);
+  verdict->setToolTip(verdict_->toolTip());
+  connect(verdict, &Pill::clicked, verdict_, &QAction::trigger);
+  bar_->addButton(verdict);
+  for (QAction* drawer : drawerActions_.first(2)) bar_->addButton(new Pill(drawer, Pill::Style::flat, bar_));
+  editButton_ = new Pill(tr("Edit"), Pill::Style::flat, bar_);
+  editButton_->setToolTip(tr("Show or hide the scenario editor (E)"));
+  editButton_->setCheckable(true);
+  connect(editButton_, &Pill::clicked, this, &RunRoom::editorWanted);
+  bar_->addButton(editButton_);
+  bar_->addButton(new Pill(details_, Pill::Style::flat, bar_));
 }
 
-void RunRoom::openChosenPanel() {
+void RunRoom::makeDrawers() {
+  drawers_ = new QStackedWidget(columns_);
+  drawers_->hide();
+  columns_->addWidget(drawers_);
+  const auto add = [this](QWidget* page, const QString& text, const QString& tip, Qt::Key letter) {
+    const auto drawer = static_cast<Drawer>(drawers_->addWidget(page));
+    drawerActions_ << makeAction(*this, text, tip, {QKeySequence(Qt::SHIFT | letter)}, [this, drawer, page] {
+      showDrawer(drawer_ == drawer ? Drawer::none : drawer);
+      if (drawer_ == drawer) page->setFocus();
+    });
+    drawerActions_.last()->setCheckable(true);
+  };
+  const run_file::Head& head = session_->file().head();
+  story_ = new StoryPanel(head, playActions_.transport.play, drawers_);
+  add(story_, tr("Story"), tr("Show or hide what the scenario is about"), Qt::Key_S);
+  knobs_ = new KnobPanel(head, scenario_ ? scenario_->knobs : std::vector<Knob>(), drawers_);
+  add(knobs_, tr("Knobs"), tr("Show or hide the scenario's knobs and seed"), Qt::Key_K);
+  connect(knobs_, &KnobPanel::runWanted, this, [this](RunOrder wanted) {
+    wanted.draft = order().draft;
+    emit runWanted(wanted);
+  });
+  branchPanel_ = new BranchPanel(branches_, branch_, drawers_);
+  branchPanel_->setFocusProxy(&branchPanel_->tree());
+  add(branchPanel_, tr("Branches"), tr("Show or hide the list of runs and their branches"), Qt::Key_B);
+  connect(branchPanel_, &BranchPanel::chosen, this, &RunRoom::branchChosen);
+  connect(branchPanel_, &BranchPanel::comparisonWanted, this, &RunRoom::comparisonWanted);
+  connect(branchPanel_, &BranchPanel::saveWanted, this, &RunRoom::saveWanted);
+}
+
+QWidget* RunRoom::makeStageBox() {
+  auto* box = new QWidget(columns_);
+  stage_ = new Stage(*session_, *marks_, *playback_, show_, box);
+  header_ = new SceneHeader(*session_, *stage_, claims_, 0, box);
+  failure_ = new FailureNote(box);
+  auto* column = new QVBoxLayout(box);
+  column->setContentsMargins(0, 0, 0, 0);
+  column->setSpacing(0);
+  column->addWidget(header_);
+  column->addWidget(stage_, 1);
+  column->addWidget(failure_);
+  column->addWidget(makeToolRow());
+
+  auto* commands = new CommandMenus(*session_, scenario_ ? &*scenario_ : nullptr, *marks_, *this);
+  connect(commands, &CommandMenus::wanted, this, &RunRoom::branchWith);
+  auto* breaks = new BreakMenus(*session_, *stage_, *commands, *this);
+  connect(breaks, &BreakMenus::wanted, this, &RunRoom::breakIt);
+  connect(breaks, &BreakMenus::editWanted, this, &RunRoom::groupEditWanted);
+  whatIfMenu_ = QList<QAction*>{breaks->operate(), breaks->breakNode(), breaks->cut()} + whatIfMenu_;
+  const QList<QAction*> following = makeRequestActions(*this, *stage_);
+  playMenu_ << following;
+  viewMenu_ << makeDiagramActions(*this, *stage_);
+  breaks->operate()->setIconText(tr("Operate"));
+  breaks->cut()->setIconText(tr("Partition"));
+  for (QAction* tool : {breaks->operate(), breaks->cut(), following.first()}) addTool(tool);
+  return box;
+}
+
+QWidget* RunRoom::makeToolRow() {
+  auto* box = new QWidget(this);
+  box->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+  auto* row = new QHBoxLayout(box);
+  followLook(*row, [row] { row->setContentsMargins(scaledPixels(24), 3, scaledPixels(24), 8); });
+  row->setSpacing(6);
+  tools_ = new QHBoxLayout;
+  row->addLayout(tools_);
+  status_ = new ElidedLabel(box);
+  status_->setAccessibleName(tr("Status"));
+  status_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+  status_->setForegroundRole(QPalette::PlaceholderText);
+  row->addWidget(status_, 1);
+  for (QAction* action : {drawerActions_.last(), compare_}) {
+    auto* button = new Pill(action, Pill::Style::outlined, box);
+    row->addWidget(button);
+    button->setVisible(action == compare_ ? branches_.parentOf(branch_).has_value() : branches_.count() > 1);
+    if (action != compare_) connect(&branches_, &Branches::rowsInserted, button, &QWidget::show);
+  }
+  nextButton_ = new Pill(QString(), Pill::Style::outlined, box);
+  nextButton_->hide();
+  connect(nextButton_, &Pill::clicked, next_, &QAction::trigger);
+  row->addWidget(nextButton_);
+  return box;
+}
+
+void RunRoom::addTool(QAction* action) { tools_->addWidget(new Pill(action, Pill::Style::outlined, this)); }
+
+void RunRoom::makeDetails() {
+  below_ = new PanelTabs(*session_, Panel::Place::belowStage, rows_);
+  rows_->addWidget(below_);
+  beside_ = new PanelTabs(*session_, Panel::Place::right, columns_);
+  columns_->addWidget(beside_);
+  details_ = makeAction(*this, tr("Details"), tr("Show or hide the panels, the charts, the log and the inspector"),
+                        {QKeySequence(Qt::SHIFT | Qt::Key_D)},
+                        [this] { setDetailsOpen(details_->isChecked(), details_->isChecked()); });
+  details_->setCheckable(true);
+  viewMenu_ << drawerActions_ << details_;
+  connect(below_, &PanelTabs::closeWanted, this, [this] { setDetailsOpen(false, !beside_->isHidden()); });
+  connect(beside_, &PanelTabs::closeWanted, this, [this] { setDetailsOpen(!below_->isHidden(), false); });
+  for (const PanelTabs* tabs : {below_, beside_})
+    connect(tabs, &PanelTabs::toggled, this, [this, tabs] {
+      details_->setChecked(!below_->isHidden() || !beside_->isHidden());
+      if (tabs->isHidden()) stage_->setFocus();
+      followPassage(false);
+      arrange();
+    });
+  connect(session_.get(), &RunSession::chainChanged, this, [this] {
+    if (!session_->chain().causes.empty()) bringToFront(QStringLiteral("why"));
+  });
+  for (int i = 0; i < std::min(below_->count(), 9); ++i)
+    viewMenu_ << makeAction(*this, below_->tabText(i), tr("Show or hide the %1 panel").arg(below_->tabText(i)),
+                            {QKeySequence(Qt::Key_1 + i)}, [this, id = below_->ids().at(i)] {
+                              const bool opens = below_->shown() != id;
+                              below_->choose(id);
+                              setDetailsOpen(opens, !beside_->isHidden());
+                            });
+}
+
+void RunRoom::setDetailsOpen(bool below, bool beside) {
+  below_->setOpen(below);
+  beside_->setOpen(beside);
+  if (isPresenting_) return;
+  QSettings().setValue(kBelowOpen, below);
+  QSettings().setValue(kBesideOpen, beside);
+}
+
+void RunRoom::restoreDetails() {
   const QString id = qt(panel_id(show_.picture));
-  if (id.isEmpty() || id == QLatin1String(DiagramPane::kNone)) return;
-  for (const auto& diagram : stage_->diagrams().offered())
-    if (diagram.id.starts_with(show_.picture)) return;
-  if (!bringToFront(id)) showFailure(tr("show.picture: %1").arg(missingViewText(id)));
+  const bool namesPanel = !id.isEmpty() && id != QLatin1String(DiagramPane::kNone) &&
+                          std::ranges::none_of(stage_->diagrams().offered(),
+                                               [&](const auto& diagram) { return diagram.id.starts_with(show_.picture); });
+  if (namesPanel && !views().contains(id)) showFailure(tr("show.picture: %1").arg(missingViewText(id)));
+  for (const auto& [tabs, setting] : {std::pair(below_, kBelowOpen), std::pair(beside_, kBesideOpen)})
+    tabs->setOpen((namesPanel && tabs->choose(id)) || (!isPresenting_ && QSettings().value(setting).toBool()));
+}
+
+void RunRoom::followPassage(bool glides) {
+  SharedAxis::of(*session_).follow(below_->isHidden() ? std::nullopt : playback_->passage(), glides);
+}
+
+void RunRoom::showDrawer(Drawer drawer) {
+  drawer_ = drawer;
+  isIntroducing_ = false;
+  for (int i = 0; i < drawerActions_.size(); ++i) drawerActions_[i]->setChecked(i == static_cast<int>(drawer));
+  if (drawers_->isAncestorOf(focusWidget())) stage_->setFocus();
+  if (drawer != Drawer::none) drawers_->setCurrentIndex(static_cast<int>(drawer));
+  drawers_->setVisible(drawer != Drawer::none);
+  arrange();
+}
+
+void RunRoom::introduce() {
+  if (isPresenting_ || hideNarration_->isChecked() || session_->file().head().story.empty()) return;
+  showDrawer(Drawer::story);
+  isIntroducing_ = true;
 }
 
 void RunRoom::setNarrationHidden(bool hidden) {
   hideNarration_->setChecked(hidden);
-  showColumns();
+  header_->setNarration(hidden ? SceneHeader::Narration::none : SceneHeader::Narration::conditionThenResult);
+  const run_file::Head& head = session_->file().head();
+  const QString name = qt(head.title.empty() ? head.scenario : head.title).simplified();
+  bar_->setTitle(hidden ? QString() : head.overrides.empty() ? name : tr("%1 (changed)").arg(name));
+  if (!hidden) return;
+  showDrawer(Drawer::none);
+  beside_->setOpen(false);
 }
 
-// A splitter takes sizes below a widget's minimum for that minimum: shares are given in large numbers.
-void RunRoom::shareCentre() {
-  constexpr int kStage = 6'000, kPanel = 4'000;
-  for (const int row : {0, 1}) centre_->setStretchFactor(row, 1);
-  centre_->setSizes({kStage, kPanel});
-}
-
-void RunRoom::setDefaultLayout() {
-  columns_->setStretchFactor(0, 0);
-  columns_->setStretchFactor(1, 1);
-  columns_->setStretchFactor(2, 0);
-  fitColumns();
-  fitRight();
-  shareCentre();
-}
-
-void RunRoom::fitColumns() {
-  if (areColumnsTheirs_ || isPresenting_) return;
-  const bool isEdited = editor_ != nullptr;  // then the columns leave what they can
-  const int left = isEdited ? kStory.least() : kStory.of(width());
-  const int right = isEdited ? kRight.least() : kRight.of(width());
-  columns_->setSizes({left, std::max(1, width() - left - right), right});
-}
-
-void RunRoom::fitLeft() {
-  // With and without branches: nothing above moves when the first one comes.
-  constexpr int kStoryHeight = 800, kBranchesHeight = 140;
-  left_->setSizes({kStoryHeight, qRound(kBranchesHeight * Look::instance().scale())});
-}
-
-void RunRoom::fitRight() {
-  if (areRowsTheirs_ || isOneInFront_ || isPresenting_) return;
-  // What there is most to read in has most room; of causes there is nothing to read before someone asks.
-  constexpr int kInspector = 30, kWhy = 32, kLog = 38;
-  QList<int> sizes;
-  for (int i = 0; i < right_->count(); ++i) {
-    const QString id = right_->widget(i)->property(kIdProperty).toString();
-    const int share = id == QLatin1String("log") ? kLog : id == QLatin1String("why") ? kWhy : kInspector;
-    const bool isIdle = id == QLatin1String("why") && session_->chain().causes.empty();
-    sizes << (isIdle ? 0 : std::max(1, right_->height() * share / 100));
-  }
-  right_->setSizes(sizes);
-}
-
-void RunRoom::restoreLayout() {
-  const QSettings settings;
-  const QByteArray columns = settings.value(QStringLiteral("rooms/columns")).toByteArray();
-  const QByteArray rows = settings.value(QStringLiteral("rooms/right")).toByteArray();
-  areColumnsTheirs_ = !columns.isEmpty();
-  areRowsTheirs_ = !rows.isEmpty();
-  isCentreTheirs_ = settings.contains(QStringLiteral("rooms/centre"));
-  setDefaultLayout();
-  columns_->restoreState(columns);
-  centre_->restoreState(settings.value(QStringLiteral("rooms/centre")).toByteArray());
-  right_->restoreState(rows);
-}
-
-void RunRoom::saveLayout() const {
-  if (isPresenting_) return;
-  QSettings settings;
-  // A column that gives way to the editor is as wide as it was when that is gone.
-  const bool areAllShown = plan_.hasStory && plan_.hasRight && !hideNarration_->isChecked();
-  if (areColumnsTheirs_ && areAllShown) settings.setValue(QStringLiteral("rooms/columns"), columns_->saveState());
-  if (isCentreTheirs_ && !plan_.isUnder) settings.setValue(QStringLiteral("rooms/centre"), centre_->saveState());
-  if (areRowsTheirs_) settings.setValue(QStringLiteral("rooms/right"), right_->saveState());
+void RunRoom::setPresenting(bool presenting) {
+  if (presenting == isPresenting_) return;
+  isPresenting_ = presenting;
+  bar_->setPresenting(presenting);
+  blank_->hide();
+  showDrawer(Drawer::none);
+  restoreDetails();
 }
 
 void RunRoom::placeEditor(QWidget* editor, int width) {
-  story_->setKnobsShown(editor == nullptr);
+  knobs_->setKnobsShown(editor == nullptr);
+  editButton_->setChecked(editor != nullptr);
   editor_ = editor;
   editorWidth_ = width;
-  plan_ = {};
-  fitColumns();
-  if (editor == nullptr) {
-    showColumns();
-    return arrangeEditor();
-  }
-  middle_->addWidget(editor);
+  if (editor == nullptr) return arrange();
+  columns_->insertWidget(1, editor);
   editor->show();
-  arrangeEditor();
+  showDrawer(Drawer::none);
 }
 
-void RunRoom::arrangeEditor() {
-  const int width = isVisible() ? this->width() : window()->width();
-  if (editor_ == nullptr) {
-    // In a narrow window the stage needs the story's place.
-    constexpr int kNarrowStage = 380;
-    const bool hasStory = width >= (kStoryLeast + kRightLeast + kNarrowStage) * Look::instance().scale();
-    if (hasStory == plan_.hasStory) return;
-    plan_.hasStory = hasStory;
-    return showColumns();
+void RunRoom::arrange() {
+  transport_->setCompact(height() < scaledPixels(below_->isHidden() ? 720 : 900));
+  const auto sizeOf = [](const QWidget* drawer, const char* setting, int usual) {
+    const int chosen = scaledPixels(QSettings().value(setting).toDouble());
+    return drawer->isHidden() ? 0 : chosen > 0 ? chosen : usual;
+  };
+  const int panels = sizeOf(below_, kBelowHeight, height() * 3 / 10);
+  rows_->setSizes({std::max(1, height() - bar_->height() - transport_->height() - panels), panels});
+
+  const int usual = std::clamp(width() / 4, scaledPixels(320), scaledPixels(480));
+  QList<int> widths{sizeOf(drawers_, kDrawerWidth, usual), sizeOf(beside_, kBesideWidth, usual)};
+  int rest = width() - widths[0] - widths[1];
+  if (editor_ != nullptr) {
+    const int wished = std::min(std::max(editor_->sizeHint().width(), width() / 3), rest / 2);
+    widths.insert(1, editorWidth_ > 0 ? editorWidth_ : wished);
+    rest -= widths[1];
   }
-  const int wished = editorWidth_ > 0 ? editorWidth_ : std::max(editor_->sizeHint().width(), width / 3);
-  const RoomPlan plan = planRoom(width, wished, Look::instance().scale());
-  if (plan == plan_) return;
-  plan_ = plan;
-  showColumns();
-  middle_->setOrientation(plan.isUnder ? Qt::Vertical : Qt::Horizontal);
-  middle_->insertWidget(plan.isUnder ? 1 : 0, editor_);
-  middle_->setStretchFactor(middle_->indexOf(editor_), plan.isUnder ? 1 : 0);
-  middle_->setStretchFactor(middle_->indexOf(centre_), 1);
-  constexpr int kMost = 10'000;
-  middle_->setSizes(plan.isUnder ? QList<int>{1, 1} : QList<int>{plan.editor, kMost - plan.editor});
+  widths.insert(widths.size() - 1, std::max(1, rest));
+  columns_->setSizes(widths);
 }
 
-void RunRoom::showColumns() {
-  const bool isNarrated = !hideNarration_->isChecked();
-  const bool hasStory = isNarrated && !isPresenting_ && plan_.hasStory;
-  sentence_->setVisible(isNarrated);
-  left_->setVisible(hasStory);
-  verdict_->setColumnShown(hasStory);
-  right_->setVisible(isNarrated && !isPresenting_ && plan_.hasRight && right_->count() > 0);
-  title_->setVisible(isNarrated && isPresenting_ && !isDrawerOpen_);
-  below_->setVisible(!plan_.isUnder && below_->count() > 0 && (!isPresenting_ || isDrawerOpen_));
-}
-
-QStringList RunRoom::views() const {
-  QStringList all{QStringLiteral("stage")};
-  for (int i = 0; i < right_->count(); ++i) all << right_->widget(i)->property(kIdProperty).toString();
-  for (int i = 0; i < below_->count(); ++i) all << below_->widget(i)->property(kIdProperty).toString();
-  return all;
-}
+QStringList RunRoom::views() const { return QStringList{QStringLiteral("stage")} + beside_->ids() + below_->ids(); }
 
 RunRoom::Sight RunRoom::sight() const {
   Sight sight;
-  if (below_->count() > 0) sight.panel = below_->currentWidget()->property(kIdProperty).toString();
+  sight.panel = below_->shown();
+  sight.sidePanel = beside_->shown();
+  sight.drawer = drawer_;
+  sight.isIntroducing = isIntroducing_;
   sight.scenario = session_->file().head().scenario;
   const SharedAxis& axis = SharedAxis::of(*session_);
-  if (!axis.showsAll()) sight.zoomed = axis.span();
-  sight.storyScrolled = scrollBarOf(story_)->value();
+  if (!axis.showsAll()) sight.zoomed = axis.chosenSpan();
+  sight.knobsScrolled = scrollBarOf(knobs_)->value();
   if (const QScrollBar* bar = scrollBarOf(below_->currentWidget())) sight.panelScrolled = bar->value();
   sight.diagram = stage_->diagrams().chosen();
   sight.isNarrationHidden = hideNarration_->isChecked();
@@ -263,11 +346,14 @@ void RunRoom::restore(const Sight& sight) {
   setNarrationHidden(sight.isNarrationHidden);
   // Another scenario opens with the panel of its own pattern.
   if (sight.scenario != session_->file().head().scenario) return;
-  for (int i = 0; i < below_->count(); ++i)
-    if (below_->widget(i)->property(kIdProperty).toString() == sight.panel) below_->setCurrentIndex(i);
+  below_->setOpen(below_->choose(sight.panel));
+  // A causal chain belongs to the previous run.
+  beside_->setOpen(beside_->choose(sight.sidePanel == QLatin1String("why") ? QStringLiteral("log") : sight.sidePanel));
+  showDrawer(sight.drawer);
+  isIntroducing_ = sight.isIntroducing;
   stage_->showDiagram(sight.diagram);
   stage_->setOpenGroups(sight.openGroups);
-  keepScrolled(story_, sight.storyScrolled);
+  keepScrolled(knobs_, sight.knobsScrolled);
   keepScrolled(below_->currentWidget(), sight.panelScrolled);
   if (sight.zoomed) SharedAxis::of(*session_).show(*sight.zoomed);
 }
@@ -281,26 +367,13 @@ QString RunRoom::missingViewText(const QString& view) const {
 }
 
 bool RunRoom::bringToFront(const QString& view) {
-  constexpr int kMost = 10'000, kLeast = 160;
-  for (int i = 0; i < below_->count(); ++i)
-    if (below_->widget(i)->property(kIdProperty).toString() == view) {
-      below_->setCurrentIndex(i);
-      isDrawerOpen_ = isPresenting_;
-      showColumns();
-      shareCentre();
-      below_->widget(i)->setFocus();
-      return true;
-    }
-  for (int i = 0; i < right_->count(); ++i) {
-    if (right_->widget(i)->property(kIdProperty).toString() != view) continue;
-    QList<int> sizes(right_->count(), kLeast);
-    sizes[i] = kMost;
-    isOneInFront_ = true;
-    right_->setSizes(sizes);
-    return true;
+  if (!views().contains(view)) return false;
+  if (isIntroducing_) showDrawer(Drawer::none);
+  for (PanelTabs* tabs : {below_, beside_}) {
+    if (view == QLatin1String("stage")) tabs->setOpen(false);
+    if (tabs->choose(view)) tabs->setOpen(true);
   }
-  if (view != QLatin1String("stage")) return false;
-  centre_->setSizes({kMost, kLeast});
+  if (below_->shown() == view) below_->currentWidget()->setFocus();
   return true;
 }
 

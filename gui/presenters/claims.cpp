@@ -1,0 +1,71 @@
+#include "presenters/claims.h"
+
+#include "models/qt_text.h"
+#include "run_file/closing.h"
+#include "run_file/sqlite.h"
+
+namespace orrery::gui {
+
+void Claims::read(std::vector<Source> sources, const QString& program) {
+  sources_ = std::move(sources);
+  program_ = program;
+  startNext();
+}
+
+QString Claims::status() const {
+  return isBusy() && !runs_.empty() ? tr("Running variant %1 of %2…").arg(next_ + 1).arg(sources_.size()) : failure_;
+}
+
+void Claims::startNext() {
+  if (!isBusy()) {
+    conclude();
+  } else if (!sources_[next_].path.isEmpty()) {
+    measure();
+  } else {
+    ChildRun& run = *runs_.emplace_back(std::make_unique<ChildRun>(program_, sources_[next_].order));
+    sources_[next_].path = run.path();
+    connect(&run, &ChildRun::ended, this, &Claims::measure);
+    // Queued, because conclude() deletes the sender.
+    connect(&run, &ChildRun::failed, this, &Claims::skip, Qt::QueuedConnection);
+    run.start(false);
+  }
+  emit changed();
+}
+
+void Claims::measure() {
+  job_.start(
+      [this, path = sources_[next_].path.toStdString()] {
+        return scene::read_claim(path, at(0), [this] { return job_.isWanted(); });
+      },
+      [this](tl::expected<scene::Claim, std::string> claim) {
+        if (!claim) return skip(qt(claim.error()));
+        if (const QString& name = sources_[next_].name; !name.isEmpty()) claim->name = name.toStdString();
+        all_.push_back(*std::move(claim));
+        ++next_;
+        startNext();
+      });
+}
+
+void Claims::skip(const QString& why) {
+  const QString& variant = sources_[next_].order.variant;
+  failure_ = (variant.isEmpty() ? tr("No chart: ") : tr("No line for variant %1: ").arg(variant)) + why.simplified();
+  // Without the first claim there is no figure to compare.
+  next_ = all_.empty() ? sources_.size() : next_ + 1;
+  startNext();
+}
+
+void Claims::conclude() {
+  std::vector<run_file::RunFile> files;
+  for (const Source& source : sources_)
+    if (auto file = run_file::RunFile::open(source.path.toStdString())) files.push_back(*std::move(file));
+  try {
+    if (const auto scenario = files.empty() ? std::nullopt : run_file::scenario_of(files.front()))
+      closing_ = run_file::closing_sentence(files.front(), *scenario, std::span(files).subspan(1));
+  } catch (const SqliteError& error) {
+    failure_ = QString::fromUtf8(error.what());
+  }
+  files.clear();
+  runs_.clear();
+}
+
+}  // namespace orrery::gui

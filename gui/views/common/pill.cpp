@@ -1,0 +1,71 @@
+#include "views/common/pill.h"
+
+#include "models/qt_text.h"
+#include "presentation/theme.h"
+#include "views/common/look.h"
+#include "views/common/shape_painter.h"
+
+namespace orrery::gui {
+
+int scaledPixels(double pixels) { return qRound(pixels * Look::instance().scale()); }
+
+void followLook(QObject& owner, const std::function<void()>& restyle) {
+  restyle();
+  QObject::connect(&Look::instance(), &Look::changed, &owner, restyle);
+}
+
+Pill::Pill(const QString& label, Style form, QWidget* parent) : QToolButton(parent), style_(form) {
+  setText(withoutMnemonic(label));
+  setFocusPolicy(Qt::TabFocus);
+  setPopupMode(InstantPopup);
+  setCursor(Qt::PointingHandCursor);
+  setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+  followLook(*this, [this] { updateGeometry(); });
+}
+
+Pill::Pill(QAction* action, Style form, QWidget* parent) : Pill(QString(), form, parent) { setDefaultAction(action); }
+
+void Pill::setInk(picture::Ink ink) {
+  ink_ = ink;
+  update();
+}
+
+QFont Pill::labelFont() const {
+  QFont type = shapeFont(scaledPixels(style_ == Style::small ? 12 : style_ == Style::flat ? 14 : 13), false);
+  type.setWeight(style_ == Style::outlined ? QFont::Medium : QFont::Normal);
+  return type;
+}
+
+int Pill::padding() const { return scaledPixels(style_ == Style::small ? 4 : style_ == Style::flat ? 9 : 13); }
+
+QSize Pill::sizeHint() const {
+  const int content =
+      icon().isNull() ? QFontMetrics(labelFont()).size(Qt::TextShowMnemonic, text()).width() + 2 : scaledPixels(16);
+  return {content + 2 * padding(), scaledPixels(style_ == Style::small ? 22 : 28)};
+}
+
+void Pill::paintEvent(QPaintEvent*) {
+  const Look& look = Look::instance();
+  const bool isOutlined = style_ == Style::outlined, isFilled = isOutlined && isChecked();
+  QPainter painter(this);
+  painter.setRenderHints(QPainter::Antialiasing | QPainter::SmoothPixmapTransform);
+  painter.setOpacity(isEnabled() ? 1 : 0.5);
+  painter.setPen(isOutlined && !isFilled ? QPen(look.hairline()) : QPen(Qt::NoPen));
+  if (hasFocus()) painter.setPen(QPen(look.of(Tone::serving), 2));
+  if (isOutlined) painter.setBrush(look.panel());
+  if (isChecked() || isDown() || underMouse()) painter.setBrush(isFilled ? look.ink() : look.hairline());
+  const double inset = hasFocus() ? 1 : 0.5;
+  painter.drawRoundedRect(QRectF(rect()).adjusted(inset, inset, -inset, -inset), scaledPixels(7), scaledPixels(7));
+  const QRect inside = rect().adjusted(padding(), 0, -padding(), 0);
+  if (!icon().isNull()) {
+    painter.setOpacity(0.6);
+    return icon().paint(&painter, inside);
+  }
+  painter.setFont(labelFont());
+  painter.setPen(isFilled ? look.panel()
+                          : QColor(picture::readable(picture::rgb_of({ink_}, look.isDark()), look.isDark())));
+  painter.drawText(inside, Qt::AlignCenter | Qt::TextShowMnemonic,
+                   painter.fontMetrics().elidedText(text(), Qt::ElideRight, inside.width(), Qt::TextShowMnemonic));
+}
+
+}  // namespace orrery::gui

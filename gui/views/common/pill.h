@@ -1,0 +1,42 @@
+// The rounded button of the window's frame.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+
+#include <QToolButton>
+
+#include "presentation/picture.h"
+
+namespace orrery::gui {
+
+// Pixels at the present Look::scale().
+int scaledPixels(double pixels);
+// Calls `restyle` now and whenever the theme or the scale changes, as long as `owner` exists.
+void followLook(QObject& owner, const std::function<void()>& restyle);
+
+// Its text is elided where the layout gives it too little room.
+class Pill : public QToolButton {
+  Q_OBJECT
+ public:
+  enum class Style : std::uint8_t { outlined, flat, small };
+
+  Pill(const QString& label, Style form, QWidget* parent);
+  Pill(QAction* action, Style form, QWidget* parent);
+
+  void setInk(picture::Ink ink);
+  QSize sizeHint() const override;
+  QSize minimumSizeHint() const override { return sizeHint().boundedTo({scaledPixels(56), QWIDGETSIZE_MAX}); }
+
+ protected:
+  void paintEvent(QPaintEvent*) override;
+
+ private:
+  QFont labelFont() const;
+  int padding() const;
+
+  Style style_;
+  picture::Ink ink_ = picture::Ink::text;
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,83 @@
+#include "views/panels/panel_tabs.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <QBoxLayout>
+#include <QTabBar>
+
+#include "views/common/look.h"
+#include "views/common/pill.h"
+#include "views/common/time_view.h"
+#include "views/common/transport.h"
+
+namespace orrery::gui {
+
+PanelTabs::PanelTabs(RunSession& session, Panel::Place place, QWidget* parent) : QTabWidget(parent), session_(session) {
+  setAccessibleName(place == Panel::Place::right ? tr("Panels beside the stage") : tr("Panels under the stage"));
+  setDocumentMode(true);
+  setBackgroundRole(QPalette::Base);
+  setAutoFillBackground(true);
+  setMinimumSize(200, 110);
+  tabBar()->setDrawBase(false);
+  tabBar()->setExpanding(false);
+  hide();
+  for (const Panel& panel : panels()) {
+    if (panel.place != place || !panel.isOffered(session)) continue;
+    panels_.push_back(&panel);
+    auto* page = new QWidget(this);
+    (new QVBoxLayout(page))->setContentsMargins(0, 0, 0, 0);
+    addTab(page, panel.title);
+  }
+  auto* closer = new Pill(tr("×"), Pill::Style::flat, this);
+  closer->setAccessibleName(tr("Close the panels"));
+  setCornerWidget(closer);
+  connect(closer, &Pill::clicked, this, &PanelTabs::closeWanted);
+  connect(this, &QTabWidget::currentChanged, this, &PanelTabs::makeCurrent);
+  followLook(*this, [this] {
+    const Look& look = Look::instance();
+    tabBar()->setStyleSheet(
+        QStringLiteral("QTabBar { font-size: %4px; }"
+                       "QTabBar::tab { padding: 6px 12px; border-bottom: 2px solid transparent; color: %1; }"
+                       "QTabBar::tab:selected { color: %2; border-color: %2; }"
+                       "QTabBar::tab:selected:focus { border-color: %3; }")
+            .arg(look.quietInk().name(), look.ink().name(), look.of(Tone::serving).name(),
+                 QString::number(scaledPixels(13))));
+  });
+}
+
+QStringList PanelTabs::ids() const {
+  QStringList all;
+  for (const Panel* panel : panels_) all << panel->id;
+  return all;
+}
+
+bool PanelTabs::choose(const QString& id) {
+  const auto position = static_cast<int>(ids().indexOf(id));
+  if (position < 0) return false;
+  isChosen_ = true;
+  setCurrentIndex(position);
+  return true;
+}
+
+void PanelTabs::setOpen(bool open) {
+  if (open != isHidden()) return;
+  for (const Panel* panel : panels_)
+    if (open && !isChosen_ && (!panel->hasContent || panel->hasContent(session_))) choose(panel->id);
+  setVisible(open);
+  for (int tab = 0; tab < count() && !open; ++tab) delete widget(tab)->focusProxy();
+  makeCurrent();
+  emit toggled();
+}
+
+void PanelTabs::makeCurrent() {
+  QWidget* page = currentWidget();
+  if (isHidden() || page == nullptr || page->focusProxy() != nullptr) return;
+  QWidget* view = panels_[static_cast<std::size_t>(currentIndex())]->make(session_, page);
+  if (auto* timed = qobject_cast<TimeView*>(view)) timed->setGutterWidth(Transport::kAxisLeft);
+  page->layout()->addWidget(view);
+  page->setFocusProxy(view);
+  view->show();
+}
+
+}  // namespace orrery::gui
