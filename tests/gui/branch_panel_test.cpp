@@ -29,7 +29,7 @@ TEST_CASE("names of branches keep both ends where they are cut, and the tool tip
   CHECK(branches.indexOf(1).data(Qt::ToolTipRole).toString().contains(kLong));
 }
 
-TEST_CASE("a branch with a long name moves nothing in the story's column") {
+TEST_CASE("a branch with a long name does not widen its drawer") {
   QSettings().clear();
   Branches branches(ORRERY_PROGRAM);
   const auto placeWith = [&](const QString& name) {
@@ -38,6 +38,7 @@ TEST_CASE("a branch with a long name moves nothing in the story's column") {
     REQUIRE(room.has_value());
     (*room)->resize(1920, 900);
     (*room)->show();
+    (*room)->showDrawer(RunRoom::Drawer::branches);
     QTest::qWait(1);
     return (*room)->findChild<BranchPanel*>()->size();
   };

@@ -4,17 +4,19 @@
 #include <QFile>
 #include <QSettings>
 #include <QSignalSpy>
+#include <QTableWidget>
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "gui/golden_picture.h"
 #include "gui/patience.h"
 #include "gui/run_files.h"
 #include "models/branch_scenario.h"
 #include "models/draft_changes.h"
 #include "presenters/comparison.h"
+#include "views/common/scene_header.h"
+#include "views/common/timeline.h"
 #include "views/compare/compare_room.h"
-#include "views/compare/compared_chart.h"
+#include "views/stage/stage.h"
 
 namespace orrery::gui {
 namespace {
@@ -136,28 +138,38 @@ TEST_CASE("two runs move under one playhead and are compared up to where they pa
   const RunsCompared& found = *(*comparison)->found();
   CHECK_FALSE(found.areSame);
   CHECK(found.partsAt == Instant::at(200000001_ns));
-  CHECK_THAT(found.b.parts, Catch::Contains("crash of server-1"));
-  CHECK_FALSE(found.b.story.empty());
+  CHECK_THAT(found.b, Catch::Contains("crash of server-1"));
   REQUIRE_FALSE(found.metrics.empty());
   // The largest changes come first.
   CHECK(std::is_sorted(found.metrics.rbegin(), found.metrics.rend(),
                        [](const auto& less, const auto& more) { return less.change < more.change; }));
 }
 
-TEST_CASE("the room of two runs looks as it was reviewed") {
+TEST_CASE("the room of two runs has two large scenes over one timeline, and the differences on demand") {
   const test::MadeRun one(kScenario.toStdString());
   const test::MadeRun other(kScenario.toStdString(), {"--set", kBroken.toStdString()});
   auto comparison = Comparison::open(QString::fromStdString(one.path()), QString::fromStdString(other.path()));
   REQUIRE(comparison);
   Comparison& tied = **comparison;
   CompareRoom room(*std::move(comparison), "as it was", "0.200 s: crash server-1");
-  room.resize(1100, 760);
+  room.resize(1365, 768);
   room.show();
   REQUIRE(QTest::qWaitFor([&] { return tied.found().has_value(); }, test::kPatienceMs));
   CHECK(room.summary().contains("crash of server-1"));
-  REQUIRE(QTest::qWaitFor([&] { return room.findChild<ComparedChart*>()->isReady(); }, test::kPatienceMs));
-  tied.sides()[0].session->seek(tied.found()->partsAt);
-  test::check_picture(room.grab().toImage(), "compare_room");
+  REQUIRE(QTest::qWaitFor([&] { return room.claims().all().size() == 2 && room.isActiveWindow(); }, test::kPatienceMs));
+  CHECK(room.findChildren<SceneHeader*>().size() == 2);
+  CHECK(room.stage(0).height() > room.height() / 2);
+  CHECK(room.stage(0).size() == room.stage(1).size());
+  QTest::keyClick(&room, Qt::Key_G);
+  CHECK(tied.sides()[1].session->time() == tied.found()->partsAt);
+  REQUIRE(room.findChildren<Timeline*>().size() == 1);
+  CHECK_THAT(room.findChild<Timeline*>()->textEquivalent().toStdString(),
+             Catch::Contains("as it was: ") && Catch::Contains("crash server-1: ") && Catch::Contains("diverge at 0.200 s"));
+  const auto& table = *room.findChild<QTableWidget*>();
+  CHECK_FALSE(table.isVisible());
+  QTest::keyClick(&room, Qt::Key_D, Qt::ShiftModifier);
+  CHECK(table.isVisible());
+  CHECK(table.rowCount() > 0);
 }
 
 TEST_CASE("a run is the same as itself") {

@@ -23,7 +23,6 @@
 #include "views/editor/scenario_editor.h"
 #include "views/panels/chapters.h"
 #include "views/panels/event_log.h"
-#include "views/panels/story_panel.h"
 #include "views/stage/stage.h"
 #include "views/window/gallery.h"
 #include "views/window/main_window.h"
@@ -102,6 +101,7 @@ TEST_CASE("Ctrl+F finds in the editor's text wherever the focus is, but for view
   CHECK(bar.isVisible());
   CHECK(bar.isAncestorOf(one.window.focusWidget()));
   bar.close();
+  REQUIRE(one.room().bringToFront("log"));
   auto& log = *one.room().findChild<EventLogView*>();
   one.room().findChild<LogView*>()->setCurrentWidget(&log);
   auto& table = *log.findChild<QTableView*>();
@@ -351,22 +351,18 @@ TEST_CASE("a scenario of the gallery is run with its editor open") {
   CHECK(one.editor().isVisible());
 }
 
-TEST_CASE("the stage keeps its room beside the editor at any width, and the columns come back with its end") {
+TEST_CASE("the stage keeps its room beside the editor at any width, and gets the rest back") {
   Window one;
   for (const int width : {900, 1280, 1600, 1920}) {
     one.window.resize(width, 900);
     one.window.desk().open();
     QTest::qWait(1);
     INFO("width " << width);
-    CHECK(one.room().stage().width() >= 500);
-    const bool isUnder =
-        one.editor().mapTo(&one.window, QPoint()).y() > one.room().stage().mapTo(&one.window, QPoint()).y();
-    CHECK(isUnder == (width == 900));
-    CHECK(one.room().findChild<StoryPanel*>()->isVisible() == (width == 1920));
+    CHECK(one.room().stage().width() >= width / 2 - 2);
+    CHECK(one.editor().width() >= 440);
     one.window.desk().close();
     QTest::qWait(1);
-    // In a narrow window the stage has the story's place.
-    CHECK(one.room().findChild<StoryPanel*>()->isVisible() == (width > 1000));
+    CHECK(one.room().stage().width() == width);
   }
 }
 

@@ -113,7 +113,7 @@ TEST_CASE("a view that the run does not have is refused, with those that it has"
   const test::Outcome none = window({run.path(), "--view", "breaker", "--screenshot", picture});
   CHECK(none.exit_code == 2);
   CHECK_THAT(none.err,
-             Catch::Contains("no view 'breaker'; available views: stage, inspector, why, log, spacetime, election"));
+             Catch::Contains("no view 'breaker'; available views: stage, inspector, why, log, verdict, spacetime, election"));
   CHECK_FALSE(QFile::exists(QString::fromStdString(picture)));
   CHECK(window({run.path(), "--view", "election", "--size", "900x600", "--screenshot", picture}).exit_code == 0);
 }

@@ -41,13 +41,6 @@ struct AsItComes {
   }
 };
 
-const QLabel& sentenceOf(const MainWindow& window) {
-  for (const QLabel* label : window.findChildren<QLabel*>())
-    if (label->accessibleName() == "Latest narration") return *label;
-  FAIL("no sentence above the stage");
-  std::abort();
-}
-
 QWidget& named(const MainWindow& window, const QString& name) {
   for (QWidget* widget : window.findChildren<QWidget*>())
     if (widget->accessibleName() == name) return *widget;
@@ -66,14 +59,15 @@ TEST_CASE("Ctrl+plus makes the texts of a room larger, and they are so in the ne
     window.resize(1900, 1000);
     window.show();
     window.openRunFile(QString::fromStdString(run.path()));
+    window.room()->bringToFront("log");
     QTest::qWait(1);
-    const int before = sentenceOf(window).font().pixelSize(), log = named(window, "Event log").width();
+    const int before = named(window, "Headline").height(), log = named(window, "Panels beside the stage").width();
     const double zoom = window.room()->stage().zoom();
     for (int i = 0; i < 3; ++i) press(window, Qt::Key_Plus);
-    CHECK(sentenceOf(window).font().pixelSize() == qRound(before * 1.5));
+    CHECK(named(window, "Headline").height() == qRound(before * 1.5));
     CHECK(window.room()->stage().zoom() == zoom);
     // The columns make room for what is larger.
-    CHECK(named(window, "Event log").width() >= log);
+    CHECK(named(window, "Panels beside the stage").width() >= log);
     press(window, Qt::Key_Minus);
     CHECK(Look::instance().textScale() == 1.25);
     QStringList keys;

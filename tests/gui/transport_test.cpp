@@ -1,16 +1,15 @@
 #include "views/common/transport.h"
 
 #include <QAction>
-#include <QCoreApplication>
 #include <QLabel>
 #include <QMenu>
-#include <QSlider>
 #include <QToolButton>
 
 #include "gui/reference_runs.h"
 #include "presenters/playback.h"
 #include "views/common/look.h"
 #include "views/common/playback_actions.h"
+#include "views/common/timeline.h"
 
 namespace orrery::gui {
 namespace {
@@ -19,62 +18,43 @@ using namespace literals;
 
 struct Bar {
   Bar() { bar.show(); }
-  // What is shown and does not stand within the bar with all that it wishes.
-  QStringList cut() {
-    QStringList all;
-    for (const QWidget* part : bar.findChildren<QWidget*>(QString(), Qt::FindDirectChildrenOnly)) {
-      if (!part->isVisible()) continue;
-      const bool isElided = part->accessibleName().startsWith("Playback speed and");
-      if (!bar.rect().contains(part->geometry()) || (!isElided && part->width() < part->sizeHint().width()))
-        all << QString(part->metaObject()->className()) + " " + part->accessibleName();
-    }
-    return all;
-  }
-  QStringList inMenu() {
-    QStringList all;
-    for (const QAction* action : bar.findChild<QMenu*>()->actions()) all << action->text();
-    return all;
-  }
-  QString speed() {
-    for (const QLabel* label : bar.findChildren<QLabel*>())
-      if (label->accessibleName().startsWith("Playback speed and")) return label->text();
-    return {};
-  }
+  QToolButton& speed() { return *qobject_cast<QToolButton*>(bar.findChild<QMenu*>()->parent()); }
 
   std::unique_ptr<RunSession> session = leaderCrash().session();
   Marks marks{session->file()};
   Playback playback{*session, marks};
   QWidget room;
   PlaybackActions actions = makePlaybackActions(room, playback, {});
-  Transport bar{*session, playback, actions.transport};
+  Claims claims;
+  Transport bar{*session, playback, actions.transport, new Timeline(*session, marks, claims)};
 };
 
-TEST_CASE("the transport is whole from 960 pixels on, at a desk and presenting, and nothing is lost below") {
+TEST_CASE("the transport shows a short time that fits at any scale, and offers every speed") {
   Bar one;
+  const QLabel& time = *one.bar.findChild<QLabel*>();
+  one.session->seek(Instant::at(2190_ms));
+  CHECK(time.text() == "2.19 s");
   one.session->seek(Instant::at(2160853_us));
-  for (const double scale : {1.0, 1.6}) {
+  CHECK(time.text() == "2.161 s");
+  CHECK(time.toolTip().startsWith("2.160853 s, event "));
+  for (const double scale : {1.6, 1.0}) {
     Look::instance().setRoomScale(scale);
-    for (const int width : {960, 1100, 1280, 1600, 1920, 3840}) {
-      one.bar.resize(width, 40);
-      QCoreApplication::processEvents();
-      INFO("scale " << scale << ", width " << width << ": " << one.cut().join(", ").toStdString());
-      CHECK(one.cut().isEmpty());
-    }
+    for (const QWidget* part : time.parentWidget()->findChildren<QWidget*>())
+      if (part->isVisible()) CHECK(time.parentWidget()->rect().contains(part->geometry()));
+    CHECK(time.sizeHint().width() <= time.width());
   }
-  Look::instance().setRoomScale(1);
-  one.bar.resize(1920, 40);
-  CHECK(one.inMenu().isEmpty());
-  one.bar.resize(560, 40);
-  for (const char* lesser : {"Start", "Step", "Step back", "End", "Slow motion"}) CHECK(one.inMenu().contains(lesser));
+  one.speed().menu()->actions().last()->trigger();
+  CHECK(one.playback.rate() == Playback::rates().front());
 }
 
 TEST_CASE("the transport says what it slows down for, while it does") {
   Bar one;
   one.playback.setSlowMotion({one.session->file(), {"became_leader"}, {}});
   one.session->seek(Instant::at(1_s));
-  CHECK(one.speed() == "1×");
+  CHECK(one.speed().text() == "1× speed");
   one.session->seek(Instant::at(2100_ms));
-  CHECK(one.speed() == "slow motion: waiting for the election timeout");
+  CHECK(one.speed().text() == "slow motion");
+  CHECK(one.speed().toolTip() == "waiting for the election timeout");
 }
 
 }  // namespace

@@ -1,8 +1,6 @@
 // The verdict above the stage, whatever columns are shown.
 #include "views/common/verdict_button.h"
 
-#include <QLabel>
-#include <QMenu>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QTest>
@@ -10,7 +8,6 @@
 
 #include "gui/patience.h"
 #include "gui/reference_runs.h"
-#include "views/panels/story_panel.h"
 #include "views/stage/stage.h"
 #include "views/window/editor_desk.h"
 #include "views/window/main_window.h"
@@ -40,7 +37,7 @@ TEST_CASE("a verdict in a word: how many failed, else how many are undecided, el
   CHECK(open.summary() == "○ 1 pending");
 }
 
-TEST_CASE("a failed expectation is seen and told above the stage while the editor has the place of its column") {
+TEST_CASE("a failed expectation is seen in the top bar, and explained by a click or by V") {
   QSettings().clear();
   // Nobody stands for election within the time that is expected.
   const test::MadeRun run("leader-election/leader-crash", {"--set", "system.server.election_timeout=1s..1500ms"});
@@ -51,47 +48,21 @@ TEST_CASE("a failed expectation is seen and told above the stage while the edito
   REQUIRE(window.room() != nullptr);
   window.desk().open();
   QTest::qWait(1);
-  REQUIRE_FALSE(window.room()->findChild<StoryPanel*>()->isVisible());
   auto* button = window.room()->findChild<VerdictButton*>();
   REQUIRE(button != nullptr);
   CHECK(button->isVisible());
-  CHECK(button->text() == "Changed run: ✗ 2 of 4 failed");
+  CHECK(button->text() == "✗ 2 of 4 failed");
   CHECK(button->toolTip().contains("(V)"));
-  auto* menu = button->findChild<QMenu*>();
-  REQUIRE(menu != nullptr);
   const auto opens = [&](auto act) {
+    window.room()->bringToFront("stage");
     act();
-    const bool isOpen = QTest::qWaitFor([&] { return menu->isVisible(); }, test::kPatienceMs);
-    const QString told = menu->findChild<QLabel*>()->text();
-    menu->close();
-    return isOpen && told.contains("leaderless_time of server") && told.contains("✗ not as expected:");
+    const auto* list = window.findChild<VerdictView*>();
+    const QString told = list != nullptr && list->isVisible() ? list->toPlainText() : QString();
+    return told.startsWith("Changed run") && told.contains("leaderless_time of server") && told.contains("✗ not as expected:");
   };
   CHECK(opens([&] { button->click(); }));
   CHECK(opens([&] { QTest::keyClick(&window.room()->stage(), Qt::Key_V); }));
-  window.desk().close();
-  CHECK(window.room()->findChild<StoryPanel*>()->isVisible());
-  CHECK(button->isVisible());
-  QSettings().clear();
-}
-
-TEST_CASE("where all held and the column tells it the verdict leaves its place to the sentence, but for the key") {
-  QSettings().clear();
-  MainWindow window{ORRERY_PROGRAM};
-  window.resize(1400, 900);
-  window.show();
-  window.openRunFile(QString::fromStdString(leaderCrash().path()));
-  REQUIRE(window.room() != nullptr);
-  auto* button = window.room()->findChild<VerdictButton*>();
-  QTest::qWait(1);
-  CHECK_FALSE(button->isVisible());
-  QTest::keyClick(&window.room()->stage(), Qt::Key_V);
-  auto* menu = button->findChild<QMenu*>();
-  CHECK(QTest::qWaitFor([&] { return menu->isVisible(); }, test::kPatienceMs));
-  menu->close();
-  window.setPresenting(true);
-  CHECK(button->isVisible());
-  CHECK(button->text() == "✓ 4 held");
-  window.setPresenting(false);
+  window.room()->session().setCovered(true);
   CHECK_FALSE(button->isVisible());
   QSettings().clear();
 }

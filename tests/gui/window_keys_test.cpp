@@ -112,7 +112,9 @@ TEST_CASE("F1 explains the words under the pointer: of a sentence, of a row and 
   one.window.openRunFile(QString::fromStdString(run.path()));
   RunRoom& room = *one.window.room();
   room.session().seek(Instant::at(2158_ms));
+  REQUIRE(room.bringToFront("log"));
   REQUIRE(room.bringToFront("charts"));
+  REQUIRE(one.settles());
   auto& charts = *room.findChild<ChartsView*>();
   REQUIRE(QTest::qWaitFor([&] { return charts.isReady(); }, test::kPatienceMs));
   test::letPass(1);
@@ -127,9 +129,7 @@ TEST_CASE("F1 explains the words under the pointer: of a sentence, of a row and 
     return meaning.isVisible() ? meaning.toPlainText().toStdString() : "";
   };
   CHECK(explained(one.window, {-5, -5}).empty());
-  const auto labels = room.findChildren<QLabel*>();
-  const QLabel& sentence = **std::ranges::find(labels, QString("Latest narration"), &QWidget::accessibleName);
-  CHECK_THAT(explained(sentence, {9, 9}), Catch::Contains("term: A numbered period"));
+  CHECK_THAT(explained(*room.findChild<SceneHeader*>(), {9, 9}), Catch::Contains("leader"));
   const auto& chapters = *room.findChild<ChaptersView*>();
   CHECK_THAT(explained(*chapters.viewport(), chapters.visualRect(chapters.currentIndex()).center()),
              Catch::Contains("term: A numbered period"));

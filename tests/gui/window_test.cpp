@@ -9,7 +9,6 @@
 #include <QScrollBar>
 #include <QSettings>
 #include <QSignalSpy>
-#include <QSplitter>
 #include <QTest>
 
 #include "gui/gallery_window.h"
@@ -18,6 +17,7 @@
 #include "presenters/shared_axis.h"
 #include "views/common/look.h"
 #include "views/common/timeline.h"
+#include "views/common/verdict_button.h"
 #include "views/compare/compare_room.h"
 #include "views/panels/chapters.h"
 #include "views/panels/story_panel.h"
@@ -42,15 +42,11 @@ TEST_CASE("at its end a run says what came of it") {
   const test::MadeRun run("leader-election/first-election");
   one.window.openRunFile(QString::fromStdString(run.path()));
   RunRoom& room = *one.window.room();
-  const auto told = [&] {
-    for (const QLabel* label : room.findChildren<QLabel*>())
-      if (label->accessibleName() == "Latest narration") return label->text();
-    return QString();
-  };
+  REQUIRE(one.settles());
   room.session().seek(Instant::at(900_ms));
-  CHECK(told().contains("becomes leader of term 1"));
+  CHECK_THAT(one.headline(), Catch::Contains("server-") && !Catch::Contains("The cluster had"));
   room.session().seek(room.session().reached());
-  CHECK(told().contains("The cluster had no leader for 169 ms."));
+  CHECK_THAT(one.headline(), Catch::Contains("The cluster had no leader for 169 ms."));
 }
 
 TEST_CASE("a scenario that fails to run leaves the window as it was, with the reason above it") {
@@ -68,8 +64,7 @@ TEST_CASE("a long message is a few lines, and makes the window no larger") {
   GalleryWindow one;
   const test::MadeRun run("leader-election/first-election");
   one.window.openRunFile(QString::fromStdString(run.path()));
-  // The sentence above the stage fits its font to its width, which takes several layout passes.
-  for (int pass = 0; pass < 10; ++pass) QTest::qWait(1);
+  QTest::qWait(1);
   const QSize before = one.window.minimumSizeHint();
   QString why;
   for (int line = 0; line < 60; ++line) why += QString(900, 'x') + "\n";
@@ -98,11 +93,8 @@ TEST_CASE("a run that is watched for the first time gives nothing away until it 
   REQUIRE(test::comes(one.opened));
   RunSession& session = one.window.room()->session();
   REQUIRE(QTest::qWaitFor([&] { return !session.isRecording(); }, test::kPatienceMs));
-  const auto expected = [&] {
-    for (const QLabel* label : one.window.room()->findChildren<QLabel*>())
-      if (label->accessibleName() == "Expectations") return label->text();
-    return QString();
-  };
+  one.press(Qt::Key_V);
+  const auto expected = [&] { return one.window.findChild<VerdictView*>()->toPlainText(); };
   CHECK(session.isCovered());
   CHECK_FALSE(expected().contains("✓ as expected:"));
   session.seek(Instant::at(500_ms));
@@ -188,55 +180,6 @@ TEST_CASE("a moment after the run's end that was asked for is told above the run
   CHECK(failureOf(*one.window.room()).isEmpty());
 }
 
-QWidget& named(const GalleryWindow& one, const QString& name) {
-  QWidget* found = nullptr;
-  for (QWidget* widget : one.window.findChildren<QWidget*>())
-    if (widget->accessibleName() == name) found = widget;
-  REQUIRE(found != nullptr);
-  return *found;
-}
-
-TEST_CASE("the causes of an event take room when someone asks for them, and give it back") {
-  const test::MadeRun run("leader-election/first-election");
-  GalleryWindow one;
-  one.window.openRunFile(QString::fromStdString(run.path()));
-  QTest::qWait(1);
-  RunSession& session = one.window.room()->session();
-  const auto heightOf = [&](const char* name) {
-    test::letPass(20);
-    return named(one, name).height();
-  };
-  const int unasked = heightOf("Why"), log = heightOf("Log");
-  session.askWhy(session.last());
-  CHECK(heightOf("Why") > unasked + 60);
-  CHECK(heightOf("Log") < log);
-  session.askWhy(std::nullopt);
-  CHECK(heightOf("Why") == unasked);
-  CHECK(heightOf("Log") == log);
-}
-
-TEST_CASE("columns have their share of the window, until someone moves them") {
-  const test::MadeRun run("leader-election/first-election");
-  const auto rightOf = [](const GalleryWindow& one) { return named(one, "Log").width(); };
-  GalleryWindow one;
-  one.window.openRunFile(QString::fromStdString(run.path()));
-  QTest::qWait(1);
-  const int atFirst = rightOf(one);
-  one.window.resize(1920, 1080);
-  CHECK(rightOf(one) > atFirst + 100);
-  auto* columns = one.window.room()->findChild<QSplitter*>(QString(), Qt::FindDirectChildrenOnly);
-  REQUIRE(columns != nullptr);
-  columns->setSizes({300, 1200, 420});
-  emit columns->splitterMoved(1500, 2);
-  const int chosen = rightOf(one);
-  one.window.resize(1500, 900);
-  CHECK(rightOf(one) == chosen);
-  one.window.openRunFile(QString::fromStdString(run.path()));
-  QTest::qWait(1);
-  CHECK(std::abs(rightOf(one) - chosen) <= 2);
-  QSettings().clear();
-}
-
 TEST_CASE("a scenario chosen from the gallery is run and watched, and run again at the same moment") {
   GalleryWindow one;
   one.window.showGallery();
@@ -262,6 +205,8 @@ TEST_CASE("presenting makes everything larger and leaves stage, timeline and one
   const test::MadeRun run("leader-election/first-election");
   one.window.openRunFile(QString::fromStdString(run.path()));
   one.window.setPresenting(true);
+  CHECK(Look::instance().scale() == Approx(1.1));
+  one.window.resize(1920, 1080);
   CHECK(Look::instance().scale() == Approx(1.6));
   CHECK(one.window.room()->stage().isVisible());
   // A presenter's remote sends page keys, and a full stop to darken the room.
@@ -279,6 +224,8 @@ TEST_CASE("the log begins as the story in chapters, as far as it was seen, and a
   const test::MadeRun run("leader-election/leader-crash");
   one.window.openRunFile(QString::fromStdString(run.path()));
   RunSession& session = one.window.room()->session();
+  REQUIRE(one.window.room()->bringToFront("log"));
+  test::letPass(1);
   auto& chapters = *one.window.findChild<ChaptersView*>();
   CHECK(chapters.isVisible());
   CHECK(chapters.count() == session.file().note_count());
@@ -298,6 +245,7 @@ TEST_CASE("a passage to be filmed is marked on the time line, and is never empty
   const test::MadeRun run("leader-election/leader-crash");
   one.window.openRunFile(QString::fromStdString(run.path()));
   RunRoom& room = *one.window.room();
+  test::letPass(1);
   auto& line = *room.findChild<Timeline*>();
   room.playback().toEnd();
   CHECK(proposedPassage(room.session(), room.playback(), line.passage()) == TimeSpan{Instant::at(9500_ms), 500_ms});
@@ -320,25 +268,27 @@ TEST_CASE(
   one.press(Qt::Key_F5);
   REQUIRE(one.window.room()->bringToFront("breaker"));
   test::letPass(1);
-  CHECK(one.window.focusWidget()->height() > one.window.height() / 4);
-  CHECK(one.window.menuBar()->isHidden());
+  CHECK(one.window.focusWidget()->height() > one.window.height() / 5);
+  CHECK(one.window.isPresenting());
   one.press(Qt::Key_Escape);
-  CHECK_FALSE(one.window.menuBar()->isHidden());
+  CHECK_FALSE(one.window.isPresenting());
 }
 
 TEST_CASE(
-    "the story stays scrolled in the next run, the same seed is no new run, and another scenario has its own panel") {
+    "the knobs stay scrolled in the next run, the same seed is no new run, and another scenario has its own panel") {
   GalleryWindow one;
-  one.window.resize(1200, 520);
-  one.window.runScenario({"leader-election/first-election", 1, {}, {}});
+  one.window.resize(1200, 440);
+  one.window.runScenario({"leader-election/leader-crash", 1, {}, {}});
   REQUIRE(test::comes(one.opened));
-  const auto story = [&] { return one.window.room()->findChild<StoryPanel*>(); };
-  const auto bar = [&] { return story()->findChild<QScrollArea*>()->verticalScrollBar(); };
+  one.press(Qt::Key_D, Qt::ShiftModifier);
+  one.press(Qt::Key_K, Qt::ShiftModifier);
+  const auto knobs = [&] { return one.window.room()->findChild<KnobPanel*>(); };
+  const auto bar = [&] { return knobs()->verticalScrollBar(); };
   REQUIRE(QTest::qWaitFor([&] { return bar()->maximum() > 40; }, test::kPatienceMs));
   bar()->setValue(40);
-  const auto lines = story()->findChildren<QLineEdit*>();
+  const auto lines = knobs()->findChildren<QLineEdit*>();
   QLineEdit* seed = *std::ranges::find(lines, QString("Seed"), &QWidget::accessibleName);
-  const QSignalSpy wanted(story(), &StoryPanel::runWanted);
+  const QSignalSpy wanted(knobs(), &KnobPanel::runWanted);
   QTest::keyClick(seed, Qt::Key_Return);
   CHECK(wanted.isEmpty());
   seed->setText("2");
@@ -371,10 +321,9 @@ TEST_CASE("a variant ends with its own figures and leads to the next, and the la
   const auto watchToEnd = [&] {
     RunSession& session = one.window.room()->session();
     CHECK(session.isCovered());
-    REQUIRE(QTest::qWaitFor([&] { return !session.isRecording(); }, test::kPatienceMs));
+    REQUIRE(one.settles());
     one.window.room()->playback().toEnd();
-    const auto labels = one.window.room()->findChildren<QLabel*>();
-    return (*std::ranges::find(labels, QString("Latest narration"), &QWidget::accessibleName))->text().toStdString();
+    return one.headline();
   };
   one.window.runScenario({"sharding/add-a-shard", 1, {}, {}});
   REQUIRE(test::comes(one.opened));

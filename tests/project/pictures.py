@@ -11,7 +11,6 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 FOLDER = ROOT / "docs/pictures"
-SYSTEMS = shlex.quote(str(ROOT / "scenarios/lessons/systems"))
 
 # The arguments of `orrery run` for each run file that a picture opens.
 RUNS = {
@@ -19,29 +18,24 @@ RUNS = {
     "two-crashes.orrery": "leader-election/leader-crash --set 'faults.second={ at: 3s, crash: server-4, for: 2s }'",
 }
 
-WINDOW = "--size 1600x900"
-PATTERN = "--size 1280x800 --no-narration"
+WINDOW = "--size 1366x768"
+PATTERN = "--size 1200x720"
 
 # The arguments of `orrery gui` for each file in FOLDER.
 PICTURES = {
     "window.png": f"leader-election/leader-crash --seek 3.3s {WINDOW}",
-    "compared.png": "one-crash.orrery --compare two-crashes.orrery --seek 4.5s --size 1600x1150",
+    "compared.png": "one-crash.orrery --compare two-crashes.orrery --seek 3.3s --size 1600x900",
     "editor.png": f"circuit-breaker/first-trip --seek 3s --view editor {WINDOW}",
     "lesson.png": "lessons/sharding --step 9 --size 1366x768",
-    "ambassador.png": f"ambassador/first-retry --seek 5.5s --view ambassador {PATTERN}",
-    "circuit-breaker.png": f"{SYSTEMS}/breaker.yaml --set 'faults.down={{ during: 2s..7s, outage: reviews }}' "
-                           f"--seek 5.3s --view breaker {PATTERN}",
-    "cqrs.png": f"cqrs/first-stale-read --seek 6.5s --view cqrs {PATTERN}",
-    "event-sourcing.png": f"event-sourcing/first-replay --seek 8s --view events {PATTERN}",
-    "leader-election.png": f"{SYSTEMS}/replicated-writes.yaml "
-                           f"--set 'faults.down={{ at: 3s, crash: leader of server }}' "
-                           f"--seek 6s --view election {PATTERN}",
-    "publish-subscribe.png": f"publish-subscribe/first-fan-out --seek 7.5s --view topics {PATTERN}",
-    "sharding.gif": "sharding/first-rebalance --seek 2.6s --until 7.6s --view stage --size 900x380",
-    "strangler-fig.gif": "strangler-fig/first-migration --seek 0.5s --until 18s --view stage --diagram-only "
-                         "--size 660x400",
+    "ambassador.png": f"ambassador/first-retry --seek 3.3s {PATTERN}",
+    "circuit-breaker.png": f"circuit-breaker/first-trip --seek 3.5s {PATTERN}",
+    "cqrs.png": f"cqrs/first-stale-read --seek 6.1s {PATTERN}",
+    "event-sourcing.png": f"event-sourcing/first-replay --seek 8s {PATTERN}",
+    "leader-election.png": f"leader-election/first-election --seek 0.6s {PATTERN}",
+    "publish-subscribe.png": f"publish-subscribe/first-fan-out --seek 6.5s {PATTERN}",
+    "sharding.gif": f"sharding/first-rebalance --seek 2.6s --until 7.6s {PATTERN}",
+    "strangler-fig.gif": f"strangler-fig/first-migration --seek 0.5s --until 18s {PATTERN}",
 }
-
 
 def retake(build, names):
     """Replaces a picture only by a complete one."""
@@ -64,7 +58,6 @@ def retake(build, names):
             shutil.copyfile(Path(scratch, name), FOLDER / name)
             print(FOLDER / name, flush=True)
 
-
 def main(build, *files):
     names = [Path(file).name for file in files] or list(PICTURES)
     for name in names:
@@ -77,7 +70,6 @@ def main(build, *files):
         print(f"{error.stderr}orrery: pictures: failed: {shlex.join(map(str, error.cmd))}", file=sys.stderr)
         return 3
     return 0
-
 
 if __name__ == "__main__":
     sys.exit(main(*sys.argv[1:]))

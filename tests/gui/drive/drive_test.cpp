@@ -129,6 +129,7 @@ TEST_CASE("a leader crash is opened, played, asked why, broken again by hand and
   REQUIRE_FALSE(third.empty());
   CHECK(third != second);
   click(desk.room().stage(), desk.placeOf(third));
+  REQUIRE(desk.room().bringToFront("inspector"));
   const auto* inspector = desk.room().findChild<InspectorView*>();
   REQUIRE(inspector != nullptr);
   const auto isLeaderShown = [&] {

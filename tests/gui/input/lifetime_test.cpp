@@ -159,7 +159,7 @@ TEST_CASE("an export that outlasts the window reports nothing") {
   {
     GalleryWindow one;
     writePage(one.window, ORRERY_PROGRAM, qt(run.path()), "page.html", [&](const QString&, bool) { isTold = true; });
-    REQUIRE(one.window.findChild<QProcess*>()->waitForStarted());
+    REQUIRE(one.window.findChild<ChildCommand*>()->isRunning());
   }
   CHECK_FALSE(isTold);
 }
