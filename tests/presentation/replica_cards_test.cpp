@@ -23,8 +23,8 @@ class ReplicaRun {
 
   const run_file::RunFile& file() const { return file_; }
   const Content& content() const { return content_; }
-  const run_file::Frame& after(RecordId event) { return show(frames_.after(event)); }
-  const run_file::Frame& seek(std::int64_t milliseconds) {
+  run_file::Frame after(RecordId event) { return show(frames_.after(event)); }
+  run_file::Frame seek(std::int64_t milliseconds) {
     return show(frames_.at(Instant::at(Duration::milliseconds(milliseconds))));
   }
   NodeId node(std::string_view name) const { return file_.find_node(name).value_or(kNoNode); }
@@ -55,7 +55,7 @@ class ReplicaRun {
     test::run_traced(test::scenario_of(scenario, std::move(overrides)), 1, path);
     return test::open_run(path);
   }
-  const run_file::Frame& show(const run_file::Frame& frame) {
+  run_file::Frame show(const run_file::Frame& frame) {
     content_ = reader_.at(frame);
     return frame;
   }
@@ -147,7 +147,7 @@ TEST_CASE("replica cards: batches grow with the load") {
   const NodeId leader = run.events("became_leader").front().node;
   run.seek(2'500);
   CHECK_THAT(run.card(leader), !Contains("per disk flush"));
-  const run_file::Frame& frame = run.seek(4'500);
+  const run_file::Frame frame = run.seek(4'500);
   CHECK_THAT(run.card(leader), Contains("per disk flush"));
   double entries = 0, flushes = 0;
   for (const run_file::Event& event : run.file().events(RecordId{number(frame.event) - 10'000}, 10'000)) {
@@ -195,7 +195,7 @@ TEST_CASE("replica cards: each shard shows the share of the chunks that it repor
   ReplicaRun run("sharding/first-rebalance", {{"system.directory.placement", "modulo"}});
   std::mt19937 random(1);
   for (int sample = 0; sample < 40; ++sample) {
-    const run_file::Frame& frame = run.seek(100 + static_cast<std::int64_t>(random() % 9'000));
+    const run_file::Frame frame = run.seek(100 + static_cast<std::int64_t>(random() % 9'000));
     for (const char* name : {"shard-1", "shard-2"}) {
       const std::int64_t percent = frame.state.nodes.at(index(run.node(name))).field(name_id("share"))->value;
       CHECK_THAT(run.card(name), Contains(fmt::format("|{} chunk", (percent * 12 + 50) / 100)));
