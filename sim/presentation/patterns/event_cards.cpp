@@ -19,12 +19,6 @@ using picture::diagrams::LogModel;
 using picture::diagrams::ProjectionModel;
 using picture::diagrams::TopicModel;
 
-bool shows_light_load(const Part& part) {
-  const bool is_idle =
-      part.type == Part::Type::gauge && part.value < 0.25 && part.label.text.find("busy") != std::string::npos;
-  return part.label.ink == Ink::quiet && (is_idle || part.label.text.starts_with("serves "));
-}
-
 class EventCards final : public Contributor {
  public:
   explicit EventCards(const RunInput& input) : input_(input), samples_(input.file.info().end) {
@@ -166,7 +160,6 @@ void CardWriter::show(const GroupSpec& group, const std::function<Parts(Nodes, C
   const auto fill = [&](Nodes nodes, Card& card) {
     Parts added = parts(nodes, card);
     std::erase_if(added, [](const Part& part) { return part.label.text.empty() && part.items.empty(); });
-    if (!added.empty()) std::erase_if(card.parts, shows_light_load);
     card.parts.insert(card.parts.begin(), std::move_iterator(added.begin()), std::move_iterator(added.end()));
   };
   for (const NodeId& node : group.nodes) fill({&node, 1}, content.nodes[index(node)]);
@@ -198,7 +191,7 @@ void CardWriter::say_lost(const GroupSpec& group, const std::string& text) const
   std::string cause =
       loss == losses.end() ? "" : loss->setting.substr(0, std::min(loss->setting.find(" ("), loss->setting.find(';')));
   if (cause.starts_with(group.name + " ")) cause.replace(0, group.name.size(), "it");
-  if (cause.starts_with("it loses its disk")) cause = "a disk was lost";
+  if (cause.find("loses its disk") != std::string::npos) cause = "a disk was lost";
   say(Rank::loss, group, cause.empty() ? text : fmt::format("{}, because {}", text, cause));
 }
 

@@ -29,7 +29,7 @@ struct ProjectionCards {
   // It is behind by more than a quarter of the recent writes.
   bool lags(const Follower& one) const {
     const std::int64_t behind = model.behind(one, now);
-    return 4 * behind > model.changes(now) - model.changes(out.earlier) && (has_one_key || behind > 3);
+    return 4 * behind > model.changes(now) - model.changes(out.earlier) && (has_one_key || behind > kCellsMax);
   }
 
   // The incident, if the follower has applied nothing since.
@@ -290,7 +290,7 @@ struct ProjectionCards {
     if (!lags(one) && out.is_up(one.nodes) && one.progress.at(now).applied > 0 && one.progress.at(now).missed == 0)
       out.say(
           Rank::steady, group,
-          fmt::format("{} has applied {} and missed none, the last after {}", group.name,
+          fmt::format("{} has applied {}, the last with a delay of {}", group.name,
                       counted(one.progress.at(now).applied, "change"), phrase::duration(one.progress.at(now).delay)));
   }
 

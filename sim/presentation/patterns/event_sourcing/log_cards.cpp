@@ -228,15 +228,12 @@ struct LogCards {
     const Record* load = last_replay(group.nodes);
     if (load == nullptr && !log.empty() && count(es::kAggregateLoaded, group.nodes) > 0 && group.nodes.size() == 1)
       out.say(Rank::transition, group,
-              fmt::format("{} has lost its memory, but {} still has {}", group.name, store.name,
+              fmt::format("The state in memory is gone, but {} still has {} to rebuild it from", store.name,
                           counted(std::ssize(log), "event")));
     if (load == nullptr) return;
     const std::string events = counted(load->a, "event");
-    if (const Record* first = model.recoveries().latest(es::kAggregateLoaded, group.nodes, now))
-      out.say(Rank::steady, group,
-              fmt::format("After its crash {} rebuilt the state by replaying {}", out.name(first->node),
-                          counted(first->a, "event")));
-    if (count(es::kUpgrade, group.nodes) > 0 && count(es::kSnapshotKept, group.nodes) > 0)
+    if (count(es::kUpgrade, group.nodes) > 0 && count(es::kRebuildFailed, group.nodes) == 0 &&
+        count(es::kSnapshotKept, group.nodes) > 0)
       out.say(Rank::transition, group,
               fmt::format("The upgrade made the old snapshots unusable, and {} replayed up to {} for one command",
                           group.name, counted(model.longest_replay(now), "event")));
@@ -249,6 +246,10 @@ struct LogCards {
       out.say(
           Rank::steady, group,
           fmt::format("The version check has rejected {} from {}", counted(conflicts, "outdated append"), group.name));
+    if (const Record* first = model.recoveries().latest(es::kAggregateLoaded, group.nodes, now))
+      out.say(Rank::steady, group,
+              fmt::format("After its crash {} rebuilt the state by replaying {}", out.name(first->node),
+                          counted(first->a, "event")));
     if (load->a == 0) return;
     out.say(
         Rank::steady, group,

@@ -67,6 +67,15 @@ struct BrokerCards {
                       in_sync < replicas ? Ink::undecided : Ink::quiet}};
   }
 
+  // Otherwise what a new leader lacks was never acknowledged, and its producers send it again.
+  bool can_lose_in_election() const {
+    const auto is_hasty = [](const GroupSpec* one) {
+      return one->values.has("acks") && one->values.word("acks") != "all";
+    };
+    return group.values.boolean("unclean_election") || group.values.integer("replication_factor") == 1 ||
+           std::ranges::any_of(out.run.system.publishers_to(group), is_hasty);
+  }
+
   Parts kafka_parts(Nodes nodes, Card& card) const {
     const bool is_whole = nodes.size() == group.nodes.size();
     const bool is_only_topic = slot_of(group, model.topic()).count == 1;
@@ -86,12 +95,15 @@ struct BrokerCards {
     for (const std::int32_t partition : led) deleted += extent_of(partition).begin;
     Parts parts;
     if (!is_only_topic && !led.empty()) parts.push_back({.label = {"topic " + model.topic(), Ink::text}});
-    if (lacked > 0) parts.push_back({.label = {"elected without " + counted(lacked, "message"), Ink::refusing}});
+    if (lacked > 0 && can_lose_in_election())
+      parts.push_back({.label = {"elected without " + counted(lacked, "message"), Ink::refusing}});
     if (const std::int64_t stranded = model.stranded(nodes[0], now) - truncated; !is_whole && stranded > 0)
       parts.push_back(
           log_part({fmt::format("has {} the new leader lacks", stranded), Ink::refusing}, stranded,
                    [](std::int64_t) { return Item{.colour = {Ink::refusing}, .style = Item::Style::pending}; }));
-    if (!is_whole) parts.push_back(lost_part(counted(truncated, "message") + " truncated", truncated));
+    if (!is_whole && truncated > 0)
+      parts.push_back(can_lose_in_election() ? lost_part(counted(truncated, "message") + " truncated", truncated)
+                                             : count_part(truncated, "", "uncommitted truncated"));
     if (!is_whole && partitions_at(model, now).size() > kLogsMax) {
       Part& owned = parts.emplace_back(Part{Part::Type::owned});
       for (const std::int32_t partition : led) owned.items.push_back({partition_name(partition)});
@@ -142,7 +154,7 @@ struct BrokerCards {
 
   void say_replication() const {
     for (const NodeId node : group.nodes)
-      if (const std::int64_t lacked = model.lacked(node, now); lacked > 0)
+      if (const std::int64_t lacked = model.lacked(node, now); lacked > 0 && can_lose_in_election())
         out.say(Rank::transition, group,
                 fmt::format("{} took over without the last {} of the old leader", out.name(node),
                             counted(lacked, "message")));

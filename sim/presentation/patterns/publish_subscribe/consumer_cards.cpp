@@ -137,7 +137,7 @@ struct ConsumerCards {
     if (const std::int64_t lost = subscription.lost(now); lost > 0 && count(pubsub::kExpired, group.nodes) >= lost)
       out.say(Rank::loss, group,
               fmt::format("{} has lost {}, because the backlog expires after {}", group.name, counted(lost, "message"),
-                          to_text(group.values.duration("retention"))));
+                          phrase::duration(group.values.duration("retention"))));
     else if (lost > 0)
       out.say_lost(group, fmt::format("{} has lost {}", group.name, counted(lost, "message")));
     if (const Record* failure = poison(group.nodes);
