@@ -1,6 +1,7 @@
 #include "export/run_svg.h"
 
 #include <algorithm>
+#include <filesystem>
 
 #include "export/svg.h"
 #include "presentation/claim/framing.h"
@@ -24,7 +25,10 @@ std::vector<scene::Claim> compared_claims(const run_file::RunFile& file, std::sp
   if (!own) return {};
   std::vector<scene::Claim> claims{*own};
   for (const run_file::RunFile& other : others)
-    if (auto claim = scene::read_claim(other.path(), &*own)) claims.push_back(*std::move(claim));
+    if (auto claim = scene::read_claim(other.path(), &*own)) {
+      if (claim->name == own->name) claim->name = std::filesystem::path(other.path()).stem().string();
+      claims.push_back(*std::move(claim));
+    }
   return claims;
 }
 

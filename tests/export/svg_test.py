@@ -6,12 +6,18 @@ from harness import ProgramTest
 
 SVG = "{http://www.w3.org/2000/svg}"
 TITLE = "</title><script>a & b</script>"
+SCENARIO = f"""orrery: 1
+title: "{TITLE}"
+run_for: 1s
+system:
+  server: {{ kind: raft, count: 3 }}
+"""
 
 
 class SvgTest(ProgramTest):
     def setUp(self) -> None:
         super().setUp()
-        self.orrery("run", "leader-election/first-election", "--set", f"title={TITLE}", "--trace", "run.orrery")
+        self.orrery("run", self.write("a.yaml", SCENARIO), "--trace", "run.orrery")
 
     def picture(self, *options: str) -> ElementTree.Element:
         return ElementTree.fromstring(self.orrery("export", "run.orrery", "--to", "svg", *options).stdout)

@@ -57,8 +57,11 @@ TEST_CASE("the page of a run shows its states as they are declared") {
   const ScenarioFile trace("");
   REQUIRE(with_lanterns({"run", file.path(), "--quiet", "--trace", trace.path()}).exit_code == 0);
   const std::string page = with_lanterns({"export", trace.path(), "--to", "html"}).out;
-  CHECK(has(page, "\"standing\":\"in-charge\""));
-  CHECK(has(page, "\"standing\":\"refusing\""));
+  CHECK(has(page, "lamp-1: burning"));
+  CHECK(has(page, "lamp-1: dark"));
+  // The cards' borders, in picture::Ink::in_charge and refusing.
+  CHECK(has(page, "\"stroke\":[6,0,1]"));
+  CHECK(has(page, "\"stroke\":[8,0,1]"));
 }
 
 TEST_CASE("the mistakes in its scenarios are told with its own words") {

@@ -22,7 +22,7 @@ Json node_outlines(scene::Scene& scene, const scene::View& view, ShapeTable& sha
   return outlines;
 }
 
-std::vector<Instant> timeline_instants(const Source& source) {
+std::vector<Instant> timeline_instants(const Source& source, std::span<const scene::Claim> claims) {
   constexpr std::int64_t kTicks = 60;
   std::vector<Instant> times, faults;
   for (const gui::Mark& mark : source.marks.all())
@@ -31,6 +31,12 @@ std::vector<Instant> timeline_instants(const Source& source) {
   thin(times, whole, kTicks / 2);
   thin(faults, whole, kTicks / 2);
   times.insert(times.end(), faults.begin(), faults.end());
+  // A figure that rarely changes, such as a count of moved chunks, is stored at each change.
+  std::vector<Instant> steps;
+  for (const scene::Claim& claim : claims)
+    for (std::size_t i = 1; i < claim.values.size(); ++i)
+      if (claim.values[i] != claim.values[i - 1]) steps.push_back(claim.time_of(i));
+  if (std::ssize(steps) <= kTicks / 2) times.insert(times.end(), steps.begin(), steps.end());
   times.push_back(source.end);
   for (std::int64_t tick = 0; tick < kTicks; ++tick)
     times.push_back(source.begin + (source.end - source.begin) / kTicks * tick);
@@ -123,7 +129,7 @@ Json run_scene_json(const Source& source, const Pace& pace, ShapeTable& shapes) 
 
 Json timeline_json(const Source& source, std::span<const scene::Claim> claims, ShapeTable& shapes) {
   constexpr double kWidths[] = {336, 700, 1040};
-  const std::vector<Instant> times = timeline_instants(source);
+  const std::vector<Instant> times = timeline_instants(source, claims);
   Json json{{"at", Json::array()}, {"views", Json::array()}};
   Track readings;
   for (const Instant time : times) {

@@ -20,7 +20,7 @@ class SceneSampler {
         frame_at_(frame_at),
         shapes_(shapes),
         latest_(sampling.views.size()) {
-    constexpr std::size_t kUsualBytes = 700, kMostSamples = 400, kMostCards = 20'000;
+    constexpr std::size_t kUsualBytes = 700, kMostSamples = 400, kMostCards = 60'000;
     most_ = std::min({sampling.bytes / kUsualBytes, kMostSamples, kMostCards / (file_.info().nodes.size() + 1)});
     most_ = std::max<std::size_t>(most_, 4);
   }

@@ -129,6 +129,7 @@ export class SceneView {
     this.picture.style.minHeight = frame.height + "px";
     if (!this.isAtStop) setText(this.clock, this.timeText(frame.sampled));
     const scale = this.isPaper ? 1 : sceneScale(frame, this.box, this.isFlowing);
+    this.box.tabIndex = frame.width > this.box.clientWidth ? 0 : -1;
     showTips(this.canvas, paintDiagram(this.canvas, { ...frame, shapes, summary: this.scene.summary, watched: 1e6 * this.played }, scale));
   }
 
