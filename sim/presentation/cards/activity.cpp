@@ -76,7 +76,7 @@ Ending Endings::main_failure() const {
 }
 
 std::int64_t LinkActivity::calls() const {
-  if (sent > retries && 2 * sent >= arrived) return sent;
+  if (sent > retries && 10 * sent >= 9 * arrived) return sent;
   return std::max({sent, arrived, endings.of(Ending::timeout) + endings.of(Ending::disconnected)});
 }
 

@@ -171,21 +171,30 @@ void add_faults(const CardInput& input, Content& content) {
   const auto say = [&](std::string sentence, NodeId node) {
     if (sentence.starts_with("all ") || sentence.starts_with("both ")) sentence[0] = sentence[0] == 'a' ? 'A' : 'B';
     if (!sentence.empty() && said.insert(sentence).second)
-      content.conditions.push_back({Condition::Rank::fault, sentence, input.file.info().nodes[index(node)].group});
+      content.conditions.push_back(
+          {Condition::Rank::fault, sentence, node == kNoNode ? "" : input.file.info().nodes[index(node)].group});
   };
   for (const CardGroup& group : input.groups)
     for (const std::string_view why : {"down", "paused"}) {
       std::vector<NodeId> nodes = group.nodes;
       std::erase_if(nodes, [&](NodeId node) { return why_stopped(input, node) != why; });
-      if (!nodes.empty())
-        say(fmt::format("{} {} {}", phrase::nodes(input.file, nodes), nodes.size() == 1 ? "is" : "are", why), nodes[0]);
+      if (nodes.empty()) continue;
+      const bool is_rolling =
+          why == "down" && std::ranges::any_of(input.faults, [&](const gui::FaultSpan* fault) {
+            return input.file.name(fault->verb) == "rolling-restart" && std::ranges::count(fault->hit, nodes[0]) > 0;
+          });
+      say(fmt::format("{} {} {}", phrase::nodes(input.file, nodes), nodes.size() == 1 ? "is" : "are",
+                      is_rolling ? "down in a rolling restart" : why),
+          nodes[0]);
     }
   // The latest fault is the likeliest cause of what happens now.
   std::for_each(input.faults.rbegin(), input.faults.rend(), [&](const gui::FaultSpan* fault) {
     const bool has_sides = !fault->fromSide.empty() && !fault->toSide.empty();
     if (fault->cuts && has_sides) add_walls(*fault, content);
     if (!fault->hit.empty()) {
-      say(node_fault_phrases(input.file, *fault).sentence, fault->hit[0]);
+      // A surge concerns the whole system, and yields to a fault of one group.
+      const bool is_surge = input.file.name(fault->verb) == "overload" && input.faults.size() > 1;
+      say(node_fault_phrases(input.file, *fault).sentence, is_surge ? kNoNode : fault->hit[0]);
     } else if (has_sides) {
       const FaultPhrases phrases = link_fault_phrases(input.file, *fault);
       say(phrases.sentence, fault->toSide[0]);

@@ -128,9 +128,9 @@ void show_outcomes(const CardInput& input, const NodeActivity& activity, std::in
   if (endings.failed() > 0) card.parts.push_back({.label = {failure_text(input, endings), Ink::refusing}});
   if (const std::int64_t degraded = endings.of(Ending::fallback); degraded > 0)
     card.parts.push_back({.label = {phrase::percent(endings.share(degraded)) + " get a fallback", Ink::undecided}});
-  if (endings.total() > 0 && endings.of(Ending::ok) == endings.total() && 10 * waiting < endings.total())
+  if (endings.total() > 0 && endings.of(Ending::ok) == endings.total() && waiting < endings.total())
     card.parts.push_back({.label = {"no errors"}});
-  if (10 * waiting >= endings.total()) show_waiting(waiting, card);
+  if (waiting >= endings.total() || endings.failed() > 0) show_waiting(waiting, card);
   if (!activity.latencies.empty() && endings.failing() < 0.5 && std::ranges::max(activity.latencies) > Duration())
     card.parts.push_back({.label = {"median " + median_text(activity.latencies)}});
 }

@@ -1,11 +1,11 @@
 // What the call policies of any caller do at the moment: retries, hedges, limits, fallbacks, caches, fan-out and sagas.
-#include <set>
-
 #include <fmt/format.h>
 
 #include "patterns/ambassador/connection_events.h"
 #include "patterns/strangler_fig/strangler_events.h"
 #include "presentation/patterns/call_cards.h"
+#include "presentation/patterns/diagrams/timeline.h"
+#include "presentation/record_feed.h"
 #include "services/calls/call_events.h"
 #include "services/protocol/service_events.h"
 
@@ -35,7 +35,6 @@ constexpr RateSign kRateSigns[] = {
     {ambassador::kConnectionOpened, Ink::slow, "handshakes {}", "{} pays a handshake for each new connection"},
     {service::kRequestExpired, Ink::slow, "drops {} as expired"},
     {service::kLockAwaited, Ink::slow, "{} wait for a lock"},
-    {"write_conflicted", Ink::refusing, "write conflicts {}", "Writes to {} conflict, and their clients try again"},
     {strangler::kHalfWritten, Ink::refusing, "half-written {}"},
     {strangler::kEpochRefused, Ink::undecided, "fenced {}"},
     {strangler::kWaitsForMove, Ink::slow, "holds requests, {}"},
@@ -58,14 +57,18 @@ constexpr OptionalPolicy kOptionalPolicies[] = {
     {"health_check", "health checks", "keeps calling every {} node"},
     {"rate_limit", "rate limit", "sends all its load to {}"},
     {"retry_budget", "retry budget", "retries every failed call to {}"},
+    {"authorization", "authorization policy", "lets any caller reach {}"},
     {"retry", "retries", "calls {} only once"}};
 
-// The variants' settings below the path.
-std::set<std::string> varied_below(const Scenario& scenario, const std::string& prefix) {
-  std::set<std::string> keys;
-  for (const Variant& variant : scenario.variants)
-    for (const auto& [path, value] : variant.set)
-      if (path.starts_with(prefix)) keys.insert(path.substr(prefix.size()));
+// The variants' settings below the path, those of the present variant first.
+std::vector<std::string> varied_below(const RunInput& input, const std::string& prefix) {
+  std::vector<std::string> keys;
+  for (const bool is_present : {true, false})
+    for (const Variant& variant : input.scenario.variants)
+      for (const auto& [path, value] : variant.set)
+        if ((variant.id == input.file.head().variant) == is_present && path.starts_with(prefix) &&
+            std::ranges::count(keys, path.substr(prefix.size())) == 0)
+          keys.push_back(path.substr(prefix.size()));
   return keys;
 }
 
@@ -79,9 +82,11 @@ double ratio_of(std::int64_t part, std::int64_t whole) {
 
 class PolicyCards final : public Contributor {
  public:
-  explicit PolicyCards(const RunInput& input) : input_(input) {}
+  explicit PolicyCards(const RunInput& input) : input_(input), feed_(input.file, {Name("write_conflicted")}) {}
 
-  void refresh() override {}
+  void refresh() override {
+    feed_.read_all([&](const run_file::Event& event) { conflicts_[event.record.node].add(event.record.id); });
+  }
 
   void add(const run_file::Frame& frame, Content& content) override {
     const Activity& activity = input_.activity->at(frame);
@@ -91,6 +96,8 @@ class PolicyCards final : public Contributor {
       show_update(moment);
       show_compensations(moment);
       for (const RateSign& sign : kRateSigns) show_rate(moment, sign);
+      show_late_answers(moment);
+      show_conflicts(moment);
       show_cache(moment);
       show_variant(moment);
       for (const Link& link : group.links)
@@ -153,15 +160,19 @@ class PolicyCards final : public Contributor {
     if (reconfiguration_of(input_, now.group, now.frame.event) != nullptr) return;
     std::vector<Text> labels;
     const auto describe = [&](const ParameterValues& values, const std::string& prefix, const GroupSpec* target) {
-      constexpr std::size_t kLengthMax = 32;
-      for (const std::string& key : varied_below(input_.scenario, prefix)) {
+      constexpr std::size_t kLengthMax = 44;
+      for (const std::string& key : varied_below(input_, prefix)) {
         const auto* policy = std::ranges::find(kOptionalPolicies, key.substr(0, key.find('.')), &OptionalPolicy::key);
         if (policy != std::end(kOptionalPolicies) && target != nullptr && !is_set(values, policy->key)) {
           labels.insert(labels.begin(), {fmt::format("no {}", policy->name), Ink::text});
           now.say(fmt::format("With no {}, {} {}", policy->name, now.group.name,
                               fmt::format(fmt::runtime(policy->absence), target->name)),
-                  Condition::Rank::steady);
-        } else if (key != "balance" && values.has(key) && !values.text(key).empty() &&
+                  input_.marks.faults().empty() ? Condition::Rank::transition : Condition::Rank::steady);
+        } else if (key == "retry" && values.has("retry.max_attempts")) {
+          labels.push_back({fmt::format("up to {} attempts", values.text("retry.max_attempts")), Ink::text});
+        } else if (policy != std::end(kOptionalPolicies) && key == policy->key) {
+          labels.push_back({fmt::format("with {}", policy->name), Ink::text});
+        } else if (key != "balance" && values.has(key) && values.text(key) != "{}" &&
                    key.size() + values.text(key).size() <= kLengthMax) {
           if (key == "timeout" && target != nullptr)
             now.say(fmt::format("{} waits up to {} for each attempt", now.group.name, values.text(key)),
@@ -201,6 +212,32 @@ class PolicyCards final : public Contributor {
       content.conditions.push_back({Condition::Rank::fault,
                                     fmt::format("One request has become {} calls to {}", most, link.second),
                                     link.second});
+  }
+
+  static void show_late_answers(const Moment& now) {
+    const auto count = [&](std::span<const NodeId> nodes) {
+      std::int64_t late = 0;
+      for (const NodeId node : nodes) late += now.activity.nodes[index(node)].incoming.late_answers;
+      return late;
+    };
+    if (count(now.group.nodes) > 2 && replication_of(*now.group.kind) == StoreRole::Replication::none)
+      now.show(now.group, "{} answered too late", Ink::slow, count);
+  }
+
+  // Of optimistic locking, where a row's version is the number of its successful writes.
+  void show_conflicts(const Moment& now) const {
+    const NodeId row = now.group.nodes[0];
+    const std::int64_t conflicts = picture::diagrams::value_at(conflicts_, row, now.frame.event);
+    const run_file::ShownField* writes = now.frame.state.nodes[index(row)].field(name_id("version"));
+    if (conflicts == 0 || writes == nullptr) return;
+    const std::string wasted = phrase::count(conflicts, "conflict"), done = phrase::count(writes->value, "write");
+    put_first(now.content.nodes[index(row)], {Part::Type::bar,
+                                              {fmt::format("{}, {}", done, wasted), Ink::text},
+                                              0,
+                                              {{.colour = {Ink::good}, .share = static_cast<double>(writes->value)},
+                                               {.colour = {Ink::refusing}, .share = static_cast<double>(conflicts)}}});
+    now.say(fmt::format("Contention for {} has cost {} for {}, the last at {}", now.group.name, wasted, done,
+                        phrase::duration(writes->since.since_start())));
   }
 
   static void show_cache(const Moment& now) {
@@ -256,15 +293,15 @@ class PolicyCards final : public Contributor {
       now.show(now.group, "retries {}", Ink::undecided,
                [&](auto nodes) { return now.activity.between(nodes, link.to->nodes).retries; });
       const double factor = ratio_of(all.sent, all.sent - all.retries);
-      if (factor >= 1.7 && all.sent > all.retries)
+      // Retries at a replicated store search for its leader, which the store's own condition explains.
+      const bool is_news = replication_of(*link.to->kind) == StoreRole::Replication::none &&
+                           now.activity.count(calls::kAttempted, now.group.nodes) > 0;
+      if (is_news && factor >= 1.7 && all.sent > all.retries)
         now.say(fmt::format("Retries multiply the load on {} by {:.1f}", link.to->name, factor));
-      else
+      else if (is_news)
         now.say(fmt::format("{} retries the calls that {}", now.group.name,
                             all.endings.main_failure() == Ending::timeout ? "time out" : "fail"));
     }
-    if (all.late_answers > 2)
-      now.show(*link.to, "{} answered too late", Ink::slow,
-               [&](auto nodes) { return now.activity.between(now.group.nodes, nodes).late_answers; });
     if (reconfiguration_of(input_, now.group, now.frame.event) != nullptr) return;
     if (const std::int64_t times = policies.has("times") ? policies.integer("times") : 1; times > 1) {
       now.note({fmt::format("{} calls for each request", times), Ink::text});
@@ -289,8 +326,8 @@ class PolicyCards final : public Contributor {
     const std::string rule(link.call->policies.form("balance").name);
     if (rule == "own") return;
     const bool is_compared =
-        varied_below(input_.scenario, fmt::format("system.{}.calls.{}.", now.group.name, link.to->name))
-            .contains("balance");
+        std::ranges::count(varied_below(input_, fmt::format("system.{}.calls.{}.", now.group.name, link.to->name)),
+                           "balance") > 0;
     now.note({rule + " balancing"});
     now.say(fmt::format("{} spreads calls over {} by {} balancing", now.group.name, link.to->name, rule),
             input_.marks.faults().empty() && is_compared ? Condition::Rank::transition : Condition::Rank::steady);
@@ -320,6 +357,8 @@ class PolicyCards final : public Contributor {
   }
 
   const RunInput input_;
+  picture::RecordFeed feed_;
+  std::map<NodeId, picture::diagrams::Tally> conflicts_;
 };
 
 }  // namespace

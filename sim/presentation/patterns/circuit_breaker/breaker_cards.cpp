@@ -176,14 +176,21 @@ class BreakerCards final : public Contributor {
         views, {}, [](const BreakerView& view) { return std::pair(view.position(), view.failed + view.slow); });
     if (!link.is_declared && worst.is_closed() && worst.calls == 0) return;
     const bool is_subject = endpoint == kNoNode && is_small(input_.system);
+    const Activity& activity = input_.activity->at(frame);
+    // The breaker of a caller that has nothing to do stays as it was, and explains nothing.
+    const bool is_idle = !is_small(input_.system) && activity.count(calls::kAttempted, link.from->nodes) +
+                                                             activity.count(calls::kBreakerRefused, link.from->nodes) ==
+                                                         0;
     for_each_card(*link.from, frame, content, [&](Card& card, std::span<const NodeId> nodes) {
       const BreakerView& view =
           nodes.size() > 1 ? worst : *std::ranges::lower_bound(views, nodes[0], {}, &BreakerView::caller);
-      if (card.state.text == "breaker closed") card.state = {};
+      if (card.state.text.starts_with(is_small(input_.system) ? "breaker closed" : "breaker ")) card.state = {};
+      if (!is_small(input_.system)) return;
       if ((view.calls > 0 || view.phase.countsProbes) && (is_subject || !view.is_closed()))
         put_first(card, window_part(view, link.settings));
     });
 
+    if (is_idle) return;
     const auto alike = std::ranges::count(views, worst.position(), &BreakerView::position);
     LinkNote note{link.from->name, link.to->name, {{}, worst.ink()}, worst.position(), endpoint};
     if (alike < std::ssize(views)) {
@@ -196,9 +203,8 @@ class BreakerCards final : public Contributor {
 
     std::string what = predicate(worst, frame.time);
     if (!is_subject && worst.is_closed()) return;
-    const Activity& activity = input_.activity->at(frame);
-    if (worst.position() == LinkNote::Switch::open && activity.count(calls::kFellBack, link.from->nodes) > 0)
-      what = "is open, so calls get a fallback";
+    if (!worst.is_closed() && activity.count(calls::kFellBack, link.from->nodes) > 0)
+      what = fmt::format("is {}, so calls get a fallback", phrase::spaced(breaker_state_text(worst.phase.state)));
     if (what.empty() && is_ignoring_slowness(worst, link.settings))
       what = "stays closed: calls are slow but do not fail";
     // These rejections date from before the breaker let calls through again.

@@ -85,6 +85,8 @@ class FacadeCards {
       say_harm(route, frame.event, activity, content);
     }
     if (any_runs(frame, facade_.nodes)) say_progress(routes, frame.time, content);
+    if (in_transit > 0 && std::ranges::none_of(routes, has_drift))
+      say(content, Condition::Rank::transition, "Change capture keeps both sides in sync");
   }
 
  private:
@@ -171,7 +173,6 @@ class FacadeCards {
   static void show_service(const RouteView& route, const run_file::Frame& frame, Content& content) {
     std::vector<Part> parts;
     const auto warn = [&](std::string text) { parts.push_back({.label = {std::move(text), Ink::refusing}}); };
-    if (route.piece.isRollback && !route.piece.reason.empty()) warn(std::string(route.piece.reason));
     if (route.total.wrong > 0) warn(phrase::count(route.total.wrong, "wrong response"));
     if (has_drift(route)) warn(phrase::count(route.data.differing, "row") + " out of sync");
     if (route.is_backfilling())
@@ -197,16 +198,23 @@ class FacadeCards {
     const auto checks = route.lane.checks.last(kChecksShown, frame.event);
     if (checks.empty() || (route.stage() >= Stage::primary && !route.piece.isRollback)) return;
     const Record& last = checks.back().value;
-    if (!is_small(input_.system) && last.a != 2) return;
+    if ((!is_small(input_.system) || route.piece.isRollback) && last.a != 2) return;
     if (!runs(frame, last.node) || content.nodes[index(last.node)].parts.size() > 1) return;
     Part part{Part::Type::log};
     for (const auto& [event, check] : checks) {
       const auto& [verdict, ink] = kVerdicts[std::clamp<std::int64_t>(check.a, 0, 2)];
-      part.label.text = fmt::format("/{} check {} ({})", route.lane.name, verdict, phrase::count(check.c, "response"));
-      part.items.push_back(
-          {.colour = {ink}, .style = check.a == 0 ? Item::Style::pending : Item::Style::solid, .tip = part.label.text});
+      part.label.text = fmt::format("check of /{}: {}", route.lane.name, verdict);
+      part.items.push_back({.colour = {ink},
+                            .style = check.a == 0 ? Item::Style::pending : Item::Style::solid,
+                            .tip = fmt::format("{} on {}", verdict, phrase::count(check.c, "response"))});
     }
     content.nodes[index(last.node)].parts.push_back(std::move(part));
+    if (checks.size() == kChecksShown &&
+        std::ranges::all_of(checks, [](const auto& check) { return check.value.a == 0; }))
+      say(content, Condition::Rank::transition,
+          route.stage() == Stage::canary
+              ? fmt::format("The check is still undecided, with only {}", phrase::count(last.c, "response"))
+              : "The check stays undecided, so no user moves");
   }
 
   void show_shares(const RouteView& route, const Activity& activity, Content& content) const {
@@ -243,8 +251,13 @@ class FacadeCards {
     if (!has_drift(route)) return;
     if (const std::int64_t halves = route.lane.halfWritten.at(now); halves > 0)
       say(content, fault, phrase::count(halves, "dual write") + " reached only one system");
-    say(content, transition,
-        fmt::format("{} and {} disagree on {}", legacy_.name, name, phrase::count(route.data.differing, "row")));
+    std::string text =
+        fmt::format("{} and {} disagree on {}", legacy_.name, name, phrase::count(route.data.differing, "row"));
+    for (const GroupSpec* scanner : input_.system.linked_to(route.service, LinkType::calls))
+      if (activity.count(strangler::kDriftFound, scanner->nodes) > 2 &&
+          activity.count(strangler::kDriftMended, scanner->nodes) == 0)
+        text += fmt::format(", which {} does not repair", scanner->name);
+    say(content, transition, text);
   }
 
   // Empty if the route is at rest.
