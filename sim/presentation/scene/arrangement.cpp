@@ -78,12 +78,12 @@ class Annealer {
     double cost = evaluate(), least = cost;
     Arrangement best = present_;
     const std::size_t count = cells_.size(), work = (count + links_.size()) * (count + links_.size());
-    const std::size_t steps = std::min(40 * count * count, 20'000'000 / work);
+    const std::size_t steps = std::min(600 + 40 * count * count, 20'000'000 / work);
     for (std::size_t step = 0; step < steps; ++step) {
       const std::vector<Cell> before = cells_;
       change();
       const double left = 1 - static_cast<double>(step) / static_cast<double>(steps), tried = evaluate();
-      if (tried > cost + 4 * left * left * left * random_below(100) / 100) {
+      if (tried > cost + 5 * std::pow(left, 5) * random_below(100) / 100) {
         cells_ = before;
         continue;
       }
@@ -195,6 +195,8 @@ class Annealer {
       const double off_centre = areas[i].centre().y / room_.y - 0.5;
       untidiness += 0.3 * off_centre * off_centre + (i > 0 && order_[i] < order_[i - 1] ? 0.02 : 0);
     }
+    // Unlinked groups are there to be compared, side by side.
+    if (links_.empty()) untidiness -= cells_[order_.back()].column;
     present_.fits = excess < 0.01;
     present_.flaws = flaws;
     return flaws + untidiness + (present_.fits ? 0 : 10 + excess / 8);

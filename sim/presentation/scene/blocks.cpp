@@ -36,10 +36,12 @@ std::vector<Place> places_of(const SceneGroup& group, Unfolding unfolding, bool 
   return places;
 }
 
-void arrange_in_grid(Block& block, Vec2 card, double columns, double gutter) {
+void arrange_in_grid(Block& block, Vec2 card, double columns, Vec2 gap, bool by_column) {
+  const double run = by_column ? rows_for(block.places.size(), columns) : columns;
   for (std::size_t i = 0; i < block.places.size(); ++i) {
-    const double row = std::floor(static_cast<double>(i) / columns), column = static_cast<double>(i) - row * columns;
-    block.places[i].area = {column * (card.x + gutter), row * (card.y + kGridGap), card.x, card.y};
+    double row = std::floor(static_cast<double>(i) / run), column = static_cast<double>(i) - row * run;
+    if (by_column) std::swap(row, column);
+    block.places[i].area = {column * (card.x + gap.x), row * (card.y + gap.y), card.x, card.y};
   }
   block.is_column = columns == 1;
 }
@@ -131,19 +133,37 @@ Block BlockMaker::make(const SceneGroup& group, Unfolding unfolding, const Densi
   const auto stays_connected = [&](const Place& place) {
     return std::ranges::count(group.cut_off, place.nodes[0]) == 0;
   };
-  const bool suits_ring =
-      group.are_peers && group.set_size == 0 && survey_.groups.size() <= 3 && density.open_groups > 1;
+  // The sides of a partition stand apart, so that a straight wall divides them.
+  const auto rest = group.are_peers && group.set_size == 0
+                        ? std::stable_partition(places.begin(), places.end(), stays_connected)
+                        : places.end();
+  const bool suits_ring = group.are_peers && group.set_size == 0 && survey_.groups.size() <= 3 &&
+                          std::ranges::count(survey_.groups, true, &SceneGroup::are_peers) == 1 &&
+                          density.open_groups > 1;
   block.is_ring = !stacks && places.size() <= kRingNodesMax &&
                   (wish == "ring" ? density.open_groups > 1 : suits_ring && (wish.empty() || wish == "map"));
   if (block.is_ring) {
-    // The sides of a partition stand apart, so that a straight wall divides them.
-    const auto rest = std::stable_partition(places.begin(), places.end(), stays_connected);
     card.y = std::max(kCardHeightMin, std::min(card.y, std::floor((room.y - top - 12 - density.gap * 0.6) / 2)));
     const Vec2 gap{density.gap * (survey_.groups.size() == 1 && places.size() <= 4 ? 1.5 : 0.45),
                    std::clamp(room.y - top - 12 - 2 * card.y, 0.0, density.gap * 1.2)};
     const double left = arrange_in_ring({places.begin(), rest}, 0, card, gap);
     arrange_in_ring({rest, places.end()}, left + 20, card, gap);
     enclose(block, 12, top);
+    return block;
+  }
+  if (const auto rows = static_cast<double>(rest - places.begin());
+      rest != places.end() && rows <= 4 && (is_paired || (!stacks && survey_.groups.size() <= 3 && wish.empty()))) {
+    // One column on each side of the wall.
+    constexpr double kWallRoom = 34;
+    if (stacks)
+      card.x = std::min(card.x, std::floor((room.x - kWallRoom) / 2 - kGridGap));
+    else
+      card.y = std::max(kCardHeightMin, std::min(card.y, std::floor((room.y - top) / rows - kGridGap)));
+    for (auto place = places.begin(); place != places.end(); ++place) {
+      const auto row = static_cast<double>(place - (place < rest ? places.begin() : rest));
+      place->area = {place < rest ? 0 : card.x + kWallRoom, row * (card.y + (stacks ? 44 : kGridGap)), card.x, card.y};
+    }
+    enclose(block, kGridGap, top);
     return block;
   }
   const auto count = static_cast<double>(places.size());
@@ -157,7 +177,8 @@ Block BlockMaker::make(const SceneGroup& group, Unfolding unfolding, const Densi
   }
   // Data travels between the columns, or beside a single one.
   const double lane = group.moves_data && !stacks && density.open_groups > 1 ? 56 : 0;
-  arrange_in_grid(block, card, columns, kGridGap + lane);
+  arrange_in_grid(block, card, columns,
+                  {kGridGap + lane, stacks && (group.are_peers || group.moves_data) ? 48 : kGridGap}, wish == "map");
   enclose(block, kGridGap, top);
   if (columns == 1) block.area.width += lane;
   return block;

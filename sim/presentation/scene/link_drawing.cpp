@@ -137,7 +137,7 @@ void draw_line(const Drawing& drawing, const Line& line, const Polyline& way) {
   const bool is_within = line.is_within;
   const bool is_busy = line.rate > 0 && (!line.is_minor || is_within);
   const bool is_cut = is_walled(drawing.content, line.from.nodes, line.to.nodes);
-  const Ink ink = !is_busy ? Ink::quiet : line.is_failing() || is_cut ? Ink::refusing : Ink::serving;
+  const Ink ink = !is_busy ? Ink::quiet : line.failing > 0.1 * line.rate || is_cut ? Ink::refusing : Ink::serving;
   const double width =
       is_busy && !line.is_minor ? std::clamp(std::round(2 + 1.4 * std::log10(1 + line.rate)), 2.0, 7.0) : 1.4;
   const auto stroke = [&](const Polyline& part, bool is_live, bool is_last) {

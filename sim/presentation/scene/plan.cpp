@@ -52,7 +52,7 @@ class Planner {
     const double zoom = std::max(1.0, std::min(size.x / 1440, size.y / 540));
     for (Choice choice : kChoices) {
       choice.density.scale *= zoom;
-      if (choice.cost < least_) consider(choice, size);
+      if (choice.cost < least_ && (size.x >= 1000 || choice.density.scale < 1.2)) consider(choice, size);
     }
     while (std::isinf(least_)) consider({kOverflowing, 0}, size = size * 1.3);
     return std::move(best_);

@@ -104,7 +104,13 @@ Polyline Router::search(const Rect& from, const Rect& to, double length_min) con
 }
 
 Polyline Router::direct_way(const Rect& from, const Rect& to) const {
-  if (from.bottom() >= to.y && to.bottom() >= from.y) return way(from, to);
+  if (from.bottom() >= to.y && to.bottom() >= from.y) {
+    // A card that stands between the rows is reached through the lane between them.
+    if (from.y == to.y || std::abs(from.x - to.x) < 2 * from.width) return way(from, to);
+    const Rect &left = from.x < to.x ? from : to, &right = from.x < to.x ? to : from;
+    const Polyline bend = curve(port(left, {0, left.y < right.y ? 1.0 : -1.0}), port(right, {-1, 0}));
+    return length_hidden(bend) > 0 ? way(from, to) : from.x < to.x ? bend : Polyline(bend.rbegin(), bend.rend());
+  }
   const double down = from.y < to.y ? 1 : -1;
   const Vec2 lean{std::clamp((to.centre().x - from.centre().x) / 6, -from.width / 3, from.width / 3), 0};
   const Polyline straight{port(from, {0, down}).at + lean, port(to, {0, -down}).at - lean};

@@ -57,8 +57,11 @@ bool Sheet::try_label(const Polyline& way, const std::vector<std::string>& lines
   double width = 0;
   for (const std::string& one : lines) width = std::max(width, text_width(one, kStrong) + 2 * kPillPadding);
   const double height = kPillHeight + (kLineHeight - 2) * static_cast<double>(lines.size() - 1);
+  // Lines that run down beside other cards share their way, so their labels stand at their ends.
+  const Vec2 span = way.back() - way.front();
+  const double stretch = std::abs(span.y) > 3 * std::abs(span.x) + 160 ? 160 / std::abs(span.y) : 1;
   for (const double share : {0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2}) {
-    const auto [anchor, heading] = pose_at(way, share);
+    const auto [anchor, heading] = pose_at(way, 1 - stretch * (1 - share));
     const Vec2 aside = std::abs(heading.x) > 0.5 ? Vec2{0, -offset - height / 2} : Vec2{offset + width / 2, 0};
     for (const double side : {1.0, -1.0}) {
       const Vec2 centre = offset > 0 ? anchor + aside * side : anchor;
