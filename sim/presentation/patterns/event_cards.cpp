@@ -117,12 +117,14 @@ class EventCards final : public Contributor {
     const GroupSpec* source = group.linked(LinkType::reads);
     const std::string noun = source == nullptr ? "acknowledged write" : is_broker(*source->kind) ? "message" : "event";
     const std::string what = out.now == input_.file.last() ? counted(loss.count, noun) : noun + "s";
+    // The metrics count a consumer's loss only once it reads on.
+    const bool is_ahead = source != nullptr && !out.is_up(group.nodes) && out.now < input_.file.last();
     const bool is_member = std::ranges::binary_search(group.nodes, loss.node);
     out.show(group, [&](Nodes nodes, Card&) {
       if (is_member && !std::ranges::binary_search(nodes, loss.node)) return Parts{};
-      return Parts{{.label = {what + " lost", Ink::refusing}}};
+      return Parts{{.label = {is_ahead ? "will miss " + what : what + " lost", Ink::refusing}}};
     });
-    out.say_lost(group, fmt::format("{} has lost {}", group.name, what));
+    out.say_lost(group, fmt::format("{} {} {}", group.name, is_ahead ? "will miss" : "has lost", what));
   }
 
   const RunInput input_;
