@@ -80,7 +80,8 @@ void show_server(const CardInput& input, const CardGroup& group, const ServerLoa
   if (load.is_overloaded()) card.parts.push_back(queue);
   const Endings& endings = load.incoming.endings;
   // A line to a whole group does not say which of its nodes fails.
-  if (group.nodes.size() > 1 && group.workers > 0 && load.incoming.arrived > 0 && endings.failing() > kNotableFailures)
+  if (group.nodes.size() > 1 && group.workers > 0 && !load.is_overloaded() && load.incoming.arrived > 0 &&
+      endings.failing() > kNotableFailures)
     card.parts.push_back({.label = {failure_text(input, endings), Ink::refusing}});
   if (load.workers > 0 && (load.is_overloaded() || 4 * load.busy_mean >= static_cast<double>(load.workers)))
     card.parts.push_back(workers_part(load, input.activity.is_sparse));
@@ -203,11 +204,16 @@ void add_server_load(const CardInput& input, Content& content) {
                                     fmt::format("{} is {} busy{}", group.name, phrase::percent(utilisation),
                                                 all.waiting > 0 ? ", so requests queue" : ""),
                                     group.name});
+    if (overloaded.size() > 2) {
+      overloaded = group.nodes;
+      waiting = all.waiting;
+    }
     if (!overloaded.empty())
-      content.conditions.push_back({Condition::Rank::fault,
-                                    fmt::format("{} {} for a worker at {}", phrase::count(waiting, "request"),
-                                                waiting == 1 ? "waits" : "wait", phrase::nodes(input.file, overloaded)),
-                                    group.name});
+      content.conditions.push_back(
+          {Condition::Rank::fault,
+           fmt::format("{} {} for a worker at {}", phrase::count(waiting, "request"), waiting == 1 ? "waits" : "wait",
+                       overloaded == group.nodes ? group.name : phrase::nodes(input.file, overloaded)),
+           group.name});
   }
 }
 
@@ -225,8 +231,10 @@ void add_client_requests(const CardInput& input, ActivityReader& reader, Content
       if (!input.runs(node)) continue;
       Card& card = content.nodes[index(node)];
       all_waiting += waiting[index(node)];
-      if (const Endings& own = input.activity.nodes[index(node)].endings;
-          group.nodes.size() > 1 && own.failed() > 4 && own.failed() == all.endings.failed())
+      const Endings& own = input.activity.nodes[index(node)].endings;
+      if (sentence.empty() && waiting[index(node)] > 10 && own.failed() == own.total())
+        sentence = fmt::format("Requests from {} get no answer", phrase::node(input.file, node));
+      if (group.nodes.size() > 1 && own.failed() > 4 && own.failed() == all.endings.failed())
         sentence = failing_sentence(own, " from " + phrase::node(input.file, node));
       if (!input.activity.is_sparse || group.nodes.size() > 1) {
         show_outcomes(input, client_activity(input, {&node, 1}), waiting[index(node)], card);

@@ -6,7 +6,7 @@
 #include "presentation/patterns/call_cards.h"
 #include "presentation/patterns/diagrams/timeline.h"
 #include "presentation/record_feed.h"
-#include "services/calls/call_events.h"
+#include "services/clients/client_events.h"
 #include "services/protocol/service_events.h"
 
 namespace orrery::scene {
@@ -33,7 +33,6 @@ constexpr RateSign kRateSigns[] = {
     {calls::kHedged, Ink::undecided, "hedges {}", "{} hedges {} of its calls with a second request"},
     {ambassador::kConnectFailed, Ink::refusing, "cannot connect, {}"},
     {ambassador::kConnectionOpened, Ink::slow, "handshakes {}", "{} pays a handshake for each new connection"},
-    {service::kRequestExpired, Ink::slow, "drops {} as expired"},
     {service::kLockAwaited, Ink::slow, "{} wait for a lock"},
     {strangler::kHalfWritten, Ink::refusing, "half-written {}"},
     {strangler::kEpochRefused, Ink::undecided, "fenced {}"},
@@ -82,14 +81,24 @@ double ratio_of(std::int64_t part, std::int64_t whole) {
 
 class PolicyCards final : public Contributor {
  public:
-  explicit PolicyCards(const RunInput& input) : input_(input), feed_(input.file, {Name("write_conflicted")}) {}
+  explicit PolicyCards(const RunInput& input)
+      : input_(input), feed_(input.file, {client::kRetried}, {RecordKind::ok}) {}
 
   void refresh() override {
-    feed_.read_all([&](const run_file::Event& event) { conflicts_[event.record.node].add(event.record.id); });
+    if (std::ranges::none_of(input_.system.groups(), contends)) return;
+    feed_.read_all([&](const run_file::Event& event) {
+      const Record& record = event.record;
+      const GroupSpec* group = input_.system.group_of(record.node);
+      if (group == nullptr) return;
+      if (record.kind == RecordKind::event) return retries_[group->name].add(record.id);
+      writes_[group->name].set(record.id, {writes_[group->name].latest().first + 1, record.time});
+    });
   }
 
   void add(const run_file::Frame& frame, Content& content) override {
     const Activity& activity = input_.activity->at(frame);
+    for (const GroupSpec& group : input_.system.groups())
+      if (any_runs(frame, group.nodes)) show_variant({group, frame, activity, content});
     for (const GroupSpec& group : input_.system.groups()) {
       if (!any_runs(frame, group.nodes)) continue;
       const Moment moment{group, frame, activity, content};
@@ -97,9 +106,8 @@ class PolicyCards final : public Contributor {
       show_compensations(moment);
       for (const RateSign& sign : kRateSigns) show_rate(moment, sign);
       show_late_answers(moment);
-      show_conflicts(moment);
+      show_contention(moment);
       show_cache(moment);
-      show_variant(moment);
       for (const Link& link : group.links)
         if (link.call != nullptr) show_calls(moment, link);
     }
@@ -134,6 +142,10 @@ class PolicyCards final : public Contributor {
   static void show_rate(const Moment& now, const RateSign& sign) {
     const auto count = [&](std::span<const NodeId> nodes) { return now.activity.count(sign.event, nodes); };
     if (count(now.group.nodes) == 0) return;
+    // A budget that denies the odd retry is not what holds the load down.
+    if (sign.event == calls::kBudgetRefused.name &&
+        10 * count(now.group.nodes) < now.activity.count(calls::kRetryAdmitted, now.group.nodes))
+      return;
     now.show(now.group, sign.label, sign.ink, count);
     if (!sign.sentence.empty())
       now.say(fmt::format(
@@ -151,13 +163,13 @@ class PolicyCards final : public Contributor {
                           phrase::duration(update->from.since_start())),
               is_refused ? Ink::refusing : Ink::good});
     now.say(now.group.name +
-                (is_refused ? " has rejected new call policies" : " runs with new call policies, without a restart"),
-            Condition::Rank::steady);
+            (is_refused ? " has rejected new call policies" : " runs with new call policies, without a restart"));
   }
 
   // What distinguishes this variant from the others is the cause that the scenario is about.
   void show_variant(const Moment& now) const {
     if (reconfiguration_of(input_, now.group, now.frame.event) != nullptr) return;
+    const bool is_tested = input_.marks.faults().empty() || !input_.marks.inForce(now.frame.event).empty();
     std::vector<Text> labels;
     const auto describe = [&](const ParameterValues& values, const std::string& prefix, const GroupSpec* target) {
       constexpr std::size_t kLengthMax = 44;
@@ -167,7 +179,7 @@ class PolicyCards final : public Contributor {
           labels.insert(labels.begin(), {fmt::format("no {}", policy->name), Ink::text});
           now.say(fmt::format("With no {}, {} {}", policy->name, now.group.name,
                               fmt::format(fmt::runtime(policy->absence), target->name)),
-                  input_.marks.faults().empty() ? Condition::Rank::transition : Condition::Rank::steady);
+                  is_tested ? Condition::Rank::transition : Condition::Rank::steady);
         } else if (key == "retry" && values.has("retry.max_attempts")) {
           labels.push_back({fmt::format("up to {} attempts", values.text("retry.max_attempts")), Ink::text});
         } else if (policy != std::end(kOptionalPolicies) && key == policy->key) {
@@ -224,20 +236,25 @@ class PolicyCards final : public Contributor {
       now.show(now.group, "{} answered too late", Ink::slow, count);
   }
 
-  // Of optimistic locking, where a row's version is the number of its successful writes.
-  void show_conflicts(const Moment& now) const {
-    const NodeId row = now.group.nodes[0];
-    const std::int64_t conflicts = picture::diagrams::value_at(conflicts_, row, now.frame.event);
-    const run_file::ShownField* writes = now.frame.state.nodes[index(row)].field(name_id("version"));
-    if (conflicts == 0 || writes == nullptr) return;
-    const std::string wasted = phrase::count(conflicts, "conflict"), done = phrase::count(writes->value, "write");
-    put_first(now.content.nodes[index(row)], {Part::Type::bar,
-                                              {fmt::format("{}, {}", done, wasted), Ink::text},
-                                              0,
-                                              {{.colour = {Ink::good}, .share = static_cast<double>(writes->value)},
-                                               {.colour = {Ink::refusing}, .share = static_cast<double>(conflicts)}}});
-    now.say(fmt::format("Contention for {} has cost {} for {}, the last at {}", now.group.name, wasted, done,
-                        phrase::duration(writes->since.since_start())));
+  static bool contends(const GroupSpec& group) {
+    return group.kind->pattern == "optimistic-locking" && group.kind->has_operations;
+  }
+
+  // Each writer has one update to make, so totals say more than rates.
+  void show_contention(const Moment& now) const {
+    if (!contends(now.group)) return;
+    const std::int64_t retries = picture::diagrams::value_at(retries_, now.group.name, now.frame.event);
+    const auto [done, last] = picture::diagrams::value_at(writes_, now.group.name, now.frame.event);
+    const std::int64_t writers = std::ssize(now.group.nodes);
+    if (writers == 1 || retries < 2) return;
+    Card& card = now.content.groups[now.group.name];
+    put_first(card, {.label = {fmt::format("{} retries so far", retries), Ink::undecided}});
+    put_first(card,
+              {Part::Type::gauge, {fmt::format("{} of {} have written", done, writers)}, ratio_of(done, writers)});
+    now.say(done < writers ? fmt::format("Writers contend for one row: {} of {} have written, after {} retries", done,
+                                         writers, retries)
+                           : fmt::format("{} writers contended for one row, and needed {} retries and {}", writers,
+                                         retries, phrase::duration(last.since_start())));
   }
 
   static void show_cache(const Moment& now) {
@@ -358,7 +375,9 @@ class PolicyCards final : public Contributor {
 
   const RunInput input_;
   picture::RecordFeed feed_;
-  std::map<NodeId, picture::diagrams::Tally> conflicts_;
+  // By group; the writes with the time of the last.
+  std::map<std::string, picture::diagrams::Tally> retries_;
+  std::map<std::string, picture::diagrams::Timeline<std::pair<std::int64_t, Instant>>> writes_;
 };
 
 }  // namespace
