@@ -29,7 +29,7 @@ class SvgTest(ProgramTest):
             texts = [text.text or "" for text in root.iter(SVG + "text")]
             self.assertLessEqual({"server-1", "server-2", "server-3"}, set(texts))
             self.assertEqual(sum(text.split(",")[0] == "leader" for text in texts), leaders)
-            self.assertEqual(root.findtext(SVG + "desc", "").count(": leader"), leaders)
+            self.assertEqual(root.findtext(SVG + "desc", "").count(": leader, term"), leaders)
             self.assertGreaterEqual(min(float(text.attrib["font-size"]) for text in root.iter(SVG + "text")), 12)
 
     def test_another_run_is_a_dashed_line(self) -> None:
