@@ -224,11 +224,11 @@ steps:
       to date, so every new leader has all committed entries.
 
   - title: The leader is cut off
-    stop: stranded
+    stop: { at: stranded, minus: 20us }
     highlight: { nodes: "{old-leader.node}" }
     say: >-
       A partition separates {old-leader.node} from the other servers, but not from the client. It still believes that it
-      leads, and appends the client's write.
+      leads, and will append the write that is on its way.
     ask:
       question: Does {old-leader.node} commit this write?
       context: >-

@@ -110,7 +110,7 @@ steps:
       explanation: >-
         Requests arrive faster than the server finishes them, so its queue fills and only {success_rate of client}
         succeed. A bigger machine helps until there is no bigger one.
-    notes: Have the class convert both times into requests per second. Each dot on the server's card is a waiting request.
+    notes: Have the class convert both times into requests per second. Each filled dot on the server's card is a waiting request.
 
   - title: From a key to a chunk
     run: modulo
@@ -209,7 +209,7 @@ steps:
 
   - title: Moving data while it is in use
     run: busy
-    from: before-join
+    from: { at: write-in-copy, minus: 100ms }
     stop: { at: write-in-copy, minus: 10ms }
     say: Go back to the first move. Chunk {move.a} is being copied from {copying.node} to {copying.peer}, which takes time.
     ask:

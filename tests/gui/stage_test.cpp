@@ -156,6 +156,14 @@ TEST_CASE("the stage paints, describes and explains the crash of a leader") {
   CHECK(causes.back().event.record.node == on.node("server-4"));
   CHECK(std::ranges::count_if(causes, [&](const auto& one) { return on.draws(one.event.record.id); }) >= 2);
 
+  // In slow motion, a voter's card says why it has not answered yet.
+  on.playback.setSlowMotion(slowMotionOf(on.session->file(), on.scenario.show));
+  CHECK(std::ranges::any_of(causes, [&](const auto& one) {
+    on.session->seek(one.event.record.time + 1_us);
+    return on.stage.textEquivalent().contains("syncing to disk");
+  }));
+  on.session->seek(Instant::at(2500_ms));
+
   on.click(on.title("server-2"));
   on.choose("End the fault");
   CHECK_THAT(on.injected, Catch::Contains("heal: server-2"));
@@ -282,8 +290,9 @@ TEST_CASE("what a scenario hides is not drawn until it is asked for") {
   const test::TemporaryFolder folder;
   OnStage on(folder.write("hidden.yaml", R"(
 orrery: 1
+title: A hidden client
 run_for: 1s
-system: { client: { kind: client, calls: { web: {} } }, web: { kind: service } }
+system: { client: { kind: client, calls: { web: { timeout: 1s } } }, web: { kind: service } }
 show: { hide: [client] }
 )"),
              500_ms);

@@ -40,6 +40,7 @@ picture::Diagram SceneCanvas::drawStage(QSizeF size) const {
   scene::Scene& stage = run_->stage();
   scene::Content content = stage.reader().at(session.frame());
   scene::Overlay overlay{.names_messages = isAtStop_ || isSlow_};
+  overlay.names_all = true;
   if (isAtStop_ && session.time() > Instant::start()) {
     // A message that has just arrived stays visible.
     run_file::FrameReader frames(session.file());

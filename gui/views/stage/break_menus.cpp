@@ -35,7 +35,8 @@ std::optional<RecordId> latestChangeOf(NodeId node, const Marks& marks, const ru
   for (const FaultSpan* fault : marks.inForce(now))
     if (std::ranges::count(fault->hit, node) > 0) latest = std::max(latest, fault->began);
   if (latest != RecordId{}) return latest;
-  for (const run_file::ShownField& field : frame.state.nodes[index(node)].fields) latest = std::max(latest, field.event);
+  for (const run_file::ShownField& field : frame.state.nodes[index(node)].fields)
+    latest = std::max(latest, field.event);
   return latest == RecordId{} ? std::nullopt : std::optional(latest);
 }
 
@@ -174,7 +175,8 @@ QMenu& BreakMenus::addFaults(ActionCard& card, const std::vector<Break>& all, qs
 QAction* BreakMenus::makeDurationChooser(ActionCard& card) {
   auto* menu = new QMenu(&card);
   auto* choices = new QActionGroup(menu);
-  const std::optional<Duration> lengths[] = {whileOf(lasts() / 2), whileOf(lasts() * 3), lasts(), whileOf(lasts() * 13), {}};
+  const std::optional<Duration> lengths[] = {
+      whileOf(lasts() / 2), whileOf(lasts() * 3), lasts(), whileOf(lasts() * 13), {}};
   for (const std::optional<Duration>& length : lengths) {
     const QString text = length ? tr("for %1").arg(qt(exact_text(*length))) : tr("until the run ends");
     QAction* choice = choices->addAction(menu->addAction(text, this, [this, menu, length, text] {
@@ -283,7 +285,8 @@ void BreakMenus::add(QMenu& menu, const std::vector<Break>& all) {
   for (const Break& one : all) {
     QAction* action = menu.addAction(one.title);
     action->setToolTip(qt(one.faults.front()));
-    connect(action, &QAction::triggered, this, [this, one, at = now()] { emit wanted(lastingFor(one, duration_), at); });
+    connect(action, &QAction::triggered, this,
+            [this, one, at = now()] { emit wanted(lastingFor(one, duration_), at); });
   }
 }
 

@@ -5,6 +5,7 @@
 
 #include <QPaintEngine>
 
+#include "presenters/playback.h"
 #include "presenters/run_session.h"
 #include "views/common/look.h"
 
@@ -21,8 +22,8 @@ std::optional<Hop> hopOfMessage(const run_file::RunFile& file, const Record& rec
              .text = std::string(file.name(record.name))};
 }
 
-ScenePane::ScenePane(RunSession& session, std::function<scene::Overlay()> overlay)
-    : session_(session), overlay_(std::move(overlay)), scene_(session.file()) {}
+ScenePane::ScenePane(RunSession& session, const Playback& playback, std::function<scene::Overlay()> overlay)
+    : session_(session), playback_(playback), overlay_(std::move(overlay)), scene_(session.file()) {}
 
 void ScenePane::invalidate() {
   isSourceStale_ = true;
@@ -34,6 +35,11 @@ const scene::Content& ScenePane::content() {
   if (moment_ == now) return content_;
   if (std::exchange(isSourceStale_, false)) scene_.refresh();
   content_ = scene_.reader().at(session_.frame());
+  for (const FollowedWait& wait : playback_.waits()) {
+    std::vector<scene::Part>& parts = content_.nodes[index(wait.node)].parts;
+    const char* activity = wait.what == FollowedWait::For::disk ? "syncing to disk" : "processing";
+    parts.insert(parts.begin(), scene::Part{.label = {activity, picture::Ink::text}});
+  }
   moment_ = now;
   redraw();
   return content_;

@@ -9,6 +9,7 @@
 
 namespace orrery::gui {
 
+class Playback;
 class RunSession;
 
 // Nothing if the Record is not the delivery or loss of a message.
@@ -17,8 +18,8 @@ std::optional<Hop> hopOfMessage(const run_file::RunFile& file, const Record& rec
 // Members that read the scene may throw SqliteError.
 class ScenePane {
  public:
-  // The session must outlive this. `overlay` is called whenever the scene is drawn.
-  ScenePane(RunSession& session, std::function<scene::Overlay()> overlay);
+  // The session and the playback must outlive this. `overlay` is called whenever the scene is drawn.
+  ScenePane(RunSession& session, const Playback& playback, std::function<scene::Overlay()> overlay);
 
   scene::Scene& scene() { return scene_; }
   const scene::Content& content();
@@ -55,6 +56,7 @@ class ScenePane {
   QPointF corner();
 
   RunSession& session_;
+  const Playback& playback_;
   std::function<scene::Overlay()> overlay_;
   scene::Scene scene_;
   scene::View view_;

@@ -26,7 +26,7 @@ Stage::Stage(RunSession& session, const Marks& marks, Playback& playback, const 
       session_(session),
       marks_(marks),
       playback_(playback),
-      pane_(session, [this] { return overlay(); }),
+      pane_(session, playback, [this] { return overlay(); }),
       diagrams_(session) {
   setAttribute(Qt::WA_OpaquePaintEvent);
   setMouseTracking(true);
@@ -94,7 +94,14 @@ QString Stage::textEquivalent() const {
 scene::Overlay Stage::overlay() const {
   // Faster than a tenth of real time, a message is gone before its name can be read.
   const Rate realTime = Playback::rates()[static_cast<std::size_t>(Playback::stepOfLife())];
-  scene::Overlay made{!playback_.isPlaying() || playback_.effectiveRate() * 10 <= realTime, session_.selectedNode()};
+  const bool isSlow = playback_.effectiveRate() * 10 <= realTime;
+  // Single-stepping pauses half way from an event to the arrival of a message.
+  const auto last = session_.file().event(session_.event());
+  const auto isHalfWay = [&](const run_file::MessageUnderWay& one) {
+    return last && last->record.time + (one.arrives - last->record.time) / 2 == session_.time();
+  };
+  scene::Overlay made{.names_messages = isSlow || !playback_.isPlaying(), .selected = session_.selectedNode()};
+  made.names_all = isSlow || (!playback_.isPlaying() && std::ranges::any_of(session_.frame().messages, isHalfWay));
   if (followed_ != nullptr) {
     made.hops = followed_->trace().hops;
     made.hops.resize(followed_->begun());
@@ -114,7 +121,8 @@ void Stage::paintCut(QPainter& painter, const Divider& line) {
   if (line.from == line.to) return;
   const Vec2 along = (line.to - line.from) * ((width() + height()) / norm(line.to - line.from));
   const auto at = [&](double ahead, double aside) {
-    return picture::Point{line.from.x + along.x * ahead - along.y * aside, line.from.y + along.y * ahead + along.x * aside};
+    return picture::Point{line.from.x + along.x * ahead - along.y * aside,
+                          line.from.y + along.y * ahead + along.x * aside};
   };
   const picture::Shape cut[] = {{.form = picture::Form::series,
                                  .points = {at(-1, 0), at(1, 0), at(1, 1), at(-1, 1)},

@@ -213,6 +213,7 @@ void MainWindow::exploreLesson() {
   room_->session().setCovered(time < room_->session().reached());
   room_->stage().showDiagram(scene->diagram.empty() ? DiagramPane::kNone : scene->diagram);
   if (!scene->panel.empty()) room_->bringToFront(qt(scene->panel));
+  room_->stage().setFocus();
   // The scenario's story tells what is going to happen.
   const LessonScript& script = lesson_->script();
   if (script.isOpen() && script.step().type == lesson::StepType::ask) room_->setNarrationHidden(true);
