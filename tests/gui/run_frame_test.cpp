@@ -1,4 +1,5 @@
 // The frame around the stage: its proportions, its drawers, and the variants in the background.
+#include <sys/wait.h>
 #include <csignal>
 
 #include <QMenuBar>
@@ -52,7 +53,7 @@ title: Two loads
 run_for: 2s
 system:
   shop: { kind: service }
-  user: { kind: client, calls: shop, arrivals: constant rate=10/s }
+  user: { kind: client, calls: { shop: { timeout: 1s } }, arrivals: constant rate=10/s }
 variants:
   - { id: light, title: A light load on the shop }
   - { id: heavy, title: A heavy load on the shop, set: { system.user.arrivals: constant rate=30/s } }
@@ -127,6 +128,7 @@ TEST_CASE("panels exist only while the details are open, share the timeline's ax
   const int chosen = rows()->sizes().last();
   one.window.showGallery();
   one.run({"circuit-breaker/first-trip", 1, {}, {}});
+  test::letPass(1);
   CHECK(one.room().sight().panel == "breaker");
   CHECK(std::abs(rows()->sizes().last() - chosen) <= 2);
   one.press(Qt::Key_1);
@@ -141,7 +143,7 @@ TEST_CASE("the other variants run in the background, for their lines and the clo
   CHECK(one.room().branches().count() == 1);
   const scene::Claim dashed = one.room().claims().all().back();
   one.press(Qt::Key_End);
-  CHECK_THAT(one.headline(), Catch::Contains("Light has 20, heavy has 60."));
+  CHECK_THAT(one.headline(), Catch::Contains("Light has 19, heavy has 59."));
 
   one.opened.clear();
   one.click("A heavy load on the shop");
@@ -158,6 +160,34 @@ TEST_CASE("the other variants run in the background, for their lines and the clo
   const Pill* dropDown = one.button("A light load on the shop");
   REQUIRE(dropDown != nullptr);
   CHECK(dropDown->menu()->actions().size() == 2);
+}
+
+TEST_CASE("leaving a run stops the variant in the background") {
+  Laptop one;
+  one.window.runVariants();
+  RunOrder order = twoLoads();
+  order.draft.replace("rate=30/s", "rate=1000/s, run_for: 10h");
+  one.window.runScenario(order);
+  REQUIRE(test::comes(one.opened));
+  // waitid() fails once this process has no children.
+  const auto hasChild = [] {
+    siginfo_t child{};
+    return ::waitid(P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT | __WALL) == 0;
+  };
+  REQUIRE(
+      QTest::qWaitFor([&] { return one.room().claims().status() == "Running variant 2 of 2…"; }, test::kPatienceMs));
+  CHECK(hasChild());
+  one.window.showGallery();
+  CHECK_FALSE(hasChild());
+}
+
+TEST_CASE("the details skip a panel that has nothing to show") {
+  const test::MadeRun run("composed/shop", {"--variant", "quiet-day", "--until", "1s"});
+  const auto session = run.session();
+  PanelTabs tabs(*session, Panel::Place::belowStage, nullptr);
+  tabs.setOpen(true);
+  CHECK(tabs.ids().first() == "breaker");
+  CHECK(tabs.shown() == "ambassador");
 }
 
 TEST_CASE("a variant that cannot run is reported, and the next one still gets its line") {

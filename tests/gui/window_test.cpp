@@ -277,15 +277,18 @@ TEST_CASE(
 TEST_CASE(
     "the knobs stay scrolled in the next run, the same seed is no new run, and another scenario has its own panel") {
   GalleryWindow one;
-  one.window.resize(1200, 440);
+  one.window.resize(4200, 380);
   one.window.runScenario({"leader-election/leader-crash", 1, {}, {}});
   REQUIRE(test::comes(one.opened));
+  Look::instance().setTextScale(3);
   one.press(Qt::Key_D, Qt::ShiftModifier);
   one.press(Qt::Key_K, Qt::ShiftModifier);
   const auto knobs = [&] { return one.window.room()->findChild<KnobPanel*>(); };
   const auto bar = [&] { return knobs()->verticalScrollBar(); };
-  REQUIRE(QTest::qWaitFor([&] { return bar()->maximum() > 40; }, test::kPatienceMs));
-  bar()->setValue(40);
+  REQUIRE(one.settles());
+  test::letPass(20);
+  REQUIRE(bar()->maximum() > 10);
+  bar()->setValue(10);
   const auto lines = knobs()->findChildren<QLineEdit*>();
   QLineEdit* seed = *std::ranges::find(lines, QString("Seed"), &QWidget::accessibleName);
   const QSignalSpy wanted(knobs(), &KnobPanel::runWanted);
@@ -295,12 +298,15 @@ TEST_CASE(
   one.opened.clear();
   QTest::keyClick(seed, Qt::Key_Return);
   REQUIRE(test::comes(one.opened));
-  CHECK(QTest::qWaitFor([&] { return bar()->value() == 40; }, test::kPatienceMs));
+  CHECK(QTest::qWaitFor([&] { return bar()->value() == 10; }, test::kPatienceMs));
 
   one.opened.clear();
   one.window.runScenario({"circuit-breaker/first-trip", 1, {}, {}});
   REQUIRE(test::comes(one.opened));
+  REQUIRE(one.settles());
   CHECK(one.window.room()->sight().panel == "breaker");
+  Look::instance().setTextScale(1);
+  QSettings().clear();
 }
 
 TEST_CASE("a menu that has nothing in it cannot be opened") {

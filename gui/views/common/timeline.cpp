@@ -76,6 +76,8 @@ picture::Diagram Timeline::draw() const try {
   picture::Diagram drawn =
       scene::draw_timeline(session_.file(), marks_, claims_.all(),
                            {shown.span(), shown.width(), height() / scale, session_.time(), session_.seenUntil()});
+  // Otherwise shapeAt() would find a label in place of the fault beneath it.
+  for (picture::Shape& shape : drawn.shapes) shape.subject = {};
   const auto shade = [&](Instant from, Instant to, picture::Colour colour, const std::string& tip) {
     drawn.shapes.insert(drawn.shapes.begin(),
                         picture::Shape{.points = {{std::clamp(shown.xOf(from), 0.0, shown.width()), 0},

@@ -70,6 +70,11 @@ void TopBar::setVariants(const std::vector<Variant>& variants, const std::string
   }
 }
 
+void TopBar::setVerdict(Pill* verdict) {
+  verdict->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+  static_cast<QBoxLayout*>(layout())->insertWidget(layout()->indexOf(buttons_), verdict);
+}
+
 void TopBar::addButton(Pill* button) { buttons_->layout()->addWidget(button); }
 
 void TopBar::setMenus(const QList<QAction*>& menus) {
@@ -90,8 +95,8 @@ void TopBar::setPresenting(bool presenting) {
 void TopBar::fitVariants() {
   constexpr int kGaps = 66;
   int room = width() - kGaps;
-  for (const QWidget* part : std::initializer_list<QWidget*>{back_, title_, buttons_, menu_})
-    if (part->isVisibleTo(this)) room -= part->sizeHint().width();
+  for (const QWidget* part : findChildren<QWidget*>(Qt::FindDirectChildrenOnly))
+    if (part != pills_ && part != dropDown_ && part->isVisibleTo(this)) room -= part->sizeHint().width();
   const bool hasPills = dropDown_->menu()->isEmpty() || pills_->sizeHint().width() <= room;
   pills_->setVisible(hasPills);
   dropDown_->setVisible(!hasPills);

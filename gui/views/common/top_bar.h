@@ -17,10 +17,11 @@ class TopBar final : public QWidget {
   void setTitle(const QString& title);
   // As pills if they fit beside the whole title, otherwise as a drop-down. Call it once.
   void setVariants(const std::vector<Variant>& variants, const std::string& current);
+  void setVerdict(Pill* verdict);
   void addButton(Pill* button);
   // The actions of a menu bar. Their Alt keys work while this bar is shown.
   void setMenus(const QList<QAction*>& menus);
-  // Leaves only the title and the variants.
+  // Leaves only the title, the variants and the verdict.
   void setPresenting(bool presenting);
 
  signals:

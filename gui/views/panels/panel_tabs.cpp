@@ -33,7 +33,13 @@ PanelTabs::PanelTabs(RunSession& session, Panel::Place place, QWidget* parent) :
   closer->setAccessibleName(tr("Close the panels"));
   setCornerWidget(closer);
   connect(closer, &Pill::clicked, this, &PanelTabs::closeWanted);
-  connect(this, &QTabWidget::currentChanged, this, &PanelTabs::makeCurrent);
+  connect(this, &QTabWidget::currentChanged, this, [this] {
+    isChosen_ = true;
+    makeCurrent();
+  });
+  connect(&session_, &RunSession::grew, this, [this] {
+    if (!isHidden() && !session_.isRecording()) chooseByContent();
+  });
   followLook(*this, [this] {
     const Look& look = Look::instance();
     tabBar()->setStyleSheet(
@@ -60,10 +66,17 @@ bool PanelTabs::choose(const QString& id) {
   return true;
 }
 
+// While the run is being recorded, the choice is provisional.
+void PanelTabs::chooseByContent() {
+  if (isChosen_) return;
+  for (const Panel* panel : panels_)
+    if ((!panel->hasContent || panel->hasContent(session_)) && choose(panel->id)) break;
+  isChosen_ = !session_.isRecording();
+}
+
 void PanelTabs::setOpen(bool open) {
   if (open != isHidden()) return;
-  for (const Panel* panel : panels_)
-    if (open && !isChosen_ && (!panel->hasContent || panel->hasContent(session_))) choose(panel->id);
+  if (open) chooseByContent();
   setVisible(open);
   for (int tab = 0; tab < count() && !open; ++tab) delete widget(tab)->focusProxy();
   makeCurrent();

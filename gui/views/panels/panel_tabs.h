@@ -29,6 +29,7 @@ class PanelTabs final : public QTabWidget {
   void closeWanted();
 
  private:
+  void chooseByContent();
   void makeCurrent();
 
   RunSession& session_;

@@ -9,9 +9,11 @@
 
 #include "models/branch_scenario.h"
 #include "models/gallery_model.h"
+#include "models/qt_text.h"
 #include "models/save_file.h"
 #include "presenters/branches.h"
 #include "presenters/lesson_export.h"
+#include "run_file/closing.h"
 #include "scenario/loader.h"
 #include "views/common/failure_note.h"
 #include "views/common/later.h"
@@ -208,7 +210,10 @@ void MainWindow::compare(int a, int b) {
   leaveComparison();
   // Two variants by their names, otherwise what was done.
   const bool areVariants = branches_->order(a).variant != branches_->order(b).variant;
+  const auto scenario = run_file::scenario_of(room_->session().file());
   const auto nameOf = [&](int branch) {
+    for (const Variant& variant : areVariants && scenario ? scenario->variants : std::vector<Variant>())
+      if (qt(variant.id) == branches_->order(branch).variant && !variant.title.empty()) return qt(variant.title);
     return areVariants ? branches_->order(branch).variant : branches_->name(branch);
   };
   compareRoom_ = new CompareRoom(*std::move(comparison), nameOf(a), nameOf(b), this);

@@ -146,7 +146,7 @@ class RunRoom final : public QWidget {
   void breakIt(const Break& what, Instant at);
   void branchWith(const QStringList& overrides, const QString& name, Instant at);
   void setDetailsOpen(bool below, bool beside);
-  // As the user left them, or in a presentation as `show.picture` says.
+  // As the user left them, or closed in a presentation; with the panel that `show.picture` names.
   void restoreDetails();
   // Gives each open drawer its size, and the stage the rest.
   void arrange();
@@ -159,7 +159,7 @@ class RunRoom final : public QWidget {
   void goOn();
   void toggleBlank();
   void readOn();
-  // What the sentence above the stage tells of where it tells of this very moment; otherwise the event at hand.
+  // The narrated event of this very moment; otherwise the event at hand.
   RecordId eventTold() const;
   void savePicture();
   // The stage under the sentence that is told.

@@ -107,7 +107,7 @@ void RunRoom::makeTopBar() {
   auto* verdict = new VerdictButton(*session_, scenario_, bar_);
   verdict->setToolTip(verdict_->toolTip());
   connect(verdict, &Pill::clicked, verdict_, &QAction::trigger);
-  bar_->addButton(verdict);
+  bar_->setVerdict(verdict);
   for (QAction* drawer : drawerActions_.first(2)) bar_->addButton(new Pill(drawer, Pill::Style::flat, bar_));
   editButton_ = new Pill(tr("Edit"), Pill::Style::flat, bar_);
   editButton_->setToolTip(tr("Show or hide the scenario editor (E)"));
@@ -266,6 +266,8 @@ void RunRoom::showDrawer(Drawer drawer) {
 }
 
 void RunRoom::introduce() {
+  // After the nodes have started, so that their cards have content.
+  session_->seek(Instant::start());
   if (isPresenting_ || hideNarration_->isChecked() || session_->file().head().story.empty()) return;
   showDrawer(Drawer::story);
   isIntroducing_ = true;
@@ -304,6 +306,8 @@ void RunRoom::placeEditor(QWidget* editor, int width) {
 
 void RunRoom::arrange() {
   transport_->setCompact(height() < scaledPixels(below_->isHidden() ? 720 : 900));
+  // A splitter scales the sizes that it is given to the size that it has.
+  layout()->activate();
   const auto sizeOf = [](const QWidget* drawer, const char* setting, int usual) {
     const int chosen = scaledPixels(QSettings().value(setting).toDouble());
     return drawer->isHidden() ? 0 : chosen > 0 ? chosen : usual;
@@ -311,7 +315,7 @@ void RunRoom::arrange() {
   const int panels = sizeOf(below_, kBelowHeight, height() * 3 / 10);
   rows_->setSizes({std::max(1, height() - bar_->height() - transport_->height() - panels), panels});
 
-  const int usual = std::clamp(width() / 4, scaledPixels(320), scaledPixels(480));
+  const int usual = std::clamp(width() * 3 / 10, scaledPixels(340), scaledPixels(520));
   QList<int> widths{sizeOf(drawers_, kDrawerWidth, usual), sizeOf(beside_, kBesideWidth, usual)};
   int rest = width() - widths[0] - widths[1];
   if (editor_ != nullptr) {
