@@ -85,7 +85,7 @@ TEST_CASE("a click on a message selects its arrival, and the diagram says in wor
   const RecordId reply = vote.record.cause;
   const Record arrival = session->file().event(reply)->record;
   const double x = view.axis().xOf(Instant::nanoseconds((arrival.a + arrival.time.nanoseconds()) / 2));
-  const double row = (view.viewport()->height() - view.rulerHeight()) / 5.0;
+  const double row = (view.viewport()->height() - view.rulerHeight()) / 8.0;
   const double y = (static_cast<double>(index(arrival.node) + index(arrival.peer)) / 2 + 0.5) * row;
   QTest::mouseClick(view.viewport(), Qt::LeftButton, {},
                     QPoint(view.gutterWidth() + qRound(x), view.rulerHeight() + qRound(y)));

@@ -277,8 +277,8 @@ TEST_CASE(
 TEST_CASE(
     "the knobs stay scrolled in the next run, the same seed is no new run, and another scenario has its own panel") {
   GalleryWindow one;
-  one.window.resize(4200, 380);
-  one.window.runScenario({"leader-election/leader-crash", 1, {}, {}});
+  one.window.setFixedSize(4200, 900);
+  one.window.runScenario({"circuit-breaker/first-trip", 1, {}, {}});
   REQUIRE(test::comes(one.opened));
   Look::instance().setTextScale(3);
   one.press(Qt::Key_D, Qt::ShiftModifier);
@@ -301,10 +301,10 @@ TEST_CASE(
   CHECK(QTest::qWaitFor([&] { return bar()->value() == 10; }, test::kPatienceMs));
 
   one.opened.clear();
-  one.window.runScenario({"circuit-breaker/first-trip", 1, {}, {}});
+  one.window.runScenario({"leader-election/first-election", 1, {}, {}});
   REQUIRE(test::comes(one.opened));
   REQUIRE(one.settles());
-  CHECK(one.window.room()->sight().panel == "breaker");
+  CHECK(one.window.room()->sight().panel == "spacetime");
   Look::instance().setTextScale(1);
   QSettings().clear();
 }

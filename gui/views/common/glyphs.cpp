@@ -81,7 +81,7 @@ QColor bandInk(double share) {
   const Look& look = Look::instance();
   // The tone that is made for text on light is dark, too, on a dark panel.
   QColor ink = look.isDark() ? look.of(Standing::serving) : look.of(Tone::serving);
-  ink.setAlphaF(static_cast<float>(0.28 + 0.32 * share));
+  ink.setAlphaF(static_cast<float>(0.3 + 0.42 * share));
   return ink;
 }
 

@@ -306,8 +306,6 @@ void RunRoom::placeEditor(QWidget* editor, int width) {
 
 void RunRoom::arrange() {
   transport_->setCompact(height() < scaledPixels(below_->isHidden() ? 720 : 900));
-  // A splitter scales the sizes that it is given to the size that it has.
-  layout()->activate();
   const auto sizeOf = [](const QWidget* drawer, const char* setting, int usual) {
     const int chosen = scaledPixels(QSettings().value(setting).toDouble());
     return drawer->isHidden() ? 0 : chosen > 0 ? chosen : usual;
@@ -315,8 +313,10 @@ void RunRoom::arrange() {
   const int panels = sizeOf(below_, kBelowHeight, height() * 3 / 10);
   rows_->setSizes({std::max(1, height() - bar_->height() - transport_->height() - panels), panels});
 
-  const int usual = std::clamp(width() * 3 / 10, scaledPixels(340), scaledPixels(520));
-  QList<int> widths{sizeOf(drawers_, kDrawerWidth, usual), sizeOf(beside_, kBesideWidth, usual)};
+  const auto share = [this](int percent) {
+    return std::clamp(width() * percent / 100, scaledPixels(340), scaledPixels(520));
+  };
+  QList<int> widths{sizeOf(drawers_, kDrawerWidth, share(30)), sizeOf(beside_, kBesideWidth, share(25))};
   int rest = width() - widths[0] - widths[1];
   if (editor_ != nullptr) {
     const int wished = std::min(std::max(editor_->sizeHint().width(), width() / 3), rest / 2);
