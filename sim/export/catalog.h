@@ -16,11 +16,14 @@ struct NamedRunFormat {
   std::size_t event_limit = 0;  // the most events that its viewer can show; 0: any number
 };
 
-inline constexpr NamedRunFormat kRunFormats[] = {
-    {RunFormat::html, "html", 5'000'000},  // a page of about 100 MB
-    {RunFormat::shiviz, "shiviz", 50'000}, {RunFormat::perfetto, "perfetto"}, {RunFormat::edn, "edn"},
-    {RunFormat::jsonl, "jsonl"},           {RunFormat::csv, "csv"},           {RunFormat::git, "git"},
-    {RunFormat::svg, "svg"}};
+inline constexpr NamedRunFormat kRunFormats[] = {{RunFormat::html, "html", 5'000'000},  // a page of about 100 MB
+                                                 {RunFormat::shiviz, "shiviz", 50'000},
+                                                 {RunFormat::perfetto, "perfetto"},
+                                                 {RunFormat::edn, "edn"},
+                                                 {RunFormat::jsonl, "jsonl"},
+                                                 {RunFormat::csv, "csv"},
+                                                 {RunFormat::git, "git"},
+                                                 {RunFormat::svg, "svg"}};
 
 // The names of settings_formats() (call_settings.h).
 inline constexpr std::string_view kSettingsFormatNames[] = {"resilience4j", "envoy", "nginx"};

@@ -88,6 +88,9 @@ class SceneSampler {
     for (const gui::Mark& mark : scene_.reader().marks().all()) {
       const bool is_fault = mark.kind == gui::MarkKind::fault || mark.kind == gui::MarkKind::faultOver;
       (is_fault ? faults : narrated).push_back(mark.time);
+      // A note on an interval can be later than its event, to which the page's links lead.
+      if (mark.kind != gui::MarkKind::note || mark.time < sampling_.begin || mark.time > sampling_.end) continue;
+      if (const auto event = file_.event(mark.event)) narrated.push_back(event->record.time);
     }
     for (std::vector<Instant>* times : {&faults, &narrated}) {
       thin(*times, {sampling_.begin, sampling_.end}, most_ / 2);
