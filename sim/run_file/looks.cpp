@@ -67,7 +67,8 @@ bool is_refusal(const Event& end) {
     if (at == std::string::npos) return false;
     std::string_view value = std::string_view(end.details).substr(at + part.size());
     if (value.starts_with('"')) value.remove_prefix(1);
-    return value.starts_with(said.value);
+    // Details write a boolean as "yes" or "no".
+    return value.starts_with(said.value) || (said.value == "false" && value.starts_with("no"));
   });
 }
 

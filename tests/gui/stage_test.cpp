@@ -220,7 +220,7 @@ TEST_CASE("a link is cut from its card, and a line partitions the nodes by side"
   const auto points = on.shapeOf("link").points;
   on.click(QPointF(points.front().x + 14, points.front().y).toPoint());
   on.choose("Cut");
-  CHECK_THAT(on.injected, Catch::Matches("partition: caller(-1)? <-> database(-1)?, for: 200ms"));
+  CHECK_THAT(on.injected, Catch::Matchers::Matches("partition: caller(-1)? <-> database(-1)?, for: 200ms"));
 
   const QImage before = on.picture();
   const int between = qRound(on.area("caller-1").right()) + 10;

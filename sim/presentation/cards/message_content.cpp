@@ -32,7 +32,7 @@ Text flight_name(const run_file::RunFile& file, const run_file::Event& end, Mess
     return {fmt::format("{}: {}", name.starts_with("pre ") ? "pre-vote" : "vote", granted),
             granted == "yes" ? Ink::good : Ink::refusing};
   if (look == MessageLook::vote || look == MessageLook::vote_reply) return {name, Ink::undecided};
-  if (run_file::is_refusal(end) || detail_of(end, "success") == "no") return {"rejected", Ink::refusing};
+  if (run_file::is_refusal(end)) return {"rejected", Ink::refusing};
   if (name.ends_with(" reply")) return {"ack"};
   if (look != MessageLook::keep_alive) return {name, Ink::serving};
   return {name.ends_with("beat") || detail_of(end, "entries") == "0" ? "heartbeat" : name};

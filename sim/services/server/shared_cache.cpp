@@ -12,11 +12,6 @@ namespace orrery {
 
 namespace {
 
-// peer: the caller, a: the operation, b: the key.
-constexpr DomainEvent kEntryFound{"entry_found", Tone::plain, Weight::detail, "serves key {b} from the cache"};
-constexpr DomainEvent kEntryMissing{"entry_missing", Tone::undecided, Weight::detail,
-                                    "does not have key {b} in the cache"};
-
 constexpr Metric kOfCaches[] = {
     {.name = "hits",
      .unit = MetricUnit::count,

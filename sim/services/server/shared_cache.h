@@ -14,6 +14,11 @@
 
 namespace orrery {
 
+// peer: the caller, a: the operation, b: the key.
+inline constexpr DomainEvent kEntryFound{"entry_found", Tone::plain, Weight::detail, "serves key {b} from the cache"};
+inline constexpr DomainEvent kEntryMissing{"entry_missing", Tone::undecided, Weight::detail,
+                                           "does not have key {b} in the cache"};
+
 class SharedCache final : public Node, private CallOwner {
  public:
   static NodeKind kind();

@@ -8,6 +8,7 @@
 #include "presentation/record_feed.h"
 #include "services/clients/client_events.h"
 #include "services/protocol/service_events.h"
+#include "services/server/shared_cache.h"
 
 namespace orrery::scene {
 namespace call_cards {
@@ -258,11 +259,10 @@ class PolicyCards final : public Contributor {
   }
 
   static void show_cache(const Moment& now) {
-    constexpr Name kHit{"entry_found"}, kMiss{"entry_missing"};
     constexpr double kCold = 0.7;
-    if (now.activity.count(kHit, now.group.nodes) + now.activity.count(kMiss, now.group.nodes) == 0) return;
+    if (now.activity.count(kEntryFound, now.group.nodes) + now.activity.count(kEntryMissing, now.group.nodes) == 0) return;
     for_each_card(now.group, now.frame, now.content, [&](Card& card, std::span<const NodeId> nodes) {
-      const std::int64_t hits = now.activity.count(kHit, nodes), lookups = hits + now.activity.count(kMiss, nodes);
+      const std::int64_t hits = now.activity.count(kEntryFound, nodes), lookups = hits + now.activity.count(kEntryMissing, nodes);
       if (lookups == 0) return;
       const double share = ratio_of(hits, lookups);
       put_first(card,

@@ -4,6 +4,7 @@
 #include "patterns/publish_subscribe/broker_events.h"
 #include "patterns/publish_subscribe/handout_events.h"
 #include "patterns/publish_subscribe/mqtt/mqtt_events.h"
+#include "patterns/risks.h"
 #include "presentation/patterns/publish_subscribe/topic_cells.h"
 
 namespace orrery::scene::events {
@@ -69,11 +70,14 @@ struct BrokerCards {
 
   // Otherwise what a new leader lacks was never acknowledged, and its producers send it again.
   bool can_lose_in_election() const {
-    const auto is_hasty = [](const GroupSpec* one) {
-      return one->values.has("acks") && one->values.word("acks") != "all";
-    };
-    return group.values.boolean("unclean_election") || group.values.integer("replication_factor") == 1 ||
-           std::ranges::any_of(out.run.system.publishers_to(group), is_hasty);
+    SystemGraph::Groups involved = out.run.system.publishers_to(group);
+    involved.push_back(&group);
+    for (const Risk& risk : risks())
+      for (const GroupSpec* one : involved)
+        if (risk.cause == LossCause::gone && risk.kind == one->kind->name && !risk.value.empty() &&
+            one->values.text(risk.setting) == risk.value)
+          return true;
+    return group.values.integer("replication_factor") == 1;
   }
 
   Parts kafka_parts(Nodes nodes, Card& card) const {
