@@ -41,7 +41,7 @@ faults:
   - { id: down, every: 6s, outage: backend, rate: 100%, for: 4s }
 
 variants:
-  - { id: no-breaker, set: { system.front.calls.backend.breaker: none } }
+  - { id: no-breaker, title: no breaker, set: { system.front.calls.backend.breaker: none } }
   - { id: short-wait, title: short open duration, set: { system.front.calls.backend.breaker.wait_open: 500ms } }
   - { id: long-wait, title: long open duration, set: {} }
 

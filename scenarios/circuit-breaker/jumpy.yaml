@@ -37,8 +37,8 @@ system:
     error_rate: 20%
 
 variants:
-  - { id: window-of-ten, set: {} }
-  - { id: window-of-hundred, set: { system.shop.calls.recommendations.breaker.window.calls: 100, system.shop.calls.recommendations.breaker.min_calls: 100 } }
+  - { id: window-of-ten, title: Window of 10 calls, set: {} }
+  - { id: window-of-hundred, title: Window of 100 calls, set: { system.shop.calls.recommendations.breaker.window.calls: 100, system.shop.calls.recommendations.breaker.min_calls: 100 } }
 
 knobs:
   - { path: system.shop.calls.recommendations.breaker.failure_rate, label: Failure rate threshold, range: 30%..80% }

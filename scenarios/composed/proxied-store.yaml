@@ -50,3 +50,5 @@ expect:
   - { invariants: all }
   - { metric: success_rate, of: browser, during: 3s..10s, at_least: 99.9% }
   - { event: became_leader, of: any store, after: leader-dies, within: 1s }
+
+show: { claim: success_rate of browser }

@@ -35,8 +35,8 @@ system:
       mixture: [ { weight: 99.8%, of: lognormal median=4ms sigma=0.4 }, { weight: 0.2%, of: uniform 500ms..2s } ]
 
 variants:
-  - { id: patient, set: { system.root.calls.leaf.hedge: none } }
-  - { id: hedged, set: {} }
+  - { id: patient, title: No hedging, set: { system.root.calls.leaf.hedge: none } }
+  - { id: hedged, title: Hedging, set: {} }
 
 knobs:
   - { path: system.root.calls.leaf.hedge.delay, label: Hedging delay, range: 5ms..100ms }

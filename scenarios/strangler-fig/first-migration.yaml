@@ -46,4 +46,4 @@ expect:
   - { metric: rollbacks, of: migration, is: 1 }
   - { metric: success_rate, of: client, during: 17s..20s, is: 100% }
 
-show: { layout: layers, slow_motion: [route_shadowed, route_retired, route_rolled_back] }
+show: { layout: layers, slow_motion: [route_shadowed, route_retired, route_rolled_back], claim: new_share of facade }

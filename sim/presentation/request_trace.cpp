@@ -50,7 +50,7 @@ class RequestTracer {
   RequestTracer(const run_file::RunFile& file, const Record& invoked)
       : file_(file), events_(file), teller_(file), invoked_(invoked), reached_{{invoked.node, invoked.id}} {}
 
-  std::vector<Hop> trace() {
+  std::vector<Hop> trace(Instant until) {
     // The response tells the version that a write made, unless the store records it.
     for (const run_file::Operation& one : file_.operations(invoked_.id, invoked_.id))
       if (const auto end = file_.event(one.ended.value_or(kNoCause)); end && one.outcome == "ok" && one.value != 0)
@@ -58,7 +58,7 @@ class RequestTracer {
     const auto first = static_cast<std::uint64_t>(invoked_.id);
     for (std::uint64_t id = first + 1; id < first + kTraceHorizon && hops_.size() < kMostHops; ++id) {
       const run_file::Event* event = events_.find(RecordId{id});
-      if (event == nullptr || (isOver_ && !mayHaveEffects())) break;
+      if (event == nullptr || event->record.time > until || (isOver_ && !mayHaveEffects())) break;
       const Record record = event->record;
       if (operationNamedBy(*event) == invoked_.a || isAboutWrite(record)) take(record);
     }
@@ -223,14 +223,14 @@ std::size_t RequestTrace::hopsBegun(RecordId event, Instant time) const {
   return begun < hops.size() && hops[begun].sent < time ? begun + 1 : begun;
 }
 
-RequestTrace traceRequest(const run_file::RunFile& file, RecordId invoked) {
+RequestTrace traceRequest(const run_file::RunFile& file, RecordId invoked, Instant until) {
   const auto event = file.event(invoked);
   if (!event || event->record.kind != RecordKind::invoked) return {};
   const Record& record = event->record;
   return {invoked, record.time,
           fmt::format("Request {} from {}: {}, key {}", record.a, file.node_name(record.node), file.name(record.name),
                       record.b),
-          RequestTracer(file, record).trace()};
+          RequestTracer(file, record).trace(until)};
 }
 
 std::optional<RecordId> requestOf(const run_file::RunFile& file, RecordId event) {

@@ -35,8 +35,8 @@ struct RequestTrace {
 };
 
 // These may throw SqliteError.
-// `invoked`: the event that begins a client's operation. Reads a bounded number of later events.
-RequestTrace traceRequest(const run_file::RunFile& file, RecordId invoked);
+// `invoked`: the event that begins a client's operation. Reads a bounded number of later events, none after `until`.
+RequestTrace traceRequest(const run_file::RunFile& file, RecordId invoked, Instant until = Instant::max());
 // The `invoked` event of the request that an event belongs to.
 std::optional<RecordId> requestOf(const run_file::RunFile& file, RecordId event);
 // A request close to the event, preferably a write and an earlier one. With a node: one that passes through it.

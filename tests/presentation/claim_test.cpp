@@ -229,7 +229,7 @@ TEST_CASE("claim: header and timeline are legible at every width") {
     for (const Duration since_start : {0_s, 5_s, 15500_ms, 20_s}) {
       const Instant time = Instant::at(since_start);
       CAPTURE(width, time.seconds());
-      CHECK_THAT(check_framing_texts(draw_header(headline, claims.data(), time, width)),
+      CHECK_THAT(check_framing_texts(draw_header(headline, claims, time, width)),
                  Catch::Contains(headline) && Catch::Contains("of requests succeed"));
       const picture::Diagram timeline =
           draw_timeline(run.file, marks, claims, {.span = {{}, 20_s}, .width = width, .time = time, .seen = time});

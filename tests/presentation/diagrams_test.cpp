@@ -189,8 +189,14 @@ TEST_CASE("the monolith empties, bands have one scale, shadow traffic is dashed 
   CHECK_FALSE(shadowed[0].is_dashed);
   CHECK(shadowed[1].is_dashed);
   REQUIRE(split.size() == 2);
-  CHECK(split[0].stroke_width == split[1].stroke_width);
-  CHECK(2 * split[0].stroke_width == Approx(bands(7000, "checkout").at(0).stroke_width));
+  // Of the four requests since the canary began at 5 s, the new service got three.
+  const auto served = std::ranges::count_if(run.file().events(RecordId{1}, 10'000), [&](const run_file::Event& one) {
+    return one.record.kind == RecordKind::delivered && one.record.node == run.file().find_node("catalog-1") &&
+           one.record.time.seconds() > 5 && one.record.time.seconds() < 7;
+  });
+  CHECK(served == 3);
+  CHECK(split[1].stroke_width == Approx(3 * split[0].stroke_width));
+  CHECK(split[0].stroke_width + split[1].stroke_width == Approx(bands(7000, "checkout").at(0).stroke_width));
   CHECK(bands(19'000, "catalog").size() == 1);
   CHECK_THAT(run.at(15'500).summary, !Contains("rollback"));
   CHECK_THAT(run.at(19'000).summary,

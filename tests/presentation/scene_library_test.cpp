@@ -41,7 +41,7 @@ std::vector<Instant> instants_to_check(const ContentReader& reader, std::mt19937
 
 void check_framing(const ContentReader& reader, const std::string& headline, const Claim& claim, Instant time,
                    double width) {
-  const picture::Diagram header = draw_header(headline, &claim, time, width);
+  const picture::Diagram header = draw_header(headline, {&claim, 1}, time, width);
   CHECK(test::unreadable_in(header, time) == test::Findings{});
   CHECK(std::ranges::any_of(header.shapes, [](const picture::Shape& shape) {
     return shape.is_bold && !shape.text.empty() && shape.text_size > 21;

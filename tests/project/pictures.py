@@ -37,6 +37,7 @@ PICTURES = {
     "strangler-fig.gif": f"strangler-fig/first-migration --seek 0.5s --until 18s {PATTERN}",
 }
 
+
 def retake(build, names):
     """Replaces a picture only by a complete one."""
     with tempfile.TemporaryDirectory() as scratch:
@@ -58,6 +59,7 @@ def retake(build, names):
             shutil.copyfile(Path(scratch, name), FOLDER / name)
             print(FOLDER / name, flush=True)
 
+
 def main(build, *files):
     names = [Path(file).name for file in files] or list(PICTURES)
     for name in names:
@@ -70,6 +72,7 @@ def main(build, *files):
         print(f"{error.stderr}orrery: pictures: failed: {shlex.join(map(str, error.cmd))}", file=sys.stderr)
         return 3
     return 0
+
 
 if __name__ == "__main__":
     sys.exit(main(*sys.argv[1:]))

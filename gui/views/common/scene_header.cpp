@@ -12,7 +12,8 @@
 
 namespace orrery::gui {
 
-SceneHeader::SceneHeader(RunSession& session, Stage& stage, const Claims& claims, std::size_t position, QWidget* parent)
+SceneHeader::SceneHeader(RunSession& session, Stage& stage, const Claims& claims, std::optional<std::size_t> position,
+                         QWidget* parent)
     : QWidget(parent), session_(session), stage_(stage), claims_(claims), position_(position) {
   setAccessibleName(tr("Headline"));
   for (const auto changed : {&RunSession::moved, &RunSession::grew})
@@ -37,14 +38,17 @@ std::string SceneHeader::headline() const try {
 
 picture::Diagram SceneHeader::draw() const {
   constexpr double kWidthMin = 240;
-  return scene::draw_header(headline(), claims_.at(position_), session_.time(),
-                            std::max(kWidthMin, width() / Look::instance().scale()));
+  const std::span<const scene::Claim> all = claims_.all();
+  const bool isRead = position_.value_or(0) < all.size();
+  return scene::draw_header(headline(),
+                            isRead && position_ ? all.subspan(*position_, 1) : all.first(isRead ? all.size() : 0),
+                            session_.time(), std::max(kWidthMin, width() / Look::instance().scale()));
 }
 
 QString SceneHeader::textEquivalent() const { return qt(draw().summary); }
 
 void SceneHeader::fitHeight() {
-  setFixedHeight(scaledPixels(scene::draw_header({}, nullptr, {}, width() / Look::instance().scale()).height));
+  setFixedHeight(scaledPixels(scene::draw_header({}, {}, {}, width() / Look::instance().scale()).height));
 }
 
 void SceneHeader::paintEvent(QPaintEvent*) {

@@ -16,8 +16,10 @@ class SceneHeader final : public QWidget, public TextEquivalent {
  public:
   enum class Narration : std::uint8_t { none, condition, conditionThenResult };
 
-  // All must outlive this. `position` is that of the session's run among the claims.
-  SceneHeader(RunSession& session, Stage& stage, const Claims& claims, std::size_t position, QWidget* parent);
+  // All must outlive this. `position` is that of the session's run among the claims; without it, the run is the
+  // first, and is compared with the others.
+  SceneHeader(RunSession& session, Stage& stage, const Claims& claims, std::optional<std::size_t> position,
+              QWidget* parent);
 
   void setNarration(Narration narration);
   QString textEquivalent() const override;
@@ -34,7 +36,7 @@ class SceneHeader final : public QWidget, public TextEquivalent {
   RunSession& session_;
   Stage& stage_;
   const Claims& claims_;
-  std::size_t position_;
+  std::optional<std::size_t> position_;
   Narration narration_ = Narration::condition;
 };
 

@@ -149,7 +149,7 @@ void RunRoom::makeDrawers() {
 QWidget* RunRoom::makeStageBox() {
   auto* box = new QWidget(columns_);
   stage_ = new Stage(*session_, *marks_, *playback_, show_, box);
-  header_ = new SceneHeader(*session_, *stage_, claims_, 0, box);
+  header_ = new SceneHeader(*session_, *stage_, claims_, std::nullopt, box);
   failure_ = new FailureNote(box);
   auto* column = new QVBoxLayout(box);
   column->setContentsMargins(0, 0, 0, 0);

@@ -49,16 +49,19 @@ struct Part {
     rows,   // one wide row for each item
     bar,    // one bar, divided among the items by weight
     ring,   // the same as a ring around its label; a bar where room is short
+    chart,  // a column for each item, as high as its share; the texts of the first and last stand at the ends
   };
   Type type = Type::text;
   Text label = {};  // above the rest, or beside a log if it has at most four characters; may be empty
   double value = 0;
   std::vector<Item> items = {};
+  bool is_filler = false;  // the layout makes no room for it
 };
 
 struct Card {
   Text state = {};  // "leader, term 2"; an emphasised ink also colours the border
   std::vector<Part> parts = {};
+  std::vector<std::string> settings = {};  // at its bottom; from Content::settings
 };
 
 // Measured requests or events per second between two nodes, in the direction in which they flow.
@@ -75,6 +78,8 @@ struct LinkNote {
   Text label = {};  // empty: the rate stays
   Switch breaker = Switch::none;
   NodeId endpoint = kNoNode;  // concerns only the line to this node of `to`
+  NodeId origin = kNoNode;    // within one group: the note is an arrow from this node to the endpoint
+  int step = 0;               // the line's number on the path of a request
 };
 
 // Data on its way from one node to another, such as a chunk.
@@ -104,7 +109,9 @@ struct Wall {
 
 // A short sentence in the present tense that is true at this moment. The headline is made of the most urgent ones.
 struct Condition {
-  enum class Rank : std::uint8_t { loss, failing, fault, transition, steady };  // loss includes violations
+  // A loss includes violations. `averted` is harm that a pattern has prevented. A choice is the setting in which the
+  // scenario's variants differ.
+  enum class Rank : std::uint8_t { loss, failing, fault, transition, steady, averted, choice };
   Rank rank = Rank::steady;
   std::string text = {};  // without a full stop
   std::string group = {};
@@ -113,7 +120,9 @@ struct Condition {
 struct Content {
   std::vector<Card> nodes = {};             // by NodeId
   std::map<std::string, Card> groups = {};  // of each group of several nodes, shown while it is folded
+  std::map<std::string, std::vector<std::string>> settings = {};  // by group: those that explain the run
   std::vector<Traffic> traffic = {};
+  bool is_sparse = false;  // so few requests that the eye follows each
   std::vector<LinkNote> links = {};
   std::vector<Transfer> transfers = {};
   std::vector<Flight> flights = {};

@@ -4,6 +4,7 @@
 
 #include "patterns/registry.h"
 #include "presentation/cards/generic_content.h"
+#include "presentation/claim/claim.h"
 #include "presentation/record_feed.h"
 #include "run_file/closing.h"
 #include "services/protocol/service_events.h"
@@ -48,6 +49,7 @@ struct ContentReader::Generic {
   picture::RecordFeed feed;
   CardTallies tallies = {};
   std::vector<Flight> flights = {};
+  std::string claimed = {};
 };
 
 ContentReader::ContentReader(const run_file::RunFile& file) : file_(file), marks_(file) { refresh(); }
@@ -61,7 +63,9 @@ void ContentReader::read_system() {
   const SystemGraph* system = known == nullptr ? nullptr : &system_of(known->groups[0].values);
   const std::vector<CardGroup> groups = card_groups(file_.info(), system);
   generic_ = std::make_unique<Generic>(Generic{groups, {file_, marks_, system}, {file_, tallied_events(groups)}});
-  if (known != nullptr) contributors_ = pattern_contributors({file_, marks_, *known, *system, &generic_->activity});
+  if (known == nullptr) return;
+  generic_->claimed = claimed_figure(*known).subject;
+  contributors_ = pattern_contributors({file_, marks_, *known, *system, &generic_->activity});
 }
 
 void ContentReader::refresh() {
@@ -78,7 +82,9 @@ Content ContentReader::at(const run_file::Frame& frame) {
   Content content{.nodes = std::vector<Card>(frame.state.nodes.size())};
   if (content.nodes.empty()) return content;
   if (frame.event > generic_->feed.position()) refresh();
-  const CardInput input{file_, frame, generic_->groups, generic_->activity.at(frame), marks_.inForce(frame.event)};
+  const CardInput input{
+      file_, frame, generic_->groups, generic_->activity.at(frame), marks_.inForce(frame.event), generic_->claimed};
+  content.is_sparse = input.activity.is_sparse;
   add_faults(input, content);
   add_traffic(input, content);
   add_declared_cards(input, generic_->tallies, content);

@@ -13,6 +13,9 @@ namespace orrery::scene {
 
 class ActivityReader;
 
+// A scenario with so many patterns is about how they work together.
+inline constexpr std::size_t kComposedPatterns = 4;
+
 // All of these outlive the contributors.
 struct RunInput {
   const run_file::RunFile& file;

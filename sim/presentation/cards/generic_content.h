@@ -28,6 +28,7 @@ struct CardInput {
   const std::vector<CardGroup>& groups;
   const Activity& activity;
   std::vector<const gui::FaultSpan*> faults;  // in force
+  std::string_view claimed;                   // the claim's metric
 
   const run_file::NodeState& state(NodeId node) const { return frame.state.nodes[index(node)]; }
   bool runs(NodeId node) const { return state(node).up && !state(node).paused; }

@@ -53,6 +53,26 @@ std::string nodes(const run_file::RunFile& file, std::span<const NodeId> ids) {
   return fmt::format("{} and {} other nodes", node(file, ids[0]), ids.size() - 1);
 }
 
+std::string setting(std::string_view value) {
+  if (value == "true" || value == "false") return value == "true" ? "on" : "off";
+  if (const std::size_t dots = value.find(".."); dots != std::string_view::npos)
+    return fmt::format("{} to {}", setting(value.substr(0, dots)), setting(value.substr(dots + 2)));
+  if (const std::size_t space = value.find_first_of(" ="); space != std::string_view::npos)
+    return fmt::format("{} {}", setting(value.substr(0, space)), setting(value.substr(space + 1)));
+  const std::size_t unit = value.find_first_not_of("0123456789.");
+  if (unit == 0 || unit == std::string_view::npos || value[unit] == '%' || value[unit] == '/')
+    return std::string(value);
+  if (value == "0ns") return "0 s";
+  return fmt::format("{} {}", value.substr(0, unit), value.substr(unit) == "us" ? "µs" : value.substr(unit));
+}
+
+std::string uncapitalised(std::string label) {
+  const auto is_capital = [](char letter) { return 'A' <= letter && letter <= 'Z'; };
+  if (std::ranges::count_if(label.substr(0, label.find(' ')), is_capital) == 1 && is_capital(label[0]))
+    label[0] = static_cast<char>(label[0] - 'A' + 'a');
+  return label;
+}
+
 std::string spaced(std::string_view identifier) {
   const auto is_small = [](char letter) { return 'a' <= letter && letter <= 'z'; };
   if (std::ranges::none_of(identifier, is_small)) return std::string(identifier);

@@ -18,6 +18,10 @@ std::string count(std::int64_t number, std::string_view noun);  // "1 request", 
 const std::string& node(const run_file::RunFile& file, NodeId id);
 // "shop-1 and shop-2", "all 3 shop nodes", "4 of 9 shop nodes". The nodes are distinct.
 std::string nodes(const run_file::RunFile& file, std::span<const NodeId> ids);
+// A value in the scenario language: "150ms..300ms" becomes "150 ms to 300 ms", and "true" becomes "on".
+std::string setting(std::string_view value);
+// "Lease duration" becomes "lease duration". "TLS version" and "CheckQuorum" stay.
+std::string uncapitalised(std::string label);
 // "RequestVote" and "request_vote" become "request vote". "CONNACK" stays.
 std::string spaced(std::string_view identifier);
 

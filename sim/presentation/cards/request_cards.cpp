@@ -30,11 +30,15 @@ constexpr EndingWords kEndingWords[kEndingCount] = {{"succeed", "succeeded"},
 std::string_view failure_verb(Ending ending) { return kEndingWords[static_cast<std::size_t>(ending)].present; }
 std::string_view past_tense(Ending ending) { return kEndingWords[static_cast<std::size_t>(ending)].past; }
 
-// The share is on the link.
-std::string failure_text(const CardInput& input, const Endings& endings) {
-  return fmt::format(
-      "{} {}", endings.failed() == endings.total() ? "requests" : phrase::rate(input.activity.rate(endings.failed())),
-      failure_verb(endings.main_failure()));
+// Without a figure, which the link or the claim has.
+std::string failure_text(const Endings& endings) {
+  const double share = endings.failing();
+  return fmt::format("{} requests {}",
+                     share == 1     ? "all"
+                     : share > 0.6  ? "most"
+                     : share > 0.25 ? "many"
+                                    : "some",
+                     failure_verb(endings.main_failure()));
 }
 
 struct ServerLoad {
@@ -68,8 +72,7 @@ Part workers_part(const ServerLoad& load, bool is_sparse) {
   const double busy = is_exact ? static_cast<double>(load.busy) : load.busy_mean;
   const double share = busy / static_cast<double>(load.workers);
   std::string text = fmt::format("{:.0f} of {} busy", busy, phrase::count(load.workers, "worker"));
-  if (!is_exact && (busy < 1 || load.workers < 4))
-    text = fmt::format("{} busy ({})", phrase::percent(share), phrase::count(load.workers, "worker"));
+  if (!is_exact && (busy < 1 || load.workers < 4)) text = phrase::percent(share) + " busy";
   return {Part::Type::gauge, {text, share > 0.95 && load.waiting > 0 ? Ink::slow : Ink::quiet}, share};
 }
 
@@ -82,7 +85,7 @@ void show_server(const CardInput& input, const CardGroup& group, const ServerLoa
   // A line to a whole group does not say which of its nodes fails.
   if (group.nodes.size() > 1 && group.workers > 0 && !load.is_overloaded() && load.incoming.arrived > 0 &&
       endings.failing() > kNotableFailures)
-    card.parts.push_back({.label = {failure_text(input, endings), Ink::refusing}});
+    card.parts.push_back({.label = {failure_text(endings), Ink::refusing}});
   if (load.workers > 0 && (load.is_overloaded() || 4 * load.busy_mean >= static_cast<double>(load.workers)))
     card.parts.push_back(workers_part(load, input.activity.is_sparse));
   if (load.waiting > 0 && !load.is_overloaded()) card.parts.push_back(queue);
@@ -106,6 +109,30 @@ std::string median_text(std::vector<Duration> latencies) {
   return phrase::duration(*middle);
 }
 
+// A histogram on a logarithmic axis. Heights are square roots, so that a thin tail shows.
+Part latency_chart(std::vector<Duration> latencies) {
+  constexpr std::size_t kBins = 24;
+  constexpr double kTail = 4;  // times the median
+  std::ranges::sort(latencies);
+  const auto decades = [](Duration one) { return std::log10(std::max(one.seconds(), 1e-6)); };
+  const double low = std::floor(decades(latencies.front()));
+  const double high = std::max(low + 1, std::ceil(decades(latencies.back())));
+  const auto bin_of = [&](double value) {
+    return std::min(kBins - 1, static_cast<std::size_t>((value - low) / (high - low) * kBins));
+  };
+  Part part{Part::Type::chart, {"recent requests by latency"}, 0, std::vector<Item>(kBins, {.share = 0})};
+  for (const Duration latency : latencies) ++part.items[bin_of(decades(latency))].share;
+  const double most = std::ranges::max(part.items, {}, &Item::share).share;
+  const double tail = decades(latencies[latencies.size() / 2]) + std::log10(kTail);
+  for (std::size_t bin = 0; bin < kBins; ++bin) {
+    part.items[bin].share = std::sqrt(part.items[bin].share / most);
+    if (bin > bin_of(tail)) part.items[bin].colour = {Ink::slow};
+  }
+  part.items.front().text = phrase::duration(Duration::from_seconds(std::pow(10, low)));
+  part.items.back().text = phrase::duration(Duration::from_seconds(std::pow(10, high)));
+  return part;
+}
+
 // Requests that have been unanswered for long enough to be seen.
 std::vector<std::int64_t> waiting_requests(const CardInput& input) {
   constexpr Duration kNoticeable = Duration::milliseconds(150);
@@ -126,14 +153,16 @@ void show_waiting(std::int64_t waiting, Card& card) {
 
 void show_outcomes(const CardInput& input, const NodeActivity& activity, std::int64_t waiting, Card& card) {
   const Endings& endings = activity.endings;
-  if (endings.failed() > 0) card.parts.push_back({.label = {failure_text(input, endings), Ink::refusing}});
+  if (endings.failed() > 0) card.parts.push_back({.label = {failure_text(endings), Ink::refusing}});
   if (const std::int64_t degraded = endings.of(Ending::fallback); degraded > 0)
     card.parts.push_back({.label = {phrase::percent(endings.share(degraded)) + " get a fallback", Ink::undecided}});
   if (endings.total() > 0 && endings.of(Ending::ok) == endings.total() && waiting < endings.total())
     card.parts.push_back({.label = {"no errors"}});
-  if (waiting >= endings.total() || endings.failed() > 0) show_waiting(waiting, card);
-  if (!activity.latencies.empty() && endings.failing() < 0.5 && std::ranges::max(activity.latencies) > Duration())
-    card.parts.push_back({.label = {"median " + median_text(activity.latencies)}});
+  if (waiting >= endings.total() && (endings.total() == 0 || input.claimed != "latency")) show_waiting(waiting, card);
+  if (activity.latencies.empty() || endings.failing() >= 0.5 || std::ranges::max(activity.latencies) == Duration())
+    return;
+  card.parts.push_back(input.claimed == "latency" ? latency_chart(activity.latencies)
+                                                  : Part{.label = {"median " + median_text(activity.latencies)}});
 }
 
 Part request_cells(const std::vector<Observation>& ends) {
@@ -147,8 +176,10 @@ Part request_cells(const std::vector<Observation>& ends) {
     const std::string outcome = end.ending == Ending::ok && end.value >= 0
                                     ? "took " + phrase::duration(Duration::nanoseconds(end.value))
                                     : std::string(past_tense(end.ending));
-    part.items.push_back(
-        {.colour = {ink}, .style = was_sent ? Item::Style::solid : Item::Style::hollow, .tip = outcome});
+    part.items.push_back({.text = ink == Ink::refusing ? "✗" : "✓",
+                          .colour = {ink},
+                          .style = was_sent ? Item::Style::solid : Item::Style::hollow,
+                          .tip = outcome});
     part.label = {"last request " + outcome, ink == Ink::good ? Ink::quiet : ink};
   }
   return part;
@@ -159,11 +190,38 @@ bool are_clients(const CardGroup& group) { return group.kind != nullptr && group
 // Empty if hardly any request fails. `whose` is " from GROUP" or empty.
 std::string failing_sentence(const Endings& endings, const std::string& whose) {
   if (endings.failing() <= kNotableFailures) return {};
-  const std::string_view verb = failure_verb(endings.main_failure());
   if (endings.failed() == 1) return fmt::format("A request{} {}", whose, past_tense(endings.main_failure()));
-  if (endings.failed() == endings.total()) return fmt::format("All requests{} {}", whose, verb);
-  const double share = endings.failing();
-  return fmt::format("{} requests{} {}", share > 0.6 ? "Most" : share > 0.25 ? "Many" : "Some", whose, verb);
+  std::string text = failure_text(endings);
+  return text.insert(text.find(" requests") + std::string_view(" requests").size(), whose);
+}
+
+// A folded group would hide that some of its queues are long while other nodes are idle.
+void show_queues(const CardInput& input, const CardGroup& group, Content& content) {
+  constexpr std::size_t kColumnsMax = 48;
+  std::vector<std::int64_t> lengths;
+  std::int64_t idle = 0;
+  for (const NodeId& node : group.nodes) {
+    const ServerLoad load = server_load(input, group, {&node, 1});
+    lengths.push_back(load.waiting);
+    if (load.workers > 0 && load.busy == 0) ++idle;
+  }
+  const std::int64_t longest = std::ranges::max(lengths);
+  Part part{Part::Type::chart, {fmt::format("queue of each of {} nodes", std::min(kColumnsMax, lengths.size()))}};
+  for (const std::int64_t length : std::span(lengths).first(std::min(kColumnsMax, lengths.size())))
+    part.items.push_back(
+        {.colour = {Ink::slow},
+         .share = static_cast<double>(length) / static_cast<double>(std::max<std::int64_t>(10, longest)),
+         .tip = fmt::format("{} waiting", length)});
+  std::vector<Part>& parts = content.groups[group.name].parts;
+  for (Part& queue : parts)
+    if (queue.type == Part::Type::queue) queue.type = Part::Type::text;
+  parts.push_back(std::move(part));
+  if (idle > 0 && longest > 1)
+    content.conditions.push_back(
+        {Condition::Rank::fault,
+         fmt::format("The longest queue at {} has {}, while {} of {} nodes {} idle", group.name,
+                     phrase::count(longest, "request"), idle, lengths.size(), idle == 1 ? "is" : "are"),
+         group.name});
 }
 
 }  // namespace
@@ -171,14 +229,18 @@ std::string failing_sentence(const Endings& endings, const std::string& whose) {
 void fill_empty_cards(const CardInput& input, Content& content) {
   for (const CardGroup& group : input.groups) {
     const auto fill = [&](Card& card, std::span<const NodeId> nodes) {
-      if (!card.parts.empty()) return;
       const ServerLoad load = server_load(input, group, nodes);
-      if (load.incoming.arrived > 0)
-        card.parts.push_back({.label = {"receives " + phrase::rate(input.activity.rate(load.incoming.calls()))}});
-      else if (load.workers > 0 && load.busy == 0 && input.activity.weight == 1)
-        card.parts.push_back({.label = {"no requests"}});
-      if (load.workers > 0 && (input.activity.is_sparse ? load.busy > 0 : load.busy_mean >= 1 && load.busy > 0))
-        card.parts.push_back(workers_part(load, input.activity.is_sparse));
+      const bool is_empty = card.parts.empty();
+      const auto add = [&](std::string text) { card.parts.push_back({.label = {std::move(text)}}); };
+      if (is_empty && load.incoming.arrived > 0)
+        add(input.activity.is_sparse ? phrase::count(load.incoming.calls(), "recent request")
+                                     : "receives " + phrase::rate(input.activity.rate(load.incoming.calls())));
+      else if (is_empty && (load.workers > 0 || are_clients(group)) && load.busy == 0 && input.activity.weight == 1 &&
+               std::ranges::any_of(nodes, [&](NodeId node) { return input.runs(node); }))
+        add(are_clients(group) ? "idle" : "no requests");
+      if (load.workers > 0 && (load.busy > 0 || (load.incoming.arrived > 0 && !input.activity.is_sparse)) &&
+          std::ranges::count(card.parts, Part::Type::gauge, &Part::type) == 0)
+        card.parts.emplace_back(workers_part(load, input.activity.is_sparse)).is_filler = true;
     };
     for (const NodeId& node : group.nodes) fill(content.nodes[index(node)], {&node, 1});
     if (group.nodes.size() > 1) fill(content.groups[group.name], group.nodes);
@@ -198,6 +260,8 @@ void add_server_load(const CardInput& input, Content& content) {
     }
     const ServerLoad all = server_load(input, group, group.nodes);
     if (group.nodes.size() > 1) show_server(input, group, all, content.groups[group.name]);
+    constexpr std::size_t kManyNodes = 8;
+    if (group.nodes.size() > kManyNodes && all.waiting >= 3) show_queues(input, group, content);
     const double utilisation = all.busy_mean / static_cast<double>(std::max<std::int64_t>(1, all.workers));
     if (overloaded.empty() && utilisation >= 0.4 && !input.activity.is_sparse && group.nodes.size() == 1)
       content.conditions.push_back({Condition::Rank::steady,
@@ -218,7 +282,7 @@ void add_server_load(const CardInput& input, Content& content) {
 }
 
 void add_client_requests(const CardInput& input, ActivityReader& reader, Content& content) {
-  constexpr std::size_t kCellsShown = 10;
+  constexpr std::size_t kCellsShown = 7;
   const std::vector<std::int64_t> waiting = waiting_requests(input);
   const bool has_several = std::ranges::count_if(input.groups, are_clients) > 1;
   for (const CardGroup& group : input.groups) {

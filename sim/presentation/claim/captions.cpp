@@ -16,7 +16,7 @@ Caption caption_of(const Metric& metric) {
       {"operations", "request~[ from ] completed"},
       {"success_rate", "of requests[ from ] succeed", trailing, higher},
       {"latency", "latency[ of ]", trailing, lower},
-      {"attempts", "attempt~[ by ]"},
+      {"attempts", "attempt~[ by ]", total, lower},
       {"retries", "retry attempt~[ by ]", total, lower},
       {"redirects", "redirect~ followed[ by ]"},
       {"throughput", "requests[ from ] complete", trailing, higher},

@@ -1,6 +1,7 @@
 #include "presentation/claim/claim.h"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include <fmt/format.h>
@@ -129,6 +130,23 @@ std::size_t Claim::index_at(Instant time) const {
 
 Instant Claim::time_of(std::size_t position) const {
   return std::min(end, Instant::at(step * static_cast<std::int64_t>(position)));
+}
+
+std::vector<const Claim*> rivals_of(std::span<const Claim> claims) {
+  std::vector<const Claim*> rivals;
+  for (const Claim& other : claims.size() == 1 ? std::span(claims.front().peers) : claims.subspan(1))
+    if (other.metric == claims.front().metric && !other.values.empty()) rivals.push_back(&other);
+  return rivals;
+}
+
+double contrast_of(const Claim& one, const Claim& other, Instant time) {
+  double difference = 0, total = 0;
+  for (std::size_t i = 0, last = one.index_at(time); i <= last; ++i) {
+    const double own = one.values[i].value_or(0), theirs = other.values[other.index_at(one.time_of(i))].value_or(0);
+    difference += std::abs(own - theirs);
+    total += std::max(own, theirs);
+  }
+  return total > 0 ? difference / total : 0;
 }
 
 bool is_goal(const Metric& metric, const gui::ExpectedBound& bound) {

@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -54,6 +55,11 @@ struct Reading {
   picture::Ink ink = picture::Ink::quiet;
 };
 Reading reading_at(const Claim& claim, Instant time);
+
+// The lines that the first claim is compared with: those of the other runs, or else its peers.
+std::vector<const Claim*> rivals_of(std::span<const Claim> claims);
+// The area between two lines up to the time, as a share of the area beneath the higher one.
+double contrast_of(const Claim& one, const Claim& other, Instant time);
 
 // Whether the bound asks for a good value. Others document the failure that a scenario demonstrates.
 bool is_goal(const Metric& metric, const gui::ExpectedBound& bound);

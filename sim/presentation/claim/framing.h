@@ -10,13 +10,14 @@
 
 namespace orrery::scene {
 
-inline constexpr double kHeaderHeight = 68, kTimelineHeight = 128;
+inline constexpr double kHeaderHeight = 76, kTimelineHeight = 128;
 
 // The present condition and its cause, in at most three short sentences.
 std::string headline_of(const ContentReader& reader, const Content& content);
 
-// kHeaderHeight high, or higher below a width of 600. `claim` is nullptr until it has been read.
-picture::Diagram draw_header(const std::string& headline, const Claim* claim, Instant time, double width);
+// kHeaderHeight high, or higher below a width of 600. `claims`: this run's, then those to compare it with; empty until
+// they have been read.
+picture::Diagram draw_header(const std::string& headline, std::span<const Claim> claims, Instant time, double width);
 
 struct TimelineView {
   gui::TimeSpan span;  // maps linearly to the whole width

@@ -6,11 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "patterns/registry.h"
 #include "presentation/claim/chapters.h"
 #include "presentation/claim/framing.h"
-#include "services/metrics/operation_metrics.h"
-
 namespace orrery::scene {
 
 namespace {
@@ -115,7 +112,7 @@ std::string headline_of(const ContentReader& reader, const Content& content) {
   if (const Scenario* scenario = reader.scenario()) {
     const Expectation figure = claimed_figure(*scenario);
     relevance = relevance_by_group(*scenario, figure);
-    is_about_requests = &family_of(*find_metric(figure.subject)) == &operation_metrics;
+    is_about_requests = figure.subject == "success_rate";
   }
   relevance[""] = -1;
 
@@ -151,13 +148,15 @@ std::string headline_of(const ContentReader& reader, const Content& content) {
   const bool has_loss = !chosen.empty() && chosen.front().rank == Rank::loss;
   const bool has_reaction =
       take(Rank::transition, room(), any) || (!has_loss && take(Rank::steady, room(), is_of_pattern));
+  if (!has_loss && is_about_requests) take(Rank::averted, kThreeSentencesMax, any);
   for (const Rank rank : {Rank::failing, Rank::fault, Rank::transition}) take(rank, kUsualLength, any);
+  if (!has_cause) take(Rank::choice, kThreeSentencesMax, any);
   if (chosen.size() == 1 && !has_loss)
     take(Rank::steady, kUsualLength, [&](const Condition& condition) {
       return is_of_pattern(condition) && condition.group != chosen.front().group;
     });
   // That requests succeed would only distract from a claim about something else.
-  if (chosen.size() < 2 && (is_about_requests || !has_reaction))
+  if (chosen.empty() || (chosen.size() < 2 && length < kUsualLength / 2 + 10 && is_about_requests))
     take(Rank::steady, kUsualLength, [](const Condition& condition) { return condition.group.empty(); });
   // It explains a recovery, or failures that outlast their cause.
   if ((chosen.size() < 2 && !has_reaction && !has_loss) || (!chosen.empty() && chosen.front().rank == Rank::failing))

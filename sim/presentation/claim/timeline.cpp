@@ -105,9 +105,8 @@ class TimelineDrawing {
     constexpr Colour kOthers[] = {{Ink::quiet}, {Ink::slow}, {Ink::in_charge}, {Ink::owner, 0}, {Ink::owner, 5}};
     const Claim& own = claims.front();
     const bool shows_peers = claims.size() == 1;
-    std::vector<const Claim*> lines{&own};
-    for (const Claim& other : shows_peers ? std::span(own.peers) : claims.subspan(1))
-      if (other.metric == own.metric) lines.push_back(&other);
+    std::vector<const Claim*> lines = rivals_of(claims);
+    lines.insert(lines.begin(), &own);
     const auto colour_of = [&](std::size_t i) {
       return i == 0 ? Colour{Ink::serving} : kOthers[(i - 1) % std::size(kOthers)];
     };
@@ -123,6 +122,9 @@ class TimelineDrawing {
       const std::string& name = shows_peers ? lines[i]->scope : lines[i]->name;
       const std::string value = reading_at(*lines[i], view_.time).value;
       summary_ += fmt::format("{}: {}. ", name, value);
+      // A line that has so far been like this run's lies hidden beneath it.
+      constexpr double kAlike = 0.005;
+      if (i > 0 && contrast_of(own, *lines[i], view_.time) < kAlike) continue;
       const Point end{x_of(view_.time), ends[i]};
       const std::string shorter = picture::clauses_within(name.substr(0, name.find(": ")), view_.width / 2);
       for (const std::string& title : {name, shorter, lines[i]->variant})
@@ -236,7 +238,7 @@ class TimelineDrawing {
                        .size = std::min(4.0, (right - left) / 2),
                        .tip = fmt::format("{}: {}", to_text(bar.from), bar.tip),
                        .event = bar.event});
-    const bool is_repeat = std::exchange(previous_label_, bar.label) == bar.label;
+    const bool is_repeat = std::exchange(previous_noun_, bar.noun) == bar.noun;
     for (const bool is_inside : {true, false})
       for (const std::string& text : {bar.label, bar.noun}) {
         if (is_repeat && !is_inside) return;
@@ -335,7 +337,7 @@ class TimelineDrawing {
   std::vector<Shape> shapes_, labels_;
   std::vector<std::pair<Point, double>> taken_;  // each label and its width
   std::vector<Point> plotted_;
-  std::string summary_, previous_label_;
+  std::string summary_, previous_noun_;
 };
 
 }  // namespace

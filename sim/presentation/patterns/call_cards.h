@@ -13,6 +13,9 @@ std::unique_ptr<Contributor> breaker_cards(const RunInput& input);
 std::unique_ptr<Contributor> migration_cards(const RunInput& input);
 std::unique_ptr<Contributor> ambassador_cards(const RunInput& input);
 std::unique_ptr<Contributor> policy_cards(const RunInput& input);
+// These two are nullptr where they have nothing to add.
+std::unique_ptr<Contributor> setting_cards(const RunInput& input);
+std::unique_ptr<Contributor> request_path(const RunInput& input);
 
 namespace call_cards {
 

@@ -24,8 +24,6 @@ class EventCards final : public Contributor {
   explicit EventCards(const RunInput& input) : input_(input), samples_(input.file.info().end) {
     const RunInfo& info = input.file.info();
     for (const GroupSpec& group : input.system.groups()) {
-      if (std::string choice = compared_choice(input.scenario, group); !choice.empty())
-        choices_.emplace_back(&group, std::move(choice));
       if (has_event_log(*group.kind)) logs_.emplace_back(input.system, info, group);
       if (group.linked(LinkType::reads) != nullptr && (is_view(*group.kind) || group.kind->name == "relay"))
         projections_.emplace_back(input.system, info, group);
@@ -63,7 +61,6 @@ class EventCards final : public Contributor {
     for (const auto& [place, loss] : losses_by_group_)
       if (const GroupSpec* group = input_.system.find(place); group != nullptr && loss.since <= frame.event)
         mark_loss(out, *group, loss);
-    show_choices(out);
   }
 
  private:
@@ -95,21 +92,6 @@ class EventCards final : public Contributor {
       }
   }
 
-  void show_choices(const CardWriter& out) const {
-    constexpr std::size_t kRepeatsMax = 3;
-    for (const auto& [group, text] : choices_) {
-      const Part part{.label = {text, Ink::text}};
-      if (group->nodes.size() > 1) out.content.groups[group->name].parts.push_back(part);
-      if (group->nodes.size() > kRepeatsMax) continue;
-      for (const NodeId node : group->nodes) out.content.nodes[index(node)].parts.push_back(part);
-    }
-    const auto has_cause = [](const Condition& one) {
-      return one.text.find(", because") != std::string::npos || one.text.find(", since") != std::string::npos;
-    };
-    if (choices_.empty() || std::ranges::any_of(out.content.conditions, has_cause)) return;
-    out.say(Rank::transition, *choices_[0].first, fmt::format("{} {}", choices_[0].first->name, choices_[0].second));
-  }
-
   // The count is that of the whole run, so it appears only at the end.
   void mark_loss(const CardWriter& out, const GroupSpec& group, const GroupLoss& loss) const {
     const auto reports_it = [&](const Condition& one) { return one.rank == Rank::loss && one.group == group.name; };
@@ -133,7 +115,6 @@ class EventCards final : public Contributor {
   std::deque<LogModel> logs_;
   std::deque<ProjectionModel> projections_;
   std::deque<TopicModel> topics_;
-  std::vector<std::pair<const GroupSpec*, std::string>> choices_;
   bool is_complete_ = false;
   std::vector<DataIncident> losses_;
   std::map<std::string, GroupLoss> losses_by_group_;

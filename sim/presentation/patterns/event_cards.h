@@ -58,9 +58,6 @@ Part log_part(Text label, std::int64_t end, const std::function<Item(std::int64_
 // Crossed-out cells.
 Part lost_part(std::string label, std::int64_t count);
 
-// "commits before processing", if the variants differ in that setting of the group; otherwise empty.
-std::string compared_choice(const Scenario& scenario, const GroupSpec& group);
-
 void add_log_cards(const CardWriter& out, const picture::diagrams::LogModel& model);
 void add_projection_cards(const CardWriter& out, const picture::diagrams::ProjectionModel& model);
 void add_broker_cards(const CardWriter& out, const picture::diagrams::TopicModel& model);

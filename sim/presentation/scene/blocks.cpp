@@ -63,7 +63,7 @@ void enclose(Block& block, double padding, double top) {
     place.area.x += padding;
     place.area.y += top;
     block.area.width = std::max(block.area.width, place.area.right() + padding);
-    block.area.height = std::max(block.area.height, place.area.bottom() + padding);
+    block.area.height = std::max(block.area.height, place.area.bottom() + padding + block.footer_height);
   }
 }
 
@@ -167,6 +167,12 @@ Block BlockMaker::make(const SceneGroup& group, Unfolding unfolding, const Densi
     return block;
   }
   const auto count = static_cast<double>(places.size());
+  if (const auto settings = survey_.samples.front().settings.find(group.name);
+      has_parts && settings != survey_.samples.front().settings.end()) {
+    Sheet scratch({});
+    block.footer_height = draw_settings(scratch, settings->second, {0, 0, card.x * (count > 4 ? 2 : 1) - 8, 50});
+    if (!stacks) room.y -= block.footer_height;
+  }
   double columns = is_paired ? 2 : 1;
   if (!stacks) {
     if (unfolding == Unfolding::by_node && group.set_size > 0) columns = static_cast<double>(group.set_size);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -13,7 +14,7 @@ namespace {
 
 constexpr double kPartGap = 3, kCardRadius = 9, kBottomPadding = 6;
 
-// Returns the height that it used.
+// Returns the height that it needs.
 double draw_face(Sheet& sheet, const Rect& area, const std::string& title, const Card& card) {
   const Rect inner{area.x + kCardPadding, area.y, area.width - 2 * kCardPadding, area.height - kBottomPadding};
   const Font font = text_width(title, kTitle) <= inner.width ? kTitle : kStrong;
@@ -31,17 +32,25 @@ double draw_face(Sheet& sheet, const Rect& area, const std::string& title, const
   } else if (!card.state.text.empty()) {
     parts.push_back(&state_line);
   }
-  for (const Part& part : card.parts) parts.push_back(&part);
+  for (const Part& part : card.parts)
+    if (!part.is_filler) parts.push_back(&part);
 
   double y = area.y + kCardHeightMin - 1;
+  const auto add = [&](const Part& part, double bottom) {
+    if (const double used = draw_part(sheet, part, {inner.x, y, inner.width, bottom - y}); used > 0)
+      y += used + kPartGap;
+  };
   for (auto part = parts.begin(); part != parts.end(); ++part) {
     // A routine part leaves a line for each later warning.
     const auto warns = [](const Part* one) { return one->label.ink == Ink::refusing; };
     const auto warnings = is_emphasised((*part)->label.ink) ? 0 : std::count_if(part + 1, parts.end(), warns);
-    const double room = inner.bottom() - y - static_cast<double>(warnings) * (kLineHeight + kPartGap);
-    if (const double used = draw_part(sheet, **part, {inner.x, y, inner.width, room}); used > 0) y += used + kPartGap;
+    add(**part, inner.bottom() - static_cast<double>(warnings) * (kLineHeight + kPartGap));
   }
-  return y + kBottomPadding - area.y;
+  const double footer = draw_settings(sheet, card.settings, {inner.x, y, inner.width, inner.bottom() - y});
+  const double needed = y + footer + kBottomPadding - area.y;
+  for (const Part& part : card.parts)
+    if (part.is_filler) add(part, inner.bottom() - footer);
+  return needed;
 }
 
 void draw_dots(Sheet& sheet, const Place& place, const SceneGroup& group, const Content& content) {
@@ -61,10 +70,34 @@ void draw_dots(Sheet& sheet, const Place& place, const SceneGroup& group, const 
 
 }  // namespace
 
+double draw_settings(Sheet& sheet, const std::vector<std::string>& settings, const Rect& room) {
+  constexpr double kRuleGap = 4, kLeading = 15;
+  std::vector<std::string> lines;
+  const auto height = [](std::size_t count) { return kRuleGap + kLeading * static_cast<double>(count); };
+  for (const std::string& setting : settings) {
+    if (!lines.empty() && text_width(fmt::format("{} · {}", lines.back(), setting), kBody) <= room.width) {
+      lines.back().append(" · ").append(setting);
+      continue;
+    }
+    const std::vector<std::string> own = picture::wrapped_lines(setting, room.width);
+    const auto is_whole = [&](const std::string& line) { return setting.find(line) != std::string::npos; };
+    if (own.size() <= 2 && height(lines.size() + own.size()) <= room.height && std::ranges::all_of(own, is_whole))
+      lines.insert(lines.end(), own.begin(), own.end());
+  }
+  if (lines.empty()) return 0;
+  double y = room.bottom() - height(lines.size()) + 1;
+  sheet.line({{room.x, y}, {room.right(), y}}, tinted(Ink::quiet, 0.25), 1);
+  y += kRuleGap + kLeading / 2;
+  for (const std::string& line : lines) sheet.text({room.x, std::exchange(y, y + kLeading)}, {line, Ink::text});
+  return height(lines.size());
+}
+
 double width_wanted(const std::string& title, const Card& card) {
   double width = text_width(title, kTitle);
   if (!card.state.text.empty()) width += text_width(card.state.text, kStrong) + 2 * kPillPadding + 6;
-  for (const Part& part : card.parts) width = std::max(width, width_wanted(part));
+  for (const Part& part : card.parts)
+    if (!part.is_filler) width = std::max(width, width_wanted(part));
+  for (const std::string& setting : card.settings) width = std::max(width, text_width(setting, kBody));
   return std::ceil(width) + 2 * kCardPadding;
 }
 
@@ -80,6 +113,7 @@ Card card_of(const Place& place, const SceneGroup& group, const Content& content
                 : found == content.groups.end() ? Card{}
                                                 : found->second;
     if (card.state.text.empty()) card.state.text = group.kind;
+    if (const auto own = content.settings.find(group.name); own != content.settings.end()) card.settings = own->second;
     return card;
   }
   if (place.nodes.size() == 1) return content.nodes[index(place.nodes.front())];
@@ -101,6 +135,8 @@ void draw_place(Sheet& sheet, const Place& place, const SceneGroup& group, const
   const Ink ink = card.state.ink;
   if (place.nodes.size() > 1)
     sheet.box({area.x + 4, area.y - 4, area.width, area.height}, kCardRadius, {Ink::surface}, tinted(Ink::quiet, 0.3));
+  else if (ink != Ink::down)
+    sheet.box({area.x, area.y + 2, area.width, area.height}, kCardRadius, tinted(Ink::quiet, 0.12));
   Shape& face = sheet.box(area, kCardRadius, {ink == Ink::down ? Ink::hairline : Ink::surface},
                           is_emphasised(ink) ? Colour{ink} : tinted(Ink::quiet, 0.5));
   face.stroke_width = is_emphasised(ink) ? 1.8 : 1;
@@ -121,6 +157,7 @@ std::string card_text(const std::string& title, const Card& card) {
     for (const Item& item : part.items)
       text.append("; ").append(item.text).append(item.note.empty() ? "" : " ").append(item.note);
   }
+  for (const std::string& setting : card.settings) text.append("; ").append(setting);
   return text;
 }
 

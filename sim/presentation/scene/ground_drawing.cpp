@@ -1,7 +1,8 @@
 #include <algorithm>
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include "presentation/scene/card_drawing.h"
 #include "presentation/scene/drawing.h"
 
 namespace orrery::scene {
@@ -15,7 +16,8 @@ bool includes_all(const std::vector<NodeId>& side, std::span<const NodeId> nodes
 }
 
 void draw_ground(Sheet& sheet, const Rect& area, const SceneGroup& group, const Text& heading) {
-  sheet.box(area, kGroundRadius, tinted(heading.ink, is_emphasised(heading.ink) ? 0.08 : 0.06));
+  sheet.box(area, kGroundRadius, tinted(heading.ink, is_emphasised(heading.ink) ? 0.08 : 0.06),
+            tinted(heading.ink, 0.25));
   const std::string text = clauses_within(heading.text, area.width - 24, kStrong);
   if (text.empty()) return;
   const Rect line{area.x + 12, area.y + 5, text_width(text, kStrong), kLineHeight};
@@ -24,6 +26,22 @@ void draw_ground(Sheet& sheet, const Rect& area, const SceneGroup& group, const 
   handle.tip = "Fold " + group.name;
   sheet.text({line.x, line.centre().y}, {text, heading.ink}, kStrong);
   sheet.take(line);
+}
+
+void draw_group_settings(Sheet& sheet, const Block& block, std::span<const std::string> settings) {
+  const Rect inner = block.area.grown(-12);
+  if (block.footer_height > 0) {
+    const Rect footer{inner.x, block.area.bottom() - 5 - block.footer_height, inner.width, block.footer_height};
+    draw_settings(sheet, {settings.begin(), settings.end()}, footer);
+    return sheet.take(footer);
+  }
+  for (; block.has_heading && !settings.empty(); settings = settings.first(settings.size() - 1)) {
+    const std::string text = fmt::format("{}", fmt::join(settings, " · "));
+    const Rect line{inner.right() - text_width(text, kBody), block.area.y + 5, text_width(text, kBody), kLineHeight};
+    if (line.x < inner.x || !sheet.is_free({line.x - 12, line.y, line.width + 12, line.height})) continue;
+    sheet.text({line.right(), line.centre().y}, {text, Ink::text}, kBody, picture::Align::right);
+    return sheet.take(line);
+  }
 }
 
 struct Division {
@@ -68,7 +86,8 @@ bool draw_divided(Sheet& sheet, const Block& block, const SceneGroup& group, con
   draw_ground(sheet, {area.x, area.y, x - 8 - area.x, area.height}, group, heading(on_left, from_is_left));
   draw_ground(sheet, {x + 8, area.y, area.right() - x - 8, area.height}, group,
               heading(count - on_left, !from_is_left));
-  sheet.line({{x, area.y}, {x, area.bottom()}}, {Ink::refusing}, kWallWidth).is_dashed = true;
+  sheet.line({{x, area.y}, {x, area.bottom() - block.footer_height}}, {Ink::refusing}, kWallWidth).is_dashed = true;
+  sheet.take({x - kWallWidth, area.y, 2 * kWallWidth, kLineHeight});
   return true;
 }
 
@@ -124,6 +143,8 @@ void draw_grounds(const Drawing& drawing) {
                   {!block.has_heading   ? ""
                    : group.kind.empty() ? group.name
                                         : fmt::format("{} ({})", group.name, group.kind)});
+    if (const auto settings = drawing.content.settings.find(group.name); settings != drawing.content.settings.end())
+      draw_group_settings(drawing.sheet, block, settings->second);
   }
   for (std::size_t wall = 0; wall < walls.size(); ++wall)
     if (!is_drawn[wall]) draw_fences(drawing, walls[wall]);

@@ -1,8 +1,10 @@
 #include <algorithm>
 #include <cmath>
+#include <set>
 
 #include <fmt/format.h>
 
+#include "presentation/cards/phrases.h"
 #include "presentation/scene/drawing.h"
 
 namespace orrery::scene {
@@ -19,8 +21,10 @@ struct End {
 struct Line {
   End from, to;
   double rate = 0, failing = 0;
-  bool is_minor = false;   // control or replication: thin, and without its rate
-  bool is_within = false;  // a group
+  bool is_minor = false;                       // control or replication: thin, and without its rate
+  bool is_within = false;                      // a group
+  bool is_sparse = false, is_claimed = false;  // the latter: the claim states how many of its requests fail
+  std::string receiver = {};
   LinkNote note = {};
 
   bool is_failing() const { return failing > 0.02 * rate; }
@@ -33,19 +37,29 @@ Line measured(const Content& content, const End& from, const End& to) {
     line.rate += traffic.rate;
     line.failing += traffic.failing;
   }
+  line.is_sparse = content.is_sparse || line.rate < 1.95;
   return line;
 }
 
 Text rate_label(const Line& line) {
   if (line.rate <= 0 || line.is_minor) return {};
+  const double share = std::min(1.0, line.failing / line.rate);
+  const std::string amount = share == 1 ? "all" : share > 0.6 ? "most" : share > 0.25 ? "many" : "some";
   // A window holds too few of such rare requests to give a rate.
-  if (line.rate < 1.95)
-    return {line.failing >= line.rate ? "failed" : line.is_failing() ? "some failed" : "", Ink::refusing};
-  const std::string rate = line.rate >= 999.5  ? fmt::format("{:.1f}k/s", line.rate / 1000)
-                           : line.rate >= 9.95 ? fmt::format("{:.0f}/s", line.rate)
-                                               : fmt::format("{:.2g}/s", line.rate);
+  if (line.is_sparse) return {line.is_failing() ? amount + " fail" : "", Ink::refusing};
+  const std::string rate = phrase::rate(line.rate) + (line.receiver.empty() ? "" : " to " + line.receiver);
   if (!line.is_failing()) return {rate, Ink::serving};
-  return {fmt::format("{}, {:.0f}% fail", rate, 100 * std::min(1.0, line.failing / line.rate)), Ink::refusing};
+  return {fmt::format("{}, {} fail", rate, line.is_claimed || share == 1 ? amount : phrase::percent(share)),
+          Ink::refusing};
+}
+
+// The one node of an open group that gets nearly all of the line's traffic, such as its leader; else empty.
+std::string sole_receiver(const Content& content, const Line& line, const SceneGroup& group) {
+  std::map<NodeId, double> rates;
+  for (const Traffic& traffic : content.traffic)
+    if (line.from.has(traffic.from) && line.to.has(traffic.to) && (rates[traffic.to] += traffic.rate) > 0.9 * line.rate)
+      return group.name_of(traffic.to);
+  return {};
 }
 
 // One line, or one for each card at an end where lines can reach them all.
@@ -81,7 +95,11 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
   if (lines.empty() || (whole.rate == 0 && notes.empty() && drawing.content.walls.empty())) lines = {whole};
   for (Line& line : lines) {
     line.is_minor = !link.carries_data || (link.is_background && !line.is_failing());
+    line.is_claimed = source.claims_success;
+    if (to.places.size() > 1 && line.to.nodes.size() > 1 && &line == lines.data())
+      line.receiver = sole_receiver(drawing.content, line, target);
     for (const LinkNote* note : notes) {
+      line.note.step = std::max(line.note.step, note->step);
       if (note->endpoint != kNoNode && !line.to.has(note->endpoint) && !line.from.has(note->endpoint)) continue;
       const bool is_partial = note->endpoint != kNoNode && line.to.has(note->endpoint) && line.to.nodes.size() > 1;
       if (line.note.breaker == LinkNote::Switch::none && !is_partial) line.note.breaker = note->breaker;
@@ -93,22 +111,28 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
   return lines;
 }
 
-// Among the cards of a ring. Where nearly all talk to all, only those between its rows.
+// Among the cards of a ring: what its pattern notes, and what a wall stops. Without notes, all measured traffic; where
+// nearly all talk to all, only that between its rows.
 std::vector<Line> lines_within(const Content& content, const Block& block) {
+  const bool has_notes = std::ranges::any_of(content.links, [&](const LinkNote& note) {
+    return std::ranges::any_of(block.places, [&](const Place& place) { return place.nodes[0] == note.origin; });
+  });
   std::vector<Line> lines;
+  std::set<std::string> said;
   for (const Place& from : block.places)
     for (const Place& to : block.places) {
+      if (&from == &to) continue;
       Line line = measured(content, {from.area, from.nodes}, {to.area, to.nodes});
       line.is_minor = line.is_within = true;
-      const bool leads = (content.nodes[index(from.nodes[0])].state.ink == Ink::in_charge ||
-                          (block.places.size() <= 3 && &from < &to)) &&
-                         !is_walled(content, from.nodes, to.nodes) &&
-                         content.nodes[index(to.nodes[0])].state.ink != Ink::down &&
-                         content.nodes[index(from.nodes[0])].state.ink != Ink::down;
-      if (&from != &to && (line.rate > 0 || leads)) lines.push_back(line);
+      for (const LinkNote& note : content.links)
+        if (line.from.has(note.origin) && line.to.has(note.endpoint)) line.note = note;
+      if (block.places.size() > 3 && !said.insert(line.note.label.text).second) line.note.label.text.clear();
+      if (line.note.origin != kNoNode || (line.rate > 0 && (!has_notes || is_walled(content, from.nodes, to.nodes))))
+        lines.push_back(line);
     }
   if (lines.size() > 2 * block.places.size())
-    std::erase_if(lines, [](const Line& line) { return line.from.area.y >= line.to.area.y; });
+    std::erase_if(lines,
+                  [](const Line& line) { return line.note.origin == kNoNode && line.from.area.y >= line.to.area.y; });
   return lines;
 }
 
@@ -135,15 +159,18 @@ void draw_switch(Sheet& sheet, Vec2 hinge, Vec2 contact, LinkNote::Switch state)
 void draw_line(const Drawing& drawing, const Line& line, const Polyline& way) {
   Sheet& sheet = drawing.sheet;
   const bool is_within = line.is_within;
-  const bool is_busy = line.rate > 0 && (!line.is_minor || is_within);
+  const bool is_noted = line.note.origin != kNoNode;
+  const bool is_busy = is_noted || (line.rate > 0 && (!line.is_minor || is_within));
   const bool is_cut = is_walled(drawing.content, line.from.nodes, line.to.nodes);
-  const Ink ink = !is_busy ? Ink::quiet : line.failing > 0.1 * line.rate || is_cut ? Ink::refusing : Ink::serving;
-  const double width =
-      is_busy && !line.is_minor ? std::clamp(std::round(2 + 1.4 * std::log10(1 + line.rate)), 2.0, 7.0) : 1.4;
+  Ink ink = !is_busy ? Ink::quiet : line.failing > 0.1 * line.rate || is_cut ? Ink::refusing : Ink::serving;
+  if (is_noted && !is_cut) ink = line.note.label.ink;
+  const double width = is_busy && !line.is_minor ? std::clamp(std::round(2 + 1.4 * std::log10(1 + line.rate)), 2.0, 7.0)
+                       : is_noted                ? 2.4
+                                                 : 1.4;
   const auto stroke = [&](const Polyline& part, bool is_live, bool is_last) {
     Shape& shape = sheet.line(part, tinted(is_live ? ink : Ink::quiet, 0.5), is_live ? width : 1.4);
     shape.is_dashed = !is_live && !is_within;
-    shape.has_arrow = is_last && !line.is_minor;
+    shape.has_arrow = is_last && (!line.is_minor || is_noted);
     shape.subject = {"link", fmt::format("{} <-> {}", selector_of(drawing, line.from), selector_of(drawing, line.to)),
                      line.from.nodes.front(), line.to.nodes.front()};
     shape.tip = rate_label(line).text;
@@ -194,10 +221,14 @@ void draw_links(const Drawing& drawing) {
   };
   for (const Line& line : lines) draw_line(drawing, line, way_of(line));
   if (!drawing.overlay.hops.empty()) return;
+  for (const Line& line : lines)
+    if (line.note.step > 0) drawing.sheet.badge(way_of(line), std::to_string(line.note.step));
   // Notes choose their places before the rates do.
   for (const Line& line : lines) {
     const Polyline way = way_of(line);
     const double middle = polylineLength(way) / 2;
+    if (line.note.step > 0 && !is_emphasised(line.note.label.ink) && line.note.breaker == LinkNote::Switch::none)
+      continue;
     if (line.note.breaker == LinkNote::Switch::none)
       drawing.sheet.label(way, line.note.label, 84);
     else if (!line.note.label.text.empty())

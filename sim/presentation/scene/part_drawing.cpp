@@ -14,6 +14,7 @@ using PartType = Part::Type;
 using ItemStyle = Item::Style;
 
 constexpr double kCellHeight = 20, kCellGap = 3, kRowHeight = 25, kRingMin = 140, kRingMax = 176, kQueuePitch = 11;
+constexpr double kChartMin = 20, kChartMax = 40, kChartWidth = 180;
 
 Font font_of(const Text& text) { return is_emphasised(text.ink) ? kStrong : kBody; }
 Colour accent_of(const Part& part) { return {is_emphasised(part.label.ink) ? part.label.ink : Ink::serving}; }
@@ -174,8 +175,26 @@ double draw_ring(Sheet& sheet, const Part& part, const Rect& room) {
   return diameter;
 }
 
+double draw_chart(Sheet& sheet, const Part& part, const Rect& room) {
+  const bool has_axis = !part.items.front().text.empty() && room.height >= kChartMin + kLineHeight;
+  const double height = std::min(kChartMax, room.height - (has_axis ? kLineHeight : 0)), base = room.y + height;
+  const double pitch = room.width / static_cast<double>(part.items.size());
+  double x = room.x;
+  for (const Item& item : part.items) {
+    if (const double column = std::max(2.0, std::round((height - 2) * item.share)); item.share > 0)
+      sheet.box({x, base - column, std::max(1.0, pitch - 1), column}, pitch > 5 ? 1.5 : 0, item.colour).tip = item.tip;
+    x += pitch;
+  }
+  sheet.line({{room.x, base}, {room.right(), base}}, tinted(Ink::quiet, 0.5), 1);
+  if (!has_axis) return height;
+  sheet.text({room.x, base + 1 + kLineHeight / 2}, {part.items.front().text});
+  sheet.text({room.right(), base + 1 + kLineHeight / 2}, {part.items.back().text}, kBody, picture::Align::right);
+  return height + kLineHeight;
+}
+
 double height_min(PartType type) {
   if (type == PartType::text) return 0;
+  if (type == PartType::chart) return kChartMin;
   return type == PartType::log || type == PartType::rows ? kCellHeight + 1 : type == PartType::gauge ? 8 : 10;
 }
 
@@ -188,6 +207,7 @@ double draw_figure(Sheet& sheet, const Part& part, const Rect& room) {
     case PartType::gauge: return draw_gauge(sheet, part, room);
     case PartType::queue: return draw_queue(sheet, part, room);
     case PartType::rows: return draw_rows(sheet, part, room);
+    case PartType::chart: return draw_chart(sheet, part, room);
     case PartType::log:
       return draw_cells(sheet, std::span(part.items).last(std::min(across, part.items.size())), width, room);
     case PartType::owned:
@@ -229,6 +249,7 @@ double width_wanted(const Part& part) {
     return std::max(
         width, (cell_width(part) + kCellGap) *
                    static_cast<double>(std::min<std::size_t>(part.type == PartType::log ? 9 : 12, part.items.size())));
+  if (part.type == PartType::chart) return std::max(width, kChartWidth);
   if (part.type == PartType::rows)
     for (const Item& item : part.items)
       width = std::max(width, text_width(item.text, kBody) + text_width(item.note, kStrong) + 24);
@@ -244,7 +265,7 @@ double draw_part(Sheet& sheet, const Part& part, const Rect& room) {
     return draw_figure(sheet, part, {room.x + indent, room.y, room.width - indent, room.height});
   }
   double above = draw_words(sheet, part.label, {room.x, room.y, room.width, room.height - height_min(part.type)});
-  if (above == 0) above = draw_words(sheet, part.label, room);
+  if (above == 0 && part.type != PartType::chart && !part.is_filler) above = draw_words(sheet, part.label, room);
   if (above == 0 && !part.label.text.empty()) return 0;
   return above + draw_figure(sheet, part, {room.x, room.y + above, room.width, room.height - above});
 }

@@ -27,6 +27,7 @@ struct Block {
   bool is_ring = false;    // there is room for messages among its cards
   bool is_column = false;  // a line from the side reaches each card
   bool has_heading = false;
+  double footer_height = 0;  // for its settings; 0: they follow the heading
 };
 
 // Where the line of a link meets a group.

@@ -35,7 +35,8 @@ std::string summary_of(const Drawing& drawing) {
     for (const Place& place : drawing.plan.blocks[i].places)
       summary += card_text(place.title, card_of(place, drawing.survey.groups[i], drawing.content)) + ". ";
   for (const LinkNote& note : drawing.content.links)
-    if (!note.label.text.empty()) summary += fmt::format("{} to {}: {}. ", note.from, note.to, note.label.text);
+    if (!note.label.text.empty() && note.origin == kNoNode)
+      summary += fmt::format("{} to {}: {}. ", note.from, note.to, note.label.text);
   if (!summary.empty()) summary.pop_back();
   return summary;
 }

@@ -86,10 +86,27 @@ void Sheet::label(const Polyline& way, const Text& text, double reach) {
         const auto is_whole = [&](const std::string& one) {
           return rest.find(one) != std::string::npos && !one.empty();
         };
-        if (lines.size() <= 3 && std::ranges::all_of(lines, is_whole) && try_label(way, lines, text.ink, step * kStep))
+        if (lines.size() <= (width > 140 ? 3 : 2) && std::ranges::all_of(lines, is_whole) &&
+            try_label(way, lines, text.ink, step * kStep))
           return;
       }
   }
+}
+
+void Sheet::badge(const Polyline& way, const std::string& text) {
+  constexpr double kRadius = 10;
+  for (const double offset : {0.0, 24.0, -24.0, 32.0, -32.0})
+    for (const double share : {0.5, 0.3, 0.7, 0.15, 0.85}) {
+      const auto [on_way, heading] = pose_at(way, share);
+      const Vec2 at = on_way + Vec2{-heading.y, heading.x} * offset;
+      const Rect area = Rect{at.x, at.y}.grown(kRadius);
+      if (!is_free(area)) continue;
+      take(area);
+      Shape& disc = dot(at, kRadius, {Ink::text});
+      disc.text = text;
+      disc.is_bold = true;
+      return;
+    }
 }
 
 picture::Diagram Sheet::finish(double scale) {

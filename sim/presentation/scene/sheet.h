@@ -39,6 +39,9 @@ class Sheet {
   // necessary, and is omitted if there is still no room.
   void label(const Polyline& way, const Text& text, double reach = 0);
 
+  // A short text in a dark disc, where the way has room.
+  void badge(const Polyline& way, const std::string& text);
+
   // Enlarges everything by the scale. Text that would be too small is omitted.
   picture::Diagram finish(double scale);
 

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <set>
 
+#include "presentation/claim/claim.h"
 #include "presentation/run_scenario.h"
 
 namespace orrery::scene {
@@ -72,14 +73,18 @@ Survey structure_of(const gui::LayoutInput& input, const Scenario* scenario) {
   }
   if (scenario == nullptr) return survey;
   survey.wish = scenario->show.layout;
+  const Expectation claim = claimed_figure(*scenario);
   for (SceneGroup& group : survey.groups) {
     const auto declared = std::ranges::find(scenario->groups, group.name, &Group::name);
     if (declared == scenario->groups.end()) continue;
     const NodeKind& kind = *declared->kind;
     group.is_hidden = std::ranges::count(scenario->show.hide, group.name) > 0;
     group.are_clients = kind.has_operations && !kind.consumer;
-    if (!group.are_clients && std::ranges::count(scenario->patterns, kind.pattern) > 0 &&
-        kind.name.find(group.name) == std::string::npos && group.name.find(kind.name) == std::string::npos)
+    group.claims_success =
+        group.are_clients && claim.subject == "success_rate" && (!claim.of || claim.of->group == group.name);
+    if (!group.are_clients && scenario->patterns.size() < kComposedPatterns &&
+        std::ranges::count(scenario->patterns, kind.pattern) > 0 && kind.name.find(group.name) == std::string::npos &&
+        group.name.find(kind.name) == std::string::npos)
       group.kind = kind.name;
     if (!group.are_clients) mark_if_background(survey, &group - survey.groups.data());
     if (group.are_clients || is_proxy(kind)) {

@@ -19,10 +19,11 @@ struct SceneGroup {
   bool is_hidden = false;
   bool are_peers = false;  // its nodes exchange messages
   bool are_clients = false;
-  bool is_uniform = true;    // its nodes always have the same state
-  bool moves_data = false;   // among its nodes
-  std::size_t set_size = 0;  // of its replica sets; 0: it has none
-  int interest = 0;          // how much the run concerns its single nodes; at 0 or less it is folded
+  bool claims_success = false;  // the claim is the share of its requests that succeed
+  bool is_uniform = true;       // its nodes always have the same state
+  bool moves_data = false;      // among its nodes
+  std::size_t set_size = 0;     // of its replica sets; 0: it has none
+  int interest = 0;             // how much the run concerns its single nodes; at 0 or less it is folded
 
   bool has(NodeId node) const { return nodes.front() <= node && node <= nodes.back(); }
   const std::string& name_of(NodeId node) const { return names[index(node) - index(nodes.front())]; }

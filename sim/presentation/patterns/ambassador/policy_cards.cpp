@@ -45,37 +45,6 @@ constexpr RateSign kRateSigns[] = {
     {strangler::kChangeCopied, Ink::quiet, "replicates {}"},
     {calls::kCacheHit, Ink::quiet, "cache hits {}"}};
 
-// A policy that one variant of a scenario has and another lacks.
-struct OptionalPolicy {
-  std::string_view key, name, absence;
-};
-constexpr OptionalPolicy kOptionalPolicies[] = {
-    {"breaker", "circuit breaker", "keeps calling {}"},
-    {"bulkhead", "bulkhead", "lets calls to {} take every worker"},
-    {"hedge", "hedging", "waits for every slow call to {}"},
-    {"outlier_detection", "outlier detection", "keeps calling every {} node"},
-    {"health_check", "health checks", "keeps calling every {} node"},
-    {"rate_limit", "rate limit", "sends all its load to {}"},
-    {"retry_budget", "retry budget", "retries every failed call to {}"},
-    {"authorization", "authorization policy", "lets any caller reach {}"},
-    {"retry", "retries", "calls {} only once"}};
-
-// The variants' settings below the path, those of the present variant first.
-std::vector<std::string> varied_below(const RunInput& input, const std::string& prefix) {
-  std::vector<std::string> keys;
-  for (const bool is_present : {true, false})
-    for (const Variant& variant : input.scenario.variants)
-      for (const auto& [path, value] : variant.set)
-        if ((variant.id == input.file.head().variant) == is_present && path.starts_with(prefix) &&
-            std::ranges::count(keys, path.substr(prefix.size())) == 0)
-          keys.push_back(path.substr(prefix.size()));
-  return keys;
-}
-
-bool is_set(const ParameterValues& values, std::string_view key) {
-  return values.has(key) && values.text(key) != "none";
-}
-
 double ratio_of(std::int64_t part, std::int64_t whole) {
   return static_cast<double>(part) / static_cast<double>(std::max<std::int64_t>(1, whole));
 }
@@ -83,23 +52,29 @@ double ratio_of(std::int64_t part, std::int64_t whole) {
 class PolicyCards final : public Contributor {
  public:
   explicit PolicyCards(const RunInput& input)
-      : input_(input), feed_(input.file, {client::kRetried}, {RecordKind::ok}) {}
+      : input_(input),
+        feed_(input.file, {client::kRetried, calls::kAttempted},
+              std::ranges::any_of(input.system.groups(), contends)
+                  ? std::vector{RecordKind::ok}
+                  : std::vector{RecordKind::failed, RecordKind::info}) {}
 
   void refresh() override {
-    if (std::ranges::none_of(input_.system.groups(), contends)) return;
+    if (!is_small(input_.system) || std::ranges::none_of(input_.system.groups(), explains_by_retries)) return;
     feed_.read_all([&](const run_file::Event& event) {
       const Record& record = event.record;
       const GroupSpec* group = input_.system.group_of(record.node);
       if (group == nullptr) return;
-      if (record.kind == RecordKind::event) return retries_[group->name].add(record.id);
-      writes_[group->name].set(record.id, {writes_[group->name].latest().first + 1, record.time});
+      if (record.kind == RecordKind::ok)
+        writes_[group->name].set(record.id, {writes_[group->name].latest().first + 1, record.time});
+      else if (record.kind != RecordKind::event)
+        failures_.add(record.id);
+      else if (record.name == client::kRetried.id() || record.b > 1)
+        retries_[group->name].add(record.id);
     });
   }
 
   void add(const run_file::Frame& frame, Content& content) override {
     const Activity& activity = input_.activity->at(frame);
-    for (const GroupSpec& group : input_.system.groups())
-      if (any_runs(frame, group.nodes)) show_variant({group, frame, activity, content});
     for (const GroupSpec& group : input_.system.groups()) {
       if (!any_runs(frame, group.nodes)) continue;
       const Moment moment{group, frame, activity, content};
@@ -107,7 +82,7 @@ class PolicyCards final : public Contributor {
       show_compensations(moment);
       for (const RateSign& sign : kRateSigns) show_rate(moment, sign);
       show_late_answers(moment);
-      show_contention(moment);
+      contends(group) ? show_contention(moment) : show_hidden_failures(moment);
       show_cache(moment);
       for (const Link& link : group.links)
         if (link.call != nullptr) show_calls(moment, link);
@@ -167,43 +142,6 @@ class PolicyCards final : public Contributor {
             (is_refused ? " has rejected new call policies" : " runs with new call policies, without a restart"));
   }
 
-  // What distinguishes this variant from the others is the cause that the scenario is about.
-  void show_variant(const Moment& now) const {
-    if (reconfiguration_of(input_, now.group, now.frame.event) != nullptr) return;
-    const bool is_tested = input_.marks.faults().empty() || !input_.marks.inForce(now.frame.event).empty();
-    std::vector<Text> labels;
-    const auto describe = [&](const ParameterValues& values, const std::string& prefix, const GroupSpec* target) {
-      constexpr std::size_t kLengthMax = 44;
-      for (const std::string& key : varied_below(input_, prefix)) {
-        const auto* policy = std::ranges::find(kOptionalPolicies, key.substr(0, key.find('.')), &OptionalPolicy::key);
-        if (policy != std::end(kOptionalPolicies) && target != nullptr && !is_set(values, policy->key)) {
-          labels.insert(labels.begin(), {fmt::format("no {}", policy->name), Ink::text});
-          now.say(fmt::format("With no {}, {} {}", policy->name, now.group.name,
-                              fmt::format(fmt::runtime(policy->absence), target->name)),
-                  is_tested ? Condition::Rank::transition : Condition::Rank::steady);
-        } else if (key == "retry" && values.has("retry.max_attempts")) {
-          labels.push_back({fmt::format("up to {} attempts", values.text("retry.max_attempts")), Ink::text});
-        } else if (policy != std::end(kOptionalPolicies) && key == policy->key) {
-          labels.push_back({fmt::format("with {}", policy->name), Ink::text});
-        } else if (key != "balance" && values.has(key) && values.text(key) != "{}" &&
-                   key.size() + values.text(key).size() <= kLengthMax) {
-          if (key == "timeout" && target != nullptr)
-            now.say(fmt::format("{} waits up to {} for each attempt", now.group.name, values.text(key)),
-                    Condition::Rank::steady);
-          std::string name = phrase::spaced(key);
-          std::ranges::replace(name, '.', ' ');
-          labels.push_back({fmt::format("{}: {}", name, values.text(key)), Ink::text});
-        }
-      }
-    };
-    for (const Link& link : now.group.links)
-      if (link.call != nullptr)
-        describe(link.call->policies, fmt::format("system.{}.calls.{}.", now.group.name, link.to->name), link.to);
-    if (now.group.kind->pattern == "ambassador" || now.group.kind->pattern == "strangler-fig")
-      describe(now.group.values, fmt::format("system.{}.", now.group.name), now.group.linked(LinkType::calls));
-    if (!labels.empty()) now.note(labels.front());
-  }
-
   // A single request has no rate, so its calls are counted.
   void show_only_request(const run_file::Frame& frame, Content& content) const {
     constexpr std::size_t kCallsMax = 2000;
@@ -234,24 +172,52 @@ class PolicyCards final : public Contributor {
       return late;
     };
     if (count(now.group.nodes) > 2 && replication_of(*now.group.kind) == StoreRole::Replication::none)
-      now.show(now.group, "{} answered too late", Ink::slow, count);
+      now.show(now.group, "answers after the timeout", Ink::slow, count);
   }
 
   static bool contends(const GroupSpec& group) {
     return group.kind->pattern == "optimistic-locking" && group.kind->has_operations;
   }
 
+  // A client that retries for itself is the subject of other scenarios.
+  static bool explains_by_retries(const GroupSpec& group) {
+    return contends(group) ||
+           (!group.kind->has_operations && std::ranges::any_of(group.values.calls(), [](const Call& call) {
+             return call.policies.has("retry.max_attempts");
+           }));
+  }
+
+  // Retries that are over would otherwise leave no trace in the picture.
+  void show_hidden_failures(const Moment& now) const {
+    const std::int64_t retries = picture::diagrams::value_at(retries_, now.group.name, now.frame.event);
+    if (retries == 0 || !explains_by_retries(now.group) || failures_.at(now.frame.event) > 0 ||
+        !std::ranges::any_of(input_.marks.faults(), [&](const auto& fault) { return fault.began <= now.frame.event; }))
+      return;
+    const std::string count = fmt::format("{} {}", retries, retries == 1 ? "retry" : "retries");
+    now.say(fmt::format("No request has failed, thanks to {} by {}", count, now.group.name), Condition::Rank::averted);
+  }
+
   // Each writer has one update to make, so totals say more than rates.
   void show_contention(const Moment& now) const {
-    if (!contends(now.group)) return;
     const std::int64_t retries = picture::diagrams::value_at(retries_, now.group.name, now.frame.event);
     const auto [done, last] = picture::diagrams::value_at(writes_, now.group.name, now.frame.event);
     const std::int64_t writers = std::ssize(now.group.nodes);
     if (writers == 1 || retries < 2) return;
     Card& card = now.content.groups[now.group.name];
     put_first(card, {.label = {fmt::format("{} retries so far", retries), Ink::undecided}});
-    put_first(card,
-              {Part::Type::gauge, {fmt::format("{} of {} have written", done, writers)}, ratio_of(done, writers)});
+    Part progress{Part::Type::chart, {fmt::format("{} of {} have written", done, writers)}};
+    for (std::int64_t writer = 0; writer < writers; ++writer)
+      progress.items.push_back(
+          {.colour = {writer < done ? Ink::good : Ink::undecided}, .share = writer < done ? 1 : 0.4});
+    put_first(card, std::move(progress));
+    if (const GroupSpec* row = now.group.linked(LinkType::calls); row != nullptr && row->nodes.size() == 1)
+      now.content.nodes[index(row->nodes[0])].parts = {
+          {.label = {phrase::count(done, "write") + " accepted"}},
+          {Part::Type::bar,
+           {"one writer wins each version, and the others must retry", Ink::text},
+           0,
+           {{.colour = {Ink::good}, .share = static_cast<double>(done)},
+            {.text = "retries", .colour = {Ink::undecided}, .share = static_cast<double>(retries)}}}};
     now.say(done < writers ? fmt::format("Writers contend for one row: {} of {} have written, after {} retries", done,
                                          writers, retries)
                            : fmt::format("{} writers contended for one row, and needed {} retries and {}", writers,
@@ -260,9 +226,11 @@ class PolicyCards final : public Contributor {
 
   static void show_cache(const Moment& now) {
     constexpr double kCold = 0.7;
-    if (now.activity.count(kEntryFound, now.group.nodes) + now.activity.count(kEntryMissing, now.group.nodes) == 0) return;
+    if (now.activity.count(kEntryFound, now.group.nodes) + now.activity.count(kEntryMissing, now.group.nodes) == 0)
+      return;
     for_each_card(now.group, now.frame, now.content, [&](Card& card, std::span<const NodeId> nodes) {
-      const std::int64_t hits = now.activity.count(kEntryFound, nodes), lookups = hits + now.activity.count(kEntryMissing, nodes);
+      const std::int64_t hits = now.activity.count(kEntryFound, nodes),
+                         lookups = hits + now.activity.count(kEntryMissing, nodes);
       if (lookups == 0) return;
       const double share = ratio_of(hits, lookups);
       put_first(card,
@@ -331,23 +299,6 @@ class PolicyCards final : public Contributor {
       else
         now.say(fmt::format("Each request waits for {} calls to {}", times, link.to->name), Condition::Rank::steady);
     }
-    show_balancing(now, link);
-  }
-
-  // Only among interchangeable instances: others are chosen by key or by role.
-  void show_balancing(const Moment& now, const Link& link) const {
-    const NodeKind& target = *link.to->kind;
-    if (link.to->nodes.size() < 2 || !is_small(input_.system) || !has_all_policies(*now.group.kind) ||
-        !is_without_data(target, link.to->values) || !link.call->policies.has("balance"))
-      return;
-    const std::string rule(link.call->policies.form("balance").name);
-    if (rule == "own") return;
-    const bool is_compared =
-        std::ranges::count(varied_below(input_, fmt::format("system.{}.calls.{}.", now.group.name, link.to->name)),
-                           "balance") > 0;
-    now.note({rule + " balancing"});
-    now.say(fmt::format("{} spreads calls over {} by {} balancing", now.group.name, link.to->name, rule),
-            input_.marks.faults().empty() && is_compared ? Condition::Rank::transition : Condition::Rank::steady);
   }
 
   // Retries in several layers multiply, which says more than the factor of any one layer.
@@ -375,6 +326,7 @@ class PolicyCards final : public Contributor {
 
   const RunInput input_;
   picture::RecordFeed feed_;
+  picture::diagrams::Tally failures_;  // of clients' requests
   // By group; the writes with the time of the last.
   std::map<std::string, picture::diagrams::Tally> retries_;
   std::map<std::string, picture::diagrams::Timeline<std::pair<std::int64_t, Instant>>> writes_;

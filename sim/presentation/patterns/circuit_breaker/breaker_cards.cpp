@@ -114,7 +114,8 @@ class BreakerCards final : public Contributor {
     }
     for (const auto& [event, call] : view.window)
       part.items.push_back(
-          {.colour = {call.hasFailed                   ? Ink::refusing
+          {.text = call.hasFailed ? "✗" : "✓",
+           .colour = {call.hasFailed                   ? Ink::refusing
                       : call.took > settings.slow_call ? Ink::slow
                                                        : Ink::good},
            .tip = fmt::format("{} after {}", call.hasFailed ? "failed" : "succeeded", phrase::duration(call.took))});
@@ -188,6 +189,8 @@ class BreakerCards final : public Contributor {
       if (!is_small(input_.system)) return;
       if ((view.calls > 0 || view.phase.countsProbes) && (is_subject || !view.is_closed()))
         put_first(card, window_part(view, link.settings));
+      if (view.phase.trips > 1)
+        card.parts.push_back({.label = {fmt::format("tripped {} times so far", view.phase.trips), Ink::refusing}});
     });
 
     if (is_idle) return;
@@ -205,6 +208,8 @@ class BreakerCards final : public Contributor {
     if (!is_subject && worst.is_closed()) return;
     if (!worst.is_closed() && activity.count(calls::kFellBack, link.from->nodes) > 0)
       what = fmt::format("is {}, so calls get a fallback", phrase::spaced(breaker_state_text(worst.phase.state)));
+    if (worst.phase.trips > 2 && !what.empty() && input_.marks.faults().empty())
+      what = fmt::format("has tripped {} times without any fault, and {}", worst.phase.trips, what);
     if (what.empty() && is_ignoring_slowness(worst, link.settings))
       what = "stays closed: calls are slow but do not fail";
     // These rejections date from before the breaker let calls through again.

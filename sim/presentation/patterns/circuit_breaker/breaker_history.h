@@ -47,6 +47,7 @@ struct BreakerPhase {
   RecordId windowBegan{};
   bool countsProbes = false;    // the window is that of the latest half-open period
   std::int64_t reopenings = 0;  // since it was closed
+  std::int64_t trips = 0;       // from closed to open, so far
 };
 
 // One breaker, call by call.

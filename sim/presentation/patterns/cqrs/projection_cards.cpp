@@ -22,7 +22,8 @@ struct ProjectionCards {
   const ProjectionModel& model;
   const GroupSpec& group = model.group();
   const RecordId now = out.now;
-  const bool has_one_key = model.keys(now) == 1;  // so that a version identifies a change
+  const bool has_one_key =
+      model.keys(now) == 1 || (model.keys(now) == 0 && out.content.is_sparse);  // so that a version identifies a change
 
   std::string source_name() const { return model.sources().size() == 1 ? model.sources()[0]->name : "its sources"; }
 
@@ -194,12 +195,14 @@ struct ProjectionCards {
     for (const auto& [event, done] : model.operations().last(has_one_key ? 2 * kCellsMax : 0, now)) {
       if (!std::ranges::binary_search(nodes, done.client)) continue;
       const std::string version = done.version > 0 ? fmt::format("v{}", done.version) : "";
-      answers.items.push_back({version.empty() ? "–" : version, {done.is_stale ? Ink::refusing : Ink::serving}});
+      // A read before the first write is neither stale nor fresh.
+      if (done.is_stale || !version.empty())
+        answers.items.push_back({version.empty() ? "none" : version, {done.is_stale ? Ink::refusing : Ink::serving}});
       answers.label = {fmt::format("last {} {}{}", done.is_query ? "read" : "wrote",
                                    version.empty() ? "nothing" : version, done.is_stale ? ": stale" : ""),
                        done.is_stale ? Ink::refusing : Ink::quiet};
     }
-    if (!answers.items.empty())
+    if (!answers.label.text.empty())
       std::erase_if(card.parts,
                     [](const Part& part) { return part.type == Part::Type::log && part.label.ink == Ink::quiet; });
     return {answers,
@@ -242,6 +245,10 @@ struct ProjectionCards {
   }
 
   void say_one_key(const std::string& name, std::int64_t behind) const {
+    if (model.changes(now) == 0)
+      return out.say(
+          Rank::steady, group,
+          fmt::format("Nothing is written yet. Commands go to {}, and queries to its copy {}", source_name(), name));
     const ProjectionModel::Completed last = model.operations().at(now);
     const std::string newest = version_text(model.changes(now) - 1);
     if (behind == 0)

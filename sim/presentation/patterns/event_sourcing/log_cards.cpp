@@ -130,6 +130,13 @@ struct LogCards {
     return load != nullptr && load->time >= out.frame.state.nodes[index(load->node)].since ? load : nullptr;
   }
 
+  // Empty if the aggregate's last event is not among the latest.
+  std::string replayed_state(const Record& load) const {
+    for (auto commit = log.rbegin(); commit != log.rend() && commit - log.rbegin() < kCellsMax; ++commit)
+      if (commit->entity == load.c && commit->made < load.id) return model.state_after(*commit, now).text;
+    return {};
+  }
+
   Parts writer_parts(Nodes nodes, Card& card) const {
     if (const std::int64_t upgrades = count(es::kUpgrade, nodes); upgrades >= std::ssize(nodes))
       card.state = {"upgraded", Ink::good};
@@ -146,6 +153,8 @@ struct LogCards {
       const auto numbered = [](std::int64_t n) { return Item{std::to_string(n + 1)}; };
       parts.push_back(std::ssize(log) <= kCellsMax ? log_part(label, load->a, numbered) : Part{.label = label});
       if (load->a > kLongReplay) parts.back() = {Part::Type::queue, label, static_cast<double>(load->a)};
+      if (const std::string state = replayed_state(*load); !state.empty() && std::ssize(log) <= kCellsMax)
+        parts.push_back({.label = {"and got " + state, Ink::text}});
     } else if (load == nullptr) {
       parts.push_back({.label = {"no state in memory"}});
     }

@@ -114,6 +114,24 @@ void RaftSet::add_cards(bool has_clients) const {
   }
 }
 
+void RaftSet::add_arrows(bool has_clients) const {
+  const auto arrow = [&](NodeId from, NodeId to, Text label) {
+    scene_.content.links.push_back(
+        {scene_.group.name, scene_.group.name, std::move(label), LinkNote::Switch::none, to, from});
+  };
+  for (const NodeId node : nodes_) {
+    if (!scene_.is_running(node)) continue;
+    const NodeId chosen = scene_.node_field(node, raft::kVotedFor);
+    const auto leader = std::ranges::find_if(leaders_, [&](NodeId one) {
+      return term(one) == term(node) && scene_.is_running(one) && scene_.reachable(one, {&node, 1}) > 0;
+    });
+    if (leader != leaders_.end() && *leader != node && is_member(node))
+      arrow(*leader, node, {has_clients ? "entries" : "heartbeats", Ink::in_charge});
+    else if (chosen != node && votes_.contains(chosen) && !asks_pre_votes(chosen) && term(chosen) == term(node))
+      arrow(node, chosen, {"vote", Ink::good});
+  }
+}
+
 namespace {
 
 class RaftCards final : public GroupCards {
@@ -140,6 +158,7 @@ class RaftCards final : public GroupCards {
                         timers);
       // A coordinator's own log would distract from what it stores for others.
       if (is_main_ || has_sets_) set.add_cards(has_clients_);
+      if (is_main_) set.add_arrows(has_clients_);
       set.add_conditions(is_main_);
       if (!has_sets_) scene.set_summary(group_, set.summary());
     }

@@ -59,8 +59,8 @@ std::string RaftSet::tenure_text(NodeId leader) const {
     return fmt::format("{} handed leadership to {} in {}, without waiting for a timeout", scene_.name(transfer.node),
                        name, phrase::duration(tenure.vacancy));
   if (is(ended, raft::kSteppedDown))
-    return fmt::format("The higher term of {} forced an election, which {} won at {}", scene_.name(ended.peer), name,
-                       since);
+    return fmt::format("{} came back with a higher term and deposed the leader; {} won the election at {}",
+                       scene_.name(ended.peer), name, since);
   if (is(ended, raft::kQuorumLost))
     return fmt::format("{} stepped down without a quorum, and {} took over at {}", scene_.name(ended.node), name,
                        since);
@@ -73,7 +73,7 @@ std::string RaftSet::tenure_text(NodeId leader) const {
 std::string RaftSet::routine_text(NodeId leader) const {
   const std::string name = scene_.name(leader);
   if (log(leader).last <= 1)
-    return fmt::format("{} became leader once it had {} of {} votes, and its heartbeats keep resetting the timeouts",
+    return fmt::format("{} timed out first and won with {} of {} votes. Its heartbeats now reset the others' timeouts",
                        name, latest({raft::kBecameLeader}, leader).b, members_.size());
   const std::int64_t compacted = latest({raft::kSnapshotTaken}, leader).a;
   for (const NodeId node : members_)

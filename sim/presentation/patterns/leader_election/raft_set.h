@@ -21,6 +21,8 @@ class RaftSet {
   void add_cards(bool has_clients) const;
   // `is_main`: the group is shown for its own sake, and not as a coordinator or a shard.
   void add_conditions(bool is_main) const;
+  // Who sends heartbeats or entries to whom, or who has voted for whom.
+  void add_arrows(bool has_clients) const;
   Card summary() const { return succession_.summary(scene_, leaders_); }
 
  private:

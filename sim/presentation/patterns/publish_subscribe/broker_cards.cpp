@@ -74,7 +74,8 @@ struct BrokerCards {
     involved.push_back(&group);
     for (const Risk& risk : risks())
       for (const GroupSpec* one : involved)
-        if (risk.cause == LossCause::gone && risk.kind == one->kind->name && !risk.value.empty() &&
+        if ((risk.event == pubsub::kPartitionLed.text() || risk.when == Risk::When::on_the_way) &&
+            risk.kind == one->kind->name && one->values.has(risk.setting) &&
             one->values.text(risk.setting) == risk.value)
           return true;
     return group.values.integer("replication_factor") == 1;

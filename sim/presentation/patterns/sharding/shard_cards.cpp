@@ -90,8 +90,9 @@ void add_holdings(const ShardScene& scene) {
     const bool is_changing = word.ends_with("ing"), has_log = can_lead(*model.store.kind);
     for (const NodeId node : model.nodes_of(shard)) {
       std::vector<Part>& parts = scene.card(node).parts;
-      // Of a Raft server's parts, only those that tell of an election or a lag stay.
-      std::erase_if(parts, [&](const Part& part) { return !has_log || part.label.ink == Ink::quiet; });
+      // Of a Raft server's parts, only those that tell of an election or a lag need room.
+      if (!has_log) parts.clear();
+      for (Part& part : parts) part.is_filler = part.label.ink == Ink::quiet;
       parts.insert(parts.begin(),
                    word == "spare" ? Part{.label = {"holds no data"}} : holding_part(scene, shard, most));
       if (!has_log) scene.set_state(node, {std::string(word), is_changing ? Ink::undecided : Ink::quiet});

@@ -39,9 +39,8 @@ struct RouteView {
   Item row() const { return {.text = "/" + lane.name, .subject = {"route", lane.name, lane.service}}; }
   // A percentage of very few requests would mislead.
   std::string share_text(std::uint32_t part) const {
-    return stage() == Stage::canary && recent.requests() < 10
-               ? fmt::format("{} of {}", part, phrase::count(recent.requests(), "call"))
-               : percent_of(part, recent.requests());
+    return stage() == Stage::canary && recent.requests() < 10 ? phrase::count(part, "call")
+                                                              : percent_of(part, recent.requests());
   }
   bool is_backfilling() const { return data.copied > 0 && data.copied < 1; }
 };
@@ -182,6 +181,10 @@ class FacadeCards {
       if (seen.noisy > 0) text += fmt::format(" (noise {})", percent_of(seen.noisy, seen.controls));
       parts.push_back({.label = {text, seen.differed > 0 ? Ink::undecided : Ink::quiet}});
     }
+    if (parts.empty() && route.stage() != Stage::legacy)
+      parts.push_back({.label = {route.stage() == Stage::shadow   ? "gets copies, but answers no user"
+                                 : route.stage() == Stage::canary ? "answers some of the users"
+                                                                  : "answers all users"}});
     for_each_card(route.service, frame, content, [&](Card& card, auto) {
       if (card.state.ink == Ink::quiet || card.state.ink == Ink::serving)
         card.state = route.stage() == Stage::legacy && !route.piece.isRollback ? Text{"new, unused"} : route.state();
@@ -194,7 +197,7 @@ class FacadeCards {
   void show_check(const RouteView& route, const run_file::Frame& frame, Content& content) const {
     constexpr std::pair<std::string_view, Ink> kVerdicts[] = {
         {"undecided", Ink::undecided}, {"passed", Ink::good}, {"failed", Ink::refusing}};
-    constexpr std::size_t kChecksShown = 8;
+    constexpr std::size_t kChecksShown = 7;
     const auto checks = route.lane.checks.last(kChecksShown, frame.event);
     if (checks.empty() || (route.stage() >= Stage::primary && !route.piece.isRollback)) return;
     const Record& last = checks.back().value;
@@ -204,10 +207,15 @@ class FacadeCards {
     for (const auto& [event, check] : checks) {
       const auto& [verdict, ink] = kVerdicts[std::clamp<std::int64_t>(check.a, 0, 2)];
       part.label.text = fmt::format("check of /{}: {}", route.lane.name, verdict);
-      part.items.push_back({.colour = {ink},
+      part.items.push_back({.text = check.a == 0   ? "?"
+                                    : check.a == 1 ? "✓"
+                                                   : "✗",
+                            .colour = {ink},
                             .style = check.a == 0 ? Item::Style::pending : Item::Style::solid,
                             .tip = fmt::format("{} on {}", verdict, phrase::count(check.c, "response"))});
     }
+    // The controller's own words, such as "held", would compete with the route's stage.
+    content.nodes[index(last.node)].state = {"controller"};
     content.nodes[index(last.node)].parts.push_back(std::move(part));
     if (checks.size() == kChecksShown &&
         std::ranges::all_of(checks, [](const auto& check) { return check.value.a == 0; }))

@@ -1,0 +1,65 @@
+// In a system of many patterns, numbers the lines on which one recent write travelled.
+#include <set>
+
+#include <fmt/format.h>
+
+#include "presentation/patterns/call_cards.h"
+#include "presentation/request_trace.h"
+
+namespace orrery::scene {
+namespace call_cards {
+namespace {
+
+class RequestPath final : public Contributor {
+ public:
+  explicit RequestPath(const RunInput& input) : input_(input) {}
+
+  void refresh() override { traced_.reset(); }
+
+  // The request changes rarely, so that its numbers can be read. It began long enough ago to have had its effects.
+  void add(const run_file::Frame& frame, Content& content) override {
+    const Duration period = std::max(input_.file.info().end.since_start() / 15, Duration::milliseconds(1));
+    const Instant until = frame.time - frame.time.since_start() % period;
+    if (until == Instant::start() || !input_.marks.inForce(frame.event).empty()) return;
+    if (traced_ != until) {
+      const auto invoked = gui::requestNear(input_.file, input_.file.last_until(until - period / 4), std::nullopt);
+      trace_ = invoked ? gui::traceRequest(input_.file, *invoked, until) : gui::RequestTrace();
+      traced_ = until;
+    }
+    std::set<std::pair<const GroupSpec*, const GroupSpec*>> passed;
+    const gui::Hop* last = nullptr;
+    for (const gui::Hop& hop : trace_.hops) {
+      const GroupSpec *from = input_.system.group_of(hop.from), *to = input_.system.group_of(hop.to);
+      if (hop.kind == gui::Hop::Kind::response || hop.hasFailed || from == nullptr || to == nullptr || from == to ||
+          is_hidden(*from) || is_hidden(*to) || !passed.insert(std::minmax(from, to)).second)
+        continue;
+      content.links.push_back({.from = from->name, .to = to->name, .step = static_cast<int>(passed.size())});
+      last = &hop;
+    }
+    if (last == nullptr) return;
+    const std::string& client = input_.system.group_of(trace_.hops.front().from)->name;
+    content.conditions.push_back(
+        {Condition::Rank::transition,
+         fmt::format("One request from {} crossed the system in {} steps, and reached {} after {}", client,
+                     passed.size(), input_.system.group_of(last->to)->name,
+                     phrase::duration(last->arrives - trace_.began)),
+         client});
+  }
+
+ private:
+  bool is_hidden(const GroupSpec& group) const { return std::ranges::count(input_.scenario.show.hide, group.name) > 0; }
+
+  const RunInput input_;
+  std::optional<Instant> traced_;
+  gui::RequestTrace trace_;
+};
+
+}  // namespace
+}  // namespace call_cards
+
+std::unique_ptr<Contributor> request_path(const RunInput& input) {
+  if (input.scenario.patterns.size() < kComposedPatterns) return nullptr;
+  return std::make_unique<call_cards::RequestPath>(input);
+}
+
+}  // namespace orrery::scene

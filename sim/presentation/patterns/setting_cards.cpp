@@ -1,0 +1,131 @@
+// The settings that explain a run: the one in which its variants differ, its knobs, and the patterns of each group.
+#include <fmt/format.h>
+
+#include "patterns/registry.h"
+#include "presentation/patterns/call_cards.h"
+#include "presentation/patterns/choice_words.h"
+#include "presentation/patterns/event_sourcing/log_model.h"
+
+namespace orrery::scene {
+namespace call_cards {
+namespace {
+
+// The settings of a group or of one of its calls.
+struct SettingScope {
+  std::string prefix;  // of their paths
+  const ParameterValues& values;
+  const GroupSpec* target;
+
+  std::string value(std::string_view key) const { return values.has(key) ? std::string(values.text(key)) : "none"; }
+};
+
+std::vector<SettingScope> scopes_of(const GroupSpec& group) {
+  std::vector<SettingScope> scopes{
+      {fmt::format("system.{}.", group.name), group.values, group.linked(LinkType::calls)}};
+  for (const Link& link : group.links)
+    if (link.call != nullptr)
+      scopes.push_back({fmt::format("system.{}.calls.{}.", group.name, link.to->name), link.call->policies, link.to});
+  return scopes;
+}
+
+std::vector<std::string> patterns_of(const GroupSpec& group, const Scenario& scenario) {
+  const auto has_breaker = [](const Call& call) { return call.policies.has("breaker"); };
+  std::vector<std::string> names;
+  for (std::string pattern : scenario.patterns) {
+    const bool applies =
+        pattern == group.kind->pattern ||
+        (pattern == "circuit-breaker" && is_proxy(*group.kind) &&
+         std::ranges::any_of(group.values.calls(), has_breaker)) ||
+        (pattern == "leader-election" && group.kind->store && can_lead(*group.kind) && !is_broker(*group.kind)) ||
+        (pattern == "event-sourcing" && picture::diagrams::domain_of(group) != nullptr && group.kind->store &&
+         !is_view(*group.kind));
+    if (const Pattern* declared = applies ? find_pattern(pattern) : nullptr)
+      names.emplace_back(declared->explanation.title.substr(0, declared->explanation.title.find(':')));
+  }
+  return names;
+}
+
+class SettingCards final : public Contributor {
+ public:
+  explicit SettingCards(const RunInput& input) : input_(input) {
+    constexpr std::size_t kShownMax = 2;
+    for (const GroupSpec& group : input.system.groups()) {
+      Settings& own = groups_.emplace_back(Settings{&group});
+      if (input.scenario.patterns.size() >= kComposedPatterns) {
+        own.lines = patterns_of(group, input.scenario);
+        continue;
+      }
+      add_choice(own);
+      for (const bool is_compared : {true, false})
+        for (const Knob& knob : input.scenario.knobs)
+          if (is_varied(knob.path) == is_compared && knob.path != own.chosen_path) add_knob(own, knob, is_compared);
+      own.lines.resize(std::min(own.lines.size(), kShownMax));
+    }
+  }
+
+  void refresh() override {}
+
+  void add(const run_file::Frame& frame, Content& content) override {
+    for (const Settings& own : groups_) {
+      if (own.lines.empty() || reconfiguration_of(input_, *own.group, frame.event) != nullptr) continue;
+      content.settings[own.group->name] = own.lines;
+      if (!own.choice.empty() && any_runs(frame, own.group->nodes))
+        content.conditions.push_back({Condition::Rank::choice, own.group->name + " " + own.choice, own.group->name});
+    }
+  }
+
+ private:
+  struct Settings {
+    const GroupSpec* group;
+    std::vector<std::string> lines = {};
+    std::string choice = {}, chosen_path = {};
+  };
+
+  bool is_varied(const std::string& path) const {
+    return std::ranges::any_of(input_.scenario.variants, [&](const Variant& variant) {
+      return std::ranges::any_of(variant.set, [&](const auto& change) { return change.first == path; });
+    });
+  }
+
+  void add_choice(Settings& own) const {
+    const std::vector<SettingScope> scopes = scopes_of(*own.group);
+    for (const ChoiceWords& row : choice_words())
+      for (const SettingScope& scope : scopes) {
+        std::string path = scope.prefix + std::string(row.setting);
+        if ((!row.kind.empty() && row.kind != own.group->kind->name) || !is_varied(path)) continue;
+        const std::string value = scope.value(row.setting);
+        if (row.value.empty() ? value == "none" : value.substr(0, value.find(' ')) != row.value) continue;
+        own.choice = fmt::format(fmt::runtime(row.text), phrase::setting(value),
+                                 scope.target == nullptr ? "its target" : scope.target->name);
+        own.chosen_path = std::move(path);
+        // The headline has the consequence.
+        own.lines.push_back(own.choice.substr(0, own.choice.find(", so ")));
+        return;
+      }
+  }
+
+  // The picture itself shows the number of nodes and the load.
+  static void add_knob(Settings& own, const Knob& knob, bool is_compared) {
+    constexpr std::size_t kValueLengthMax = 28;
+    for (const SettingScope& scope : scopes_of(*own.group)) {
+      if (!knob.path.starts_with(scope.prefix) || knob.label.empty()) continue;
+      const std::string key = knob.path.substr(scope.prefix.size()), value = scope.value(key);
+      if (key == "count" || key == "arrivals" || value == "none" || value.size() > kValueLengthMax ||
+          value.find_first_of(is_compared ? "{" : "{ ") != std::string::npos)
+        continue;
+      own.lines.push_back(fmt::format("{}: {}", phrase::uncapitalised(knob.label), phrase::setting(value)));
+    }
+  }
+
+  const RunInput input_;
+  std::vector<Settings> groups_;
+};
+
+}  // namespace
+}  // namespace call_cards
+
+std::unique_ptr<Contributor> setting_cards(const RunInput& input) {
+  return std::make_unique<call_cards::SettingCards>(input);
+}
+
+}  // namespace orrery::scene
