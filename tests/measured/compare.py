@@ -16,7 +16,7 @@ from plot import plot
 
 CASES = Path(__file__).with_name("cases")
 RESULTS = Path(__file__).resolve().parents[2] / "results"
-SEEDS = 100
+SEEDS, MANY_SEEDS = 100, 1000  # the latter where there are more trials than SEEDS
 QUANTILES = (0.1, 0.5, 0.9)
 KNOWN_MISSES = {"etcd-stop-3-nodes-1000ms", "mongodb-pause-4s"}
 
@@ -26,11 +26,11 @@ def read_rows(path):
         return list(csv.DictReader(file))
 
 
-def simulate(scenario, measures):
+def simulate(scenario, measures, seeds):
     """Returns the values of each measure at all seeds, with durations in milliseconds."""
     options = [word for measure in measures for word in ("--measure", measure["measure"])]
     with tempfile.TemporaryDirectory() as folder:
-        subprocess.run([os.environ["ORRERY_PROGRAM"], "batch", scenario, "--seeds", f"1..{SEEDS}", "--quiet",
+        subprocess.run([os.environ["ORRERY_PROGRAM"], "batch", scenario, "--seeds", f"1..{seeds}", "--quiet",
                         "--out", f"{folder}/out", *options], check=True, stdout=subprocess.DEVNULL)
         rows = [list(row.values())[-len(measures):] for row in read_rows(f"{folder}/out/runs.csv")]
     return [[float(row[i] or "inf") / (1e6 if measure["column"].endswith("_ms") else 1) for row in rows]
@@ -39,6 +39,13 @@ def simulate(scenario, measures):
 
 def quantile(values, q):
     return sorted(values)[min(max(math.ceil(q * len(values) - 1e-9), 1), len(values)) - 1]
+
+
+def percentiles(values: list[float]) -> list[float]:
+    """A recovery time is counted in whole seconds, so its median is interpolated, as usual for grouped data."""
+    low, median, high = (quantile(values, q) for q in QUANTILES)
+    is_grouped = math.isfinite(median) and all(value % 1000 == 0 for value in values if math.isfinite(value))
+    return [low, statistics.median_grouped(values, 1000) if is_grouped else median, high]
 
 
 def missed_quantiles(real, model, noise, comparisons):
@@ -78,12 +85,13 @@ def compare(case):
     measures = read_rows(case / "measures.csv")
     trials = read_rows(case / "measured.csv")
     figures = []
-    for measure, model in zip(measures, simulate(case / "scenario.yaml", measures)):
+    seeds = MANY_SEEDS if len(trials) > SEEDS else SEEDS
+    for measure, model in zip(measures, simulate(case / "scenario.yaml", measures, seeds)):
         real = [float(trial[measure["column"]]) for trial in trials]
         misses = missed_quantiles(real, model, float(measure["noise"]), len(QUANTILES) * len(measures))
         figures.append({"case": case.name, "column": measure["column"], "trials": len(real), "misses": list(misses),
-                        "predicted": [quantile(model, q) for q in QUANTILES],
-                        "measured": [quantile(real, q) for q in QUANTILES], "interval": median_interval(real)})
+                        "predicted": percentiles(model), "measured": percentiles(real),
+                        "interval": median_interval(real)})
     return figures
 
 

@@ -3,7 +3,7 @@ import math
 import random
 import unittest
 
-from compare import CASES, median_interval, medians_verdict, quantile, read_rows
+from compare import CASES, median_interval, medians_verdict, percentiles, quantile, read_rows
 
 
 def figure(predicted: float, measured: float, interval: list[float]) -> dict:
@@ -20,6 +20,14 @@ class Medians(unittest.TestCase):
             for bound, level in zip(median_interval(values), (0.025, 0.975)):
                 self.assertGreaterEqual(bound, quantile(medians, level - 0.005), case)
                 self.assertLessEqual(bound, quantile(medians, level + 0.005), case)
+
+    def test_the_median_of_whole_seconds_is_that_of_the_times_before_rounding(self) -> None:
+        draws = random.Random(2)
+        for mean in (3300, 7450, 7550, 35_200):
+            times = [draws.gauss(mean, 3000) for _ in range(50_000)]
+            rounded = [round(time, -3) for time in times]
+            self.assertAlmostEqual(percentiles(rounded)[1], quantile(times, 0.5), delta=50)
+            self.assertEqual(percentiles(times)[1], quantile(times, 0.5))
 
     def test_a_median_within_sampling_error_still_counts_as_a_miss(self) -> None:
         figures = [figure(20, 50, [40, 60]), figure(1050, 1000, [990, 1010]), figure(1200, 1000, [900, 1200]),

@@ -16,10 +16,10 @@ PATRONI = dict(recorder="patroni_cluster.failover", ttl=30, loop_wait=10, think=
 SLOW_BACKEND = dict(recorder="proxy.load", timeout=500, attempts=3, backends=3, workers=4, service=200, rate=9,
                     factor=5, slow=(10, 60), window=(10, 60), length=60, all_slow=False, trials=24)
 STORM = dict(SLOW_BACKEND, proxy="haproxy", timeout=2000, backends=2, workers=2, factor=8, slow=(10, 20),
-             window=(20, 140), length=140, all_slow=True)
+             window=(20, 140), length=140, all_slow=True, trials=144)
 
 CASES = {
-    "etcd-kill-3-nodes-1000ms": dict(ETCD, fault="kill"),
+    "etcd-kill-3-nodes-1000ms": dict(ETCD, fault="kill", trials=300),
     "etcd-kill-5-nodes-1000ms": dict(ETCD, fault="kill", servers=5),
     "etcd-lease-5s": dict(LEASE, leader_dies=0),
     "etcd-lease-5s-leader-dies": dict(LEASE, leader_dies=2),
