@@ -41,6 +41,7 @@ void Claims::measure() {
         if (!claim) return skip(qt(claim.error()));
         if (const QString& name = sources_[next_].name; !name.isEmpty()) claim->name = name.toStdString();
         all_.push_back(*std::move(claim));
+        paths_.push_back(sources_[next_].path);
         ++next_;
         startNext();
       });
@@ -61,11 +62,21 @@ void Claims::conclude() {
   try {
     if (const auto scenario = files.empty() ? std::nullopt : run_file::scenario_of(files.front()))
       closing_ = run_file::closing_sentence(files.front(), *scenario, std::span(files).subspan(1));
+    if (!runs_.empty() && all_.size() > 1) chooseRival();
   } catch (const SqliteError& error) {
     failure_ = QString::fromUtf8(error.what());
   }
   files.clear();
-  runs_.clear();
+  std::erase_if(runs_, [this](const auto& run) { return rival_ == nullptr || run->path() != paths_.front(); });
+}
+
+// Leaves only its path in paths_.
+void Claims::chooseRival() {
+  const std::vector<const scene::Claim*> rivals = scene::rivals_of(all_, true);
+  if (rivals.empty()) return;
+  paths_ = {QString(paths_[static_cast<std::size_t>(rivals.front() - all_.data())])};
+  if (auto file = run_file::RunFile::open(paths_.front().toStdString()))
+    rival_ = std::make_unique<scene::RivalRun>(*std::move(file), rivals.front()->name);
 }
 
 }  // namespace orrery::gui

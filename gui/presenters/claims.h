@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "models/job.h"
-#include "presentation/claim/claim.h"
+#include "presentation/claim/framing.h"
 #include "presenters/child_run.h"
 
 namespace orrery::gui {
@@ -33,6 +33,9 @@ class Claims final : public QObject {
   // The scenario's `result` with the figures of all runs; empty until they have been read.
   const std::string& closingSentence() const { return closing_; }
 
+  // The variant that was run in the background and differs most; nullptr if there is none, or not yet.
+  scene::RivalRun* rival() const { return rival_.get(); }
+
  signals:
   void changed();
 
@@ -41,12 +44,15 @@ class Claims final : public QObject {
   void measure();
   void skip(const QString& why);
   void conclude();
+  void chooseRival();
 
   QString program_, failure_;
   std::vector<Source> sources_;
   std::size_t next_ = 0;
   std::vector<std::unique_ptr<ChildRun>> runs_;
   std::vector<scene::Claim> all_;
+  std::vector<QString> paths_;  // of their runs
+  std::unique_ptr<scene::RivalRun> rival_;
   std::string closing_;
   Job job_;
 };

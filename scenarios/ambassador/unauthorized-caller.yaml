@@ -76,4 +76,4 @@ expect:
   - { metric: success_rate, of: analytics and script, is: 0%, variant: authorized }
   - { metric: upstream_retries, of: analytics-proxy, is: 0 }
 
-show: { layout: layers, claim: success_rate of analytics }
+show: { layout: layers, claim: requests_denied of payments-proxy }

@@ -37,3 +37,5 @@ faults:
 expect:
   - { invariants: all }
   - { metric: events_handled, of: printer, variant: counts, at_least: 3 times time }
+
+show: { claim: events_handled_again of printer }

@@ -32,3 +32,5 @@ knobs:
 
 expect:
   - { metric: catch_up_time, of: page, stat: mean, at_least: 15s, at_most: 95s }
+
+show: { claim: mean projection_lag of page }

@@ -32,3 +32,5 @@ knobs:
 expect:
   - { metric: goodput, of: user, during: 150s..240s, at_least: 98/s, at_most: 101/s }
   - { metric: arrival_rate, of: backend, during: 150s..240s, at_least: 194/s, at_most: 206/s }
+
+show: { claim: arrival_rate of backend }

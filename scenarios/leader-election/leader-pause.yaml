@@ -58,4 +58,4 @@ expect:
   - { metric: latency, of: client, stat: p50, during: 6s..10s, at_most: 1ms, variant: read-index }
   - { metric: latency, of: client, stat: p50, during: 6s..10s, at_least: 1500us, variant: log }
 
-show: { layout: ring, hide: [heartbeat], slow_motion: [fault, became_leader, stepped_down] }
+show: { layout: ring, hide: [heartbeat], slow_motion: [fault, became_leader, stepped_down], claim: stale_reads of client }

@@ -44,7 +44,8 @@ std::string moment_svg(const run_file::RunFile& file, Instant time, std::span<co
   picture::Diagram cards = scene.draw(content, time, {});
 
   picture::Diagram whole{.width = cards.width};
-  append_below(whole, scene::draw_header(scene::headline_of(scene.reader(), content), claims, time, whole.width));
+  append_below(whole, scene::draw_header(scene::headline_of(scene.reader(), content), claims, time, whole.width,
+                                         {&file.info()}));
   append_below(whole, std::move(cards));
   whole.shapes.push_back({.points = {{0, whole.height}, {whole.width, whole.height + scene::kTimelineHeight}},
                           .fill = {picture::Ink::surface}});

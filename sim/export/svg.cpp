@@ -80,6 +80,15 @@ class SvgBody {
   }
 
   // The baseline is explicit, because several slide programs ignore `dominant-baseline`.
+  static std::string weighted_text(const Shape& shape) {
+    std::string text;
+    std::size_t from = 0;
+    for (std::size_t i = 0; i < shape.weight_changes.size(); from = shape.weight_changes[i++])
+      text.append(xml_text(shape.text.substr(from, shape.weight_changes[i] - from)))
+          .append(i % 2 == 0 ? "<tspan font-weight=\"600\">" : "</tspan>");
+    return text + xml_text(shape.text.substr(from));
+  }
+
   void add_text(const Shape& shape, Point at, double room = HUGE_VAL) {
     constexpr const char* kAnchors[] = {"middle", "start", "end"};
     const double line_height = 1.25 * shape.text_size;
@@ -91,7 +100,9 @@ class SvgBody {
           "<text x=\"{}\" y=\"{}\" font-size=\"{}\"{} text-anchor=\"{}\" fill=\"#{:06x}\"{}>{}</text>\n", rounded(at.x),
           rounded(at.y), rounded(shape.text_size), shape.is_bold ? " font-weight=\"600\"" : "",
           kAnchors[static_cast<int>(shape.align)], picture::text_rgb_of(shape, false),
-          opacity("fill", shape.text_colour), xml_text(picture::elided(line, room, {shape.text_size, shape.is_bold})));
+          opacity("fill", shape.text_colour),
+          shape.weight_changes.empty() ? xml_text(picture::elided(line, room, {shape.text_size, shape.is_bold}))
+                                       : weighted_text(shape));
     }
   }
 

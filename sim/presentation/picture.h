@@ -103,6 +103,8 @@ struct Shape {
   Subject subject = {};
   std::optional<Motion> motion = {};  // in diagrams only
   bool is_hatched = false;            // of a cell: its fill is drawn as diagonal lines
+  // Of a left-aligned label: the offsets in its text at which it changes to bold and back.
+  std::vector<std::size_t> weight_changes = {};
   bool operator==(const Shape&) const = default;
 };
 

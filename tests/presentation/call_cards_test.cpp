@@ -131,7 +131,7 @@ TEST_CASE("calls: the switch follows the breaker's field, and its countdown ends
     CHECK(kWords[static_cast<std::size_t>(run.reader.at(frame).links.at(0).breaker)] == run.file.name(word));
   }
   CHECK_THAT(run.text(3500), Contains("probes in 0.9 s") && Contains("is open: 5 of 10 calls failed") &&
-                                 Contains("All requests fail fast") && Contains("database returns errors"));
+                                 Contains("all requests fail fast") && Contains("database returns errors"));
   CHECK_THAT(run.text(4510), Contains("is half-open"));
   CHECK_THAT(run.text(7500), Contains("has closed again") && !Contains("fail fast"));
 }

@@ -221,6 +221,7 @@ TEST_CASE("claim: header and timeline are legible at every width") {
   std::vector<Claim> claims(3, run.claim());
   claims[0].name = "With guards";
   claims[1].name = "Big bang";
+  for (std::optional<double>& value : claims[1].values) value = value.value_or(0) / 2 + 0.1;
   claims[2].name = "A variant with a title that is much too long for a phone, and a second clause";
   const std::string headline =
       "checkout fails 40% of its requests, so the migration rolls it back. catalog has moved to its own service. One "
@@ -230,7 +231,7 @@ TEST_CASE("claim: header and timeline are legible at every width") {
       const Instant time = Instant::at(since_start);
       CAPTURE(width, time.seconds());
       CHECK_THAT(check_framing_texts(draw_header(headline, claims, time, width)),
-                 Catch::Contains(headline) && Catch::Contains("of requests succeed"));
+                 Catch::Contains(headline) && Catch::Contains("of requests go to new services"));
       const picture::Diagram timeline =
           draw_timeline(run.file, marks, claims, {.span = {{}, 20_s}, .width = width, .time = time, .seen = time});
       const std::string texts = check_framing_texts(timeline);

@@ -38,11 +38,20 @@ std::string SceneHeader::headline() const try {
 
 picture::Diagram SceneHeader::draw() const {
   constexpr double kWidthMin = 240;
-  const std::span<const scene::Claim> all = claims_.all();
-  const bool isRead = position_.value_or(0) < all.size();
-  return scene::draw_header(headline(),
-                            isRead && position_ ? all.subspan(*position_, 1) : all.first(isRead ? all.size() : 0),
-                            session_.time(), std::max(kWidthMin, width() / Look::instance().scale()));
+  std::span<const scene::Claim> claims = claims_.all();
+  if (position_) claims = *position_ < claims.size() ? claims.subspan(*position_, 1) : claims.first(0);
+  const std::string text = headline();
+  scene::HeaderExtras extras{&session_.file().info()};
+  if (scene::RivalRun* rival = claims_.rival(); rival != nullptr && session_.time() < session_.reached()) {
+    extras.rival = rival->name();
+    try {
+      extras.rival_text = rival->difference_at(session_.time(), text);
+    } catch (const SqliteError& error) {
+      extras.rival_text = error.what();
+    }
+  }
+  return scene::draw_header(text, claims, session_.time(), std::max(kWidthMin, width() / Look::instance().scale()),
+                            extras);
 }
 
 QString SceneHeader::textEquivalent() const { return qt(draw().summary); }

@@ -123,7 +123,17 @@ class PlacedShape {
                                                                         : Qt::AlignHCenter;
     painter.setFont(font());
     painter.setPen(ink);
-    painter.drawText(area, static_cast<int>(align | Qt::AlignVCenter) | Qt::TextDontClip, text);
+    const int flags = static_cast<int>(align | Qt::AlignVCenter) | Qt::TextDontClip;
+    if (shape_.weight_changes.empty()) return painter.drawText(area, flags, text);
+    QRectF rest = area;
+    for (std::size_t i = 0, from = 0; i <= shape_.weight_changes.size(); ++i) {
+      const std::size_t to = i < shape_.weight_changes.size() ? shape_.weight_changes[i] : shape_.text.size();
+      const QString piece = QString::fromStdString(shape_.text.substr(from, to - from));
+      painter.setFont(shapeFont(shape_.text_size * mapping_.scale, i % 2 == 1));
+      painter.drawText(rest, flags, piece);
+      rest.translate(QFontMetricsF(painter.font()).horizontalAdvance(piece), 0);
+      from = to;
+    }
   }
 
   void paintCell(QPainter& painter) const {

@@ -147,6 +147,7 @@ const Activity& ActivityReader::at(const run_file::Frame& frame) {
   const Duration shortest = length / std::clamp<std::int64_t>(requests / 2, 2, 10);
   const Instant until = stepped - change >= shortest ? stepped : frame.time - elapsed % (step / 5);
   measure(shortened_, frame, std::min(change, until - shortest), until);
+  shortened_.follows_change = until - shortened_.from < length * 3 / 4;
   return shortened_;
 }
 

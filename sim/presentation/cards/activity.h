@@ -52,8 +52,9 @@ struct NodeActivity {
 struct Activity {
   RecordId after{}, last{};
   Instant from = {}, until = {};
-  double weight = 1;       // how many Records each counted one stands for
-  bool is_sparse = false;  // so few requests that the eye follows each
+  double weight = 1;            // how many Records each counted one stands for
+  bool follows_change = false;  // it is shorter than usual, because of a fault, restart or change of role
+  bool is_sparse = false;       // so few requests that the eye follows each
   std::vector<NodeActivity> nodes = {};
   std::vector<Instant> starts = {};  // of each node that is up
   std::map<std::pair<NodeId, NodeId>, LinkActivity> links = {};

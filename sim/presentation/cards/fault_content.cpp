@@ -147,6 +147,12 @@ std::string_view why_stopped(const CardInput& input, NodeId node) {
   return state.since > Instant::start() || std::ranges::any_of(input.faults, hits) ? "down" : "not started";
 }
 
+bool has_lost_disk(const CardInput& input, NodeId node) {
+  return !input.state(node).up && std::ranges::any_of(input.faults, [&](const gui::FaultSpan* fault) {
+    return std::ranges::count(fault->hit, node) > 0 && FaultOptionText(input.file, *fault).has("lose");
+  });
+}
+
 // A role such as "leader" stays the state, with the fault below it.
 void mark_card(Card& card, const Text& fault) {
   if (card.state.text.starts_with(fault.text)) return;
@@ -184,7 +190,9 @@ void add_faults(const CardInput& input, Content& content) {
             return input.file.name(fault->verb) == "rolling-restart" && std::ranges::count(fault->hit, nodes[0]) > 0;
           });
       say(fmt::format("{} {} {}", phrase::nodes(input.file, nodes), nodes.size() == 1 ? "is" : "are",
-                      is_rolling ? "down in a rolling restart" : why),
+                      is_rolling                       ? "down in a rolling restart"
+                      : has_lost_disk(input, nodes[0]) ? "down, with all data on disk lost"
+                                                       : why),
           nodes[0]);
     }
   // The latest fault is the likeliest cause of what happens now.
@@ -220,6 +228,9 @@ void mark_faulty_nodes(const CardInput& input, Content& content) {
     for (const NodeId node : group.nodes) {
       if (const std::string_view why = why_stopped(input, node); !why.empty()) {
         mark_stopped(content.nodes[index(node)], why);
+        if (has_lost_disk(input, node))
+          content.nodes[index(node)].parts = {
+              {Part::Type::bar, {"disk lost", Ink::refusing}, 0, {Item{.style = Item::Style::lost}}}};
         ++counts[{Ink::down, why}];
       } else if (const auto label = labels.find(node); label != labels.end()) {
         ++counts[{label->second.ink, label->second.text}];

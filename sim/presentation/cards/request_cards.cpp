@@ -1,6 +1,7 @@
 // How requests fare: the load of servers, and the outcomes and latency that clients see.
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 
 #include <fmt/format.h>
 
@@ -68,7 +69,7 @@ ServerLoad server_load(const CardInput& input, const CardGroup& group, std::span
 
 // Under steady traffic it shows the mean, because the present number changes with every frame.
 Part workers_part(const ServerLoad& load, bool is_sparse) {
-  const bool is_exact = is_sparse || load.is_overloaded();
+  const bool is_exact = is_sparse || load.is_overloaded() || (load.waiting > 0 && load.workers >= 4);
   const double busy = is_exact ? static_cast<double>(load.busy) : load.busy_mean;
   const double share = busy / static_cast<double>(load.workers);
   std::string text = fmt::format("{:.0f} of {} busy", busy, phrase::count(load.workers, "worker"));
@@ -195,6 +196,25 @@ std::string failing_sentence(const Endings& endings, const std::string& whose) {
   return text.insert(text.find(" requests") + std::string_view(" requests").size(), whose);
 }
 
+// Just after a change, the claim's longer window still includes the time before it.
+std::string dated(const CardInput& input, const std::string& sentence) {
+  if (!input.activity.follows_change || input.activity.from.seconds() < 1) return sentence;
+  return fmt::format("Since {:.4g} s, {}", std::round(input.activity.from.seconds() * 10) / 10,
+                     phrase::uncapitalised(sentence));
+}
+
+// With one client group and one server, the rest of the latency is the wait in the queue.
+std::string queueing_text(const CardInput& input, const ServerLoad& load) {
+  const std::vector<Duration> latencies = client_activity(input, input.groups.front().nodes).latencies;
+  if (input.groups.size() != 2 || latencies.empty() || load.incoming.calls() == 0)
+    return load.waiting > 0 ? ", so requests queue" : "";
+  const Duration mean = std::accumulate(latencies.begin(), latencies.end(), Duration()) / std::ssize(latencies);
+  const Duration work = Duration::from_seconds(load.busy_mean / input.activity.rate(load.incoming.calls()));
+  if (mean < work + work / 4) return "";
+  return fmt::format(", so requests queue: with {} of work each, they take {:.1f} times as long",
+                     phrase::duration(work), mean.seconds() / work.seconds());
+}
+
 // A folded group would hide that some of its queues are long while other nodes are idle.
 void show_queues(const CardInput& input, const CardGroup& group, Content& content) {
   constexpr std::size_t kColumnsMax = 48;
@@ -263,11 +283,15 @@ void add_server_load(const CardInput& input, Content& content) {
     constexpr std::size_t kManyNodes = 8;
     if (group.nodes.size() > kManyNodes && all.waiting >= 3) show_queues(input, group, content);
     const double utilisation = all.busy_mean / static_cast<double>(std::max<std::int64_t>(1, all.workers));
-    if (overloaded.empty() && utilisation >= 0.4 && !input.activity.is_sparse && group.nodes.size() == 1)
-      content.conditions.push_back({Condition::Rank::steady,
-                                    fmt::format("{} is {} busy{}", group.name, phrase::percent(utilisation),
-                                                all.waiting > 0 ? ", so requests queue" : ""),
-                                    group.name});
+    // A queue that chance makes is explained by the utilisation, and one that a fault makes by its length.
+    const bool is_by_chance =
+        input.groups.size() == 2 && input.faults.empty() && utilisation < 0.99 && group.nodes.size() == 1;
+    if (is_by_chance) overloaded.clear();
+    if (overloaded.empty() && utilisation >= 0.6 && !input.activity.is_sparse && group.nodes.size() == 1)
+      content.conditions.push_back(
+          {Condition::Rank::steady,
+           fmt::format("{} is {} busy{}", group.name, phrase::percent(utilisation), queueing_text(input, all)),
+           group.name});
     if (overloaded.size() > 2) {
       overloaded = group.nodes;
       waiting = all.waiting;
@@ -314,7 +338,7 @@ void add_client_requests(const CardInput& input, ActivityReader& reader, Content
     if (group.nodes.size() > 1) show_outcomes(input, all, all_waiting, content.groups[group.name]);
     if (all.endings.total() == 0 && all_waiting > 1)
       sentence = fmt::format("{} requests{} wait for an answer", all_waiting, whose);
-    if (!sentence.empty()) content.conditions.push_back({Condition::Rank::failing, sentence, group.name});
+    if (!sentence.empty()) content.conditions.push_back({Condition::Rank::failing, dated(input, sentence), group.name});
   }
 }
 
@@ -337,7 +361,7 @@ void add_steady_state(const CardInput& input, Content& content) {
                ? "No client sends a request at the moment"
                : fmt::format("{} {} running", phrase::count(running, "node"), running == 1 ? "is" : "are");
   }
-  if (!text.empty()) content.conditions.push_back({Condition::Rank::steady, text});
+  if (!text.empty()) content.conditions.push_back({Condition::Rank::steady, dated(input, text)});
 }
 
 }  // namespace orrery::scene

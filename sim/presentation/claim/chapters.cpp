@@ -86,7 +86,9 @@ std::vector<FaultBar> fault_bars(const run_file::RunFile& file, const gui::Marks
       std::ranges::replace(bar.noun, '-', ' ');
       told = bar.noun + ":";
     }
-    bar.label = hit.empty() ? bar.noun : fmt::format("{} {}", told, victims_name(file, hit));
+    // The endpoint is not the node that gets the command.
+    bar.label =
+        hit.empty() || bar.noun.ends_with("endpoint") ? bar.noun : fmt::format("{} {}", told, victims_name(file, hit));
   }
   return bars;
 }

@@ -132,10 +132,14 @@ Instant Claim::time_of(std::size_t position) const {
   return std::min(end, Instant::at(step * static_cast<std::int64_t>(position)));
 }
 
-std::vector<const Claim*> rivals_of(std::span<const Claim> claims) {
+std::vector<const Claim*> rivals_of(std::span<const Claim> claims, bool by_contrast) {
   std::vector<const Claim*> rivals;
   for (const Claim& other : claims.size() == 1 ? std::span(claims.front().peers) : claims.subspan(1))
     if (other.metric == claims.front().metric && !other.values.empty()) rivals.push_back(&other);
+  if (by_contrast)
+    std::ranges::stable_sort(rivals, std::greater(), [&](const Claim* rival) {
+      return std::pair(contrast_of(claims.front(), *rival, Instant::max()), rival->values.back().value_or(0));
+    });
   return rivals;
 }
 
@@ -220,7 +224,7 @@ tl::expected<Claim, std::string> read_claim(const std::string& run_file, const C
   return tl::unexpected(run_file + ": " + error.what());
 }
 
-Reading reading_at(const Claim& claim, Instant time) {
+Reading reading_at(const Claim& claim, Instant time, bool names_scope) {
   if (claim.values.empty()) return {};
   const std::size_t position = claim.index_at(time);
   const std::optional<double> value = claim.values[position];
@@ -232,10 +236,11 @@ Reading reading_at(const Claim& claim, Instant time) {
                          short_figure(MetricUnit::duration, static_cast<double>(claim.begin.nanoseconds())));
   if (claim.trailing) period = fmt::format(" (last {})", exact_text(*claim.trailing));
   if (claim.is_stalled[position])
-    return {"none",
+    return {claim.metric->unit == MetricUnit::percent ? "0%" : "none",
             fmt::format("of the requests{}{} succeed{}", claim.scope.empty() ? "" : " from ", claim.scope, period),
             picture::Ink::refusing};
-  const std::string caption = caption_text(*claim.metric, claim.figure.statistic, claim.scope, value == 1.0);
+  const std::string caption =
+      caption_text(*claim.metric, claim.figure.statistic, names_scope ? claim.scope : "", value == 1.0);
   if (!value) return {"–", caption + (claim.trailing ? " (no recent sample)" : " (no sample yet)")};
   if (const double failed = claim.left_out[position]; failed >= 0.05)
     return {short_figure(claim.metric->unit, *value),

@@ -54,10 +54,11 @@ struct Reading {
   std::string caption;  // "of requests succeed (last 1 s)"
   picture::Ink ink = picture::Ink::quiet;
 };
-Reading reading_at(const Claim& claim, Instant time);
+Reading reading_at(const Claim& claim, Instant time, bool names_scope = true);
 
-// The lines that the first claim is compared with: those of the other runs, or else its peers.
-std::vector<const Claim*> rivals_of(std::span<const Claim> claims);
+// The lines that the first claim is compared with: those of the other runs, or else its peers. With `by_contrast`, the
+// one that differs most comes first.
+std::vector<const Claim*> rivals_of(std::span<const Claim> claims, bool by_contrast = false);
 // The area between two lines up to the time, as a share of the area beneath the higher one.
 double contrast_of(const Claim& one, const Claim& other, Instant time);
 

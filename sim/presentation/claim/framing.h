@@ -15,9 +15,31 @@ inline constexpr double kHeaderHeight = 76, kTimelineHeight = 128;
 // The present condition and its cause, in at most three short sentences.
 std::string headline_of(const ContentReader& reader, const Content& content);
 
+// Follows another variant's run. It may throw SqliteError.
+class RivalRun {
+ public:
+  RivalRun(run_file::RunFile file, std::string name)
+      : file_(std::move(file)), name_(std::move(name)), reader_(file_), frames_(file_) {}
+
+  const std::string& name() const { return name_; }
+  // The sentences of its headline that `own` lacks.
+  std::string difference_at(Instant time, const std::string& own);
+
+ private:
+  run_file::RunFile file_;
+  std::string name_;
+  ContentReader reader_;
+  run_file::FrameReader frames_;
+};
+
+struct HeaderExtras {
+  const RunInfo* run = nullptr;             // the names of its nodes and groups are bold
+  std::string rival = {}, rival_text = {};  // a line below the headline
+};
 // kHeaderHeight high, or higher below a width of 600. `claims`: this run's, then those to compare it with; empty until
 // they have been read.
-picture::Diagram draw_header(const std::string& headline, std::span<const Claim> claims, Instant time, double width);
+picture::Diagram draw_header(const std::string& headline, std::span<const Claim> claims, Instant time, double width,
+                             const HeaderExtras& extras = {});
 
 struct TimelineView {
   gui::TimeSpan span;  // maps linearly to the whole width

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "presentation/cards/phrases.h"
 #include "presentation/claim/chapters.h"
 #include "presentation/claim/framing.h"
 namespace orrery::scene {
@@ -17,7 +18,11 @@ constexpr std::string_view kNarratedGroup = "(narration)", kPastFaultGroup = "(p
 
 class NarrationContributor final : public Contributor {
  public:
-  explicit NarrationContributor(const RunInput& input) : file_(input.file), marks_(input.marks) {}
+  explicit NarrationContributor(const RunInput& input)
+      : file_(input.file),
+        marks_(input.marks),
+        checks_invariants_(
+            std::ranges::count(input.scenario.expectations, ExpectationKind::invariants, &Expectation::kind) > 0) {}
 
   void refresh() override {
     const auto first = std::ranges::find(marks_.all(), gui::MarkKind::violation, &gui::Mark::kind);
@@ -31,13 +36,7 @@ class NarrationContributor final : public Contributor {
     if (violation_ && violation_->event <= frame.event && !has_loss)
       content.conditions.push_back({Condition::Rank::loss, violation_text(*violation_)});
 
-    const FaultBar* last = nullptr;
-    for (const FaultBar& fault : faults_)
-      if (fault.event <= frame.event && (last == nullptr || fault.to > last->to)) last = &fault;
-    if (last != nullptr && last->to < frame.time)
-      content.conditions.push_back({Condition::Rank::steady,
-                                    fmt::format("The {} ended at {}", last->label, time_text(last->to)),
-                                    std::string(kPastFaultGroup)});
+    recall_faults(frame, content);
 
     const Duration recent = file_.info().end.since_start() / 15;
     for (auto mark = std::ranges::upper_bound(marks_.all(), frame.event, {}, &gui::Mark::event);
@@ -57,6 +56,30 @@ class NarrationContributor final : public Contributor {
   }
 
  private:
+  // A fault that is over still explains what follows it, and many that did no harm are a result.
+  void recall_faults(const run_file::Frame& frame, Content& content) const {
+    constexpr std::int64_t kMany = 8;
+    const std::span begun(faults_.begin(), std::ranges::upper_bound(faults_, frame.event, {}, &FaultBar::event));
+    if (begun.empty()) return;
+    const FaultBar& last = *std::ranges::max_element(begun, {}, &FaultBar::to);
+    const auto alike = std::ranges::count(begun, last.noun, &FaultBar::noun);
+    const bool are_mixed = 2 * alike <= std::ssize(begun) && std::ssize(begun) >= kMany;
+    if (are_mixed && checks_invariants_ && !(violation_ && violation_->event <= frame.event))
+      content.conditions.push_back({Condition::Rank::averted,
+                                    fmt::format("{} faults have struck, and no invariant is violated", begun.size()),
+                                    std::string(kPastFaultGroup)});
+    if (last.to >= frame.time || are_mixed) return;
+    const bool has_one_target = std::ranges::count(begun, last.label, &FaultBar::label) == alike;
+    const std::string plural = last.noun + (last.noun.ends_with('h') || last.noun.ends_with('s') ? "es" : "s");
+    content.conditions.push_back({Condition::Rank::steady,
+                                  alike == 1 ? fmt::format("After the {} at {}", last.label, time_text(last.from))
+                                             : fmt::format("After {} {}{}", alike, plural,
+                                                           has_one_target && last.label.starts_with(last.noun)
+                                                               ? last.label.substr(last.noun.size())
+                                                               : ""),
+                                  std::string(kPastFaultGroup)});
+  }
+
   static std::string time_text(Instant time) {
     return fmt::format("{} s", std::floor(time.seconds() * 100 + 1e-6) / 100);
   }
@@ -79,6 +102,7 @@ class NarrationContributor final : public Contributor {
 
   const run_file::RunFile& file_;
   const gui::Marks& marks_;
+  const bool checks_invariants_;
   std::optional<gui::Mark> violation_;
   std::vector<FaultBar> faults_;  // those that last
 };
@@ -92,7 +116,7 @@ std::map<std::string, int> relevance_by_group(const Scenario& scenario, const Ex
   for (const Fault& fault : scenario.faults)
     if (const auto* target = std::get_if<Selector>(&fault.target)) relevance[group_of(*target)] = 1;
   for (const Group& group : scenario.groups)
-    if (!scenario.patterns.empty() && group.kind->pattern == scenario.patterns.front()) relevance[group.name] += 2;
+    if (!scenario.patterns.empty() && group.kind->pattern == scenario.patterns.front()) relevance[group.name] += 3;
   if (figure.of) relevance[group_of(*figure.of)] += 2;
   return relevance;
 }
@@ -140,36 +164,69 @@ std::string headline_of(const ContentReader& reader, const Content& content) {
     return !condition.group.empty() && !condition.group.starts_with('(');
   };
 
+  const auto is_of_faults = [](const Condition& condition) { return condition.group == kPastFaultGroup; };
+
   // The effect, its cause and the pattern's reaction come before a second sentence of any rank.
-  if (!take(Rank::loss, kLengthMax, any)) take(Rank::failing, kLengthMax, any);
-  const bool has_cause = !chosen.empty() && chosen.front().text.find(", because") != std::string::npos;
-  const auto room = [&] { return has_cause ? kUsualLength : chosen.size() < 2 ? kLengthMax : kThreeSentencesMax; };
+  const bool has_loss = take(Rank::loss, kLengthMax, any);
+  const bool is_verdict = !has_loss && take(Rank::averted, kLengthMax, is_of_faults);
+  if (!has_loss) take(Rank::failing, kLengthMax, any);
+  const std::string effect = chosen.empty() ? "" : chosen.front().text;
+  const auto room = [&] {
+    return effect.find(", because") != std::string::npos ? kUsualLength
+           : chosen.size() < 2                           ? kLengthMax
+                                                         : kThreeSentencesMax;
+  };
+  const auto is_unsaid = [&](const Condition& choice) {
+    return effect.find("because it ") == std::string::npos &&
+           effect.find("because " + choice.group) == std::string::npos;
+  };
+  const bool is_troubled = !chosen.empty();
   take(Rank::fault, room(), any);
-  const bool has_loss = !chosen.empty() && chosen.front().rank == Rank::loss;
-  const bool has_reaction =
-      take(Rank::transition, room(), any) || (!has_loss && take(Rank::steady, room(), is_of_pattern));
-  if (!has_loss && is_about_requests) take(Rank::averted, kThreeSentencesMax, any);
+  bool has_reaction = take(Rank::transition, room(), any);
+  if (is_troubled) has_reaction |= take(Rank::choice, kLengthMax, is_unsaid);
+  if (!has_reaction && !has_loss) has_reaction = take(Rank::steady, room(), is_of_pattern);
+  if (!is_troubled) take(Rank::averted, kThreeSentencesMax, any);
+  const auto is_general = [](const Condition& condition) { return condition.group.empty(); };
+  if (chosen.empty() && is_about_requests) take(Rank::steady, kUsualLength, is_general);
+  if (!is_troubled) take(Rank::choice, kThreeSentencesMax, any);
   for (const Rank rank : {Rank::failing, Rank::fault, Rank::transition}) take(rank, kUsualLength, any);
-  if (!has_cause) take(Rank::choice, kThreeSentencesMax, any);
-  if (chosen.size() == 1 && !has_loss)
-    take(Rank::steady, kUsualLength, [&](const Condition& condition) {
-      return is_of_pattern(condition) && condition.group != chosen.front().group;
-    });
   // That requests succeed would only distract from a claim about something else.
-  if (chosen.empty() || (chosen.size() < 2 && length < kUsualLength / 2 + 10 && is_about_requests))
-    take(Rank::steady, kUsualLength, [](const Condition& condition) { return condition.group.empty(); });
-  // It explains a recovery, or failures that outlast their cause.
-  if ((chosen.size() < 2 && !has_reaction && !has_loss) || (!chosen.empty() && chosen.front().rank == Rank::failing))
-    take(Rank::steady, kThreeSentencesMax,
-         [](const Condition& condition) { return condition.group == kPastFaultGroup; });
+  if (chosen.empty() || (chosen.size() < 2 && length < kUsualLength / 2 && is_about_requests))
+    take(Rank::steady, kUsualLength, is_general);
   if (chosen.size() < 2 && !has_reaction) take(Rank::steady, kUsualLength, is_narrated);
   if (chosen.empty()) return "No fault is active.";
 
-  std::ranges::stable_sort(chosen, {}, &Condition::rank);
+  std::ranges::stable_sort(chosen.begin() + (is_verdict ? 1 : 0), chosen.end(), {}, &Condition::rank);
+  std::string& first = chosen.front().text;
+  const auto past = std::ranges::find_if(
+      candidates, [&](const Condition& one) { return one.rank == Rank::steady && is_of_faults(one); });
+  const bool has_time = first.starts_with("After ") || first.starts_with("At ") || first.starts_with("Since ") ||
+                        first.starts_with("Violation") || first.starts_with("In this run") ||
+                        first.find(" since ") != std::string::npos;
+  if (past != candidates.end() && !has_time && chosen.front().rank != Rank::choice &&
+      length + past->text.size() <= kLengthMax + 20)
+    first = fmt::format("{}, {}", past->text, phrase::uncapitalised(first));
   std::string headline;
   for (const Condition& condition : chosen)
     headline.append(headline.empty() ? "" : " ").append(sentence_case(reader.file(), condition.text)).append(".");
   return headline;
+}
+
+std::string RivalRun::difference_at(Instant time, const std::string& own) {
+  // The variants of a composed system tell different stories, and are not compared.
+  if (reader_.scenario() == nullptr || reader_.scenario()->patterns.size() >= kComposedPatterns) return {};
+  std::string headline = headline_of(reader_, reader_.at(frames_.at(std::min(time, file_.reached()))));
+  if (const std::size_t lead = headline.find(", ") + 2;
+      headline.starts_with("After ") && own.starts_with(headline.substr(0, lead)))
+    headline = sentence_case(file_, headline.substr(lead));
+  std::string rest;
+  for (std::size_t from = 0; from < headline.size();) {
+    const std::size_t to = std::min(headline.find(". ", from), headline.size() - 1) + 1;
+    if (const std::string sentence = headline.substr(from, to - from); own.find(sentence) == std::string::npos)
+      rest.append(rest.empty() ? "" : " ").append(sentence);
+    from = to + 1;
+  }
+  return rest;
 }
 
 }  // namespace orrery::scene

@@ -2,6 +2,7 @@
 #include <array>
 #include <cmath>
 #include <limits>
+#include <numeric>
 #include <utility>
 
 #include <fmt/format.h>
@@ -118,14 +119,21 @@ class TimelineDrawing {
     for (std::size_t i = lines.size(); i-- > 0;) ends[i] = add_line(*lines[i], colour_of(i), i == 0);
     for (const double value : {high_, low_}) add_scale_label(short_figure(own.metric->unit, value), y_of(value));
     tag("scale");
-    for (std::size_t i = 0; i < lines.size() && lines.size() > 1; ++i) {
+    // The labels stand in the order of their lines.
+    std::vector<std::size_t> order(lines.size() > 1 ? lines.size() : 0);
+    std::iota(order.begin(), order.end(), 0);
+    std::ranges::stable_sort(order, {}, [&](std::size_t i) { return ends[i]; });
+    double least = kTop, below = static_cast<double>(order.size());
+    for (const std::size_t i : order) {
+      const double y = std::max(least, std::min(ends[i], bottom_ - kRow * --below));
       const std::string& name = shows_peers ? lines[i]->scope : lines[i]->name;
       const std::string value = reading_at(*lines[i], view_.time).value;
       summary_ += fmt::format("{}: {}. ", name, value);
       // A line that has so far been like this run's lies hidden beneath it.
       constexpr double kAlike = 0.005;
       if (i > 0 && contrast_of(own, *lines[i], view_.time) < kAlike) continue;
-      const Point end{x_of(view_.time), ends[i]};
+      const Point end{x_of(view_.time), y};
+      least = y + kRow;
       const std::string shorter = picture::clauses_within(name.substr(0, name.find(": ")), view_.width / 2);
       for (const std::string& title : {name, shorter, lines[i]->variant})
         if (!title.empty() &&
@@ -133,9 +141,9 @@ class TimelineDrawing {
           break;
     }
     tag("playhead");
-    // Beside other variants, a bound that only documents the failure would look like one more of them.
-    if (own.bound && (lines.size() == 1 || is_goal(*own.metric, *own.bound)))
-      add_bound(*own.bound, {is_goal(*own.metric, *own.bound) ? Ink::good : Ink::quiet});
+    // A bound that only documents the failure would look like a goal.
+    if (own.bound && is_goal(*own.metric, *own.bound))
+      add_bound(*own.bound, own.trailing && own.bound->bound != 1.0 ? "expected overall: " : "expected: ");
     tag("scale");
   }
 
@@ -321,10 +329,11 @@ class TimelineDrawing {
     return points.back().y;
   }
 
-  void add_bound(const gui::ExpectedBound& bound, Colour colour) {
+  void add_bound(const gui::ExpectedBound& bound, const std::string& prefix) {
+    const Colour colour{Ink::good};
     const double limit = bound.bound.value_or(0), left = x_of(bound.from), right = x_of(bound.to), y = y_of(limit);
     if (right <= left || bound.from > view_.seen || limit < low_ || limit > high_ * (1 + 1e-9)) return;
-    if (!add_plot_label("expected: " + bound.figure, {right + 7, y < kTop + 9 ? y + 9 : y - 9}, colour, true)) return;
+    if (!add_plot_label(prefix + bound.figure, {right + 7, y < kTop + 9 ? y + 9 : y - 9}, colour, true)) return;
     Shape& rule = add_rule({left, y}, {right, y}, {colour.ink, 0, 0.6});
     rule.is_dashed = true;
     rule.tip = fmt::format("{}: {}", bound.claim, bound.figure);

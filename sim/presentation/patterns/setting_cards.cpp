@@ -110,7 +110,10 @@ class SettingCards final : public Contributor {
     for (const SettingScope& scope : scopes_of(*own.group)) {
       if (!knob.path.starts_with(scope.prefix) || knob.label.empty()) continue;
       const std::string key = knob.path.substr(scope.prefix.size()), value = scope.value(key);
-      if (key == "count" || key == "arrivals" || value == "none" || value.size() > kValueLengthMax ||
+      const std::string section = key.substr(0, key.find('.'));
+      const Parameter* outer = scope.values.declared().find(section);
+      if (outer != nullptr && outer->type == ParameterType::section && !scope.values.has(section)) continue;
+      if (key == "count" || key == "arrivals" || value == "none" || value == "0" || value.size() > kValueLengthMax ||
           value.find_first_of(is_compared ? "{" : "{ ") != std::string::npos)
         continue;
       own.lines.push_back(fmt::format("{}: {}", phrase::uncapitalised(knob.label), phrase::setting(value)));

@@ -24,6 +24,7 @@ struct Line {
   bool is_minor = false;                       // control or replication: thin, and without its rate
   bool is_within = false;                      // a group
   bool is_sparse = false, is_claimed = false;  // the latter: the claim states how many of its requests fail
+  bool has_label = true;
   std::string receiver = {};
   LinkNote note = {};
 
@@ -93,7 +94,10 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
     }
   }
   if (lines.empty() || (whole.rate == 0 && notes.empty() && drawing.content.walls.empty())) lines = {whole};
+  // Where all of many lines fail, one label is enough.
+  const bool do_all_fail = lines.size() > 2 && std::ranges::all_of(lines, &Line::is_failing);
   for (Line& line : lines) {
+    line.has_label = !do_all_fail || &line == lines.data();
     line.is_minor = !link.carries_data || (link.is_background && !line.is_failing());
     line.is_claimed = source.claims_success;
     if (to.places.size() > 1 && line.to.nodes.size() > 1 && &line == lines.data())
@@ -118,7 +122,6 @@ std::vector<Line> lines_within(const Content& content, const Block& block) {
     return std::ranges::any_of(block.places, [&](const Place& place) { return place.nodes[0] == note.origin; });
   });
   std::vector<Line> lines;
-  std::set<std::string> said;
   for (const Place& from : block.places)
     for (const Place& to : block.places) {
       if (&from == &to) continue;
@@ -126,13 +129,18 @@ std::vector<Line> lines_within(const Content& content, const Block& block) {
       line.is_minor = line.is_within = true;
       for (const LinkNote& note : content.links)
         if (line.from.has(note.origin) && line.to.has(note.endpoint)) line.note = note;
-      if (block.places.size() > 3 && !said.insert(line.note.label.text).second) line.note.label.text.clear();
       if (line.note.origin != kNoNode || (line.rate > 0 && (!has_notes || is_walled(content, from.nodes, to.nodes))))
         lines.push_back(line);
     }
   if (lines.size() > 2 * block.places.size())
     std::erase_if(lines,
                   [](const Line& line) { return line.note.origin == kNoNode && line.from.area.y >= line.to.area.y; });
+  // Among many, only the longest line with a label keeps it.
+  std::ranges::stable_sort(lines, std::greater(),
+                           [](const Line& line) { return norm(line.to.area.centre() - line.from.area.centre()); });
+  std::set<std::string> said;
+  for (Line& line : lines)
+    if (block.places.size() > 3 && !said.insert(line.note.label.text).second) line.note.label.text.clear();
   return lines;
 }
 
@@ -223,14 +231,16 @@ void draw_links(const Drawing& drawing) {
   if (!drawing.overlay.hops.empty()) return;
   for (const Line& line : lines)
     if (line.note.step > 0) drawing.sheet.badge(way_of(line), std::to_string(line.note.step));
-  // Notes choose their places before the rates do.
+  // Notes choose their places before the rates do. What holds for many lines is said once.
+  std::map<std::string, int> repeats;
   for (const Line& line : lines) {
+    if (line.note.breaker == LinkNote::Switch::none && ++repeats[line.note.label.text] > 2) continue;
     const Polyline way = way_of(line);
     const double middle = polylineLength(way) / 2;
     if (line.note.step > 0 && !is_emphasised(line.note.label.ink) && line.note.breaker == LinkNote::Switch::none)
       continue;
     if (line.note.breaker == LinkNote::Switch::none)
-      drawing.sheet.label(way, line.note.label, 84);
+      drawing.sheet.label(way, line.note.label, line.is_within ? 12 : 84);
     else if (!line.note.label.text.empty())
       drawing.sheet.label(slice(way, middle - 10, middle + 10), line.note.label, 120);
     else if (line.note.breaker == LinkNote::Switch::closed)
@@ -241,7 +251,7 @@ void draw_links(const Drawing& drawing) {
            drawing.survey.groups[drawing.plan.seats[index(line.from.nodes[0])].block].are_clients;
   };
   for (const Line& line : lines)
-    if (line.note.label.text.empty() && is_notable(line))
+    if (line.note.label.text.empty() && line.has_label && is_notable(line))
       drawing.sheet.label(way_of(line), rate_label(line),
                           line.is_failing() || line.note.breaker != LinkNote::Switch::none ? 36 : 0);
 }

@@ -5,6 +5,7 @@
 
 #include "patterns/ambassador/ambassador_events.h"
 #include "patterns/ambassador/connection_events.h"
+#include "presentation/claim/claim.h"
 #include "presentation/patterns/ambassador/endpoint_history.h"
 #include "presentation/patterns/ambassador/proxy_requests.h"
 #include "presentation/patterns/call_cards.h"
@@ -16,7 +17,11 @@ namespace {
 
 class AmbassadorCards final : public Contributor {
  public:
-  explicit AmbassadorCards(const RunInput& input) : input_(input), endpoints_(input.file), requests_(input.file) {}
+  explicit AmbassadorCards(const RunInput& input)
+      : input_(input),
+        claimed_(claimed_figure(input.scenario).subject),
+        endpoints_(input.file),
+        requests_(input.file) {}
 
   void refresh() override { endpoints_.refresh(); }
 
@@ -95,6 +100,7 @@ class AmbassadorCards final : public Contributor {
       if (input_.marks.faults().empty() && activity.count(ambassador::kForwarded, nodes) > 0)
         card.parts.push_back({.label = {fmt::format("adds {}", overhead(nodes))}});
     });
+    if (claimed_ == "success_rate" || claimed_ == "requests_denied") return;
     const bool has_connected =
         !input_.file.latest_of(RecordKind::event, ambassador::kConnectionOpened.id(), group.nodes[0], frame.event, 1)
              .empty();
@@ -156,6 +162,7 @@ class AmbassadorCards final : public Contributor {
   }
 
   const RunInput input_;
+  const std::string claimed_;
   gui::EndpointHistory endpoints_;
   gui::ProxyRequests requests_;
 };

@@ -19,14 +19,15 @@ struct RateSign {
   Name event;
   Ink ink;
   std::string_view label;          // with the rate
-  std::string_view sentence = {};  // with the group, and the share of its attempts
+  std::string_view sentence = {};  // with the group, the share of its attempts, and of its requests
 };
 constexpr RateSign kRateSigns[] = {
     {ambassador::kRequestDenied, Ink::refusing, "denies {}", "{} denies callers that are not authorized"},
     {calls::kBulkheadRefused, Ink::undecided, "bulkhead rejects {}",
      "The bulkhead of {} is full and rejects further calls"},
     {calls::kRateLimitRefused, Ink::undecided, "rate limit rejects {}", "The rate limit of {} rejects the excess"},
-    {calls::kThrottleRefused, Ink::undecided, "throttle rejects {}", "{} sheds load before sending it"},
+    {calls::kThrottleRefused, Ink::undecided, "throttle rejects {}",
+     "{0} drops {2} of its requests before sending them, to spare the backend"},
     {calls::kLimitRefused, Ink::refusing, "limit rejects {}", "{} is at its request limit"},
     {calls::kNoHost, Ink::refusing, "no healthy host, {}", "{} has no healthy host to call"},
     {calls::kBudgetRefused, Ink::undecided, "budget denies retries, {}", "The retry budget of {} holds retries back"},
@@ -81,6 +82,7 @@ class PolicyCards final : public Contributor {
       show_update(moment);
       show_compensations(moment);
       for (const RateSign& sign : kRateSigns) show_rate(moment, sign);
+      show_held_workers(moment);
       show_late_answers(moment);
       contends(group) ? show_contention(moment) : show_hidden_failures(moment);
       show_cache(moment);
@@ -123,10 +125,29 @@ class PolicyCards final : public Contributor {
         10 * count(now.group.nodes) < now.activity.count(calls::kRetryAdmitted, now.group.nodes))
       return;
     now.show(now.group, sign.label, sign.ink, count);
+    const std::int64_t events = count(now.group.nodes),
+                       attempts = now.activity.count(calls::kAttempted, now.group.nodes);
     if (!sign.sentence.empty())
-      now.say(fmt::format(
-          fmt::runtime(sign.sentence), now.group.name,
-          phrase::percent(ratio_of(count(now.group.nodes), now.activity.count(calls::kAttempted, now.group.nodes)))));
+      now.say(fmt::format(fmt::runtime(sign.sentence), now.group.name, phrase::percent(ratio_of(events, attempts)),
+                          phrase::percent(ratio_of(events, events + attempts))));
+  }
+
+  // A slow dependency takes a service down by occupying its workers.
+  void show_held_workers(const Moment& now) const {
+    if (now.group.kind->name != "service" || !now.group.values.boolean("hold_worker")) return;
+    const std::int64_t workers = now.group.values.integer("workers");
+    for (const NodeId node : now.group.nodes)
+      if (const auto* busy = now.frame.state.nodes[index(node)].field(service::kBusyWorkers.id());
+          busy == nullptr || 10 * busy->value < 9 * workers)
+        return;
+    for (const gui::FaultSpan* fault : input_.marks.inForce(now.frame.event))
+      for (const Link& link : now.group.links) {
+        if (link.call == nullptr || fault->verb != name_id("slow") ||
+            std::ranges::find_first_of(fault->hit, link.to->nodes) == fault->hit.end())
+          continue;
+        now.content.links.push_back({now.group.name, link.to->name, {"holds the workers", Ink::slow}});
+        return now.say(fmt::format("Calls to {} hold the workers of {}", link.to->name, now.group.name));
+      }
   }
 
   void show_update(const Moment& now) const {
@@ -165,13 +186,14 @@ class PolicyCards final : public Contributor {
                                     link.second});
   }
 
-  static void show_late_answers(const Moment& now) {
+  void show_late_answers(const Moment& now) const {
     const auto count = [&](std::span<const NodeId> nodes) {
       std::int64_t late = 0;
       for (const NodeId node : nodes) late += now.activity.nodes[index(node)].incoming.late_answers;
       return late;
     };
-    if (count(now.group.nodes) > 2 && replication_of(*now.group.kind) == StoreRole::Replication::none)
+    if (count(now.group.nodes) > 2 && !input_.marks.inForce(now.frame.event).empty() &&
+        replication_of(*now.group.kind) == StoreRole::Replication::none)
       now.show(now.group, "answers after the timeout", Ink::slow, count);
   }
 

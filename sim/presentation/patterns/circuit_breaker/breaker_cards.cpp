@@ -18,6 +18,7 @@ struct BreakerView {
   gui::BreakerPhase phase = {};
   std::span<const gui::BreakerLog::Calls::Entry> window = {};
   std::int64_t calls = 0, failed = 0, slow = 0, late = 0;
+  RecordId opened{};  // the latest opening, if it is among the last few changes
 
   LinkNote::Switch position() const {
     if (phase.state == BreakerState::open || phase.state == BreakerState::forced_open) return LinkNote::Switch::open;
@@ -81,6 +82,8 @@ class BreakerCards final : public Contributor {
     const gui::BreakerLog& log =
         history_.log(caller, is_shared || endpoint != kNoNode ? endpoint : link.to->nodes.front());
     BreakerView view{caller, log.phases.at(now)};
+    for (const auto& [event, phase] : log.phases.last(3, now))
+      if (phase.state == BreakerState::open) view.opened = event;
     const Record& change = view.phase.change;
     const bool is_open = view.phase.state == BreakerState::open;
     const std::int64_t size = view.phase.countsProbes ? settings.half_open_calls
@@ -209,7 +212,12 @@ class BreakerCards final : public Contributor {
     if (!worst.is_closed() && activity.count(calls::kFellBack, link.from->nodes) > 0)
       what = fmt::format("is {}, so calls get a fallback", phrase::spaced(breaker_state_text(worst.phase.state)));
     if (worst.phase.trips > 2 && !what.empty() && input_.marks.faults().empty())
-      what = fmt::format("has tripped {} times without any fault, and {}", worst.phase.trips, what);
+      what = fmt::format("has tripped {} times by chance, and {}", worst.phase.trips, what);
+    if (what.empty() && worst.opened != RecordId{}) {
+      const BreakerView then = view_of(link, worst.caller, endpoint, worst.opened);
+      what = fmt::format("is closed; it last {} at {}: {}", then.phase.countsProbes ? "reopened" : "opened",
+                         phrase::duration(then.phase.change.time.since_start()), then.evidence());
+    }
     if (what.empty() && is_ignoring_slowness(worst, link.settings))
       what = "stays closed: calls are slow but do not fail";
     // These rejections date from before the breaker let calls through again.

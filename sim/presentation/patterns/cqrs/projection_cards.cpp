@@ -261,6 +261,19 @@ struct ProjectionCards {
       out.say(Rank::transition, group, fmt::format("{} has not applied {} yet, so a read now is stale", name, newest));
   }
 
+  // A view is a queue with one worker.
+  void say_capacity(const std::string& name, std::int64_t behind) const {
+    const std::optional<run_file::Event> then = out.run.file.event(out.earlier);
+    const double each = group.values.distribution("projection.time").mean();
+    if (!then || then->record.time >= out.frame.time || each <= 0) return;
+    const double rate = static_cast<double>(model.changes(now) - model.changes(out.earlier)) /
+                        (out.frame.time - then->record.time).seconds();
+    if (rate * each < 0.5) return;
+    out.say(Rank::transition, group,
+            fmt::format("Changes arrive at {} and {} can apply {}, so they queue: {} now", phrase::rate(rate), name,
+                        phrase::rate(1 / each), behind));
+  }
+
   void say_progress() const {
     const Follower& one = model.slowest(now);
     const std::string name = out.name(one.nodes);
@@ -271,6 +284,8 @@ struct ProjectionCards {
                 out.name(node) + " replays all changes into a new view, while the old one answers");
     if (has_one_key && one.progress.at(now).missed == 0) return say_one_key(name, behind);
     const std::string lag = fmt::format("{} is {} behind {}", name, counted(behind, "change"), source_name());
+    if (model.reads().all.at(now) == 0 && out.is_up(one.nodes) && one.progress.at(now).missed == 0)
+      say_capacity(name, behind);
     if (lags(one))
       out.say(is_often_stale() ? Rank::failing : Rank::transition, group,
               is_often_stale() ? lag + ", so reads are stale" : lag);
@@ -316,8 +331,12 @@ struct ProjectionCards {
               fmt::format("{} holds {} that {} has not published", source_name(),
                           counted(model.behind(one, now), "change"), group.name));
     if (const std::int64_t repeated = one.progress.at(now).repeated; repeated > 0)
-      out.say(Rank::transition, group,
-              fmt::format("{} has published {} again", group.name, counted(repeated, "change")));
+      out.say(
+          Rank::transition, group,
+          fmt::format("{} has published {} again{}", group.name, counted(repeated, "change"),
+                      group.nodes.size() == 1 && out.frame.state.nodes[index(group.nodes[0])].since > Instant::start()
+                          ? ", from its last checkpoint"
+                          : ""));
     if (one.progress.at(now).applied > one.progress.at(out.earlier).applied && out.is_up(group.nodes))
       out.say(Rank::steady, group,
               fmt::format("{} has published {} of {}", group.name, counted(one.progress.at(now).applied, "change"),

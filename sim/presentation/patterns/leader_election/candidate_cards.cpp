@@ -111,18 +111,34 @@ void CandidateCards::describe(const GroupScene& scene) {
     scene.say(Rank::steady, succession_.tenure(leaders[0], scene.now).predecessor != kNoNode
                                 ? succession_.sentence(scene, leaders[0])
                                 : fmt::format("{} leads, {}", scene.name(leaders[0]),
-                                              coordinator_ == nullptr ? "because it has the highest id"
-                                                                      : "as long as it renews its lease"));
+                                              is_kind(group_, "ring")
+                                                  ? "since each id travels round the ring until it meets a higher one"
+                                              : coordinator_ == nullptr ? "because it has the highest id"
+                                                                        : "as long as it renews its lease"));
 }
 
 void CandidateCards::add_ranks(const GroupScene& scene, NodeSpan leaders) const {
+  constexpr std::size_t kRankedMax = 16;
   for (const NodeId node : group_.nodes) {
     if (!scene.state(node).up) continue;
     const NodeId known = scene.node_field(node, election::kKnownLeader);
     Text text{known == node ? "highest id in reach" : "follows " + scene.name(known)};
     if (known == kNoNode) text = {"knows no leader", Ink::undecided};
-    text.text += fmt::format(" (own id {})", scene.field(node, election::kElectionId));
-    scene.set_parts(node, {Part{.label = std::move(text)}});
+    if (group_.nodes.size() > kRankedMax) {
+      scene.set_parts(node, {Part{.label = std::move(text)}});
+      continue;
+    }
+    const auto lower = std::ranges::count_if(group_.nodes, [&](NodeId other) {
+      return scene.field(other, election::kElectionId, -1) <= scene.field(node, election::kElectionId);
+    });
+    const auto running = std::ranges::count_if(group_.nodes, [&](NodeId other) { return scene.state(other).up; });
+    const std::int64_t rank = lower - (std::ssize(group_.nodes) - running);
+    scene.set_parts(
+        node, {Part{.label = std::move(text)}, Part{Part::Type::gauge,
+                                                    {fmt::format("id ranks {} of {}", running - rank + 1, running)},
+                                                    ratio(rank, running),
+                                                    {},
+                                                    system_.groups().size() > 1}});
   }
   if (!leaders.empty()) return;
   const bool is_electing = !scene.with_role(group_.nodes, election::kCandidate).empty();

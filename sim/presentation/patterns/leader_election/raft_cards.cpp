@@ -125,7 +125,8 @@ void RaftSet::add_arrows(bool has_clients) const {
     const auto leader = std::ranges::find_if(leaders_, [&](NodeId one) {
       return term(one) == term(node) && scene_.is_running(one) && scene_.reachable(one, {&node, 1}) > 0;
     });
-    if (leader != leaders_.end() && *leader != node && is_member(node))
+    if (leader != leaders_.end() && *leader != node && is_member(node) && !votes_.contains(node) &&
+        !asks_pre_votes(node))
       arrow(*leader, node, {has_clients ? "entries" : "heartbeats", Ink::in_charge});
     else if (chosen != node && votes_.contains(chosen) && !asks_pre_votes(chosen) && term(chosen) == term(node))
       arrow(node, chosen, {"vote", Ink::good});

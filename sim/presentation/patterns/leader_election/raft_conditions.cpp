@@ -79,9 +79,8 @@ std::string RaftSet::routine_text(NodeId leader) const {
   for (const NodeId node : members_)
     if (log(node).last < compacted && !scene_.state(node).up)
       return fmt::format("{} has compacted entries that {} lacks into a snapshot", name, scene_.name(node));
-  if (const std::int64_t reached = scene_.reachable(leader, members_); reached < std::ssize(members_))
-    return fmt::format("{} keeps its quorum with {} of {} servers", name, reached, members_.size());
-  if (batch_ >= kBatchMin) return fmt::format("Group commit saves {:.1f} entries with each disk flush", batch_);
+  if (batch_ >= kBatchMin)
+    return fmt::format("Group commit writes {:.1f} entries with each disk flush, so the disk keeps up", batch_);
   if (reads_by_lease()) return fmt::format("{} answers reads alone, while its lease lasts by its own clock", name);
   return fmt::format("{} commits each write once the fastest {} of {} servers have stored it", name, majority(),
                      members_.size());
@@ -126,6 +125,10 @@ void RaftSet::add_conditions(bool is_main) const {
     scene_.say(Rank::transition, fmt::format("{} has taken over, but {} will wake up believing that it leads",
                                              scene_.name(foremost_), scene_.name(leaders_.back())));
   if (is_main) add_aftermath(foremost_);
+  if (const std::int64_t reached = scene_.reachable(foremost_, members_);
+      is_main && reached < std::ssize(members_) && succession_.tenure(foremost_, scene_.now).predecessor == kNoNode)
+    scene_.say(Rank::averted, fmt::format("{} keeps committing with {} of {} servers", scene_.name(foremost_), reached,
+                                          members_.size()));
   if (is_main || succession_.tenure(foremost_, scene_.now).predecessor != kNoNode)
     scene_.say(Rank::steady, tenure_text(foremost_));
 }

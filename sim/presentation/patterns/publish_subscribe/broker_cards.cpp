@@ -172,11 +172,18 @@ struct BrokerCards {
       return reader.group->kind->name == "subscriber" && reader.group->values.has("connection_of");
     };
     const bool is_deadlock = std::ranges::any_of(model.readers(), is_blocked);
-    out.content.conditions.insert(out.content.conditions.begin(),
-                                  {Rank::failing,
-                                   fmt::format("A memory alarm at {} blocks publishers{}", group.name,
-                                               is_deadlock ? ", and the acknowledgements on their connection" : ""),
-                                   group.name});
+    for (const GroupSpec* publisher : out.run.system.publishers_to(group)) {
+      out.content.links.push_back({publisher->name, group.name, {"blocked", Ink::refusing}});
+      for (const TopicModel::Reader& reader : model.readers())
+        if (is_blocked(reader))
+          out.content.links.push_back({reader.group->name, publisher->name, {"shared connection", Ink::refusing}});
+    }
+    out.content.conditions.insert(
+        out.content.conditions.begin(),
+        {Rank::failing,
+         fmt::format("A memory alarm at {} blocks publishers{}", group.name,
+                     is_deadlock ? " and the acknowledgements on their connection, so the backlog cannot shrink" : ""),
+         group.name});
   }
 
   // The clients of an MQTT broker that only publish have no subscription, so they get their cards here.

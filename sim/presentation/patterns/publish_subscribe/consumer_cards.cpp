@@ -115,7 +115,12 @@ struct ConsumerCards {
   std::string cause_of_repeats(const SubscriptionModel::Counts& counts) const {
     const std::string& broker = model.broker().name;
     if (count(pubsub::kSought, group.nodes) > 0) return ", after a seek to an earlier time";
-    if (2 * counts.reread < counts.repeated) return fmt::format(", because {} received them twice", broker);
+    if (const SystemGraph::Groups senders = out.run.system.publishers_to(model.broker());
+        2 * counts.reread < counts.repeated)
+      return senders.size() != 1 ? fmt::format(", because {} received them twice", broker)
+             : senders[0]->kind->consumer
+                 ? fmt::format(", which {} published again from its last committed offset", senders[0]->name)
+                 : fmt::format(", which {} sent twice", senders[0]->name);
     const bool has_crashed = subscription.crashes(now) > 0;
     if (has_offsets)
       return has_crashed ? ", because a crash came before the offset commit"

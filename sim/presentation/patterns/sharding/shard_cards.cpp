@@ -83,7 +83,7 @@ Part holding_part(const ShardScene& scene, std::size_t shard, std::int64_t most)
 
 void add_holdings(const ShardScene& scene) {
   const ShardModel& model = scene.model;
-  std::int64_t most = 1;
+  std::int64_t most = model.is_quorum ? std::ssize(scene.chunks) : 1;
   for (const auto& [held, before] : scene.held) most = std::max({most, held, before});
   for (std::size_t shard = 0; shard < model.shard_count(); ++shard) {
     const std::string_view word = model.membership(shard, scene.now).word;
@@ -180,8 +180,7 @@ std::vector<Part> add_rebalance(const ShardScene& scene) {
       has_plan ? fmt::format("{} of {} moved so far", rebalance.moved, counted(rebalance.planned, model.unit))
       : rebalance.is_running || rebalance.cause.empty() ? counted(rebalance.moved, model.unit) + " moved so far"
                                                         : fmt::format("{} of all {} moved", rebalance.moved, all);
-  const bool is_computed = !model.keyspace.is_ordered && model.placement != "slots";
-  scene.say(rank, fmt::format("{}: {}{}", cause, moved, is_computed ? ", with " + placement_text(model) : ""));
+  scene.say(rank, fmt::format("{}: {}", cause, moved));
   if (!has_plan) return {Part{.label = {moved, Ink::text}}};
   return {Part{Part::Type::gauge, {moved, Ink::undecided}, std::min(1.0, ratio(rebalance.moved, rebalance.planned))}};
 }

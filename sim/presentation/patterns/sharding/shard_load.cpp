@@ -27,7 +27,7 @@ void add_hot_spots(const ShardScene& scene) {
       scene.set_state(node, {key != nullptr ? fmt::format("hot key {}", key->key) : "hot spot", Ink::refusing});
     scene.card(node).parts.push_back({Part::Type::gauge, {load, Ink::refusing}, std::min(1.0, shares[shard])});
     scene.say(Rank::fault, fmt::format("{} gets {}{}", scene.name(node), load,
-                                       key != nullptr ? fmt::format(", because it owns the hot key {}", key->key)
+                                       key != nullptr              ? fmt::format(", because key {} is hot", key->key)
                                        : model.keyspace.is_ordered ? ", because the keys in use lie in its range"
                                                                    : ""));
   }
@@ -115,9 +115,9 @@ void add_orphans(const ShardScene& scene, const Record& query) {
   for (const auto& [node, chunks] : orphans)
     scene.note(node, counted(chunks, "orphaned chunk"), are_counted ? Ink::refusing : Ink::text);
   const std::string_view reason =
-      are_counted ? ", because moved records are also counted on their old shard" : ", and skips the orphaned copies";
+      are_counted ? ", while moved records still lie on their old shard too" : ", without the orphaned copies";
   scene.say(are_counted && !orphans.empty() ? Rank::failing : Rank::steady,
-            fmt::format("A count returns {}{}", query.b, orphans.empty() ? " records" : reason));
+            fmt::format("The last count was {}{}", query.b, orphans.empty() ? " records" : reason));
 }
 
 std::vector<Part> request_parts(const ShardScene& scene, const GroupSpec& router) {

@@ -47,6 +47,16 @@ std::string level_text(const Record& request) {
                      [&](std::string_view) { return std::optional(std::to_string(request.b)); });
 }
 
+void add_overlap(const ShardScene& scene) {
+  const ParameterValues& values = scene.group.values;
+  const std::int64_t reads = values.integer("reads"), writes = values.integer("writes");
+  const std::int64_t replicas = std::min(values.integer("replication_factor"), std::ssize(scene.group.nodes));
+  const bool overlap = reads + writes > replicas;
+  scene.say(overlap ? Rank::steady : Rank::transition,
+            fmt::format("A write waits for {} of {} replicas and a read for {}, so {}", writes, replicas, reads,
+                        overlap ? "the two always share one" : "a read can reach one that lacks the write"));
+}
+
 }  // namespace
 
 void add_redis_roles(const ShardScene& scene) {
@@ -115,6 +125,8 @@ void add_quorum_health(const ShardScene& scene) {
   const Record request = scene.latest({quorum::kLevelReached, quorum::kUnavailable}, nodes);
   if (is(request, quorum::kUnavailable))
     scene.say(Rank::transition, fmt::format("Too few replicas are left for {}", level_text(request)));
+  else if (request.b == 0)
+    add_overlap(scene);
   else if (exists(request) && scene.frame.time - request.time < Duration::milliseconds(200))
     scene.say(Rank::steady, fmt::format("Requests reach {} with {} of {} nodes up", level_text(request), up, members));
 }

@@ -74,6 +74,10 @@ class FacadeCards {
     // The controller repeats the routes at every interval.
     for (Flight& flight : content.flights)
       if (flight.name.text == "route news" || flight.name.text == "route report") flight.is_hidden = true;
+    // The controller's own words, such as "held" or "finished", would compete with the routes' stages.
+    for (const GroupSpec& group : input_.system.groups())
+      if (group.kind->name == "migration")
+        for_each_card(group, frame, content, [](Card& card, auto) { card.state = {"controller"}; });
     show_facades(routes, frame, content);
     show_legacy(routes, frame, content);
     show_waiting_users(activity, frame, content);
@@ -181,10 +185,11 @@ class FacadeCards {
       if (seen.noisy > 0) text += fmt::format(" (noise {})", percent_of(seen.noisy, seen.controls));
       parts.push_back({.label = {text, seen.differed > 0 ? Ink::undecided : Ink::quiet}});
     }
-    if (parts.empty() && route.stage() != Stage::legacy)
-      parts.push_back({.label = {route.stage() == Stage::shadow   ? "gets copies, but answers no user"
-                                 : route.stage() == Stage::canary ? "answers some of the users"
-                                                                  : "answers all users"}});
+    if (parts.empty() && route.recent.requests() > 0)
+      parts.push_back({.label = {route.stage() == Stage::legacy   ? "gets no users"
+                                 : route.stage() == Stage::shadow ? "gets copies, but answers no user"
+                                 : route.stage() == Stage::canary ? "gets some of the users"
+                                                                  : "gets all users"}});
     for_each_card(route.service, frame, content, [&](Card& card, auto) {
       if (card.state.ink == Ink::quiet || card.state.ink == Ink::serving)
         card.state = route.stage() == Stage::legacy && !route.piece.isRollback ? Text{"new, unused"} : route.state();
@@ -214,8 +219,6 @@ class FacadeCards {
                             .style = check.a == 0 ? Item::Style::pending : Item::Style::solid,
                             .tip = fmt::format("{} on {}", verdict, phrase::count(check.c, "response"))});
     }
-    // The controller's own words, such as "held", would compete with the route's stage.
-    content.nodes[index(last.node)].state = {"controller"};
     content.nodes[index(last.node)].parts.push_back(std::move(part));
     if (checks.size() == kChecksShown &&
         std::ranges::all_of(checks, [](const auto& check) { return check.value.a == 0; }))
@@ -272,6 +275,9 @@ class FacadeCards {
   std::string progress_of(const RouteView& route, std::int64_t alike) const {
     const std::string& name = route.lane.name;
     const std::string subject = alike > 1 ? fmt::format("{} routes are", alike) : fmt::format("/{} is", name);
+    if (route.piece.isRollback && route.total.toNew == 0 && route.total.differed > 0)
+      return fmt::format("{} rolled back before any user reached it: {} of its responses to shadow copies differed",
+                         subject, route.total.differed);
     if (route.piece.isRollback)
       return fmt::format("{} rolled back{}{}{}", subject, route.piece.reason.empty() ? "" : ": ",
                          alike > 1 && !route.piece.reason.empty() ? name + " " : "", route.piece.reason);

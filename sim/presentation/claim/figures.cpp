@@ -1,0 +1,111 @@
+#include "presentation/claim/figures.h"
+
+#include <algorithm>
+#include <array>
+
+#include "presentation/claim/captions.h"
+
+namespace orrery::scene {
+
+namespace {
+
+using picture::Ink;
+
+struct ClaimAt {
+  const Claim& claim;
+  Instant time;
+
+  std::optional<double> value() const {
+    const std::size_t position = claim.index_at(time);
+    return claim.is_stalled[position] && claim.metric->unit == MetricUnit::percent ? 0.0 : claim.values[position];
+  }
+
+  bool is_clearly_worse_than(const ClaimAt& other, double factor = 1.2) const {
+    constexpr double kClearShare = 0.02;
+    const std::optional<double> own = value(), theirs = other.value();
+    const Better better = caption_of(*claim.metric).better;
+    if (!own || !theirs || better == Better::neither) return false;
+    const auto [low, high] = better == Better::higher ? std::pair(*own, *theirs) : std::pair(*theirs, *own);
+    return claim.metric->unit == MetricUnit::percent ? high - low > kClearShare : high > low * factor;
+  }
+};
+
+// Without the start-up, in which nothing has a leader or a connection yet.
+ClaimAt worst_of(const Claim& claim, Instant until) {
+  const double sign = caption_of(*claim.metric).better == Better::higher ? -1 : 1;
+  const Instant from = Instant::at(claim.end.since_start() / 20 + claim.trailing.value_or(Duration()));
+  Instant worst = until;
+  for (std::size_t i = claim.index_at(from), last = claim.index_at(until); i < last; ++i)
+    if (const auto value = ClaimAt{claim, claim.time_of(i)}.value(), known = ClaimAt{claim, worst}.value();
+        value && (!known || sign * *value > sign * *known))
+      worst = claim.time_of(i);
+  return {claim, worst};
+}
+
+// A difference is shown a little longer than it lasts, so that its figure does not flicker.
+bool differs_lately(const Claim& own, const Claim& rival, Instant time) {
+  return std::ranges::any_of(std::array{0, 1, 2}, [&](int back) {
+    const ClaimAt one{own, time - own.end.since_start() / 60 * back}, other{rival, one.time};
+    if (own.trailing && caption_of(*own.metric).better != Better::neither && one.value() && other.value())
+      return one.is_clearly_worse_than(other, 1.1) || other.is_clearly_worse_than(one, 1.1);
+    return reading_at(own, one.time).value != reading_at(rival, one.time).value;
+  });
+}
+
+void rank_against(Figure& figure, const ClaimAt& at, Figure& own, const ClaimAt& own_at) {
+  Ink& ink = figure.reading.ink;
+  if (own_at.is_clearly_worse_than(at)) {
+    own.reading.ink = Ink::refusing;
+    ink = ink == Ink::refusing ? Ink::quiet : Ink::good;
+  } else if (at.is_clearly_worse_than(own_at)) {
+    ink = Ink::refusing;
+    if (own.reading.ink != Ink::refusing) own.reading.ink = Ink::good;
+  } else if (ink != Ink::refusing) {
+    ink = Ink::quiet;
+  }
+}
+
+}  // namespace
+
+std::vector<Figure> figures_of(std::span<const Claim> claims, Instant time, double width, picture::Font font) {
+  constexpr std::size_t kFiguresMax = 3;
+  constexpr double kFigureWidthMin = 90, kPeakFactor = 3;
+  const Claim& own = claims.front();
+  const bool are_peers = claims.size() == 1;
+  const auto name_of = [&](const Claim& claim) { return are_peers ? claim.scope : claim.name; };
+  std::vector<Figure> figures;
+  const auto add = [&](Figure figure) {
+    width -= std::max(kFigureWidthMin, picture::text_width(figure.name, {font.size, true}));
+    if (!figures.empty() && (width < 0 || figures.size() == kFiguresMax)) return false;
+    figures.push_back(std::move(figure));
+    return true;
+  };
+  const std::vector<const Claim*> rivals = rivals_of(claims, true);
+  const bool has_difference =
+      std::ranges::any_of(rivals, [&](const Claim* rival) { return differs_lately(own, *rival, time); });
+  add({has_difference ? name_of(own) : "now", reading_at(own, time)});
+  for (const Claim* rival : rivals) {
+    if (!differs_lately(own, *rival, time) || !add({name_of(*rival), reading_at(*rival, time)})) continue;
+    if (are_peers)
+      figures.front().reading.caption = reading_at(own, time, false).caption;
+    else
+      rank_against(figures.back(), {*rival, time}, figures.front(), {own, time});
+  }
+  if (has_difference || !own.trailing) return figures;
+
+  const ClaimAt worst = worst_of(own, time);
+  const bool had_peak = worst.is_clearly_worse_than({own, time}, kPeakFactor);
+  if (had_peak && add({"at worst", reading_at(own, worst.time)})) figures.back().reading.ink = Ink::refusing;
+  for (const Claim* rival : rivals) {
+    const ClaimAt theirs = worst_of(*rival, time);
+    const bool is_worse = theirs.is_clearly_worse_than(worst);
+    if (!(is_worse || (had_peak && worst.is_clearly_worse_than(theirs))) ||
+        !add({name_of(*rival) + ", at worst", reading_at(*rival, theirs.time)}))
+      continue;
+    figures.back().reading.ink = is_worse ? Ink::refusing : Ink::good;
+    break;
+  }
+  return figures;
+}
+
+}  // namespace orrery::scene
