@@ -67,4 +67,4 @@ expect:
   - { metric: latency, of: shopper, stat: p50, during: 11s..20s, at_least: 90ms, variant: dry-run }
   - { metric: trips, of: payments, is: 0, variant: dry-run }
 
-show: { layout: layers, slow_motion: [fault, breaker_opened, breaker_forced_open, breaker_reset], claim: arrival_rate of database }
+show: { layout: layers, slow_motion: [fault, breaker_opened, breaker_forced_open, breaker_reset], claim: requests of database }

@@ -61,7 +61,7 @@ struct Part {
 struct Card {
   Text state = {};  // "leader, term 2"; an emphasised ink also colours the border
   std::vector<Part> parts = {};
-  std::vector<std::string> settings = {};  // at its bottom; from Content::settings
+  std::vector<Text> settings = {};  // at its bottom; from Content::settings
 };
 
 // Measured requests or events per second between two nodes, in the direction in which they flow.
@@ -118,9 +118,9 @@ struct Condition {
 };
 
 struct Content {
-  std::vector<Card> nodes = {};             // by NodeId
-  std::map<std::string, Card> groups = {};  // of each group of several nodes, shown while it is folded
-  std::map<std::string, std::vector<std::string>> settings = {};  // by group: those that explain the run
+  std::vector<Card> nodes = {};                            // by NodeId
+  std::map<std::string, Card> groups = {};                 // of each group of several nodes, shown while it is folded
+  std::map<std::string, std::vector<Text>> settings = {};  // by group: those that explain the run; a tag if emphasised
   std::vector<Traffic> traffic = {};
   bool is_sparse = false;  // so few requests that the eye follows each
   std::vector<LinkNote> links = {};

@@ -24,7 +24,7 @@ constexpr EndingWords kEndingWords[kEndingCount] = {{"succeed", "succeeded"},
                                                     {"time out", "timed out"},
                                                     {"fail", "failed"},
                                                     {"are rejected", "was rejected"},
-                                                    {"hit a conflict", "hit a conflict"},
+                                                    {"are declined", "was declined"},
                                                     {"cannot connect", "lost its connection"},
                                                     {"fail fast", "failed fast"},
                                                     {"are throttled", "was throttled"}};
@@ -117,7 +117,7 @@ Part latency_chart(std::vector<Duration> latencies) {
   std::ranges::sort(latencies);
   const auto decades = [](Duration one) { return std::log10(std::max(one.seconds(), 1e-6)); };
   const double low = std::floor(decades(latencies.front()));
-  const double high = std::max(low + 1, std::ceil(decades(latencies.back())));
+  const double high = std::max(low + 3, std::ceil(decades(latencies.back())));
   const auto bin_of = [&](double value) {
     return std::min(kBins - 1, static_cast<std::size_t>((value - low) / (high - low) * kBins));
   };
@@ -284,8 +284,7 @@ void add_server_load(const CardInput& input, Content& content) {
     if (group.nodes.size() > kManyNodes && all.waiting >= 3) show_queues(input, group, content);
     const double utilisation = all.busy_mean / static_cast<double>(std::max<std::int64_t>(1, all.workers));
     // A queue that chance makes is explained by the utilisation, and one that a fault makes by its length.
-    const bool is_by_chance =
-        input.groups.size() == 2 && input.faults.empty() && utilisation < 0.99 && group.nodes.size() == 1;
+    const bool is_by_chance = input.groups.size() == 2 && input.faults.empty() && group.nodes.size() == 1;
     if (is_by_chance) overloaded.clear();
     if (overloaded.empty() && utilisation >= 0.6 && !input.activity.is_sparse && group.nodes.size() == 1)
       content.conditions.push_back(

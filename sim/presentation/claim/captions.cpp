@@ -200,6 +200,7 @@ std::string short_figure(MetricUnit unit, double value) {
   }
   if (unit == MetricUnit::rate && value >= 10) value = std::round(value);
   std::string text = figure_text(unit, value);
+  if (unit == MetricUnit::duration && text.ends_with(" us")) text.replace(text.size() - 2, 1, "µ");
   const std::size_t point = text.find('.'), end = std::min(text.find_first_not_of("-.0123456789"), text.size());
   if (point < end) {
     const std::size_t last = text.find_last_not_of('0', end - 1), kept = last == point ? last : last + 1;

@@ -52,6 +52,8 @@ Claim unmeasured_claim(const run_file::RunFile& file, const Scenario& scenario, 
               .metric = find_metric(figure.subject)};
   for (const Variant& variant : scenario.variants)
     if (variant.id == scenario.variant && !variant.title.empty()) claim.name = variant.title;
+  for (const Expectation& told : scenario.result.figures)
+    if (claim.foil.empty() && told.variant != scenario.variant) claim.foil = told.variant;
   if (figure.of && measured_nodes(scenario, figure) != measured_nodes(scenario, figure_named(figure.subject)))
     claim.scope = figure.of->text();
   // The cost of a fault leaves out that of the start-up, such as the first election.
@@ -138,7 +140,8 @@ std::vector<const Claim*> rivals_of(std::span<const Claim> claims, bool by_contr
     if (other.metric == claims.front().metric && !other.values.empty()) rivals.push_back(&other);
   if (by_contrast)
     std::ranges::stable_sort(rivals, std::greater(), [&](const Claim* rival) {
-      return std::pair(contrast_of(claims.front(), *rival, Instant::max()), rival->values.back().value_or(0));
+      return std::tuple(!rival->variant.empty() && rival->variant == claims.front().foil,
+                        contrast_of(claims.front(), *rival, Instant::max()), rival->values.back().value_or(0));
     });
   return rivals;
 }

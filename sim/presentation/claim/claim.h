@@ -25,6 +25,7 @@ struct Claim {
   std::vector<double> left_out = {};  // by value: the share of requests that it omits because they failed
   Duration step = Duration::seconds(1);
 
+  std::string foil = {};     // the first other variant that `result` names
   std::string variant = {};  // its id, for where the name does not fit
   Expectation figure = {};
   const Metric* metric = nullptr;
@@ -56,8 +57,8 @@ struct Reading {
 };
 Reading reading_at(const Claim& claim, Instant time, bool names_scope = true);
 
-// The lines that the first claim is compared with: those of the other runs, or else its peers. With `by_contrast`, the
-// one that differs most comes first.
+// The lines that the first claim is compared with: those of the other runs, or else its peers. With `by_contrast`, its
+// foil comes first, and then those that differ most.
 std::vector<const Claim*> rivals_of(std::span<const Claim> claims, bool by_contrast = false);
 // The area between two lines up to the time, as a share of the area beneath the higher one.
 double contrast_of(const Claim& one, const Claim& other, Instant time);

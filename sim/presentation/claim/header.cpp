@@ -78,11 +78,11 @@ class HeaderDrawing {
     constexpr double kGap = 28, kValueRoom = 110;
     for (auto figure = figures.rbegin(); figure != figures.rend(); ++figure) {
       const bool is_own = figure + 1 == figures.rend();
-      const picture::Font value{is_own ? 30.0 : 24.0, true}, name{small.size, is_own};
-      add_text(figure->reading.value, {right, is_own ? 38.0 : 40.0}, value, figure->reading.ink, picture::Align::right)
+      const picture::Font value{is_own ? 28.0 : 23.0, true}, name{small.size, is_own};
+      add_text(figure->reading.value, {right, is_own ? 39.0 : 41.0}, value, figure->reading.ink, picture::Align::right)
           .tip = help;
       if (figures.size() > 1)
-        add_text(figure->name, {right, 14}, name, is_own ? Ink::text : Ink::quiet, picture::Align::right);
+        add_text(figure->name, {right, 12}, name, is_own ? Ink::text : Ink::quiet, picture::Align::right);
       // A least width keeps the headline from being wrapped again whenever the value changes.
       right -= kGap + std::max({is_own ? kValueRoom : 0, figures.size() > 1 ? text_width(figure->name, name) : 0,
                                 text_width(figure->reading.value, value)});

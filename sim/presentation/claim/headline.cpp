@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -58,12 +59,14 @@ class NarrationContributor final : public Contributor {
  private:
   // A fault that is over still explains what follows it, and many that did no harm are a result.
   void recall_faults(const run_file::Frame& frame, Content& content) const {
-    constexpr std::int64_t kMany = 8;
+    constexpr std::size_t kManyKinds = 4;
     const std::span begun(faults_.begin(), std::ranges::upper_bound(faults_, frame.event, {}, &FaultBar::event));
     if (begun.empty()) return;
     const FaultBar& last = *std::ranges::max_element(begun, {}, &FaultBar::to);
     const auto alike = std::ranges::count(begun, last.noun, &FaultBar::noun);
-    const bool are_mixed = 2 * alike <= std::ssize(begun) && std::ssize(begun) >= kMany;
+    std::set<std::string_view> nouns;
+    for (const FaultBar& fault : begun) nouns.insert(fault.noun);
+    const bool are_mixed = nouns.size() >= kManyKinds;
     if (are_mixed && checks_invariants_ && !(violation_ && violation_->event <= frame.event))
       content.conditions.push_back({Condition::Rank::averted,
                                     fmt::format("{} faults have struck, and no invariant is violated", begun.size()),
@@ -87,9 +90,11 @@ class NarrationContributor final : public Contributor {
   static std::string violation_text(const gui::Mark& mark) {
     const std::string invariant = mark.text.substr(0, mark.text.find(' '));
     std::string text = mark.text.substr(mark.text.find(": ") + 2);
-    // The ledger counts over the whole run.
-    if (const std::size_t first = text.find(", the first"); first != std::string::npos)
-      return "In this run " + text.substr(0, first);
+    // The ledger's count is that of the whole run, which is not known yet.
+    if (const std::size_t first = text.find(", the first"); first != std::string::npos) {
+      const std::size_t digits = text.starts_with("1 ") ? 0 : text.find_first_not_of("0123456789");
+      return (digits > 0 ? "Some" : "") + text.substr(digits, first - digits);
+    }
     // A name of one word is the standard term, and says more than the example.
     if (invariant.find('-') == std::string::npos)
       return fmt::format("{} was violated at {}", invariant, time_text(mark.time));
@@ -182,8 +187,8 @@ std::string headline_of(const ContentReader& reader, const Content& content) {
   };
   const bool is_troubled = !chosen.empty();
   take(Rank::fault, room(), any);
-  bool has_reaction = take(Rank::transition, room(), any);
-  if (is_troubled) has_reaction |= take(Rank::choice, kLengthMax, is_unsaid);
+  bool has_reaction = (has_loss && take(Rank::choice, kLengthMax, is_unsaid)) || take(Rank::transition, room(), any);
+  if (is_troubled && !has_loss) has_reaction |= take(Rank::choice, kLengthMax, is_unsaid);
   if (!has_reaction && !has_loss) has_reaction = take(Rank::steady, room(), is_of_pattern);
   if (!is_troubled) take(Rank::averted, kThreeSentencesMax, any);
   const auto is_general = [](const Condition& condition) { return condition.group.empty(); };
@@ -201,8 +206,7 @@ std::string headline_of(const ContentReader& reader, const Content& content) {
   const auto past = std::ranges::find_if(
       candidates, [&](const Condition& one) { return one.rank == Rank::steady && is_of_faults(one); });
   const bool has_time = first.starts_with("After ") || first.starts_with("At ") || first.starts_with("Since ") ||
-                        first.starts_with("Violation") || first.starts_with("In this run") ||
-                        first.find(" since ") != std::string::npos;
+                        first.starts_with("Violation") || first.find(" since ") != std::string::npos;
   if (past != candidates.end() && !has_time && chosen.front().rank != Rank::choice &&
       length + past->text.size() <= kLengthMax + 20)
     first = fmt::format("{}, {}", past->text, phrase::uncapitalised(first));

@@ -2,7 +2,7 @@
 #include <array>
 #include <cmath>
 #include <limits>
-#include <numeric>
+
 #include <utility>
 
 #include <fmt/format.h>
@@ -119,9 +119,14 @@ class TimelineDrawing {
     for (std::size_t i = lines.size(); i-- > 0;) ends[i] = add_line(*lines[i], colour_of(i), i == 0);
     for (const double value : {high_, low_}) add_scale_label(short_figure(own.metric->unit, value), y_of(value));
     tag("scale");
-    // The labels stand in the order of their lines.
-    std::vector<std::size_t> order(lines.size() > 1 ? lines.size() : 0);
-    std::iota(order.begin(), order.end(), 0);
+    // The labels stand in the order of their lines. A line that has been like this run's lies hidden beneath it.
+    constexpr double kAlike = 0.03;
+    std::vector<std::size_t> order;
+    for (std::size_t i = 1; i < lines.size(); ++i)
+      if (reading_at(*lines[i], view_.time).value != reading_at(own, view_.time).value ||
+          contrast_of(own, *lines[i], view_.time) >= kAlike)
+        order.push_back(i);
+    if (!order.empty()) order.insert(order.begin(), 0);
     std::ranges::stable_sort(order, {}, [&](std::size_t i) { return ends[i]; });
     double least = kTop, below = static_cast<double>(order.size());
     for (const std::size_t i : order) {
@@ -129,9 +134,6 @@ class TimelineDrawing {
       const std::string& name = shows_peers ? lines[i]->scope : lines[i]->name;
       const std::string value = reading_at(*lines[i], view_.time).value;
       summary_ += fmt::format("{}: {}. ", name, value);
-      // A line that has so far been like this run's lies hidden beneath it.
-      constexpr double kAlike = 0.005;
-      if (i > 0 && contrast_of(own, *lines[i], view_.time) < kAlike) continue;
       const Point end{x_of(view_.time), y};
       least = y + kRow;
       const std::string shorter = picture::clauses_within(name.substr(0, name.find(": ")), view_.width / 2);

@@ -23,8 +23,8 @@ std::vector<std::unique_ptr<Contributor>> pattern_contributors([[maybe_unused]] 
   // Events.
   all.push_back(events::make_contributor(input));
 
-  all.push_back(request_path(input));
   all.push_back(setting_cards(input));
+  all.push_back(request_path(input));
   std::erase(all, nullptr);
   all.push_back(narration_contributor(input));
   return all;

@@ -1,4 +1,4 @@
-// In a system of many patterns, numbers the lines on which one recent write travelled.
+// In a system of many patterns, numbers the lines on which one recent write travelled, and calms the cards around it.
 #include <set>
 
 #include <fmt/format.h>
@@ -18,6 +18,7 @@ class RequestPath final : public Contributor {
 
   // The request changes rarely, so that its numbers can be read. It began long enough ago to have had its effects.
   void add(const run_file::Frame& frame, Content& content) override {
+    for (Card& card : content.nodes) drop_routine_logs(card);
     const Duration period = std::max(input_.file.info().end.since_start() / 15, Duration::milliseconds(1));
     const Instant until = frame.time - frame.time.since_start() % period;
     if (until == Instant::start() || !input_.marks.inForce(frame.event).empty()) return;
@@ -28,6 +29,7 @@ class RequestPath final : public Contributor {
     }
     std::set<std::pair<const GroupSpec*, const GroupSpec*>> passed;
     const gui::Hop* last = nullptr;
+    std::set<std::string> patterns;
     for (const gui::Hop& hop : trace_.hops) {
       const GroupSpec *from = input_.system.group_of(hop.from), *to = input_.system.group_of(hop.to);
       if (hop.kind == gui::Hop::Kind::response || hop.hasFailed || from == nullptr || to == nullptr || from == to ||
@@ -35,18 +37,30 @@ class RequestPath final : public Contributor {
         continue;
       content.links.push_back({.from = from->name, .to = to->name, .step = static_cast<int>(passed.size())});
       last = &hop;
+      if (const auto tags = content.settings.find(to->name); tags != content.settings.end())
+        for (const Text& tag : tags->second) patterns.insert(tag.text);
     }
     if (last == nullptr) return;
     const std::string& client = input_.system.group_of(trace_.hops.front().from)->name;
     content.conditions.push_back(
         {Condition::Rank::transition,
-         fmt::format("One request from {} crossed the system in {} steps, and reached {} after {}", client,
-                     passed.size(), input_.system.group_of(last->to)->name,
-                     phrase::duration(last->arrives - trace_.began)),
+         fmt::format("One request from {} crossed {} in {} steps, and reached {} after {}", client,
+                     phrase::count(std::ssize(patterns), "pattern"), passed.size(),
+                     input_.system.group_of(last->to)->name, phrase::duration(last->arrives - trace_.began)),
          client});
   }
 
  private:
+  static void drop_routine_logs(Card& card) {
+    std::erase_if(card.parts, [](const Part& part) {
+      return part.is_filler || (part.label.ink == Ink::undecided && part.type != Part::Type::text);
+    });
+    for (Part& part : card.parts)
+      if (part.type == Part::Type::log && part.label.ink == Ink::quiet &&
+          part.label.text.find(' ') != std::string::npos)
+        part = {.label = part.label};
+  }
+
   bool is_hidden(const GroupSpec& group) const { return std::ranges::count(input_.scenario.show.hide, group.name) > 0; }
 
   const RunInput input_;

@@ -51,7 +51,7 @@ class SettingCards final : public Contributor {
     constexpr std::size_t kShownMax = 2;
     for (const GroupSpec& group : input.system.groups()) {
       Settings& own = groups_.emplace_back(Settings{&group});
-      if (input.scenario.patterns.size() >= kComposedPatterns) {
+      if (is_composed()) {
         own.lines = patterns_of(group, input.scenario);
         continue;
       }
@@ -68,7 +68,8 @@ class SettingCards final : public Contributor {
   void add(const run_file::Frame& frame, Content& content) override {
     for (const Settings& own : groups_) {
       if (own.lines.empty() || reconfiguration_of(input_, *own.group, frame.event) != nullptr) continue;
-      content.settings[own.group->name] = own.lines;
+      for (const std::string& line : own.lines)
+        content.settings[own.group->name].push_back({line, is_composed() ? Ink::owner : Ink::text});
       if (!own.choice.empty() && any_runs(frame, own.group->nodes))
         content.conditions.push_back({Condition::Rank::choice, own.group->name + " " + own.choice, own.group->name});
     }
@@ -80,6 +81,8 @@ class SettingCards final : public Contributor {
     std::vector<std::string> lines = {};
     std::string choice = {}, chosen_path = {};
   };
+
+  bool is_composed() const { return input_.scenario.patterns.size() >= kComposedPatterns; }
 
   bool is_varied(const std::string& path) const {
     return std::ranges::any_of(input_.scenario.variants, [&](const Variant& variant) {

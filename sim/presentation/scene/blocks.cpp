@@ -170,7 +170,7 @@ Block BlockMaker::make(const SceneGroup& group, Unfolding unfolding, const Densi
   if (const auto settings = survey_.samples.front().settings.find(group.name);
       has_parts && settings != survey_.samples.front().settings.end()) {
     Sheet scratch({});
-    block.footer_height = draw_settings(scratch, settings->second, {0, 0, card.x * (count > 4 ? 2 : 1) - 8, 50});
+    block.footer_height = draw_settings(scratch, settings->second, {0, 0, card.x * (count > 4 ? 2 : 1) - 8, 64});
     if (!stacks) room.y -= block.footer_height;
   }
   double columns = is_paired ? 2 : 1;

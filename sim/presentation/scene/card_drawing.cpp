@@ -53,6 +53,28 @@ double draw_face(Sheet& sheet, const Rect& area, const std::string& title, const
   return needed;
 }
 
+double tag_width(const Text& tag) { return std::ceil(text_width(tag.text, kStrong)) + 12; }
+
+double draw_tags(Sheet& sheet, std::span<const Text> tags, const Rect& room) {
+  constexpr double kHeight = 18, kGap = 3;
+  std::vector<std::pair<Rect, const Text*>> placed;
+  Rect next{room.x, kGap - 1, 0, kHeight};
+  for (const Text& tag : tags) {
+    next.width = tag_width(tag);
+    if (next.right() > room.right()) next = {room.x, next.bottom() + kGap, next.width, kHeight};
+    if (next.bottom() > room.height || next.width > room.width) break;
+    placed.emplace_back(next, &tag);
+    next.x = next.right() + kGap;
+  }
+  const double height = placed.empty() ? 0 : placed.back().first.bottom();
+  for (const auto& [area, tag] : placed) {
+    Shape& shape = sheet.box({area.x, area.y + room.bottom() - height - 1, area.width, kHeight}, 4, {tag->ink});
+    shape.text = tag->text;
+    shape.is_bold = true;
+  }
+  return height;
+}
+
 void draw_dots(Sheet& sheet, const Place& place, const SceneGroup& group, const Content& content) {
   for (std::size_t i = 0; i < place.nodes.size(); ++i) {
     const NodeId node = place.nodes[i];
@@ -70,17 +92,18 @@ void draw_dots(Sheet& sheet, const Place& place, const SceneGroup& group, const 
 
 }  // namespace
 
-double draw_settings(Sheet& sheet, const std::vector<std::string>& settings, const Rect& room) {
+double draw_settings(Sheet& sheet, std::span<const Text> settings, const Rect& room) {
+  if (!settings.empty() && is_emphasised(settings.front().ink)) return draw_tags(sheet, settings, room);
   constexpr double kRuleGap = 4, kLeading = 15;
   std::vector<std::string> lines;
   const auto height = [](std::size_t count) { return kRuleGap + kLeading * static_cast<double>(count); };
-  for (const std::string& setting : settings) {
+  for (const auto& [setting, ink] : settings) {
     if (!lines.empty() && text_width(fmt::format("{} · {}", lines.back(), setting), kBody) <= room.width) {
       lines.back().append(" · ").append(setting);
       continue;
     }
     const std::vector<std::string> own = picture::wrapped_lines(setting, room.width);
-    const auto is_whole = [&](const std::string& line) { return setting.find(line) != std::string::npos; };
+    const auto is_whole = [&whole = setting](const std::string& line) { return whole.find(line) != std::string::npos; };
     if (own.size() <= 2 && height(lines.size() + own.size()) <= room.height && std::ranges::all_of(own, is_whole))
       lines.insert(lines.end(), own.begin(), own.end());
   }
@@ -97,7 +120,8 @@ double width_wanted(const std::string& title, const Card& card) {
   if (!card.state.text.empty()) width += text_width(card.state.text, kStrong) + 2 * kPillPadding + 6;
   for (const Part& part : card.parts)
     if (!part.is_filler) width = std::max(width, width_wanted(part));
-  for (const std::string& setting : card.settings) width = std::max(width, text_width(setting, kBody));
+  for (const Text& setting : card.settings)
+    width = std::max(width, is_emphasised(setting.ink) ? tag_width(setting) : text_width(setting.text, kBody));
   return std::ceil(width) + 2 * kCardPadding;
 }
 
@@ -157,7 +181,7 @@ std::string card_text(const std::string& title, const Card& card) {
     for (const Item& item : part.items)
       text.append("; ").append(item.text).append(item.note.empty() ? "" : " ").append(item.note);
   }
-  for (const std::string& setting : card.settings) text.append("; ").append(setting);
+  for (const Text& setting : card.settings) text.append("; ").append(setting.text);
   return text;
 }
 

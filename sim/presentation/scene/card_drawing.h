@@ -10,7 +10,7 @@ namespace orrery::scene {
 inline constexpr double kCardPadding = 10, kCardHeightMin = 30;
 
 // Below a rule at the bottom of the room, as many as fit. Returns their height.
-double draw_settings(Sheet& sheet, const std::vector<std::string>& settings, const Rect& room);
+double draw_settings(Sheet& sheet, std::span<const Text> settings, const Rect& room);
 
 double width_wanted(const std::string& title, const Card& card);
 double height_wanted(const std::string& title, const Card& card, double width);

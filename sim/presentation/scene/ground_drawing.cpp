@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include <fmt/ranges.h>
+#include <fmt/format.h>
 
 #include "presentation/scene/card_drawing.h"
 #include "presentation/scene/drawing.h"
@@ -28,15 +28,16 @@ void draw_ground(Sheet& sheet, const Rect& area, const SceneGroup& group, const 
   sheet.take(line);
 }
 
-void draw_group_settings(Sheet& sheet, const Block& block, std::span<const std::string> settings) {
+void draw_group_settings(Sheet& sheet, const Block& block, std::span<const Text> settings) {
   const Rect inner = block.area.grown(-12);
   if (block.footer_height > 0) {
     const Rect footer{inner.x, block.area.bottom() - 5 - block.footer_height, inner.width, block.footer_height};
-    draw_settings(sheet, {settings.begin(), settings.end()}, footer);
+    draw_settings(sheet, settings, footer);
     return sheet.take(footer);
   }
   for (; block.has_heading && !settings.empty(); settings = settings.first(settings.size() - 1)) {
-    const std::string text = fmt::format("{}", fmt::join(settings, " · "));
+    std::string text;
+    for (const Text& setting : settings) text.append(text.empty() ? "" : " · ").append(setting.text);
     const Rect line{inner.right() - text_width(text, kBody), block.area.y + 5, text_width(text, kBody), kLineHeight};
     if (line.x < inner.x || !sheet.is_free({line.x - 12, line.y, line.width + 12, line.height})) continue;
     sheet.text({line.right(), line.centre().y}, {text, Ink::text}, kBody, picture::Align::right);

@@ -50,7 +50,10 @@ Text rate_label(const Line& line) {
   if (line.is_sparse) return {line.is_failing() ? amount + " fail" : "", Ink::refusing};
   const std::string rate = phrase::rate(line.rate) + (line.receiver.empty() ? "" : " to " + line.receiver);
   if (!line.is_failing()) return {rate, Ink::serving};
-  return {fmt::format("{}, {} fail", rate, line.is_claimed || share == 1 ? amount : phrase::percent(share)),
+  return {fmt::format("{}, {} fail", rate,
+                      line.is_claimed && share < 1 ? amount + " attempts"
+                      : share == 1                 ? amount
+                                                   : phrase::percent(share)),
           Ink::refusing};
 }
 
@@ -93,6 +96,9 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
       lines[lines[0].to.area.y <= lines[1].to.area.y ? 1 : 0].from.area.y += 12;
     }
   }
+  // The eye follows single requests, and idle lines beside theirs would only distract.
+  if (drawing.content.is_sparse && notes.empty() && drawing.content.walls.empty())
+    std::erase_if(lines, [](const Line& line) { return line.rate <= 0; });
   if (lines.empty() || (whole.rate == 0 && notes.empty() && drawing.content.walls.empty())) lines = {whole};
   // Where all of many lines fail, one label is enough.
   const bool do_all_fail = lines.size() > 2 && std::ranges::all_of(lines, &Line::is_failing);
@@ -243,7 +249,7 @@ void draw_links(const Drawing& drawing) {
       drawing.sheet.label(way, line.note.label, line.is_within ? 12 : 84);
     else if (!line.note.label.text.empty())
       drawing.sheet.label(slice(way, middle - 10, middle + 10), line.note.label, 120);
-    else if (line.note.breaker == LinkNote::Switch::closed)
+    else if (line.note.breaker == LinkNote::Switch::closed && !drawing.survey.is_large())
       drawing.sheet.label(slice(way, middle - 10, middle + 10), {"breaker closed", Ink::good}, 24);
   }
   const auto is_notable = [&](const Line& line) {

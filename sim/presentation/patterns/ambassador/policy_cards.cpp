@@ -216,6 +216,10 @@ class PolicyCards final : public Contributor {
         !std::ranges::any_of(input_.marks.faults(), [&](const auto& fault) { return fault.began <= now.frame.event; }))
       return;
     const std::string count = fmt::format("{} {}", retries, retries == 1 ? "retry" : "retries");
+    if (Card& card = now.group.nodes.size() > 1 ? now.content.groups[now.group.name]
+                                                : now.content.nodes[index(now.group.nodes[0])];
+        !now.activity.is_sparse)
+      card.parts.push_back({.label = {count + " so far", Ink::good}});
     now.say(fmt::format("No request has failed, thanks to {} by {}", count, now.group.name), Condition::Rank::averted);
   }
 

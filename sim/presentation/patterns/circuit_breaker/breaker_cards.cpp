@@ -30,7 +30,7 @@ struct BreakerView {
   }
   std::string evidence() const {
     if (phase.change.name == calls::kBreakerOverdue.id()) return "the probes took too long";
-    if (late > 0) return phrase::count(late, "late answer") + " counted as probes";
+    if (late > 0) return phrase::count(late, "late answer") + " to old calls counted as probes";
     return fmt::format("{} of {} {}", std::max(failed, slow),
                        phrase::count(calls, phase.countsProbes ? "probe" : "call"),
                        slow <= failed ? "failed"
@@ -117,7 +117,9 @@ class BreakerCards final : public Contributor {
     }
     for (const auto& [event, call] : view.window)
       part.items.push_back(
-          {.text = call.hasFailed ? "✗" : "✓",
+          {.text = call.hasFailed                   ? "✗"
+                   : call.took > settings.slow_call ? ""
+                                                    : "✓",
            .colour = {call.hasFailed                   ? Ink::refusing
                       : call.took > settings.slow_call ? Ink::slow
                                                        : Ink::good},
@@ -189,6 +191,8 @@ class BreakerCards final : public Contributor {
       const BreakerView& view =
           nodes.size() > 1 ? worst : *std::ranges::lower_bound(views, nodes[0], {}, &BreakerView::caller);
       if (card.state.text.starts_with(is_small(input_.system) ? "breaker closed" : "breaker ")) card.state = {};
+      if (view.position() != LinkNote::Switch::open)
+        std::erase_if(card.parts, [](const Part& part) { return part.label.text == "all requests fail fast"; });
       if (!is_small(input_.system)) return;
       if ((view.calls > 0 || view.phase.countsProbes) && (is_subject || !view.is_closed()))
         put_first(card, window_part(view, link.settings));
@@ -210,12 +214,14 @@ class BreakerCards final : public Contributor {
     std::string what = predicate(worst, frame.time);
     if (!is_subject && worst.is_closed()) return;
     if (!worst.is_closed() && activity.count(calls::kFellBack, link.from->nodes) > 0)
-      what = fmt::format("is {}, so calls get a fallback", phrase::spaced(breaker_state_text(worst.phase.state)));
+      what = worst.phase.state == BreakerState::forced_open
+                 ? what + ", so not even a probe gets through"
+                 : fmt::format("is {}, so calls get a fallback", phrase::spaced(breaker_state_text(worst.phase.state)));
     if (worst.phase.trips > 2 && !what.empty() && input_.marks.faults().empty())
       what = fmt::format("has tripped {} times by chance, and {}", worst.phase.trips, what);
     if (what.empty() && worst.opened != RecordId{}) {
       const BreakerView then = view_of(link, worst.caller, endpoint, worst.opened);
-      what = fmt::format("is closed; it last {} at {}: {}", then.phase.countsProbes ? "reopened" : "opened",
+      what = fmt::format("{} at {}, because {}. It is closed now", then.phase.countsProbes ? "reopened" : "opened",
                          phrase::duration(then.phase.change.time.since_start()), then.evidence());
     }
     if (what.empty() && is_ignoring_slowness(worst, link.settings))

@@ -105,8 +105,9 @@ struct ProjectionCards {
 
   Text lag_state(const Follower& one) const {
     const std::int64_t behind = model.behind(one, now);
+    if (one.progress.at(now).missed > 0) return {"incomplete", Ink::refusing};
     if (behind > 0) return {fmt::format("{} behind", behind), lags(one) ? Ink::slow : Ink::quiet};
-    return one.progress.at(now).missed > 0 ? Text{"incomplete", Ink::refusing} : Text{"caught up"};
+    return {"caught up"};
   }
 
   Parts view_parts(Nodes nodes, Card& card) const {
@@ -133,6 +134,8 @@ struct ProjectionCards {
                                  {.label = applied}});
     else
       parts.push_back(changes_around(progress.next, one, applied));
+    if (const std::int64_t behind = model.behind(one, now); lags(one) && !has_one_key && out.is_up(nodes))
+      parts.push_back({Part::Type::queue, {fmt::format("{} waiting", behind), Ink::slow}, static_cast<double>(behind)});
     if (has_one_key && nodes.size() == 1 && poison_of(one) == nullptr) parts.push_back(batch_progress(nodes[0]));
     parts.push_back(count_part(progress.repeated, "", "applied again", Ink::refusing));
     parts.push_back(count_part(progress.late, "", "applied out of order", Ink::refusing));
@@ -269,9 +272,15 @@ struct ProjectionCards {
     const double rate = static_cast<double>(model.changes(now) - model.changes(out.earlier)) /
                         (out.frame.time - then->record.time).seconds();
     if (rate * each < 0.5) return;
+    const std::string rates = fmt::format("it can apply {}, and {} arrive", phrase::rate(1 / each), phrase::rate(rate));
+    const bool has_restarted = out.frame.state.nodes[index(group.nodes[0])].since > Instant::start();
     out.say(Rank::transition, group,
-            fmt::format("Changes arrive at {} and {} can apply {}, so they queue: {} now", phrase::rate(rate), name,
-                        phrase::rate(1 / each), behind));
+            rate * each >= 1 ? fmt::format("{} falls behind: {}", name, rates)
+            : static_cast<double>(behind) > rate
+                ? fmt::format("{} slowly works off {}: {}", name, counted(behind, "change"), rates)
+            : has_restarted ? fmt::format("{} has caught up, using only its spare capacity: {}", name, rates)
+                            : fmt::format("{} is {} busy, so changes queue by chance: {}", name,
+                                          phrase::percent(rate * each), rates));
   }
 
   void say_progress() const {

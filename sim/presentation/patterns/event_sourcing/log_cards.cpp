@@ -57,7 +57,7 @@ struct LogCards {
     Part part{Part::Type::rows, {std::move(label), Ink::refusing}};
     const auto add = [&](const Commit& one) {
       part.items.push_back(event_row(one, false, &one == &commit));
-      part.items.back().text += fmt::format(" ({})", out.name(one.writer));
+      part.items.back().tip += fmt::format(", by {}", out.name(one.writer));
     };
     for (std::int64_t back = 1; back <= kSearched && part.items.empty(); ++back)
       if (const Commit* before = event_at(commit.position - back); before != nullptr && before->entity == commit.entity)
@@ -159,6 +159,7 @@ struct LogCards {
       parts.push_back({.label = {"no state in memory"}});
     }
     parts.push_back(count_part(count(es::kAppendConflicted, nodes), "version conflict", "so far"));
+    parts.back().is_filler = true;
     parts.push_back(count_part(count(es::kCommandRecognised, nodes) + count(es::kAppendRepeated, nodes), "duplicate",
                                "detected", Ink::good));
     return parts;

@@ -107,20 +107,26 @@ void CandidateCards::describe(const GroupScene& scene) {
       split.to >= succession_.tenure(leaders[0], scene.now).since)
     scene.say(Rank::steady, fmt::format("{} leads alone, after {} of split brain", scene.name(leaders[0]),
                                         phrase::duration(split.to - split.from)));
+  else if (succession_.tenure(leaders[0], scene.now).predecessor != kNoNode)
+    scene.say(Rank::steady, succession_.sentence(scene, leaders[0]));
+  else if (const std::int64_t count = std::ssize(group_.nodes); is_kind(group_, "ring"))
+    // Chang and Roberts, 1979, with one more lap for the announcement.
+    scene.say(Rank::steady, fmt::format("Each id travelled until it met a higher one, and {} won. Ascending ids would "
+                                        "take {} messages, and descending ones {}",
+                                        scene.name(leaders[0]), 3 * count - 1, count * (count + 3) / 2));
   else
-    scene.say(Rank::steady, succession_.tenure(leaders[0], scene.now).predecessor != kNoNode
-                                ? succession_.sentence(scene, leaders[0])
-                                : fmt::format("{} leads, {}", scene.name(leaders[0]),
-                                              is_kind(group_, "ring")
-                                                  ? "since each id travels round the ring until it meets a higher one"
-                                              : coordinator_ == nullptr ? "because it has the highest id"
-                                                                        : "as long as it renews its lease"));
+    scene.say(Rank::steady,
+              fmt::format("{} leads, {}", scene.name(leaders[0]),
+                          coordinator_ == nullptr ? "because it has the highest id" : "while its lease lasts"));
 }
 
 void CandidateCards::add_ranks(const GroupScene& scene, NodeSpan leaders) const {
   constexpr std::size_t kRankedMax = 16;
   for (const NodeId node : group_.nodes) {
     if (!scene.state(node).up) continue;
+    if (const NodeId next = node == group_.nodes.back() ? group_.nodes.front() : NodeId{index(node) + 1};
+        is_kind(group_, "ring") && scene.is_running(node) && scene.is_running(next))
+      scene.content.links.push_back({group_.name, group_.name, {"", Ink::serving}, LinkNote::Switch::none, next, node});
     const NodeId known = scene.node_field(node, election::kKnownLeader);
     Text text{known == node ? "highest id in reach" : "follows " + scene.name(known)};
     if (known == kNoNode) text = {"knows no leader", Ink::undecided};
@@ -152,7 +158,8 @@ void CandidateCards::add_leases(const GroupScene& scene, NodeSpan queue) const {
     const std::int64_t token = scene.field(node, election::kFencingToken);
     const gui::LeaseRenewal* renewal = candidacies_.renewalAt(node, scene.frame.time);
     const bool is_valid = renewal != nullptr && renewal->expires > scene.frame.time;
-    if (const std::string left = candidacies_.leaseText(node, scene.frame.time); !left.empty()) {
+    if (const std::string left = candidacies_.leaseText(node, scene.frame.time);
+        !left.empty() && (token > 0 || !scene.is_running(node))) {
       const Text label{"lease: " + left, token > 0 && !is_valid                ? Ink::refusing
                                          : is_valid && !scene.is_running(node) ? Ink::undecided
                                                                                : Ink::quiet};
@@ -208,6 +215,8 @@ void CandidateCards::add_vacancy(const GroupScene& scene, NodeSpan queue) const 
   else if (renewal != nullptr && renewal->expires > scene.frame.time && !scene.is_running(holder))
     reason = fmt::format("the lease of {} still runs for {}", scene.name(holder),
                          phrase::duration(renewal->expires - scene.frame.time));
+  else if (!scene.is_running(holder))
+    reason = fmt::format("the others must wait until {} ends the lease of {}", coordinator_->name, scene.name(holder));
   scene.say(Rank::failing, fmt::format("No {} leads, because {}", group_.name, reason));
 }
 

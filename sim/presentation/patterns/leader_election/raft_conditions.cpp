@@ -36,10 +36,11 @@ void RaftSet::add_election() const {
              (!has_working_leader() ||
               std::ranges::count(hopeless, succession_.tenure(foremost_, scene_.now).predecessor) == 0)) {
     const NodeId node = hopeless.front();
-    scene_.say(Rank::transition, fmt::format("{} cannot win a majority, and {} {}", scene_.name(node),
-                                             asks_pre_votes(node) ? "pre-vote keeps its term at"
-                                                                  : "its elections have raised its term to",
-                                             term(node)));
+    scene_.say(
+        has_working_leader() && asks_pre_votes(node) ? Rank::steady : Rank::transition,
+        fmt::format("{} cannot win a majority, and {} {}", scene_.name(node),
+                    asks_pre_votes(node) ? "pre-vote keeps its term at" : "its elections have raised its term to",
+                    term(node)));
   } else if (std::ranges::none_of(leaders_, [&](NodeId node) { return scene_.is_running(node); })) {
     const auto due = [&](NodeId node) { return timers_.contains(node) ? timers_.at(node).due : Instant::max(); };
     if (const NodeId first = std::ranges::min(members_, {}, due); timers_.contains(first))
@@ -73,8 +74,9 @@ std::string RaftSet::tenure_text(NodeId leader) const {
 std::string RaftSet::routine_text(NodeId leader) const {
   const std::string name = scene_.name(leader);
   if (log(leader).last <= 1)
-    return fmt::format("{} timed out first and won with {} of {} votes. Its heartbeats now reset the others' timeouts",
-                       name, latest({raft::kBecameLeader}, leader).b, members_.size());
+    return fmt::format(
+        "{} timed out first, and won once it had {} of {} votes. Its heartbeats now reset the others' timeouts", name,
+        latest({raft::kBecameLeader}, leader).b, members_.size());
   const std::int64_t compacted = latest({raft::kSnapshotTaken}, leader).a;
   for (const NodeId node : members_)
     if (log(node).last < compacted && !scene_.state(node).up)
@@ -127,8 +129,8 @@ void RaftSet::add_conditions(bool is_main) const {
   if (is_main) add_aftermath(foremost_);
   if (const std::int64_t reached = scene_.reachable(foremost_, members_);
       is_main && reached < std::ssize(members_) && succession_.tenure(foremost_, scene_.now).predecessor == kNoNode)
-    scene_.say(Rank::averted, fmt::format("{} keeps committing with {} of {} servers", scene_.name(foremost_), reached,
-                                          members_.size()));
+    scene_.say(Rank::transition, fmt::format("{} keeps committing with {} of {} servers", scene_.name(foremost_),
+                                             reached, members_.size()));
   if (is_main || succession_.tenure(foremost_, scene_.now).predecessor != kNoNode)
     scene_.say(Rank::steady, tenure_text(foremost_));
 }

@@ -162,7 +162,8 @@ void add_routers(const ShardScene& scene, const GroupSpec& router) {
   for (const NodeId node : router.nodes) {
     if (!scene.state(node).up) continue;
     const std::int64_t known = scene.field(node, sharding::kMapEpoch);
-    const bool is_stale = known > 0 && known < epoch;
+    // A stale map is routine, unless the scenario is about it.
+    const bool is_stale = known > 0 && known < epoch && (is_claimed || !scene.content.is_sparse);
     stale += is_stale ? 1 : 0;
     scene.set_state(node, is_stale ? Text{"stale map", ink} : Text{});
     if (router.nodes.size() == 1 && !summary.parts.empty()) scene.set_parts(node, summary.parts);
