@@ -1,5 +1,5 @@
 orrery: 1
-title: "Leader lease: clock drift causes stale reads"
+title: "Leader lease: reads are stale only if clocks drift beyond the bound"
 patterns: [leader-election]
 terms: [leader lease, clock drift, linearizability]
 story: >

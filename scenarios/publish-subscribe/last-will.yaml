@@ -1,5 +1,5 @@
 orrery: 1
-title: "Last will: a healthy client is reported offline"
+title: "Last will: a new client ID makes a restarted client look offline"
 patterns: [publish-subscribe]
 terms: [last will, client ID, MQTT keep-alive]
 story: >

@@ -68,3 +68,5 @@ expect:
   - { invariants: all }
   - { metric: counted, stat: max, of: router, variant: owned, is: 10000 }
   - { metric: counted, stat: max, of: router, variant: held, at_least: 12000 }
+
+show: { claim: max counted of router }

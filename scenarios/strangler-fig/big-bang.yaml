@@ -1,5 +1,5 @@
 orrery: 1
-title: "Big-bang migration: one slow service rolls everything back"
+title: "Big-bang migration: a slow service rolls back all routes, instead of one"
 patterns: [strangler-fig]
 terms: [big-bang migration, canary, rollback, blast radius]
 story: >

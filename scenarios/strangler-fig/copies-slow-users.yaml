@@ -1,5 +1,5 @@
 orrery: 1
-title: "Traffic mirroring: a slow shadow service throttles users"
+title: "Traffic mirroring: a slow shadow service throttles only users who wait for it"
 patterns: [strangler-fig]
 terms: [traffic mirroring]
 story: >

@@ -1,5 +1,5 @@
 orrery: 1
-title: "Rollback: writes are lost without reverse replication"
+title: "Rollback: reverse replication keeps the writes that would be lost"
 patterns: [strangler-fig]
 terms: [rollback, reverse replication]
 story: >

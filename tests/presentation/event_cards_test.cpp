@@ -88,7 +88,7 @@ TEST_CASE("event cards: a missed change is shown as missed from then on, with it
   EventRun run("cqrs/write-and-publish", "told-once", "2500ms");
   const std::int64_t lost = run.ledger("page", "data_lost");
   CHECK(run.losses(run.at(1900)).empty());
-  CHECK(run.at(1900).settings.at("orders").at(0).text == "commits first and publishes later");
+  CHECK(run.reader.at(run.at(1900)).settings.at("orders").at(0).text == "commits first and publishes later");
   CHECK(run.losses(run.end()) ==
         fmt::format("page has missed {} changes, because orders sends an event only from memory", lost));
   CHECK_THAT(picture::diagrams_of(run.file).at(0).source->at(run.end()).summary,

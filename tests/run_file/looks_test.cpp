@@ -81,7 +81,9 @@ TEST_CASE("a reply that refuses, or tells of a failure, is told from one that do
   messages.arrives(3, "Answer", kOther, 0, R"({"status":"rejected","full":true})");
   messages.arrives(4, "Answer", kOther, 0, R"({"status":"ok","full":true})");
   messages.arrives(5, "Call", kOther, 0, R"({"status":"rejected"})");
-  for (const auto& [id, event] : messages.all) CHECK(is_refusal(event) == (id == 1 || id == 3));
+  messages.arrives(6, "RequestVoteReply", kOther, 0, R"({"term":1,"granted":"no"})");
+  messages.arrives(7, "RequestVoteReply", kOther, 0, R"({"term":1,"granted":"yes"})");
+  for (const auto& [id, event] : messages.all) CHECK(is_refusal(event) == (id == 1 || id == 3 || id == 6));
 }
 
 TEST_CASE("`open` refuses only where it is a breaker's") {

@@ -80,7 +80,10 @@ FaultPhrases node_fault_phrases(const run_file::RunFile& file, const gui::FaultS
     return {fmt::format("{} {} messages", who, how), {how, Ink::refusing}};
   }
   if (verb == "bridge") return {fmt::format("Only {} can reach both sides of a partition", who)};
-  if (verb == "rolling-restart") return {fmt::format("{} restart{} in turn", who, s)};
+  if (verb == "rolling-restart")
+    return {options.has("kill")   ? "A killed process resets its connections, so callers know at once"
+            : options.has("stop") ? "A graceful shutdown first finishes its requests"
+                                  : "A crashed machine is silent, so calls to it must time out"};
   return {};
 }
 
@@ -149,7 +152,7 @@ std::string_view why_stopped(const CardInput& input, NodeId node) {
 
 bool has_lost_disk(const CardInput& input, NodeId node) {
   return !input.state(node).up && std::ranges::any_of(input.faults, [&](const gui::FaultSpan* fault) {
-    return std::ranges::count(fault->hit, node) > 0 && FaultOptionText(input.file, *fault).has("lose");
+    return std::ranges::count(fault->hit, node) > 0 && FaultOptionText(input.file, *fault).has("disk lost");
   });
 }
 

@@ -210,8 +210,8 @@ std::string queueing_text(const CardInput& input, const ServerLoad& load) {
     return load.waiting > 0 ? ", so requests queue" : "";
   const Duration mean = std::accumulate(latencies.begin(), latencies.end(), Duration()) / std::ssize(latencies);
   const Duration work = Duration::from_seconds(load.busy_mean / input.activity.rate(load.incoming.calls()));
-  if (mean < work + work / 4) return "";
-  return fmt::format(", so requests queue: with {} of work each, they take {:.1f} times as long",
+  if (mean < work + work / 2) return "";
+  return fmt::format(", so requests queue: with {} of work each, they take about {:.0f} times as long",
                      phrase::duration(work), mean.seconds() / work.seconds());
 }
 

@@ -68,7 +68,7 @@ Caption caption_of(const Metric& metric) {
       {"message_delay", "delay of messages[ to ]", trailing, lower},
       {"timers_fired", "timer~ fired"},
       {"leaderless_time", "total time without a leader[ in ]", total, lower},
-      {"elections", "election~ held[ in ]", total, lower},
+      {"elections", "leader~ elected[ in ]", total, lower},
       {"campaigns", "election~ started[ in ]", total, lower},
       {"split_votes", "split vote~[ in ]", total, zero},
       {"election_time", "time to elect a leader[ of ]", so_far, lower},

@@ -86,6 +86,7 @@ std::vector<FaultBar> fault_bars(const run_file::RunFile& file, const gui::Marks
       std::ranges::replace(bar.noun, '-', ' ');
       told = bar.noun + ":";
     }
+    if (bar.tip.find("disk lost") != std::string::npos) told = (bar.noun = "disk loss") + " of";
     // The endpoint is not the node that gets the command.
     bar.label =
         hit.empty() || bar.noun.ends_with("endpoint") ? bar.noun : fmt::format("{} {}", told, victims_name(file, hit));
@@ -99,7 +100,8 @@ std::vector<Chapter> chapters_of(const run_file::RunFile& file, const gui::Marks
   // A run in which little else happens is divided by the changes of role.
   if (chapters.empty() && marks.all().size() < kChaptersMax) {
     std::vector<gui::Mark> roles = marks.all();
-    std::erase_if(roles, [](const gui::Mark& mark) { return mark.kind != gui::MarkKind::role; });
+    std::erase_if(
+        roles, [](const gui::Mark& mark) { return mark.kind != gui::MarkKind::role || mark.time == Instant::start(); });
     add_milestones(chapters, roles);
   }
   std::erase_if(chapters,

@@ -128,7 +128,7 @@ picture::Diagram draw_header(const std::string& headline, std::span<const Claim>
     return header.diagram;
   }
 
-  constexpr double kInset = 24, kRivalSize = 14, kLastLine = 65;
+  constexpr double kInset = 24, kRivalSize = 14, kLastLine = 65, kKeyWidth = 32;
   std::string caption = picture::clauses_within(reading.caption, width * 0.55, small);
   if (caption.empty()) caption = picture::elided(reading.caption, width * 0.55, small);
   const double beside_figures = header.add_figures(figures, width - kInset, small, help) - kInset;
@@ -136,11 +136,19 @@ picture::Diagram draw_header(const std::string& headline, std::span<const Claim>
   if (!figures.empty())
     header.add_text(caption, {width - kInset, kLastLine}, small, Ink::quiet, picture::Align::right).tip = help;
   const std::string rival = fmt::format("{}: {}", extras.rival, extras.rival_text);
-  const bool has_rival = !extras.rival_text.empty() && !headline.empty() &&
-                         text_width(rival.substr(0, rival.find(". ")), {kRivalSize}) < beside_caption;
+  const bool has_rival =
+      !extras.rival_text.empty() && !headline.empty() &&
+      text_width(rival.substr(0, rival.find(". ")), {kRivalSize}) < 0.97 * (beside_caption - kKeyWidth);
   if (has_rival) {
-    header.add_wrapped(rival, {kInset, kLastLine}, beside_caption, 20, kRivalSize + 1, Ink::quiet, kRivalSize);
+    header.add_wrapped(rival, {kInset + kKeyWidth, kLastLine}, beside_caption - kKeyWidth, 20, kRivalSize + 2,
+                       Ink::text, kRivalSize);
     header.diagram.shapes.back().weight_changes = {0, extras.rival.size() + 1};
+    // Like its line on the timeline.
+    header.diagram.shapes.push_back({.form = picture::Form::series,
+                                     .points = {{kInset, kLastLine}, {kInset + kKeyWidth - 8, kLastLine}},
+                                     .stroke = {Ink::quiet},
+                                     .stroke_width = 1.5,
+                                     .is_dashed = true});
     header.diagram.summary += " " + rival;
   }
   const double middle = has_rival ? 31 : 38;

@@ -19,17 +19,14 @@ constexpr std::string_view kNarratedGroup = "(narration)", kPastFaultGroup = "(p
 
 class NarrationContributor final : public Contributor {
  public:
-  explicit NarrationContributor(const RunInput& input)
-      : file_(input.file),
-        marks_(input.marks),
-        checks_invariants_(
-            std::ranges::count(input.scenario.expectations, ExpectationKind::invariants, &Expectation::kind) > 0) {}
+  explicit NarrationContributor(const RunInput& input) : file_(input.file), marks_(input.marks) {}
 
   void refresh() override {
     const auto first = std::ranges::find(marks_.all(), gui::MarkKind::violation, &gui::Mark::kind);
     if (first != marks_.all().end()) violation_ = *first;
     faults_ = fault_bars(file_, marks_, Instant::max());
     std::erase_if(faults_, [](const FaultBar& fault) { return fault.from == fault.to; });
+    if (const std::optional<RunResult> result = file_.result()) invariants_ = invariants_text(*result);
   }
 
   void add(const run_file::Frame& frame, Content& content) override {
@@ -57,6 +54,16 @@ class NarrationContributor final : public Contributor {
   }
 
  private:
+  // Names the first and, if it is checked, the best known.
+  static std::string invariants_text(const RunResult& result) {
+    std::vector<std::string> names;
+    for (const auto& invariant : result.invariants) names.push_back(invariant.name);
+    if (names.size() < 2) return names.empty() ? "" : names.front() + " still holds";
+    const bool has_known = std::ranges::count(names, "linearizability") > 0 && names.front() != "linearizability";
+    return fmt::format("none of {} invariants is violated, such as {} or {}", names.size(), names.front(),
+                       has_known ? "linearizability" : names.back());
+  }
+
   // A fault that is over still explains what follows it, and many that did no harm are a result.
   void recall_faults(const run_file::Frame& frame, Content& content) const {
     constexpr std::size_t kManyKinds = 4;
@@ -67,20 +74,21 @@ class NarrationContributor final : public Contributor {
     std::set<std::string_view> nouns;
     for (const FaultBar& fault : begun) nouns.insert(fault.noun);
     const bool are_mixed = nouns.size() >= kManyKinds;
-    if (are_mixed && checks_invariants_ && !(violation_ && violation_->event <= frame.event))
+    if (are_mixed && !invariants_.empty() && !(violation_ && violation_->event <= frame.event))
       content.conditions.push_back({Condition::Rank::averted,
-                                    fmt::format("{} faults have struck, and no invariant is violated", begun.size()),
+                                    fmt::format("After {} faults, {}", begun.size(), invariants_),
                                     std::string(kPastFaultGroup)});
     if (last.to >= frame.time || are_mixed) return;
     const bool has_one_target = std::ranges::count(begun, last.label, &FaultBar::label) == alike;
     const std::string plural = last.noun + (last.noun.ends_with('h') || last.noun.ends_with('s') ? "es" : "s");
-    content.conditions.push_back({Condition::Rank::steady,
-                                  alike == 1 ? fmt::format("After the {} at {}", last.label, time_text(last.from))
-                                             : fmt::format("After {} {}{}", alike, plural,
-                                                           has_one_target && last.label.starts_with(last.noun)
-                                                               ? last.label.substr(last.noun.size())
-                                                               : ""),
-                                  std::string(kPastFaultGroup)});
+    content.conditions.push_back(
+        {Condition::Rank::steady,
+         alike == 1
+             ? fmt::format("After the {} ({} to {})", last.label, time_text(last.from), time_text(last.to))
+             : fmt::format(
+                   "After {} {}{}", alike, plural,
+                   has_one_target && last.label.starts_with(last.noun) ? last.label.substr(last.noun.size()) : ""),
+         std::string(kPastFaultGroup)});
   }
 
   static std::string time_text(Instant time) {
@@ -107,7 +115,7 @@ class NarrationContributor final : public Contributor {
 
   const run_file::RunFile& file_;
   const gui::Marks& marks_;
-  const bool checks_invariants_;
+  std::string invariants_;  // "all 3 invariants hold: …"; empty until the run has a result
   std::optional<gui::Mark> violation_;
   std::vector<FaultBar> faults_;  // those that last
 };
@@ -193,7 +201,7 @@ std::string headline_of(const ContentReader& reader, const Content& content) {
   if (!is_troubled) take(Rank::averted, kThreeSentencesMax, any);
   const auto is_general = [](const Condition& condition) { return condition.group.empty(); };
   if (chosen.empty() && is_about_requests) take(Rank::steady, kUsualLength, is_general);
-  if (!is_troubled) take(Rank::choice, kThreeSentencesMax, any);
+  if (!is_troubled) take(Rank::choice, chosen.size() < 2 ? kLengthMax : kThreeSentencesMax, any);
   for (const Rank rank : {Rank::failing, Rank::fault, Rank::transition}) take(rank, kUsualLength, any);
   // That requests succeed would only distract from a claim about something else.
   if (chosen.empty() || (chosen.size() < 2 && length < kUsualLength / 2 && is_about_requests))

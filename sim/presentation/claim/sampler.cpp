@@ -86,17 +86,23 @@ class TrailingSampler final : public Sink {
     for (const Record& record : batch.records) {
       const bool is_own = nodes_.contains(record.node);
       if (is_own || reads_all_nodes_) records_.push_back(record);
+      if (record.kind == RecordKind::fault_began) ++faults_;
       if (record.kind == RecordKind::invoked) ++(is_own ? own_requests_ : other_requests_);
     }
   }
   void on_finish(Instant /*end*/) override {
     constexpr double kRecordsFed = 2e6;
     const Duration window = suitable_window();
+    // Under a recurring fault, a short window would compare the variants at one arbitrary phase.
+    const bool is_recurring = faults_ >= 6 && !claim_.foil.empty() && claim_.metric->unit == MetricUnit::percent;
     if (like_ != nullptr)
       claim_.trailing = like_->trailing;
+    else if (is_recurring)
+      claim_.trailing.reset();
     else if (is_of_operations() || own_requests_ + other_requests_ >= 40)
       claim_.trailing = window;  // most windows of a few requests would be empty
-    const double share_fed = is_of_operations() ? window.seconds() / std::max(claim_.end.seconds(), 1e-9) : 0.5;
+    const double share_fed =
+        is_of_operations() && claim_.trailing ? window.seconds() / std::max(claim_.end.seconds(), 1e-9) : 0.5;
     divide_run(claim_, std::clamp(kRecordsFed / (share_fed * static_cast<double>(records_.size() + 1)), 60.0, 500.0));
     sample_all();
   }
@@ -161,6 +167,7 @@ class TrailingSampler final : public Sink {
   bool reads_all_nodes_ = false;
   RunInfo info_;
   std::vector<Record> records_;
+  std::int64_t faults_ = 0;
   double own_requests_ = 0, other_requests_ = 0;
   std::map<std::pair<NodeId, std::int64_t>, std::vector<Record>> open_;  // when the window begins
 };

@@ -145,7 +145,10 @@ class TimelineDrawing {
     tag("playhead");
     // A bound that only documents the failure would look like a goal.
     if (own.bound && is_goal(*own.metric, *own.bound))
-      add_bound(*own.bound, own.trailing && own.bound->bound != 1.0 ? "expected overall: " : "expected: ");
+      add_bound(*own.bound, own.bound->from > Instant::start()
+                                ? fmt::format("expected from {:g} s: ", own.bound->from.seconds())
+                            : own.trailing ? "expected overall: "
+                                           : "expected: ");
     tag("scale");
   }
 

@@ -97,7 +97,8 @@ class SettingCards final : public Contributor {
         std::string path = scope.prefix + std::string(row.setting);
         if ((!row.kind.empty() && row.kind != own.group->kind->name) || !is_varied(path)) continue;
         const std::string value = scope.value(row.setting);
-        if (row.value.empty() ? value == "none" : value.substr(0, value.find(' ')) != row.value) continue;
+        if (row.value.empty() ? value == "none" : value != row.value && value.substr(0, value.find(' ')) != row.value)
+          continue;
         own.choice = fmt::format(fmt::runtime(row.text), phrase::setting(value),
                                  scope.target == nullptr ? "its target" : scope.target->name);
         own.chosen_path = std::move(path);

@@ -264,6 +264,14 @@ struct ProjectionCards {
       out.say(Rank::transition, group, fmt::format("{} has not applied {} yet, so a read now is stale", name, newest));
   }
 
+  std::string gap_cause() const {
+    const GroupSpec& source = *group.linked(LinkType::reads);
+    if (source.kind->name != "event-store" || source.values.integer("number_step") == 1)
+      return ", in case a change still fills one";
+    return fmt::format(", since {} numbers its events in steps of {}", source.name,
+                       source.values.integer("number_step"));
+  }
+
   // A view is a queue with one worker.
   void say_capacity(const std::string& name, std::int64_t behind) const {
     const std::optional<run_file::Event> then = out.run.file.event(out.earlier);
@@ -272,7 +280,8 @@ struct ProjectionCards {
     const double rate = static_cast<double>(model.changes(now) - model.changes(out.earlier)) /
                         (out.frame.time - then->record.time).seconds();
     if (rate * each < 0.5) return;
-    const std::string rates = fmt::format("it can apply {}, and {} arrive", phrase::rate(1 / each), phrase::rate(rate));
+    const std::string rates =
+        fmt::format("it can apply {}, and about {} arrive", phrase::rate(1 / each), phrase::rate(rate));
     const bool has_restarted = out.frame.state.nodes[index(group.nodes[0])].since > Instant::start();
     out.say(Rank::transition, group,
             rate * each >= 1 ? fmt::format("{} falls behind: {}", name, rates)
@@ -303,7 +312,7 @@ struct ProjectionCards {
               fmt::format("Some reads miss the client's own write, since {} applies it a moment later", group.name));
     if (const std::int64_t gaps = out.value(cqrs::kHoles, one.nodes); gaps > 0)
       out.say(Rank::transition, group,
-              fmt::format("{} remembers {} in the log, in case a change still fills one", name, counted(gaps, "gap")));
+              fmt::format("{} remembers {} in the log{}", name, counted(gaps, "gap"), gap_cause()));
     if (is_often_stale() && model.reads().own_missed.at(now) == 0 &&
         model.count(&Counts::stale, group.nodes, now) > 0 && !lags(one))
       out.say(Rank::steady, group, "Some reads are stale, but none misses the client's own write");

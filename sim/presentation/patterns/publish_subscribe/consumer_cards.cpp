@@ -161,12 +161,12 @@ struct ConsumerCards {
                           partitions.size() > partitions_at(model, {}).size()
                               ? ", because keys moved to the added partitions"
                               : ""));
-    for (const NodeId& node : group.nodes)
-      if (const std::int64_t leased = model.leased(node, now);
-          leased > 0 && !out.is_up({&node, 1}) && out.is_up(group.nodes))
-        out.say(Rank::transition, group,
-                fmt::format("{} cannot redeliver {} until the leases of {} expire", model.broker().name,
-                            counted(leased, "message"), out.name(node)));
+    std::vector<NodeId> crashed = group.nodes;
+    std::erase_if(crashed, [&](const NodeId& node) { return out.is_up({&node, 1}) || model.leased(node, now) == 0; });
+    if (!crashed.empty() && out.is_up(group.nodes))
+      out.say(Rank::transition, group,
+              fmt::format("{} cannot redeliver {} until their leases expire", model.broker().name,
+                          counted(leased_to(crashed), "message")));
   }
 
   void say_rebalance() const {

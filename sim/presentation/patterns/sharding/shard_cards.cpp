@@ -180,7 +180,7 @@ std::vector<Part> add_rebalance(const ShardScene& scene) {
       has_plan ? fmt::format("{} of {} moved so far", rebalance.moved, counted(rebalance.planned, model.unit))
       : rebalance.is_running || rebalance.cause.empty() ? counted(rebalance.moved, model.unit) + " moved so far"
                                                         : fmt::format("{} of all {} moved", rebalance.moved, all);
-  scene.say(rank, fmt::format("{}: {}", cause, moved));
+  scene.say(rank, rebalance.cause.empty() ? fmt::format("{}: {}", cause, moved) : fmt::format("{} ({})", moved, cause));
   if (!has_plan) return {Part{.label = {moved, Ink::text}}};
   return {Part{Part::Type::gauge, {moved, Ink::undecided}, std::min(1.0, ratio(rebalance.moved, rebalance.planned))}};
 }
@@ -210,9 +210,10 @@ void add_obstacles(const ShardScene& scene, Card& map) {
   if (refused == 0 && scene.claimed != "moves_refused") return;
   map.parts.push_back(
       {.label = {counted(refused, "migration") + " rejected", refused > 0 ? Ink::refusing : Ink::quiet}});
-  scene.say(Rank::transition,
-            fmt::format("{} has started {} and rejected {} as conflicting", model.placer.name,
-                        counted(scene.count(sharding::kMoveOrdered, model.placer.nodes), "migration"), refused));
+  scene.say(Rank::transition, fmt::format("{} has started {} and rejected {}{}", model.placer.name,
+                                          counted(scene.count(sharding::kMoveOrdered, model.placer.nodes), "migration"),
+                                          refused > 0 ? std::to_string(refused) : "none",
+                                          refused > 0 ? ", which were ordered with an outdated epoch" : ""));
   if (const Record last = scene.latest({sharding::kMoveRefused}, model.placer.nodes); exists(last))
     scene.note(last.peer, "request rejected at " + time_text(last.time), Ink::undecided);
 }

@@ -182,7 +182,7 @@ void add_routers(const ShardScene& scene, const GroupSpec& router) {
 }  // namespace
 
 void add_shard_load(const ShardScene& scene) {
-  add_hot_spots(scene);
+  if (scene.claimed != "moves_refused") add_hot_spots(scene);
   if (is_kind(scene.group, "shard") && scene.group.values.has("memory")) add_memory(scene);
   for (const GroupSpec* router : scene.routers) add_routers(scene, *router);
   add_queues(scene);

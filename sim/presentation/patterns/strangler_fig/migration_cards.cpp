@@ -279,8 +279,9 @@ class FacadeCards {
       return fmt::format("{} rolled back before any user reached it: {} of its responses to shadow copies differed",
                          subject, route.total.differed);
     if (route.piece.isRollback)
-      return fmt::format("{} rolled back{}{}{}", subject, route.piece.reason.empty() ? "" : ": ",
-                         alike > 1 && !route.piece.reason.empty() ? name + " " : "", route.piece.reason);
+      return fmt::format("{} rolled back{}{}{}", subject,
+                         alike > 1 && !route.piece.reason.empty() ? " because of " + name : "",
+                         route.piece.reason.empty() ? "" : ": ", route.piece.reason);
     if (route.is_backfilling()) return fmt::format("The data of {} is being copied to {}", legacy_.name, name);
     if (route.stage() == Stage::shadow)
       return route.in_stage.differed == 0

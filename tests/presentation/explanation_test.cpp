@@ -1,0 +1,212 @@
+// What explains a scene: settings, comparisons with other variants, charts and the path of a request.
+#include <algorithm>
+#include <cmath>
+#include <random>
+
+#include <fmt/format.h>
+#include <catch2/catch.hpp>
+
+#include "presentation/cards/activity.h"
+#include "presentation/cards/phrases.h"
+#include "presentation/claim/captions.h"
+#include "presentation/claim/figures.h"
+#include "presentation/claim/framing.h"
+#include "support/traced_run.h"
+
+namespace orrery::scene::explanation_tests {
+namespace {
+
+using namespace literals;
+using Catch::Contains;
+
+class ExplainedRun {
+ public:
+  explicit ExplainedRun(Scenario scenario, Duration length = Duration::max())
+      : file(record(std::move(scenario), length)), frames(file), reader(file) {}
+
+  Content at(Duration time) { return reader.at(frames.at(Instant::at(time))); }
+  std::string headline(Duration time) { return headline_of(reader, at(time)); }
+  Claim claim(const Claim* like = nullptr) const { return read_claim(file.path(), like).value(); }
+
+  test::TemporaryFolder folder;
+  run_file::RunFile file;
+  run_file::FrameReader frames;
+  ContentReader reader;
+
+ private:
+  run_file::RunFile record(Scenario scenario, Duration length) const {
+    if (length < scenario.run_for) {
+      scenario.run_for = length;
+      scenario.expectations.clear();
+      scenario.result = {};
+    }
+    test::run_traced(scenario, 1, folder.file("run.orrery"));
+    return test::open_run(folder.file("run.orrery"));
+  }
+};
+
+Scenario variant_of(const std::string& name, const std::string& variant) {
+  LoadOptions options;
+  options.variant = variant;
+  return load_scenario(ORRERY_SOURCE_DIR "/scenarios/" + name + ".yaml", options).value();
+}
+
+Part chart_of(const Card& card) {
+  const auto found = std::ranges::find(card.parts, Part::Type::chart, &Part::type);
+  REQUIRE(found != card.parts.end());
+  return *found;
+}
+
+TEST_CASE("explanations: cards end with the compared setting and the knobs, as the run has them") {
+  std::minstd_rand random(3);
+  for (int n = 0; n < 3; ++n) {
+    const auto calls = 10 + random() % 30, errors = 1 + random() % 50;
+    ExplainedRun run(
+        test::scenario_of("circuit-breaker/jumpy",
+                          {{"system.shop.calls.recommendations.breaker.window.calls", std::to_string(calls)},
+                           {"system.recommendations.error_rate", fmt::format("{}%", errors)}}),
+        1_s);
+    const Content content = run.at(500_ms);
+    CHECK(content.settings.at("shop").at(0).text == fmt::format("judges by its last {} calls", calls));
+    CHECK(content.settings.at("recommendations").at(0).text == fmt::format("backend error rate: {}%", errors));
+  }
+  CHECK(phrase::setting("150ms..1s") == "150 ms to 1 s");
+  CHECK(phrase::setting("exponential mean=100us") == "exponential mean 100 µs");
+  CHECK(phrase::uncapitalised("TLS version") == "TLS version");
+}
+
+TEST_CASE("explanations: the worst success rate is that of the worst window in the table of operations") {
+  std::minstd_rand random(5);
+  const auto percent = 20 + random() % 60;
+  const ExplainedRun run(test::scenario_of(
+      "ambassador/access-log",
+      {{"faults.bad", fmt::format("{{ at: 3s, outage: ambassador, rate: {}%, for: 2s }}", percent)}}));
+  Scenario plain = *run.reader.scenario();
+  plain.show.claim.reset();
+  plain.result = {};
+  plain.expectations.clear();
+  const Claim like{.figure = claimed_figure(plain), .metric = run.claim().metric, .trailing = 1_s};
+  const Claim claim = run.claim(&like);
+  REQUIRE(claim.metric->name == "success_rate");
+  const auto operations = run.file.operations(RecordId{1}, run.file.last());
+  double worst = 1;
+  for (Instant end = Instant::at(2_s); end < claim.end; end = end + claim.step) {
+    double all = 0, good = 0;
+    for (const run_file::Operation& one : operations)
+      if (one.took && one.began + *one.took >= end - 1_s && one.began + *one.took < end) {
+        ++all;
+        good += one.outcome == "ok" ? 1 : 0;
+      }
+    worst = std::min(worst, good / all);
+  }
+  const std::vector<Figure> figures = figures_of({&claim, 1}, claim.end - 1_ms, 400, {});
+  REQUIRE(figures.size() == 2);
+  CHECK(figures[1].name == "at worst");
+  CHECK(figures[1].reading.value == short_figure(MetricUnit::percent, worst));
+  CHECK(figures_of({&claim, 1}, Instant::at(1900_ms), 400, {}).size() == 1);
+}
+
+TEST_CASE("explanations: the header sets the other variant beside this one, and says what it does") {
+  ExplainedRun without(variant_of("leader-election/fencing-token", "without-fencing"));
+  const ExplainedRun with(variant_of("leader-election/fencing-token", "with-fencing"));
+  std::vector<Claim> claims{without.claim()};
+  claims.push_back(with.claim(claims.data()));
+  CHECK(figures_of(claims, Instant::at(3_s), 400, {}).size() == 1);
+  const std::vector<Figure> figures = figures_of(claims, Instant::at(11_s), 400, {});
+  REQUIRE(figures.size() == 2);
+  CHECK(figures[0].reading.value == "1");
+  CHECK(figures[0].reading.ink == Ink::refusing);
+  CHECK(figures[1].name == "With fencing");
+  CHECK(figures[1].reading.value == "0");
+
+  RivalRun rival(test::open_run(with.file.path()), "With fencing");
+  const std::string own = without.headline(11_s), theirs = rival.difference_at(Instant::at(11_s), own);
+  CHECK_THAT(own, Contains("overwrote newer data"));
+  CHECK_THAT(theirs, Contains("was rejected") && !Contains("overwrote"));
+  const picture::Diagram header = draw_header("The worker runs, so worker-1 calls database.", claims, Instant::at(11_s),
+                                              1366, {&without.file.info()});
+  CHECK(header.shapes.back().weight_changes == std::vector<std::size_t>{20, 28, 35, 43});
+}
+
+TEST_CASE("explanations: a headline begins with a fault only once that is over") {
+  ExplainedRun run(variant_of("cqrs/write-and-publish", "told-once"), 5_s);
+  CHECK_THAT(run.headline(1900_ms), !Contains("After"));
+  CHECK_THAT(run.headline(2100_ms), Contains("orders is down") && !Contains("After"));
+  CHECK_THAT(run.headline(3_s), Contains("After the crash of orders (2 s to 2.2 s), page has missed"));
+  CHECK_THAT(run.headline(4900_ms), Contains("After 2 crashes of orders"));
+}
+
+TEST_CASE("explanations: the charts show each node's queue and each recent request's latency") {
+  ExplainedRun run(test::scenario_of("experiments/supermarket"), 12_s);
+  const run_file::Frame& frame = run.frames.at(Instant::at(11'500_ms));
+  const Content content = run.reader.at(frame);
+  const Part queues = chart_of(content.groups.at("server"));
+  REQUIRE(queues.items.size() == 48);
+  for (std::size_t i = 0; i < queues.items.size(); ++i) {
+    const run_file::ShownField* length = frame.state.nodes[i + 1].field(name_id("queue_length"));
+    CHECK(queues.items[i].tip == fmt::format("{} waiting", length == nullptr ? 0 : length->value));
+  }
+  CHECK(std::ranges::max(queues.items, {}, &Item::share).share > 0);
+
+  ActivityReader reader(run.file, run.reader.marks(), nullptr);
+  const std::vector<Duration>& latencies = reader.at(frame).nodes[0].latencies;
+  const Part histogram = chart_of(content.nodes[0]);
+  const double low = std::floor(std::log10(std::ranges::min(latencies).seconds()));
+  const double high = std::max(low + 3, std::ceil(std::log10(std::ranges::max(latencies).seconds())));
+  std::vector<double> counts;
+  for (double bin = 0; counts.size() < histogram.items.size(); ++bin) {
+    const auto edge = [&](double n) { return std::pow(10, std::lerp(low, high, n / 24)); };
+    counts.push_back(static_cast<double>(std::ranges::count_if(
+        latencies, [&](Duration one) { return edge(bin) <= one.seconds() && one.seconds() < edge(bin + 1); })));
+  }
+  for (std::size_t bin = 0; bin < counts.size(); ++bin)
+    CHECK(histogram.items[bin].share == Approx(std::sqrt(counts[bin] / std::ranges::max(counts))));
+}
+
+TEST_CASE("explanations: a ring's headline names the messages that the two extreme orders really take") {
+  const std::string count = GENERATE("3", "8", "13");
+  const auto messages_of = [&](const char* order) {
+    const ExplainedRun run(
+        test::scenario_of("experiments/ring-election", {{"system.node.count", count}, {"system.node.ids", order}}));
+    return run.claim().values.back().value_or(0);
+  };
+  CHECK_THAT(
+      ExplainedRun(test::scenario_of("experiments/ring-election", {{"system.node.count", count}})).headline(30_ms),
+      Contains(fmt::format("take {:.0f} messages, and descending ones {:.0f}", messages_of("ascending"),
+                           messages_of("descending"))));
+}
+
+TEST_CASE("explanations: an arrow within a Raft group joins two running servers, from a leader or to a candidate") {
+  ExplainedRun run(test::scenario_of("leader-election/hostile"), 20_s);
+  std::minstd_rand random(11);
+  std::size_t arrows = 0;
+  for (int n = 0; n < 200; ++n) {
+    const run_file::Frame& frame =
+        run.frames.at(Instant::at(Duration::milliseconds(100 * n) + 1_ms * static_cast<std::int64_t>(random() % 100)));
+    const auto role = [&](NodeId node) {
+      return run.file.name(static_cast<NameId>(frame.state.nodes[index(node)].field(name_id("role"))->value));
+    };
+    for (const LinkNote& note : run.reader.at(frame).links) {
+      if (note.origin == kNoNode) continue;
+      ++arrows;
+      for (const NodeId node : {note.origin, note.endpoint})
+        REQUIRE((frame.state.nodes[index(node)].up && !frame.state.nodes[index(node)].paused));
+      CHECK((note.label.text == "vote" ? role(note.endpoint) == "candidate" : role(note.origin) == "leader"));
+    }
+  }
+  CHECK(arrows > 200);
+}
+
+TEST_CASE("explanations: the shop numbers the lines of one order, and tags each of its patterns") {
+  ExplainedRun run(test::scenario_of("composed/shop"), 4_s);
+  const Content content = run.at(3900_ms);
+  std::string path;
+  for (const LinkNote& note : content.links)
+    if (note.step > 0) path += fmt::format("{} {}>{} ", note.step, note.from, note.to);
+  CHECK_THAT(path, Contains("1 browser>proxy 2 proxy>front 3 front>facade ") &&
+                       Contains("7 router>shard 8 shard>relay 9 relay>news 10 news>page"));
+  CHECK_THAT(headline_of(run.reader, content), Contains("crossed 8 patterns in 10 steps"));
+}
+
+}  // namespace
+}  // namespace orrery::scene::explanation_tests
