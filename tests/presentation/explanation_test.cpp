@@ -137,7 +137,7 @@ TEST_CASE("explanations: a headline begins with a fault only once that is over")
 }
 
 TEST_CASE("explanations: the charts show each node's queue and each recent request's latency") {
-  ExplainedRun run(test::scenario_of("experiments/supermarket"), 12_s);
+  ExplainedRun run(variant_of("experiments/supermarket", "random"), 12_s);
   const run_file::Frame& frame = run.frames.at(Instant::at(11'500_ms));
   const Content content = run.reader.at(frame);
   const Part queues = chart_of(content.groups.at("server"));

@@ -126,17 +126,23 @@ TEST_CASE("replica cards: a minority's entries cannot be committed, and are over
 }
 
 TEST_CASE("replica cards: a crashed server keeps its log and falls behind, unless it loses its disk") {
-  ReplicaRun run("leader-election/disk-lost",
-                 {{"system.client.arrivals", "poisson rate=10/s"}, {"system.server.snapshot_after", "20"}});
+  const std::string disk = GENERATE("keep", "lose");
+  ReplicaRun run("leader-election/disk-lost", {{"system.client.arrivals", "poisson rate=10/s"},
+                                               {"system.server.snapshot_after", "20"},
+                                               {"faults.disk-dies.disk", disk}});
   const picture::RaftModel model = raft_model_of(run.file());
   const Record restart = run.file().events_of(RecordKind::restarted, kNoName, RecordId{1}, 1).at(0).record;
   const RecordId now = run.seek(4'900).event;
   const auto last = [&](NodeId node) {
     return run.file().latest_of(RecordKind::event, name_id("entry_appended"), node, now, 1).at(0).record.a;
   };
-  CHECK_THAT(run.card(restart.node),
-             Contains(fmt::format("|{} entries behind|",
-                                  last(run.events("became_leader").front().node) - last(restart.node))));
+  if (disk == "keep") {
+    CHECK_THAT(run.card(restart.node),
+               Contains(fmt::format("|{} entries behind|",
+                                    last(run.events("became_leader").front().node) - last(restart.node))));
+    return;
+  }
+  CHECK(run.card(restart.node) == "|down|disk lost|");
   CHECK(model.log(restart.node, restart.id).last == 0);
   const Record installed = run.events("snapshot_installed").back();
   CHECK(model.log(installed.node, installed.id).last == installed.a);

@@ -205,7 +205,16 @@ void add_faults(const CardInput& input, Content& content) {
     if (!fault->hit.empty()) {
       // A surge concerns the whole system, and yields to a fault of one group.
       const bool is_surge = input.file.name(fault->verb) == "overload" && input.faults.size() > 1;
-      say(node_fault_phrases(input.file, *fault).sentence, is_surge ? kNoNode : fault->hit[0]);
+      const bool is_rolling = input.file.name(fault->verb) == "rolling-restart";
+      const auto is_up = [&](NodeId node) { return input.state(node).up; };
+      if (is_rolling && std::ranges::all_of(fault->hit, is_up))
+        say(fmt::format(
+                "A rolling restart has replaced {} of {}, one at a time",
+                std::ranges::count_if(fault->hit, [&](NodeId node) { return input.state(node).since > fault->from; }),
+                phrase::count(std::ssize(fault->hit), "node")),
+            fault->hit[0]);
+      else
+        say(node_fault_phrases(input.file, *fault).sentence, is_surge ? kNoNode : fault->hit[0]);
     } else if (has_sides) {
       const FaultPhrases phrases = link_fault_phrases(input.file, *fault);
       say(phrases.sentence, fault->toSide[0]);
@@ -221,6 +230,9 @@ void mark_faulty_nodes(const CardInput& input, Content& content) {
     const Text label = node_fault_phrases(input.file, *fault).label;
     for (const NodeId node : fault->hit) {
       const bool is_draining = input.file.name(fault->verb) == "stop" && input.state(node).since <= fault->from;
+      if (input.file.name(fault->verb) == "rolling-restart" && input.state(node).up &&
+          input.state(node).since > fault->from)
+        mark_card(content.nodes[index(node)], {"restarted", Ink::good});
       if (!input.state(node).up || (label.text.empty() && !is_draining)) continue;
       labels[node] = is_draining ? Text{"shutting down", Ink::undecided} : label;
       mark_card(content.nodes[index(node)], labels[node]);

@@ -15,6 +15,7 @@ namespace orrery::scene {
 namespace {
 
 constexpr double kNotableFailures = 0.02;
+constexpr std::size_t kCalmGroups = 9;  // more make a scene busy enough without fillers
 
 struct EndingWords {
   std::string_view present, past;
@@ -258,7 +259,8 @@ void fill_empty_cards(const CardInput& input, Content& content) {
       else if (is_empty && (load.workers > 0 || are_clients(group)) && load.busy == 0 && input.activity.weight == 1 &&
                std::ranges::any_of(nodes, [&](NodeId node) { return input.runs(node); }))
         add(are_clients(group) ? "idle" : "no requests");
-      if (load.workers > 0 && (load.busy > 0 || (load.incoming.arrived > 0 && !input.activity.is_sparse)) &&
+      if (load.workers > 0 && input.groups.size() <= kCalmGroups &&
+          (load.busy > 0 || (load.incoming.arrived > 0 && !input.activity.is_sparse)) &&
           std::ranges::count(card.parts, Part::Type::gauge, &Part::type) == 0)
         card.parts.emplace_back(workers_part(load, input.activity.is_sparse)).is_filler = true;
     };

@@ -64,7 +64,7 @@ Claim unmeasured_claim(const run_file::RunFile& file, const Scenario& scenario, 
     claim.begin = gui::instantOf(file, figure.during->begin).value_or(Instant::start());
     // An earlier fault, such as one that the user injected, counts too.
     for (const run_file::Event& first : file.events_of(RecordKind::fault_began, kNoName, RecordId{1}, is_cost ? 1 : 0))
-      claim.begin = std::min(claim.begin, first.record.time);
+      if (first.record.time > Instant::start()) claim.begin = std::min(claim.begin, first.record.time);
   }
   return claim;
 }

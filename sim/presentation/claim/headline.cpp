@@ -198,7 +198,7 @@ std::string headline_of(const ContentReader& reader, const Content& content) {
   bool has_reaction = (has_loss && take(Rank::choice, kLengthMax, is_unsaid)) || take(Rank::transition, room(), any);
   if (is_troubled && !has_loss) has_reaction |= take(Rank::choice, kLengthMax, is_unsaid);
   if (!has_reaction && !has_loss) has_reaction = take(Rank::steady, room(), is_of_pattern);
-  if (!is_troubled) take(Rank::averted, kThreeSentencesMax, any);
+  if (!is_troubled && is_about_requests) take(Rank::averted, kThreeSentencesMax, any);
   const auto is_general = [](const Condition& condition) { return condition.group.empty(); };
   if (chosen.empty() && is_about_requests) take(Rank::steady, kUsualLength, is_general);
   if (!is_troubled) take(Rank::choice, chosen.size() < 2 ? kLengthMax : kThreeSentencesMax, any);
@@ -213,8 +213,11 @@ std::string headline_of(const ContentReader& reader, const Content& content) {
   std::string& first = chosen.front().text;
   const auto past = std::ranges::find_if(
       candidates, [&](const Condition& one) { return one.rank == Rank::steady && is_of_faults(one); });
+  // A leader's tenure already names the crash that began it.
   const bool has_time = first.starts_with("After ") || first.starts_with("At ") || first.starts_with("Since ") ||
-                        first.starts_with("Violation") || first.find(" since ") != std::string::npos;
+                        first.starts_with("Violation") ||
+                        (first.find(" since ") != std::string::npos && past != candidates.end() &&
+                         past->text.find("crash") != std::string::npos);
   if (past != candidates.end() && !has_time && chosen.front().rank != Rank::choice &&
       length + past->text.size() <= kLengthMax + 20)
     first = fmt::format("{}, {}", past->text, phrase::uncapitalised(first));
@@ -227,18 +230,17 @@ std::string headline_of(const ContentReader& reader, const Content& content) {
 std::string RivalRun::difference_at(Instant time, const std::string& own) {
   // The variants of a composed system tell different stories, and are not compared.
   if (reader_.scenario() == nullptr || reader_.scenario()->patterns.size() >= kComposedPatterns) return {};
-  std::string headline = headline_of(reader_, reader_.at(frames_.at(std::min(time, file_.reached()))));
+  Content content = reader_.at(frames_.at(std::min(time, file_.reached())));
+  std::erase_if(content.conditions, [&](const Condition& condition) {
+    return condition.group != kPastFaultGroup && own.find(condition.text.substr(1) + ".") != std::string::npos;
+  });
+  if (std::ranges::all_of(content.conditions, [](const Condition& one) { return one.group.starts_with('('); }))
+    return {};
+  std::string headline = headline_of(reader_, content);
   if (const std::size_t lead = headline.find(", ") + 2;
       headline.starts_with("After ") && own.starts_with(headline.substr(0, lead)))
     headline = sentence_case(file_, headline.substr(lead));
-  std::string rest;
-  for (std::size_t from = 0; from < headline.size();) {
-    const std::size_t to = std::min(headline.find(". ", from), headline.size() - 1) + 1;
-    if (const std::string sentence = headline.substr(from, to - from); own.find(sentence) == std::string::npos)
-      rest.append(rest.empty() ? "" : " ").append(sentence);
-    from = to + 1;
-  }
-  return rest;
+  return headline;
 }
 
 }  // namespace orrery::scene

@@ -106,7 +106,7 @@ class TimelineDrawing {
     constexpr Colour kOthers[] = {{Ink::quiet}, {Ink::slow}, {Ink::in_charge}, {Ink::owner, 0}, {Ink::owner, 5}};
     const Claim& own = claims.front();
     const bool shows_peers = claims.size() == 1;
-    std::vector<const Claim*> lines = rivals_of(claims);
+    std::vector<const Claim*> lines = rivals_of(claims, true);
     lines.insert(lines.begin(), &own);
     const auto colour_of = [&](std::size_t i) {
       return i == 0 ? Colour{Ink::serving} : kOthers[(i - 1) % std::size(kOthers)];
@@ -128,27 +128,23 @@ class TimelineDrawing {
         order.push_back(i);
     if (!order.empty()) order.insert(order.begin(), 0);
     std::ranges::stable_sort(order, {}, [&](std::size_t i) { return ends[i]; });
+    const auto name_of = [&](std::size_t i) { return shows_peers ? lines[i]->scope : lines[i]->name; };
+    for (std::size_t i = 0; i < lines.size() && lines.size() > 1; ++i)
+      summary_ += fmt::format("{}: {}. ", name_of(i), reading_at(*lines[i], view_.time).value);
     double least = kTop, below = static_cast<double>(order.size());
     for (const std::size_t i : order) {
       const double y = std::max(least, std::min(ends[i], bottom_ - kRow * --below));
-      const std::string& name = shows_peers ? lines[i]->scope : lines[i]->name;
-      const std::string value = reading_at(*lines[i], view_.time).value;
-      summary_ += fmt::format("{}: {}. ", name, value);
-      const Point end{x_of(view_.time), y};
-      least = y + kRow;
+      const std::string name = name_of(i), value = reading_at(*lines[i], view_.time).value;
       const std::string shorter = picture::clauses_within(name.substr(0, name.find(": ")), view_.width / 2);
       for (const std::string& title : {name, shorter, lines[i]->variant})
-        if (!title.empty() &&
-            add_plot_label(fmt::format("{}: {}", title, value), end, colour_of(i), false, {.is_bold = i == 0}))
+        if (!title.empty() && y <= bottom_ &&
+            add_line_label(fmt::format("{}: {}", title, value), y, colour_of(i), {.is_bold = i == 0}))
           break;
+      least = y + kRow;
     }
     tag("playhead");
     // A bound that only documents the failure would look like a goal.
-    if (own.bound && is_goal(*own.metric, *own.bound))
-      add_bound(*own.bound, own.bound->from > Instant::start()
-                                ? fmt::format("expected from {:g} s: ", own.bound->from.seconds())
-                            : own.trailing ? "expected overall: "
-                                           : "expected: ");
+    if (own.bound && is_goal(*own.metric, *own.bound)) add_bound(*own.bound, own);
     tag("scale");
   }
 
@@ -231,6 +227,13 @@ class TimelineDrawing {
         least = std::min(least, cost);
       }
     return add_label(text, best, colour, font, 0.85);
+  }
+
+  // Beside the playhead, at exactly this height.
+  bool add_line_label(const std::string& text, double y, Colour colour, picture::Font font) {
+    const double playhead = x_of(view_.time), width = picture::text_width(text, font);
+    return std::ranges::any_of(std::array{playhead + 10, playhead - 10 - width, playhead - 60 - width, 3.0},
+                               [&](double x) { return add_label(text, {x, y}, colour, font, 0.85); });
   }
 
   // At the right edge, until the playhead needs that room.
@@ -334,8 +337,14 @@ class TimelineDrawing {
     return points.back().y;
   }
 
-  void add_bound(const gui::ExpectedBound& bound, const std::string& prefix) {
+  void add_bound(const gui::ExpectedBound& bound, const Claim& claim) {
     const Colour colour{Ink::good};
+    // It holds for its whole window, not for each value of the line.
+    const std::string prefix =
+        bound.from > Instant::start() || bound.to < claim.end
+            ? fmt::format("expected for {:g} s to {:g} s: ", bound.from.seconds(), bound.to.seconds())
+        : claim.trailing ? "expected overall: "
+                         : "expected: ";
     const double limit = bound.bound.value_or(0), left = x_of(bound.from), right = x_of(bound.to), y = y_of(limit);
     if (right <= left || bound.from > view_.seen || limit < low_ || limit > high_ * (1 + 1e-9)) return;
     if (!add_plot_label(prefix + bound.figure, {right + 7, y < kTop + 9 ? y + 9 : y - 9}, colour, true)) return;

@@ -74,7 +74,8 @@ class Annealer {
     }
   }
 
-  Arrangement run() {
+  Arrangement run(unsigned seed) {
+    random_.seed(seed);
     double cost = evaluate(), least = cost;
     Arrangement best = present_;
     const std::size_t count = cells_.size(), work = (count + links_.size()) * (count + links_.size());
@@ -188,7 +189,7 @@ class Annealer {
       for (const Rect& box : areas)
         if (&box != &from && &box != &to && line.meets(box)) flaws += 4 * weight;
       for (std::size_t other = 0; other < i; ++other)
-        if (line.crosses(segments_[other])) flaws += links_[other].carries_data ? 2 * weight : 0.8;
+        if (line.crosses(segments_[other])) flaws += links_[other].carries_data ? 3 * weight : 0.8;
     }
     for (std::size_t i = 0; i < order_.size(); ++i) {
       if (is_origin_[i]) untidiness += 0.5 * (cells_[i].column - 1);
@@ -224,7 +225,12 @@ Arrangement arrange(const std::vector<Vec2>& sizes, const std::vector<GroupLink>
     covered += (size.x + gap) * size.y;
   }
   if (covered > (room.x + gap) * room.y * (sizes.size() > 6 ? 0.8 : 1)) return {};
-  Arrangement best = Annealer(sizes, links, room, gap).run();
+  Arrangement best = Annealer(sizes, links, room, gap).run(1);
+  // A system of this size has many local optima.
+  for (unsigned seed = 2; seed <= 3 && sizes.size() >= 10 && sizes.size() <= 16; ++seed)
+    if (Arrangement other = Annealer(sizes, links, room, gap).run(seed);
+        other.fits && (!best.fits || other.flaws < best.flaws))
+      best = std::move(other);
   const double spare =
       room.y - std::ranges::max(best.areas, {}, &Rect::bottom).bottom() - std::ranges::min(best.areas, {}, &Rect::y).y;
   for (Rect& area : best.areas) area.y += spare / 2;

@@ -57,6 +57,7 @@ double tag_width(const Text& tag) { return std::ceil(text_width(tag.text, kStron
 
 double draw_tags(Sheet& sheet, std::span<const Text> tags, const Rect& room) {
   constexpr double kHeight = 18, kGap = 3;
+  constexpr std::int64_t kNavy = 11;  // the last hue that a shard would get
   std::vector<std::pair<Rect, const Text*>> placed;
   Rect next{room.x, kGap - 1, 0, kHeight};
   for (const Text& tag : tags) {
@@ -68,7 +69,7 @@ double draw_tags(Sheet& sheet, std::span<const Text> tags, const Rect& room) {
   }
   const double height = placed.empty() ? 0 : placed.back().first.bottom();
   for (const auto& [area, tag] : placed) {
-    Shape& shape = sheet.box({area.x, area.y + room.bottom() - height - 1, area.width, kHeight}, 4, {tag->ink});
+    Shape& shape = sheet.box({area.x, area.y + room.bottom() - height - 1, area.width, kHeight}, 4, {tag->ink, kNavy});
     shape.text = tag->text;
     shape.is_bold = true;
   }

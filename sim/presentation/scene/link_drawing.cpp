@@ -178,11 +178,15 @@ void draw_line(const Drawing& drawing, const Line& line, const Polyline& way) {
   const bool is_cut = is_walled(drawing.content, line.from.nodes, line.to.nodes);
   Ink ink = !is_busy ? Ink::quiet : line.failing > 0.1 * line.rate || is_cut ? Ink::refusing : Ink::serving;
   if (is_noted && !is_cut) ink = line.note.label.ink;
+  // The path of a request stands out from the other lines.
+  const bool has_path = std::ranges::any_of(drawing.content.links, [](const LinkNote& note) { return note.step > 0; });
+  const double opacity = !has_path || ink == Ink::refusing ? 0.5 : line.note.step > 0 ? 0.9 : 0.3;
+  if (line.note.step > 0 && ink == Ink::serving) ink = Ink::owner;
   const double width = is_busy && !line.is_minor ? std::clamp(std::round(2 + 1.4 * std::log10(1 + line.rate)), 2.0, 7.0)
                        : is_noted                ? 2.4
                                                  : 1.4;
   const auto stroke = [&](const Polyline& part, bool is_live, bool is_last) {
-    Shape& shape = sheet.line(part, tinted(is_live ? ink : Ink::quiet, 0.5), is_live ? width : 1.4);
+    Shape& shape = sheet.line(part, tinted(is_live ? ink : Ink::quiet, opacity), is_live ? width : 1.4);
     shape.is_dashed = !is_live && !is_within;
     shape.has_arrow = is_last && (!line.is_minor || is_noted);
     shape.subject = {"link", fmt::format("{} <-> {}", selector_of(drawing, line.from), selector_of(drawing, line.to)),

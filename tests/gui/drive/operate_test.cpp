@@ -48,7 +48,7 @@ struct Laptop {
     awaitRun([&] { window.runScenario({scenario, 1, {}, {}}); });
     session().seek(Instant::at(at));
     // The story closes, and the cards move into its room.
-    REQUIRE(test::waitUntil([&] { return window.room()->stage().width() == window.width(); }));
+    if (at > Duration()) REQUIRE(test::waitUntil([&] { return window.room()->stage().width() == window.width(); }));
   }
   void rightClick(std::string_view node) {
     Stage& stage = window.room()->stage();

@@ -200,7 +200,7 @@ class BreakerCards final : public Contributor {
         card.parts.push_back({.label = {fmt::format("tripped {} times so far", view.phase.trips), Ink::refusing}});
     });
 
-    if (is_idle) return;
+    if (is_idle || (!is_small(input_.system) && worst.is_closed() && !is_proxy(*link.from->kind))) return;
     const auto alike = std::ranges::count(views, worst.position(), &BreakerView::position);
     LinkNote note{link.from->name, link.to->name, {{}, worst.ink()}, worst.position(), endpoint};
     if (alike < std::ssize(views)) {

@@ -114,7 +114,7 @@ struct LogCards {
     if (is_overdue(&LogModel::Unfinished::orders))
       parts.push_back(count_part(model.unfinished(now).orders, "paid order", "not shipped", Ink::refusing));
     if (is_overdue(&LogModel::Unfinished::coins))
-      parts.push_back(count_part(model.unfinished(now).coins, "coin", "sent but not received", Ink::refusing));
+      parts.push_back(count_part(model.unfinished(now).coins, "unit", "sent but not received", Ink::refusing));
     if (const Record* cut = latest(es::kTruncated, nodes))
       parts.push_back({.label = {fmt::format("stream {} truncated, {} deleted", cut->a, counted(cut->c, "event")),
                                  Ink::undecided}});
@@ -226,8 +226,8 @@ struct LogCards {
                               : ""));
     if (is_drained && is_overdue(&LogModel::Unfinished::coins))
       out.say(Rank::failing, store,
-              fmt::format("Transfers of {} are debited but neither credited nor refunded",
-                          counted(model.unfinished(now).coins, "coin")));
+              fmt::format("{} of money are debited but neither credited nor refunded",
+                          counted(model.unfinished(now).coins, "unit")));
   }
 
   void say_writer(const GroupSpec& group) const {

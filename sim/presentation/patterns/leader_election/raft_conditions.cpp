@@ -88,6 +88,16 @@ std::string RaftSet::routine_text(NodeId leader) const {
                      members_.size());
 }
 
+// The servers that have truncated their logs at the same entry.
+std::vector<NodeId> RaftSet::truncated_with(const Record& change) const {
+  std::vector<NodeId> servers(nodes_.begin(), nodes_.end());
+  std::erase_if(servers, [&](NodeId node) {
+    const Record own = latest({raft::kLogTruncated}, node);
+    return !exists(own) || own.a != change.a || overwritten(own) != overwritten(change);
+  });
+  return servers;
+}
+
 // The latest change of members or repair of a log.
 void RaftSet::add_aftermath(NodeId leader) const {
   const Record change = latest({raft::kChangeCommitted, raft::kSnapshotInstalled, raft::kLogTruncated}, nodes_);
@@ -100,8 +110,8 @@ void RaftSet::add_aftermath(NodeId leader) const {
     scene_.say(Rank::steady, fmt::format("{} recovered {} from a snapshot at {}", scene_.name(change.node),
                                          entries_text(change.a), time_text(change.time)));
   if (is(change, raft::kLogTruncated) && overwritten(change) > kGapCells)
-    scene_.say(Rank::steady, fmt::format("{} discarded {} that never reached a majority", scene_.name(change.node),
-                                         entries_text(overwritten(change))));
+    scene_.say(Rank::steady, fmt::format("{} discarded {} that never reached a majority",
+                                         scene_.names(truncated_with(change)), entries_text(overwritten(change))));
 }
 
 void RaftSet::add_conditions(bool is_main) const {
@@ -127,8 +137,10 @@ void RaftSet::add_conditions(bool is_main) const {
     scene_.say(Rank::transition, fmt::format("{} has taken over, but {} will wake up believing that it leads",
                                              scene_.name(foremost_), scene_.name(leaders_.back())));
   if (is_main) add_aftermath(foremost_);
+  const NodeId predecessor = succession_.tenure(foremost_, scene_.now).predecessor;
+  const bool has_replaced_absentee = predecessor != kNoNode && scene_.reachable(foremost_, {&predecessor, 1}) == 0;
   if (const std::int64_t reached = scene_.reachable(foremost_, members_);
-      is_main && reached < std::ssize(members_) && succession_.tenure(foremost_, scene_.now).predecessor == kNoNode)
+      is_main && reached < std::ssize(members_) && !has_replaced_absentee)
     scene_.say(Rank::transition, fmt::format("{} keeps committing with {} of {} servers", scene_.name(foremost_),
                                              reached, members_.size()));
   if (is_main || succession_.tenure(foremost_, scene_.now).predecessor != kNoNode)

@@ -64,6 +64,7 @@ class RaftSet {
   Part leader_part(NodeId node) const;
   Text vote_text(NodeId node) const;
   void add_election() const;
+  std::vector<NodeId> truncated_with(const Record& change) const;
   void add_aftermath(NodeId leader) const;
   std::string tenure_text(NodeId leader) const;
   std::string routine_text(NodeId leader) const;

@@ -141,7 +141,7 @@ std::vector<Part> request_parts(const ShardScene& scene, const GroupSpec& router
     parts.push_back({.label = {fmt::format("{} → {} shards", operation, request.asked.size()), Ink::text}});
     scene.say(Rank::steady,
               fmt::format("One {} asks {} shards and waits for the slowest", operation, request.asked.size()));
-  } else {
+  } else if (scene.file.head().patterns.size() < kComposedPatterns) {
     parts.push_back({.label = {fmt::format("key {} → {} {} → {}", request.key.key, model.unit,
                                            picture::chunk_index(scene.chunks, request.key.position),
                                            scene.name(request.sent.peer))}});
