@@ -1,5 +1,5 @@
 orrery: 1
-title: "Hedged requests: duplicates overload backends that are all slow"
+title: "Hedged requests: when all backends are slow, hedging is worse than waiting"
 patterns: [ambassador, hedging, overload]
 terms: [hedged request]
 story: >

@@ -1,5 +1,5 @@
 orrery: 1
-title: "Authorization policy: a sidecar rejects an unauthorized caller"
+title: "Authorization policy: every caller gets in, unless a sidecar rejects it"
 patterns: [ambassador]
 terms: [authorization policy, mutual TLS, sidecar]
 story: >

@@ -1,5 +1,5 @@
 orrery: 1
-title: "Shard balancers: the directory rejects conflicting migrations"
+title: "Shard balancers: with a second one, the directory must reject conflicting moves"
 patterns: [sharding]
 terms: [shard balancer, fencing token]
 story: >

@@ -252,7 +252,9 @@ void fill_empty_cards(const CardInput& input, Content& content) {
     const auto fill = [&](Card& card, std::span<const NodeId> nodes) {
       const ServerLoad load = server_load(input, group, nodes);
       const bool is_empty = card.parts.empty();
-      const auto add = [&](std::string text) { card.parts.push_back({.label = {std::move(text)}}); };
+      const auto add = [&](std::string text) {
+        card.parts.push_back({.label = {std::move(text)}, .is_filler = input.groups.size() > kCalmGroups});
+      };
       if (is_empty && load.incoming.arrived > 0)
         add(input.activity.is_sparse ? phrase::count(load.incoming.calls(), "recent request")
                                      : "receives " + phrase::rate(input.activity.rate(load.incoming.calls())));
@@ -309,6 +311,8 @@ void add_server_load(const CardInput& input, Content& content) {
 void add_client_requests(const CardInput& input, ActivityReader& reader, Content& content) {
   constexpr std::size_t kCellsShown = 7;
   const std::vector<std::int64_t> waiting = waiting_requests(input);
+  std::vector<const CardGroup*> spared;
+  bool is_any_troubled = false;
   const bool has_several = std::ranges::count_if(input.groups, are_clients) > 1;
   for (const CardGroup& group : input.groups) {
     if (!are_clients(group)) continue;
@@ -339,8 +343,15 @@ void add_client_requests(const CardInput& input, ActivityReader& reader, Content
     if (group.nodes.size() > 1) show_outcomes(input, all, all_waiting, content.groups[group.name]);
     if (all.endings.total() == 0 && all_waiting > 1)
       sentence = fmt::format("{} requests{} wait for an answer", all_waiting, whose);
-    if (!sentence.empty()) content.conditions.push_back({Condition::Rank::failing, dated(input, sentence), group.name});
+    if (!sentence.empty())
+      content.conditions.push_back({Condition::Rank::failing, dated(input, sentence), group.name});
+    else if (all.endings.total() > 0 && all.endings.failed() == 0 && all_waiting < all.endings.total())
+      spared.push_back(&group);
+    is_any_troubled = is_any_troubled || !sentence.empty();
   }
+  if (is_any_troubled && spared.size() == 1)
+    content.conditions.push_back(
+        {Condition::Rank::transition, fmt::format("Requests from {} still succeed", spared[0]->name), spared[0]->name});
 }
 
 void add_steady_state(const CardInput& input, Content& content) {

@@ -85,7 +85,10 @@ std::vector<Figure> figures_of(std::span<const Claim> claims, Instant time, doub
       std::ranges::any_of(rivals, [&](const Claim* rival) { return differs_lately(own, *rival, time); });
   add({has_difference ? name_of(own) : "now", reading_at(own, time)});
   for (const Claim* rival : rivals) {
-    if (!differs_lately(own, *rival, time) || !add({name_of(*rival), reading_at(*rival, time)})) continue;
+    // The header describes the first rival, so its figure comes with any other.
+    if (!(differs_lately(own, *rival, time) || (has_difference && rival == rivals.front() && !are_peers)) ||
+        !add({name_of(*rival), reading_at(*rival, time)}))
+      continue;
     if (are_peers)
       figures.front().reading.caption = reading_at(own, time, false).caption;
     else

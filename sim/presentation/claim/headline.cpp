@@ -54,14 +54,18 @@ class NarrationContributor final : public Contributor {
   }
 
  private:
-  // Names the first and, if it is checked, the best known.
+  // In words, as far as the best known ones are checked.
   static std::string invariants_text(const RunResult& result) {
-    std::vector<std::string> names;
-    for (const auto& invariant : result.invariants) names.push_back(invariant.name);
-    if (names.size() < 2) return names.empty() ? "" : names.front() + " still holds";
-    const bool has_known = std::ranges::count(names, "linearizability") > 0 && names.front() != "linearizability";
-    return fmt::format("none of {} invariants is violated, such as {} or {}", names.size(), names.front(),
-                       has_known ? "linearizability" : names.back());
+    constexpr std::pair<std::string_view, std::string_view> kKnown[] = {
+        {"election-safety", "no term has had two leaders"},
+        {"nothing-lost", "no acknowledged write is lost"},
+        {"linearizability", "no read has been stale"}};
+    std::vector<std::string_view> held;
+    for (const auto& [name, text] : kKnown)
+      for (const auto& invariant : result.invariants)
+        if (invariant.name == name && std::ranges::count(held, text) == 0) held.push_back(text);
+    if (held.empty()) return result.invariants.empty() ? "" : "no invariant is violated";
+    return held.size() == 1 ? std::string(held[0]) : fmt::format("{} and {}", held.front(), held.back());
   }
 
   // A fault that is over still explains what follows it, and many that did no harm are a result.
@@ -115,7 +119,7 @@ class NarrationContributor final : public Contributor {
 
   const run_file::RunFile& file_;
   const gui::Marks& marks_;
-  std::string invariants_;  // "all 3 invariants hold: …"; empty until the run has a result
+  std::string invariants_;  // that hold; empty until the run has a result
   std::optional<gui::Mark> violation_;
   std::vector<FaultBar> faults_;  // those that last
 };

@@ -176,7 +176,7 @@ class TrailingSampler final : public Sink {
 
 std::unique_ptr<Sink> make_sampler(Claim& claim, const MetricQuery& query, std::size_t node_count, const Claim* like,
                                    const std::function<bool()>& goes_on) {
-  if (caption_of(*query.metric).aggregation == Aggregation::trailing)
+  if (caption_of(*query.metric).aggregation == Aggregation::trailing && query.statistic != "max")
     return std::make_unique<TrailingSampler>(claim, query, node_count, like, goes_on);
   return std::make_unique<RunningSampler>(claim, query, node_count);
 }

@@ -18,7 +18,8 @@ class RequestPath final : public Contributor {
 
   // The request changes rarely, so that its numbers can be read. It began long enough ago to have had its effects.
   void add(const run_file::Frame& frame, Content& content) override {
-    for (Card& card : content.nodes) drop_routine_logs(card);
+    for (Card& card : content.nodes) drop_routine_parts(card);
+    for (auto& [group, card] : content.groups) drop_routine_parts(card);
     const Duration period = std::max(input_.file.info().end.since_start() / 15, Duration::milliseconds(1));
     const Instant until = frame.time - frame.time.since_start() % period;
     if (until == Instant::start() || !input_.marks.inForce(frame.event).empty()) return;
@@ -51,14 +52,17 @@ class RequestPath final : public Contributor {
   }
 
  private:
-  static void drop_routine_logs(Card& card) {
+  // Routes, chunks and partitions stay, and whatever warns. Other routine figures only fill spare room.
+  static void drop_routine_parts(Card& card) {
     std::erase_if(card.parts, [](const Part& part) {
       return part.is_filler || (part.label.ink == Ink::undecided && part.type != Part::Type::text);
     });
-    for (Part& part : card.parts)
-      if (part.type == Part::Type::log && part.label.ink == Ink::quiet &&
-          part.label.text.find(' ') != std::string::npos)
-        part = {.label = part.label};
+    for (Part& part : card.parts) {
+      const bool is_partition = part.type == Part::Type::log && part.label.text.find(' ') == std::string::npos;
+      if (part.label.ink == Ink::quiet && part.type != Part::Type::rows && part.type != Part::Type::owned &&
+          !is_partition)
+        part = {.label = part.label, .is_filler = true};
+    }
   }
 
   bool is_hidden(const GroupSpec& group) const { return std::ranges::count(input_.scenario.show.hide, group.name) > 0; }

@@ -40,11 +40,15 @@ double draw_face(Sheet& sheet, const Rect& area, const std::string& title, const
     if (const double used = draw_part(sheet, part, {inner.x, y, inner.width, bottom - y}); used > 0)
       y += used + kPartGap;
   };
+  Sheet scratch({});
+  const bool has_tags = !card.settings.empty() && is_emphasised(card.settings.front().ink);
+  const double tags =
+      has_tags ? draw_settings(scratch, card.settings, {0, 0, inner.width, inner.bottom() - y}) + kPartGap : 0;
   for (auto part = parts.begin(); part != parts.end(); ++part) {
     // A routine part leaves a line for each later warning.
     const auto warns = [](const Part* one) { return one->label.ink == Ink::refusing; };
     const auto warnings = is_emphasised((*part)->label.ink) ? 0 : std::count_if(part + 1, parts.end(), warns);
-    add(**part, inner.bottom() - static_cast<double>(warnings) * (kLineHeight + kPartGap));
+    add(**part, inner.bottom() - tags - static_cast<double>(warnings) * (kLineHeight + kPartGap));
   }
   const double footer = draw_settings(sheet, card.settings, {inner.x, y, inner.width, inner.bottom() - y});
   const double needed = y + footer + kBottomPadding - area.y;

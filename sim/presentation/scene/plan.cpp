@@ -50,6 +50,10 @@ class Planner {
     }
     // A view that is larger than a laptop's shows the same scene larger.
     const double zoom = std::max(1.0, std::min(size.x / 1440, size.y / 540));
+    // A large system has few details, so its cards can be narrow and still enlarged.
+    for (const double scale : {1.25, 1.17, 1.09})
+      if (survey_.is_large() && size.x >= 1000)
+        consider({{scale * zoom, 172, 152, 54, 38, 1}, 6 * (1.25 - scale)}, size);
     for (Choice choice : kChoices) {
       choice.density.scale *= zoom;
       if (choice.cost < least_ && (size.x >= 1000 || choice.density.scale < 1.2)) consider(choice, size);

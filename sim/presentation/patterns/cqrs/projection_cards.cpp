@@ -222,6 +222,8 @@ struct ProjectionCards {
     const GroupSpec& sender = *senders[0];
     const bool competes = sender.kind->consumer && sender.nodes.size() > 1 &&
                           !shares_work(*sender.kind, sender.values) && !sender.values.has("election");
+    if (!competes && sender.kind->consumer && out.frame.state.nodes[index(sender.nodes[0])].since > Instant::start())
+      return fmt::format("which {} resent from its last checkpoint", sender.name);
     return competes ? fmt::format("because every instance of {} publishes them", sender.name)
                     : fmt::format("since it does not detect duplicates from {}", sender.name);
   }

@@ -222,7 +222,7 @@ struct LogCards {
       out.say(is_drained ? Rank::failing : Rank::transition, store,
               fmt::format("{} has {} not shipped{}", store.name, counted(model.unfinished(now).orders, "paid order"),
                           std::ranges::any_of(model.writers(), ignores_old_events)
-                              ? ", and the upgraded code ignores their old events"
+                              ? ", because the upgraded code ignores events in the old format"
                               : ""));
     if (is_drained && is_overdue(&LogModel::Unfinished::coins))
       out.say(Rank::failing, store,

@@ -210,10 +210,11 @@ void add_obstacles(const ShardScene& scene, Card& map) {
   if (refused == 0 && scene.claimed != "moves_refused") return;
   map.parts.push_back(
       {.label = {counted(refused, "migration") + " rejected", refused > 0 ? Ink::refusing : Ink::quiet}});
-  scene.say(Rank::transition, fmt::format("{} has started {} and rejected {}{}", model.placer.name,
-                                          counted(scene.count(sharding::kMoveOrdered, model.placer.nodes), "migration"),
-                                          refused > 0 ? std::to_string(refused) : "none",
-                                          refused > 0 ? ", which were ordered with an outdated epoch" : ""));
+  scene.say(Rank::transition,
+            fmt::format("{} has started {} and rejected {}{}", model.placer.name,
+                        counted(scene.count(sharding::kMoveOrdered, model.placer.nodes), "migration"),
+                        refused > 0 ? counted(refused, "further order") : "none",
+                        refused > 0 ? " for chunks that had just changed" : ", as no two orders conflict"));
   if (const Record last = scene.latest({sharding::kMoveRefused}, model.placer.nodes); exists(last))
     scene.note(last.peer, "request rejected at " + time_text(last.time), Ink::undecided);
 }
