@@ -51,7 +51,7 @@ FaultPhrases node_fault_phrases(const run_file::RunFile& file, const gui::FaultS
     const std::string label = factor.starts_with("0") ? "faster" : fmt::format("{}× slower", factor);
     for (const std::string_view what : {"cpu", "disk", "network"})
       if (options.has(what))
-        return {fmt::format("The {} of {} is {}", what == "cpu" ? "CPU" : what, who, how),
+        return {fmt::format("The {}{} of {} {} {}", what == "cpu" ? "CPU" : what, s.empty() ? "s" : "", who, is, how),
                 {fmt::format("{} {}", what == "cpu" ? "CPU" : what, label), Ink::slow}};
     return {fmt::format("{} {} {}", who, is, how), {label, Ink::slow}};
   }

@@ -106,6 +106,7 @@ void add_flights(const CardInput& input, const std::vector<std::string>& hidden,
   std::vector<run_file::MessageUnderWay> messages = input.frame.messages;
   std::erase_if(messages, [&](const run_file::MessageUnderWay& message) {
     if (!input.state(message.from).up && message.is_lost) return true;
+    if (input.state(message.to).paused && input.frame.time - message.sent > kStuck) return true;
     return message.arrives - message.sent > kStuck &&
            (!input.state(message.from).up || !stuck.emplace(message.from, message.to).second);
   });

@@ -56,7 +56,9 @@ std::string nodes(const run_file::RunFile& file, std::span<const NodeId> ids) {
 std::string setting(std::string_view value) {
   if (value == "true" || value == "false") return value == "true" ? "on" : "off";
   if (const std::size_t dots = value.find(".."); dots != std::string_view::npos)
-    return fmt::format("{} to {}", setting(value.substr(0, dots)), setting(value.substr(dots + 2)));
+    return value.substr(0, dots) == value.substr(dots + 2)
+               ? setting(value.substr(0, dots))
+               : fmt::format("{} to {}", setting(value.substr(0, dots)), setting(value.substr(dots + 2)));
   if (const std::size_t space = value.find_first_of(" ="); space != std::string_view::npos)
     return fmt::format("{} {}", setting(value.substr(0, space)), setting(value.substr(space + 1)));
   const std::size_t unit = value.find_first_not_of("0123456789.");

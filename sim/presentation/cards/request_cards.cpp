@@ -373,7 +373,9 @@ void add_steady_state(const CardInput& input, Content& content) {
                ? "No client sends a request at the moment"
                : fmt::format("{} {} running", phrase::count(running, "node"), running == 1 ? "is" : "are");
   }
-  if (!text.empty()) content.conditions.push_back({Condition::Rank::steady, dated(input, text)});
+  if (!text.empty())
+    content.conditions.push_back(
+        {Condition::Rank::steady, text == "Requests succeed" && input.activity.follows_change ? text + " now" : text});
 }
 
 }  // namespace orrery::scene

@@ -187,6 +187,14 @@ std::string headline_of(const ContentReader& reader, const Content& content) {
   const bool has_loss = take(Rank::loss, kLengthMax, any);
   const bool is_verdict = !has_loss && take(Rank::averted, kLengthMax, is_of_faults);
   if (!has_loss) take(Rank::failing, kLengthMax, any);
+  // A choice with its consequence explains a loss better than the ledger's short reason.
+  if (const std::size_t reason = has_loss ? chosen[0].text.find(", because it ") : std::string::npos;
+      reason != std::string::npos && std::ranges::any_of(candidates, [&](const Condition& one) {
+        return one.rank == Rank::choice && one.group == chosen[0].group && one.text.find(", so ") != std::string::npos;
+      })) {
+    chosen[0].text.resize(reason);
+    length = reason + 2;
+  }
   const std::string effect = chosen.empty() ? "" : chosen.front().text;
   const auto room = [&] {
     return effect.find(", because") != std::string::npos ? kUsualLength
@@ -219,7 +227,7 @@ std::string headline_of(const ContentReader& reader, const Content& content) {
       candidates, [&](const Condition& one) { return one.rank == Rank::steady && is_of_faults(one); });
   // A leader's tenure already names the crash that began it.
   const bool has_time = first.starts_with("After ") || first.starts_with("At ") || first.starts_with("Since ") ||
-                        first.starts_with("Violation") ||
+                        first.starts_with("Violation") || first.find("opened at ") != std::string::npos ||
                         (first.find(" since ") != std::string::npos && past != candidates.end() &&
                          past->text.find("crash") != std::string::npos);
   if (past != candidates.end() && !has_time && chosen.front().rank != Rank::choice &&

@@ -92,8 +92,8 @@ std::vector<Line> lines_of(const Drawing& drawing, const GroupLink& link) {
     std::erase_if(lines, [&](const Line& line) { return line.rate <= 0.05 * whole.rate; });
     if (lines.size() > 2) lines.clear();
     if (lines.size() == 2) {
-      lines[lines[0].to.area.y <= lines[1].to.area.y ? 0 : 1].from.area.y -= 12;
-      lines[lines[0].to.area.y <= lines[1].to.area.y ? 1 : 0].from.area.y += 12;
+      lines[lines[0].to.area.y <= lines[1].to.area.y ? 1 : 0].from.area.y += 24;
+      for (Line& line : lines) line.from.area.height -= 24;
     }
   }
   // The eye follows single requests, and idle lines beside theirs would only distract.

@@ -104,6 +104,7 @@ void draw_messages(const Drawing& drawing) {
   constexpr std::size_t kMessagesMax = 200, kNamedMax = 6, kOnOneWayMax = 2;
   if (!drawing.overlay.hops.empty()) return draw_hops(drawing);
   std::map<std::pair<const Place*, const Place*>, std::size_t> on_way;
+  std::set<std::tuple<double, double, double, double, std::string>> labelled;
   std::size_t count = 0, named = 0;
   for (const Flight& flight : drawing.content.flights) {
     const bool is_vote = flight.look == MessageLook::vote || flight.look == MessageLook::vote_reply;
@@ -128,7 +129,9 @@ void draw_messages(const Drawing& drawing) {
       ++named;
       drawing.sheet.line(way, tinted(ink, 0.5), 1.2).has_arrow = !is_stopped;
       if (is_stopped) drawing.sheet.cross(way.back());
-      drawing.sheet.label(way, {flight.name.text, ink}, 12);
+      // Messages between two groups share one line.
+      if (labelled.emplace(way.front().x, way.front().y, way.back().x, way.back().y, flight.name.text).second)
+        drawing.sheet.label(way, {flight.name.text, ink}, 12);
     }
     Shape& dot = drawing.sheet.dot(way.front(), from == to ? 2 : 4.5, {is_emphasised(ink) ? ink : Ink::serving});
     dot.motion = motion_along(way, flight.sent, flight.arrives, picture::Motion::Outside::vanishes);

@@ -90,6 +90,13 @@ class AmbassadorCards final : public Contributor {
     }
   }
 
+  bool compares_policies() const {
+    return std::ranges::any_of(input_.scenario.variants, [](const Variant& variant) {
+      return std::ranges::any_of(variant.set,
+                                 [](const auto& change) { return change.first.find(".calls.") != std::string::npos; });
+    });
+  }
+
   void show_costs(const GroupSpec& group, const run_file::Frame& frame, const Activity& activity,
                   Content& content) const {
     if (!is_small(input_.system)) return;
@@ -100,7 +107,7 @@ class AmbassadorCards final : public Contributor {
       if (input_.marks.faults().empty() && activity.count(ambassador::kForwarded, nodes) > 0)
         card.parts.push_back({.label = {fmt::format("adds {}", overhead(nodes))}});
     });
-    if (claimed_ == "success_rate" || claimed_ == "requests_denied") return;
+    if (claimed_ == "success_rate" || claimed_ == "requests_denied" || compares_policies()) return;
     const bool has_connected =
         !input_.file.latest_of(RecordKind::event, ambassador::kConnectionOpened.id(), group.nodes[0], frame.event, 1)
              .empty();

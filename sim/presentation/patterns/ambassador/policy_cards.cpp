@@ -220,7 +220,8 @@ class PolicyCards final : public Contributor {
                                                 : now.content.nodes[index(now.group.nodes[0])];
         !now.activity.is_sparse)
       card.parts.push_back({.label = {count + " so far", Ink::good}});
-    now.say(fmt::format("No request has failed, thanks to {} by {}", count, now.group.name), Condition::Rank::averted);
+    now.say(fmt::format("No request has failed, with {} by {} so far", count, now.group.name),
+            Condition::Rank::averted);
   }
 
   // Each writer has one update to make, so totals say more than rates.

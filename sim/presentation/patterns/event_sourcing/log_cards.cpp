@@ -221,7 +221,7 @@ struct LogCards {
     if (is_overdue(&LogModel::Unfinished::orders))
       out.say(is_drained ? Rank::failing : Rank::transition, store,
               fmt::format("{} has {} not shipped{}", store.name, counted(model.unfinished(now).orders, "paid order"),
-                          std::ranges::any_of(model.writers(), ignores_old_events)
+                          is_drained && std::ranges::any_of(model.writers(), ignores_old_events)
                               ? ", because the upgraded code ignores events in the old format"
                               : ""));
     if (is_drained && is_overdue(&LogModel::Unfinished::coins))

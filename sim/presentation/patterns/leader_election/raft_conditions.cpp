@@ -107,8 +107,8 @@ void RaftSet::add_aftermath(NodeId leader) const {
                                          time_text(change.time), majority(), members_.size()));
   if (change.id < succession_.tenure(leader, scene_.now).event) return;
   if (is(change, raft::kSnapshotInstalled))
-    scene_.say(Rank::steady, fmt::format("{} recovered {} from a snapshot at {}", scene_.name(change.node),
-                                         entries_text(change.a), time_text(change.time)));
+    scene_.say(Rank::steady, fmt::format("{} recovered {} from a snapshot, because the leader had compacted its log",
+                                         scene_.name(change.node), entries_text(change.a)));
   if (is(change, raft::kLogTruncated) && overwritten(change) > kGapCells)
     scene_.say(Rank::steady, fmt::format("{} discarded {} that never reached a majority",
                                          scene_.names(truncated_with(change)), entries_text(overwritten(change))));
