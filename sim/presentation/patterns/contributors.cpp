@@ -15,10 +15,12 @@ std::vector<std::unique_ptr<Contributor>> pattern_contributors([[maybe_unused]] 
   all.push_back(ambassador_cards(input));
   all.push_back(policy_cards(input));
 
-  // Leaders, replicas and shards.
+  // Leaders, replicas and shards. Each group reads the run for itself, and among very many its cards have no room.
+  constexpr std::size_t kModelledGroupsMax = 32;
   for (const auto make : {replicas::raft_cards, replicas::database_cards, replicas::shard_cards,
                           replicas::candidate_cards, replicas::config_cards})
-    for (const GroupSpec& group : input.system.groups()) all.push_back(make(input, group));
+    for (const GroupSpec& group : input.system.groups())
+      if (input.system.groups().size() <= kModelledGroupsMax) all.push_back(make(input, group));
 
   // Events.
   all.push_back(events::make_contributor(input));
