@@ -1,5 +1,5 @@
 orrery: 1
-title: "Shared subscription: each message goes to one subscriber"
+title: "Shared subscription: each message goes to one subscriber, instead of to all"
 patterns: [publish-subscribe]
 terms: [shared subscription, topic filter]
 story: >

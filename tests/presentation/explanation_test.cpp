@@ -180,7 +180,7 @@ TEST_CASE("explanations: an arrow within a Raft group joins two running servers,
   ExplainedRun run(test::scenario_of("leader-election/hostile"), 20_s);
   std::minstd_rand random(11);
   std::size_t arrows = 0;
-  for (int n = 0; n < 200; ++n) {
+  for (std::int64_t n = 0; n < 200; ++n) {
     const run_file::Frame& frame =
         run.frames.at(Instant::at(Duration::milliseconds(100 * n) + 1_ms * static_cast<std::int64_t>(random() % 100)));
     const auto role = [&](NodeId node) {

@@ -221,7 +221,8 @@ class TimelineDrawing {
         double cost = std::abs(y - near.y) + std::max({0.0, x - near.x, near.x - x - width}) / 2;
         if ((x < near.x) != prefers_left) cost += 40;
         if (x - 6 < playhead && playhead < x + width + 6) cost += 100;
-        if (cost >= least || y < kTop || y > bottom_ || !is_free({x, y}, width)) continue;
+        if (cost >= least || std::abs(y - near.y) > kRow + 2 || y < kTop || y > bottom_ || !is_free({x, y}, width))
+          continue;
         if (covers_line({x, y}, width)) cost += 100;
         if (cost < least) best = {x, y};
         least = std::min(least, cost);

@@ -31,7 +31,7 @@ std::vector<SettingScope> scopes_of(const GroupSpec& group) {
 std::vector<std::string> patterns_of(const GroupSpec& group, const Scenario& scenario) {
   const auto has_breaker = [](const Call& call) { return call.policies.has("breaker"); };
   std::vector<std::string> names;
-  for (std::string pattern : scenario.patterns) {
+  for (const std::string& pattern : scenario.patterns) {
     const bool applies =
         pattern == group.kind->pattern ||
         (pattern == "circuit-breaker" && is_proxy(*group.kind) &&

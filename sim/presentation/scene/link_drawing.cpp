@@ -61,8 +61,9 @@ Text rate_label(const Line& line) {
 std::string sole_receiver(const Content& content, const Line& line, const SceneGroup& group) {
   std::map<NodeId, double> rates;
   for (const Traffic& traffic : content.traffic)
-    if (line.from.has(traffic.from) && line.to.has(traffic.to) && (rates[traffic.to] += traffic.rate) > 0.9 * line.rate)
-      return group.name_of(traffic.to);
+    if (line.from.has(traffic.from) && line.to.has(traffic.to)) rates[traffic.to] += traffic.rate;
+  for (const auto& [node, rate] : rates)
+    if (rate > 0.9 * line.rate) return group.name_of(node);
   return {};
 }
 

@@ -219,7 +219,7 @@ class PolicyCards final : public Contributor {
     if (Card& card = now.group.nodes.size() > 1 ? now.content.groups[now.group.name]
                                                 : now.content.nodes[index(now.group.nodes[0])];
         !now.activity.is_sparse)
-      card.parts.push_back({.label = {count + " so far", Ink::good}});
+      card.parts.push_back({.label = {count + " so far", Ink::text}});
     now.say(fmt::format("No request has failed, with {} by {} so far", count, now.group.name),
             Condition::Rank::averted);
   }
