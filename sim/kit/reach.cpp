@@ -1,10 +1,11 @@
 #include "kit/reach.h"
 
 #include <algorithm>
+#include <optional>
 #include <set>
 #include <tuple>
-#include <unordered_map>
 
+#include "core/flat_table.h"
 #include "kit/node_kind.h"
 #include "kit/store_operations.h"
 
@@ -43,77 +44,94 @@ CallUse use_of(const Link& link) {
   return use;
 }
 
-// What does not depend on the group that is reached. Finding it for each would be cubic in the length of a chain.
+// What a call does to every request, whichever group that reaches. Looking it up once keeps long chains cheap.
 struct LinkFacts {
-  CallUse use;
+  std::int64_t times = 1;
+  bool only_reads = false;
+  bool does_work = false;
+  bool forwards = false;
+  bool passes_reads = false, passes_writes = false;
+  bool must_succeed = false;  // for the caller's write to succeed
   bool returns_result = false;
-  bool may_be_omitted = false;  // a service with data omits the calls after the commit for a write that changed nothing
+  bool hides_writes = false, hides_reads = false;
+  bool has_substitute = false;  // a cache or a fallback
+  bool serves_copies = false;
+  std::optional<KeyShare> share;
 };
 
-LinkFacts facts_of(const Link& link) {
-  if (link.call == nullptr) return {};
+void add_result_facts(const Link& link, const CallUse& use, LinkFacts& facts) {
   const GroupSpec& caller = *link.from;
-  return {use_of(link), returns_result(link),
-          is_after_commit(*link.call) && (executes_operations(caller) || first_data_call(caller) != nullptr)};
+  const Call& call = *link.call;
+  facts.returns_result = returns_result(link);
+  facts.hides_writes = facts.returns_result ? use.times != 1 : !use.only_reads;
+  const bool may_read = use.only_reads || (operation_of(call).empty() && !is_after_commit(call));
+  // What a program makes of a result is unknown.
+  const bool has_clients = caller.kind->server && routing_of(caller) != Routing::internal && !is_program(*caller.kind);
+  facts.hides_reads = !facts.returns_result && has_clients && may_read;
+  facts.has_substitute = call.policies.has("fallback") || call.policies.has("cache");
+  facts.serves_copies = serves_copies(caller);
+  const auto calls = caller.values.calls();
+  if (routing_of(caller) == Routing::by_key && calls.size() > 1)
+    facts.share = KeyShare{std::ssize(calls), &call - calls.data()};
+}
+
+LinkFacts facts_of(const Link& link) {
+  LinkFacts facts;
+  if (link.call == nullptr) return facts;
+  const GroupSpec& caller = *link.from;
+  const Call& call = *link.call;
+  const CallUse use = use_of(link);
+  // Any other caller starts a new operation each time.
+  facts.times = caller.kind->server ? use.times : 1;
+  facts.only_reads = use.only_reads;
+  facts.does_work = caller.kind->server && !is_proxy(*caller.kind);
+  facts.forwards = use.keeps_operation && !responds_by_itself(caller);
+
+  const bool publishes_only_writes = facts.does_work || routing_of(caller) == Routing::by_operation;
+  const bool only_writes = is_after_commit(call) || (is_broker(*link.to->kind) && publishes_only_writes);
+  facts.passes_writes = use.keeps_operation && !is_program(*caller.kind);
+  facts.passes_reads = facts.passes_writes && !only_writes;
+  // A service with data omits the calls after the commit for a write that changed nothing.
+  const bool may_be_omitted =
+      is_after_commit(call) && (executes_operations(caller) || first_data_call(caller) != nullptr);
+  facts.must_succeed =
+      use.keeps_operation && !is_view(*caller.kind) && !call.policies.has("fallback") && !may_be_omitted;
+  add_result_facts(link, use, facts);
+  return facts;
 }
 
 void follow_result(const Link& link, const LinkFacts& facts, Reach& reach) {
-  const GroupSpec& caller = *link.from;
-  const Call& call = *link.call;
-  if (!facts.returns_result) {
-    const bool only_reads = facts.use.only_reads;
-    const bool may_read = only_reads || (operation_of(call).empty() && !is_after_commit(call));
-    // What a program makes of a result is unknown.
-    const bool has_clients =
-        caller.kind->server && routing_of(caller) != Routing::internal && !is_program(*caller.kind);
+  if (facts.returns_result) {
+    if (facts.share)
+      for (KeyPath& path : reach.result_paths) path.push_back(*facts.share);
+    if (facts.has_substitute || (facts.serves_copies && !reach.result_paths.empty())) reach.stale_at = &link;
+  } else {
     reach.result_paths.clear();
-    reach.stale_at = nullptr;
+    reach.stale_at = reach.hidden_write_at = reach.hidden_read_at = nullptr;
     reach.split_by = nullptr;
-    reach.hidden_write_at = only_reads ? nullptr : &link;
-    reach.hidden_read_at = has_clients && may_read ? &link : nullptr;
-    return;
   }
-  const auto calls = caller.values.calls();
-  if (routing_of(caller) == Routing::by_key && calls.size() > 1)
-    for (KeyPath& path : reach.result_paths) path.push_back({std::ssize(calls), &call - calls.data()});
-  const bool reads_copies = serves_copies(caller) && !reach.result_paths.empty();
-  if (reads_copies || call.policies.has("fallback") || call.policies.has("cache")) reach.stale_at = &link;
-  if (facts.use.times != 1) reach.hidden_write_at = &link;
+  if (facts.hides_writes) reach.hidden_write_at = &link;
+  if (facts.hides_reads) reach.hidden_read_at = &link;
 }
 
 // Turns what the link's target reaches into what the link reaches.
 Reach extended(const Link& link, const LinkFacts& facts, Reach reach) {
-  const GroupSpec& caller = *link.from;
   ++reach.depth;
-  if (link.call == nullptr) {
-    reach.is_forwarded = reach.gets_reads = reach.gets_writes = false;
-    return reach;
-  }
-  const Call& call = *link.call;
-  // Any other caller starts a new operation each time.
-  const auto [most, only_reads, keeps_operation] = facts.use;
-  const std::int64_t times = caller.kind->server ? most : 1;
-  reach.requests_max = std::min(kRequestsCap, reach.requests_max * times);
-  reach.writes_max = only_reads ? 0 : std::min(kRequestsCap, reach.writes_max * times);
-
-  const bool does_work = caller.kind->server && !is_proxy(*caller.kind);
-  reach.is_forwarded = reach.is_forwarded && keeps_operation && !responds_by_itself(caller);
-  reach.derivations = reach.is_forwarded ? reach.derivations + (does_work ? 1 : 0) : 0;
-
-  const bool is_known = keeps_operation && !is_program(*caller.kind);
-  const bool publishes_only_writes = does_work || routing_of(caller) == Routing::by_operation;
-  const bool only_writes = is_after_commit(call) || (is_broker(*link.to->kind) && publishes_only_writes);
-  reach.gets_reads = reach.gets_reads && is_known && !only_writes;
-  reach.gets_writes = reach.gets_writes && is_known;
-  reach.is_written_on_success = reach.is_written_on_success && keeps_operation && !is_view(*caller.kind) &&
-                                !call.policies.has("fallback") && !facts.may_be_omitted;
+  reach.is_forwarded = reach.is_forwarded && facts.forwards;
+  reach.gets_reads = reach.gets_reads && facts.passes_reads;
+  reach.gets_writes = reach.gets_writes && facts.passes_writes;
+  if (link.call == nullptr) return reach;
+  reach.requests_max = std::min(kRequestsCap, reach.requests_max * facts.times);
+  reach.writes_max = facts.only_reads ? 0 : std::min(kRequestsCap, reach.writes_max * facts.times);
+  reach.derivations = reach.is_forwarded ? reach.derivations + (facts.does_work ? 1 : 0) : 0;
+  reach.is_written_on_success = reach.is_written_on_success && facts.must_succeed;
   follow_result(link, facts, reach);
   return reach;
 }
 
 // What several links of one group reach of the same target.
 struct Merged {
-  Reach reach;
+  Reach reach{.result_paths = {}};
   std::size_t writing_links = 0, returning_links = 0;
 };
 
@@ -195,7 +213,7 @@ std::vector<Reach> compute_reach(const GroupSpec& group) {
   const GroupSpec* primary = group.linked(LinkType::writes_to);
 
   std::vector<Merged> targets;
-  std::unordered_map<const GroupSpec*, std::size_t> positions;
+  FlatTable<std::size_t> positions;  // in `targets`, by the address of the group
   for (const Link& link : group.links) {
     if (!link.carries_requests()) continue;
     const bool takes_writes = primary == nullptr || link.to == primary;
@@ -203,11 +221,16 @@ std::vector<Reach> compute_reach(const GroupSpec& group) {
     for (const Reach& behind : link.to->reach) {
       Reach reach = extended(link, facts, behind);
       if (!takes_writes) reach.writes_max = 0;
-      const auto [position, is_new] = positions.try_emplace(reach.group, targets.size());
-      Merged& target = is_new ? targets.emplace_back(Merged{reach}) : targets[position->second];
-      if (!is_new) merge(target.reach, reach, picks_link || !group.kind->server);
+      const auto key = reinterpret_cast<std::uintptr_t>(reach.group);
+      const std::size_t* known = positions.find(key);
+      if (known == nullptr) positions.set(key, targets.size());
+      Merged& target = known == nullptr ? targets.emplace_back() : targets[*known];
       if (takes_writes && reach.is_written_on_success) ++target.writing_links;
       if (!reach.result_paths.empty()) ++target.returning_links;
+      if (known == nullptr)
+        target.reach = std::move(reach);
+      else
+        merge(target.reach, reach, picks_link || !group.kind->server);
     }
   }
   const std::size_t calls = group.values.calls().size();
@@ -217,7 +240,7 @@ std::vector<Reach> compute_reach(const GroupSpec& group) {
     if (routing == Routing::own_rule && returning_links > 0 && returning_links < calls) reach.split_by = &group;
     all.push_back(std::move(reach));
   }
-  std::ranges::stable_sort(all, {}, &Reach::depth);
+  if (!std::ranges::is_sorted(all, {}, &Reach::depth)) std::ranges::stable_sort(all, {}, &Reach::depth);
   return all;
 }
 

@@ -17,10 +17,18 @@ struct SizeLimit {
   std::string_view reason;
 };
 
+constexpr std::string_view kContestedElection = "each candidate of an election sends messages to all other nodes";
+
 constexpr SizeLimit kSizeLimits[] = {
     {"quorum-store", "cassandra", 1'000, "each node gossips with every other about all of them"},
     {"quorum-store", "", 10'000, "each node keeps the whole ring"},
-    {"bully", "", 10'000, "an election sends messages between all pairs of nodes"},
+    {"bully", "", 10'000, kContestedElection},
+    {"raft", "", 10'000, kContestedElection},
+    {"measured-raft", "", 10'000, kContestedElection},
+    {"etcd", "", 10'000, kContestedElection},
+    {"zookeeper", "", 10'000, kContestedElection},
+    {"database", "", 5'000, "each standby polls all other nodes before a failover"},
+    {"row-writer", "", 10'000, "each successful write makes the other writers retry"},
 };
 
 }  // namespace

@@ -28,6 +28,16 @@ class Totals(InputCase):
                 with self.subTest(cause=cause, command=command):
                     self.assert_refused(scenario, cause, command=command)
 
+    def test_a_kind_with_a_quadratic_protocol_has_a_limit(self):
+        for kind, limit in [("bully", 10000), ("raft", 10000), ("measured-raft", 10000), ("etcd", 10000),
+                            ("zookeeper", 10000), ("database", 5000), ("quorum-store", 10000),
+                            ("row-writer, calls: { row: { timeout: 1s } }", 10000)]:
+            text = ("orrery: 1\ntitle: Many\nrun_for: 1s\nsystem:\n  row: { kind: service, data: key-value }\n"
+                    "  many: { kind: %s, count: %d }\n")
+            with self.subTest(kind):
+                self.assert_refused(text % (kind, limit + 1), f"the limit is {limit} here", command="validate")
+                self.assertEqual(self.orrery("describe", self.write("s.yaml", text % (kind, limit))).returncode, 0)
+
     def test_an_override_counts(self):
         self.assert_refused(groups(1, 100000), "--set: error: the scenario has 200001 nodes",
                             "--set", "system.user.count=100000", command="run")

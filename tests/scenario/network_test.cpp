@@ -184,7 +184,7 @@ TEST_CASE("standing conditions hold on their links, in the units of the engine")
 }
 
 TEST_CASE("a hundred thousand nodes are placed on shared hosts") {
-  const Scenario scenario = load(kHead + "system:\n  server: { kind: raft, count: 100000, per_host: 1000 }\n");
+  const Scenario scenario = load(kHead + "system:\n  server: { kind: service, count: 100000, per_host: 1000 }\n");
   CHECK(scenario.placements.size() == 100000);
   CHECK(scenario.platform.hosts.size() == 100);
 }

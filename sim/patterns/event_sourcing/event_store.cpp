@@ -295,8 +295,9 @@ StreamLoaded EventStore::read(const LoadStream& load) const {
   }
   loaded.is_complete = log_.first_version(load.key) <= from;
   loaded.is_buried = log_.state(load.key) == EventLog::StreamState::buried;
-  for (std::int64_t version = std::max(from, log_.first_version(load.key)); version <= log_.version(load.key);
-       ++version) {
+  const std::int64_t first = std::max(from, log_.first_version(load.key)), last = log_.version(load.key);
+  if (first <= last) loaded.events.reserve(static_cast<std::size_t>(last - first + 1));
+  for (std::int64_t version = first; version <= last; ++version) {
     const std::int64_t position = log_.position(load.key, version);
     if (position >= end()) break;
     loaded.events.push_back(*log_.at(position));

@@ -50,7 +50,9 @@ std::optional<Promotion> Failover::ask(Context& ctx, bool is_poll, bool is_switc
   if (!is_poll) replica_.set_control(ctx, {timeline, false, is_blank});
   const AskPromotion request{timeline, replica_.log.end(), is_poll, is_switchover};
   request_ = request;
-  answers_ = {{ctx.self(), is_blank ? Answer::blank_yes : Answer::yes}};
+  answers_.clear();
+  answer_counts_.clear();
+  add_answer(ctx.self(), is_blank ? Answer::blank_yes : Answer::yes);
   const Settings& settings = replica_.settings;
   const Transport transport = is_poll && settings.poll_timeout ? Transport::stream : Transport::datagram;
   for (const NodeId peer : ctx.peers())
@@ -80,14 +82,18 @@ void Failover::on_asked(Context& ctx, NodeId candidate, const AskPromotion& requ
 std::optional<Promotion> Failover::on_vote(Context& ctx, NodeId voter, const PromotionVote& vote) {
   highest_timeline_ = std::max(highest_timeline_, vote.own_timeline);
   if (!request_ || request_->timeline != vote.timeline || request_->is_poll != vote.is_poll) return std::nullopt;
-  answers_.try_emplace(voter, vote.answer);
+  add_answer(voter, vote.answer);
   return count(ctx, false);
 }
 
 std::optional<Promotion> Failover::on_unreachable(Context& ctx, NodeId server) {
   if (!request_ || !request_->is_poll) return std::nullopt;
-  answers_.try_emplace(server, Answer::no);
+  add_answer(server, Answer::no);
   return count(ctx, false);
+}
+
+void Failover::add_answer(NodeId server, Answer answer) {
+  if (answers_.try_emplace(server, answer).second) ++answer_counts_[answer];
 }
 
 // On a slow network, a late answer counts in the next poll, which asks for the same timeline.
@@ -95,9 +101,7 @@ std::optional<Promotion> Failover::count(Context& ctx, bool is_time_over) {
   if (!request_) return std::nullopt;
   const AskPromotion request = *request_;
   const Settings& settings = replica_.settings;
-  const auto answered = [&](Answer answer) {
-    return static_cast<std::size_t>(std::ranges::count(answers_, answer, &decltype(answers_)::value_type::second));
-  };
+  const auto answered = [&](Answer answer) { return answer_counts_[answer]; };
   // A blank server may have lost commits, so it counts only if all servers agree: no disk then has a longer log.
   const bool has_enough =
       (answers_.at(ctx.self()) == Answer::yes && answered(Answer::yes) >= settings.votes_needed()) ||

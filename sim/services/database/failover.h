@@ -40,6 +40,7 @@ class Failover {
   Answer answer_to(Instant now, const AskPromotion& request) const;
   std::optional<Promotion> ask(Context& ctx, bool is_poll, bool is_switchover, std::int64_t timeline);
   std::optional<Promotion> count(Context& ctx, bool is_time_over);
+  void add_answer(NodeId server, Answer answer);
   void wait(Context& ctx, Duration at_least);
 
   Replica& replica_;
@@ -49,6 +50,7 @@ class Failover {
   bool needs_successor_ = false;
   std::optional<AskPromotion> request_;  // of the round in progress
   std::map<NodeId, Answer> answers_;
+  std::map<Answer, std::size_t> answer_counts_;
   TimerId timer_;
 };
 
