@@ -1,11 +1,13 @@
-"""Takes every node kind to ten times its nodes, keys and duration, and prints how CPU time and memory grow.
+"""Takes every node kind to ten times its nodes, keys and duration, and prints how its cost grows.
 
-Usage: growth.py ORRERY [KIND...]. Each kind is measured in the shipped scenario with the fewest nodes that has it.
+Usage: growth.py ORRERY [KIND...]. Each size is measured in the smallest shipped scenario that can change it.
 """
+import functools
 import os
 import re
 import subprocess
 import sys
+from collections import defaultdict
 from pathlib import Path
 
 import yaml
@@ -13,76 +15,94 @@ import yaml
 SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
 FACTOR = 10
 LEAST_SECONDS = 0.1  # a shorter run is mostly the start of the process, so the measurement begins at a larger size
-SUPERLINEAR = 20
+MOST_SECONDS = 20
+SUPERLINEAR = 2 * FACTOR
 
 
 def subjects():
-    """For each kind: the file, its content and the group of that kind."""
-    found = {}
+    """For each kind: the files that have it, the smallest first, each with its content and the group of that kind."""
+    found = defaultdict(list)
     files = [path for path in sorted(SCENARIOS.glob("*/*.yaml")) if not path.name.endswith(".experiment.yaml")]
     for path in files:
         scenario = yaml.safe_load(path.read_text())
         groups = {name: group for name, group in scenario.get("system", {}).items() if isinstance(group, dict)}
         size = sum(group.get("count", 1) for group in groups.values())
         for name, group in groups.items():
-            if "kind" in group and size < found.get(group["kind"], (float("inf"),))[0]:
-                found[group["kind"]] = size, path, scenario, name
-    return {kind: subject[1:] for kind, subject in sorted(found.items())}
+            if "kind" in group:
+                found[group["kind"]].append((size, path, name, scenario))
+    return {kind: [subject[1:] for subject in sorted(found[kind])] for kind in sorted(found)}
 
 
-def with_more_nodes(scenario, group, times):
-    return [f"system.{group}.count={scenario['system'][group].get('count', 1) * times}"]
+def more_nodes(scenario, group, times):
+    system = scenario["system"]
+    return [f"system.{name}.count={system[name].get('count', 1) * times}"
+            for name in (group, system[group].get("beside")) if name in system]
 
 
-def with_more_keys(scenario, _, times):
+def more_keys(scenario, _, times):
     return [f"system.{name}.keys=" + re.sub(r"items=(\d+)", lambda found: f"items={int(found[1]) * times}", keys)
             for name, group in scenario["system"].items()
             if isinstance(group, dict) and "items=" in (keys := str(group.get("keys")))]
 
 
-def with_more_time(scenario, _, times):
+def more_time(scenario, _, times):
     return ["run_for=" + re.sub(r"^[\d.]+", lambda found: f"{float(found[0]) * times:f}", scenario["run_for"])]
 
 
-def cost(program, path, scenario, changes):
-    """CPU seconds and peak bytes of the first variant; None if it is refused. A run is ended after 20 s."""
-    variant = [f"--variant={first['id']}" for first in scenario.get("variants", [])[:1]]
-    command = ["prlimit", "--cpu=20", program, "run", path, "--quiet", *variant, *(f"--set={one}" for one in changes)]
-    child = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-    _, status, usage = os.wait4(child.pid, 0)
-    child.returncode = os.waitstatus_to_exitcode(status)
+@functools.cache
+def cost(*command):
+    """CPU seconds, peak memory and the number of records, which is None if the run took too long. None if refused."""
+    with subprocess.Popen(["prlimit", f"--cpu={MOST_SECONDS}", *command], text=True, stdout=subprocess.PIPE,
+                          stderr=subprocess.DEVNULL) as child:
+        records = re.search(r"(\d+)\s+records[,)]", child.stdout.read())
+        _, status, usage = os.wait4(child.pid, 0)
+        child.returncode = os.waitstatus_to_exitcode(status)
     seconds = usage.ru_utime + usage.ru_stime
-    return (seconds, usage.ru_maxrss * 1024) if child.returncode in (0, 1, 4) or seconds > 19 else None
+    return (seconds, usage.ru_maxrss, records and int(records[1])) if records or seconds > MOST_SECONDS - 1 else None
 
 
-def growth(program, path, scenario, group, scaled):
+def step_text(before, after):
+    time, memory = after[0] / before[0], after[1] / before[1]
+    if after[2] is None:
+        return f"{time:7.1f} {memory:7.1f} {'?':>8}  stopped after {MOST_SECONDS} s"
+    records = after[2] / before[2]
+    remark = ("" if max(time, memory) <= SUPERLINEAR else
+              "  superlinear: more records" if records > SUPERLINEAR else "  superlinear: more work for each record")
+    return f"{time:7.1f} {memory:7.1f} {records:8.1f}{remark}"
+
+
+def growth(program, scaled, path, group, scenario):
     """The last step of ten times that is accepted, up to the first that begins with a measurable run."""
-    text, before = "-", None
+    variant = [f"--variant={first['id']}" for first in scenario.get("variants", [])[:1]]
+    text = before = None
     for times in (1, FACTOR, FACTOR**2, FACTOR**3):
-        changes = scaled(scenario, group, times)
-        after = cost(program, path, scenario, changes) if changes else None
+        changes = [f"--set={change}" for change in scaled(scenario, group, times)]
+        after = cost(program, "run", path, "--quiet", *variant, *changes) if changes else None
         if after is None:
             break
         if before is not None:
-            time, memory = after[0] / before[0], after[1] / before[1]
-            text = f"x{times}: {time:.1f}, {memory:.1f}" + (" !" if max(time, memory) > SUPERLINEAR else "")
-            if before[0] >= LEAST_SECONDS:
-                break
+            text = f"{str(path.relative_to(SCENARIOS).with_suffix('')):44} {times:5} {step_text(before, after)}"
+        if after[2] is None or (before is not None and before[0] >= LEAST_SECONDS):
+            break
         before = after
     return text
 
 
 def main(program, *kinds):
-    print(f"Growth of CPU time and of memory in the last step of {FACTOR} times; ! marks more than {SUPERLINEAR}, "
-          "and - a size that the scenario cannot change.")
-    row = "{:18} {:44} {:24} {:24} {}".format
-    print(row("kind", "scenario", "nodes", "keys", "duration"))
-    for kind, (path, scenario, group) in subjects().items():
-        if kind in kinds or not kinds:
-            print(row(kind, str(path.relative_to(SCENARIOS).with_suffix("")),
-                      *(growth(program, path, scenario, group, scaled)
-                        for scaled in (with_more_nodes, with_more_keys, with_more_time))), flush=True)
+    known = subjects()
+    if unknown := sorted(set(kinds) - set(known)):
+        print(f"bench growth: unknown kind {unknown[0]!r}; the kinds are: {', '.join(known)}", file=sys.stderr)
+        return 2
+    print(f"Growth of CPU time, memory and records in the last step of {FACTOR} times, up to SCALE times the size.")
+    print(f"{'KIND':16} {'SIZE':9} {'SCENARIO':44} SCALE    TIME  MEMORY  RECORDS")
+    for kind in kinds or known:
+        for size, scaled in (("nodes", more_nodes), ("keys", more_keys), ("duration", more_time)):
+            candidates = [(path, group, scenario) for path, group, scenario in known[kind]
+                          if scaled(scenario, group, 1)]
+            steps = (growth(program, scaled, *subject) for subject in candidates[:3])
+            print(f"{kind:16} {size:9} {next(filter(None, steps), 'cannot be changed')}", flush=True)
+    return 0
 
 
 if __name__ == "__main__":
-    main(*sys.argv[1:])
+    sys.exit(main(*sys.argv[1:]))
