@@ -29,6 +29,10 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_UNITY_BUILD)
   add_compile_options(-Wno-subobject-linkage)  # a file that another includes is no header here
   add_compile_options(--param=ggc-min-heapsize=1000000)  # in kB: collecting garbage earlier costs a tenth of the time
 endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  # By default g++ clears a request or a message with `rep stos`, which takes longer to start than memset to finish.
+  add_compile_options(-mstringop-strategy=libcall)
+endif()
 
 # Every run is a process of its own: what is bound before the fork need not be bound again in each of them.
 add_link_options(-Wl,-z,now)

@@ -2,6 +2,7 @@
 
 # orrery_profile(NAME OPTIMISE FLAG HEADERS HEADER... [LINKS LIBRARY...]): a level of optimisation for release builds,
 # with a precompiled header for it. List no header of sim/services or of a pattern: a change would rebuild everything.
+# g++ takes the optimiser's flags from the precompiled header, so a target cannot add its own.
 function(orrery_profile name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" OPTIMISE "HEADERS;LINKS")
   add_library(orrery_${name}_flags INTERFACE)
@@ -55,7 +56,3 @@ function(orrery_library name)
     orrery_compile(orrery_${name} hot)
   endif()
 endfunction()
-
-# For the path of each message. Merging small stores into wide copies makes each copy wait for the stores.
-add_library(orrery_scalar_flags INTERFACE)
-target_compile_options(orrery_scalar_flags INTERFACE -fno-tree-slp-vectorize)

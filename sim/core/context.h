@@ -118,7 +118,7 @@ class Context {
   // Records a domain event.
   virtual void record(Name event, NodeId peer, std::int64_t a = 0, std::int64_t b = 0, std::int64_t c = 0) = 0;
 
-  virtual void report_load(LoadSample /*sample*/) {}
+  virtual void report_load(const LoadSample& /*sample*/) {}
 
   // nullptr if nobody accounts for the writes of this run.
   virtual Journal* journal() const { return nullptr; }

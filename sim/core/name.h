@@ -23,14 +23,17 @@ constexpr NameId name_id(std::string_view text) { return text.empty() ? kNoName 
 class Name {
  public:
   constexpr Name() = default;
-  constexpr Name(const char* text) : text_(text), id_(name_id(text_)) {}
-  constexpr explicit Name(std::string_view text) : text_(text), id_(name_id(text)) {}
-  constexpr std::string_view text() const { return text_; }
+  constexpr Name(const char* text) : Name(std::string_view(text)) {}
+  constexpr explicit Name(std::string_view text)
+      : text_(text.data()), length_(static_cast<std::uint32_t>(text.size())), id_(name_id(text)) {}
+  constexpr std::string_view text() const { return {text_, length_}; }
   constexpr NameId id() const { return id_; }
   friend constexpr bool operator==(Name a, Name b) { return a.id_ == b.id_; }
 
  private:
-  std::string_view text_;
+  // 16 bytes, so that a Name is passed in registers.
+  const char* text_ = nullptr;
+  std::uint32_t length_ = 0;
   NameId id_ = kNoName;
 };
 

@@ -47,6 +47,11 @@ constexpr bool is_traffic(RecordKind kind) {
          kind == RecordKind::synced || kind == RecordKind::worked;
 }
 
+constexpr bool ends_operation(RecordKind kind) {
+  return kind == RecordKind::ok || kind == RecordKind::failed || kind == RecordKind::info;
+}
+constexpr bool is_of_operation(RecordKind kind) { return kind == RecordKind::invoked || ends_operation(kind); }
+
 // How the values of a `state` Record are to be read.
 enum class ValueType : std::int64_t { integer = 0, name = 1, node = 2, duration = 3, instant = 4, boolean = 5 };
 
@@ -63,6 +68,12 @@ struct Record {
 static_assert(sizeof(Record) == 64 && std::is_trivially_copyable_v<Record>);
 static_assert(std::has_unique_object_representations_v<Record>, "a Record is hashed byte by byte: no padding");
 static_assert(std::endian::native == std::endian::little, "fingerprints are defined over little-endian Records");
+
+// Identifies the operation, in a client's Record that has its number in `a`.
+constexpr std::uint64_t operation_key(const Record& record) {
+  constexpr int kNodeBits = 20;
+  return static_cast<std::uint64_t>(record.a) << kNodeBits | index(record.node);
+}
 
 // Why a message never arrived (Record::c of `dropped`).
 namespace drop_reason {

@@ -37,6 +37,7 @@ struct RunInfo {
   const RecentRecords* recent = nullptr;  // of a running run: where causes are looked up
   Instant end;                            // when the run will end
   std::function<void()> stop;             // ends a running run after the event at hand
+  std::function<void()> flush;            // passes the pending Records to the sinks; not for use in on_batch
 };
 
 // What a handler did to a timer of its node. Timers are no Records: most are set anew before they fire.

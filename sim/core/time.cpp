@@ -9,9 +9,12 @@ namespace orrery {
 namespace {
 
 // A number of steps, of which `decimals` digits stand behind the point.
-std::string decimal_text(std::int64_t steps, std::int64_t steps_a_unit, int decimals) {
-  if (decimals == 0) return fmt::format("{}", steps);
-  return fmt::format("{}.{:0{}}", steps / steps_a_unit, steps % steps_a_unit, decimals);
+std::string decimal_text(std::int64_t steps, int decimals) {
+  std::string text = std::to_string(std::abs(steps));
+  const auto fraction = static_cast<std::size_t>(decimals);
+  if (text.size() <= fraction) text.insert(0, fraction + 1 - text.size(), '0');
+  if (fraction > 0) text.insert(text.size() - fraction, 1, '.');
+  return steps < 0 ? '-' + text : text;
 }
 
 }  // namespace
@@ -32,7 +35,7 @@ std::string to_text(Duration duration) {
     for (int decimals = 2; decimals >= 0; --decimals, steps_a_unit /= 10) {
       const Duration step = unit.length / steps_a_unit;
       const std::int64_t steps = nearest_count(size, step);
-      if (steps < 1000) return fmt::format("{}{} {}", sign, decimal_text(steps, steps_a_unit, decimals), unit.symbol);
+      if (steps < 1000) return sign + decimal_text(steps, decimals) + ' ' + unit.symbol;
     }
   }
   return fmt::format("{}{} s", sign, nearest_count(size, Duration::seconds(1)));
@@ -43,7 +46,7 @@ std::string to_text(Instant instant, Duration step) {
   std::int64_t steps_a_second = 1;
   for (; Duration::seconds(1) / steps_a_second > step; steps_a_second *= 10) ++decimals;
   const std::int64_t steps = nearest_count(instant.since_start(), step);
-  return fmt::format("{} s", decimal_text(steps, steps_a_second, decimals));
+  return fmt::format("{} s", decimal_text(steps, decimals));
 }
 
 }  // namespace orrery

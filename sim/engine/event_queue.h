@@ -62,7 +62,9 @@ class EventHeap {
   }
 
   void settle() {
-    if (!hole_) return;
+    if (hole_) fill_hole();
+  }
+  [[gnu::noinline]] void fill_hole() {
     hole_ = false;
     const Event last = heap_.back();
     heap_.pop_back();
@@ -70,7 +72,7 @@ class EventHeap {
   }
 
   // Puts `event` into the hole at the root.
-  void sink(const Event event) {
+  [[gnu::always_inline]] void sink(const Event event) {
     const std::size_t size = heap_.size();
     Event* const heap = heap_.data();
     std::size_t hole = 0;

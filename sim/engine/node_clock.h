@@ -16,7 +16,7 @@ class NodeClock {
   // The node's monotonic time at a true instant not before the last change of drift.
   Instant local(Instant truth) const {
     if (drift_ == 0) return base_local_ + (truth - base_truth_);
-    return base_local_ + scaled((truth - base_truth_).nanoseconds(), kBillion + drift_, kBillion, false);
+    return drifted(truth);
   }
   // The first true instant at which the monotonic clock shows at least `local`; Instant::max() for never.
   Instant truth(Instant local) const {
@@ -41,6 +41,9 @@ class NodeClock {
  private:
   static constexpr std::int64_t kLongest = std::int64_t{1} << 62;
 
+  [[gnu::noinline]] Instant drifted(Instant truth) const {
+    return base_local_ + scaled((truth - base_truth_).nanoseconds(), kBillion + drift_, kBillion, false);
+  }
   // value * numerator / denominator, rounded towards minus or plus infinity, and within kLongest of zero.
   [[gnu::noinline]] static Duration scaled(std::int64_t value, std::int64_t numerator, std::int64_t denominator, bool up) {
     __extension__ using Wide = __int128;

@@ -14,6 +14,7 @@ void RecordLog::start(const RunInfo& info) {
 }
 
 void RecordLog::flush() {
+  if (flushed_ == count_ && timers_.empty() && prints_.empty() && loads_.empty()) return;
   const RecordBatch all{recent_.from(RecordId{flushed_ + 1}, count_ - flushed_), descriptions_, timers_, prints_,
                         loads_};
   for (const RecordId id : apart_ids_) apart_from_traffic_.push_back(*recent_.find(id));
@@ -34,7 +35,7 @@ void RecordLog::flush() {
 }
 
 void RecordLog::finish(Instant end) {
-  if (flushed_ < count_ || !prints_.empty() || !loads_.empty()) flush();
+  flush();
   for (Sink* sink : sinks_) sink->on_finish(end);
   sinks_.clear();
   tap_ = nullptr;

@@ -22,8 +22,8 @@ class RecordLog {
   void set_witness(Witness& witness) { witness_ = &witness; }
   void start(const RunInfo& info);
   // Numbers the Record and writes it where it stays: the path of every event leads through here.
-  RecordId add(Instant time, RecordId cause, RecordKind kind, NodeId node, NameId name, NodeId peer, std::int64_t a,
-               std::int64_t b, std::int64_t c) {
+  [[gnu::always_inline]] RecordId add(Instant time, RecordId cause, RecordKind kind, NodeId node, NameId name,
+                                      NodeId peer, std::int64_t a, std::int64_t b, std::int64_t c) {
     const RecordId id{++count_};
     Record& record = recent_.place(id);
     record = {time, id, cause, kind, node, name, peer, a, b, c};
@@ -49,18 +49,15 @@ class RecordLog {
   void change_timer(const TimerChange& change) { timers_.push_back(change); }
   void print(Print line) { prints_.push_back(std::move(line)); }
   bool is_following_loads() const { return following_loads_; }
-  void add_load(LoadSample sample, NodeId node, Instant time) {
+  void add_load(const LoadSample& sample, NodeId node, Instant time) {
     if (!following_loads_) return;
-    sample.node = node;
-    sample.time = time;
-    loads_.push_back(sample);
+    loads_.emplace_back() = {sample.kind, sample.a, sample.b, sample.c, node, time};
   }
+  void flush();
   // Later Records reach nobody.
   void finish(Instant end);
 
  private:
-  void flush();
-
   std::vector<Sink*> sinks_;
   std::function<void(const Record&)> tap_;
   Witness* witness_ = nullptr;

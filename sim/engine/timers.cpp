@@ -1,18 +1,20 @@
 #include "engine/timers.h"
 
+#include <utility>
+
 namespace orrery {
+
+void Timers::add_slot() {
+  free_ = static_cast<std::uint32_t>(slots_.size());
+  slots_.emplace_back();
+}
 
 TimerId Timers::set(NodeId node, std::uint32_t& list, NameId what, Instant local_deadline, const NodeClock& clock,
                     RecordId cause) {
-  std::uint32_t index;
-  if (free_.empty()) {
-    index = static_cast<std::uint32_t>(slots_.size());
-    slots_.emplace_back();
-  } else {
-    index = free_.back();
-    free_.pop_back();
-  }
+  if (free_ == kNone) add_slot();
+  const std::uint32_t index = free_;
   Slot& slot = slots_[index];
+  free_ = slot.next;
   slot.node = node;
   slot.previous = kNone;
   slot.next = list;
@@ -61,7 +63,7 @@ void Timers::release(std::uint32_t index, std::uint32_t& list) {
   slot.node = kNoNode;
   ++slot.generation;
   slot.version = (slot.version + 1) & kVersionMask;
-  free_.push_back(index);
+  slot.next = std::exchange(free_, index);
 }
 
 TimerChange Timers::as_set(TimerId timer, RecordId event) const {

@@ -87,6 +87,7 @@ class Timers {
     std::uint32_t version = 0;  // of the live event
     std::uint32_t previous = kNone, next = kNone;
   };
+  [[gnu::noinline]] void add_slot();
   Due due(std::uint32_t index) const;
   // The live event can wait if it comes no later than the deadline; otherwise a new one takes its place.
   void aim(std::uint32_t index, Instant deadline) {
@@ -101,7 +102,7 @@ class Timers {
 
   Fabric& fabric_;
   std::vector<Slot> slots_;
-  std::vector<std::uint32_t> free_;
+  std::uint32_t free_ = kNone;  // the first free slot; they are linked by `next`
   std::uint64_t set_count_ = 0;
   std::size_t stale_events_ = 0;  // an estimate
 };

@@ -67,6 +67,7 @@ WorldImpl::WorldImpl(WorldConfig config, std::unique_ptr<Platform> platform, std
         info.faults = config.faults;
         info.end = Instant::start() + config.run_for;
         info.stop = [this] { stop(); };
+        info.flush = [this] { log_.flush(); };
         for (const NodeConfig& node : config.nodes) info.nodes.push_back({node.name, node.group, node.kind, node.host});
         return info;
       }()),
@@ -298,10 +299,8 @@ void WorldImpl::on_activity_done(ActivityId activity, bool done) {
   cause_ = kNoCause;
 }
 
-WorldImpl::Extras& WorldImpl::extras(NodeId node) {
-  auto& extras = nodes_[index(node)].extras;
-  if (extras == nullptr) extras = std::make_unique<Extras>();
-  return *extras;
+WorldImpl::Extras& WorldImpl::add_extras(NodeId node) {
+  return *(nodes_[index(node)].extras = std::make_unique<Extras>());
 }
 
 const NodeClock& WorldImpl::clock(NodeId node) const {

@@ -4,7 +4,7 @@
 
 namespace orrery {
 
-Instant WorldContext::deadline(Duration after) const {
+inline Instant WorldContext::deadline(Duration after) const {
   ORRERY_CHECK(after >= Duration(), "a timer to be set to a time that is not past");
   return clock() + after;
 }
@@ -53,6 +53,10 @@ RandomStream& WorldContext::random(Name purpose) {
   if (slot().extras != nullptr)
     for (auto& [known, stream] : slot().extras->streams)
       if (known == purpose.id()) return *stream;
+  return add_stream(purpose);
+}
+
+RandomStream& WorldContext::add_stream(Name purpose) {
   auto stream = std::make_unique<RandomStream>(world_.seed(), world_.node_name(self_), purpose.text());
   return *world_.extras(self_).streams.emplace_back(purpose.id(), std::move(stream)).second;
 }
@@ -83,24 +87,25 @@ double WorldContext::service_slowness() const { return slot().extras == nullptr 
 double WorldContext::outage() const { return slot().extras == nullptr ? 0 : slot().extras->outage; }
 
 void WorldContext::expose(const Field& field, std::int64_t value) {
+  if (slot().extras != nullptr)
+    for (const auto& known : slot().extras->exposed)
+      if (known.field == field.name.id() && known.value == value && known.type == field.type) return;
+  change_field(field, value);
+}
+
+void WorldContext::change_field(const Field& field, std::int64_t value) {
   auto& exposed = world_.extras(self_).exposed;
-  const auto show = [&](std::int64_t old) {
-    world_.emit(RecordKind::state, self_, field.name, kNoNode, value, old, static_cast<std::int64_t>(field.type));
-  };
-  for (auto& known : exposed) {
-    if (known.field != field.name.id()) continue;
-    // A program may change the type of a field. The old value then has no meaning in the new type.
-    const bool keeps_type = std::exchange(known.type, field.type) == field.type;
-    const std::int64_t old = std::exchange(known.value, value);
-    if (old != value || !keeps_type) show(keeps_type ? old : 0);
-    return;
-  }
-  exposed.push_back({field.name.id(), value, field.type});
-  show(0);
+  auto known = std::ranges::find(exposed, field.name.id(), &WorldImpl::Extras::Exposed::field);
+  if (known == exposed.end()) known = exposed.insert(known, {world_.names_.intern(field.name), 0, field.type});
+  // A program may change the type of a field. The old value then has no meaning in the new type.
+  const std::int64_t old = known->type == field.type ? known->value : 0;
+  *known = {known->field, value, field.type};
+  world_.emit_caused(world_.cause_, RecordKind::state, self_, known->field, kNoNode, value, old,
+                     static_cast<std::int64_t>(field.type));
 }
 
 void WorldContext::record(Name event, NodeId peer, std::int64_t a, std::int64_t b, std::int64_t c) {
-  world_.emit(RecordKind::event, self_, event, peer, a, b, c);
+  world_.emit_caused(world_.cause_, RecordKind::event, self_, world_.names_.intern(event), peer, a, b, c);
 }
 
 std::int64_t WorldContext::invoke(Name operation, std::int64_t key, std::int64_t value) {
@@ -109,7 +114,8 @@ std::int64_t WorldContext::invoke(Name operation, std::int64_t key, std::int64_t
 
 std::int64_t WorldContext::invoke_on(NodeId target, Name operation, std::int64_t key, std::int64_t value) {
   const std::int64_t number = ++world_.operation_count_;
-  world_.emit(RecordKind::invoked, self_, operation, target, number, key, value);
+  world_.emit_caused(world_.cause_, RecordKind::invoked, self_, world_.names_.intern(operation), target, number, key,
+                     value);
   return number;
 }
 
@@ -117,7 +123,7 @@ void WorldContext::complete(std::int64_t number, Outcome outcome, std::int64_t v
   const RecordKind kind = outcome == Outcome::ok       ? RecordKind::ok
                           : outcome == Outcome::failed ? RecordKind::failed
                                                        : RecordKind::info;
-  world_.emit(kind, self_, Name(), kNoNode, number, version, value);
+  world_.emit_caused(world_.cause_, kind, self_, kNoName, kNoNode, number, version, value);
 }
 
 void WorldContext::send_payload(NodeId to, Payload payload, Bytes size, Transport transport) {

@@ -40,7 +40,7 @@ class WorldContext final : public Context {
   using Context::expose;
   void expose(const Field& field, std::int64_t value) override;
   void record(Name event, NodeId peer, std::int64_t a, std::int64_t b, std::int64_t c) override;
-  void report_load(LoadSample sample) override {
+  void report_load(const LoadSample& sample) override {
     if (world_.log_.is_following_loads()) world_.report_load(self_, sample);
   }
   std::uint64_t seed() const override { return world_.seed(); }
@@ -58,6 +58,9 @@ class WorldContext final : public Context {
   WorldImpl::NodeSlot& slot() const { return *slot_; }
   const NodeClock& node_clock() const { return slot_->extras == nullptr ? true_clock_ : slot_->extras->clock; }
   Instant deadline(Duration after) const;
+  // Not inlined, so that the usual path of their callers needs no stack frame.
+  [[gnu::noinline]] RandomStream& add_stream(Name purpose);
+  [[gnu::noinline]] void change_field(const Field& field, std::int64_t value);
 
   WorldImpl& world_;
   NodeId self_ = kNoNode;

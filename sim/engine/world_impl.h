@@ -31,7 +31,9 @@ class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformList
   ~WorldImpl() override;
 
   void add_sink(Sink& sink) override { log_.add_sink(sink); }
-  void report_load(NodeId node, const LoadSample& sample) override { log_.add_load(sample, node, now()); }
+  [[gnu::noinline]] void report_load(NodeId node, const LoadSample& sample) override {
+    log_.add_load(sample, node, now());
+  }
   void set_tap(std::function<void(const Record&)> tap) override { log_.set_tap(std::move(tap)); }
   void set_witness(Witness& witness) override;
   bool audit(NodeId node, Audit& audit) override;
@@ -177,8 +179,8 @@ class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformList
 
   RecordId emit(RecordKind kind, NodeId node, Name name = {}, NodeId peer = kNoNode, std::int64_t a = 0,
                 std::int64_t b = 0, std::int64_t c = 0);
-  RecordId emit_caused(RecordId cause, RecordKind kind, NodeId node, NameId name, NodeId peer, std::int64_t a,
-                       std::int64_t b, std::int64_t c) {
+  [[gnu::always_inline]] RecordId emit_caused(RecordId cause, RecordKind kind, NodeId node, NameId name, NodeId peer,
+                                              std::int64_t a, std::int64_t b, std::int64_t c) {
     return log_.add(now(), cause, kind, node, name, peer, a, b, c);
   }
   void start_node(NodeId node, bool again);
@@ -205,7 +207,11 @@ class WorldImpl final : public World, FabricHandler, NetworkClient, PlatformList
   void on_disk_event(const Event& event);
   std::string check_routes() const;
 
-  Extras& extras(NodeId node);
+  Extras& extras(NodeId node) {
+    Extras* const known = nodes_[index(node)].extras.get();
+    return known != nullptr ? *known : add_extras(node);
+  }
+  Extras& add_extras(NodeId node);
   const NodeClock& clock(NodeId node) const;
   Disk& disk(NodeId node);
 

@@ -16,7 +16,6 @@ class Gauge {
   // `when` never goes back. Of several values at one instant only the last has held.
   void set(Instant when, std::int64_t value) {
     advance(when);
-    if (value != 0) stretch_at_zero_ = Duration();
     value_ = value;
   }
   // Counts the time up to `when`: the figures below are of the time counted.
@@ -28,17 +27,13 @@ class Gauge {
     counted_ += held;
     weighted_sum_ += static_cast<Sum>(value_) * held.nanoseconds();
     maximum_ = counted_ == held ? value_ : std::max(maximum_, value_);
-    if (value_ != 0) return;
-    at_zero_ += held;
-    stretch_at_zero_ += held;
-    longest_at_zero_ = std::max(longest_at_zero_, stretch_at_zero_);
+    if (value_ == 0) at_zero_ += held;
   }
 
   std::int64_t value() const { return value_; }
   // The greatest value that held for any time.
   std::int64_t maximum() const { return maximum_; }
   Duration time_at_zero() const { return at_zero_; }
-  Duration longest_at_zero() const { return longest_at_zero_; }
   // Weighted by time; 0 where no time has been counted.
   double mean() const {
     return counted_ == Duration() ? 0
@@ -53,8 +48,6 @@ class Gauge {
   Instant since_;
   Duration counted_;
   Duration at_zero_;
-  Duration stretch_at_zero_;
-  Duration longest_at_zero_;
   std::int64_t maximum_ = 0;
   Sum weighted_sum_ = 0;
 };

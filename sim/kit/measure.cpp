@@ -46,4 +46,9 @@ std::optional<double> statistic_of(const Histogram& histogram, std::string_view 
   return static_cast<double>(histogram.quantile(named->quantile));
 }
 
+std::optional<double> quotient_of(double part, double whole) {
+  if (whole == 0) return std::nullopt;
+  return part / whole;
+}
+
 }  // namespace orrery

@@ -13,7 +13,7 @@
 #include "core/sink.h"
 #include "kit/histogram.h"
 #include "kit/metric.h"
-#include "kit/window.h"
+#include "kit/windowed.h"
 
 namespace orrery {
 
@@ -24,8 +24,6 @@ class NodeSet {
  public:
   // `members` are NodeIds below `node_count`.
   NodeSet(std::size_t node_count, std::span<const NodeId> members);
-  // True where it holds every node there is.
-  bool is_all() const { return is_all_; }
   bool contains(NodeId node) const { return index(node) < count_ && (is_all_ || member_[index(node)]); }
 
  private:
@@ -42,6 +40,7 @@ struct FaultVictims {
 // As the Record's description says (WorldControl::record_fault).
 FaultVictims victims_of(const Description& whom, std::span<const RunInfo::NodeInfo> nodes);
 
+// A measure keeps every total in a type of windowed.h, so that its window can slide.
 class Measure {
  public:
   Measure(NodeSet nodes, Window window) : nodes_(std::move(nodes)), window_(window) {}
@@ -49,24 +48,31 @@ class Measure {
   Measure(const Measure&) = delete;
   Measure& operator=(const Measure&) = delete;
 
-  // The kinds of Records that it reads; on_record is called for no other.
-  virtual std::span<const RecordKind> kinds() const = 0;
+  // Whether on_record gets the Records of this kind and name. The answer must not change after on_start.
+  virtual bool reads(RecordKind kind, NameId name) const = 0;
+  // Must be true if it reads any kind that is_traffic().
+  virtual bool reads_traffic() const { return false; }
+  // True if it reads the Records of every node, not only those of nodes().
+  virtual bool reads_all_nodes() const { return false; }
   virtual void on_record(const Record& record) = 0;
   // True where it is to be told of all faults too, whomever they hit.
   virtual bool reads_faults() const { return false; }
   virtual void on_fault(const Record& /*record*/, const FaultVictims& /*victims*/) {}
-  // True where it is to have every `invoked` too, of whatever node.
-  virtual bool reads_invocations() const { return false; }
-  // True where it is to have all Records of the run, in rows, instead of its kinds' one by one.
-  virtual bool reads_rows() const { return false; }
-  virtual void on_records(std::span<const Record> /*records*/) {}
   // True if it reads the samples of its nodes' load.
   virtual bool reads_loads() const { return false; }
   virtual void on_load(const LoadSample& /*sample*/) {}
   // Before on_start, where the run's scenario is known. The graph outlives the measure.
   virtual void on_system(const SystemGraph& /*system*/) {}
   virtual void on_start(const RunInfo& /*info*/) {}
-  virtual void on_finish(Instant /*end*/) {}
+  // Brings the figures up to `time`. More Records may follow.
+  void finish(Instant time) {
+    end_ = time;
+    on_finish();
+  }
+  void slide_to(Instant begin) {
+    ORRERY_CHECK(window_.is_sliding && begin >= window_.begin, "a sliding window that moves forward");
+    window_.begin = begin;
+  }
   // A metric of the family in its base unit (ns, bytes, 1, 1/s; a share for percent); nothing where nothing was
   // measured that would give a figure. `statistic` is empty for a metric that is one figure.
   virtual std::optional<double> figure(std::string_view metric, std::string_view statistic) const = 0;
@@ -78,11 +84,13 @@ class Measure {
   const Window& window() const { return window_; }
 
  protected:
-  bool counts(const Record& record) const { return window_.contains(record.time) && nodes_.contains(record.node); }
+  virtual void on_finish() {}
+  Instant end() const { return end_; }  // of the latest finish()
 
  private:
   NodeSet nodes_;
   Window window_;
+  Instant end_;
 };
 
 // For MetricFamily::make.
@@ -96,5 +104,7 @@ std::unique_ptr<Measure> make_measure(NodeSet nodes, Window window, std::span<co
 
 // One of kMetricStatistics; nothing where the histogram is empty.
 std::optional<double> statistic_of(const Histogram& histogram, std::string_view statistic);
+// part / whole; nothing where there is no whole.
+std::optional<double> quotient_of(double part, double whole);
 
 }  // namespace orrery

@@ -16,13 +16,15 @@ class EventMeasure : public Measure {
   // `metrics` outlives the measure.
   EventMeasure(NodeSet nodes, Window window, std::span<const Metric> metrics);
 
-  std::span<const RecordKind> kinds() const final;
+  bool reads(RecordKind kind, NameId name) const final;
   void on_record(const Record& record) final;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
 
  protected:
-  // Every event of the nodes, those outside the window too, where `is_counted` is false.
-  virtual void on_event(const Record& /*event*/, bool /*is_counted*/) {}
+  // Whether on_event needs the events of this name. It also gets those that the metrics count or sample.
+  virtual bool reads_event(NameId /*name*/) const { return false; }
+  // Also called outside the window.
+  virtual void on_event(const Record& /*event*/) {}
 
  private:
   struct Row {
@@ -32,11 +34,8 @@ class EventMeasure : public Measure {
   };
   std::span<const Metric> metrics_;
   std::vector<Row> rows_;
-  std::vector<std::int64_t> counts_;  // by metric, as are the samples
-  std::vector<Histogram> samples_;
+  std::vector<Count> counts_;  // by metric, as are the samples
+  std::vector<Samples> samples_;
 };
-
-// part / whole; nothing where there is no whole.
-std::optional<double> quotient_of(double part, double whole);
 
 }  // namespace orrery

@@ -9,19 +9,14 @@ class TrafficMeasure final : public Measure {
  public:
   using Measure::Measure;
 
-  std::span<const RecordKind> kinds() const override;
-  void on_record(const Record& record) override { on_records({&record, 1}); }
-  // The same for Records in a row; those of other kinds are passed over.
-  bool reads_rows() const override { return true; }
-  void on_records(std::span<const Record> records) override;
+  bool reads(RecordKind kind, NameId) const override { return is_traffic(kind); }
+  bool reads_traffic() const override { return true; }
+  void on_record(const Record& record) override;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
 
  private:
-  std::int64_t delivered_ = 0;
-  std::int64_t dropped_ = 0;
-  std::uint64_t bytes_ = 0;
-  std::int64_t timers_ = 0;
-  Histogram delay_;
+  Count dropped_{window()}, bytes_{window()}, timers_{window()};
+  Samples delay_{window()};
 };
 
 extern const MetricFamily traffic_metrics;  // of every node

@@ -17,14 +17,14 @@ class MetricGuards {
  public:
   enum class State : std::uint8_t { held, no_data, breached };
   virtual ~MetricGuards() = default;
-  // The state of each guard over the last `window` of the run.
-  virtual std::vector<State> check(Duration window) const = 0;
+  // The state of each guard over the last `window` of the run, which is the same in every call.
+  virtual std::vector<State> check(Duration window) = 0;
 };
 
 class MetricGuardUser {
  public:
   // Called before the node starts, if its group has guards. They outlive the node.
-  virtual void use_guards(const MetricGuards& guards) = 0;
+  virtual void use_guards(MetricGuards& guards) = 0;
 
  protected:
   ~MetricGuardUser() = default;

@@ -17,14 +17,19 @@ class PatternNarrator {
     std::string text;  // follows the node's name
   };
 
+  explicit PatternNarrator(RecordKind kind) : kind_(kind) {}
   virtual ~PatternNarrator() = default;
 
-  // Called before `next` is narrated. Returns the sentence that the earlier Records complete, if any.
+  RecordKind kind() const { return kind_; }  // of the Records that it follows
+  // Called before `next` is narrated, while a sentence is pending. Returns it if it is complete.
   virtual std::optional<Told> settle(const Record& next) = 0;
   // The same at the end of the run.
   virtual std::optional<Told> settle() = 0;
-  // Called after `record` is narrated. `recent` holds it and its predecessors.
-  virtual void follow(const Record& record, const RecentRecords& recent) = 0;
+  // Called after `record` is narrated. `recent` holds it and its predecessors. True if it begins a sentence.
+  virtual bool follow(const Record& record, const RecentRecords& recent) = 0;
+
+ private:
+  RecordKind kind_;
 };
 
 }  // namespace orrery

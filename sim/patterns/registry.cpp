@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/check.h"
+#include "core/flat_table.h"
 #include "core/life_cycle.h"
 #include "faults/fault_effects.h"
 #include "kit/measure_traffic.h"
@@ -82,15 +83,17 @@ const FaultVerb* find_fault_verb(std::string_view name) {
 }
 
 const DomainEvent* find_event(NameId event) {
-  static const std::unordered_map<NameId, const DomainEvent*> events = [] {
-    std::unordered_map<NameId, const DomainEvent*> all;
-    for (const DomainEvent& one : life_cycle::kEvents) all.emplace(one.id(), &one);
-    for (const NodeKind& kind : node_kinds())
-      for (const DomainEvent& one : kind.events) all.emplace(one.id(), &one);
+  static const FlatTable<const DomainEvent*> events = [] {
+    FlatTable<const DomainEvent*> all;
+    const auto add = [&](const DomainEvent& one) {
+      if (const auto id = static_cast<std::uint64_t>(one.id()); !all.contains(id)) all.set(id, &one);
+    };
+    std::ranges::for_each(life_cycle::kEvents, add);
+    for (const NodeKind& kind : node_kinds()) std::ranges::for_each(kind.events, add);
     return all;
   }();
-  const auto found = events.find(event);
-  return found == events.end() ? nullptr : found->second;
+  const auto* found = events.find(static_cast<std::uint64_t>(event));
+  return found == nullptr ? nullptr : *found;
 }
 
 const MessageType* find_message(NameId message) {

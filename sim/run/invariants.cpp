@@ -62,6 +62,7 @@ void Invariants::on_start(const RunInfo& info) {
 }
 
 void Invariants::on_batch(const RecordBatch& batch) {
+  if (bundles_.empty()) return;
   const auto give = [this](std::uint32_t position, const Record& record) {
     Bundle& bundle = bundles_[position];
     if (is_traffic(record.kind) && !bundle.reads_traffic) return;

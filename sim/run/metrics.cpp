@@ -16,23 +16,6 @@ namespace orrery {
 
 namespace {
 
-constexpr std::size_t kNoSlot = 99;
-
-// A small number for each other kind that some measure reads; the order says nothing.
-std::size_t slot_of(RecordKind kind) {
-  switch (kind) {
-    case RecordKind::state: return 0;
-    case RecordKind::event: return 1;
-    case RecordKind::crashed: return 2;
-    case RecordKind::invoked: return 3;
-    case RecordKind::ok: return 4;
-    case RecordKind::failed: return 5;
-    case RecordKind::info: return 6;
-    case RecordKind::delivered: return 7;
-    default: return kNoSlot;
-  }
-}
-
 std::string bytes_text(double bytes) {
   struct Unit {
     double bytes;
@@ -49,6 +32,7 @@ std::string bytes_text(double bytes) {
 Metrics::Metrics(std::size_t node_count, const std::vector<MetricQuery>& queries) {
   for (const MetricQuery& query : queries)
     questions_.push_back({query.metric->name, query.statistic, &measure_for(query, node_count)});
+  group_readers(node_count);
 }
 
 Measure& Metrics::measure_for(const MetricQuery& query, std::size_t node_count) {
@@ -60,27 +44,41 @@ Measure& Metrics::measure_for(const MetricQuery& query, std::size_t node_count) 
                                  : std::make_unique<EventMeasure>(std::move(nodes), query.window, family.metrics);
   Measure& measure = *known;
   if (query.system != nullptr) measure.on_system(*query.system);
-  if (measure.reads_rows()) {
-    row_readers_.push_back(&measure);
-    return measure;
-  }
+  reads_traffic_ = reads_traffic_ || measure.reads_traffic();
+  if (measure.reads_all_nodes()) readers_of_all_nodes_.push_back(&measure);
   if (measure.reads_loads()) {
     load_readers_.resize(node_count);
     for (const NodeId node : query.nodes) load_readers_[index(node)].push_back(&measure);
   }
   if (measure.reads_faults()) fault_readers_.push_back(&measure);
-  if (measure.reads_invocations()) invocation_readers_.push_back(&measure);
-  for (const RecordKind kind : measure.kinds()) {
-    ORRERY_CHECK(slot_of(kind) < kSlots, "a slot for every kind that a measure reads");
-    auto& by_node = readers_[slot_of(kind)];
-    by_node.resize(node_count);
-    for (const NodeId node : query.nodes) by_node[index(node)].push_back(&measure);
-  }
   return measure;
 }
 
-bool Metrics::reads_traffic() const {
-  return !row_readers_.empty() || !readers_[slot_of(RecordKind::delivered)].empty();
+void Metrics::group_readers(std::size_t node_count) {
+  std::vector<std::vector<Measure*>> by_node(node_count + 1);
+  for (const auto& [subject, measure] : measures_)
+    if (!measure->reads_all_nodes())
+      for (const NodeId node : std::get<std::vector<NodeId>>(subject)) by_node[index(node)].push_back(measure.get());
+  for (std::vector<Measure*>& measures : by_node) {
+    if (readers_.empty() || readers_.back().all != measures) readers_.push_back({std::move(measures)});
+    readers_by_node_.push_back(readers_.size() - 1);
+  }
+}
+
+const std::vector<Measure*>& Metrics::add_readers(Readers& readers, std::uint64_t key, const Record& record) {
+  std::vector<Measure*> found;
+  for (const auto* measures : {&readers.all, &readers_of_all_nodes_})
+    for (Measure* measure : *measures)
+      if (measure->reads(record.kind, record.name)) found.push_back(measure);
+  readers.by_kind_and_name.set(key, std::move(found));
+  return *readers.by_kind_and_name.find(key);
+}
+
+inline const std::vector<Measure*>& Metrics::readers_of(const Record& record) {
+  Readers& readers = readers_[readers_by_node_[std::min<std::size_t>(index(record.node), readers_by_node_.size() - 1)]];
+  const std::uint64_t key = static_cast<std::uint64_t>(record.kind) << 32 | static_cast<std::uint64_t>(record.name);
+  const auto* known = readers.by_kind_and_name.find(key);
+  return known != nullptr ? *known : add_readers(readers, key, record);
 }
 
 void Metrics::on_start(const RunInfo& info) {
@@ -99,20 +97,19 @@ void Metrics::tell_of_fault(const Record& record, const RecordBatch& batch) {
 void Metrics::on_batch(const RecordBatch& batch) {
   for (const LoadSample& sample : wants_loads() ? batch.loads : std::span<const LoadSample>())
     for (Measure* measure : load_readers_[index(sample.node)]) measure->on_load(sample);
-  for (Measure* measure : row_readers_) measure->on_records(batch.records);
   for (const Record& record : batch.records) {
     const bool is_of_fault = record.kind == RecordKind::fault_began || record.kind == RecordKind::fault_ended;
     if (is_of_fault && !fault_readers_.empty()) tell_of_fault(record, batch);
-    if (record.kind == RecordKind::invoked)
-      for (Measure* measure : invocation_readers_) measure->on_record(record);
-    const std::size_t slot = slot_of(record.kind);
-    if (slot == kNoSlot || index(record.node) >= readers_[slot].size()) continue;
-    for (Measure* measure : readers_[slot][index(record.node)]) measure->on_record(record);
+    for (Measure* measure : readers_of(record)) measure->on_record(record);
   }
 }
 
 void Metrics::on_finish(Instant end) {
-  for (const auto& [subject, measure] : measures_) measure->on_finish(end);
+  for (const auto& [subject, measure] : measures_) measure->finish(end);
+}
+
+void Metrics::slide_to(Instant begin) {
+  for (const auto& [subject, measure] : measures_) measure->slide_to(begin);
 }
 
 void Metrics::read(const DataReport& data) {

@@ -1,7 +1,6 @@
 // The metrics of a run: a sink that answers the questions it was made with.
 #pragma once
 
-#include <array>
 #include <map>
 #include <memory>
 #include <optional>
@@ -9,6 +8,7 @@
 #include <tuple>
 #include <vector>
 
+#include "core/flat_table.h"
 #include "core/sink.h"
 #include "kit/measure.h"
 #include "kit/metric.h"
@@ -31,11 +31,14 @@ class Metrics final : public Sink {
  public:
   Metrics(std::size_t node_count, const std::vector<MetricQuery>& queries);
 
-  bool reads_traffic() const override;
+  bool reads_traffic() const override { return reads_traffic_; }
   bool wants_loads() const override { return !load_readers_.empty(); }
   void on_start(const RunInfo& info) override;
   void on_batch(const RecordBatch& batch) override;
+  // May be called repeatedly, with more batches in between.
   void on_finish(Instant end) override;
+  // Moves the beginning of every query's window forward. Requires Window::is_sliding, and metrics that a guard accepts.
+  void slide_to(Instant begin);
 
   // After the run, for the metrics that the ledger counts.
   void read(const DataReport& data);
@@ -51,6 +54,14 @@ class Metrics final : public Sink {
     std::string statistic;
     const Measure* measure;
   };
+  // The measures of the nodes that are in the same queries.
+  struct Readers {
+    std::vector<Measure*> all;
+    FlatTable<std::vector<Measure*>> by_kind_and_name = {};  // filled on first use
+  };
+  void group_readers(std::size_t node_count);
+  const std::vector<Measure*>& readers_of(const Record& record);
+  const std::vector<Measure*>& add_readers(Readers& readers, std::uint64_t key, const Record& record);
   void tell_of_fault(const Record& record, const RecordBatch& batch);
   Measure& measure_for(const MetricQuery& query, std::size_t node_count);
 
@@ -58,14 +69,13 @@ class Metrics final : public Sink {
   using Subject = std::tuple<const MetricFamily*, Instant, Instant, std::vector<NodeId>>;
   std::map<Subject, std::unique_ptr<Measure>> measures_;
   std::vector<Question> questions_;
-  std::vector<Measure*> row_readers_;  // those of measures_ that count every delivery
   std::vector<std::vector<Measure*>> load_readers_;  // by node
   std::vector<Measure*> fault_readers_;
   std::vector<RunInfo::NodeInfo> nodes_;  // where somebody reads faults
-  std::vector<Measure*> invocation_readers_;
-  static constexpr std::size_t kSlots = 8;
-  // The others, by the slot of a Record's kind and its node: what a measure costs does not grow with other groups.
-  std::array<std::vector<std::vector<Measure*>>, kSlots> readers_;
+  std::vector<Measure*> readers_of_all_nodes_;
+  std::vector<Readers> readers_;
+  std::vector<std::size_t> readers_by_node_;  // positions in readers_; the last is for Records without a node
+  bool reads_traffic_ = false;
 };
 
 // What figure_text says of an infinite duration: what was waited for has not come.

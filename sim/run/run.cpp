@@ -85,7 +85,7 @@ RunInfo::FaultInfo info_of(const Fault& fault) {
 }
 
 WorldConfig world_config(const Scenario& scenario, const RunRequest& request, std::span<const Fault> faults,
-                         const std::vector<std::string>& hosts, const Monitor& monitor, const ProgramHosts& programs) {
+                         const std::vector<std::string>& hosts, Monitor& monitor, const ProgramHosts& programs) {
   WorldConfig config;
   config.seed = request.seed;
   config.run_for = scenario.run_for;

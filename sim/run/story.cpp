@@ -29,30 +29,6 @@ std::string as_words(std::string_view name) {
   return words;
 }
 
-bool is_digit(char c) { return c >= '0' && c <= '9'; }
-
-// The number that begins there; nothing where none does, or one too long to be counted on.
-std::optional<std::uint64_t> number_at(std::string_view text, std::size_t begin, std::size_t end) {
-  if (begin == end || end - begin > 18) return std::nullopt;
-  std::uint64_t number = 0;
-  for (const char digit : text.substr(begin, end - begin))
-    number = number * 10 + static_cast<std::uint64_t>(digit - '0');
-  return number;
-}
-
-// `text` with a list in place of the number from `begin` to `end`: "leads partitions 0 to 5", "marks api-1, api-3".
-std::string with_list(std::string_view text, std::size_t begin, std::size_t end, std::vector<std::string> numbers) {
-  std::string before(text.substr(0, begin));
-  if (before.ends_with('-')) {
-    const std::size_t node = before.find_last_of(" {(") + 1;
-    for (std::string& number : numbers) number.insert(0, before, node);
-    before.resize(node);
-  }
-  for (const std::string_view noun : {" partition ", " event ", " message "})
-    if (before.ends_with(noun)) before.insert(before.size() - 1, "s");
-  return fmt::format("{}{}{}", before, name_list(numbers), text.substr(end));
-}
-
 // Empty where there is no such item.
 std::string_view item_of(const Description& description, std::string_view key) {
   for (const auto& [name, value] : description.items())
@@ -113,31 +89,46 @@ void Story::tell_warnings(const RecordBatch& batch) {
   }
 }
 
+inline void Story::settle(const Record& next) {
+  // Who leads is told when an instant is over: a leader that hands over at once leaves no gap.
+  if (leadership_changed_ && next.time != now_) tell_leadership(now_);
+  if (next.time != now_) joiner_.flush();
+  for (auto narrator = pending_narrators_.begin(); narrator != pending_narrators_.end();) {
+    const auto told = (*narrator)->settle(next);
+    tell_derived(told);
+    narrator = told ? pending_narrators_.erase(narrator) : narrator + 1;
+  }
+  if (outages_->is_due(next.time) && next.time != now_)
+    for (const Outages::Told& told : outages_->settle(next.time)) tell_outage(told);
+  if (retries_->is_due(next.time)) tell_retries(next.time);
+}
+
+inline void Story::follow(const Record& record) {
+  if (record.kind == RecordKind::event) retries_->follow(record);
+  if (record.kind == RecordKind::state || record.kind == RecordKind::crashed) follow_leadership(record);
+  for (const auto& narrator : narrators_)
+    if (narrator->kind() == record.kind && narrator->follow(record, *info_->recent))
+      pending_narrators_.push_back(narrator.get());
+  if (!is_of_operation(record.kind)) return;
+  follow_read(record);
+  if (index(record.node) < is_consumer_.size() && is_consumer_[index(record.node)]) return;
+  if (const auto told = outages_->follow(record)) tell_outage(*told);
+}
+
 void Story::on_batch(const RecordBatch& batch) {
   if (only_warnings_) return tell_warnings(batch);
   auto described = batch.descriptions.begin();
   std::span<const Print> prints = batch.prints;
   for (const Record& record : batch.records) {
-    tell_prints(prints, record.id);
-    // Who leads is told when an instant is over: a leader that hands over at once leaves no gap.
-    if (leadership_changed_ && record.time != now_) tell_leadership(now_);
-    if (record.time != now_) hand_on_last();
-    for (const auto& narrator : narrators_) tell_derived(narrator->settle(record));
-    if (record.time != now_ || reached_ == RecordId{}) {
-      for (const Outages::Told& told : outages_->settle(record.time)) tell_outage(told);
-      tell_retries(record.time);
-    }
+    if (!prints.empty()) tell_prints(prints, record.id);
+    settle(record);
     now_ = record.time;
     reached_ = record.id;
     while (described != batch.descriptions.end() && described->record < record.id) ++described;
     const bool has_description = described != batch.descriptions.end() && described->record == record.id;
-    tell(record, has_description ? &described->description : nullptr);
-    follow_leadership(record);
-    follow_read(record);
-    retries_->follow(record);
-    for (const auto& narrator : narrators_) narrator->follow(record, *info_->recent);
-    if (index(record.node) < is_consumer_.size() && is_consumer_[index(record.node)]) continue;
-    if (const auto told = outages_->follow(record)) tell_outage(*told);
+    const bool is_detail = record.kind == RecordKind::state || is_of_operation(record.kind);
+    if (!is_detail || least_ == Weight::detail) tell(record, has_description ? &described->description : nullptr);
+    follow(record);
   }
   tell_prints(prints, RecordId{std::numeric_limits<std::uint64_t>::max()});
 }
@@ -146,20 +137,20 @@ void Story::tell_prints(std::span<const Print>& prints, RecordId next) {
   for (; !prints.empty() && prints.front().event < next; prints = prints.subspan(1)) {
     const Print& print = prints.front();
     if (leadership_changed_ && print.time != now_) tell_leadership(now_);
-    hand_on_last();
+    joiner_.flush();
     listener_({print.time, node_name(print.node), print.is_error ? Tone::failing : Tone::plain, Weight::story,
                fmt::format("{}{}", print.is_error ? kProgramError : kPrinted, print.text), print.event});
   }
 }
 
 void Story::on_finish(Instant end) {
-  if (only_warnings_) return hand_on_last();
+  if (only_warnings_) return joiner_.flush();
   for (const auto& narrator : narrators_) tell_derived(narrator->settle());
   if (leadership_changed_) tell_leadership(now_);
   for (const Outages::Told& told : outages_->settle(end)) tell_outage(told);
   tell_retries(end);
   tell_missed(end);
-  hand_on_last();
+  joiner_.flush();
 }
 
 void Story::tell(const Record& record, const Description* description) {
@@ -426,41 +417,7 @@ void Story::tell_missed(Instant end) {
 void Story::hand_on(StoryLine line) {
   line.told_at = reached_;
   if (least_ == Weight::detail) return listener_(line);
-  if (last_ && goes_on(line)) return;
-  hand_on_last();
-  latest_ = {line.text, 0, 0, {}};
-  last_ = std::move(line);
-}
-
-void Story::hand_on_last() {
-  if (!last_) return;
-  if (!latest_.items.empty()) last_->text = with_list(latest_.text, latest_.at, latest_.end, latest_.items);
-  listener_(*last_);
-  last_.reset();
-}
-
-bool Story::goes_on(const StoryLine& line) {
-  if (line.time != last_->time || line.who != last_->who || line.tone != last_->tone ||
-      line.is_redundant != last_->is_redundant)
-    return false;
-  const std::string &before = latest_.text, &now = line.text;
-  const auto parting = std::mismatch(before.begin(), before.end(), now.begin(), now.end());
-  auto begin = static_cast<std::size_t>(parting.second - now.begin());
-  while (begin > 0 && is_digit(now[begin - 1])) --begin;
-  const auto end_in = [&](const std::string& text) {
-    return static_cast<std::size_t>(
-        std::find_if_not(text.begin() + static_cast<std::ptrdiff_t>(begin), text.end(), is_digit) - text.begin());
-  };
-  const std::size_t end_before = end_in(before), end_now = end_in(now);
-  const auto last = number_at(before, begin, end_before), next = number_at(now, begin, end_now);
-  if (!last || !next || *next <= *last || before.substr(end_before) != now.substr(end_now)) return false;
-  if (!latest_.items.empty() && begin != latest_.at) return false;
-  if (latest_.items.empty()) latest_.items.push_back(before.substr(begin, end_before - begin));
-  latest_.items.push_back(now.substr(begin, end_now - begin));
-  latest_.end = end_now;
-  latest_.text = now;
-  latest_.at = begin;
-  return true;
+  joiner_.add(std::move(line));
 }
 
 void Story::say(const Record& record, Tone tone, Weight weight, std::string text, bool is_redundant) {

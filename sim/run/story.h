@@ -16,24 +16,13 @@
 #include "core/sink.h"
 #include "kit/pattern_narrator.h"
 #include "kit/story_clock.h"
+#include "run/story_line.h"
 #include "services/metrics/outages.h"
 #include "services/metrics/reached_rates.h"
 #include "services/metrics/read_ages.h"
 #include "services/metrics/retries.h"
 
 namespace orrery {
-
-struct StoryLine {
-  Instant time;
-  std::string who;  // a node, a group, or "fault"
-  Tone tone = Tone::plain;
-  Weight weight = Weight::story;
-  std::string text;    // goes on after `who`: "crashes"
-  RecordId told_at{};  // the latest Record when it was told: the one it is about, where it is about one
-  bool is_warning = false;  // an admin command did not take effect when it was given: shown even without the story
-  // It only repeats a neighbouring line or the scenario, as a node's start does. The log has it; the narrator skips it.
-  bool is_redundant = false;
-};
 
 // How the lines begin that tell what a user's program printed, and how it failed.
 inline constexpr std::string_view kPrinted = "prints: ", kProgramError = "error: ";
@@ -43,10 +32,12 @@ inline bool is_program_output(std::string_view line) {
 
 class Story final : public Sink {
  public:
-  using Listener = std::function<void(const StoryLine&)>;
+  using Listener = LineJoiner::Listener;
 
   // `least` = detail: every message, timer and change of state is told too, and durations to the microsecond.
   Story(Weight least, Listener listener);
+  Story(const Story&) = delete;
+  Story& operator=(const Story&) = delete;
 
   // From the next batch on, it skips all lines but the warnings, and the work of finding them.
   void tell_only_warnings() { only_warnings_ = true; }
@@ -68,15 +59,11 @@ class Story final : public Sink {
     Instant lost;
   };
 
-  // Where a text has the number that grows from one to the next.
-  struct Numbered {
-    std::string text;
-    std::size_t at = 0;
-    std::size_t end = 0;
-    std::vector<std::string> items;  // the numbers or nodes of all that became one line; empty: of one alone
-  };
-
+  // Narrates what is complete before `next`.
+  void settle(const Record& next);
   void tell(const Record& record, const Description* description);
+  // Passes the Record to what derives sentences from several.
+  void follow(const Record& record);
   void tell_warnings(const RecordBatch& batch);
   void tell_start(const Record& record);
   // Those that belong to Records before `next`.
@@ -105,10 +92,6 @@ class Story final : public Sink {
   void tell_missed(Instant end);
 
   void hand_on(StoryLine line);
-  void hand_on_last();
-  // Whether the line says the same as the last one of a higher number, and has become one with it: "leads partitions 0
-  // to 5, 7".
-  bool goes_on(const StoryLine& line);
   void say(const Record& record, Tone tone, Weight weight, std::string text, bool is_redundant = false);
   // Whether the Record is the immediate effect of a fault with one of these verbs; of any fault, where none is given.
   bool echoes_fault(const Record& record, std::initializer_list<std::string_view> verbs = {}) const;
@@ -121,6 +104,7 @@ class Story final : public Sink {
 
   Weight least_;
   Listener listener_;
+  LineJoiner joiner_{listener_};
   StoryClock clock_;
   const RunInfo* info_ = nullptr;
   std::map<NameId, const RunInfo::FaultInfo*> faults_;
@@ -129,14 +113,13 @@ class Story final : public Sink {
   std::vector<bool> leads_;  // by node
   std::vector<bool> starts_late_;  // by node
   std::vector<std::unique_ptr<PatternNarrator>> narrators_;
+  std::vector<PatternNarrator*> pending_narrators_;  // those that have begun a sentence
   std::optional<Outages> outages_;
   std::vector<bool> is_consumer_;  // by node: its failed operations include duplicates, and are no outage
   ReachedRates reached_rates_;
   std::optional<Retries> retries_;
   std::optional<ReadAges> read_ages_;  // where copies are read that may be behind
   std::vector<std::int64_t> missed_;   // by group: reads that did not find what their client had written
-  std::optional<StoryLine> last_;      // not handed on yet: the next may go on with it
-  Numbered latest_;                    // what was said last in it
   bool leadership_changed_ = false;
   bool only_warnings_ = false;
   Instant now_;

@@ -14,8 +14,10 @@ namespace orrery::run_file {
 
 class BulkInsert {
  public:
-  // The table has so many columns; `verb` is INSERT, or INSERT OR REPLACE. The database must outlive this.
-  BulkInsert(const Database& database, std::string_view table, std::size_t columns, std::string_view verb = "INSERT");
+  // The table has so many columns; the database must outlive this. Unlike a plain INSERT, the default verb needs no
+  // statement journal.
+  BulkInsert(const Database& database, std::string_view table, std::size_t columns,
+             std::string_view verb = "INSERT OR FAIL");
   // SQLite knows its address.
   BulkInsert(const BulkInsert&) = delete;
   BulkInsert& operator=(const BulkInsert&) = delete;
@@ -44,8 +46,9 @@ class BulkInsert {
   };
 
  private:
-  BulkInsert& push(Value value) {
-    if (rows_.size == rows_.values.size()) rows_.values.resize(2 * rows_.size + rows_.columns);
+  [[gnu::noinline]] void grow() { rows_.values.resize(2 * rows_.size + rows_.columns); }
+  [[gnu::always_inline]] BulkInsert& push(Value value) {
+    if (rows_.size == rows_.values.size()) grow();
     rows_.values[rows_.size++] = value;
     return *this;
   }

@@ -27,15 +27,14 @@ bool is_whole_number(std::string_view text) {
 void append_json(std::string& out, std::string_view text) {
   constexpr char kFirstPrintable = 0x20;
   out += '"';
-  for (const char c : text) {
-    if (c == '"' || c == '\\') {
-      out += '\\';
-      out += c;
-    } else if (c >= 0 && c < kFirstPrintable) {
-      out += fmt::format("\\u{:04x}", static_cast<int>(c));
-    } else {
-      out += c;
-    }
+  while (!text.empty()) {
+    const auto special =
+        std::ranges::find_if(text, [](unsigned char c) { return c == '"' || c == '\\' || c < kFirstPrintable; });
+    out.append(text.data(), static_cast<std::size_t>(special - text.begin()));
+    if (special == text.end()) break;
+    out +=
+        *special < kFirstPrintable ? fmt::format("\\u{:04x}", static_cast<int>(*special)) : std::string{'\\', *special};
+    text = {special + 1, text.end()};
   }
   out += '"';
 }

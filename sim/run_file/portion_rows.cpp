@@ -8,7 +8,7 @@
 namespace orrery::run_file {
 
 PortionRows::PortionRows(Database& database, std::size_t node_count)
-    : events_(database, "events(time, kind, node, name, peer, cause, a, b, c, details)", 10),
+    : events_(database, "events", 11),
       timers_(database, "timers", 6, "INSERT OR REPLACE"),
       names_(database, "names", 2, "INSERT OR IGNORE"),
       notes_(database, "notes(event, time, who, tone, text)", 5),
@@ -60,7 +60,7 @@ void PortionRows::flush() {
 
 // Records are numbered from 1 without a gap, as SQLite numbers rows by itself, which saves it the search for the place.
 void PortionRows::write_event(const Record& record, std::string_view details) {
-  events_.add(record.time.nanoseconds()).add(code_of(record.kind));
+  events_.add_null().add(record.time.nanoseconds()).add(code_of(record.kind));
   events_.add_unless(index(kNoNode), index(record.node)).add_unless(0, static_cast<std::int64_t>(record.name));
   events_.add_unless(index(kNoNode), index(record.peer)).add_unless(0, static_cast<std::int64_t>(record.cause));
   events_.add(record.a).add(record.b).add(record.c);

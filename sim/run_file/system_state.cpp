@@ -47,9 +47,8 @@ void SystemState::apply(const TimerChange& change, Instant when) {
     return;
   }
   // A change of the node's drift moves a timer that was set before.
-  const auto [timer, is_new] =
-      timers.try_emplace(change.number, PendingTimer{change.node, change.name, when, *change.due});
-  if (!is_new) timer->second.due = *change.due;
+  const PendingTimer set{change.node, change.name, when, *change.due};
+  timers.try_emplace(timers.end(), change.number, set)->second.due = set.due;
 }
 
 }  // namespace orrery::run_file

@@ -3,4 +3,3 @@ orrery_library(services
   PRIVATE_LINKS PkgConfig::sleef PkgConfig::xxhash)
 orrery_unit(orrery_services components .)
 orrery_unit(orrery_services calls ^calls/)
-target_link_libraries(orrery_services PRIVATE orrery_scalar_flags)

@@ -11,9 +11,9 @@ using namespace orrery::experiment;
 
 namespace {
 
-using Samples = std::vector<std::vector<double>>;  // by level and seed
+using LevelSamples = std::vector<std::vector<double>>;  // by level and seed
 
-std::vector<LevelFigures> analysed(const Samples& samples) {
+std::vector<LevelFigures> analysed(const LevelSamples& samples) {
   std::vector<std::vector<SeedFigure>> levels(samples.size());
   for (std::size_t level = 0; level < samples.size(); ++level)
     for (std::size_t seed = 0; seed < samples[level].size(); ++seed)
@@ -21,7 +21,7 @@ std::vector<LevelFigures> analysed(const Samples& samples) {
   return figures_of(levels);
 }
 
-std::string conclusion_of(const Samples& samples, const std::string& name = "x") {
+std::string conclusion_of(const LevelSamples& samples, const std::string& name = "x") {
   Experiment experiment;
   experiment.measures.push_back({"x", MetricUnit::count, false, name});
   experiment.levels.resize(samples.size());
@@ -45,7 +45,7 @@ TEST_CASE("among equal levels, some pair is significant in at most 5% of all bat
   constexpr int kBatches = 400;
   int false_alarms = 0;
   for (int batch = 0; batch < kBatches; ++batch) {
-    Samples samples(5, std::vector<double>(12));
+    LevelSamples samples(5, std::vector<double>(12));
     for (std::vector<double>& level : samples)
       for (double& value : level) value = random.uniform() + random.uniform();
     false_alarms += std::ranges::any_of(analysed(samples), [](const LevelFigures& level) {
@@ -85,7 +85,7 @@ TEST_CASE("a conclusion tells too few runs from no detected difference and from 
 }
 
 TEST_CASE("with many levels the number of comparisons grows linearly, and the extremes are compared") {
-  Samples samples;
+  LevelSamples samples;
   samples.reserve(300);
   for (int level = 0; level < 300; ++level) samples.push_back({level + 0.01 * (level % 3), level + 1.0, level + 2.0});
   std::swap(samples[0], samples[150]);

@@ -28,7 +28,7 @@ TEST_CASE("a value that a gauge has for no time has not held") {
   CHECK(gauge.mean() == 1.5);
 }
 
-TEST_CASE("the longest stretch at zero is not the sum of the stretches") {
+TEST_CASE("the time at zero is the sum of the stretches") {
   Gauge gauge({}, 0);
   gauge.set(at(2_s), 1);
   gauge.set(at(3_s), 0);
@@ -36,7 +36,6 @@ TEST_CASE("the longest stretch at zero is not the sum of the stretches") {
   gauge.set(at(8_s), 1);
   gauge.advance(at(9_s));
   CHECK(gauge.time_at_zero() == 7_s);
-  CHECK(gauge.longest_at_zero() == 5_s);
 }
 
 TEST_CASE("a gauge that was never in its window has no mean and no time") {

@@ -21,11 +21,16 @@ GUARDED = """orrery: 1
 title: A migration that waits for a guard
 run_for: 20s
 system:
-  user: { kind: client, arrivals: constant rate=200/s, calls: { facade: { timeout: 1s } } }
+  user: { kind: client, arrivals: constant rate=200/s, mix: { get: 50%, put: 50% }, calls: { facade: { timeout: 1s } } }
   facade: { kind: facade, calls: { old: { timeout: 1s }, new: { timeout: 1s } } }
-  old: { kind: service, workers: 64 }
-  new: { kind: service, workers: 64 }
-  migration: { kind: migration, interval: 200ms, guards: { metrics: p99 latency of user <= 1ns, on_breach: wait } }
+  old: { kind: service, workers: 64, data: key-value }
+  new: { kind: service, workers: 64, data: key-value }
+  migration:
+    kind: migration
+    interval: 200ms
+    guards:
+      on_breach: wait
+      metrics: p99 latency of user <= 1ns, max staleness of user < 1s, double_effects of old < 1, trips of user < 1
 """
 
 
@@ -48,7 +53,7 @@ class Instructions(ProgramTest):
                     STORED.write_text(json.dumps(stored, indent=2) + "\n")
                 self.assertAlmostEqual(count / stored[BUILD][run], 1, delta=0.1, msg=f"{count:,} instructions")
 
-    def test_a_guard_on_operations_costs_the_same_in_each_second(self):
+    def test_guards_cost_the_same_in_each_second(self):
         self.write("s.yaml", GUARDED)
         start, short, long = (self.count(["s.yaml", "--quiet", f"--until={end}"]) for end in ("1ns", "5s", "20s"))
         self.assertLess((long - start) / (short - start), 5)

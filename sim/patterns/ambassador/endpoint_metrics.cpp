@@ -26,35 +26,30 @@ class EndpointMeasure final : public Measure {
  public:
   using Measure::Measure;
 
-  std::span<const RecordKind> kinds() const override { return {}; }
-  bool reads_rows() const override { return true; }
+  bool reads(RecordKind kind, NameId name) const override {
+    return kind == RecordKind::event &&
+           (name == ambassador::kUpstreamFailed.id() || name == ambassador::kUpstreamSucceeded.id());
+  }
+  bool reads_all_nodes() const override { return is_logged_; }
   void on_system(const SystemGraph& system) override {
     is_logged_ = std::ranges::any_of(system.groups(), [](const GroupSpec& group) {
       return group.kind->name == "ambassador" && group.values.boolean("upstream_log");
     });
   }
-  void on_record(const Record& record) override { on_records({&record, 1}); }
-  void on_records(std::span<const Record> records) override {
-    if (!is_logged_) return;
-    for (const Record& record : records) {
-      const bool has_failed = record.name == ambassador::kUpstreamFailed.id();
-      if (!has_failed && record.name != ambassador::kUpstreamSucceeded.id()) continue;
-      if (record.kind != RecordKind::event || !window().contains(record.time) || !nodes().contains(record.peer))
-        continue;
-      ++requests_;
-      failures_ += has_failed ? 1 : 0;
-      latency_.add(Duration::microseconds(record.c).nanoseconds());
-    }
+  void on_record(const Record& record) override {
+    if (!is_logged_ || !nodes().contains(record.peer)) return;
+    if (record.name == ambassador::kUpstreamFailed.id()) failures_.add(record.time);
+    latency_.add(record.time, Duration::microseconds(record.c).nanoseconds());
   }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
-    if (metric == "endpoint_latency") return statistic_of(latency_, statistic);
-    return quotient_of(static_cast<double>(failures_), static_cast<double>(requests_));
+    if (metric == "endpoint_latency") return latency_.statistic(statistic);
+    return quotient_of(failures_.total(), latency_.count());
   }
 
  private:
   bool is_logged_ = true;
-  std::int64_t requests_ = 0, failures_ = 0;
-  Histogram latency_;
+  Count failures_{window()};
+  Samples latency_{window()};
 };
 
 }  // namespace

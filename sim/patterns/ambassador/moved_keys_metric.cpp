@@ -21,13 +21,9 @@ constexpr Metric kOfMovedKeys[] = {
 constinit const MetricFamily moved_keys_metrics{"calls to services", has_all_policies, kOfMovedKeys,
                                                 make_measure<MovedKeysMeasure>, true};
 
-namespace {
-
-constexpr RecordKind kReadKinds[] = {RecordKind::event};
-
-}  // namespace
-
-std::span<const RecordKind> MovedKeysMeasure::kinds() const { return kReadKinds; }
+bool MovedKeysMeasure::reads(RecordKind kind, NameId name) const {
+  return kind == RecordKind::invoked || (kind == RecordKind::event && name == calls::kAttempted.id());
+}
 
 void MovedKeysMeasure::on_record(const Record& record) {
   if (record.time >= window().end) return;
@@ -35,27 +31,22 @@ void MovedKeysMeasure::on_record(const Record& record) {
     keys_[{record.node, record.a}] = record.b;
     return;
   }
-  if (record.name != calls::kAttempted.id() || record.b != 1) return;
+  if (!nodes().contains(record.node) || record.b != 1) return;
   const auto known = keys_.find({NodeId{static_cast<std::uint32_t>(record.c)}, record.a});
   if (known == keys_.end()) return;
   const CallersKey key{record.node, known->second};
   keys_.erase(known);
-  if (record.time < window().begin) {
-    endpoints_[key].before = record.peer;
-    return;
-  }
-  living_.insert({record.node, record.peer});
-  const auto asked_before = endpoints_.find(key);
-  if (asked_before != endpoints_.end() && asked_before->second.first == kNoNode)
-    asked_before->second.first = record.peer;
+  NodeId& latest = endpoints_.try_emplace(key, kNoNode).first->second;
+  choices_.add(record.time, {key, std::exchange(latest, record.peer), record.peer});
 }
 
 std::optional<double> MovedKeysMeasure::figure(std::string_view /*metric*/, std::string_view) const {
   std::int64_t asked = 0, moved = 0;
-  for (const auto& [key, endpoints] : endpoints_) {
-    if (endpoints.first == kNoNode || !living_.contains({key.first, endpoints.before})) continue;
+  const Choices& choices = choices_.summary();
+  for (const auto& [key, choice] : choices.first) {
+    if (!choices.living.contains({key.first, choice.previous})) continue;
     ++asked;
-    if (endpoints.first != endpoints.before) ++moved;
+    if (choice.endpoint != choice.previous) ++moved;
   }
   if (asked == 0) return std::nullopt;
   return static_cast<double>(moved) / static_cast<double>(asked);

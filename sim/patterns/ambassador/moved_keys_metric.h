@@ -16,20 +16,29 @@ class MovedKeysMeasure final : public Measure {
  public:
   using Measure::Measure;
 
-  std::span<const RecordKind> kinds() const override;
-  bool reads_invocations() const override { return true; }
+  bool reads(RecordKind kind, NameId name) const override;
+  bool reads_all_nodes() const override { return true; }
   void on_record(const Record& record) override;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
 
  private:
   using CallersKey = std::pair<NodeId, std::int64_t>;
-  struct Endpoints {
-    NodeId before = kNoNode;  // the last one before the window
-    NodeId first = kNoNode;   // of the window
+  struct Choice {
+    CallersKey key;
+    NodeId previous = kNoNode, endpoint = kNoNode;
   };
+  struct Choices {
+    void add(const Choice& choice) {
+      first.try_emplace(choice.key, choice);
+      living.emplace(choice.key.first, choice.endpoint);
+    }
+    std::map<CallersKey, Choice> first;
+    std::set<std::pair<NodeId, NodeId>> living;  // caller and endpoint
+  };
+
   std::map<CallersKey, std::int64_t> keys_;  // of operations not called yet, by their client and number
-  std::map<CallersKey, Endpoints> endpoints_;
-  std::set<std::pair<NodeId, NodeId>> living_;  // caller and endpoint, of calls in the window
+  std::map<CallersKey, NodeId> endpoints_;   // the latest
+  Windowed<Choices, Choice> choices_{window()};
 };
 
 extern const MetricFamily moved_keys_metrics;

@@ -81,18 +81,19 @@ class ProxiesMeasure final : public EventMeasure {
  public:
   using EventMeasure::EventMeasure;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
-    if (metric == "upstream_retries") return static_cast<double>(retries_);
+    if (metric == "upstream_retries") return retries_.total();
     if (metric != "upstream_ratio") return EventMeasure::figure(metric, statistic);
     return quotient_of(*EventMeasure::figure("upstream_requests", {}),
                        *EventMeasure::figure("downstream_requests", {}));
   }
 
  private:
-  void on_event(const Record& event, bool is_counted) override {
-    if (is_counted && event.name == kAttempted.id() && event.b > 1) ++retries_;
+  bool reads_event(NameId name) const override { return name == kAttempted.id(); }
+  void on_event(const Record& event) override {
+    if (event.name == kAttempted.id() && event.b > 1) retries_.add(event.time);
   }
 
-  std::int64_t retries_ = 0;
+  Count retries_{window()};
 };
 
 }  // namespace

@@ -10,6 +10,7 @@ using State = BreakerFollower::State;
 
 void BreakerChecker::on_batch(const RecordBatch& batch) {
   for (const Record& record : batch.records) {
+    if (record.kind == RecordKind::state || is_of_operation(record.kind)) continue;
     const BreakerFollower::Step step = follower_.look_at(record);
     if (step.breaker != nullptr) judge(record, step);
     follower_.apply(record, step);

@@ -19,8 +19,8 @@ class BreakerChecker : public Checker {
  protected:
   virtual void judge(const Record& record, const BreakerFollower::Step& step) = 0;
   const BreakerFollower& follower() const { return follower_; }
-  void require(bool holds, const Record& record, const std::string& text) {
-    if (!holds) violate(record, follower_.name(record) + " " + text);
+  void require(bool holds, const Record& record, std::string_view text) {
+    if (!holds) violate(record, follower_.name(record) + " " + std::string(text));
   }
 
  private:

@@ -54,14 +54,17 @@ constinit const MetricFamily breaker_metrics{"calls to services", has_all_polici
 
 namespace {
 
-constexpr Name kAdmittingOrProbing[] = {calls::kBreakerProbing, calls::kBreakerClosed, calls::kBreakerDisabled,
-                                        calls::kBreakerMetricsOnly, calls::kBreakerReset};
-
-constexpr RecordKind kKinds[] = {RecordKind::event, RecordKind::crashed};
+constexpr CountedEvents kAdmittingOrProbing{calls::kBreakerProbing, calls::kBreakerClosed, calls::kBreakerDisabled,
+                                            calls::kBreakerMetricsOnly, calls::kBreakerReset};
+constexpr CountedEvents kOpening{calls::kBreakerOpened, calls::kBreakerReopened, calls::kBreakerOverdue,
+                                 calls::kBreakerForcedOpen};
 
 }  // namespace
 
-std::span<const RecordKind> BreakersMeasure::kinds() const { return kKinds; }
+bool BreakersMeasure::reads(RecordKind kind, NameId name) const {
+  return kind == RecordKind::crashed ||
+         (kind == RecordKind::event && (kAdmittingOrProbing.contains(name) || kOpening.contains(name)));
+}
 
 void BreakersMeasure::on_start(const RunInfo& info) {
   std::map<std::string, std::uint32_t> groups;
@@ -70,22 +73,19 @@ void BreakersMeasure::on_start(const RunInfo& info) {
 }
 
 void BreakersMeasure::on_record(const Record& record) {
-  if (!nodes().contains(record.node)) return;
   if (record.kind == RecordKind::crashed) {
     while (true) {
       const auto found = open_since_.lower_bound({record.node, NodeId{0}});
       if (found == open_since_.end() || found->first.first != record.node) break;
       close(found->first, record.time);
     }
-  } else if (std::any_of(std::begin(kAdmittingOrProbing), std::end(kAdmittingOrProbing),
-                         [&](Name event) { return record.name == event.id(); })) {
+  } else if (kAdmittingOrProbing.contains(record.name)) {
     close({record.node, record.peer}, record.time);
-    if (record.name == calls::kBreakerClosed.id() && counts(record)) ++closed_;
-  } else if (record.name == calls::kBreakerOpened.id() || record.name == calls::kBreakerReopened.id() ||
-             record.name == calls::kBreakerOverdue.id() || record.name == calls::kBreakerForcedOpen.id()) {
+    if (record.name == calls::kBreakerClosed.id()) closed_.add(record.time);
+  } else {
     open_since_.try_emplace({record.node, record.peer}, record.time);
-    if (record.name == calls::kBreakerReopened.id() && counts(record)) ++reopened_;
-    if (record.name == calls::kBreakerOpened.id() && counts(record)) on_trip(record);
+    if (record.name == calls::kBreakerReopened.id()) reopened_.add(record.time);
+    if (record.name == calls::kBreakerOpened.id()) on_trip(record);
   }
 }
 
@@ -118,46 +118,36 @@ bool BreakersMeasure::concerns(const InForce& fault, const Record& trip) const {
 }
 
 void BreakersMeasure::on_trip(const Record& record) {
-  ++trips_;
+  trips_.add(record.time);
   std::optional<Instant> latest;
   for (const auto& [id, strikes] : faults_)
     for (const InForce& fault : strikes)
       if (concerns(fault, record)) latest = std::max(latest.value_or(fault.since), fault.since);
   if (latest) {
-    time_to_trip_.add((record.time - *latest).nanoseconds());
+    time_to_trip_.add(record.time, (record.time - *latest).nanoseconds());
   } else {
-    ++false_trips_;
+    false_trips_.add(record.time);
   }
 }
 
 void BreakersMeasure::close(std::pair<NodeId, NodeId> breaker, Instant at) {
   const auto open = open_since_.find(breaker);
   if (open == open_since_.end()) return;
-  const Instant from = std::max(open->second, window().begin);
-  const Instant to = std::min(at, window().end);
-  if (from < to) open_time_ += to - from;
+  open_time_.add(open->second, at);
   open_since_.erase(open);
 }
 
-void BreakersMeasure::on_finish(Instant end) {
-  // They stay open, so that the timeline can go on measuring.
-  const auto open = open_since_;
-  for (const auto& [breaker, since] : open) {
-    close(breaker, end);
-    open_since_[breaker] = end;
-  }
-}
-
 std::optional<double> BreakersMeasure::figure(std::string_view metric, std::string_view statistic) const {
-  if (metric == "trips") return static_cast<double>(trips_);
-  if (metric == "false_trips") return static_cast<double>(false_trips_);
-  if (metric == "breaker_open_time") return static_cast<double>(open_time_.nanoseconds());
-  if (metric == "reopening_rate") {
-    if (reopened_ + closed_ == 0) return std::nullopt;
-    return static_cast<double>(reopened_) / static_cast<double>(reopened_ + closed_);
+  if (metric == "trips") return trips_.total();
+  if (metric == "false_trips") return false_trips_.total();
+  if (metric == "breaker_open_time") {
+    Duration total = open_time_.total();
+    for (const auto& [breaker, since] : open_since_) total += window().overlap(since, end());
+    return static_cast<double>(total.nanoseconds());
   }
+  if (metric == "reopening_rate") return quotient_of(reopened_.total(), reopened_.total() + closed_.total());
   ORRERY_CHECK(metric == "time_to_trip", "a metric of breakers");
-  return statistic_of(time_to_trip_, statistic);
+  return time_to_trip_.statistic(statistic);
 }
 
 }  // namespace orrery

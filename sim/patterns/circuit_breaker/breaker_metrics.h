@@ -12,12 +12,11 @@ class BreakersMeasure final : public Measure {
  public:
   using Measure::Measure;
 
-  std::span<const RecordKind> kinds() const override;
+  bool reads(RecordKind kind, NameId name) const override;
   bool reads_faults() const override { return true; }
   void on_start(const RunInfo& info) override;
   void on_record(const Record& record) override;
   void on_fault(const Record& record, const FaultVictims& victims) override;
-  void on_finish(Instant end) override;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
 
  private:
@@ -34,12 +33,9 @@ class BreakersMeasure final : public Measure {
   std::vector<std::uint32_t> group_of_;                      // by node
   std::map<NameId, std::vector<InForce>> faults_;            // by the fault's id, the earliest strike first
   std::map<std::pair<NodeId, NodeId>, Instant> open_since_;  // by the breaker's node and whom it is on
-  std::int64_t trips_ = 0;
-  std::int64_t false_trips_ = 0;
-  std::int64_t reopened_ = 0;
-  std::int64_t closed_ = 0;
-  Duration open_time_;
-  Histogram time_to_trip_;
+  Count trips_{window()}, false_trips_{window()}, reopened_{window()}, closed_{window()};
+  Periods open_time_{window()};  // that have ended
+  Samples time_to_trip_{window()};
 };
 
 extern const MetricFamily breaker_metrics;

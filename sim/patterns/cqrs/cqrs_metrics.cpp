@@ -107,11 +107,21 @@ const Commit* FollowedCommits::find(const Record& arrival) const {
   return latest;
 }
 
+bool ProjectionMeasure::reads(RecordKind kind, NameId name) const {
+  if (kind == RecordKind::state) return name == cqrs::kBehind.id() || name == cqrs::kHoles.id();
+  if (kind != RecordKind::event) return kind == RecordKind::restarted;
+  std::vector<Name> events = CommitHistory::write_and_recovery_events();
+  events.insert(events.end(), {cqrs::kFedBy, cqrs::kProjected, cqrs::kProjectedAnew, cqrs::kRecovered, cqrs::kRelayed,
+                               cqrs::kMessageCarried, pubsub::kMessageStored});
+  return std::ranges::count(events, name, &Name::id) > 0;
+}
+
 void ProjectionMeasure::on_record(const Record& record) {
+  if (record.time >= window().end) return;
   if (record.kind == RecordKind::restarted && nodes().contains(record.node)) back_[record.node] = {record.time, false};
   if (record.kind == RecordKind::state && record.name == cqrs::kBehind.name.id()) follow_behind(record);
-  if (record.kind == RecordKind::state && record.name == cqrs::kHoles.name.id() && counts(record))
-    holes_ = std::max(holes_, record.a);
+  if (record.kind == RecordKind::state && record.name == cqrs::kHoles.name.id() && nodes().contains(record.node))
+    holes_.add(record.time, record.a);
   commits_.follow(record);
   if (record.kind != RecordKind::event) return;
   if (has_publishers_) follow_messages(record);
@@ -126,7 +136,7 @@ void ProjectionMeasure::on_record(const Record& record) {
   if (change == nullptr) return;
   std::int64_t& latest = shown_[record.node][change->store];
   latest = std::max(latest, rank_of(*change));
-  if (counts(record)) lag_.add((record.time - change->time).nanoseconds());
+  lag_.add(record.time, (record.time - change->time).nanoseconds());
 }
 
 // `message_carried` directly follows the `projected` of the same message.
@@ -134,15 +144,20 @@ void ProjectionMeasure::follow_messages(const Record& record) {
   const auto operation = static_cast<std::uint64_t>(record.a);
   if (record.name == pubsub::kMessageStored.id() && !published_.contains(operation))
     published_.set(operation, record.time);
-  if (record.name != cqrs::kMessageCarried.id() || is_sampled_ || !counts(record)) return;
-  if (const Instant* published = published_.find(operation)) lag_.add((record.time - *published).nanoseconds());
+  if (record.name != cqrs::kMessageCarried.id() || is_sampled_ || !nodes().contains(record.node)) return;
+  if (const Instant* published = published_.find(operation))
+    lag_.add(record.time, (record.time - *published).nanoseconds());
 }
 
-std::optional<Instant> ProjectionMeasure::oldest_unapplied(NodeId view, const Shown& shown) const {
+std::optional<Instant> ProjectionMeasure::oldest_unapplied(NodeId view, const Shown& shown) {
   std::set<NodeId> groups = commits_.origins_of(view);
   const bool reads_all_stores = !groups.empty();
   for (const auto& [node, rank] : shown) groups.insert(commits_.first_of_group(node));
-  for (const Commit& commit : commits_.all()) {
+  Search& search = searches_[view];
+  if (const std::size_t sources = commits_.origins_of(view).size() + shown.size(); search.sources != sources)
+    search = {sources};
+  for (; search.next < commits_.all().size(); ++search.next) {
+    const Commit& commit = commits_.all()[search.next];
     if (commit.is_erased() || !groups.contains(commits_.first_of_group(commit.store))) continue;
     const auto latest = shown.find(commit.store);
     if (latest == shown.end() ? reads_all_stores : rank_of(commit) > latest->second) return commit.time;
@@ -150,10 +165,11 @@ std::optional<Instant> ProjectionMeasure::oldest_unapplied(NodeId view, const Sh
   return std::nullopt;
 }
 
-void ProjectionMeasure::on_finish(Instant end) {
-  if (!window().contains(end)) return;
+void ProjectionMeasure::on_finish() {
+  unapplied_.clear();
+  if (!window().contains(end())) return;
   for (const auto& [view, shown] : shown_)
-    if (const auto oldest = oldest_unapplied(view, shown)) lag_.add((end - *oldest).nanoseconds());
+    if (const auto oldest = oldest_unapplied(view, shown)) unapplied_.push_back((end() - *oldest).nanoseconds());
 }
 
 void ProjectionMeasure::follow_behind(const Record& record) {
@@ -162,19 +178,20 @@ void ProjectionMeasure::follow_behind(const Record& record) {
   if (record.a > 0) {
     back->second.is_behind = true;
   } else if (back->second.is_behind) {
-    if (counts(record)) catch_up_.add((record.time - back->second.since).nanoseconds());
+    catch_up_.add(record.time, (record.time - back->second.since).nanoseconds());
     back_.erase(back);
   }
 }
 
 std::optional<double> ProjectionMeasure::figure(std::string_view metric, std::string_view statistic) const {
-  if (metric == "catch_up_time") return statistic_of(catch_up_, statistic);
-  if (metric == "holes_remembered") return static_cast<double>(holes_);
+  if (metric == "catch_up_time") return catch_up_.statistic(statistic);
+  if (metric == "holes_remembered") return holes_.maximum();
   ORRERY_CHECK(metric == "projection_lag", "a metric of projections");
-  return statistic_of(lag_, statistic);
+  return lag_.statistic(statistic, unapplied_);
 }
 
 void BacklogMeasure::on_record(const Record& record) {
+  if (record.time >= window().end) return;
   const auto key_of = [](const Commit& change) {
     return CommitHistory::key_of(change.store, change.entity, change.version);
   };
@@ -188,12 +205,10 @@ void BacklogMeasure::on_record(const Record& record) {
       backlog.changes.set(key_of(*committed), true);
     if (record.name == cqrs::kRelayed.id() && commits_.first_of_group(record.node) == relays)
       if (const Commit* relayed = commits_.find(record)) backlog.changes.take(key_of(*relayed));
-    if (window().contains(record.time)) longest_ = std::max(longest_, backlog.changes.size());
+    lengths_.add(record.time, static_cast<std::int64_t>(backlog.changes.size()));
   }
 }
 
-std::optional<double> BacklogMeasure::figure(std::string_view, std::string_view) const {
-  return static_cast<double>(longest_);
-}
+std::optional<double> BacklogMeasure::figure(std::string_view, std::string_view) const { return lengths_.maximum(); }
 
 }  // namespace orrery

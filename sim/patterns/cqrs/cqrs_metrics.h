@@ -32,15 +32,12 @@ class ProjectionMeasure final : public Measure {
  public:
   using Measure::Measure;
 
-  std::span<const RecordKind> kinds() const override { return {}; }
+  bool reads(RecordKind kind, NameId name) const override;
   void on_record(const Record& record) override;
   // What others were told, or have written, decides what is old.
-  bool reads_rows() const override { return true; }
-  void on_records(std::span<const Record> records) override {
-    for (const Record& record : records) on_record(record);
-  }
+  bool reads_all_nodes() const override { return true; }
   void on_start(const RunInfo& info) override { commits_.on_start(info); }
-  void on_finish(Instant end) override;
+  void on_finish() override;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
 
  private:
@@ -50,18 +47,25 @@ class ProjectionMeasure final : public Measure {
   };
   // By store: the latest change that a view shows, by position or, if the store has no single log, by time.
   using Shown = std::map<NodeId, std::int64_t>;
+  // The commits before `next` need no second look until the view gets another source.
+  struct Search {
+    std::size_t sources = 0, next = 0;
+  };
+
   void follow_behind(const Record& record);
   void follow_messages(const Record& record);
-  std::optional<Instant> oldest_unapplied(NodeId view, const Shown& shown) const;
+  std::optional<Instant> oldest_unapplied(NodeId view, const Shown& shown);
 
   FollowedCommits commits_;
   std::map<NodeId, Shown> shown_;  // by view
+  std::map<NodeId, Search> searches_;  // by view
   bool has_publishers_ = false;
   FlatTable<Instant> published_;  // by operation: when a broker first stored its message
   bool is_sampled_ = false;       // the latest `projected` was of a known change
-  std::int64_t holes_ = 0;       // at most
+  Count holes_{window()};
   std::map<NodeId, Back> back_;  // views after a crash, until they have caught up
-  Histogram lag_, catch_up_;
+  Samples lag_{window()}, catch_up_{window()};
+  std::vector<std::int64_t> unapplied_;  // at the end: the age of the oldest change that each view lacks
 };
 
 // What stores have written and relays have not brought to a topic yet.
@@ -69,12 +73,11 @@ class BacklogMeasure final : public Measure {
  public:
   using Measure::Measure;
 
-  std::span<const RecordKind> kinds() const override { return {}; }
-  void on_record(const Record& record) override;
-  bool reads_rows() const override { return true; }
-  void on_records(std::span<const Record> records) override {
-    for (const Record& record : records) on_record(record);
+  bool reads(RecordKind kind, NameId) const override {
+    return kind == RecordKind::event || kind == RecordKind::restarted;
   }
+  void on_record(const Record& record) override;
+  bool reads_all_nodes() const override { return true; }
   void on_start(const RunInfo& info) override { commits_.on_start(info); }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
 
@@ -85,7 +88,7 @@ class BacklogMeasure final : public Measure {
   };
   FollowedCommits commits_;
   std::map<NodeId, Backlog> backlogs_;  // by the first node of a group of relays
-  std::size_t longest_ = 0;
+  Count lengths_{window()};
 };
 
 extern const MetricFamily projection_metrics, view_metrics, relay_metrics, backlog_metrics;

@@ -6,28 +6,28 @@
 
 namespace orrery {
 
-InvalidStates::InvalidStates(const RunInfo& info) {
+InvalidStates::InvalidStates(const RunInfo& info) : PatternNarrator(RecordKind::event) {
   history_.on_start(info.nodes);
   for (std::uint32_t i = 0; i < info.nodes.size(); ++i)
     if (info.nodes[i].kind == "event-store") stores_.try_emplace(NodeId{i});
 }
 
-void InvalidStates::follow(const Record& record, const RecentRecords& /*recent*/) {
+bool InvalidStates::follow(const Record& record, const RecentRecords& /*recent*/) {
   constexpr std::size_t kMostNarrated = 10;
-  if (record.kind != RecordKind::event) return;
   const auto found = stores_.find(record.node);
-  if (found == stores_.end() || found->second.narrated.size() == kMostNarrated) return;
+  if (found == stores_.end() || found->second.narrated.size() == kMostNarrated) return false;
   Store& store = found->second;
   const CommitHistory::Update update = history_.follow(record);
   if (update.kind == CommitHistory::Update::recovered) store.aggregates = FoldedLog(history_.log(record.node));
-  if (update.kind != CommitHistory::Update::appended) return;
+  if (update.kind != CommitHistory::Update::appended) return false;
   const Commit& commit = history_.commits().back();
   const std::string fault = store.aggregates.fault_after(commit);
-  if (fault.empty() || !store.narrated.insert(commit.entity).second) return;
+  if (fault.empty() || !store.narrated.insert(commit.entity).second) return false;
   pending_ = {record.time, record.node,
               fmt::format("stores an event that makes {} {} invalid: after version {} ({} {}) it {}",
                           find_event_domain(commit.name)->entity, commit.entity, commit.version,
                           commit.event().what.text(), commit.value, fault)};
+  return true;
 }
 
 }  // namespace orrery

@@ -15,7 +15,7 @@ class InvalidStates final : public PatternNarrator {
 
   std::optional<Told> settle(const Record& /*next*/) override { return settle(); }
   std::optional<Told> settle() override { return std::exchange(pending_, {}); }
-  void follow(const Record& record, const RecentRecords& recent) override;
+  bool follow(const Record& record, const RecentRecords& recent) override;
 
  private:
   struct Store {

@@ -135,43 +135,51 @@ constinit const MetricFamily event_handler_metrics{"events to handle",
                                                    [](const NodeKind& kind) { return kind.name == "event-handler"; },
                                                    kOfEventHandlers, make_measure<HandlerMeasure>};
 
-void StoreMeasure::on_event(const Record& event, bool is_counted) {
-  if (history_.follow(event).kind == CommitHistory::Update::appended && is_counted) ++stored_;
-  if (event.name == kEventsMissed.id() && is_counted) missed_ += event.a;
+void StoreMeasure::Unsettled::add(const Commit& commit) {
+  if (commit.is_erased()) return;
+  const NameId what = commit.name;
+  if (what == accounts::kSent.id()) coins += commit.value;
+  if (what == accounts::kReceived.id() || what == accounts::kReturned.id()) coins -= commit.value;
+  if ((what == orders::kBought.id() || what == orders::kPaid.id()) && !shipped.contains(commit.entity))
+    unshipped.insert(commit.entity);
+  if (what != orders::kShipped.id()) return;
+  shipped.insert(commit.entity);
+  unshipped.erase(commit.entity);
+}
+
+void StoreMeasure::on_event(const Record& event) {
+  const CommitHistory::Update update = history_.follow(event);
+  if (update.kind == CommitHistory::Update::appended) {
+    stored_.add(event.time);
+    unsettled_.add(history_.commits().back());
+  } else if (update.kind == CommitHistory::Update::recovered) {
+    unsettled_ = {};
+    for (const Commit& commit : history_.commits()) unsettled_.add(commit);
+  }
+  if (event.name == kEventsMissed.id()) missed_.add(event.time, event.a);
 }
 
 std::optional<double> StoreMeasure::figure(std::string_view metric, std::string_view statistic) const {
-  if (metric == "events_stored") return static_cast<double>(stored_);
-  if (metric == "events_missed") return static_cast<double>(missed_);
-  std::int64_t coins = 0;
-  std::map<std::int64_t, bool> is_shipped;
-  for (const Commit& commit : history_.commits()) {
-    if (commit.is_erased()) continue;
-    const auto [what, key, version, value, origin, effect, body, lineage] = commit.event();
-    if (what == accounts::kSent) coins += value;
-    if (what == accounts::kReceived || what == accounts::kReturned) coins -= value;
-    if (what == orders::kBought || what == orders::kPaid) is_shipped.try_emplace(key, false);
-    if (what == orders::kShipped) is_shipped[key] = true;
-  }
-  if (metric == "money_under_way") return static_cast<double>(coins);
-  if (metric != "orders_unshipped") return EventMeasure::figure(metric, statistic);
-  return static_cast<double>(
-      std::count_if(is_shipped.begin(), is_shipped.end(), [](const auto& order) { return !order.second; }));
+  if (metric == "events_stored") return stored_.total();
+  if (metric == "events_missed") return missed_.total();
+  if (metric == "money_under_way") return static_cast<double>(unsettled_.coins);
+  if (metric == "orders_unshipped") return static_cast<double>(unsettled_.unshipped.size());
+  return EventMeasure::figure(metric, statistic);
 }
 
-void HandlerMeasure::on_event(const Record& event, bool is_counted) {
+void HandlerMeasure::on_event(const Record& event) {
   if (event.name != kEventHandled.id()) return;
   const std::int64_t position = event.a;
   const bool is_first = handled_.emplace(event.c, position).second;
   std::int64_t& latest = latest_[event.c];
-  if (is_counted && !is_first) ++again_;
-  if (is_counted && is_first && position < latest) ++out_of_order_;
+  if (!is_first) again_.add(event.time);
+  if (is_first && position < latest) out_of_order_.add(event.time);
   latest = std::max(latest, position);
 }
 
 std::optional<double> HandlerMeasure::figure(std::string_view metric, std::string_view statistic) const {
-  if (metric == "events_handled_again") return static_cast<double>(again_);
-  if (metric == "events_out_of_order") return static_cast<double>(out_of_order_);
+  if (metric == "events_handled_again") return again_.total();
+  if (metric == "events_out_of_order") return out_of_order_.total();
   return EventMeasure::figure(metric, statistic);
 }
 

@@ -20,9 +20,18 @@ class StoreMeasure final : public EventMeasure {
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
 
  private:
-  void on_event(const Record& event, bool is_counted) override;
+  bool reads_event(NameId) const override { return true; }
+  void on_event(const Record& event) override;
+  // What the events that are not erased have left open.
+  struct Unsettled {
+    void add(const Commit& commit);
+    std::int64_t coins = 0;
+    std::set<std::int64_t> shipped, unshipped;  // orders
+  };
+
+  Unsettled unsettled_;
   CommitHistory history_{CommitHistory::Index::none};
-  std::int64_t stored_ = 0, missed_ = 0;
+  Count stored_{window()}, missed_{window()};
 };
 
 // Of event handlers: what came again, and what came too late.
@@ -32,10 +41,11 @@ class HandlerMeasure final : public EventMeasure {
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
 
  private:
-  void on_event(const Record& event, bool is_counted) override;
+  bool reads_event(NameId) const override { return true; }
+  void on_event(const Record& event) override;
   std::set<std::pair<std::int64_t, std::int64_t>> handled_;  // stream and position
   std::map<std::int64_t, std::int64_t> latest_;  // position, by stream
-  std::int64_t again_ = 0, out_of_order_ = 0;
+  Count again_{window()}, out_of_order_{window()};
 };
 
 }  // namespace orrery

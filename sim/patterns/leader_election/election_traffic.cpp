@@ -27,21 +27,15 @@ class ElectionTraffic final : public Measure {
  public:
   using Measure::Measure;
 
-  std::span<const RecordKind> kinds() const override { return {}; }
-  void on_record(const Record&) override {}
-  bool reads_rows() const override { return true; }
-  void on_records(std::span<const Record> records) override {
-    messages_ += std::ranges::count_if(records, [&](const Record& record) {
-      const bool is_message = record.kind == RecordKind::delivered || record.kind == RecordKind::dropped;
-      return is_message && is_election_message(record.name) && counts(record);
-    });
+  bool reads(RecordKind kind, NameId name) const override {
+    return (kind == RecordKind::delivered || kind == RecordKind::dropped) && is_election_message(name);
   }
-  std::optional<double> figure(std::string_view, std::string_view) const override {
-    return static_cast<double>(messages_);
-  }
+  bool reads_traffic() const override { return true; }
+  void on_record(const Record& record) override { messages_.add(record.time); }
+  std::optional<double> figure(std::string_view, std::string_view) const override { return messages_.total(); }
 
  private:
-  std::int64_t messages_ = 0;
+  Count messages_{window()};
 };
 
 constexpr Metric kOfElectionTraffic[] = {

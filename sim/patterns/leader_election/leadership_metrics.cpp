@@ -50,19 +50,15 @@ constexpr Metric kOfLeaders[] = {
 constinit const MetricFamily leadership_metrics{"the role leader", [](const NodeKind& kind) { return can_lead(kind); },
                                                 kOfLeaders, make_measure<LeadershipMeasure>};
 
-LeadershipMeasure::LeadershipMeasure(NodeSet nodes, Window window)
-    : Measure(std::move(nodes), window), leaders_(window, 0), unrivalled_(window, 1) {}
-
-std::span<const RecordKind> LeadershipMeasure::kinds() const {
-  static constexpr RecordKind kKinds[] = {RecordKind::state, RecordKind::event, RecordKind::crashed};
-  return kKinds;
+bool LeadershipMeasure::reads(RecordKind kind, NameId name) const {
+  return kind == RecordKind::event || kind == RecordKind::crashed ||
+         (kind == RecordKind::state && name == kRoleField.id());
 }
 
 void LeadershipMeasure::on_record(const Record& record) {
-  if (!nodes().contains(record.node)) return;
   if (record.kind == RecordKind::crashed) return stop_leading(record.node, record.time);
   if (record.kind == RecordKind::event) return on_event(record);
-  if (record.name == kRoleField.id()) on_role(record);
+  on_role(record);
 }
 
 void LeadershipMeasure::on_role(const Record& record) {
@@ -72,51 +68,45 @@ void LeadershipMeasure::on_role(const Record& record) {
   if (index(record.node) >= leads_.size()) leads_.resize(index(record.node) + 1);
   if (leads_[index(record.node)]) return;
   leads_[index(record.node)] = true;
-  if (window().contains(record.time)) {
-    ++elections_;
-    if (leaders_.value() == 0) election_time_.add((record.time - lost_).nanoseconds());
-  }
+  elections_.add(record.time);
+  if (leaders_ == 0) election_time_.add(record.time, (record.time - lost_).nanoseconds());
   count_leaders(record.time, 1);
 }
 
 void LeadershipMeasure::count_leaders(Instant when, std::int64_t change) {
-  leaders_.set(when, leaders_.value() + change);
-  unrivalled_.set(when, leaders_.value() < 2 ? 1 : 0);
+  const Instant since = std::exchange(counted_to_, when);
+  if (leaders_ != 1) (leaders_ == 0 ? leaderless_ : split_brain_).add(since, when);
+  leaders_ += change;
 }
 
 void LeadershipMeasure::stop_leading(NodeId node, Instant when) {
   if (index(node) >= leads_.size() || !leads_[index(node)]) return;
   leads_[index(node)] = false;
   count_leaders(when, -1);
-  if (leaders_.value() == 0) lost_ = when;
+  if (leaders_ == 0) lost_ = when;
 }
 
 void LeadershipMeasure::on_event(const Record& record) {
   if (record.name == kBecameLeader.id()) latest_win_ = std::max(latest_win_, record.a);
   constexpr CountedEvents kCandidacies{kCampaignStarted, kElectionCalled, kCandidateQueued, kTakeoverStarted};
-  if (kCandidacies.contains(record.name) && window().contains(record.time)) ++campaigns_;
+  if (kCandidacies.contains(record.name)) campaigns_.add(record.time);
   if (record.name != kCampaignStarted.id()) return;
   if (record.a == latest_campaign_) ++candidates_;
   if (record.a <= latest_campaign_) return;
   const bool earlier_vote_was_split = candidates_ > 1 && latest_win_ < latest_campaign_;
-  if (earlier_vote_was_split && window().contains(record.time)) ++split_votes_;
+  if (earlier_vote_was_split) split_votes_.add(record.time);
   latest_campaign_ = record.a;
   candidates_ = 1;
 }
 
-void LeadershipMeasure::on_finish(Instant end) {
-  leaders_.advance(end);
-  unrivalled_.advance(end);
-}
-
 std::optional<double> LeadershipMeasure::figure(std::string_view metric, std::string_view statistic) const {
-  if (metric == "leaderless_time") return static_cast<double>(leaders_.time_at_zero().nanoseconds());
-  if (metric == "split_brain_time") return static_cast<double>(unrivalled_.time_at_zero().nanoseconds());
-  if (metric == "elections") return static_cast<double>(elections_);
-  if (metric == "campaigns") return static_cast<double>(campaigns_);
-  if (metric == "split_votes") return static_cast<double>(split_votes_);
+  if (metric == "leaderless_time") return static_cast<double>(leaderless_.total().nanoseconds());
+  if (metric == "split_brain_time") return static_cast<double>(split_brain_.total().nanoseconds());
+  if (metric == "elections") return elections_.total();
+  if (metric == "campaigns") return campaigns_.total();
+  if (metric == "split_votes") return split_votes_.total();
   ORRERY_CHECK(metric == "election_time", "a metric of leadership");
-  return statistic_of(election_time_, statistic);
+  return election_time_.statistic(statistic);
 }
 
 }  // namespace orrery

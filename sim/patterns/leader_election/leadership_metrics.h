@@ -4,18 +4,17 @@
 // the term in a. Elections without terms have their own events for a candidacy.
 #pragma once
 
-#include "kit/gauge.h"
 #include "kit/measure.h"
 
 namespace orrery {
 
 class LeadershipMeasure final : public Measure {
  public:
-  LeadershipMeasure(NodeSet nodes, Window window);
+  using Measure::Measure;
 
-  std::span<const RecordKind> kinds() const override;
+  bool reads(RecordKind kind, NameId name) const override;
   void on_record(const Record& record) override;
-  void on_finish(Instant end) override;
+  void on_finish() override { count_leaders(end(), 0); }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
 
  private:
@@ -25,13 +24,12 @@ class LeadershipMeasure final : public Measure {
   void count_leaders(Instant when, std::int64_t change);
 
   std::vector<bool> leads_;  // by node, as far as one was needed
-  Gauge leaders_;            // how many lead
-  Gauge unrivalled_;         // 0 while two or more lead
+  std::int64_t leaders_ = 0;
+  Instant counted_to_;
+  Periods leaderless_{window()}, split_brain_{window()};
   Instant lost_;             // when the last leader was lost; the start of the run before the first
-  std::int64_t elections_ = 0;
-  std::int64_t campaigns_ = 0;
-  std::int64_t split_votes_ = 0;
-  Histogram election_time_;
+  Count elections_{window()}, campaigns_{window()}, split_votes_{window()};
+  Samples election_time_{window()};
   std::int64_t latest_campaign_ = 0;  // its term; 0 before the first
   std::int64_t candidates_ = 0;       // of that term
   std::int64_t latest_win_ = 0;

@@ -36,15 +36,16 @@ std::optional<LostCandidacy::Told> LostCandidacy::settle() {
   return Told{lost.role.time, lost.role.node, std::move(text)};
 }
 
-void LostCandidacy::follow(const Record& record, const RecentRecords& recent) {
-  if (record.kind != RecordKind::state) return;
+bool LostCandidacy::follow(const Record& record, const RecentRecords& recent) {
   std::int64_t& term = terms_[index(record.node)];
   if (record.name == kTerm.id()) term = record.a;
   // Only Raft has terms.
-  if (term == 0 || record.name != kRoleField.id() || !is(record.b, kCandidate) || !is(record.a, kFollower)) return;
+  if (term == 0 || record.name != kRoleField.id() || !is(record.b, kCandidate) || !is(record.a, kFollower))
+    return false;
   const Record* origin = recent.origin(record);
   const bool is_message = origin != nullptr && origin->kind == RecordKind::delivered;
   lost_ = Lost{record, is_message ? origin->peer : kNoNode, term};
+  return true;
 }
 
 }  // namespace orrery

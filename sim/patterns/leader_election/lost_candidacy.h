@@ -14,7 +14,8 @@ namespace orrery {
 
 class LostCandidacy final : public PatternNarrator {
  public:
-  explicit LostCandidacy(const RunInfo& info) : info_(&info), terms_(info.nodes.size()) {}
+  explicit LostCandidacy(const RunInfo& info)
+      : PatternNarrator(RecordKind::state), info_(&info), terms_(info.nodes.size()) {}
 
   // Before the Record is told: what the Records before it amount to. The handler that lets a candidate give up shows
   // its role first and its term after it, so that its Records have to be over.
@@ -22,7 +23,7 @@ class LostCandidacy final : public PatternNarrator {
   // The same once there is no Record more.
   std::optional<Told> settle() override;
   // Takes a Record in. `recent` holds it and those before it.
-  void follow(const Record& record, const RecentRecords& recent) override;
+  bool follow(const Record& record, const RecentRecords& recent) override;
 
  private:
   struct Lost {

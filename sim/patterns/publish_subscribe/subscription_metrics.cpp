@@ -100,8 +100,8 @@ class SubscriptionMeasure final : public Measure {
   SubscriptionMeasure(NodeSet nodes, Window window)
       : Measure(std::move(nodes), window), account_([this](NodeId node) { return this->nodes().contains(node); }) {}
 
-  std::span<const RecordKind> kinds() const override { return {}; }
-  bool reads_rows() const override { return true; }
+  bool reads(RecordKind kind, NameId) const override { return is_measured_ && !is_traffic(kind); }
+  bool reads_all_nodes() const override { return true; }
   void on_system(const SystemGraph& system) override {
     is_measured_ = std::ranges::any_of(system.groups(), [this](const GroupSpec& group) {
       return processes_messages(*group.kind) &&
@@ -109,41 +109,37 @@ class SubscriptionMeasure final : public Measure {
     });
   }
   void on_start(const RunInfo& info) override { account_.on_start(info); }
-  void on_record(const Record& record) override { on_records({&record, 1}); }
-  void on_records(std::span<const Record> records) override {
-    if (!is_measured_) return;
-    for (const Record& record : records) {
-      if (is_traffic(record.kind)) continue;
-      account_.on_record(record);
-      if (record.kind == RecordKind::event) on_event(record);
-      for (const DeliveryAccount::Done& done : account_.done()) on_done(done, record.time);
-      if (record.kind == RecordKind::crashed && nodes().contains(record.node)) {
-        crashed_[record.node] = record.time;
-        for (auto& [partition, owner] : owners_)
-          if (owner.node == record.node) leave(owner, record.time);
-      }
-    }
-  }
-  void on_finish(Instant end) override {
+  void on_record(const Record& record) override {
+    account_.on_record(record);
+    if (record.kind == RecordKind::event) on_event(record);
+    for (const DeliveryAccount::Done& done : account_.done()) on_done(done, record.time);
+    if (record.kind != RecordKind::crashed || !nodes().contains(record.node)) return;
+    crashed_[record.node] = record.time;
     for (auto& [partition, owner] : owners_)
-      if (owner.node == kNoNode) take(owner, kNoNode, end);
-    if (const auto oldest = account_.oldest_waiting(); oldest && window().contains(end))
-      lag_time_.add((end - *oldest).nanoseconds());
+      if (owner.node == record.node) leave(owner, record.time);
   }
+  void on_finish() override {
+    for (auto& [partition, owner] : owners_)
+      if (owner.node == kNoNode) take(owner, kNoNode, end());
+    waiting_.clear();
+    if (const auto oldest = account_.oldest_waiting(); oldest && window().contains(end()))
+      waiting_.push_back((end() - *oldest).nanoseconds());
+  }
+
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
     if (!is_measured_) return std::nullopt;
-    if (metric == "handled") return static_cast<double>(handled_);
-    if (metric == "handled_again") return static_cast<double>(handled_again_);
-    if (metric == "out_of_order") return static_cast<double>(out_of_order_);
+    if (metric == "handled") return handled_.total();
+    if (metric == "handled_again") return handled_again_.total();
+    if (metric == "out_of_order") return out_of_order_.total();
     if (metric == "lost_messages") return static_cast<double>(account_.lost().size());
     if (metric == "filtered_messages") return static_cast<double>(account_.filtered());
-    if (metric == "unowned_time") return static_cast<double>(unowned_.nanoseconds());
-    if (metric == "delivery_time") return statistic_of(delivery_time_, statistic);
-    if (metric == "abandoned_time") return statistic_of(abandoned_time_, statistic);
-    if (metric == "lag") return statistic_of(lag_, statistic);
-    if (metric == "lag_time") return statistic_of(lag_time_, statistic);
+    if (metric == "unowned_time") return static_cast<double>(unowned_.total().nanoseconds());
+    if (metric == "delivery_time") return delivery_time_.statistic(statistic);
+    if (metric == "abandoned_time") return abandoned_time_.statistic(statistic);
+    if (metric == "lag") return lag_.statistic(statistic);
+    if (metric == "lag_time") return lag_time_.statistic(statistic, waiting_);
     ORRERY_CHECK(metric == "rebalance_time", "a metric of subscriptions");
-    return statistic_of(rebalance_time_, statistic);
+    return rebalance_time_.statistic(statistic);
   }
 
  private:
@@ -153,12 +149,11 @@ class SubscriptionMeasure final : public Measure {
   };
 
   void on_event(const Record& event) {
-    const bool is_counted = window().contains(event.time);
-    if (event.name == kRebalanceEnded.id() && is_counted && nodes().contains(event.peer)) rebalance_time_.add(event.c);
+    if (event.name == kRebalanceEnded.id() && nodes().contains(event.peer)) rebalance_time_.add(event.time, event.c);
     if (event.name == kHandedOut.id() && nodes().contains(event.peer)) handed_out_[event.a] = event.time;
-    if (event.name == kTakenBack.id() && is_counted && nodes().contains(event.peer))
+    if (event.name == kTakenBack.id() && nodes().contains(event.peer))
       if (const auto crash = crashed_.find(event.peer); crash != crashed_.end() && handed_out_[event.a] < crash->second)
-        abandoned_time_.add((event.time - crash->second).nanoseconds());
+        abandoned_time_.add(event.time, (event.time - crash->second).nanoseconds());
     if (!nodes().contains(event.node)) return;
     const auto partition = static_cast<std::int32_t>(event.a);
     if (event.name == kPartitionTaken.id()) {
@@ -166,38 +161,36 @@ class SubscriptionMeasure final : public Measure {
       if (!is_first) take(owner->second, event.node, event.time);
     } else if (event.name == kPartitionGivenUp.id()) {
       if (Owner& owner = owners_[partition]; owner.node == event.node) leave(owner, event.time);
-    } else if (event.name == kMessageBegun.id() && is_counted) {
+    } else if (event.name == kMessageBegun.id() && window().contains(event.time)) {
       const DeliveryAccount::Lag lag = account_.lag_at(event);
-      lag_.add(lag.messages);
-      if (lag.stored) lag_time_.add((event.time - *lag.stored).nanoseconds());
+      lag_.add(event.time, lag.messages);
+      if (lag.stored) lag_time_.add(event.time, (event.time - *lag.stored).nanoseconds());
     }
   }
   void on_done(const DeliveryAccount::Done& done, Instant when) {
-    if (!window().contains(when)) return;
-    ++handled_;
-    if (done.is_late) ++out_of_order_;
+    handled_.add(when);
+    if (done.is_late) out_of_order_.add(when);
     if (done.is_repeated)
-      ++handled_again_;
+      handled_again_.add(when);
     else
-      delivery_time_.add((when - done.message->published).nanoseconds());
+      delivery_time_.add(when, (when - done.message->published).nanoseconds());
   }
   static void leave(Owner& owner, Instant when) { owner = {kNoNode, when}; }
   void take(Owner& owner, NodeId node, Instant when) {
-    if (owner.node == kNoNode) {
-      const Instant from = std::max(owner.left, window().begin), to = std::min(when, window().end);
-      if (to > from) unowned_ += to - from;
-    }
+    if (owner.node == kNoNode) unowned_.add(owner.left, when);
     owner = {node, when};
   }
 
   DeliveryAccount account_;
   bool is_measured_ = true;
-  std::int64_t handled_ = 0, handled_again_ = 0, out_of_order_ = 0;
-  Histogram delivery_time_, lag_, lag_time_, rebalance_time_, abandoned_time_;
+  Count handled_{window()}, handled_again_{window()}, out_of_order_{window()};
+  Samples delivery_time_{window()}, lag_{window()}, lag_time_{window()}, rebalance_time_{window()},
+      abandoned_time_{window()};
+  std::vector<std::int64_t> waiting_;  // the age of the oldest message that waits at the end, if any
   std::map<NodeId, Instant> crashed_;
   std::map<std::int64_t, Instant> handed_out_;  // by operation, the last time
   std::map<std::int32_t, Owner> owners_;        // by partition, once it had one
-  Duration unowned_;
+  Periods unowned_{window()};
 };
 
 // Released scenarios may ask for these metrics of a read model.

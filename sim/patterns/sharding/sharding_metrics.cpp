@@ -54,15 +54,17 @@ class ShardingMeasure final : public EventMeasure {
       : EventMeasure(std::move(nodes), window, metrics) {}
 
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
-    if (metric == "writes_lost") return static_cast<double>(lost_);
-    return metric == "copied_bytes" ? static_cast<double>(copied_) : EventMeasure::figure(metric, statistic);
+    if (metric == "writes_lost") return lost_.total();
+    return metric == "copied_bytes" ? copied_.total() : EventMeasure::figure(metric, statistic);
   }
 
  private:
-  void on_event(const Record& event, bool is_counted) override {
-    if (event.name == kBatchSent.id() && is_counted) copied_ += event.a;
-    const std::int64_t lost = lost_by(event);
-    if (is_counted) lost_ += lost;
+  bool reads_event(NameId name) const override {
+    return CountedEvents(kBatchSent, kWriteStreamed, kPromoted).contains(name);
+  }
+  void on_event(const Record& event) override {
+    if (event.name == kBatchSent.id()) copied_.add(event.time, event.a);
+    lost_.add(event.time, lost_by(event));
   }
 
   // A master that never comes back cannot tell what it had: the loss is read off the offsets.
@@ -84,7 +86,7 @@ class ShardingMeasure final : public EventMeasure {
     bool is_replaced = false;
   };
   std::map<NodeId, Master> masters_;
-  std::int64_t copied_ = 0, lost_ = 0;
+  Count copied_{window()}, lost_{window()};
 };
 
 constexpr Metric kOfRouters[] = {
@@ -126,16 +128,17 @@ class MovedMeasure final : public EventMeasure {
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
     if (metric == "share_spread") return share_spread();
     if (metric != "moved_share") return EventMeasure::figure(metric, statistic);
-    return quotient_of(static_cast<double>(to_move_), static_cast<double>(pieces_));
+    return quotient_of(to_move_.total(), pieces_.total());
   }
 
  private:
-  void on_event(const Record& event, bool is_counted) override {
+  bool reads_event(NameId) const override { return true; }
+  void on_event(const Record& event) override {
     learn_recovered(map_, event);
     if (event.name == kPlaced.id()) map_.learn({{event.a, event.b}, event.peer, kNoNode, event.c});
-    if (event.name != kReshardingBegan.id() || !is_counted) return;
-    to_move_ += event.a;
-    pieces_ += event.b;
+    if (event.name != kReshardingBegan.id()) return;
+    to_move_.add(event.time, event.a);
+    pieces_.add(event.time, event.b);
   }
 
   std::optional<double> share_spread() const {
@@ -150,7 +153,7 @@ class MovedMeasure final : public EventMeasure {
     return quotient_of(static_cast<double>(most) * static_cast<double>(held.size()), static_cast<double>(sum));
   }
 
-  std::int64_t to_move_ = 0, pieces_ = 0;
+  Count to_move_{window()}, pieces_{window()};
   ShardMap map_{ShardMap::kEnd};
 };
 

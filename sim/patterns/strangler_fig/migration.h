@@ -43,7 +43,7 @@ class Migration : public Node, public MetricGuardUser {
   void on_message(Context& ctx, const Envelope& envelope) override;
   void on_timer(Context& ctx, TimerId timer) override;
   void on_order(Context& ctx, const Order& order) override;
-  void use_guards(const MetricGuards& guards) override { metrics_ = &guards; }
+  void use_guards(MetricGuards& guards) override { metrics_ = &guards; }
 
  private:
   struct Moving {
@@ -84,7 +84,7 @@ class Migration : public Node, public MetricGuardUser {
   const Guards guards_;
   const StepWatch watch_;
   const Duration metrics_window_;
-  const MetricGuards* metrics_ = nullptr;
+  MetricGuards* metrics_ = nullptr;
   std::vector<MetricGuards::State> metric_states_;  // at the latest check
   std::vector<Moving> routes_;  // unknown until a facade has reported
   std::set<NodeId> heard_;      // facades

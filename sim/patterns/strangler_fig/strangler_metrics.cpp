@@ -78,28 +78,30 @@ class RoutesMeasure final : public EventMeasure {
  public:
   using EventMeasure::EventMeasure;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
-    if (metric == "new_share") return quotient_of(new_, new_ + old_);
-    if (metric == "answers_differ") return quotient_of(differed_, compared_);
-    if (metric == "answer_noise") return quotient_of(noisy_, controls_);
+    if (metric == "new_share") return quotient_of(new_.total(), new_.total() + old_.total());
+    if (metric == "answers_differ") return quotient_of(differed_.total(), compared_.total());
+    if (metric == "answer_noise") return quotient_of(noisy_.total(), controls_.total());
     return EventMeasure::figure(metric, statistic);
   }
 
  private:
-  void on_event(const Record& event, bool is_counted) override {
-    if (!is_counted) return;
-    if (event.name == kToNew.id()) ++new_;
-    if (event.name == kToOld.id()) ++old_;
+  bool reads_event(NameId name) const override {
+    return CountedEvents(kToNew, kToOld, kCompared, kNoiseCompared).contains(name);
+  }
+  void on_event(const Record& event) override {
+    if (event.name == kToNew.id()) new_.add(event.time);
+    if (event.name == kToOld.id()) old_.add(event.time);
     if (event.name == kCompared.id()) {
-      ++compared_;
-      differed_ += static_cast<double>(event.b);
+      compared_.add(event.time);
+      differed_.add(event.time, event.b);
     }
     if (event.name == kNoiseCompared.id()) {
-      ++controls_;
-      noisy_ += static_cast<double>(event.b);
+      controls_.add(event.time);
+      noisy_.add(event.time, event.b);
     }
   }
 
-  double new_ = 0, old_ = 0, compared_ = 0, differed_ = 0, controls_ = 0, noisy_ = 0;
+  Count new_{window()}, old_{window()}, compared_{window()}, differed_{window()}, controls_{window()}, noisy_{window()};
 };
 
 }  // namespace

@@ -4,11 +4,9 @@
 #include <cmath>
 #include <map>
 
-#include "kit/measure_traffic.h"
 #include "patterns/registry.h"
 #include "presentation/claim/captions.h"
 #include "services/metrics/operation_metrics.h"
-#include "services/metrics/service_metrics.h"
 
 namespace orrery::scene {
 
@@ -30,7 +28,7 @@ std::size_t count_before(std::span<const Record> records, Instant time) {
   return static_cast<std::size_t>(std::ranges::lower_bound(records, time, {}, &Record::time) - records.begin());
 }
 
-// Reads one Measure at each step. Its on_finish must only bring it up to date, so that it can go on afterwards.
+// Reads one Measure at each step.
 class RunningSampler final : public Sink {
  public:
   RunningSampler(Claim& claim, const MetricQuery& query, std::size_t node_count)
@@ -63,8 +61,7 @@ class RunningSampler final : public Sink {
   std::size_t next_ = 0;
 };
 
-// Keeps the Records that the metric reads, and gives each window a Measure of its own. In general that needs the whole
-// history, so a long run gets fewer steps. The metrics of operations need only the operations that are still open.
+// Keeps the Records that the metric reads until it can choose the length of the window, and then slides that window.
 class TrailingSampler final : public Sink {
  public:
   TrailingSampler(Claim& claim, const MetricQuery& query, std::size_t node_count, const Claim* like,
@@ -77,10 +74,11 @@ class TrailingSampler final : public Sink {
         goes_on_(goes_on) {
     if (family_.make == nullptr) return;
     const auto measure = family_.make(nodes_, {}, family_.metrics);
-    reads_all_nodes_ = measure->reads_rows() || measure->reads_invocations();
+    reads_all_nodes_ = measure->reads_all_nodes();
+    reads_traffic_ = measure->reads_traffic();
   }
 
-  bool reads_traffic() const override { return &family_ == &traffic_metrics || &family_ == &arrival_metrics; }
+  bool reads_traffic() const override { return reads_traffic_; }
   void on_start(const RunInfo& info) override { info_ = info; }
   void on_batch(const RecordBatch& batch) override {
     for (const Record& record : batch.records) {
@@ -103,6 +101,7 @@ class TrailingSampler final : public Sink {
       claim_.trailing.reset();
     else if (is_of_operations() || own_requests_ + other_requests_ >= 40)
       claim_.trailing = window;  // most windows of a few requests would be empty
+    // A step can cost as much as the Records that it covers, so a long run gets fewer steps.
     const double share_fed =
         is_of_operations() && claim_.trailing ? window.seconds() / std::max(claim_.end.seconds(), 1e-9) : 0.5;
     divide_run(claim_, std::clamp(kRecordsFed / (share_fed * static_cast<double>(records_.size() + 1)), 60.0, 500.0));
@@ -124,44 +123,35 @@ class TrailingSampler final : public Sink {
   }
 
   void sample_all() {
-    std::size_t first = 0;
+    query_.window.is_sliding = true;
+    Metrics metrics(info_.nodes.size(), {query_});
+    metrics.on_start(info_);
+    std::size_t first = 0, fed = 0;
     for (std::size_t i = 0; i < claim_.values.size() && goes_on_(); ++i) {
       const Instant now = claim_.time_of(i);
-      query_.window.begin = std::max(Instant::start(), now - claim_.trailing.value_or(now.since_start()));
-      if (is_of_operations())
-        for (const std::size_t begin = count_before(records_, query_.window.begin); first < begin; ++first)
-          skip(records_[first]);
+      const Instant begin = std::max(Instant::start(), now - claim_.trailing.value_or(now.since_start()));
       const std::size_t last = now == claim_.end ? records_.size() : count_before(records_, now);
-      const std::span<const Record> fed = std::span(records_).subspan(first, last - first);
-
-      Metrics metrics(info_.nodes.size(), {query_});
-      metrics.on_start(info_);
-      for (const auto& [operation, earlier] : open_) metrics.on_batch({earlier, {}});
-      metrics.on_batch({fed, {}});
+      metrics.on_batch({std::span(records_).subspan(fed, last - fed), {}});
+      fed = last;
+      metrics.slide_to(begin);
       metrics.on_finish(now);
       claim_.values[i] = metrics.figure(0);
       claim_.left_out[i] = metrics.left_out(0);
-      const auto has = [&](RecordKind kind) { return std::ranges::find(fed, kind, &Record::kind) != fed.end(); };
-      claim_.is_stalled[i] = is_of_operations() && !claim_.values[i] && !has(RecordKind::ok) &&
-                             (!open_.empty() || has(RecordKind::failed) || has(RecordKind::info));
+      if (!is_of_operations() || claim_.values[i]) continue;
+      for (; first < last && records_[first].time < begin; ++first) count_open(records_[first]);
+      claim_.is_stalled[i] = is_stalled(std::span(records_).subspan(first, last - first));
     }
   }
 
-  void skip(const Record& record) {
-    const std::pair operation(record.node, record.a);
-    switch (record.kind) {
-      case RecordKind::invoked: open_[operation] = {record}; break;
-      case RecordKind::event:
-        if (const auto open = open_.find(operation); open != open_.end()) open->second.push_back(record);
-        break;
-      case RecordKind::ok:
-      case RecordKind::failed:
-      case RecordKind::info: open_.erase(operation); break;
-      case RecordKind::crashed:
-        std::erase_if(open_, [&](const auto& open) { return open.first.first == record.node; });
-        break;
-      default: break;
-    }
+  void count_open(const Record& record) {
+    if (record.kind == RecordKind::invoked) ++open_[record.node];
+    if (record.kind == RecordKind::crashed || (ends_operation(record.kind) && --open_[record.node] <= 0))
+      open_.erase(record.node);
+  }
+
+  bool is_stalled(std::span<const Record> window) const {
+    const auto has = [&](RecordKind kind) { return std::ranges::find(window, kind, &Record::kind) != window.end(); };
+    return !has(RecordKind::ok) && (!open_.empty() || has(RecordKind::failed) || has(RecordKind::info));
   }
 
   Claim& claim_;
@@ -170,12 +160,12 @@ class TrailingSampler final : public Sink {
   const MetricFamily& family_;
   const Claim* like_;
   const std::function<bool()>& goes_on_;
-  bool reads_all_nodes_ = false;
+  bool reads_all_nodes_ = false, reads_traffic_ = false;
   RunInfo info_;
   std::vector<Record> records_;
   std::int64_t faults_ = 0;
   double own_requests_ = 0, other_requests_ = 0;
-  std::map<std::pair<NodeId, std::int64_t>, std::vector<Record>> open_;  // when the window begins
+  std::map<NodeId, std::int64_t> open_;  // by client: its open operations when the window begins
 };
 
 }  // namespace

@@ -101,8 +101,11 @@ void Caller::begin_call(Context& ctx, const CallRequest& request, std::uint64_t 
   call.ticket = ticket;
   const Duration travelling = std::min(request.deadline, stack_->deadline.value_or(Duration::max()));
   const Duration left = std::min(request.left, travelling);
-  call.travelling = limit_after(ctx.clock(), travelling);
-  call.deadline = limit_after(ctx.clock(), left);
+  if (left != Duration::max()) {
+    const Instant now = ctx.clock();
+    call.travelling = limit_after(now, travelling);
+    call.deadline = now + left;
+  }
   if (left <= Duration()) {
     give_up(ctx, slot);
   } else {
@@ -191,8 +194,9 @@ Duration Caller::timeout_for(HostId host) const {
 
 void Caller::await_answer(Context& ctx, std::uint32_t slot, Duration timeout) {
   Open& call = open_[slot];
-  call.attempt_until = std::min(call.deadline, ctx.clock() + timeout);
-  call.timer = set_timer(ctx, kTimeout, call.attempt_until - ctx.clock(), {slot, Wakes::call});
+  const Instant now = ctx.clock();
+  call.attempt_until = std::min(call.deadline, now + timeout);
+  call.timer = set_timer(ctx, kTimeout, call.attempt_until - now, {slot, Wakes::call});
 }
 
 void Caller::on_answer(Context& ctx, const ServiceAnswer& answer) {
@@ -317,7 +321,7 @@ void Caller::end_attempt(Context& ctx, std::uint32_t slot, AttemptOutcome outcom
     drop_try(ctx, call, call.tries.size() - 1, is_late ? std::optional(outcome) : std::nullopt);
   }
   cancel_timer(ctx, call.timer);
-  cancel_timer(ctx, call.hedge_timer);
+  if (call.hedged) cancel_timer(ctx, call.hedge_timer);
   call.hedged.reset();
   call.outcome = outcome;
   const bool is_ok = outcome == AttemptOutcome::ok;
@@ -389,7 +393,7 @@ void Caller::give_up(Context& ctx, std::uint32_t slot) {
   end(ctx, slot, std::move(substitute));
 }
 
-void Caller::end(Context& ctx, std::uint32_t slot, CallEnd end) {
+void Caller::end(Context& ctx, std::uint32_t slot, CallEnd&& end) {
   Open& call = open_[slot];
   if (end.is_ok && !group_.empty())
     journal(ctx).called(group_.front(), call.request.origin, call.request.idempotency_key, call.request.operation,

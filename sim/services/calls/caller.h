@@ -287,7 +287,7 @@ class Caller {
   void after_failure(Context& ctx, std::uint32_t slot, Failure failure);
   CallLoad load() const;
   void give_up(Context& ctx, std::uint32_t slot);
-  void end(Context& ctx, std::uint32_t slot, CallEnd end);
+  void end(Context& ctx, std::uint32_t slot, CallEnd&& end);
   void end_retry(Open& call);
   TimerId set_timer(Context& ctx, Name what, Duration after, Meaning meaning);
   void cancel_timer(Context& ctx, TimerId& timer);

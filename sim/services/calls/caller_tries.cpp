@@ -96,17 +96,18 @@ void Caller::send_try(Context& ctx, std::uint32_t slot, HostId host, Instant sin
   const DomainEvent& event = redirect != nullptr ? kRedirected : call.tries_made == 1 ? kAttempted : kHedged;
   note_if_retired(ctx, call);
   owner_.on_try(ctx, event, request, node, call.attempt);
+  const Instant now = ctx.clock();
   const Instant until = has_session_ ? call.deadline : call.attempt_until;
   ServiceCall message{{last_number_, slot, number_},
                       request.origin,
                       request.idempotency_key,
                       request.operation,
-                      time_until(until, ctx.clock()),
+                      time_until(until, now),
                       call.attempt,
                       request.size,
                       redirect != nullptr && !redirect->is_lasting,
                       consistency_of(*stack_, request.operation),
-                      time_until(call.travelling, ctx.clock())};
+                      time_until(call.travelling, now)};
   if (stack_->propagates_deadline == true) message.deadline = message.left;
   if (stack_->propagates_deadline == false) message.left = message.deadline = Duration::max();
   if (!stack_->is_idempotent)
@@ -115,9 +116,9 @@ void Caller::send_try(Context& ctx, std::uint32_t slot, HostId host, Instant sin
     limits_->on_try_begin(node);
     owner_.send_upstream(ctx, node, message);
   } else {
-    ctx.send(node, message);
+    ctx.send(node, std::move(message));
   }
-  if (const auto change = max_fails_ ? max_fails_->on_sent(*hosts_, host, ctx.clock()) : std::nullopt)
+  if (const auto change = max_fails_ ? max_fails_->on_sent(*hosts_, host, now) : std::nullopt)
     tell_outlier(ctx, *change);
   plan_hedge(ctx, slot);
 }

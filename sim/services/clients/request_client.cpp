@@ -135,15 +135,16 @@ void RequestClient::invoke(Context& ctx, const Pacer::Beginning& beginning) {
   const Origin origin{ctx.self(), number, mix_ ? *open_.begin() - 1 : 0};
   const Bytes size = recorded != nullptr && recorded->size != 0 ? recorded->size : request_size_;
   const auto groups = static_cast<std::int64_t>(callers_.size());
-  callers_[static_cast<std::size_t>(KeyShare::group_of(operation.key, groups))].call(
-      ctx, {origin, idempotency_key(origin), operation, size, Duration::max()}, static_cast<std::uint64_t>(number));
+  Caller& caller = callers_[static_cast<std::size_t>(KeyShare::group_of(operation.key, groups))];
+  caller.call(ctx, {origin, idempotency_key(origin), std::move(operation), size, Duration::max()},
+              static_cast<std::uint64_t>(number));
 }
 
 void RequestClient::on_call_end(Context& ctx, std::uint64_t ticket, const CallEnd& end) {
   const auto number = static_cast<std::int64_t>(ticket);
   if (end.is_ok && !end.is_full) ctx.record(calls::kPartAnswered, kNoNode, number, end.attempts, index(ctx.self()));
   --in_flight_;
-  open_.erase(number);
+  if (mix_) open_.erase(number);
   if (has_session_ && end.is_ok) {
     const auto key = static_cast<std::uint64_t>(end.key);
     const std::int64_t* seen = seen_.find(key);

@@ -32,6 +32,10 @@ const DomainEvent* find_logged_event(NameId name) {
   return nullptr;
 }
 
+bool is_write_event(NameId name) {
+  return name == store::kStored.id() || name == store::kCommitted.id() || find_logged_event(name) != nullptr;
+}
+
 Commit commit_made_by(const Record& record, Commit::Form form, std::int64_t entity, std::int64_t version) {
   return {.form = form,
           .store = record.node,
@@ -50,8 +54,8 @@ StoredEvent Commit::event() const {
 }
 
 std::optional<Commit> reported_write(const Record& record) {
+  if (record.kind != RecordKind::event || !is_write_event(record.name)) return std::nullopt;
   std::optional<Commit> write;
-  if (record.kind != RecordKind::event) return write;
   if (record.name == store::kStored.id()) {
     write = commit_made_by(record, Commit::Form::row, record.c, 0);
     write->position = record.a;
@@ -59,7 +63,7 @@ std::optional<Commit> reported_write(const Record& record) {
   } else if (record.name == store::kCommitted.id()) {
     write = commit_made_by(record, Commit::Form::replicated, record.b, record.c);
     write->origin = {record.peer, record.a};
-  } else if (find_logged_event(record.name) != nullptr) {
+  } else {
     write = commit_made_by(record, Commit::Form::event, record.a, record.b);
     write->writer = record.peer;
     write->value = record.c;
@@ -98,7 +102,8 @@ CommitHistory::Update CommitHistory::follow(const Record& record) {
     truncate(own, 0, record.id);
     return {Update::recovered};
   }
-  if (const std::optional<Commit> write = reported_write(record)) return append(own, *write);
+  if (is_write_event(record.name))
+    if (const std::optional<Commit> write = reported_write(record)) return append(own, *write);
   if (record.name == store::kRecalled.id() || record.name == store::kLogRecovered.id()) {
     truncate(own, static_cast<std::size_t>(record.a), record.id);
     return {Update::recovered};

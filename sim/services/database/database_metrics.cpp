@@ -48,28 +48,26 @@ constexpr Metric kOfDatabases[] = {
 class ReplicationLagMeasure final : public Measure {
  public:
   using Measure::Measure;
-  std::span<const RecordKind> kinds() const override { return {}; }
-  bool reads_rows() const override { return true; }
-  void on_records(std::span<const Record> records) override {
-    for (const Record& record : records)
-      if (record.kind == RecordKind::event && record.name == kLagMeasured.id()) on_record(record);
+  bool reads(RecordKind kind, NameId name) const override {
+    return kind == RecordKind::event && name == kLagMeasured.id();
   }
+  bool reads_all_nodes() const override { return true; }
   void on_record(const Record& record) override {
-    if (window().contains(record.time) && nodes().contains(record.peer)) lag_.add(record.a);
+    if (nodes().contains(record.peer)) lag_.add(record.time, record.a);
   }
   std::optional<double> figure(std::string_view, std::string_view statistic) const override {
-    return statistic_of(lag_, statistic);
+    return lag_.statistic(statistic);
   }
 
  private:
-  Histogram lag_;
+  Samples lag_{window()};
 };
 
 class DatabaseMeasure final : public EventMeasure {
  public:
   using EventMeasure::EventMeasure;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
-    return metric == "commits_lost" ? static_cast<double>(lost_) : EventMeasure::figure(metric, statistic);
+    return metric == "commits_lost" ? lost_.total() : EventMeasure::figure(metric, statistic);
   }
 
  private:
@@ -79,7 +77,8 @@ class DatabaseMeasure final : public EventMeasure {
     std::int64_t inherited = 0;  // the changes that it had at its promotion
   };
 
-  void on_event(const Record& event, bool is_counted) override {
+  bool reads_event(NameId name) const override { return name == kPromoted.id() || name == kLogCommitted.id(); }
+  void on_event(const Record& event) override {
     std::int64_t lost = 0;
     if (event.name == kPromoted.id()) {
       Latest& latest = groups_[event.peer];
@@ -94,12 +93,12 @@ class DatabaseMeasure final : public EventMeasure {
         lost = std::clamp<std::int64_t>(event.b - std::max(latest.inherited, counted_[event.node]), 0, event.c);
       counted_[event.node] = event.b;
     }
-    if (is_counted) lost_ += lost;
+    lost_.add(event.time, lost);
   }
 
   std::map<NodeId, Latest> groups_;
   std::map<NodeId, std::int64_t> counted_;  // by primary: a restart makes it report its last commits again
-  std::int64_t lost_ = 0;
+  Count lost_{window()};
 };
 
 bool is_database(const NodeKind& kind) { return kind.name == "database"; }

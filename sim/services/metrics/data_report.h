@@ -86,7 +86,7 @@ class DataChecker : public Checker {
 class DataMeasure final : public Measure {
  public:
   using Measure::Measure;
-  std::span<const RecordKind> kinds() const override { return {}; }
+  bool reads(RecordKind, NameId) const override { return false; }
   void on_record(const Record&) override {}
   void on_system(const SystemGraph& system) override { system_ = &system; }
   void read(const DataReport& report);

@@ -32,48 +32,39 @@ class WriteGapMeasure final : public Measure {
  public:
   using Measure::Measure;
 
-  std::span<const RecordKind> kinds() const override {
-    static constexpr RecordKind kKinds[] = {RecordKind::invoked, RecordKind::ok, RecordKind::failed, RecordKind::info};
-    return kKinds;
-  }
+  bool reads(RecordKind kind, NameId) const override { return is_of_operation(kind); }
   void on_record(const Record& record) override {
-    if (!nodes().contains(record.node) || record.time >= window().end) return;
+    if (record.time >= window().end) return;
     // Only the invocation names the operation.
     const bool is_write = record.kind == RecordKind::invoked ? !is_query(record.name) && open_.insert(record.a).second
                                                              : open_.erase(record.a) > 0;
-    if (!is_write || record.time < window().begin) return;
-    has_writes_ = true;
-    if (record.kind == RecordKind::ok) end_gap(record.time);
+    if (!is_write) return;
+    writes_.add(record.time);
+    if (record.kind == RecordKind::ok) gaps_.add(std::exchange(since_, record.time), record.time);
   }
-  void on_finish(Instant end) override { longest_ = std::max(longest_, std::min(end, window().end) - since_); }
   std::optional<double> figure(std::string_view, std::string_view) const override {
-    if (!has_writes_ && open_.empty()) return std::nullopt;
-    return static_cast<double>(longest_.nanoseconds());
+    if (writes_.total() == 0 && open_.empty()) return std::nullopt;
+    return static_cast<double>(std::max(gaps_.longest(), window().overlap(since_, end())).nanoseconds());
   }
 
  private:
-  void end_gap(Instant now) { longest_ = std::max(longest_, now - std::exchange(since_, now)); }
-
-  Instant since_ = std::max(window().begin, Instant::start());
-  Duration longest_;
+  Instant since_;  // the latest successful write
+  Periods gaps_{window()};
   std::set<std::int64_t> open_;  // writes in progress, by operation number
-  bool has_writes_ = false;
+  Count writes_{window()};       // their starts and ends
 };
 
 class EventDelayMeasure final : public Measure {
  public:
   using Measure::Measure;
 
-  std::span<const RecordKind> kinds() const override {
-    static constexpr RecordKind kKinds[] = {RecordKind::event};
-    return kKinds;
-  }
+  bool reads(RecordKind kind, NameId) const override { return kind == RecordKind::event; }
   bool reads_faults() const override { return true; }
   void on_fault(const Record& record, const FaultVictims&) override {
     if (!fault_ && record.kind == RecordKind::fault_began && window().contains(record.time)) fault_ = record.time;
   }
   void on_record(const Record& record) override {
-    if (fault_ && counts(record)) delays_.try_emplace(record.name, record.time - *fault_);
+    if (fault_ && window().contains(record.time)) delays_.try_emplace(record.name, record.time - *fault_);
   }
   std::optional<double> figure(std::string_view metric, std::string_view) const override {
     if (!fault_) return std::nullopt;

@@ -98,12 +98,12 @@ void LoadMeasure::on_load(const LoadSample& sample) {
   queue_.set(sample.time, queue_.value() + instance.queue() - before);
 }
 
-void LoadMeasure::on_finish(Instant end) {
-  advance_slices(end);
-  queue_.advance(end);
+void LoadMeasure::on_finish() {
+  advance_slices(end());
+  queue_.advance(end());
   for (auto& [node, instance] : instances_) {
-    instance.busy.advance(end);
-    instance.in_progress.advance(end);
+    instance.busy.advance(end());
+    instance.in_progress.advance(end());
   }
 }
 

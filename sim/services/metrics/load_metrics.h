@@ -14,13 +14,13 @@ class LoadMeasure final : public Measure {
  public:
   LoadMeasure(NodeSet nodes, Window window) : Measure(std::move(nodes), window), queue_(window, 0) {}
 
-  std::span<const RecordKind> kinds() const override { return {}; }
+  bool reads(RecordKind, NameId) const override { return false; }
   void on_record(const Record&) override {}
   bool reads_loads() const override { return true; }
   void on_load(const LoadSample& sample) override;
   void on_system(const SystemGraph& system) override { system_ = &system; }
   void on_start(const RunInfo& info) override;
-  void on_finish(Instant end) override;
+  void on_finish() override;
   // A backlog says nothing if it consists of events that will never arrive.
   void read(const DataReport& report);
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;

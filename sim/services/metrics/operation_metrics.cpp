@@ -74,29 +74,23 @@ constexpr Metric kOfOperations[] = {
      .by_phase = "figure"},
 };
 
-std::uint64_t operation_key(const Record& record) {
-  constexpr int kNodeBits = 20;
-  return static_cast<std::uint64_t>(record.a) << kNodeBits | index(record.node);
-}
-
 }  // namespace
 
 constinit const MetricFamily operation_metrics{"client operations",
                                                [](const NodeKind& kind) { return kind.has_operations; }, kOfOperations,
                                                make_measure<OperationsMeasure>};
 
-std::span<const RecordKind> OperationsMeasure::kinds() const {
-  static constexpr RecordKind kKinds[] = {RecordKind::invoked, RecordKind::ok,    RecordKind::failed,
-                                          RecordKind::info,    RecordKind::event};
-  return kKinds;
+bool OperationsMeasure::reads(RecordKind kind, NameId name) const {
+  constexpr CountedEvents kRead{kStartedLate, calls::kPartAnswered, kRetried, calls::kAttempted, kRedirected};
+  return is_of_operation(kind) || (kind == RecordKind::event && kRead.contains(name));
 }
 
 void OperationsMeasure::on_record(const Record& record) {
-  if (!nodes().contains(record.node)) return;
+  if (record.time >= window().end) return;
   switch (record.kind) {
     case RecordKind::invoked:
       open_.set(operation_key(record), {record.time});
-      if (counts(record)) ++attempts_;
+      started_.add(record.time);
       return;
     case RecordKind::event: return on_event(record);
     default: return on_end(record);
@@ -108,49 +102,37 @@ void OperationsMeasure::on_event(const Record& record) {
     if (Open* late = open_.find(operation_key(record))) late->intended = late->intended - Duration::nanoseconds(record.b);
   } else if (record.name == calls::kPartAnswered.id()) {
     if (Open* answered = open_.find(operation_key(record))) answered->is_partial = true;
-  } else if (counts(record)) {
-    if (record.name == kRetried.id() || (record.name == calls::kAttempted.id() && record.b > 1)) ++retries_;
-    if (record.name == kRedirected.id()) ++redirects_;
+  } else if (record.name == kRedirected.id()) {
+    redirects_.add(record.time);
+  } else if (record.name == kRetried.id() || record.b > 1) {
+    retries_.add(record.time);
   }
 }
 
 void OperationsMeasure::on_end(const Record& record) {
   const std::optional<Open> invoked = open_.take(operation_key(record));
   ORRERY_CHECK(invoked.has_value(), "an operation to be invoked before it ends, and to end once");
-  if (counts(record)) {
-    ++ended_;
-    if (record.kind == RecordKind::ok) {
-      ++succeeded_;
-      if (invoked->is_partial) ++partial_;
-      latency_.add((record.time - invoked->intended).nanoseconds());
-    }
-  }
-}
-
-void OperationsMeasure::on_finish(Instant end) { length_ = window().length(end); }
-
-std::optional<double> OperationsMeasure::per_second(std::int64_t count) const {
-  if (length_ == Duration()) return std::nullopt;
-  return static_cast<double>(count) / length_.seconds();
+  ended_.add(record.time);
+  if (record.kind != RecordKind::ok) return;
+  if (invoked->is_partial) partial_.add(record.time);
+  latency_.add(record.time, (record.time - invoked->intended).nanoseconds());
 }
 
 std::optional<double> OperationsMeasure::figure(std::string_view metric, std::string_view statistic) const {
-  if (metric == "operations") return static_cast<double>(ended_);
-  if (metric == "attempts") return static_cast<double>(attempts_ + retries_);
-  if (metric == "retries") return static_cast<double>(retries_);
-  if (metric == "redirects") return static_cast<double>(redirects_);
-  if (metric == "throughput") return per_second(ended_);
-  if (metric == "goodput") return per_second(succeeded_);
-  if (metric == "latency") return statistic_of(latency_, statistic);
-  if (metric == "offered_load") return per_second(attempts_);
-  const auto share = [](std::int64_t part, std::int64_t whole) {
-    return whole == 0 ? std::nullopt : std::optional(static_cast<double>(part) / static_cast<double>(whole));
-  };
-  if (metric == "attempts_per_operation") return share(attempts_ + retries_, attempts_);
-  if (metric == "full_answer_rate") return share(succeeded_ - partial_, ended_);
-  if (metric == "fallback_rate") return share(partial_, ended_);
+  const double seconds = window().length(end()).seconds();
+  if (metric == "operations") return ended_.total();
+  if (metric == "attempts") return started_.total() + retries_.total();
+  if (metric == "retries") return retries_.total();
+  if (metric == "redirects") return redirects_.total();
+  if (metric == "throughput") return quotient_of(ended_.total(), seconds);
+  if (metric == "goodput") return quotient_of(latency_.count(), seconds);
+  if (metric == "latency") return latency_.statistic(statistic);
+  if (metric == "offered_load") return quotient_of(started_.total(), seconds);
+  if (metric == "attempts_per_operation") return quotient_of(started_.total() + retries_.total(), started_.total());
+  if (metric == "full_answer_rate") return quotient_of(latency_.count() - partial_.total(), ended_.total());
+  if (metric == "fallback_rate") return quotient_of(partial_.total(), ended_.total());
   ORRERY_CHECK(metric == "success_rate", "a metric of operations");
-  return share(succeeded_, ended_);
+  return quotient_of(latency_.count(), ended_.total());
 }
 
 }  // namespace orrery

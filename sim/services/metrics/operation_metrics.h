@@ -10,19 +10,16 @@ class OperationsMeasure final : public Measure {
  public:
   using Measure::Measure;
 
-  std::span<const RecordKind> kinds() const override;
+  bool reads(RecordKind kind, NameId name) const override;
   void on_record(const Record& record) override;
-  void on_finish(Instant end) override;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
   double left_out(std::string_view metric) const override {
-    return metric == "latency" && ended_ > 0 ? static_cast<double>(ended_ - succeeded_) / static_cast<double>(ended_)
-                                             : 0;
+    return metric == "latency" ? quotient_of(ended_.total() - latency_.count(), ended_.total()).value_or(0) : 0;
   }
 
  private:
   void on_event(const Record& record);
   void on_end(const Record& record);
-  std::optional<double> per_second(std::int64_t count) const;
 
   struct Open {
     Instant intended;         // start
@@ -30,14 +27,9 @@ class OperationsMeasure final : public Measure {
   };
   // What is invoked and not ended, from any time of the run. What was open when its client crashed never ends.
   FlatTable<Open> open_;
-  std::int64_t attempts_ = 0;  // first ones
-  std::int64_t retries_ = 0;
-  std::int64_t redirects_ = 0;
-  Duration length_;  // of the window in this run
-  std::int64_t ended_ = 0;
-  std::int64_t succeeded_ = 0;
-  std::int64_t partial_ = 0;  // of those that succeeded
-  Histogram latency_;
+  Count started_{window()}, retries_{window()}, redirects_{window()}, ended_{window()};
+  Count partial_{window()};    // of those that succeeded
+  Samples latency_{window()};  // one for each that succeeded
 };
 
 extern const MetricFamily operation_metrics;

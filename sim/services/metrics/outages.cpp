@@ -32,7 +32,7 @@ Duration Outages::patience(const Group& group) {
 
 std::vector<Outages::Told> Outages::settle(Instant now) {
   std::vector<Told> told;
-  if (now < earliest_) return told;
+  if (!is_due(now)) return told;
   earliest_ = Instant::max();
   for (std::size_t i = 0; i < followed_.size(); ++i) {
     Group& group = followed_[i];

@@ -37,6 +37,7 @@ class Outages {
     bool is_served = false;
     std::string text;
   };
+  bool is_due(Instant now) const { return now >= earliest_; }
   // What is to be told at or before `now`, of what was followed so far.
   std::vector<Told> settle(Instant now);
   // What the Record has to tell; settle(record.time) comes first.

@@ -69,11 +69,11 @@ std::vector<std::size_t> ReadAges::Key::newer_than(std::size_t write) const {
 
 std::optional<ReadAge> ReadAges::follow(const Record& record) {
   if (record.kind == RecordKind::invoked) begin(record);
-  if (record.kind != RecordKind::ok && record.kind != RecordKind::failed && record.kind != RecordKind::info) return {};
-  const auto ended = open_.extract({record.node, record.a});
-  if (ended.empty() || record.kind != RecordKind::ok) return {};
+  if (!ends_operation(record.kind)) return {};
+  const auto ended = open_.take(operation_key(record));
+  if (!ended || record.kind != RecordKind::ok) return {};
   ++step_;
-  const Open& operation = ended.mapped();
+  const Open& operation = *ended;
   const auto found = record.b > 0 ? keys_.try_emplace(operation.key).first : keys_.find(operation.key);
   if (found == keys_.end()) return {};
   Key& key = found->second;
@@ -99,8 +99,10 @@ std::optional<ReadAge> ReadAges::follow(const Record& record) {
 
 void ReadAges::begin(const Record& invoked) {
   if (is_about_other_keys(invoked.name)) return;
-  const std::int64_t session = Digest().add(index(invoked.node)).add(sessions_[invoked.node]).value();
-  open_[{invoked.node, invoked.a}] = {invoked.time, ++step_, invoked.name, invoked.b, session};
+  const auto ended = sessions_.find(invoked.node);
+  const std::int64_t session =
+      Digest().add(index(invoked.node)).add(ended == sessions_.end() ? 0 : ended->second).value();
+  open_.set(operation_key(invoked), {invoked.time, ++step_, invoked.name, invoked.b, session});
   if (invoked.name == client_history::kAdd.id()) keys_[invoked.b].has_updates = true;
   if (invoked.name != client_history::kPut.id()) return;
   keys_[invoked.b].has_puts = true;

@@ -88,7 +88,7 @@ class ReadAges {
   bool knew(const Open& read, bool by_reading, std::size_t write) const;
 
   Step step_ = 0;
-  std::map<std::pair<NodeId, std::int64_t>, Open> open_;  // by client and operation
+  FlatTable<Open> open_;                                  // by client and operation
   std::map<NodeId, std::int64_t> sessions_;               // by client: how many have ended
   std::unordered_map<std::int64_t, Key> keys_;
   FlatTable<Put> puts_;    // by key and value

@@ -36,11 +36,6 @@ bool is_served(std::int64_t succeeded, std::int64_t ended) { return 20 * succeed
 
 }  // namespace
 
-std::span<const RecordKind> RecoveryMeasure::kinds() const {
-  static constexpr RecordKind kKinds[] = {RecordKind::ok, RecordKind::failed, RecordKind::info};
-  return kKinds;
-}
-
 void RecoveryMeasure::on_fault(const Record& record, const FaultVictims&) {
   if (!window().contains(record.time)) return;
   fault_over_ = record.time;
@@ -48,7 +43,7 @@ void RecoveryMeasure::on_fault(const Record& record, const FaultVictims&) {
 }
 
 void RecoveryMeasure::on_record(const Record& record) {
-  if (!fault_over_ || !counts(record)) return;
+  if (!fault_over_ || !window().contains(record.time)) return;
   const auto second = static_cast<std::size_t>((record.time - *fault_over_) / kSecond);
   if (seconds_.size() <= second) seconds_.resize(second + 1);
   ++seconds_[second].ended;
@@ -57,9 +52,10 @@ void RecoveryMeasure::on_record(const Record& record) {
 
 std::optional<double> RecoveryMeasure::figure(std::string_view metric, std::string_view) const {
   ORRERY_CHECK(metric == "time_to_recover", "a metric of recovery");
-  if (!fault_over_) return std::nullopt;
+  if (!fault_over_ || !window().contains(*fault_over_)) return std::nullopt;
   // A part of a second at the end tells too little.
-  const auto whole = std::min(static_cast<std::size_t>((end_ - *fault_over_) / kSecond), seconds_.size());
+  const auto whole =
+      std::min(static_cast<std::size_t>(window().overlap(*fault_over_, end()) / kSecond), seconds_.size());
   if (whole == 0) return std::nullopt;
   std::size_t recovered = whole;
   while (recovered > 0 && is_served(seconds_[recovered - 1].succeeded, seconds_[recovered - 1].ended)) --recovered;

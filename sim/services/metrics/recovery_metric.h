@@ -11,11 +11,10 @@ class RecoveryMeasure final : public Measure {
  public:
   using Measure::Measure;
 
-  std::span<const RecordKind> kinds() const override;
+  bool reads(RecordKind kind, NameId) const override { return ends_operation(kind); }
   bool reads_faults() const override { return true; }
   void on_record(const Record& record) override;
   void on_fault(const Record& record, const FaultVictims& victims) override;
-  void on_finish(Instant end) override { end_ = std::min(end, window().end); }
   // Infinite where they do not recover.
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
 
@@ -26,7 +25,6 @@ class RecoveryMeasure final : public Measure {
   };
   std::optional<Instant> fault_over_;
   std::vector<Second> seconds_;  // since then
-  Instant end_;
 };
 
 extern const MetricFamily recovery_metrics;

@@ -32,7 +32,7 @@ Retries::Attempt& Retries::kept(const Record& attempt) {
 
 std::vector<Retries::Told> Retries::settle(Instant now) {
   std::vector<Told> told;
-  if (now < span_end_) return told;
+  if (!is_due(now)) return told;
   // After kCalmSpans empty spans, further empty ones change nothing.
   for (int spans = 0; spans <= kCalmSpans && span_end_ <= now; ++spans) close_span(told);
   span_end_ = Instant::at(kSpan * (now.since_start() / kSpan + 1));

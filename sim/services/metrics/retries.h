@@ -29,6 +29,7 @@ class Retries {
     bool is_over = false;
     std::string text;
   };
+  bool is_due(Instant now) const { return now >= span_end_; }
   // Of the spans that are over at `now`.
   std::vector<Told> settle(Instant now);
   // settle(record.time) comes first.

@@ -163,45 +163,44 @@ class CallsMeasure final : public EventMeasure {
  public:
   using EventMeasure::EventMeasure;
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
-    if (metric == "calls") return static_cast<double>(calls_);
+    if (metric == "calls") return calls_.total();
     if (metric != "attempts_per_call") return EventMeasure::figure(metric, statistic);
-    return quotient_of(*EventMeasure::figure("call_attempts", {}), static_cast<double>(calls_));
+    return quotient_of(*EventMeasure::figure("call_attempts", {}), calls_.total());
   }
 
  private:
+  static constexpr CountedEvents kAttempts{kAttempted,       kBreakerRefused,  kRateLimitRefused,
+                                           kBulkheadRefused, kThrottleRefused, kNoHost};
+
+  bool reads_event(NameId name) const override {
+    return kAttempts.contains(name) || name == kGaveUp.id() || name == kCacheHit.id();
+  }
   // A call is counted with its first attempt, sent or refused, or where it comes to none: it was too late for any, or
   // the cache knew the answer.
-  void on_event(const Record& event, bool is_counted) override {
-    if (!is_counted) return;
-    constexpr CountedEvents kAttempts{kAttempted,       kBreakerRefused,  kRateLimitRefused,
-                                      kBulkheadRefused, kThrottleRefused, kNoHost};
+  void on_event(const Record& event) override {
     if ((kAttempts.contains(event.name) && event.b == 1) || (event.name == kGaveUp.id() && event.b == 0) ||
         event.name == kCacheHit.id())
-      ++calls_;
+      calls_.add(event.time);
   }
 
-  std::int64_t calls_ = 0;
+  Count calls_{window()};
 };
 
 class ArrivalsMeasure final : public Measure {
  public:
   using Measure::Measure;
-  std::span<const RecordKind> kinds() const override {
-    static constexpr RecordKind kKinds[] = {RecordKind::delivered};
-    return kKinds;
+  bool reads(RecordKind kind, NameId name) const override {
+    return kind == RecordKind::delivered && name == ServiceCall::name.id();
   }
-  void on_record(const Record& record) override {
-    if (record.name == ServiceCall::name.id() && counts(record)) ++requests_;
-  }
-  void on_finish(Instant end) override { length_ = window().length(end); }
+  bool reads_traffic() const override { return true; }
+  void on_record(const Record& record) override { requests_.add(record.time); }
   std::optional<double> figure(std::string_view metric, std::string_view) const override {
-    if (metric == "requests") return static_cast<double>(requests_);
-    return quotient_of(static_cast<double>(requests_), length_.seconds());
+    if (metric == "requests") return requests_.total();
+    return quotient_of(requests_.total(), window().length(end()).seconds());
   }
 
  private:
-  Duration length_;  // of the window in this run
-  std::int64_t requests_ = 0;
+  Count requests_{window()};
 };
 
 class RequestsMeasure final : public EventMeasure {
@@ -209,39 +208,37 @@ class RequestsMeasure final : public EventMeasure {
   using EventMeasure::EventMeasure;
   void on_system(const SystemGraph& system) override { effects_.set_system(system); }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
-    if (metric == "double_effects") return static_cast<double>(double_effects_);
+    if (metric == "double_effects") return double_effects_.total();
     return EventMeasure::figure(metric, statistic);
   }
 
  private:
-  void on_event(const Record& event, bool is_counted) override {
+  bool reads_event(NameId name) const override { return name == kEffectApplied.id(); }
+  void on_event(const Record& event) override {
     if (event.name != kEffectApplied.id()) return;
     const bool is_double =
         effects_.is_duplicate(event.node, {NodeId{static_cast<std::uint32_t>(event.c)}, event.a}, event.b);
-    if (is_counted && is_double) ++double_effects_;
+    if (is_double) double_effects_.add(event.time);
   }
 
-  std::int64_t double_effects_ = 0;
+  Count double_effects_{window()};
   DuplicateEffects effects_;
 };
 
 class QueuesMeasure final : public Measure {
  public:
   using Measure::Measure;
-  std::span<const RecordKind> kinds() const override {
-    static constexpr RecordKind kKinds[] = {RecordKind::state};
-    return kKinds;
+  bool reads(RecordKind kind, NameId name) const override {
+    return kind == RecordKind::state && name == kQueueLength.id();
   }
   // A handler of a service takes at most one request in: where its queue is longer afterwards, that one waits.
   void on_record(const Record& record) override {
-    if (counts(record) && record.name == kQueueLength.id() && record.a > record.b) ++waited_;
+    if (record.a > record.b) waited_.add(record.time);
   }
-  std::optional<double> figure(std::string_view, std::string_view) const override {
-    return static_cast<double>(waited_);
-  }
+  std::optional<double> figure(std::string_view, std::string_view) const override { return waited_.total(); }
 
  private:
-  std::int64_t waited_ = 0;
+  Count waited_{window()};
 };
 
 bool serves_calls(const NodeKind& kind) { return kind.server && !can_lead(kind); }

@@ -47,29 +47,25 @@ void StalenessMeasure::on_system(const SystemGraph& system) {
 }
 
 void StalenessMeasure::on_record(const Record& record) {
-  if (is_traffic(record.kind)) return;
+  if (record.time >= window().end) return;
   ReadAges& history = histories_[index(record.node) < history_of_.size() ? history_of_[index(record.node)] : 0];
   const std::optional<ReadAge> read = history.follow(record);
-  if (!read || !counts(record)) return;
-  ++all_;
-  if (read->versions > 0) ++stale_;
-  versions_.add(read->versions);
-  age_.add(read->age.nanoseconds());
-  if (read->is_of_own) ++of_own_;
-  if (read->misses_own) ++own_missed_;
-  if (read->goes_back) ++gone_back_;
+  if (!read || !nodes().contains(record.node)) return;
+  if (read->versions > 0) stale_.add(record.time);
+  versions_.add(record.time, read->versions);
+  age_.add(record.time, read->age.nanoseconds());
+  if (read->is_of_own) of_own_.add(record.time);
+  if (read->misses_own) own_missed_.add(record.time);
+  if (read->goes_back) gone_back_.add(record.time);
 }
 
 std::optional<double> StalenessMeasure::figure(std::string_view metric, std::string_view statistic) const {
-  const auto share = [](std::int64_t part, std::int64_t all) {
-    return all == 0 ? std::nullopt : std::optional(static_cast<double>(part) / static_cast<double>(all));
-  };
-  if (metric == "stale_reads") return share(stale_, all_);
-  if (metric == "reads_gone_back") return share(gone_back_, all_);
-  if (metric == "own_writes_missed") return share(own_missed_, of_own_);
-  if (metric == "staleness") return statistic_of(age_, statistic);
+  if (metric == "stale_reads") return quotient_of(stale_.total(), age_.count());
+  if (metric == "reads_gone_back") return quotient_of(gone_back_.total(), age_.count());
+  if (metric == "own_writes_missed") return quotient_of(own_missed_.total(), of_own_.total());
+  if (metric == "staleness") return age_.statistic(statistic);
   ORRERY_CHECK(metric == "versions_behind", "a metric of staleness");
-  return statistic_of(versions_, statistic);
+  return versions_.statistic(statistic);
 }
 
 }  // namespace orrery

@@ -12,21 +12,18 @@ class StalenessMeasure final : public Measure {
  public:
   using Measure::Measure;
 
-  std::span<const RecordKind> kinds() const override { return {}; }
+  bool reads(RecordKind kind, NameId) const override { return is_of_operation(kind); }
   void on_system(const SystemGraph& system) override;
   void on_record(const Record& record) override;
   // What others were told, or have written, decides what is old.
-  bool reads_rows() const override { return true; }
-  void on_records(std::span<const Record> records) override {
-    for (const Record& record : records) on_record(record);
-  }
+  bool reads_all_nodes() const override { return true; }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override;
 
  private:
   std::vector<ReadAges> histories_{1};
   std::vector<std::uint32_t> history_of_;  // by node; empty: all share one
-  std::int64_t all_ = 0, stale_ = 0, of_own_ = 0, own_missed_ = 0, gone_back_ = 0;
-  Histogram age_, versions_;
+  Count stale_{window()}, of_own_{window()}, own_missed_{window()}, gone_back_{window()};
+  Samples age_{window()}, versions_{window()};
 };
 
 extern const MetricFamily staleness_metrics;

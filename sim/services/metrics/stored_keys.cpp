@@ -28,43 +28,47 @@ constexpr Metric kOfStoredKeys[] = {
 class StoredKeysMeasure final : public Measure {
  public:
   using Measure::Measure;
-  std::span<const RecordKind> kinds() const override {
-    static constexpr RecordKind kKinds[] = {RecordKind::event};
-    return kKinds;
+  bool reads(RecordKind kind, NameId name) const override {
+    return kind == RecordKind::event && name == store::kStored.id();
   }
   // The share needs the writes of stores that are not measured, too.
-  bool reads_rows() const override { return true; }
-  void on_record(const Record& record) override { on_records({&record, 1}); }
-  void on_records(std::span<const Record> records) override {
-    for (const Record& record : records)
-      if (const auto write = reported_write(record);
-          write && write->form == Commit::Form::row && window().contains(record.time))
-        on_stored(write->store, keys_[write->entity]);
+  bool reads_all_nodes() const override { return true; }
+  void on_record(const Record& record) override {
+    if (const auto write = reported_write(record))
+      writes_.add(record.time, {write->entity, nodes().contains(write->store) ? write->store : kNoNode});
   }
   std::optional<double> figure(std::string_view metric, std::string_view) const override {
-    if (metric == "relocated_keys") return quotient_of(static_cast<double>(relocated_), static_cast<double>(written_));
-    return quotient_of(static_cast<double>(written_), static_cast<double>(keys_.size()));
+    const auto& [keys, written, relocated] = writes_.summary();
+    if (metric == "relocated_keys") return quotient_of(relocated, written);
+    return quotient_of(written, static_cast<double>(keys.size()));
   }
 
  private:
+  struct Write {
+    std::int64_t key = 0;
+    NodeId store = kNoNode;  // kNoNode if it is not measured
+  };
   struct Key {
     NodeId first_store = kNoNode;  // among the measured ones
     bool is_relocated = false;
   };
-
-  void on_stored(NodeId store, Key& key) {
-    if (!nodes().contains(store) || key.first_store == store || key.is_relocated) return;
-    if (key.first_store == kNoNode) {
-      key.first_store = store;
-      ++written_;
-    } else {
-      key.is_relocated = true;
-      ++relocated_;
+  struct WrittenKeys {
+    void add(const Write& write) {
+      Key& key = keys[write.key];
+      if (write.store == kNoNode || key.first_store == write.store || key.is_relocated) return;
+      if (key.first_store == kNoNode) {
+        key.first_store = write.store;
+        ++written;
+      } else {
+        key.is_relocated = true;
+        ++relocated;
+      }
     }
-  }
+    std::map<std::int64_t, Key> keys;
+    double written = 0, relocated = 0;
+  };
 
-  std::map<std::int64_t, Key> keys_;
-  std::int64_t written_ = 0, relocated_ = 0;
+  Windowed<WrittenKeys, Write> writes_{window()};
 };
 
 bool stores_keys(const NodeKind& kind) {

@@ -33,6 +33,8 @@ class KeyLocks {
   // After release(): a job that now has its lock.
   std::optional<std::int64_t> next(Context& ctx);
 
+  bool is_used() const { return is_used_; }
+
  private:
   struct Waiting {
     std::int64_t job = 0, key = 0;

@@ -13,18 +13,17 @@ KeyRules::KeyRules(const ParameterValues& values, bool has_data) : is_store(has_
   needs_keys = remembers_undo || is_set("idempotent");
 }
 
-ServiceCall Server::receive(Context& ctx, NodeId caller, ServiceCall call) {
+void Server::receive(Context& ctx, NodeId caller, ServiceCall& call) {
   ctx.report_load({LoadSample::Kind::arrived, ++open_});
   call.from.arrived = ctx.clock();
   call.from.awaited_until = limit_after(call.from.arrived, call.left);
   Operation& operation = call.operation;
   if (rules_.needs_keys) operation.salt = 0;
   operation.is_guarded = operation.is_guarded || rules_.remembers_undo;
-  if (!rules_.is_store || caller == ctx.self()) return call;
+  if (!rules_.is_store || caller == ctx.self()) return;
   if (!rules_.deduplicates)
     operation.salt = Digest().add(index(caller)).add(call.from.caller).add(call.from.number).value();
   if (operation.salt != 0) call.idempotency_key = idempotency_key(call.idempotency_key, operation.salt);
-  return call;
 }
 
 bool Server::on_probe(Context& ctx, const Envelope& envelope) {
@@ -50,7 +49,7 @@ AnswerStatus Server::admission(Context& ctx, NodeId caller, const ServiceCall& c
   return AnswerStatus::ok;
 }
 
-void Server::respond(Context& ctx, NodeId caller, ServiceAnswer answer) {
+void Server::respond(Context& ctx, NodeId caller, const ServiceAnswer& answer) {
   const Instant now = ctx.clock();
   const AnswerStatus status = answer.result.status;
   const LoadSample::Kind kind = status == AnswerStatus::redirected ? LoadSample::Kind::redirected
@@ -58,8 +57,9 @@ void Server::respond(Context& ctx, NodeId caller, ServiceAnswer answer) {
                                     ? LoadSample::Kind::succeeded
                                     : LoadSample::Kind::failed;
   ctx.report_load({kind, --open_, (now - answer.to.arrived).nanoseconds(), now >= answer.to.awaited_until ? 1 : 0});
-  answer.size = answer_size_;
-  ctx.send(caller, answer, transport_);
+  ServiceAnswer sized = answer;
+  sized.size = answer_size_;
+  ctx.send(caller, sized, transport_);
 }
 
 void Server::respond(Context& ctx, NodeId caller, ReturnAddress to, const Operation& operation, const CallEnd& end) {

@@ -55,7 +55,8 @@ class Server {
   bool on_message(Context& ctx, const Envelope& envelope, const Handler& handle, const Refused& refused) {
     const auto* sent = envelope.as<ServiceCall>();
     if (sent == nullptr) return on_probe(ctx, envelope);
-    const ServiceCall call = receive(ctx, envelope.from(), *sent);
+    ServiceCall call = *sent;
+    receive(ctx, envelope.from(), call);
     if (const AnswerStatus status = admission(ctx, envelope.from(), call); status == AnswerStatus::ok) {
       handle(call);
     } else {
@@ -66,7 +67,7 @@ class Server {
   }
 
   // Sends the one response to an admitted request. Sets its size.
-  void respond(Context& ctx, NodeId caller, ServiceAnswer answer);
+  void respond(Context& ctx, NodeId caller, const ServiceAnswer& answer);
   // The same for a request that was forwarded: the response reports how that call ended.
   void respond(Context& ctx, NodeId caller, ReturnAddress to, const Operation& operation, const CallEnd& end);
   // An admitted request will get no response, for example because a retry has replaced it.
@@ -77,7 +78,7 @@ class Server {
 
  private:
   static bool on_probe(Context& ctx, const Envelope& envelope);
-  ServiceCall receive(Context& ctx, NodeId caller, ServiceCall call);
+  void receive(Context& ctx, NodeId caller, ServiceCall& call);
   static AnswerStatus admission(Context& ctx, NodeId caller, const ServiceCall& call);
 
   Bytes answer_size_;

@@ -202,7 +202,7 @@ void Service::on_call(Context& ctx, NodeId from, const ServiceCall& call) {
   request.origin = call.origin;
   request.idempotency_key = call.idempotency_key;
   request.operation = call.operation;
-  request.deadline = limit_after(ctx.clock(), call.deadline);
+  request.deadline = limit_after(call.from.arrived, call.deadline);
   request.handler = steps::find_handler(handlers_, call.operation.what);
   request.has_failed = request.handler == nullptr && !handlers_.empty() && !store_;
   if (request.handler == nullptr) request.handler = &short_form_;
@@ -433,7 +433,7 @@ void Service::answer(Context& ctx, std::uint32_t slot, AnswerStatus status) {
   request.result.status = status;
   server_.respond(ctx, request.from, {request.to, request.result, request.is_full, request.has_effect});
   requests_.release(slot);
-  if (!request.has_lock) return;
+  if (!request.has_lock || !locks_.is_used()) return;
   locks_.release(request.operation.key);
   while (const auto next = locks_.next(ctx)) {
     pool_.release();

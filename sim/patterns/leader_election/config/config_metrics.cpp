@@ -35,7 +35,7 @@ constexpr Metric kConfigMetrics[] = {
      .policy = "config"},
 };
 
-// Reads whole batches, because the commits are events of other nodes.
+// Reads all nodes, because the commits are events of other nodes.
 class ConfigMeasure final : public Measure {
  public:
   using Measure::Measure;
@@ -47,15 +47,13 @@ class ConfigMeasure final : public Measure {
         if (nodes().contains(node)) instances_.try_emplace(node);
     }
   }
-  bool reads_rows() const override { return !instances_.empty(); }
-  std::span<const RecordKind> kinds() const override { return {}; }
-  void on_records(std::span<const Record> records) override {
-    for (const Record& record : records) on_record(record);
+  bool reads_all_nodes() const override { return !instances_.empty(); }
+  bool reads(RecordKind kind, NameId) const override {
+    return !instances_.empty() && (kind == RecordKind::event || kind == RecordKind::crashed);
   }
 
   void on_record(const Record& record) override {
     const bool is_event = record.kind == RecordKind::event;
-    if (!is_event && record.kind != RecordKind::crashed) return;
     if (is_event && record.name == kConfigCommitted.id()) return on_commit(record);
     const auto found = instances_.find(record.node);
     if (found == instances_.end()) return;
@@ -70,17 +68,17 @@ class ConfigMeasure final : public Measure {
       instance.refused_in = record.cause;
     } else if (record.name == kConfigReceived.id() && instance.refused_in != record.cause) {
       on_applied(instance, record);
-    } else if (record.name == calls::kAttempted.id() && instance.is_stale && counts(record)) {
-      ++stale_attempts_;
+    } else if (record.name == calls::kAttempted.id() && instance.is_stale) {
+      stale_attempts_.add(record.time);
     }
   }
-  void on_finish(Instant end) override { advance(end); }
+  void on_finish() override { advance(end()); }
 
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
     if (instances_.empty()) return std::nullopt;
-    if (metric == "stale_config_time") return static_cast<double>(stale_time_.nanoseconds());
-    if (metric == "stale_config_attempts") return static_cast<double>(stale_attempts_);
-    return statistic_of(propagation_, statistic);
+    if (metric == "stale_config_time") return static_cast<double>(stale_time_.total().nanoseconds());
+    if (metric == "stale_config_attempts") return stale_attempts_.total();
+    return propagation_.statistic(statistic);
   }
 
  private:
@@ -103,7 +101,7 @@ class ConfigMeasure final : public Measure {
     const std::vector<Instant>& commits = commits_[instance.key];
     instance.version = static_cast<std::size_t>(record.a);
     for (; instance.sampled < std::min(instance.version, commits.size()); ++instance.sampled)
-      if (counts(record)) propagation_.add((record.time - commits[instance.sampled]).nanoseconds());
+      propagation_.add(record.time, (record.time - commits[instance.sampled]).nanoseconds());
     update(instance, record.time);
   }
 
@@ -115,8 +113,7 @@ class ConfigMeasure final : public Measure {
   }
 
   void advance(Instant now) {
-    const Duration within = std::min(now, window().end) - std::max(advanced_to_, window().begin);
-    if (stale_ > 0 && within > Duration()) stale_time_ += within;
+    if (stale_ > 0) stale_time_.add(advanced_to_, now);
     advanced_to_ = now;
   }
 
@@ -124,9 +121,9 @@ class ConfigMeasure final : public Measure {
   std::map<std::int64_t, std::vector<Instant>> commits_;  // by key, from version 1
   std::int64_t stale_ = 0;
   Instant advanced_to_;
-  Duration stale_time_;
-  std::int64_t stale_attempts_ = 0;
-  Histogram propagation_;
+  Periods stale_time_{window()};
+  Count stale_attempts_{window()};
+  Samples propagation_{window()};
 };
 
 }  // namespace

@@ -20,19 +20,20 @@ class StaleWriteMeasure final : public EventMeasure {
   using EventMeasure::EventMeasure;
 
   void on_system(const SystemGraph& system) override { system_ = &system; }
-  void on_event(const Record& record, bool is_counted) override {
+  bool reads_event(NameId name) const override { return name == kLeaderWrote.id(); }
+  void on_event(const Record& record) override {
     if (record.name != kLeaderWrote.id()) return;
     const GroupSpec* group = system_ == nullptr ? nullptr : system_->group_of(record.node);
-    if (writes_[group == nullptr ? kNoNode : group->nodes.front()].take(record) && is_counted) ++stale_;
+    if (writes_[group == nullptr ? kNoNode : group->nodes.front()].take(record)) stale_.add(record.time);
   }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
-    return metric == "stale_writes" ? static_cast<double>(stale_) : EventMeasure::figure(metric, statistic);
+    return metric == "stale_writes" ? stale_.total() : EventMeasure::figure(metric, statistic);
   }
 
  private:
   const SystemGraph* system_ = nullptr;
   std::map<NodeId, StaleWrites> writes_;  // by election
-  std::int64_t stale_ = 0;
+  Count stale_{window()};
 };
 
 class JobMeasure final : public EventMeasure {
@@ -40,14 +41,14 @@ class JobMeasure final : public EventMeasure {
   using EventMeasure::EventMeasure;
 
   void on_system(const SystemGraph& system) override { system_ = &system; }
-  void on_event(const Record& record, bool is_counted) override {
+  bool reads_event(NameId name) const override { return name == kJobStarted.id(); }
+  void on_event(const Record& record) override {
     if (record.name != kJobStarted.id() || system_ == nullptr) return;
     const bool is_first = started_[system_->group_of(record.node)->name].insert(record.a).second;
-    if (!is_first && is_counted) ++duplicates_;
+    if (!is_first) duplicates_.add(record.time);
   }
-  void on_finish(Instant end) override { end_ = end; }
   std::optional<double> figure(std::string_view metric, std::string_view statistic) const override {
-    if (metric == "duplicate_job_runs") return static_cast<double>(duplicates_);
+    if (metric == "duplicate_job_runs") return duplicates_.total();
     if (metric != "missed_job_runs") return EventMeasure::figure(metric, statistic);
     if (system_ == nullptr) return std::nullopt;
     std::int64_t missed = 0;
@@ -64,8 +65,8 @@ class JobMeasure final : public EventMeasure {
     const auto first_from = [&](Instant time) {
       return std::max<std::int64_t>(1, (time.since_start() + every - Duration::nanoseconds(1)) / every);
     };
-    const std::int64_t first = first_from(std::min(window().begin, end_));
-    const std::int64_t end = std::max(first, first_from(std::min(window().end, end_)));
+    const std::int64_t first = first_from(std::min(window().begin, this->end()));
+    const std::int64_t end = std::max(first, first_from(std::min(window().end, this->end())));
     const auto runs = started_.find(group.name);
     if (runs == started_.end()) return end - first;
     return end - first - std::distance(runs->second.lower_bound(first), runs->second.lower_bound(end));
@@ -73,8 +74,7 @@ class JobMeasure final : public EventMeasure {
 
   const SystemGraph* system_ = nullptr;
   std::map<std::string, std::set<std::int64_t>> started_;  // by group
-  std::int64_t duplicates_ = 0;
-  Instant end_;
+  Count duplicates_{window()};
 };
 
 constexpr Metric kOfCandidates[] = {

@@ -1,0 +1,108 @@
+// A window that slides over a run gives the figures of a fixed window that replays the run from its start.
+#include <set>
+
+#include <fmt/format.h>
+#include <catch2/catch.hpp>
+
+#include "patterns/registry.h"
+#include "run/launch.h"
+#include "run/metrics.h"
+#include "run/run.h"
+#include "scenario/library.h"
+#include "scenario/loader.h"
+#include "services/metrics/fault_delays.h"
+#include "services/metrics/load_metrics.h"
+
+namespace orrery::test {
+
+namespace {
+
+bool can_slide(const MetricFamily* family) {
+  return family != &data_metrics && family != &load_metrics && family != &event_delay_metrics;
+}
+
+std::vector<MetricQuery> every_query(const SystemGraph& system, Window window) {
+  std::vector<MetricQuery> queries;
+  for (const GroupSpec& group : system.groups())
+    for (const MetricFamily* family : metric_families())
+      if (can_slide(family) && family->concerns(*group.kind))
+        for (const Metric& metric : family->metrics)
+          queries.push_back(
+              {&metric, metric.form == MetricForm::histogram ? "mean" : "", group.nodes, window, &system});
+  return queries;
+}
+
+class SlidingComparison final : public Sink {
+ public:
+  SlidingComparison(const SystemGraph& system, std::string_view name) : system_(system), random_(1, name, "windows") {}
+
+  void on_start(const RunInfo& info) override { info_ = &info; }
+  void on_batch(const RecordBatch& batch) override {
+    records_.insert(records_.end(), batch.records.begin(), batch.records.end());
+    faults_.insert(faults_.end(), batch.descriptions.begin(), batch.descriptions.end());
+    if (records_.size() > 60'000) info_->stop();
+  }
+  // The windows overlap or leave gaps, and begin and end at the times of Records.
+  void on_finish(Instant) override {
+    Metrics sliding(info_->nodes.size(), every_query(system_, {.begin = {}, .is_sliding = true}));
+    sliding.on_start(*info_);
+    for (std::size_t first = 0, fed = 0; fed < records_.size();) {
+      const std::size_t count = std::min(records_.size() - fed, 1 + random_.below(1 + records_.size() / 3));
+      sliding.on_batch({std::span(records_).subspan(fed, count), faults_});
+      fed += count;
+      first += random_.below(fed - first);
+      sliding.slide_to(records_[first].time);
+      sliding.on_finish(records_[fed - 1].time);
+      compare(sliding, records_[first].time, std::span(records_).first(fed));
+    }
+  }
+
+  std::string differences;
+  std::set<std::string_view> positive;  // the metrics that had a figure above 0
+
+ private:
+  void compare(const Metrics& sliding, Instant begin, std::span<const Record> history) {
+    const std::vector<MetricQuery> queries = every_query(system_, {begin});
+    Metrics fixed(info_->nodes.size(), queries);
+    fixed.on_start(*info_);
+    fixed.on_batch({history, faults_});
+    fixed.on_finish(history.back().time);
+    for (std::size_t i = 0; i < queries.size(); ++i) {
+      if (fixed.figure(i) > 0) positive.insert(queries[i].metric->name);
+      if (fixed.figure(i) != sliding.figure(i))
+        differences += fmt::format("{} from {}: {} instead of {}\n", queries[i].metric->name, to_text(begin),
+                                   sliding.figure(i).value_or(-1), fixed.figure(i).value_or(-1));
+    }
+  }
+
+  const SystemGraph& system_;
+  RandomStream random_;
+  const RunInfo* info_ = nullptr;
+  std::vector<Record> records_;
+  std::vector<RecordBatch::Described> faults_;
+};
+
+}  // namespace
+
+TEST_CASE("every metric has the same figure in a sliding window as in a fixed one") {
+  std::set<std::string> positive;
+  for (const LibraryEntry& entry : library_entries(ORRERY_SOURCE_DIR "/scenarios")) {
+    INFO(entry.name);
+    const auto scenario = load_scenario(entry.path);
+    REQUIRE(scenario);
+    const auto result = launch([&]() -> tl::expected<RunResult, std::string> {
+      SlidingComparison comparison(system_of(scenario->groups.front().values), entry.name);
+      auto run = run_scenario(*scenario, {.seed = 1, .until = {}, .sinks = {&comparison}, .measures = false});
+      if (!comparison.differences.empty()) return tl::unexpected(comparison.differences);
+      if (run)
+        for (const std::string_view name : comparison.positive) run->metrics.push_back({std::string(name), {}, {}, 1});
+      return run;
+    });
+    INFO((result ? std::string() : result.error().text));
+    REQUIRE(result);
+    for (const MetricFinding& finding : result->metrics) positive.insert(finding.name);
+  }
+  CHECK(positive.size() >= 100);
+}
+
+}  // namespace orrery::test
