@@ -23,11 +23,11 @@ namespace {
 
 constexpr const char* kSetupScript = R"(#!/bin/bash
 set -eu
-if ! command -v python3 >/dev/null || ! command -v xz >/dev/null; then
+cd /autograder/source
+if ! command -v python3 >/dev/null || { [[ ! -e orrery.tar ]] && ! command -v xz >/dev/null; }; then
   apt-get update
   DEBIAN_FRONTEND=noninteractive apt-get install -y python3 xz-utils
 fi
-cd /autograder/source
 mkdir -p /opt/orrery
 tar -xf orrery.tar* -C /opt/orrery --strip-components=1 --no-same-owner
 /opt/orrery/bin/orrery validate ./exercise
