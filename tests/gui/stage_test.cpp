@@ -86,16 +86,16 @@ struct OnStage {
 };
 
 TEST_CASE("text is painted no wider than the scene lays it out") {
-  std::vector<std::string> texts{"leader, term 2", "Majority: 3 of 5", "1.2k/s, 40% fail", "50% → 0%"};
+  std::vector<std::string> texts{"leader, term 2", "Majority: 3 of 5", "1.2k/s, 40% fail", "50% → 0%", "ЖЮЩ"};
   for (char letter = ' '; letter <= '~'; ++letter) texts.emplace_back(1, letter);
   for (const picture::Font font : {picture::Font{12}, {12, true}, {15, true}, {22}})
     for (const std::string& text : texts) {
       INFO(text << " at " << font.size);
-      const double painted = QFontMetricsF(shapeFont(font.size, font.is_bold)).horizontalAdvance(text.c_str());
-      // Inter 4, which comes with later versions of Qt, has other advances for single characters.
-      if (text.size() == 1 && QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)) continue;
+      const QFont fitted = fittedFont(shapeFont(font.size, font.is_bold), text.c_str());
+      const double painted = QFontMetricsF(fitted).horizontalAdvance(text.c_str());
       CHECK(painted <= 1.02 * text_width(text, font) + 0.25);
-      CHECK(painted >= 0.88 * text_width(text, font));
+      // Inter 4, which comes with later versions of Qt, has some much narrower characters.
+      if (text.size() > 1 || QT_VERSION < QT_VERSION_CHECK(6, 5, 0)) CHECK(painted >= 0.88 * text_width(text, font));
     }
 }
 

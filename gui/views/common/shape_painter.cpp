@@ -7,6 +7,7 @@
 #include <QPainterPathStroker>
 
 #include "models/qt_text.h"
+#include "presentation/text_metrics.h"
 #include "presentation/theme.h"
 #include "views/common/glyphs.h"
 #include "views/common/look.h"
@@ -121,7 +122,7 @@ class PlacedShape {
     const Qt::Alignment align = shape_.align == picture::Align::left    ? Qt::AlignLeft
                                 : shape_.align == picture::Align::right ? Qt::AlignRight
                                                                         : Qt::AlignHCenter;
-    painter.setFont(font());
+    painter.setFont(fittedFont(font(), text));
     painter.setPen(ink);
     const int flags = static_cast<int>(align | Qt::AlignVCenter) | Qt::TextDontClip;
     if (shape_.weight_changes.empty()) return painter.drawText(area, flags, text);
@@ -129,7 +130,7 @@ class PlacedShape {
     for (std::size_t i = 0, from = 0; i <= shape_.weight_changes.size(); ++i) {
       const std::size_t to = i < shape_.weight_changes.size() ? shape_.weight_changes[i] : shape_.text.size();
       const QString piece = QString::fromStdString(shape_.text.substr(from, to - from));
-      painter.setFont(shapeFont(shape_.text_size * mapping_.scale, i % 2 == 1));
+      painter.setFont(fittedFont(shapeFont(shape_.text_size * mapping_.scale, i % 2 == 1), piece));
       painter.drawText(rest, flags, piece);
       rest.translate(QFontMetricsF(painter.font()).horizontalAdvance(piece), 0);
       from = to;
@@ -231,6 +232,14 @@ QFont shapeFont(double pixels, bool isBold) {
   font.setPixelSize(std::max(1, static_cast<int>(pixels + 0.25)));
   font.setHintingPreference(QFont::PreferNoHinting);
   if (isBold) font.setWeight(QFont::DemiBold);
+  return font;
+}
+
+QFont fittedFont(QFont font, const QString& text) {
+  constexpr double kOverhang = 1.02;  // too little to see
+  const double room = picture::text_width(text.toStdString(), {static_cast<double>(font.pixelSize()), font.bold()});
+  if (const double width = QFontMetricsF(font).horizontalAdvance(text); width > kOverhang * room)
+    font.setStretch(std::max<int>(QFont::UltraCondensed, static_cast<int>(100 * room / width)));
   return font;
 }
 

@@ -28,6 +28,8 @@ ShapeMapping fittedMapping(const picture::Diagram& diagram, const QRectF& area, 
 
 // Unhinted, so that its widths are those of presentation/text_metrics.h.
 QFont shapeFont(double pixels, bool isBold);
+// Condensed if the text is wider than the layout expects. Inter 4, for example, has a wider % than Inter 3.
+QFont fittedFont(QFont font, const QString& text);
 
 // Preserves the painter's state. A cell is at least one pixel wide and high. Text in the default ink on a strong fill
 // is drawn in whichever of black and white is readable.
