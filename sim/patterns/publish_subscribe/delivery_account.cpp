@@ -11,8 +11,13 @@
 
 namespace orrery::pubsub {
 
+void DeliveryAccount::Group::mark_stale(std::size_t message) {
+  if (message >= fates.size()) fates.resize(message + 1);
+  if (!std::exchange(fates[message].is_stale, true)) losses.stale.push_back(message);
+}
+
 DeliveryAccount::Fate& DeliveryAccount::Group::fate(const Message& message) {
-  if (message.number >= fates.size()) fates.resize(message.number + 1);
+  mark_stale(message.number);
   return fates[message.number];
 }
 
@@ -44,6 +49,8 @@ void DeliveryAccount::on_record(const Record& record) {
           at.filtered.erase(std::ranges::lower_bound(at.filtered, logs_.truncated_to()), at.filtered.end());
           if (!group.has_offsets) at.first = kUnknown;  // the topic has lost its subscriptions with its disk
         }
+  for (const Message* message : logs_.changed())
+    for (auto& [id, group] : groups_) group.mark_stale(message->number);
   order_.on_record(record, logs_);
   if (record.kind == RecordKind::event)
     if (Member* subject = member(record.peer)) on_event_about(*subject, record);
@@ -193,6 +200,10 @@ void DeliveryAccount::on_begun(Member& member, const Record& begun) {
   const auto* entry = found == group.partitions.end() ? nullptr : found->second.log->find(offset, begun.a);
   const Message& message = entry != nullptr ? *entry->message : logs_.message_of(group.source(), begun.a);
   group.fate(message).is_begun = true;
+  auto& [received, awaited] = group.producers[message.producer];
+  received = std::max(received, message.sequence);
+  for (; !awaited.empty() && awaited.begin()->first < received; awaited.erase(awaited.begin()))
+    group.mark_stale(awaited.begin()->second);
   member.forwarded = kUnknown;
   // A Kafka consumer that retries begins the same message again.
   const auto [first, last] = member.at_work.equal_range(begun.a);
@@ -223,7 +234,8 @@ void DeliveryAccount::complete(NodeId node, const Message& message, std::int64_t
   const bool is_in_order = order_.advance(group.order, message, logs_);
   const bool is_repeated = times > 1;
   if (is_member_(node))
-    done_.push_back({&message, node, is_repeated, !is_repeated && !is_in_order, is_repeated && times > message.copies});
+    done_.push_back(
+        {&message, node, is_repeated, !is_repeated && !is_in_order, is_repeated && times > message.copies_in_logs()});
 }
 
 void DeliveryAccount::drop(Group& group, const Progress& progress, std::int64_t from, std::int64_t to) {
@@ -270,50 +282,89 @@ std::int64_t DeliveryAccount::skipped_to(const Group& group, const Progress& pro
 
 std::vector<const DeliveryAccount::Message*> DeliveryAccount::lost() const {
   std::vector<const Message*> lost;
-  for (const auto& [id, group] : groups_) add_lost(group, lost);
+  for (const auto& [id, group] : groups_)
+    for (const std::size_t number : group.losses.lost) lost.push_back(&logs_.messages()[number]);
   return lost;
 }
 
-void DeliveryAccount::add_lost(const Group& group, std::vector<const Message*>& lost) const {
-  // A message is lost if a copy of it was missed, and no copy is still to come.
-  std::vector<bool> is_missed(logs_.messages().size()), is_coming(is_missed.size());
-  for (const auto& [partition, at] : group.partitions) {
-    for (const Message* message : at.log->removed) is_missed[message->number] = true;
-    const std::int64_t start = skipped_to(group, at);
-    for (std::int64_t offset = 0; offset < at.log->end(); ++offset) {
-      const Message* message = at.log->entries[static_cast<std::size_t>(offset)].message;
-      if (message == nullptr) continue;
-      const Fate fate = group.fate(*message);
-      if (offset < at.owed_from && !fate.is_begun) continue;
-      const bool is_jumped = group.has_offsets && offset < at.begun_to && !fate.is_begun;
-      (offset < start || is_jumped || fate.is_dropped ? is_missed : is_coming)[message->number] = true;
+std::size_t DeliveryAccount::lost_count() const {
+  std::size_t count = 0;
+  for (const auto& [id, group] : groups_) count += group.losses.lost.size();
+  return count;
+}
+
+void DeliveryAccount::update_losses() {
+  for (auto& [id, group] : groups_) {
+    const std::tuple subscription(group.broker == kNoNode, group.mqtt_broker, group.has_offsets, group.subscribed,
+                                  group.partitions.size());
+    if (std::exchange(group.losses.subscription, subscription) != subscription)
+      for (const Message& message : logs_.messages()) group.mark_stale(message.number);
+    for (auto& [partition, at] : group.partitions) update_bounds(group, at);
+    update_work(group);
+    for (const std::size_t number : std::exchange(group.losses.stale, {})) {
+      group.fates[number].is_stale = false;
+      if (is_lost(group, logs_.messages()[number]))
+        group.losses.lost.insert(number);
+      else
+        group.losses.lost.erase(number);
     }
   }
+}
+
+// Marks the messages that a bound has passed, in either direction.
+void DeliveryAccount::update_bounds(Group& group, Progress& progress) const {
+  const Bounds now{progress.owed_from, skipped_to(group, progress), progress.begun_to};
+  const Bounds before = std::exchange(progress.bounds, now);
+  for (const auto bound : {&Bounds::owed_from, &Bounds::skipped_to, &Bounds::begun_to}) {
+    const auto [from, to] = std::minmax(before.*bound, now.*bound);
+    for (std::int64_t offset = std::max<std::int64_t>(from, 0); offset < std::min(to, progress.log->end()); ++offset)
+      if (const Message* message = progress.log->entries[static_cast<std::size_t>(offset)].message)
+        group.mark_stale(message->number);
+  }
+}
+
+void DeliveryAccount::update_work(Group& group) const {
+  std::set<std::size_t>& at_work = group.losses.at_work;
+  for (const std::size_t number : std::exchange(at_work, {})) group.mark_stale(number);
   for (const Member& member : members_) {
     if (member.group != &group) continue;
-    for (const auto& [operation, work] : member.at_work) is_coming[work.message->number] = true;
+    for (const auto& [operation, work] : member.at_work) at_work.insert(work.message->number);
     for (const auto* results : {&member.published, &member.left})
-      for (const Message* message : *results) is_coming[message->number] = true;
+      for (const Message* message : *results) at_work.insert(message->number);
   }
-  // Without a log to go by: a producer publishes to one topic, so a group that has a later message of it missed this.
-  std::map<NodeId, std::int64_t> received;
-  for (const Message& message : logs_.messages())
-    if (group.fate(message).is_begun)
-      received[message.producer] = std::max(received[message.producer], message.sequence);
-  const auto is_lost = [&](const Message& message) {
-    const Fate fate = group.fate(message);
-    if (fate.is_done || fate.is_filtered || is_coming[message.number] || (fate.is_given_up && !fate.is_dropped))
-      return false;
-    if (group.broker == kNoNode && fate.is_dropped) return true;
-    const NodeId broker = message.broker != kNoNode ? message.broker : message.first_broker;
-    const bool is_on_route =
-        group.broker == kNoNode ? broker == kNoNode || broker == group.mqtt_broker : !message.is_stored;
-    const bool is_overtaken =
-        is_on_route && message.arrived >= group.subscribed && message.sequence < received[message.producer];
-    return message.is_acknowledged && (is_missed[message.number] || is_overtaken);
-  };
-  for (const Message& message : logs_.messages())
-    if (is_lost(message)) lost.push_back(&message);
+  for (const std::size_t number : at_work) group.mark_stale(number);
+}
+
+// A message is lost if a copy of it was missed, and no copy is still to come.
+bool DeliveryAccount::is_lost(Group& group, const Message& message) {
+  const Fate fate = group.fates[message.number];
+  if (fate.is_done || fate.is_filtered || (fate.is_given_up && !fate.is_dropped)) return false;
+  if (group.losses.at_work.contains(message.number)) return false;
+  if (group.broker == kNoNode && fate.is_dropped) return true;
+  bool is_missed = false;
+  for (const TopicLogs::Copy& copy : message.copies) {
+    const auto at = group.partitions.find(copy.log->partition);
+    if (at == group.partitions.end() || at->second.log != copy.log) continue;
+    if (const Bounds& bounds = at->second.bounds; !copy.is_removed) {
+      if (copy.offset < bounds.owed_from && !fate.is_begun) continue;
+      const bool is_jumped = group.has_offsets && copy.offset < bounds.begun_to && !fate.is_begun;
+      if (copy.offset >= bounds.skipped_to && !is_jumped && !fate.is_dropped) return false;
+    }
+    is_missed = true;
+  }
+  return message.is_acknowledged && (is_missed || is_overtaken(group, message));
+}
+
+// Remembers a message that may be overtaken later.
+bool DeliveryAccount::is_overtaken(Group& group, const Message& message) {
+  const NodeId broker = message.broker != kNoNode ? message.broker : message.first_broker;
+  const bool is_on_route =
+      group.broker == kNoNode ? broker == kNoNode || broker == group.mqtt_broker : !message.is_stored;
+  if (!is_on_route || message.arrived < group.subscribed) return false;
+  Producer& producer = group.producers[message.producer];
+  if (message.sequence < producer.received) return true;
+  producer.awaited.emplace(message.sequence, message.number);
+  return false;
 }
 
 std::optional<Instant> DeliveryAccount::oldest_waiting() const {

@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <tuple>
 #include <unordered_map>
 #include <utility>
 #include <vector>
@@ -51,9 +52,12 @@ class DeliveryAccount {
   };
   Passed passed(const Record& taken, std::int64_t since) const;
 
+  // Brings lost() and lost_count() up to date. It examines only the messages affected since the previous call.
+  void update_losses();
   // Acknowledged messages that a group will never process, once for each such group. Those from before its first
   // subscription are not owed to it, unless it starts by reading them.
   std::vector<const Message*> lost() const;
+  std::size_t lost_count() const;
   // Messages that do not match a group's filter, once for each such group.
   std::int64_t filtered() const { return filtered_; }
   // Of the messages that nobody has begun, when the oldest was stored.
@@ -61,6 +65,10 @@ class DeliveryAccount {
 
  private:
   static constexpr std::int64_t kUnknown = -1;
+  // The offsets of a partition that decide whether a group has missed a copy.
+  struct Bounds {
+    std::int64_t owed_from = 0, skipped_to = 0, begun_to = 0;
+  };
   // A group's progress in a partition.
   struct Progress {
     const TopicLogs::Log* log = nullptr;
@@ -74,12 +82,26 @@ class DeliveryAccount {
     bool is_first_open = false;
     bool is_owed_open = false;
     std::vector<std::int64_t> filtered;  // offsets that do not match the group's filter, rising
+    Bounds bounds;                       // at the latest update_losses()
   };
   struct Fate {
     bool is_begun = false, is_done = false;
     bool is_dropped = false;   // expired, deleted unread, or discarded after its last attempt
     bool is_filtered = false;
     bool is_given_up = false;  // after its last attempt, with or without a dead-letter topic
+    bool is_stale = false;     // it is in Losses::stale
+  };
+  // The result of update_losses() for a group, and what it depends on. Messages are given by their numbers.
+  struct Losses {
+    std::set<std::size_t> lost;
+    std::vector<std::size_t> stale;  // to be examined again
+    std::set<std::size_t> at_work;
+    std::tuple<bool, NodeId, bool, Instant, std::size_t> subscription;  // a change affects every message
+  };
+  // Without a log to go by: a producer publishes to one topic, so a group that has a later message of it missed this.
+  struct Producer {
+    std::int64_t received = 0;                               // the highest sequence that the group has begun
+    std::set<std::pair<std::int64_t, std::size_t>> awaited;  // sequence and number of those that can be overtaken
   };
   struct Group {
     NodeId broker = kNoNode;   // kNoNode: unknown, as with MQTT
@@ -91,11 +113,14 @@ class DeliveryAccount {
     std::vector<Fate> fates;                                     // by Message::number
     std::unordered_map<std::int64_t, std::int64_t> completions;  // times, by digest of subscription and message
     MessageOrder::Progress order;
+    std::map<NodeId, Producer> producers;
+    Losses losses;
 
     NodeId source() const { return broker != kNoNode ? broker : mqtt_broker; }
     // Returns whether this is its first subscription.
     bool subscribe(Instant now);
-    Fate& fate(const Message& message);
+    void mark_stale(std::size_t message);
+    Fate& fate(const Message& message);  // marks it as stale
     Fate fate(const Message& message) const { return message.number < fates.size() ? fates[message.number] : Fate(); }
   };
   struct Work {
@@ -132,7 +157,10 @@ class DeliveryAccount {
   const Message& end_work(Member& member, std::int64_t operation, std::optional<std::int64_t> place);
   void complete(NodeId node, const Message& message, std::int64_t subscription);
   static void drop(Group& group, const Progress& progress, std::int64_t from, std::int64_t to);
-  void add_lost(const Group& group, std::vector<const Message*>& lost) const;
+  void update_bounds(Group& group, Progress& progress) const;
+  void update_work(Group& group) const;
+  static bool is_lost(Group& group, const Message& message);
+  static bool is_overtaken(Group& group, const Message& message);
   std::int64_t skipped_to(const Group& group, const Progress& progress) const;
 
   IsMember is_member_;

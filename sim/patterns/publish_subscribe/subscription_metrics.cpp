@@ -121,6 +121,7 @@ class SubscriptionMeasure final : public Measure {
   void on_finish() override {
     for (auto& [partition, owner] : owners_)
       if (owner.node == kNoNode) take(owner, kNoNode, end());
+    account_.update_losses();
     waiting_.clear();
     if (const auto oldest = account_.oldest_waiting(); oldest && window().contains(end()))
       waiting_.push_back((end() - *oldest).nanoseconds());
@@ -131,7 +132,7 @@ class SubscriptionMeasure final : public Measure {
     if (metric == "handled") return handled_.total();
     if (metric == "handled_again") return handled_again_.total();
     if (metric == "out_of_order") return out_of_order_.total();
-    if (metric == "lost_messages") return static_cast<double>(account_.lost().size());
+    if (metric == "lost_messages") return static_cast<double>(account_.lost_count());
     if (metric == "filtered_messages") return static_cast<double>(account_.filtered());
     if (metric == "unowned_time") return static_cast<double>(unowned_.total().nanoseconds());
     if (metric == "delivery_time") return delivery_time_.statistic(statistic);

@@ -18,6 +18,13 @@ std::int32_t partition_changed(const Record& event) {
   return event.name == kMessageStored.id() ? partition_in(event.b) : static_cast<std::int32_t>(event.a);
 }
 
+// The log's entry at that offset must hold the message.
+auto find_copy(TopicLogs::Message& message, const TopicLogs::Log& log, std::int64_t offset) {
+  return std::ranges::find_if(message.copies, [&](const TopicLogs::Copy& copy) {
+    return copy.log == &log && copy.offset == offset && !copy.is_removed;
+  });
+}
+
 }  // namespace
 
 bool PartitionLeaders::is_outdated(const Record& event) {
@@ -49,6 +56,7 @@ void TopicLogs::on_start(const RunInfo& info) {
 
 const TopicLogs::Log* TopicLogs::on_record(const Record& record) {
   truncated_ = nullptr;
+  changed_.clear();
   if (record.kind == RecordKind::event) {
     on_event(record);
   } else if (record.kind == RecordKind::invoked) {
@@ -57,7 +65,7 @@ const TopicLogs::Log* TopicLogs::on_record(const Record& record) {
   } else if (record.kind == RecordKind::ok) {
     Invocation& invoked = invocation(record.a);
     invoked.succeeded = record.time;
-    if (invoked.message != nullptr) invoked.message->is_acknowledged = true;
+    if (invoked.message != nullptr) change(*invoked.message).is_acknowledged = true;
   } else if (record.kind == RecordKind::restarted && record.a == 0 &&
              roles_[index(record.node)] == Role::handout_topic) {
     truncate(brokers_[record.node].logs[0], 0);
@@ -90,7 +98,7 @@ TopicLogs::Message& TopicLogs::published_by(std::int64_t operation, NodeId clien
 TopicLogs::Message& TopicLogs::identified(NodeId broker, const Record& event, NodeId producer) {
   if (event.b == event.a) return published_by(event.a, invocation(event.a).client);
   // If the operation is a `publish`, it has reached a broker in this form.
-  if (Message* original = invocation(event.a).message) original->is_stored = true;
+  if (Message* original = invocation(event.a).message) change(*original).is_stored = true;
   Brokers& brokers = brokers_[group_of(broker)];
   Message*& message = brokers.by_id[event.b];
   if (message == nullptr) {
@@ -108,14 +116,19 @@ const TopicLogs::Message& TopicLogs::message_of(NodeId broker, std::int64_t oper
   return found != latest.end() ? *found->second : published_by(operation, invocation(operation).client);
 }
 
+TopicLogs::Message& TopicLogs::change(Message& message) {
+  changed_.push_back(&message);
+  return message;
+}
+
 void TopicLogs::on_event(const Record& event) {
   if (event.name == kMessageReceived.id()) {
     received_ = &identified(event.node, event, event.peer);
     received_->key = event.c;
     // An MQTT broker acknowledges on receipt.
-    if (roles_[index(event.node)] == Role::mqtt_broker) received_->is_acknowledged = true;
+    if (roles_[index(event.node)] == Role::mqtt_broker) change(*received_).is_acknowledged = true;
   } else if (event.name == kMessageConfirmed.id()) {
-    identified(event.peer, event, event.node).is_acknowledged = true;
+    change(identified(event.peer, event, event.node)).is_acknowledged = true;
   } else if (changes_log(event) || event.name == kMessagesDeleted.id() || event.name == kCommittedTo.id()) {
     Brokers& brokers = brokers_[group_of(event.node)];
     Log& log = brokers.logs[partition_changed(event)];
@@ -133,17 +146,18 @@ void TopicLogs::on_event(const Record& event) {
 void TopicLogs::store(Log& log, const Record& stored, bool is_outdated) {
   Message& message = received_ != nullptr ? *std::exchange(received_, nullptr)
                                           : published_by(stored.a, NodeId{static_cast<std::uint32_t>(stored.c)});
-  message.is_stored = true;
+  change(message).is_stored = true;
   if (message.first_broker == kNoNode) {
     message.first_broker = group_of(stored.node);
     message.arrived = stored.time;
   }
-  if (is_outdated) return log.removed.push_back(&message);
+  log.partition = partition_in(stored.b);
   const std::int64_t offset = offset_in(stored.b);
+  if (is_outdated) return message.copies.push_back({&log, offset, true});
   truncate(log, offset);
   log.entries.resize(static_cast<std::size_t>(offset));
   log.entries.push_back({&message, stored.peer, stored.time});
-  ++message.copies;
+  message.copies.push_back({&log, offset});
 }
 
 // A commit acknowledges the transaction's messages. Those of an aborted one are not in the topic.
@@ -154,10 +168,13 @@ void TopicLogs::end_transaction(Log& log, const Record& marked) {
   for (std::int64_t offset = began.mapped(); offset < std::min(offset_in(marked.b), log.end()); ++offset) {
     Entry& entry = log.entries[static_cast<std::size_t>(offset)];
     if (entry.producer != marked.peer || entry.message == nullptr) continue;
-    if (marked.c == 1)
-      entry.message->is_acknowledged = true;
-    else
-      --std::exchange(entry.message, nullptr)->copies;
+    Message& message = change(*entry.message);
+    if (marked.c == 1) {
+      message.is_acknowledged = true;
+    } else {
+      message.copies.erase(find_copy(message, log, offset));
+      entry.message = nullptr;
+    }
   }
 }
 
@@ -171,10 +188,8 @@ void TopicLogs::truncate(Log& log, std::int64_t end) {
   truncated_ = &log;
   truncated_to_ = end;
   for (; log.end() > end; log.entries.pop_back())
-    if (Message* message = log.entries.back().message) {
-      --message->copies;
-      log.removed.push_back(message);
-    }
+    if (Message* message = log.entries.back().message)
+      find_copy(change(*message), log, log.end() - 1)->is_removed = true;
   log.committed_to = std::min(log.committed_to, end);
   log.deleted_to = std::min(log.deleted_to, end);
 }

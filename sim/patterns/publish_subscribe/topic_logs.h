@@ -1,12 +1,15 @@
 // The messages and partition logs of all brokers, reconstructed from the Records of a run.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <deque>
 #include <map>
 #include <unordered_map>
 #include <utility>
 #include <vector>
+
+#include <boost/container/small_vector.hpp>
 
 #include "core/sink.h"
 
@@ -24,6 +27,12 @@ class PartitionLeaders {
 
 class TopicLogs {
  public:
+  struct Log;
+  struct Copy {
+    const Log* log = nullptr;
+    std::int64_t offset = 0;
+    bool is_removed = false;  // truncated, or written by a former leader
+  };
   // All copies with one message_id in one broker group are one message.
   struct Message {
     std::size_t number = 0;  // from 0, among all messages
@@ -33,10 +42,12 @@ class TopicLogs {
     Instant published = {};     // when its operation began
     bool is_acknowledged = false;
     bool is_stored = false;
-    std::int64_t copies = 0;        // in the logs, without those truncated or aborted
     NodeId broker = kNoNode;        // the group that has it; kNoNode for a publisher's own message
     NodeId first_broker = kNoNode;  // the group that stored it first
     Instant arrived = {};           // there; until then, as `published`
+    boost::container::small_vector<Copy, 1> copies = {};  // without those of aborted transactions
+
+    std::int64_t copies_in_logs() const { return std::ranges::count(copies, false, &Copy::is_removed); }
   };
   struct Entry {
     Message* message = nullptr;  // nullptr: a marker, or a message of an aborted transaction
@@ -48,8 +59,8 @@ class TopicLogs {
     // nullptr unless the log has a message of that operation at the offset.
     const Entry* find(std::int64_t offset, std::int64_t operation) const;
 
-    std::vector<Entry> entries;           // by offset, as the latest leader has them
-    std::vector<const Message*> removed;  // truncated, or written by a former leader
+    std::int32_t partition = 0;
+    std::vector<Entry> entries;  // by offset, as the latest leader has them
     std::int64_t committed_to = 0, deleted_to = 0;
     std::map<NodeId, std::int64_t> open;                             // where the transaction of a producer begins
     std::map<std::int64_t, std::pair<NodeId, std::int64_t>> marked;  // what was open, by the offset of its marker
@@ -64,6 +75,8 @@ class TopicLogs {
   // Returns the log that the Record truncated, if any; it now ends at `truncated_to()`.
   const Log* on_record(const Record& record);
   std::int64_t truncated_to() const { return truncated_to_; }
+  // The messages that the latest Record acknowledged, stored or removed.
+  const std::vector<const Message*>& changed() const { return changed_; }
 
   // A group is named by its first node.
   NodeId group_of(NodeId node) const { return index(node) < groups_.size() ? groups_[index(node)] : kNoNode; }
@@ -94,9 +107,10 @@ class TopicLogs {
   Message& add(std::int64_t operation, NodeId producer, std::int64_t sequence);
   Message& published_by(std::int64_t operation, NodeId client);
   Message& identified(NodeId broker, const Record& event, NodeId producer);
+  Message& change(Message& message);
   void on_event(const Record& event);
   void store(Log& log, const Record& stored, bool is_outdated);
-  static void end_transaction(Log& log, const Record& marked);
+  void end_transaction(Log& log, const Record& marked);
   void truncate(Log& log, std::int64_t end);
 
   // A producer's operation is a message even if it reaches no broker. A caller's `publish` is only a request.
@@ -109,6 +123,7 @@ class TopicLogs {
   std::deque<Message> messages_;
   std::map<NodeId, Brokers> brokers_;
   Message* received_ = nullptr;  // the next message_stored is about it
+  std::vector<const Message*> changed_;
   const Log* truncated_ = nullptr;
   std::int64_t truncated_to_ = 0;
 };

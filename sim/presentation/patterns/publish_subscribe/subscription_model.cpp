@@ -66,6 +66,7 @@ void SubscriptionModel::assign(std::int32_t partition, NodeId owner, const Recor
 }
 
 void SubscriptionModel::find_lost(RecordId event, Instant time) {
+  account_.update_losses();
   const std::vector<const pubsub::DeliveryAccount::Message*> messages = account_.lost();
   if (messages.empty() && lost_.latest() == 0) return;
   lost_.set(event, std::ssize(messages));

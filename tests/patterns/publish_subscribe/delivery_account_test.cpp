@@ -1,0 +1,83 @@
+// An account that updates its losses after every Record agrees with one that examines all messages once.
+#include "patterns/publish_subscribe/delivery_account.h"
+
+#include <fmt/format.h>
+#include <catch2/catch.hpp>
+
+#include "run/launch.h"
+#include "run/run.h"
+#include "scenario/loader.h"
+
+namespace orrery::test {
+
+namespace {
+
+class LossComparison final : public Sink {
+ public:
+  void on_start(const RunInfo& info) override { info_ = &info; }
+  void on_batch(const RecordBatch& batch) override {
+    std::ranges::copy_if(batch.records, std::back_inserter(records_),
+                         [](const Record& record) { return !is_traffic(record.kind); });
+    if (records_.size() > 50'000) info_->stop();
+  }
+  void on_finish(Instant) override {
+    RandomStream random(records_.size(), "test", "comparisons");
+    pubsub::DeliveryAccount updated = account_after(0);
+    for (std::size_t count = 1; count <= records_.size(); ++count) {
+      updated.on_record(records_[count - 1]);
+      updated.update_losses();
+      if (count < records_.size() && random.below(records_.size()) >= 20) continue;
+      const auto expected = numbers_lost(account_after(count));
+      has_losses = has_losses || !expected.empty();
+      if (numbers_lost(updated) != expected || updated.lost_count() != expected.size())
+        differences += fmt::format("at {}: {} instead of {}\n", to_text(records_[count - 1].time), updated.lost_count(),
+                                   expected.size());
+    }
+  }
+
+  std::string differences;
+  bool has_losses = false;
+
+ private:
+  pubsub::DeliveryAccount account_after(std::size_t count) const {
+    pubsub::DeliveryAccount account([](NodeId) { return true; });
+    account.on_start(*info_);
+    for (const Record& record : std::span(records_).first(count)) account.on_record(record);
+    account.update_losses();
+    return account;
+  }
+  static std::vector<std::size_t> numbers_lost(const pubsub::DeliveryAccount& account) {
+    std::vector<std::size_t> numbers;
+    for (const auto* message : account.lost()) numbers.push_back(message->number);
+    return numbers;
+  }
+
+  const RunInfo* info_ = nullptr;
+  std::vector<Record> records_;
+};
+
+}  // namespace
+
+TEST_CASE("the lost messages do not depend on how often they are counted") {
+  std::size_t runs_with_losses = 0;
+  for (const std::string folder : {"/scenarios/publish-subscribe", "/tests/patterns/publish_subscribe/cases"})
+    for (const auto& file : std::filesystem::directory_iterator(ORRERY_SOURCE_DIR + folder)) {
+      if (file.path().extension() != ".yaml") continue;
+      INFO(file.path());
+      const auto scenario = load_scenario(file.path().string());
+      REQUIRE(scenario);
+      const auto result = launch([&]() -> tl::expected<RunResult, std::string> {
+        LossComparison comparison;
+        auto run = run_scenario(*scenario, {.seed = 1, .until = {}, .sinks = {&comparison}, .measures = false});
+        if (!comparison.differences.empty()) return tl::unexpected(comparison.differences);
+        if (run) run->metrics.assign(comparison.has_losses ? 1 : 0, {"lost_messages", {}, {}, 1});
+        return run;
+      });
+      INFO((result ? std::string() : result.error().text));
+      REQUIRE(result);
+      runs_with_losses += result->metrics.size();
+    }
+  CHECK(runs_with_losses >= 10);
+}
+
+}  // namespace orrery::test
