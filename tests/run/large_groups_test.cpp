@@ -57,3 +57,10 @@ TEST_CASE("what a caller takes in memory does not grow with the nodes that it ma
   const double few = memory(400), more = memory(800), many = memory(2000);
   CHECK((many - more) / 1200 < 1.5 * (more - few) / 400);
 }
+
+TEST_CASE("the nodes of a quorum store share their token ring") {
+  const auto memory = [](int nodes) {
+    return peak_memory(fmt::format("  store: {{ kind: quorum-store, count: {} }}\n", nodes));
+  };
+  CHECK((memory(1000) - memory(500)) / 500 < 64);  // one ring of 1,000 nodes has 250 KiB
+}

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
+#include <memory>
 #include <span>
 #include <utility>
 #include <vector>
@@ -19,12 +21,8 @@ class TokenRing {
  public:
   static constexpr std::int64_t kTokens = 16;  // of each node; Cassandra's default since 4.0
 
-  TokenRing() = default;
-  explicit TokenRing(std::span<const NodeId> nodes) : nodes_(nodes.size()) {
-    for (const NodeId node : nodes)
-      for (std::int64_t token = 0; token < kTokens; ++token) places_.push_back({hash(index(node), token), node});
-    std::sort(places_.begin(), places_.end());
-  }
+  TokenRing() : TokenRing(std::span<const NodeId>()) {}
+  explicit TokenRing(std::span<const NodeId> nodes);
 
   // So many, or all where there are fewer, the nearest first.
   std::vector<NodeId> owners(std::int64_t key, std::int64_t count) const {
@@ -41,32 +39,27 @@ class TokenRing {
   // Visits the owner of each token from `hash` on, once around the ring or until `visit` returns false.
   template <class Visit>
   void walk(std::uint64_t from, const Visit& visit) const {
-    auto place = std::lower_bound(places_.begin(), places_.end(), std::pair(from, NodeId{0}));
-    for (std::size_t left = places_.size(); left > 0; --left, ++place) {
-      if (place == places_.end()) place = places_.begin();
+    auto place = std::lower_bound(tokens().begin(), tokens().end(), std::pair(from, NodeId{0}));
+    for (std::size_t left = tokens().size(); left > 0; --left, ++place) {
+      if (place == tokens().end()) place = tokens().begin();
       if (!visit(place->second)) return;
     }
   }
   // The tokens in order, each with its node. A token owns the hashes up to and including itself.
-  std::span<const std::pair<std::uint64_t, NodeId>> tokens() const { return places_; }
+  std::span<const std::pair<std::uint64_t, NodeId>> tokens() const { return layout_->places; }
 
   // The first owner of each arc. Positions are the upper halves of hashes, from 0 up to kPositions.
   static constexpr std::int64_t kPositions = std::int64_t{1} << 32;
   std::vector<ShardMap::Entry> arcs() const {
     std::vector<ShardMap::Entry> arcs;
     std::int64_t from = 0;
-    for (const auto& [place, node] : places_)
+    for (const auto& [place, node] : tokens())
       if (const auto to = static_cast<std::int64_t>(place >> 32); from < to)
         arcs.push_back({{std::exchange(from, to), to}, node});
-    if (!places_.empty()) arcs.push_back({{from, kPositions}, places_.front().second});
+    if (!tokens().empty()) arcs.push_back({{from, kPositions}, tokens().front().second});
     return arcs;
   }
-  std::int64_t percent_of(NodeId node) const {
-    std::int64_t owned = 0;
-    for (const ShardMap::Entry& arc : arcs())
-      if (arc.owner == node) owned += arc.range.to - arc.range.from;
-    return (100 * owned + kPositions / 2) / kPositions;
-  }
+  std::int64_t percent_of(NodeId node) const;
   // The arcs of a node that joins or leaves, each with its first owner in the `next` ring.
   std::vector<ShardMap::Entry> changing_arcs(const TokenRing& next, NodeId node) const {
     const std::vector<ShardMap::Entry> coming = next.arcs();
@@ -85,8 +78,14 @@ class TokenRing {
     return static_cast<std::uint64_t>(Digest().add(a).add(b).value());
   }
 
+  // Immutable, and shared by the rings of the same nodes: a copy in each node would take quadratic time and memory.
+  struct Layout {
+    std::vector<std::pair<std::uint64_t, NodeId>> places;
+    std::map<NodeId, std::int64_t> positions_owned;
+  };
+
   std::size_t nodes_ = 0;
-  std::vector<std::pair<std::uint64_t, NodeId>> places_;
+  std::shared_ptr<const Layout> layout_;
 };
 
 }  // namespace orrery
