@@ -25,12 +25,16 @@ system:
   facade: { kind: facade, calls: { old: { timeout: 1s }, new: { timeout: 1s } } }
   old: { kind: service, workers: 64, data: key-value }
   new: { kind: service, workers: 64, data: key-value }
+  news: { kind: topic }
+  shop: { kind: publisher, publishes_to: news, arrivals: constant rate=500/s }
+  mailer: { kind: subscriber, subscribes_to: news, service_time: 1ms }
   migration:
     kind: migration
-    interval: 200ms
+    interval: 100ms
     guards:
       on_breach: wait
-      metrics: p99 latency of user <= 1ns, max staleness of user < 1s, double_effects of old < 1, trips of user < 1
+      metrics: p99 latency of user <= 1ns, max staleness of user < 1s, double_effects of old < 1, trips of user < 1,
+        lost_messages of mailer < 1
 """
 
 
@@ -57,6 +61,14 @@ class Instructions(ProgramTest):
         self.write("s.yaml", GUARDED)
         start, short, long = (self.count(["s.yaml", "--quiet", f"--until={end}"]) for end in ("1ns", "5s", "20s"))
         self.assertLess((long - start) / (short - start), 5)
+
+    def test_each_node_of_a_group_costs_the_same(self):
+        for scenario, variant, group in [("cqrs/primary-failover", "synchronous", "orders"),
+                                         ("cqrs/hole-in-the-numbers", "waits", "stock")]:
+            with self.subTest(scenario):
+                few, more, many = (self.count([scenario, f"--variant={variant}", "--quiet", "--until=1s",
+                                               f"--set=system.{group}.count={count}"]) for count in (100, 200, 600))
+                self.assertLess((many - more) / 400, 1.25 * (more - few) / 100)
 
 
 if __name__ == "__main__":

@@ -94,7 +94,10 @@ FeedHoles Projector::recover(Context& ctx) {
 }
 
 void Projector::on_events(Context& ctx, const EventBatch& batch) {
+  const auto partition = static_cast<std::size_t>(batch.partition);
+  behind_ -= behind_in(partition);
   position_in(ends_, batch.partition) = batch.end;
+  behind_ += behind_in(partition);
   if (!batch.events->empty() || batch.next != batch.from) waiting_.push_back(batch);
   take_next(ctx);
 }
@@ -197,6 +200,8 @@ void Projector::show_batch(Context& ctx) {
     journal(ctx).handled(ctx.self(), event, is_dropped ? Handling::discarded : shown);
   }
   positions_ = batch_.next;
+  behind_ = 0;
+  for (std::size_t partition = 0; partition < ends_.size(); ++partition) behind_ += behind_in(partition);
 }
 
 void Projector::record(Context& ctx, Name event, const Entry& entry, std::int64_t count) const {
@@ -221,11 +226,9 @@ std::int64_t Projector::evolve(const StoredEvent& event) {
 
 std::int64_t Projector::position() const { return std::reduce(positions_.begin(), positions_.end()); }
 
-std::int64_t Projector::behind() const {
-  std::int64_t behind = 0;
-  for (std::size_t partition = 0; partition < ends_.size(); ++partition)
-    behind += std::max<std::int64_t>(0, ends_[partition] - (partition < positions_.size() ? positions_[partition] : 0));
-  return behind;
+std::int64_t Projector::behind_in(std::size_t partition) const {
+  if (partition >= ends_.size()) return 0;
+  return std::max<std::int64_t>(0, ends_[partition] - (partition < positions_.size() ? positions_[partition] : 0));
 }
 
 void Projector::stop(Context& ctx) {

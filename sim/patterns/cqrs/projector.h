@@ -77,7 +77,7 @@ class Projector final : private EventSink {
   // The view shows everything before these.
   const Positions& positions() const { return positions_; }
   std::int64_t position() const;  // their sum
-  std::int64_t behind() const;
+  std::int64_t behind() const { return behind_; }
   std::size_t hole_count() const { return reader_->hole_count(); }
   bool is_writing() const { return step_ == Step::writing_first || step_ == Step::writing_second; }
 
@@ -97,6 +97,7 @@ class Projector final : private EventSink {
 
   void on_events(Context& ctx, const EventBatch& batch) override;
   FeedHoles recover(Context& ctx);
+  std::int64_t behind_in(std::size_t partition) const;
   void take_next(Context& ctx);
   // False if the batch must wait or can never be applied. Removes the events that are skipped.
   bool survives_poison(Context& ctx);
@@ -117,6 +118,7 @@ class Projector final : private EventSink {
   FlatTable<std::int64_t> applied_;  // by id: how often, of the events that no version identifies
   Positions positions_;
   Positions ends_;  // of the partitions, as far as they are known
+  std::int64_t behind_ = 0;  // the sum of behind_in()
   std::deque<EventBatch> waiting_;
   Batch batch_;  // in progress
   FailedAttempts attempts_;

@@ -1,7 +1,6 @@
 #include "services/database/log_senders.h"
 
 #include <algorithm>
-#include <functional>
 
 #include "services/database/database_events.h"
 
@@ -10,12 +9,27 @@ namespace orrery::database {
 namespace {
 constexpr Bytes kBatchBytes = Bytes{1} << 20;
 constexpr std::int64_t kBatchesInFlight = 16;
+
+// Moves only the positions that lie strictly between the two.
+void replace_sorted(std::vector<std::int64_t>& positions, std::int64_t before, std::int64_t after) {
+  if (after > before) {
+    const auto first = std::ranges::upper_bound(positions, before);
+    *std::copy(first, std::ranges::lower_bound(positions, after), first - 1) = after;
+  } else if (after < before) {
+    const auto first = std::ranges::upper_bound(positions, after), last = std::ranges::lower_bound(positions, before);
+    std::copy_backward(first, last, last + 1);
+    *first = after;
+  }
+}
+
 }  // namespace
 
 LogSenders::LogSenders(Context& ctx, const Replica& replica, std::int64_t first)
     : replica_(replica), began_(replica.log.length()) {
   for (const NodeId node : ctx.peers())
     if (node != ctx.self()) standbys_.push_back({.node = node, .retained = first});
+  flushed_.resize(standbys_.size());
+  replayed_.resize(standbys_.size());
 }
 
 PrimaryState LogSenders::state(Instant now) const {
@@ -31,21 +45,21 @@ void LogSenders::send_heartbeats(Context& ctx) const {
 }
 
 void LogSenders::send_log(Context& ctx, std::int64_t first) {
+  for (Standby& standby : standbys_) send_log(ctx, standby, first);
+}
+
+void LogSenders::send_log(Context& ctx, Standby& standby, std::int64_t first) const {
   const Bytes record_size = replica_.settings.record_size;
   const std::int64_t batch = std::max<std::int64_t>(1, kBatchBytes / record_size);
-  for (Standby& standby : standbys_) {
-    for (;;) {
-      const std::int64_t flushed = replica_.log.flushed();
-      const std::int64_t from = standby.next.value_or(flushed), end = std::min(flushed, from + batch);
-      if (from >= flushed || from - standby.flushed >= batch * kBatchesInFlight) break;
-      if (from >= first) {
-        send_records(ctx, standby, from, end, (end - from) * record_size);
-        continue;
-      }
+  for (const std::int64_t flushed = replica_.log.flushed();;) {
+    const std::int64_t from = standby.next.value_or(flushed), end = std::min(flushed, from + batch);
+    if (from >= flushed || from - standby.flushed >= batch * kBatchesInFlight) return;
+    if (from < first) {
       // One base backup at a time.
       if (from == standby.flushed) send_base_backup(ctx, standby);
-      break;
+      return;
     }
+    send_records(ctx, standby, from, end, (end - from) * record_size);
   }
 }
 
@@ -67,9 +81,10 @@ void LogSenders::send_base_backup(Context& ctx, Standby& standby) const {
 
 // Statuses can overtake each other, but the positions of one process only grow.
 void LogSenders::on_status(Context& ctx, NodeId from, const StandbyStatus& status, std::int64_t first) {
-  const auto found = std::ranges::find(standbys_, from, &Standby::node);
-  if (found == standbys_.end() || status.started < found->started) return;
+  const auto found = std::ranges::lower_bound(standbys_, from, {}, &Standby::node);
+  if (found == standbys_.end() || found->node != from || status.started < found->started) return;
   Standby& standby = *found;
+  const Standby before = standby;
   const std::int64_t end = replica_.log.flushed();
   if (status.started != standby.started) {
     standby = {.node = from, .started = status.started, .replayed = std::min(status.replayed, end)};
@@ -78,13 +93,15 @@ void LogSenders::on_status(Context& ctx, NodeId from, const StandbyStatus& statu
   }
   standby.flushed = std::clamp(status.flushed, standby.flushed, end);
   standby.replayed = std::clamp(status.replayed, standby.replayed, end);
+  replace_sorted(flushed_, before.flushed, standby.flushed);
+  replace_sorted(replayed_, before.replayed, standby.replayed);
   standby.retained = std::max(standby.retained, standby.flushed);
   standby.heartbeat = std::max(standby.heartbeat, status.heartbeat);
   if (!standby.next || status.has_gap) {
     standby.next = std::clamp(status.received, standby.flushed, end);
     if (status.is_blank && status.received == 0) send_base_backup(ctx, standby);
   }
-  send_log(ctx, first);
+  send_log(ctx, standby, first);
 }
 
 void LogSenders::on_reset(NodeId peer) {
@@ -109,13 +126,8 @@ void LogSenders::measure_lag(Context& ctx) {
 
 std::int64_t LogSenders::reached_by(std::size_t count, std::int64_t Standby::* position) const {
   if (count == 0) return replica_.log.flushed();
-  std::int64_t highest = 0;
-  for (const Standby& standby : standbys_) {
-    const auto is_as_far = [&](const Standby& other) { return other.*position >= standby.*position; };
-    if (static_cast<std::size_t>(std::ranges::count_if(standbys_, is_as_far)) >= count)
-      highest = std::max(highest, standby.*position);
-  }
-  return highest;
+  if (count > standbys_.size()) return 0;
+  return (position == &Standby::flushed ? flushed_ : replayed_)[standbys_.size() - count];
 }
 
 std::size_t LogSenders::heard_within(Instant now, Duration time) const {

@@ -31,7 +31,7 @@ class LogSenders {
   void on_reset(NodeId peer);
   void measure_lag(Context& ctx);
 
-  // The highest position that `count` standbys have reached; the primary's own for 0.
+  // The highest flushed or replayed position that `count` standbys have reached; the primary's own for 0.
   std::int64_t reached_by(std::size_t count, std::int64_t Standby::* position) const;
   // The number of standbys that have answered a heartbeat sent within `time`.
   std::size_t heard_within(Instant now, Duration time) const;
@@ -40,6 +40,7 @@ class LogSenders {
   const std::vector<Standby>& standbys() const { return standbys_; }
 
  private:
+  void send_log(Context& ctx, Standby& standby, std::int64_t first) const;
   PrimaryState state(Instant now) const;
   void send_records(Context& ctx, Standby& standby, std::int64_t from, std::int64_t end, Bytes size) const;
   void send_base_backup(Context& ctx, Standby& standby) const;
@@ -47,7 +48,8 @@ class LogSenders {
 
   const Replica& replica_;
   const std::int64_t began_;  // the length of the log when this server became primary
-  std::vector<Standby> standbys_;
+  std::vector<Standby> standbys_;                 // ordered by node
+  std::vector<std::int64_t> flushed_, replayed_;  // the positions of the standbys, in ascending order
 };
 
 }  // namespace orrery::database

@@ -217,7 +217,7 @@ void Primary::begin_switchover(Context& ctx, NodeId target) {
 
 // The target must show that it is alive after the switchover began.
 bool Primary::is_switchover_ready(Instant now) const {
-  return now >= switchover_.shut_down && waiting_.empty() &&
+  return switchover_.target != kNoNode && now >= switchover_.shut_down && waiting_.empty() &&
          std::ranges::any_of(senders_.standbys(), [&](const Standby& standby) {
            return standby.node == switchover_.target && standby.flushed == replica_.log.length() &&
                   standby.heartbeat >= switchover_.began;

@@ -39,6 +39,7 @@ class FeedSource final : public EventReader {
 
   void start(Context& ctx, const Positions& from, const FeedHoles& holes) override {
     const std::int64_t unsaved = settings_.starts_at_latest ? kFeedEnd : 0;
+    hole_count_ = held_count_ = 0;
     for (std::size_t number = 0; number < partitions_.size(); ++number) {
       Partition& partition = partitions_[number];
       partition.held.clear();
@@ -47,6 +48,7 @@ class FeedSource final : public EventReader {
       partition.reader.use_replicas(nodes_.subspan(number * replicas_, replicas_));
       partition.reader.start(ctx, nodes_[number * replicas_], partition.delivered,
                              number == 0 && holes.size() > 0 ? holes : FeedHoles(settings_.holes));
+      hole_count_ += partition.reader.holes().size();
     }
     if (directory_ != kNoNode) directory_reader_.start(ctx, directory_, 0);
   }
@@ -90,11 +92,7 @@ class FeedSource final : public EventReader {
         for (const StoredEvent& event : *fetched->events) audit.offers_to(self, event);
   }
 
-  std::size_t hole_count() const override {
-    std::size_t count = 0;
-    for (const Partition& partition : partitions_) count += partition.reader.holes().size();
-    return count;
-  }
+  std::size_t hole_count() const override { return hole_count_; }
 
  private:
   struct Partition {
@@ -120,12 +118,16 @@ class FeedSource final : public EventReader {
                      .places = fetched.places};
     // The reader's timer repeats the fetch.
     if (settings_.stops_at_deleted && batch.first > batch.from) return deliver(ctx, emptied(batch, batch.from));
+    hole_count_ -= partition.reader.holes().size();
     partition.reader.on_fetched(ctx, from, fetched);
+    hole_count_ += partition.reader.holes().size();
     if (partition.held.empty() && std::ranges::count(*batch.events, kFeedBarrier, &StoredEvent::what) == 0)
       return deliver(ctx, batch);
     // The consumer's lag includes what is held.
     if (!partition.held.empty()) deliver(ctx, emptied(batch, partition.delivered));
-    if (batch.next > batch.from) partition.held.push_back(std::move(batch));
+    if (batch.next <= batch.from) return;
+    partition.held.push_back(std::move(batch));
+    ++held_count_;
   }
 
   void deliver(Context& ctx, const EventBatch& batch) {
@@ -135,7 +137,7 @@ class FeedSource final : public EventReader {
 
   // Progress in one partition may satisfy a barrier in any other.
   void release(Context& ctx) {
-    for (bool has_advanced = true; std::exchange(has_advanced, false);)
+    for (bool has_advanced = held_count_ > 0; std::exchange(has_advanced, false);)
       for (Partition& partition : partitions_)
         while (!partition.held.empty() && release_first(ctx, partition)) has_advanced = true;
   }
@@ -159,7 +161,10 @@ class FeedSource final : public EventReader {
       batch.places.push_back(held.places[i]);
     }
     batch.events = std::make_shared<const std::vector<StoredEvent>>(std::move(events));
-    if (end == all.size()) partition.held.pop_front();
+    if (end == all.size()) {
+      partition.held.pop_front();
+      --held_count_;
+    }
     deliver(ctx, batch);
     return true;
   }
@@ -180,6 +185,7 @@ class FeedSource final : public EventReader {
   const NodeId directory_;
   FeedReader directory_reader_;
   std::deque<Partition> partitions_;
+  std::size_t hole_count_ = 0, held_count_ = 0;  // of all partitions
 };
 
 }  // namespace
