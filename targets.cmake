@@ -1,5 +1,19 @@
 # How Orrery's libraries and programs are compiled. docs/project/architecture.md gives the reasons.
 
+# The two stages of profile-guided optimisation. They share a build directory, where g++ keeps the profile.
+set(ORRERY_PGO "" CACHE STRING "Stage of profile-guided optimisation: generate or use")
+if(ORRERY_PGO AND NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  message(FATAL_ERROR "Profile-guided optimisation needs g++, not ${CMAKE_CXX_COMPILER_ID}")
+elseif(ORRERY_PGO STREQUAL "generate")
+  add_compile_options(-fprofile-generate)
+  add_link_options(-fprofile-generate -Wl,--undefined=__gcov_dump)
+elseif(ORRERY_PGO STREQUAL "use")
+  # Code that the training did not reach is optimised as usual. The counts of two threads can be inconsistent.
+  add_compile_options(-fprofile-use -fprofile-partial-training -fprofile-correction -Wno-missing-profile)
+elseif(ORRERY_PGO)
+  message(FATAL_ERROR "ORRERY_PGO must be generate or use, not ${ORRERY_PGO}")
+endif()
+
 # orrery_profile(NAME OPTIMISE FLAG HEADERS HEADER... [LINKS LIBRARY...]): a level of optimisation for release builds,
 # with a precompiled header for it. List no header of sim/services or of a pattern: a change would rebuild everything.
 # g++ takes the optimiser's flags from the precompiled header, so a target cannot add its own.

@@ -26,6 +26,9 @@
 #include "engine/platform.h"
 #include "text/json.h"
 
+// Defined only in a build that records a profile (targets.cmake). It runs at exit(), but not at _exit().
+[[gnu::weak]] void write_profile() __asm__("__gcov_dump");
+
 namespace orrery {
 
 namespace {
@@ -75,8 +78,10 @@ constexpr std::clock_t kSharedTime = CLOCKS_PER_SEC / 10;
     const bool goes_on = more != nullptr && result && std::clock() < kSharedTime;
     const bool told = std::fflush(stdout) == 0;
     const bool sent = write_all(socket, dump_json(json) + (goes_on ? "\n" : ""));
+    if (goes_on && ::recv(socket, &number, sizeof number, MSG_WAITALL) == sizeof number) continue;
+    if (write_profile != nullptr) write_profile();
     // No destructors and no second flush of what the parent had buffered.
-    if (!goes_on || ::recv(socket, &number, sizeof number, MSG_WAITALL) != sizeof number) ::_exit(told && sent ? 0 : 1);
+    ::_exit(told && sent ? 0 : 1);
   }
 }
 

@@ -42,7 +42,8 @@ class Script(unittest.TestCase):
     def test_refuses_before_it_builds(self):
         for arguments, advice in [(["gui"], "--screenshot"), (["install", "--prefix"], "needs a folder"),
                                   (["install", "--prefix=orrery/x"], "cannot write"), (["install", "x"], "'x'"),
-                                  (["package", "x"], "'x'"), (["pictures", "--all"], "'--all'")]:
+                                  (["package", "x"], "'x'"), (["package", "--pgo", "x"], "'x'"),
+                                  (["pictures", "--all"], "'--all'")]:
             with self.subTest(arguments):
                 done = self.orrery(*arguments)
                 self.assertEqual(done.returncode, 2)
@@ -107,6 +108,29 @@ class Script(unittest.TestCase):
         self.assertNotIn("orrery-tools", (self.home / "calls").read_text())
         for arguments in (["schema", "lesson"], ["batch", "a b", "--seeds", "1..2"]):
             self.assertEqual(self.orrery(*arguments).stdout, f"tools {' '.join(arguments)}\n")
+
+    def test_pgo_installs_only_a_program_with_the_same_results(self):
+        shutil.copytree(ROOT / "sim/package", self.home / "sim/package")
+        (self.home / "scenarios/a").mkdir(parents=True)
+        (self.home / "scenarios/a/b.yaml").touch()
+        self.mock("cmake", 'echo "$@" >> calls\n'
+                           'for a; do case $a in *_PGO=*) install -D ${a#*=} build/pgo/sim/cli/orrery; esac; done')
+        calls = self.home / "calls"
+        for instrumented, optimised, code in [("echo 1", "echo 2", 3), ("echo 1", "echo 1; exit 1", 3),
+                                              ("exit 2", "exit 2", 2), ("kill $$", "kill $$", 3),
+                                              ("echo 1", "echo 1", 0)]:
+            shutil.rmtree(self.home / "build", ignore_errors=True)
+            calls.write_text("")
+            self.mock("generate", instrumented)
+            self.mock("use", optimised)
+            for attempt in ("first", "repeated"):
+                with self.subTest(optimised, attempt=attempt):
+                    done = self.orrery("install", "--no-gui", "--pgo")
+                    self.assertEqual(done.returncode, code, done.stderr)
+                    self.assertEqual("a/b" in done.stderr, code != 0)
+                    self.assertEqual(f"--install {self.home}/build/pgo " in calls.read_text(), code == 0)
+        self.assertEqual(calls.read_text().count("--build"), 2)
+        self.assertFalse((self.home / "build/release").exists())
 
     def test_images_need_no_display(self):
         for options in (["--screenshot", "a.png"], ["--screenshot=a.png"], ["--gif", "a.gif"]):

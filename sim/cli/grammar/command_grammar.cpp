@@ -30,8 +30,10 @@ constexpr const char* kReading = "Inspect a recorded run";
 constexpr ScriptCommand kScriptCommands[] = {
     {"gui", "Open a scenario, a lesson or a run file in the window", kGuiArguments},
     {"install", "Build and install the command, the window and the scenarios",
-     "Arguments: --prefix DIR (default ~/.local), --no-gui (the command line only, without Qt)."},
-    {"package", "Build the Debian packages and the portable archive", "They are written to build/packages."},
+     "Arguments: --prefix DIR (default ~/.local), --no-gui (the command line only, without Qt), --pgo (profile-guided "
+     "optimisation: a longer build and faster runs)."},
+    {"package", "Build the Debian packages and the portable archive",
+     "They are written to build/packages. Arguments: --pgo (profile-guided optimisation, as for install)."},
     {"test", "Build and run the tests, or those of one folder",
      "Arguments: FOLDER (below tests, such as patterns/sharding), then options for ctest, such as -R raft. Without "
      "any, "
