@@ -20,7 +20,7 @@ def workload(scenarios: Path) -> list[list[str]]:
     for folder in sorted(path for path in scenarios.iterdir() if path.name != "lessons"):
         names = [f"{folder.name}/{file.stem}" for file in sorted(folder.glob("*.yaml"))
                  if not file.name.endswith(".experiment.yaml")]
-        runs += [[name, *options] for name in names for options in ([], ["--json"])]
+        runs += [[name] for name in names] + [[name, "--json"] for name in names]
         runs += [[name, "--json", "--trace=run.orrery"] for name in names[:1]]
     return runs
 

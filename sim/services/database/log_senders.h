@@ -47,7 +47,7 @@ class LogSenders {
   Duration age_of(Context& ctx, std::int64_t position) const;
 
   const Replica& replica_;
-  const std::int64_t began_;  // the length of the log when this server became primary
+  const std::int64_t began_;                      // the length of the log when this server became primary
   std::vector<Standby> standbys_;                 // ordered by node
   std::vector<std::int64_t> flushed_, replayed_;  // the positions of the standbys, in ascending order
 };

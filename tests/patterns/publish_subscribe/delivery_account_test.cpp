@@ -1,6 +1,10 @@
 // An account that updates its losses after every Record agrees with one that examines all messages once.
 #include "patterns/publish_subscribe/delivery_account.h"
 
+#include <algorithm>
+#include <filesystem>
+#include <iterator>
+
 #include <fmt/format.h>
 #include <catch2/catch.hpp>
 
