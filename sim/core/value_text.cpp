@@ -291,10 +291,6 @@ std::string in_prose(std::string_view text) {
   return prose;
 }
 
-std::string duration_range_text(DurationRange range) {
-  return duration_text(range.low) + ".." + duration_text(range.high);
-}
-
 std::string in_quotes(std::string_view text) {
   constexpr std::size_t kShownMax = 60;
   std::string shown = "'";

@@ -59,8 +59,6 @@ std::string duration_text(Duration duration);
 std::string exact_text(Duration duration);
 // A text of this language for prose: each number apart from its unit. "150ms..300ms" -> "150 ms..300 ms".
 std::string in_prose(std::string_view text);
-// The range in this language: "150ms..300ms".
-std::string duration_range_text(DurationRange range);
 
 // `text` between quotes for an error: cut where it is long, with what cannot be printed shown as \xNN.
 std::string in_quotes(std::string_view text);

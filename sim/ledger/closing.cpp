@@ -46,6 +46,9 @@ class EntryClosing {
   }
 
   void close() {
+    ORRERY_CHECK(entry_.unsettled + std::ranges::count_if(entry_.obligations, &Obligation::is_settled) ==
+                     std::ssize(entry_.obligations),
+                 "each obligation of a ledger entry to be counted as settled or unsettled");
     if (!is_acknowledged_ && !is_committed_) return;
     for (const Obligation& obligation : entry_.obligations) {
       Judged judged = judge(obligation);
@@ -271,6 +274,11 @@ DataReport close_book(Book& book, const Findings& findings, const Sagas& sagas, 
     DataAccount& account = book.accounts[number];
     account.kept = account.acknowledged - account.pending - account.set_aside - account.lost - account.unknown;
     account.losses = book.losses.of(number, info);
+    ORRERY_CHECK(std::min({account.kept, account.pending, account.set_aside, account.lost, account.unknown}) >= 0,
+                 "the outcomes of an account to add up to its acknowledged writes");
+    std::int64_t unexplained = account.lost + account.lost_unacknowledged;
+    for (const DataIncident& loss : account.losses) unexplained -= loss.count;
+    ORRERY_CHECK(unexplained == 0, "the incidents of an account to add up to its lost writes");
     if (account.unknown > 0)
       account.unknown_because = account.role == "program"
                                     ? fmt::format("{} is a program, whose data Orrery cannot inspect", account.group)

@@ -211,6 +211,7 @@ Obligation& Ledger::owe(Entry& entry, NodeId reader) {
 
 void Ledger::add_backlog(NodeId reader, std::int64_t events) {
   world_.report_load(reader, {LoadSample::Kind::backlog, book_.nodes[index(reader)].backlog += events});
+  ORRERY_CHECK(book_.nodes[index(reader)].backlog >= 0, "a reader to handle no more events than it is owed");
 }
 
 Obligation& Ledger::owe_event(Entry& entry, NodeId reader, std::int64_t id) {

@@ -30,6 +30,7 @@ void Sagas::ended(NodeId node, IdempotencyKey saga, SagaEnd end, Instant now, Re
   Saga& known = sagas_[saga];
   const auto attempt =
       std::find_if(known.running.rbegin(), known.running.rend(), [&](const auto& one) { return one.first == node; });
+  ORRERY_CHECK(attempt != known.running.rend(), "a saga to end on a node where it began");
   known.running.erase(std::next(attempt).base());
   known.end = std::min(known.end.value_or(end), end);
   known.time = now;

@@ -94,7 +94,6 @@ TEST_CASE("the text of a duration is read as the same duration") {
   CHECK(duration_text(Duration()) == "0s");
   CHECK(duration_text(1'000'050_ns) == "1.00005ms");
   CHECK(duration_text(7200_s) == "7200s");
-  CHECK(duration_range_text({150_ms, 1_s}) == "150ms..1s");
   holds([](std::int64_t count) {
     const Duration duration = Duration::nanoseconds(count);
     RC_ASSERT(read_duration(duration_text(duration)) == duration);

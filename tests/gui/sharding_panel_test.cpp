@@ -66,9 +66,10 @@ TEST_CASE("a key that has most of its shard's requests is marked where it lies")
   REQUIRE_FALSE(space.hotSpots().empty());
   const HotSpot& spot = space.hotSpots().front();
   CHECK(spot.percent > 50);
-  const KeyStrip* strip = space.stripAt(space.placeOf(spot.position));
-  REQUIRE(strip != nullptr);
-  CHECK(strip->first() == spot.stay.shard);
+  const KeyStrip& strip = space.stripOf(spot.position);
+  CHECK(strip.top <= space.placeOf(spot.position));
+  CHECK(space.placeOf(spot.position) < strip.bottom);
+  CHECK(strip.first() == spot.stay.shard);
 }
 
 TEST_CASE("the band of a ring without a leader has the arcs of its nodes, when one has joined and one has left") {

@@ -67,7 +67,6 @@ QColor Look::quietInk() const { return themed(Ink::quiet, dark_); }
 QColor Look::hairline() const { return themed(Ink::hairline, dark_); }
 QColor Look::slow() const { return themed(Ink::slow, dark_); }
 QColor Look::of(Standing standing) const { return themed(picture::ink_of(standing), dark_); }
-QColor Look::ofTerm(std::int64_t term) const { return themed(Ink::term, dark_, term); }
 QColor Look::ofOwner(std::int64_t place) const { return themed(Ink::owner, dark_, place); }
 
 QColor Look::of(Tone tone) const {

@@ -38,8 +38,6 @@ class Look final : public QObject {
   // Of a sentence of the story. That a node is gone is what a story turns on: no quiet ink for it.
   QColor ofSentence(Tone tone) const { return tone == Tone::down || tone == Tone::paused ? ink() : of(tone); }
   QColor slow() const;  // reddish purple
-  // Terms, epochs and generations turn through a fixed sequence of hues.
-  QColor ofTerm(std::int64_t term) const;
 
   // What is divided among many, such as the data of shards, has the colour of its owner, by the owner's place from 0.
   QColor ofOwner(std::int64_t place) const;

@@ -180,6 +180,12 @@ Plan plan_of(const Survey& survey, const View& view) {
     plan.seats.insert(plan.seats.end(), survey.groups[block].nodes.size(), {block});
     const std::vector<Place>& places = plan.blocks[block].places;
     for (std::size_t place = 0; place < places.size(); ++place) {
+      const Rect inside = places[place].area.grown(-1);  // positions are rounded
+      ORRERY_CHECK(plan.blocks[block].area.contains({inside.x, inside.y}) &&
+                       plan.blocks[block].area.contains({inside.right(), inside.bottom()}),
+                   "a card to lie within its group");
+      ORRERY_CHECK(std::ranges::none_of(cards, [&](const Rect& card) { return card.overlaps(inside); }),
+                   "no card to overlap another");
       cards.push_back(places[place].area);
       for (const NodeId node : places[place].nodes) plan.seats[index(node)].place = place;
     }

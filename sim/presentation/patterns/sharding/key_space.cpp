@@ -130,12 +130,6 @@ void KeySpace::arrange() {
   }
 }
 
-const KeyStrip* KeySpace::stripAt(double place) const {
-  const auto found = std::find_if(strips_.begin(), strips_.end(),
-                                  [&](const KeyStrip& strip) { return strip.top <= place && place < strip.bottom; });
-  return found == strips_.end() ? nullptr : &*found;
-}
-
 double KeySpace::placeOf(std::int64_t position) const {
   for (const KeyStrip& strip : strips_)
     if (strip.range.contains(position))

@@ -49,7 +49,6 @@ class KeySpace {
   // From the top of the band to its bottom.
   const std::vector<KeyStrip>& strips() const { return strips_; }
   const std::vector<HotSpot>& hotSpots() const { return hot_; }
-  const KeyStrip* stripAt(double place) const;
   // Without any stay if the position has not been placed.
   const KeyStrip& stripOf(std::int64_t position) const;
   // Of the strip with the position; 0 to 1.
