@@ -65,9 +65,9 @@ class Storage {
   const T* read(Name cell) const {
     return read_cell(cell.id()).as<T>();
   }
-  // `size` is what the write costs on the disk, in bytes.
+  // `size` is the cost on the disk, in bytes. It has no default, because sizeof(T) differs between platforms.
   template <class T>
-  void write(Name cell, T value, Bytes size = sizeof(T)) {
+  void write(Name cell, T value, Bytes size) {
     write_cell(cell.id(), StoredValue::of(std::move(value)), size);
   }
 
@@ -81,7 +81,7 @@ class Storage {
     return *value;
   }
   template <class T>
-  void append(Name log, T value, Bytes size = sizeof(T)) {
+  void append(Name log, T value, Bytes size) {
     append_entry(log.id(), StoredValue::of(std::move(value)), size);
   }
   // The same for an entry that others hold as well.

@@ -12,6 +12,13 @@ namespace {
 constexpr Name kCell{"cell"};
 constexpr Name kLog{"log"};
 
+// A default of sizeof(T) would let the layout of the standard library's types change a run.
+template <class... Size>
+constexpr bool kCanWrite = requires(Storage& storage, Size... size) { storage.write(kCell, 1, size...); };
+template <class... Size>
+constexpr bool kCanAppend = requires(Storage& storage, Size... size) { storage.append(kLog, 1, size...); };
+static_assert(kCanWrite<Bytes> && !kCanWrite<> && kCanAppend<Bytes> && !kCanAppend<>);
+
 class OneDisk : public FabricHandler {
  public:
   explicit OneDisk(std::uint64_t seed = 1)
@@ -57,10 +64,10 @@ TEST_CASE("a crash keeps what was synced and a prefix of what was not") {
   std::set<std::size_t> lengths;
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
     OneDisk harness(seed);
-    for (int i = 0; i < 3; ++i) harness.disk.append(kLog, i);
+    for (int i = 0; i < 3; ++i) harness.disk.append(kLog, i, 4);
     harness.disk.sync();
     harness.fabric.drain(Instant::at(1_s));
-    for (int i = 3; i < 6; ++i) harness.disk.append(kLog, i);
+    for (int i = 3; i < 6; ++i) harness.disk.append(kLog, i, 4);
     const Disk::CrashLoss loss = harness.disk.crash();
     const std::size_t length = harness.disk.length(kLog);
     CHECK(loss.kept + loss.lost == 3);
@@ -75,13 +82,13 @@ TEST_CASE("a crash takes truncations and overwritten cells back in reverse") {
   bool taken_back = false;
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     OneDisk harness(seed);
-    harness.disk.write(kCell, 1);
-    for (int i = 0; i < 4; ++i) harness.disk.append(kLog, i);
+    harness.disk.write(kCell, 1, 4);
+    for (int i = 0; i < 4; ++i) harness.disk.append(kLog, i, 4);
     harness.disk.sync();
     harness.fabric.drain(Instant::at(1_s));
     harness.disk.truncate(kLog, 1);
-    harness.disk.append(kLog, 9);
-    harness.disk.write(kCell, 2);
+    harness.disk.append(kLog, 9, 4);
+    harness.disk.write(kCell, 2, 4);
     const Disk::CrashLoss loss = harness.disk.crash();
     CHECK(read(harness.disk) == (loss.kept == 3 ? 2 : 1));
     const std::size_t expected[] = {4, 1, 2, 2};
@@ -96,7 +103,7 @@ TEST_CASE("a crash takes truncations and overwritten cells back in reverse") {
 
 TEST_CASE("a sync from before a crash never completes") {
   OneDisk harness;
-  harness.disk.write(kCell, 7);
+  harness.disk.write(kCell, 7, 4);
   harness.disk.sync();
   harness.disk.crash();
   const SyncId after = harness.disk.sync();
@@ -128,8 +135,8 @@ TEST_CASE("a slow disk stretches a sync by its factor") {
 
 TEST_CASE("a wiped disk holds nothing") {
   OneDisk harness;
-  harness.disk.write(kCell, 7);
-  harness.disk.append(kLog, 1);
+  harness.disk.write(kCell, 7, 4);
+  harness.disk.append(kLog, 1, 4);
   harness.disk.sync();
   harness.fabric.drain(Instant::at(1_s));
   harness.disk.wipe();
@@ -139,7 +146,7 @@ TEST_CASE("a wiped disk holds nothing") {
 
 TEST_CASE("a log from whose front entries were discarded keeps the numbers of the others") {
   OneDisk harness;
-  for (int i = 0; i < 5; ++i) harness.disk.append(kLog, i);
+  for (int i = 0; i < 5; ++i) harness.disk.append(kLog, i, 4);
   harness.disk.discard(kLog, 2);
   CHECK(harness.disk.first(kLog) == 2);
   CHECK(harness.disk.length(kLog) == 5);
@@ -149,7 +156,7 @@ TEST_CASE("a log from whose front entries were discarded keeps the numbers of th
   harness.disk.discard(kLog, 9);
   CHECK(harness.disk.first(kLog) == 9);
   CHECK(harness.disk.length(kLog) == 9);
-  harness.disk.append(kLog, 9);
+  harness.disk.append(kLog, 9, 4);
   CHECK(harness.disk.entry<int>(kLog, 9) == 9);
 }
 
@@ -157,12 +164,12 @@ TEST_CASE("a crash takes back what it does not keep of a log cut at both ends") 
   std::set<std::pair<std::size_t, std::size_t>> extents;
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
     OneDisk harness(seed);
-    for (int i = 0; i < 4; ++i) harness.disk.append(kLog, i);
+    for (int i = 0; i < 4; ++i) harness.disk.append(kLog, i, 4);
     harness.disk.sync();
     harness.fabric.drain(Instant::at(1_s));
     harness.disk.truncate(kLog, 3);
     harness.disk.discard(kLog, 7);
-    harness.disk.append(kLog, 7);
+    harness.disk.append(kLog, 7, 4);
     harness.disk.crash();
     const std::size_t first = harness.disk.first(kLog);
     const std::size_t length = harness.disk.length(kLog);

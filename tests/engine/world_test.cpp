@@ -21,7 +21,7 @@ TEST_CASE("causes lead from an effect back to the start of its node") {
   TestWorld world(2);
   world.node(0).started = [](Context& ctx) { ctx.set_timer("tick", 1_ms); };
   world.node(0).timer = [](Context& ctx, TimerId) {
-    ctx.storage().write(kCounter, 1);
+    ctx.storage().write(kCounter, 1, 4);
     ctx.storage().sync();
   };
   world.node(0).synced = [](Context& ctx, SyncId) { ctx.send(kB, Note{1}); };
@@ -75,7 +75,7 @@ TEST_CASE("a crash takes the timers, the messages and the memory of its node, an
   TestWorld world(2);
   int timers = 0, restarts = 0;
   world.node(0).started = [](Context& ctx) {
-    ctx.storage().write(kCounter, 42);
+    ctx.storage().write(kCounter, 42, 4);
     ctx.storage().sync();
     ctx.set_timer("tick", 50_ms);
   };
@@ -102,7 +102,7 @@ TEST_CASE("a node that comes back without its disk finds it empty") {
   TestWorld world(1);
   bool empty = false;
   world.node(0).started = [](Context& ctx) {
-    ctx.storage().write(kCounter, 42);
+    ctx.storage().write(kCounter, 42, 4);
     ctx.storage().sync();
   };
   world.node(0).restarted = [&](Context& ctx) { empty = ctx.storage().read<int>(kCounter) == nullptr; };

@@ -157,7 +157,7 @@ class ForgetsItsRoutes final : public strangler::Facade {
  public:
   using Facade::Facade;
   void on_restart(Context& ctx) override {
-    ctx.storage().write("routes", std::vector<strangler::Route>());
+    ctx.storage().write("routes", std::vector<strangler::Route>(), 24);
     Facade::on_restart(ctx);
   }
 };

@@ -17,6 +17,7 @@ using namespace cqrs;
 namespace {
 constexpr Name kTooLate{"version-too-late"};
 constexpr Name kWhich{"which-view"};
+constexpr Bytes kWhichSize = 8;
 
 constexpr Parameter kRows[] = {
     as_link(
@@ -227,7 +228,7 @@ void ReadModel::on_order(Context& ctx, const Order& order) {
   if (rebuilt_) return ctx.reject_order("it is already rebuilding its view");
   if (!can_replay(*source_)) return ctx.reject_order("its source cannot replay acknowledged messages");
   which_.is_rebuilding = true;
-  ctx.storage().write(kWhich, which_);
+  ctx.storage().write(kWhich, which_, kWhichSize);
   rebuilt_ = make_projector(which_.served + 1);
   rebuilt_->start(ctx);
   ctx.record(kRebuildBegan, kNoNode);
@@ -238,7 +239,7 @@ void ReadModel::settle(Context& ctx) {
   if (rebuilt_ && has_caught_up(*rebuilt_, *served_)) {
     const std::int64_t replaced = served_->position();
     which_ = {which_.served + 1, false};
-    ctx.storage().write(kWhich, which_);
+    ctx.storage().write(kWhich, which_, kWhichSize);
     served_->stop(ctx);
     served_ = std::move(rebuilt_);
     served_->serve();

@@ -110,7 +110,7 @@ void CommandHandler::on_message(Context& ctx, const Envelope& envelope) {
 void CommandHandler::on_order(Context& ctx, const Order&) {
   if (schema_ == domain_.schemas) return ctx.reject_order("it already uses the latest schema");
   schema_ = domain_.schemas;
-  ctx.storage().write(kSchemaCell, schema_);
+  ctx.storage().write(kSchemaCell, schema_, sizeof(std::int64_t));
   ctx.storage().sync();
 }
 

@@ -17,6 +17,7 @@ using namespace event_sourcing;
 namespace {
 
 constexpr Name kLogCell{"stream-events"}, kSnapshotCell{"snapshots"}, kCutCell{"stream-cuts"};
+constexpr Bytes kCutSize = 24;
 
 struct KeptSnapshot {
   std::int64_t key = 0;
@@ -136,7 +137,7 @@ void EventStore::on_order(Context& ctx, const Order& order) {
   if (log_.state(cut.key) == EventLog::StreamState::buried) return ctx.reject_order("the stream is already deleted");
   if (!cut.is_buried && cut.first <= log_.first_version(cut.key))
     return ctx.reject_order("the stream has no more events than it is to keep");
-  ctx.storage().append(kCutCell, cut);
+  ctx.storage().append(kCutCell, cut, kCutSize);
   ctx.storage().sync();
   carry_out(ctx, cut);
 }

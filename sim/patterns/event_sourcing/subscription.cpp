@@ -163,7 +163,8 @@ void Subscription::write(Context& ctx) {
   written_to_ = handled_to();
   written_at_ = ctx.clock();
   ctx.cancel_timer(std::exchange(checkpoint_due_, {}));
-  ctx.storage().write(cell(), Kept{written_to_, parked_}, static_cast<Bytes>(sizeof(Parked) * (parked_.size() + 1)));
+  constexpr Bytes kParkedSize = 16;
+  ctx.storage().write(cell(), Kept{written_to_, parked_}, kParkedSize * (std::ssize(parked_) + 1));
   ctx.storage().sync();
 }
 

@@ -23,7 +23,7 @@ void PersistentState::recall(const Storage& storage) {
 }
 
 void PersistentState::write(Context& ctx) {
-  ctx.storage().write(kCell, kept_);
+  ctx.storage().write(kCell, kept_, kCellSize);
   changed_ = false;
 }
 

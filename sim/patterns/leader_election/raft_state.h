@@ -37,6 +37,7 @@ class PersistentState {
   };
   // One cell for both: a vote on the disk always belongs to the term beside it, also after a torn crash.
   static constexpr Name kCell{"term-and-vote"};
+  static constexpr Bytes kCellSize = 16;
 
   Kept kept_;
   bool changed_ = false;

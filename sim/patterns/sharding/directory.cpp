@@ -18,6 +18,7 @@ using namespace sharding;
 namespace {
 
 constexpr Name kKept{"directory"}, kSaltDraws{"shard-hash"};
+constexpr Bytes kDirectorySize = 184;
 
 }  // namespace
 
@@ -373,7 +374,7 @@ void ShardDirectory::keep() {
 
 // All that a handler has changed is one write: a crash leaves no order half done.
 void ShardDirectory::end_handler(Context& ctx) {
-  if (std::exchange(has_changed_, false)) ctx.storage().write(kKept, kept_);
+  if (std::exchange(has_changed_, false)) ctx.storage().write(kKept, kept_, kDirectorySize);
   disk_.begin_sync(ctx);
   ctx.expose(kMapEpoch, kept_.map.epoch());
 }

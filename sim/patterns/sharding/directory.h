@@ -57,7 +57,7 @@ class ShardDirectory final : public Node {
 
  private:
   using Entry = ShardMap::Entry;
-  // What is on the disk. Its sizeof is the size of a write, and so affects fingerprints.
+  // What is on the disk.
   struct Kept {
     ShardMap map;
     std::vector<std::int32_t> members;  // the numbers of the shards that are to have data, rising
@@ -159,6 +159,7 @@ class ShardDirectory final : public Node {
 
   // Tells the readers of the shards' change feed which shards were abandoned (services/events/feed_source.h).
   static constexpr Name kAbandonedCell{"abandoned-shards"};
+  static constexpr Bytes kAbandonedSize = 24;
   std::vector<StoredEvent> abandoned_;
   Feed feed_{[this](Context&, std::int64_t from, std::int64_t count, Feed::Page& page) {
     page.events.assign(abandoned_.begin() + from, abandoned_.begin() + from + count);

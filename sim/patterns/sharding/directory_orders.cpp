@@ -100,7 +100,7 @@ void ShardDirectory::set_abandoned(Context& ctx, std::int32_t shard, bool is_aba
   journal(ctx).abandoned(node_of(shard), is_abandoned);
   if (!is_followed_) return;
   abandoned_.push_back({.what = is_abandoned ? kGiveUpShard : kAddShard, .key = shard, .value = is_abandoned ? 1 : 0});
-  ctx.storage().write(kAbandonedCell, abandoned_);
+  ctx.storage().write(kAbandonedCell, abandoned_, kAbandonedSize);
 }
 
 // Hash slots move key by key, and their shards decide who has them.

@@ -21,7 +21,7 @@ class PendingOrders {
     // The clock keeps the numbers rising over a crash.
     last_number_ = std::max(last_number_ + 1, ctx.clock().nanoseconds());
     orders_.push_back({order.what, order.peer, order.value, last_number_, orders_.empty() ? 0 : orders_.back().number});
-    ctx.storage().write(kOrders, orders_);
+    ctx.storage().write(kOrders, orders_, kOrdersSize);
     ctx.storage().sync();
     ctx.send(directory_, orders_.back());
     if (orders_.size() == 1) ctx.reset_timer(timer_, kOrderAgain, kPatience);
@@ -39,6 +39,7 @@ class PendingOrders {
 
  private:
   static constexpr Name kOrderAgain{"order_again"}, kOrders{"pending_orders"};
+  static constexpr Bytes kOrdersSize = 24;
   static constexpr Duration kPatience = Duration::seconds(1);
 
   NodeId directory_ = kNoNode;

@@ -20,6 +20,7 @@ namespace orrery::strangler {
 namespace {
 
 constexpr Name kPositionsCell{"positions"};
+constexpr Bytes kPositionsSize = 24;
 constexpr Name kSlotConfirmDue{"slot-confirm-due"};
 constexpr Duration kSlotConfirmInterval = Duration::seconds(1);
 constexpr std::int64_t kBatch = 200;
@@ -396,7 +397,7 @@ void ChangeCapture::keep_positions(Context& ctx) {
     for (const Partition& partition : source.partitions) done.push_back(partition.done_to());
   }
   positions.push_back({static_cast<std::int64_t>(backfilled_)});
-  ctx.storage().write(kPositionsCell, std::move(positions));
+  ctx.storage().write(kPositionsCell, std::move(positions), kPositionsSize);
 }
 
 void ChangeCapture::on_drain(Context& ctx, NodeId controller, const Drain& drain) {

@@ -21,6 +21,7 @@ constexpr Name kTopicLog{"topic-log"};
 constexpr Name kSubscriptions{"subscriptions"}, kNewSubscriptions{"new-subscriptions"};
 constexpr Name kAcknowledgements{"acknowledgements"};
 constexpr Name kDeadLetters{"dead-letters"};
+constexpr Bytes kTableCellSize = 48, kAckSize = 24;  // on the disk
 constexpr Name kHandoutsDue{"hand-outs-due"};
 
 constexpr Bytes kSubscriptionSize = 72;  // on disk
@@ -304,7 +305,7 @@ void HandoutTopic::on_acknowledge(Context& ctx, NodeId subscriber, const Acknowl
          false);
   if (!subscription.settings.rules.is_exactly_once || acknowledge.verdict != Verdict::ack) return;
   if (fate == Delivery::Fate::late) return ctx.send(subscriber, Confirmed{acknowledge.receipt, false});
-  ctx.storage().append(kAcknowledgements, KeptAcknowledgement{acknowledge.group, acknowledge.offset});
+  ctx.storage().append(kAcknowledgements, KeptAcknowledgement{acknowledge.group, acknowledge.offset}, kAckSize);
   unsynced_.push_back({subscriber, 0, acknowledge.offset, acknowledge.offset + 1, acknowledge.receipt});
 }
 
@@ -334,7 +335,7 @@ void HandoutTopic::on_seek(Context& ctx, NodeId subscriber, const Seek& seek) {
   offer(ctx, seek.group, subscription, subscription.begin, deleted);
   if (subscription.settings.retains_acked) {
     for (Unsynced& one : unsynced_) one.is_void = one.is_void || subscription.capacities.contains(one.to);
-    ctx.storage().append(kAcknowledgements, KeptAcknowledgement{seek.group, std::nullopt});
+    ctx.storage().append(kAcknowledgements, KeptAcknowledgement{seek.group, std::nullopt}, kAckSize);
   }
   keep(ctx);
   unsynced_.emplace_back();
@@ -432,10 +433,10 @@ DeadLetters& HandoutTopic::dead_letters_to(Context& ctx, NodeId topic) {
 void HandoutTopic::keep(Context& ctx) {
   KeptDeadLetters letters;
   for (const auto& [topic, one] : dead_letters_) letters[topic] = one.unsent();
-  if (!letters.empty()) ctx.storage().write(kDeadLetters, std::move(letters));
+  if (!letters.empty()) ctx.storage().write(kDeadLetters, std::move(letters), kTableCellSize);
   KeptSubscriptions kept;
   for (const auto& [group, one] : subscriptions_) kept[group] = {one.settings, one.settled_to()};
-  ctx.storage().write(kSubscriptions, std::move(kept));
+  ctx.storage().write(kSubscriptions, std::move(kept), kTableCellSize);
   ctx.storage().discard(kNewSubscriptions, ctx.storage().length(kNewSubscriptions));
 }
 

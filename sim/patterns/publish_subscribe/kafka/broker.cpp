@@ -224,7 +224,7 @@ void Broker::on_order(Context& ctx, const Order& order) {
     ask_controller(ctx, {ClusterMachine::kCreatePartitions}, {ClusterMachine::kCreatePartitions, 0, wanted});
   } else {
     grow(ctx, wanted_partitions_);
-    ctx.storage().write(kPartitionCount, partitions());
+    ctx.storage().write(kPartitionCount, partitions(), sizeof(std::int32_t));
   }
   show(ctx);
 }

@@ -12,6 +12,7 @@ using namespace quorum;
 namespace {
 constexpr Name kRing{"quorum-ring"}, kRingOrders{"quorum-orders"}, kWantsToJoin{"quorum-wants-to-join"},
     kRingAgain{"quorum-ring-again"};
+constexpr Bytes kRingSize = 64, kRingOrdersSize = 48, kWantsToJoinSize = 1;  // on the disk
 constexpr Duration kAgain = Duration::milliseconds(200);
 constexpr Duration kBatchPatienceMin = Duration::seconds(1), kBatchPatienceMax = Duration::seconds(60);
 
@@ -53,7 +54,7 @@ void QuorumStore::adopt(Context& ctx, const QuorumRing& ring) {
 
 void QuorumStore::keep_ring(Context& ctx, const QuorumRing& ring) {
   adopt(ctx, ring);
-  ctx.storage().write(kRing, ring_);
+  ctx.storage().write(kRing, ring_, kRingSize);
   disk_.wrote();
   disk_.begin_sync(ctx);
 }
@@ -72,7 +73,7 @@ void QuorumStore::on_order(Context& ctx, const Order& order) {
 }
 
 void QuorumStore::keep_orders(Context& ctx) {
-  ctx.storage().write(kRingOrders, orders_);
+  ctx.storage().write(kRingOrders, orders_, kRingOrdersSize);
   disk_.wrote();
   disk_.begin_sync(ctx);
 }
@@ -84,7 +85,7 @@ void QuorumStore::pass_orders_on(Context& ctx) {
 
 void QuorumStore::on_asked(Context& ctx, NodeId from, const AskChange& asked) {
   const bool is_news = std::exchange(wants_, asked.joins) != asked.joins;
-  ctx.storage().write(kWantsToJoin, asked.joins);
+  ctx.storage().write(kWantsToJoin, asked.joins, kWantsToJoinSize);
   disk_.wrote();
   say_when_durable(ctx, {from, ChangeTaken{asked.joins}});
   if (is_news) ask_again(ctx);
