@@ -11,12 +11,6 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
-find_program(CCACHE ccache)
-if(CCACHE AND NOT ORRERY_PGO)
-  # Without these two settings ccache stores no unit that uses a precompiled header.
-  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
-endif()
-
 # To compile each file on its own: -DCMAKE_UNITY_BUILD=OFF.
 set(CMAKE_UNITY_BUILD ON CACHE BOOL "Compile the files of a folder as one")
 

@@ -14,6 +14,13 @@ elseif(ORRERY_PGO)
   message(FATAL_ERROR "ORRERY_PGO must be generate or use, not ${ORRERY_PGO}")
 endif()
 
+find_program(CCACHE ccache)
+if(CCACHE AND NOT ORRERY_PGO)
+  # Without the sloppiness, ccache stores no unit that uses a precompiled header. Without the depend mode, it would
+  # return a stale precompiled header after a change to a macro or comment, which the preprocessor's output hides.
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1 ${CCACHE})
+endif()
+
 # orrery_profile(NAME OPTIMISE FLAG HEADERS HEADER... [LINKS LIBRARY...]): a level of optimisation for release builds,
 # with a precompiled header for it. List no header of sim/services or of a pattern: a change would rebuild everything.
 # g++ takes the optimiser's flags from the precompiled header, so a target cannot add its own.
