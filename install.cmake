@@ -31,7 +31,7 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION science)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 
-# A package works only on the release that built it, so its version names that release: 0.3.0-1~debian12.
+# A package works only on the release that built it, so its version names that release: 0.4.0-1~debian12.
 cmake_host_system_information(RESULT system QUERY DISTRIB_ID DISTRIB_VERSION_ID)
 string(REGEX REPLACE "[^a-z0-9.]" "" system "${system}")
 set(CPACK_DEBIAN_PACKAGE_RELEASE 1~${system})

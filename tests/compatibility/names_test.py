@@ -7,7 +7,8 @@ from public_names import PublicNames, released_names
 
 # The length of the list at each release, and the SHA-256 of those lines. Add a row for a release; never change one.
 RELEASES = [(3498, "d1c803a75da0691ea0dc82d09b537b9d14e0303a88f6c3b449096b503554c900"),
-            (4947, "7cf45067b4ecad482bf7c085a9c456080fcccd4212838fab71155b5179cbeb00")]
+            (4947, "7cf45067b4ecad482bf7c085a9c456080fcccd4212838fab71155b5179cbeb00"),
+            (6103, "3c72ff4e8c91d5b3de75bab491c77aa33d4b992a186c18f4039b6218e819c8e9")]
 
 
 def released(category):
@@ -25,7 +26,7 @@ class Names(PublicNames):
     def test_commands_and_flags(self):
         for command in released("command"):
             self.orrery("help", command)
-        self.assertEqual(self.missing(self.command_names(), "script-flag"), [])
+        self.assertEqual(self.missing(self.command_names(), "script-flag", "format"), [])
         for topic in released("topic"):
             self.assertTrue(self.orrery("list", topic).stdout, topic)
         self.assertRegex(self.version(), r"^\d+\.\d+")
@@ -54,7 +55,7 @@ class Names(PublicNames):
         self.orrery("validate", *released("experiment"))
 
     def test_lessons_exercises_and_the_python_library(self):
-        self.assertEqual(self.missing(self.course_names(), "lesson", "exercise", "stage", "python"), [])
+        self.assertEqual(self.missing(self.course_names(), "lesson", "exercise", "stage", "points", "python"), [])
 
     def test_json_keys_and_columns(self):
         self.assertEqual(self.missing(self.output_names(), "json", "sql", "csv"), [])

@@ -35,6 +35,7 @@ class PublicNames(ProgramTest):
 
     def command_names(self):
         yield from (f"topic {name}" for name in self.orrery("complete", "list", "").stdout.split())
+        yield from (f"format {name}" for name in self.orrery("complete", "export", "a", "--to", "").stdout.split())
         for command in self.listed("help", "--all"):
             yield f"command {command}"
             text = self.orrery("help", command).stdout
@@ -97,14 +98,21 @@ class PublicNames(ProgramTest):
         yield from json_names(self.json_lines("log", "run.orrery", "--all"), "log")
         yield from json_names(self.json("state", "run.orrery"), "state")
         yield from json_names(self.json("replay", stored, 1, "--without", 1), "replay")
+        yield from json_names(self.json("why", "run.orrery", 100), "why")
+        yield from json_names(self.json("diff", "run.orrery", stored), "diff")
+        yield from json_names(self.json("validate", self.write("bad.yaml", "orrery: 1\nx: 1"), codes=(2,)), "validate")
+        yield from json_names(self.json("list", "patterns"), "list")
+        yield from json_names(self.json("run", "cqrs/write-and-publish"), "run")
         batch = ["batch", scenarios / "experiments/breaker-trip.experiment.yaml", "--seeds", "1..2", "--out", "out"]
         self.orrery(*batch, codes=(0, 1))
         yield from json_names(self.json_lines(*batch), "batch")
+        yield from json_names(self.json("rerun", "out"), "rerun")
         self.orrery("export", "run.orrery", "--to", "csv", "-o", "out/export.csv")
         fuzz = ["cqrs/write-and-publish", "--runs", 20, "--shrink-runs", 2]
         # The keys below `faults` are the kinds that happened to be drawn.
         yield from (name for name in json_names(self.json("fuzz", *fuzz), "fuzz") if ".variants.faults." not in name)
-        self.orrery("grade", "circuit-breaker", self.write("empty.py", ""), "--no-sandbox", "--out", "out", codes=(1,))
+        grade = ["grade", "circuit-breaker", self.write("empty.py", ""), "--no-sandbox", "--out", "out"]
+        yield from json_names(self.json(*grade, codes=(1,)), "grades")
         yield from json_names(json.loads((self.folder / "out/results.json").read_text()), "grade")
         for file in self.folder.glob("out/*.csv"):
             yield from (f"csv {file.name} {column}" for column in self.csv(file)[0])
@@ -120,6 +128,9 @@ class PublicNames(ProgramTest):
             self.orrery("exercise", name, name)
             yield from (f"stage {name} {file.stem}" for file in (self.folder / name).glob("*.yaml")
                         if file.stem != "exercise")
+            stages = (self.folder / name / "exercise.yaml").read_text()
+            yield from (f"points {name} {stage} {points}"
+                        for stage, points in re.findall(r"\bid: ([\w-]+),.*\bpoints: (\d+)", stages))
             library = (self.folder / name / "orrery.py").read_text()
         for owner in ast.parse(library).body:
             members = owner.body if isinstance(owner, ast.ClassDef) else []

@@ -10,6 +10,7 @@ from pathlib import Path
 from harness import RELEASES, ProgramTest
 
 ROOT = Path(__file__).resolve().parents[2]
+SOLUTIONS = {"sharded-store": "course_project/solution"}
 
 # Each file exited with 0 in its release. These now differ, by a correction that docs/reference/files.md lists.
 EXIT_CODES = {
@@ -52,9 +53,11 @@ class ReleasedFiles(ProgramTest):
 
     def check_exercises(self, release, folder):
         for exercise in sorted(file.parent for file in folder.glob("*/exercise.yaml")):
-            solution = folder.parent.parent / "tests/exercises/solutions" / f"{exercise.name.replace('-', '_')}.py"
-            graded = [file for file in exercise.iterdir() if file.suffix != ".md"]
-            if exercise.name == "circuit-breaker" or self.needs_run(release, [solution, *graded]):
+            solution = self.folder / release / "tests" / SOLUTIONS.get(
+                exercise.name, f"exercises/solutions/{exercise.name.replace('-', '_')}.py")
+            graded = [file for file in (solution, *solution.glob("*"), *exercise.rglob("*"))
+                      if file.is_file() and file.suffix != ".md"]
+            if exercise.name == "circuit-breaker" or self.needs_run(release, graded):
                 with self.subTest(release=release, exercise=exercise.name):
                     self.orrery("grade", exercise, solution, "--no-sandbox", "--out", f"{release}-{exercise.name}")
         for program in sorted(folder.glob("examples/*.py")):

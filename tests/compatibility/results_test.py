@@ -95,9 +95,11 @@ class Results(ProgramTest):
 
 
 class ResultsOfFormat2(ProgramTest):
+    file = "results.v2.sqlite"
+
     def setUp(self):
         super().setUp()
-        self.unpack("results.v2.sqlite", OLD)
+        self.unpack(self.file, OLD)
 
     def test_rerun_reproduces_every_run_and_changes_nothing(self):
         before = (self.folder / OLD).read_bytes()
@@ -120,6 +122,10 @@ class ResultsOfFormat2(ProgramTest):
     def test_window(self):
         self.orrery("old", "--screenshot", "batch.png", program=WINDOW)
         self.assertEqual((self.folder / "batch.png").read_bytes()[:4], b"\x89PNG")
+
+
+class ResultsWithDiagnoses(ResultsOfFormat2):
+    file = "results.574100d4.sqlite"
 
 
 if __name__ == "__main__":

@@ -4,7 +4,8 @@ import unittest
 from harness import WINDOW, ProgramTest
 
 RECORDS = {"first-election.v1.orrery": 130, "first-trip.v1.orrery": 819, "first-election.v2.orrery": 130,
-           "wrong-balance.v2.orrery": 1047, "first-rebalance.8cae1942.orrery": 462}
+           "wrong-balance.v2.orrery": 1047, "first-rebalance.8cae1942.orrery": 462,
+           "first-migration.574100d4.orrery": 1646}
 
 
 class RunFiles(ProgramTest):

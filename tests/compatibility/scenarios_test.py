@@ -11,7 +11,7 @@ def fingerprints_in(path):
 
 class Scenarios(ProgramTest):
     def test_every_released_file_is_valid(self):
-        for release, count in (("b23dc4a", 50), ("f0f4e28", 158), ("8cae1942", 194)):
+        for release, count in (("b23dc4a", 50), ("f0f4e28", 158), ("8cae1942", 194), ("574100d4", 197)):
             files = sorted(file for file in self.unpack_scenarios(release).glob("*/*.yaml")
                            if file.parent.name != "lessons")
             done = self.orrery("validate", *files)
