@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "models/qt_text.h"
 #include "patterns/registry.h"
 

@@ -1,7 +1,6 @@
 #include "presentation/geometry.h"
 
 #include <algorithm>
-#include <limits>
 
 namespace orrery::gui {
 

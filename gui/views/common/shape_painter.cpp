@@ -1,7 +1,6 @@
 #include "views/common/shape_painter.h"
 
 #include <algorithm>
-#include <cmath>
 
 #include <QPainterPath>
 #include <QPainterPathStroker>

@@ -1,6 +1,5 @@
 #include "experiment/storage/store.h"
 
-#include <map>
 #include <optional>
 #include <utility>
 

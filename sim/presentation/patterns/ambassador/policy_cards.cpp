@@ -1,5 +1,4 @@
 // What the call policies of any caller do at the moment: retries, hedges, limits, fallbacks, caches, fan-out and sagas.
-#include <cmath>
 
 #include <fmt/format.h>
 

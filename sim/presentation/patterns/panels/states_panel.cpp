@@ -1,6 +1,5 @@
 // A ribbon for each field of a node that takes words, with the counts of the node's story events below it.
 #include <algorithm>
-#include <map>
 #include <numeric>
 
 #include <fmt/format.h>
