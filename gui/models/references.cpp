@@ -154,6 +154,15 @@ EditedText withGroupRenamed(const std::string& text, const std::string& from, co
   const YamlNode root = parse_map(text).value_or(empty_map());
   const MentionFinder finder(root, MentionFinder::Of::group, from, to);
   EditedText edited = text;
+  // A setting can also name the group by its default.
+  if (const YamlNode* system = yaml_at(root, {"system"}); system != nullptr && from != "none")
+    for (const YamlEntry& group : system->entries)
+      if (const NodeKind* kind = kindOfGroup(root, group.key))
+        for (const Parameter& setting : *kind->parameters)
+          if (const YamlPath path{"system", group.key, std::string(setting.path)};
+              edited && setting.type == ParameterType::group_name && setting.default_text == from &&
+              yaml_at(root, path) == nullptr)
+            edited = with_yaml_value(*edited, path, scalar_yaml(to));
   for (const Mention& mention : finder.found())
     if (edited)
       edited = mention.isKey ? with_yaml_key(*edited, mention.path, mention.renamed)
