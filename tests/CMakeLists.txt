@@ -8,6 +8,8 @@ else()
 endif()
 find_package(rapidcheck REQUIRED)
 include(Catch)
+# The system's interpreter is preferred, because a version manager's `python3` starts ten times as slowly.
+find_program(Python3_EXECUTABLE python3 HINTS /usr/bin)
 find_package(Python3 3.9 REQUIRED)
 
 # Tests are compiled more often than they run, so they are not optimised. What they test is optimised as for users.
@@ -19,6 +21,11 @@ target_compile_definitions(orrery_test_support INTERFACE CATCH_CONFIG_FAST_COMPI
 # g++ 12 sees an uninitialised variable in libstdc++'s <regex> when it sanitizes.
 target_compile_options(orrery_test_support INTERFACE -Wno-maybe-uninitialized)
 target_link_libraries(orrery_test_support INTERFACE Catch2::Catch2)
+string(TOUPPER "${CMAKE_BUILD_TYPE}" build_type)
+if("${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_${build_type}}" MATCHES "-fsanitize=address")
+  set(ORRERY_SANITIZED ON)
+  target_compile_definitions(orrery_test_support INTERFACE ORRERY_SANITIZED)
+endif()
 set(test_headers ${common_headers} <fstream> <sstream> <catch2/catch.hpp> <nlohmann/json.hpp>
   [["run/run.h"]] [["scenario/loader.h"]])
 orrery_profile(test OPTIMISE -O0 HEADERS ${test_headers} LINKS orrery_test_support)
@@ -38,11 +45,24 @@ function(orrery_tests_need)
   add_dependencies(${target} ${ARGN})
 endfunction()
 
-# The C++ tests of a folder are one program; ctest runs each test case in a process of its own.
+# Adds commands that ctest evaluates when it starts, after it has listed the Catch2 cases of this folder.
+function(orrery_at_test_time name commands)
+  string(MAKE_C_IDENTIFIER "${name}" name)
+  file(GENERATE OUTPUT ${name}.cmake CONTENT "${commands}")
+  set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_BINARY_DIR}/${name}.cmake)
+endfunction()
+
+# orrery_tests(NAME SOURCES ... LINKS ... [PROFILE NAME] [BATCHES SPEC...]): the C++ tests of a folder, as one program.
+# ctest runs each case in a process of its own, and labels it `long` if its name ends in "(long)" or "(sampled)".
+# Loading SimGrid takes longer than most cases, so the quick suite has one process for all, or for each
+# Catch2 tag SPEC.
 function(orrery_tests name)
-  cmake_parse_arguments(arg "" PROFILE "SOURCES;LINKS" ${ARGN})
+  cmake_parse_arguments(arg "" PROFILE "SOURCES;LINKS;BATCHES" ${ARGN})
   if(NOT arg_PROFILE)
     set(arg_PROFILE test)
+  endif()
+  if(NOT arg_BATCHES)
+    set(arg_BATCHES ~[.])
   endif()
   string(MAKE_C_IDENTIFIER ${name}_tests target)
   add_executable(${target} ${arg_SOURCES})
@@ -50,6 +70,33 @@ function(orrery_tests name)
   orrery_compile(${target} ${arg_PROFILE})
   catch_discover_tests(${target} TEST_PREFIX "${name}: " DISCOVERY_MODE PRE_TEST
     EXTRA_ARGS ${ORRERY_CATCH_ARGUMENTS} PROPERTIES SKIP_REGULAR_EXPRESSION "SKIPPED:")
+  get_property(scripts DIRECTORY PROPERTY TEST_INCLUDE_FILES)
+  list(POP_BACK scripts each_case)
+  set_property(DIRECTORY PROPERTY TEST_INCLUDE_FILES ${scripts})
+  list(JOIN ORRERY_CATCH_ARGUMENTS " " options)
+  orrery_at_test_time(${target}_cases "
+    if(\"\$ENV{ORRERY_SUITE}\" STREQUAL quick)
+      set(batches [=[${arg_BATCHES}]=])
+      foreach(spec IN LISTS batches)
+        string(REPLACE \" ~[.]\" \"\" test \"${name}: the quick cases \${spec}\")
+        add_test(\${test} [[$<TARGET_FILE:${target}>]] ${options} \"~[.]\${spec}~*(long)\")
+        set_tests_properties(\${test} PROPERTIES SKIP_REGULAR_EXPRESSION SKIPPED: COST 10)
+      endforeach()
+    else()
+      include([[${each_case}]])
+      list(FILTER ${target}_TESTS INCLUDE REGEX [[[(](long|sampled)[)]$]])
+      foreach(test IN LISTS ${target}_TESTS)
+        set_tests_properties(\"\${test}\" PROPERTIES LABELS long)
+      endforeach()
+    endif()")
+endfunction()
+
+# Registers the hidden Catch2 cases with a tag as the test NAME, but only while an environment variable is set.
+function(orrery_test_if variable name program tag)
+  orrery_at_test_time(if_${variable} "
+    if(DEFINED ENV{${variable}})
+      add_test([[${name}]] [[$<TARGET_FILE:${program}>]] [${tag}])
+    endif()")
 endfunction()
 
 # Registers the hidden Catch2 cases with a tag as the test NAME, for one part of their work (support/test_part.h).
@@ -58,17 +105,37 @@ function(orrery_test_part name program tag part)
   set_tests_properties("${name}" PROPERTIES ENVIRONMENT "ORRERY_TEST_PART=${part}")
 endfunction()
 
-# Marks a test that a plain `./orrery test` omits.
+# orrery_long_test(NAME [sweep]): a plain `./orrery test` omits this test. Of a `sweep`, CI runs a third.
 function(orrery_long_test name)
-  set_tests_properties("${name}" PROPERTIES LABELS long)
+  set_property(TEST "${name}" PROPERTY LABELS long ${ARGN})
+endfunction()
+
+# orrery_sampled_part(NAME PROGRAM TAG PART [sweep]): like orrery_test_part, for a case that samples (support/suite.h).
+function(orrery_sampled_part name program tag part)
+  orrery_test_part("${name}" ${program} ${tag} ${part})
+  set_property(TEST "${name}" APPEND PROPERTY ENVIRONMENT ORRERY_SUITE=quick)
+  orrery_test_part("${name} (long)" ${program} ${tag} ${part})
+  orrery_long_test("${name} (long)" ${ARGN})
 endfunction()
 
 # orrery_python_test(NAME SCRIPT [ARGUMENTS ...] [ENVIRONMENT NAME=VALUE...]): a Python test of the whole command. It can
-# import compatibility/harness.py, and is skipped if it exits with 77.
+# import compatibility/harness.py, and is skipped if it exits with 77. A script that ends with suite.main() also gets the
+# long test "NAME (long)"; see support/suite.py.
 function(orrery_python_test name script)
   cmake_parse_arguments(arg "" "" "ARGUMENTS;ENVIRONMENT" ${ARGN})
-  add_test(NAME "${name}" COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${arg_ARGUMENTS})
-  list(APPEND arg_ENVIRONMENT ORRERY_PROGRAM=$<TARGET_FILE:orrery> PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/compatibility)
+  list(APPEND arg_ENVIRONMENT ORRERY_PROGRAM=$<TARGET_FILE:orrery> ORRERY_PYTHON=${Python3_EXECUTABLE}
+    PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/compatibility:${PROJECT_SOURCE_DIR}/tests/support)
+  set(command COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${arg_ARGUMENTS})
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${script})
+  file(STRINGS ${script} suite_calls REGEX "suite[.](main|sweep)[(]")
+  if(suite_calls)
+    add_test(NAME "${name} (long)" ${command})
+    set_tests_properties("${name} (long)" PROPERTIES ENVIRONMENT "${arg_ENVIRONMENT};ORRERY_SUITE=long" SKIP_RETURN_CODE 77)
+    string(REGEX MATCH sweep label "${suite_calls}")
+    orrery_long_test("${name} (long)" ${label})
+    list(APPEND arg_ENVIRONMENT ORRERY_SUITE=quick)
+  endif()
+  add_test(NAME "${name}" ${command})
   set_tests_properties("${name}" PROPERTIES ENVIRONMENT "${arg_ENVIRONMENT}" SKIP_RETURN_CODE 77)
   orrery_tests_need(orrery-tools)
 endfunction()

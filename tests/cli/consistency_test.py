@@ -2,8 +2,8 @@
 import json
 import re
 import shlex
-import unittest
 
+import suite
 from harness import WINDOW, ProgramTest
 
 SCENARIO = "leader-election/first-election"
@@ -30,6 +30,7 @@ class Consistency(ProgramTest):
     def record(self, name="run.orrery", seed=1):
         self.orrery("run", SCENARIO, "--seed", seed, "--trace", name, codes=(0, 1))
 
+    @suite.sampled
     def test_a_file_of_the_wrong_kind_is_named_with_the_command_that_takes_it(self):
         self.record()
         self.write("mine.yaml", "orrery: 1\ntitle: T\nrun_for: 1s\nsystem: { server: { kind: raft } }\n")
@@ -37,7 +38,7 @@ class Consistency(ProgramTest):
         self.write("l.yaml", "lesson: 1\n")
         self.orrery("exercise", "cqrs", "task")
         self.orrery("batch", SCENARIO, "--seeds", "1", "-o", "r")
-        for index, (command, taken) in enumerate(TAKES.items()):
+        for index, (command, taken) in suite.sample(enumerate(TAKES.items()), 9):
             for kind in KINDS.keys() - taken:
                 name = KINDS[kind][index % len(KINDS[kind])]
                 said = self.orrery(*command.format(name).split(), codes=(2,)).stderr
@@ -50,6 +51,7 @@ class Consistency(ProgramTest):
         self.assertEqual(self.orrery("validate", "task", "task/exercise.yaml").stdout.count("valid, 4 stages"), 2)
         self.assertIn("view-outage", self.orrery("describe", "exercises/cqrs").stdout)
 
+    @suite.long
     def test_help_and_list_fit_a_screen_and_lead_to_the_rest(self):
         for command in ("help", "list"):
             lines = self.orrery(command).stdout.splitlines()
@@ -61,6 +63,7 @@ class Consistency(ProgramTest):
             for key in json.loads(self.orrery("schema", kind).stdout).get("properties", {"title": 0}):
                 self.assertIn(f"\n  {key} ", self.orrery("describe", kind).stdout)
 
+    @suite.long
     def test_both_spellings_of_an_option_give_the_same_output(self):
         self.record()
         for old, new in [("log run.orrery --from 0.1s --to 0.3s", "log run.orrery --since 0.1s --until 0.3s"),
@@ -71,6 +74,7 @@ class Consistency(ProgramTest):
         for wrong in (["--seeds", "1,5"], ["--seeds", "1..5", "--runs", "2"]):
             self.assertIn("--seeds", self.orrery("fuzz", SCENARIO, *wrong, codes=(2,)).stderr)
 
+    @suite.long
     def test_json_agrees_with_the_text(self):
         self.record()
         self.record("other.orrery", seed=2)
@@ -97,6 +101,7 @@ class Consistency(ProgramTest):
         self.assertEqual([error[key] for key in ("severity", "file", "line", "column")], ["error", "a:1.yaml", 5, 20])
         self.assertIn("count", error["note"])
 
+    @suite.long
     def test_a_violation_at_the_end_of_a_run_without_faults_names_a_record(self):
         run = self.json("run", "strangler-fig/way-back", "--variant", "one-way", "--until", "20s",
                         "--trace", "w.orrery")
@@ -109,6 +114,7 @@ class Consistency(ProgramTest):
         [run] = self.json("run", "s.yaml", "--seed", 17)["runs"]
         self.assertIn(run["fingerprint"], self.orrery("export", "s.yaml", "--to", "html").stdout)
 
+    @suite.long
     def test_metrics_lists_the_metrics_of_lost_writes(self):
         for scenario, names in {"sharding/redis-cluster": {"writes_lost", "own_writes_missed"},
                                 "sharding/local-quorum": {"shadowed_writes"},
@@ -119,4 +125,4 @@ class Consistency(ProgramTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

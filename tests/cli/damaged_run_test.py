@@ -1,7 +1,7 @@
 """A run file with impossible values gives a clear error in every command that reads them."""
 import shutil
-import unittest
 
+import suite
 from harness import ProgramTest
 
 MAX = 2**63 - 1
@@ -16,16 +16,18 @@ class DamagedRun(ProgramTest):
     def refused(self, damage, message, commands, original="first-election.v2.orrery"):
         shutil.copy(self.folder / self.unpack(original, "whole.orrery"), self.folder / RUN)
         self.sql(RUN, damage)
-        for command in commands:
+        for command in suite.sample(commands, len(commands)):
             with self.subTest(damage=damage, command=command):
                 error = self.orrery(*command, codes=(2,)).stderr
                 self.assertRegex(error, f"{RUN}.* is damaged: .*{message}")
 
+    @suite.long
     def test_every_command_refuses_impossible_times(self):
         commands = [*EVENT_READERS, ["log", RUN], ["why", RUN, 9], ["replay", RUN], ["export", RUN, "--to", "git"]]
         for time in (-MAX - 1, MAX):
             self.refused(f"UPDATE events SET time = {time}", "its time is", commands, "wrong-balance.v2.orrery")
 
+    @suite.sampled
     def test_events(self):
         for number, (change, where, message) in enumerate([
             ("time = 0", "(SELECT max(id) FROM events WHERE kind = 6)", "earlier than the event before"),
@@ -45,11 +47,13 @@ class DamagedRun(ProgramTest):
             self.refused(f"UPDATE events SET {change} WHERE id = {where}", message, commands)
         self.refused("DELETE FROM events WHERE id = 1", "missing", EVENT_READERS)
 
+    @suite.sampled
     def test_details(self):
         commands = [["log", RUN, "--all"], ["export", RUN, "--to", "jsonl"], ["export", RUN, "--to", "csv"]]
         for details in ('{"a":', "[1]", '{"a":' + "[" * 50000 + "]" * 50000 + "}"):
             self.refused(f"UPDATE events SET details = '{details}' WHERE id = {MESSAGE}", "its details", commands)
 
+    @suite.sampled
     def test_what_is_read_on_opening(self):
         for damage, message in [
             (f"UPDATE meta SET value = {MAX} WHERE key = 'end'", "'end' in its metadata"),
@@ -63,6 +67,7 @@ class DamagedRun(ProgramTest):
         ]:
             self.refused(damage, message, [["log", RUN]])
 
+    @suite.sampled
     def test_other_tables(self):
         self.refused(f"UPDATE notes SET time = {-MAX - 1}", "time of a note", [["log", RUN], EXPORTS[0]])
         self.refused("UPDATE timers SET due = -1", "due time of a timer", [["state", RUN], EXPORTS[0]])
@@ -71,4 +76,4 @@ class DamagedRun(ProgramTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

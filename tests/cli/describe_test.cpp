@@ -10,6 +10,7 @@
 #include "reference/catalog.h"
 #include "support/golden_text.h"
 #include "support/in_child.h"
+#include "support/suite.h"
 #include "tools/commands.h"
 
 using orrery::test::folded;
@@ -18,6 +19,18 @@ using orrery::test::kThreeServers;
 using orrery::test::orrery_command;
 using orrery::test::Outcome;
 using orrery::test::ScenarioFile;
+namespace {
+
+std::vector<std::string> names_listed(const std::string& list) {
+  std::istringstream lines(list);
+  std::vector<std::string> names;
+  for (std::string line; std::getline(lines, line);)
+    if (line.size() >= 3 && line.starts_with("  ") && line[2] != ' ')
+      names.push_back(line.substr(2, line.find(' ', 2) - 2));
+  return names;
+}
+
+}  // namespace
 
 TEST_CASE("a scenario is described with its faults, when they strike, for how long and how") {
   const ScenarioFile file(
@@ -61,7 +74,7 @@ TEST_CASE("a parameter is described by its name alone, with those below it and w
   CHECK(has(orrery_command({"describe", "p99"}).out, "nearest-rank"));
 }
 
-TEST_CASE("every key of the language is described by its name alone, and what nodes show of themselves") {
+TEST_CASE("every key of the language is described by its name alone, and what nodes show of themselves (long)") {
   for (const char* key : {"orrery", "title", "system", "expect", "during", "kind"})
     CHECK(orrery_command({"describe", key}).exit_code == 0);
   CHECK(has(folded(orrery_command({"describe", "expect"}).out), "orrery describe expectation"));
@@ -81,18 +94,15 @@ TEST_CASE("what a nemesis draws is described for a seed") {
   CHECK(has(orrery_command({"describe", "nemesis"}).out, "\nProfile hostile\n"));
 }
 
-TEST_CASE("everything that is listed can be described") {
+TEST_CASE("everything that is listed can be described (sampled)") {
   const Outcome all = orrery_command({"list", "--all"});
   CHECK(all.exit_code == 0);
   orrery::cli::set_up_tools(orrery::cli::all_tools());
   // Read once here, and inherited by each child.
   REQUIRE(!orrery::reference::catalog().empty());
   REQUIRE(!orrery::reference::library_scenarios().empty());
-  std::istringstream lines(all.out);
   int described = 0;
-  for (std::string line; std::getline(lines, line);) {
-    if (line.size() < 3 || line.substr(0, 2) != "  " || line[2] == ' ') continue;
-    const std::string name = line.substr(2, line.find(' ', 2) - 2);
+  for (const std::string& name : orrery::test::sample(names_listed(all.out), 25)) {
     const auto end =
         orrery::testing::run_in_child([&] { REQUIRE(orrery::cli::describe(name, {}) == orrery::cli::ExitCode::held); });
     INFO(name << ": " << end.output);
@@ -104,15 +114,13 @@ TEST_CASE("everything that is listed can be described") {
 }
 
 // tests/cli/systems has the groups that the examples name, a file a pattern.
-TEST_CASE("the example of every fault runs as it is printed") {
+TEST_CASE("the example of every fault runs as it is printed (sampled)") {
   std::string groups;
   for (const auto& entry : std::filesystem::directory_iterator(ORRERY_SOURCE_DIR "/tests/cli/systems"))
     groups += orrery::test::file_text(entry.path().string());
-  std::istringstream lines(orrery_command({"list", "faults"}).out);
-  int run = 0;
-  for (std::string line; std::getline(lines, line);) {
-    if (line.size() < 3 || line.substr(0, 2) != "  " || line[2] == ' ') continue;
-    const std::string verb = line.substr(2, line.find(' ', 2) - 2);
+  const std::vector<std::string> verbs = names_listed(orrery_command({"list", "faults"}).out);
+  CHECK(verbs.size() >= 20);
+  for (const std::string& verb : orrery::test::sample(verbs, 16)) {
     const std::string page = orrery_command({"describe", verb}).out;
     const std::size_t example = page.find("\nExample\n");
     REQUIRE(example != std::string::npos);
@@ -125,9 +133,7 @@ TEST_CASE("the example of every fault runs as it is printed") {
     const Outcome outcome = orrery_command(arguments);
     INFO(verb << ": " << outcome.err);
     CHECK(outcome.exit_code == 0);
-    ++run;
   }
-  CHECK(run >= 20);
 }
 
 TEST_CASE("a scenario is described with what it expects of each of its variants") {
@@ -144,7 +150,7 @@ TEST_CASE("a scenario is described with what it expects of each of its variants"
   CHECK(count(outcome.out.substr(outcome.out.find("\nExpected\n")), "\n  { ") == count(expected, "\n  - { "));
 }
 
-TEST_CASE("what a scenario is written with has a page: events, distributions, units, forms") {
+TEST_CASE("what a scenario is written with has a page: events, distributions, units, forms (long)") {
   const Outcome event = orrery_command({"describe", "became_leader"});
   CHECK(has(event.out, "became_leader: an event of raft"));
   CHECK(has(event.out, "Narration: NODE becomes leader of term N with N votes"));
@@ -168,7 +174,7 @@ TEST_CASE("an ambiguous name lists its meanings, and a qualifier selects one") {
   CHECK_FALSE(has(one, "a glossary term"));
 }
 
-TEST_CASE("describe distinguishes a concept that is not modelled from an unknown word") {
+TEST_CASE("describe distinguishes a concept that is not modelled from an unknown word (long)") {
   const Outcome paxos = orrery_command({"describe", "paxos"});
   CHECK(paxos.exit_code == 0);
   CHECK(has(paxos.out, "Paxos: not modelled in Orrery"));
@@ -197,7 +203,7 @@ TEST_CASE("a section is attributed to the right type of file") {
   CHECK(has(orrery_command({"describe", "network"}).out, "network: a section of a scenario file"));
 }
 
-TEST_CASE("list --search covers all topics or one, and fails if nothing matches") {
+TEST_CASE("list --search covers all topics or one, and fails if nothing matches (long)") {
   CHECK(has(orrery_command({"list", "--search", "DLQ"}).out, "Glossary terms"));
   const std::string scenarios = orrery_command({"list", "scenarios", "--search", "DLQ"}).out;
   CHECK(has(scenarios, "publish-subscribe/poison-message"));

@@ -114,7 +114,7 @@ TEST_CASE("the settings of a call go to the file that -o names, and not to their
   CHECK(file_text(directory.file("envoy.yaml")).find("# The call from shop to payments") == 0);
 }
 
-TEST_CASE("an export that fails leaves nothing behind", "[export]") {
+TEST_CASE("an export that fails leaves nothing behind (long)", "[export]") {
   const ShortRun run;
   const std::string whole = run.directory.file("whole");
   fs::copy_file(run.run, whole);

@@ -10,6 +10,7 @@ import unittest
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "grade"))
+import suite  # noqa: E402
 from harness import WINDOW  # noqa: E402
 from small_exercise import ExerciseTest, proxy  # noqa: E402
 
@@ -67,14 +68,16 @@ class OutputTest(ExerciseTest):
 
 
 class Replacing(OutputTest):
+    @suite.long
     def test_every_command_with_an_output_option_is_covered(self):
         writing = {command for command in self.orrery("complete", "").stdout.split()
                    if re.search(r"^  (-o,|--junit|folder )", self.orrery("help", command).stdout, re.MULTILINE)}
         self.assertEqual(writing, {command[0] for command in [*INTO_FOLDERS.values(), *INTO_FILES]})
 
+    @suite.sampled
     def test_a_folder_keeps_every_edited_and_foreign_file(self):
         choose = random.Random(1).choice
-        for name, command in INTO_FOLDERS.items():
+        for name, command in suite.sample(INTO_FOLDERS.items(), 4):
             with self.subTest(name):
                 self.write("out/notes.txt", "mine")
                 self.orrery(*command, codes=(0, 1))
@@ -95,6 +98,7 @@ class Replacing(OutputTest):
                 self.assertFalse(self.temporary_files())
             (self.folder / "out").rename(self.folder / f"done-{name}")
 
+    @suite.long
     def test_a_named_file_is_replaced_with_its_permissions_and_nothing_beside_it(self):
         self.orrery("run", SCENARIO, "--trace", "run.orrery")
         self.write("named.part", "mine")
@@ -116,6 +120,7 @@ class Replacing(OutputTest):
             self.assertIn(f"{example.stem}-2.yaml", self.orrery(*INTO_FOLDERS["shrink"], codes=(1,)).stdout)
         self.assertEqual(len(self.files("out")), 2)
 
+    @suite.long
     def test_commands_that_share_a_folder_keep_the_files_of_the_others(self):
         self.orrery("shrink", "failing.yaml", "--shrink-runs=0", "--out=out/failures", codes=(1,))
         for name in ("batch", "grade", "course", "batch"):
@@ -151,6 +156,7 @@ class Interrupting(OutputTest):
     def has(self, pattern):
         return lambda: any(name.endswith(pattern) for _, _, names in os.walk(self.folder / "tmp") for name in names)
 
+    @suite.long
     def test_no_signal_leaves_a_temporary_file(self):
         for number in range(300):
             self.write(f"course/{number}.yaml", LESSON)
@@ -171,4 +177,4 @@ class Interrupting(OutputTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -5,6 +5,7 @@ import subprocess
 import unittest
 from pathlib import Path
 
+import suite
 from harness import ProgramTest
 
 SCENARIO = "leader-election/first-election"
@@ -29,6 +30,7 @@ class Process(ProgramTest):
         self.assertEqual([line.split(":")[0] for line in done.stdout.splitlines()],
                          ["-", SCENARIO, "experiments/jitter"])
 
+    @suite.long
     def test_one_allowed_processor_makes_one_run_at_a_time(self):
         (self.folder / self.write("node", OVERLAP)).chmod(0o755)
         self.write("s.yaml", "orrery: 1\ntitle: T\nrun_for: 1s\nresult: '{messages_delivered}'\n"
@@ -43,6 +45,7 @@ class Process(ProgramTest):
         self.assertFalse(overlaps("run", "s.yaml", "--seeds=1..4"))
         self.assertFalse(overlaps("batch", "s.yaml", "--seeds=1..4"))
 
+    @suite.long
     @unittest.skipUnless(shutil.which("valgrind") or os.environ.get("ORRERY_CI"), "needs valgrind")
     def test_both_programs_start_under_valgrind(self):
         for program in (self.program, TOOLS):
@@ -50,4 +53,4 @@ class Process(ProgramTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

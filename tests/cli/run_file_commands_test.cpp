@@ -114,7 +114,7 @@ TEST_CASE("state and log speak JSON to programs", "[run-file]") {
   CHECK(first.at("text").get<std::string>().find("becomes leader of term 1") == 0);
 }
 
-TEST_CASE("what is asked wrongly of a run file is answered with what was meant", "[run-file]") {
+TEST_CASE("what is asked wrongly of a run file is answered with what was meant (long)", "[run-file]") {
   const LeaderCrash crash;
   const auto check = [&](const std::vector<std::string>& question, const std::string& expected) {
     const Outcome answer = crash.ask(question);

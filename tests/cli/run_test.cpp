@@ -235,7 +235,8 @@ TEST_CASE("a fault that hits nothing breaks the story off at its place, and is b
   CHECK_FALSE(has(allowed.out, "early:"));
 }
 
-TEST_CASE("on a terminal all is as wide as the terminal, from 60 to 120 columns, and elsewhere always the same") {
+TEST_CASE(
+    "on a terminal all is as wide as the terminal, from 60 to 120 columns, and elsewhere always the same (long)") {
   const std::vector<std::string> run{"run", "leader-election/leader-crash"};
   const auto widest = [](const std::string& text) {
     std::istringstream lines(text);

@@ -3,15 +3,15 @@ import json
 import os
 import random
 import subprocess
-import unittest
 from pathlib import Path
 
+import suite
 from harness import ProgramTest
 
 SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
 NAMES = sorted(str(path.relative_to(SCENARIOS).with_suffix("")) for path in SCENARIOS.glob("*/*.yaml")
                if path.parent.name != "lessons" and not path.name.endswith(".experiment.yaml"))
-SAMPLE = NAMES if "ORRERY_ALL_SCENARIOS" in os.environ else random.Random(1).sample(NAMES, 16)
+SAMPLE = NAMES if "ORRERY_ALL_SCENARIOS" in os.environ else suite.sample(random.Random(1).sample(NAMES, 16), 16)
 STORE = """orrery: 1
 title: A store
 run_for: 10s
@@ -22,6 +22,7 @@ system:
 
 
 class Savings(ProgramTest):
+    @suite.sampled
     def test_runs_that_share_a_process_equal_runs_with_their_own(self):
         flows = ["leader-election/leader-crash", "--set=network.messages=flow"]
         for arguments in [flows, *([name] for name in SAMPLE)]:
@@ -34,6 +35,7 @@ class Savings(ProgramTest):
                     run["story"] = [line for line in run["story"] if line.get("warning")]
                 self.assertEqual(shared, alone)
 
+    @suite.sampled
     def test_a_run_prints_the_same_as_one_that_measures_everything_for_its_run_file(self):
         for name in ["sharding/two-balancers", *SAMPLE]:
             for options in ([], ["--quiet"]):
@@ -44,6 +46,7 @@ class Savings(ProgramTest):
 
 
 class Sizes(ProgramTest):
+    @suite.long
     def test_the_gossip_of_300_nodes_fits_in_200_mb(self):
         child = subprocess.Popen([self.program, "run", self.folder / self.write("s.yaml", STORE), "--quiet"],
                                  stdout=subprocess.DEVNULL)
@@ -57,4 +60,4 @@ class Sizes(ProgramTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

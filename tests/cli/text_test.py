@@ -4,8 +4,8 @@ import io
 import json
 import re
 import shlex
-import unittest
 
+import suite
 from harness import ProgramTest
 
 # Colours (also ones that Orrery uses), a window title, a carriage return, an 8-bit CSI and a bidirectional override.
@@ -65,6 +65,7 @@ class Text(ProgramTest):
     def test_json_keeps_the_text(self):
         self.assertEqual(self.json("run", self.write("odd.yaml", scenario(ODD)))["runs"][0]["title"], ODD)
 
+    @suite.long
     def test_exported_files_hold_no_control_characters(self):
         run = self.record()
         for name in ("html", "shiviz", "perfetto", "edn", "jsonl", "csv", "git", "svg"):
@@ -101,4 +102,4 @@ class Text(ProgramTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

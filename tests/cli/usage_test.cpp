@@ -7,6 +7,7 @@
 
 #include "cli/cli_fixture.h"
 #include "support/golden_text.h"
+#include "support/suite.h"
 #include "support/temporary_folder.h"
 
 using orrery::test::check_golden_text;
@@ -17,7 +18,7 @@ using orrery::test::orrery_command;
 using orrery::test::Outcome;
 using orrery::test::ScenarioFile;
 
-TEST_CASE("bad usage names the nearest thing that is known, on standard error alone") {
+TEST_CASE("bad usage names the nearest thing that is known, on standard error alone (long)") {
   struct Case {
     std::vector<std::string> arguments;
     std::string expected;
@@ -101,7 +102,7 @@ TEST_CASE("nothing asked for is answered with the help as an error, help asked f
   CHECK(help_run.out == run_help.out);
 }
 
-TEST_CASE("the help of list names every topic") {
+TEST_CASE("the help of list names every topic (long)") {
   const Outcome help = orrery_command({"list", "--help"});
   std::string words = help.out;
   for (const std::string topic :
@@ -112,7 +113,7 @@ TEST_CASE("the help of list names every topic") {
 }
 
 // The script without the tree around it: whatever it answers, it answers without a build.
-TEST_CASE("the script answers help and slips without a build, and knows the commands of the program") {
+TEST_CASE("the script answers help and slips without a build, and knows the commands of the program (sampled)") {
   const orrery::test::TemporaryFolder folder;
   const std::string script = folder.file("orrery");
   std::filesystem::copy_file(ORRERY_SOURCE_DIR "/orrery", script);
@@ -122,16 +123,18 @@ TEST_CASE("the script answers help and slips without a build, and knows the comm
   const Outcome help = ask({"--help"});
   CHECK(help.exit_code == 0);
   std::istringstream commands(orrery_command({"complete", ""}).out);
-  int known = 0;
-  for (std::string name; std::getline(commands, name); ++known) {
+  const std::string brief = orrery_command({"--help"}).out, whole = orrery_command({"help", "--all"}).out;
+  std::vector<std::string> known;
+  for (std::string name; std::getline(commands, name);) known.push_back(name);
+  for (const std::string& name : orrery::test::sample(known, 10)) {
     INFO(name);
     CHECK(has(help.out, "./orrery " + name + " "));
-    CHECK(has(orrery_command({"--help"}).out, " " + name));
-    CHECK(has(orrery_command({"help", "--all"}).out, "\n  " + name + " "));
+    CHECK(has(brief, " " + name));
+    CHECK(has(whole, "\n  " + name + " "));
     CHECK(orrery_command({"help", name}).exit_code == 0);
     CHECK(ask({"help", name}).exit_code == 0);
   }
-  CHECK(known == 29);
+  CHECK(known.size() == 29);
   CHECK(ask({"sweep", "--help"}).out == help.out);
   const std::vector<std::pair<std::vector<std::string>, std::string>> slips = {
       {{"rum"}, "orrery: unknown command 'rum'\n"},
@@ -221,7 +224,7 @@ TEST_CASE("completion knows commands, options, scenarios, variants, settings and
     CHECK(has(orrery_command({"completion", shell}).out, "complete"));
 }
 
-TEST_CASE("a client's types, policies and settings are described and completed") {
+TEST_CASE("a client's types, policies and settings are described and completed (long)") {
   const Outcome kind = orrery_command({"describe", "kv-client"});
   CHECK(kind.exit_code == 0);
   CHECK(has(kind.out, "orrery describe arrivals"));

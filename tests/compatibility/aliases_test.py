@@ -2,8 +2,8 @@
 import json
 import os
 import re
-import unittest
 
+import suite
 from harness import ProgramTest
 
 RAFT = """orrery: 1
@@ -69,6 +69,7 @@ class Aliases(ProgramTest):
         self.assertEqual([row["name"] for row in self.json_lines("log", file, "--name", "elected")], ["became_leader"])
         self.assertEqual(self.orrery("why", file, "elected").stdout, self.orrery("why", file, "became_leader").stdout)
 
+    @suite.long
     def test_any_spelling_overrides_any_other(self):
         expected = self.fingerprint(self.calls("retry: { max_attempts: 4 }"))
         self.assertNotEqual(self.fingerprint(self.calls("retry: { max_attempts: 3 }")), expected)
@@ -148,4 +149,4 @@ class Aliases(ProgramTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -2,6 +2,7 @@
 import hashlib
 import unittest
 
+import suite
 from harness import WINDOW
 from public_names import PublicNames, released_names
 
@@ -23,18 +24,23 @@ class Names(PublicNames):
         for length, digest in RELEASES:
             self.assertEqual(hashlib.sha256("\n".join(released_names()[:length]).encode()).hexdigest(), digest)
 
+    @suite.sampled
     def test_commands_and_flags(self):
-        for command in released("command"):
+        for command in suite.sample(released("command"), 8):
             self.orrery("help", command)
-        self.assertEqual(self.missing(self.command_names(), "script-flag", "format"), [])
-        for topic in released("topic"):
+        for topic in suite.sample(released("topic"), 8):
             self.assertTrue(self.orrery("list", topic).stdout, topic)
         self.assertRegex(self.version(), r"^\d+\.\d+")
         self.assertFalse(self.accepts_flag("run", "--never-released"))
-        for command, flag in map(str.split, released("flag")):
+        for command, flag in map(str.split, suite.sample(released("flag"), 24)):
             if command != "gui":
                 self.assertTrue(self.accepts_flag(command, flag), f"{command} {flag}")
 
+    @suite.long
+    def test_script_flags_and_export_formats(self):
+        self.assertEqual(self.missing(self.command_names(), "script-flag", "format"), [])
+
+    @suite.long
     @unittest.skipUnless(WINDOW, "built without the window")
     def test_flags_of_the_window(self):
         self.assertFalse(self.accepts_flag("gui", "--never-released"))
@@ -49,17 +55,20 @@ class Names(PublicNames):
         for category, name in map(str.split, self.missing(found, "event", "invariant")):
             self.assertIn(name, self.orrery("describe", f"{category}:{name}").stdout)
 
+    @suite.sampled
     def test_shipped_scenarios(self):
-        found = self.scenario_names(released("scenario"))
-        self.assertEqual(self.missing(found, "variant", "group", "fault-id"), [])
+        scenarios = suite.sample(released("scenario"), 30)
+        missing = self.missing(self.scenario_names(scenarios), "variant", "group", "fault-id")
+        self.assertEqual([line for line in missing if not suite.IS_QUICK or line.split()[1] in scenarios], [])
         self.orrery("validate", *released("experiment"))
 
     def test_lessons_exercises_and_the_python_library(self):
         self.assertEqual(self.missing(self.course_names(), "lesson", "exercise", "stage", "points", "python"), [])
 
+    @suite.long
     def test_json_keys_and_columns(self):
         self.assertEqual(self.missing(self.output_names(), "json", "sql", "csv"), [])
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

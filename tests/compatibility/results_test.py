@@ -1,6 +1,7 @@
 """A results database written by a released version is migrated whole, and its runs are not pooled with new ones."""
 import unittest
 
+import suite
 from harness import WINDOW, ProgramTest
 
 SCENARIO = "leader-election/leader-crash"
@@ -101,6 +102,7 @@ class ResultsOfFormat2(ProgramTest):
         super().setUp()
         self.unpack(self.file, OLD)
 
+    @suite.long
     def test_rerun_reproduces_every_run_and_changes_nothing(self):
         before = (self.folder / OLD).read_bytes()
         runs = self.sql(OLD, "SELECT name, seed, fingerprint FROM runs JOIN levels USING (level)")
@@ -129,4 +131,4 @@ class ResultsWithDiagnoses(ResultsOfFormat2):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -1,11 +1,13 @@
 """Run files written by released versions open whole in every command and in the window."""
 import unittest
 
+import suite
 from harness import WINDOW, ProgramTest
 
 RECORDS = {"first-election.v1.orrery": 130, "first-trip.v1.orrery": 819, "first-election.v2.orrery": 130,
            "wrong-balance.v2.orrery": 1047, "first-rebalance.8cae1942.orrery": 462,
            "first-migration.574100d4.orrery": 1646}
+SAMPLE = dict(suite.sample(RECORDS.items(), 5))
 
 
 class RunFiles(ProgramTest):
@@ -14,8 +16,9 @@ class RunFiles(ProgramTest):
         for file in RECORDS:
             self.unpack(file)
 
+    @suite.sampled
     def test_log_why_and_state_reach_every_record(self):
-        for file, records in RECORDS.items():
+        for file, records in SAMPLE.items():
             with self.subTest(file):
                 before = (self.folder / file).read_bytes()
                 events = self.json_lines("log", file, "--all", "--limit", 9999)
@@ -28,8 +31,9 @@ class RunFiles(ProgramTest):
                 self.assertEqual([(node["node"],) for node in state["nodes"]], self.sql(file, "SELECT name FROM nodes"))
                 self.assertEqual((self.folder / file).read_bytes(), before)
 
+    @suite.sampled
     def test_export(self):
-        for file, records in RECORDS.items():
+        for file, records in SAMPLE.items():
             with self.subTest(file):
                 text = {name: self.orrery("export", file, "--to", name).stdout
                         for name in ("html", "shiviz", "perfetto", "edn", "jsonl", "csv", "git", "svg")}
@@ -48,8 +52,9 @@ class RunFiles(ProgramTest):
         aggregate, version = self.orrery("replay", "wrong-balance.v2.orrery").stdout.splitlines()[1].split()[:2]
         self.assertEqual(self.json("replay", "wrong-balance.v2.orrery", aggregate)[-1]["version"], int(version))
 
+    @suite.sampled
     def test_the_stored_scenario_reproduces_the_run(self):
-        for file in RECORDS:
+        for file in SAMPLE:
             with self.subTest(file):
                 meta = dict(self.sql(file, "SELECT key, value FROM meta"))
                 variant = ["--variant", meta["variant"]] if meta["variant"] else []
@@ -58,13 +63,14 @@ class RunFiles(ProgramTest):
                 self.orrery("diff", file, "new.orrery")
                 self.assertIn(("version", self.version()), self.sql("new.orrery", "SELECT key, value FROM meta"))
 
+    @suite.sampled
     @unittest.skipUnless(WINDOW, "built without the window")
     def test_window(self):
-        for file in RECORDS:
+        for file in SAMPLE:
             with self.subTest(file):
                 self.orrery(file, "--seek", "900ms", "--screenshot", f"{file}.png", program=WINDOW)
                 self.assertEqual((self.folder / f"{file}.png").read_bytes()[:4], b"\x89PNG")
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

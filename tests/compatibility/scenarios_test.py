@@ -1,6 +1,5 @@
 """Users copy shipped scenarios, so the scenario and experiment files of every release keep working."""
-import unittest
-
+import suite
 from harness import RELEASED, RELEASES, ProgramTest
 from released_files_test import EXIT_CODES
 
@@ -10,12 +9,14 @@ def fingerprints_in(path):
 
 
 class Scenarios(ProgramTest):
+    @suite.sampled
     def test_every_released_file_is_valid(self):
-        for release, count in (("b23dc4a", 50), ("f0f4e28", 158), ("8cae1942", 194), ("574100d4", 197)):
+        counts = {"b23dc4a": 50, "f0f4e28": 158, "8cae1942": 194, "574100d4": 197}
+        for release in suite.sample(RELEASES, len(RELEASES)):
             files = sorted(file for file in self.unpack_scenarios(release).glob("*/*.yaml")
                            if file.parent.name != "lessons")
             done = self.orrery("validate", *files)
-            self.assertEqual(done.stdout.count(": valid"), count)
+            self.assertEqual(done.stdout.count(": valid"), counts[release])
             # A session that ends with its connection publishes the will at once, so this knob never had an effect.
             remarks = [line for line in done.stderr.splitlines() if not line.startswith(" ")]
             known = [line for line in remarks if "last-will.yaml" in line and "will_delay" in line]
@@ -27,16 +28,18 @@ class Scenarios(ProgramTest):
             for folder in self.unpack_scenarios(release).iterdir():
                 self.assertIn(folder.name, registered)
 
+    @suite.sampled
     def test_files_with_renamed_settings_give_the_released_fingerprints(self):
         scenarios = self.unpack_scenarios("f0f4e28")
         expected = fingerprints_in(RELEASED / "fingerprints.f0f4e28.txt")
         expected |= fingerprints_in(RELEASED.parent / "corrected_fingerprints.txt")
-        for name, fingerprints in expected.items():
+        for name, fingerprints in suite.sample(expected.items(), 16):
             with self.subTest(name):
                 code = EXIT_CODES.get(("f0f4e28", name), 0)
                 runs = self.json("run", scenarios / f"{name}.yaml", codes=(code,))["runs"]
                 self.assertEqual([run["fingerprint"] for run in runs], fingerprints)
 
+    @suite.long
     def test_versioned_row(self):
         backoff = self.unpack_scenarios("b23dc4a") / "experiments/backoff.yaml"
         self.assertEqual(self.json("run", backoff)["verdict"], "held")
@@ -47,4 +50,4 @@ class Scenarios(ProgramTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

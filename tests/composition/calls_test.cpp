@@ -5,6 +5,7 @@
 #include "composition/observed_run.h"
 #include "patterns/registry.h"
 #include "support/golden_blocks.h"
+#include "support/suite.h"
 
 namespace orrery::test {
 
@@ -14,7 +15,7 @@ TEST_CASE("every kind has a valid example that holds its invariants") {
   golden.check(golden_path("examples"));
 }
 
-TEST_CASE("every calling kind calls every serving kind, or the pair is refused") {
+TEST_CASE("every calling kind calls every serving kind, or the pair is refused (long)") {
   GoldenBlocks golden;
   for (const NodeKind& caller : node_kinds()) {
     if (!caller.caller) continue;
@@ -27,15 +28,15 @@ TEST_CASE("every calling kind calls every serving kind, or the pair is refused")
   golden.check(golden_path("calls"));
 }
 
-TEST_CASE("every serving kind passes health checks, and fails them and its requests during an outage") {
+TEST_CASE("every serving kind passes health checks, and fails them and its requests during an outage (long)") {
   GoldenBlocks golden;
   for (const NodeKind& server : node_kinds())
     if (server.server) check_health(server, golden);
   golden.check(golden_path("health_checks"));
 }
 
-TEST_CASE("every fault has an effect on every kind, or is reported") {
-  for (const NodeKind& kind : node_kinds()) check_faults_on(kind);
+TEST_CASE("every fault has an effect on every kind, or is reported (sampled)") {
+  for (const NodeKind& kind : sample(node_kinds(), 10)) check_faults_on(kind);
 }
 
 }  // namespace orrery::test

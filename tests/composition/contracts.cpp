@@ -105,6 +105,7 @@ void check_faults_on(const NodeKind& kind) {
     bool is_noticed = false;
     // Some kinds use their disk or their timers only while they start.
     for (const std::string_view at : {"1s", "1us"}) {
+      if (is_noticed) break;
       const ObservedRun run = observe(system.text(fault_on_group(verb, at)));
       const std::string objection = run.refusal + run.warnings;
       is_noticed = is_noticed || objection.find("group") != std::string::npos ||

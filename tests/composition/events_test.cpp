@@ -9,7 +9,7 @@
 
 namespace orrery::test {
 
-TEST_CASE("every consumer reads every kind of group, or the pair is refused") {
+TEST_CASE("every consumer reads every kind of group, or the pair is refused (long)") {
   GoldenBlocks golden;
   for (const NodeKind& consumer : node_kinds()) {
     const std::string_view key = source_key(consumer);

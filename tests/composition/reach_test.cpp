@@ -11,6 +11,7 @@
 
 #include "composition/observed_run.h"
 #include "patterns/registry.h"
+#include "support/suite.h"
 
 namespace orrery::test {
 
@@ -82,9 +83,9 @@ Scenario loaded(const std::string& groups) {
 
 }  // namespace
 
-TEST_CASE("what a call reaches agrees with the runs of random systems") {
+TEST_CASE("what a call reaches agrees with the runs of random systems (sampled)") {
   int exact = 0, needed = 0, dispensable = 0;
-  for (std::uint64_t seed = 1; seed <= 60; ++seed) {
+  for (std::uint64_t seed = 1; seed <= last_seed(60); ++seed) {
     const RandomSystem random(seed);
     const std::string text = reach_scenario(random.groups);
     const Scenario scenario = loaded(random.groups);
@@ -112,7 +113,7 @@ TEST_CASE("what a call reaches agrees with the runs of random systems") {
       ++(reach->is_written_on_success ? needed : dispensable);
     }
   }
-  CHECK(std::min({exact, needed, dispensable}) >= 20);
+  CHECK(std::min({exact, needed, dispensable}) >= (is_quick_suite() ? 1 : 20));
 }
 
 TEST_CASE("a service responds with the result of its first call to data, even if that is a view") {

@@ -42,7 +42,7 @@ void check_folder(const std::string& name) {
 
 TEST_CASE("the regression cases of composed systems hold") { check_folder("cases"); }
 
-TEST_CASE("the pairs of patterns work or are refused") { check_folder("pairs"); }
+TEST_CASE("the pairs of patterns work or are refused (long)") { check_folder("pairs"); }
 
 TEST_CASE("data invariants apply end to end, or say why not") { check_folder("verdicts"); }
 

@@ -7,6 +7,7 @@
 #include "run/run.h"
 #include "scenario/loader.h"
 #include "services/data/orders.h"
+#include "support/suite.h"
 
 namespace orrery::test {
 
@@ -102,10 +103,11 @@ std::string violation(std::string_view group_name, const Maker& make) {
 
 }  // namespace
 
-TEST_CASE("a planted bug at each hop of the shop breaks the end-to-end invariant") {
+TEST_CASE("a planted bug at each hop of the shop breaks the end-to-end invariant (sampled)") {
   using Catch::Matchers::EndsWith;
   CHECK(violation("relay", as<MiscountingRelay<1>>()).empty());
-  for (const std::string_view hop : {"proxy", "front", "facade", "monolith", "orders", "router", "shard"}) {
+  for (const std::string_view hop :
+       sample(std::array{"proxy", "front", "facade", "monolith", "orders", "router", "shard"}, 7)) {
     INFO(hop);
     CHECK_THAT(violation(hop, with(confirms_at_once)), EndsWith("confirmed but never stored"));
   }

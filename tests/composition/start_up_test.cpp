@@ -5,11 +5,12 @@
 #include "composition/examples.h"
 #include "composition/observed_run.h"
 #include "patterns/registry.h"
+#include "support/suite.h"
 
 namespace orrery::test {
 
-TEST_CASE("every kind works after a crash during start-up") {
-  for (const NodeKind& kind : node_kinds()) {
+TEST_CASE("every kind works after a crash during start-up (sampled)") {
+  for (const NodeKind& kind : sample(node_kinds(), 5, 1)) {
     if (kind.name == "row-writer") continue;  // it makes one update, and does not repeat it after a restart
     ExampleSystem system;
     system.drive(kind, system.add(kind, "group"));

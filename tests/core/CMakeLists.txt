@@ -8,3 +8,5 @@ orrery_tests(core
 add_test(NAME "core: the same bits without fused multiply-add" COMMAND core_tests "*have the same bits*")
 set_tests_properties("core: the same bits without fused multiply-add" PROPERTIES
   ENVIRONMENT "GLIBC_TUNABLES=glibc.cpu.hwcaps=-FMA,-FMA4,-AVX2,-AVX2_Usable,-FMA_Usable,-FMA4_Usable")
+
+orrery_test_if(ORRERY_VECTORS "core: ORRERY_VECTORS names vectors that some test replays" core_tests more-vectors)

@@ -60,7 +60,7 @@ std::vector<Known> known() {
 
 }  // namespace
 
-TEST_CASE("samples have the mean and the quantiles that their distribution tells") {
+TEST_CASE("samples have the mean and the quantiles that their distribution tells (long)") {
   constexpr int kSamples = 200'000;
   for (const Known& shape : known()) {
     INFO(shape.name);
@@ -94,7 +94,7 @@ TEST_CASE("mean and quantiles are those of the closed formulas") {
   }
 }
 
-TEST_CASE("samples have the variance of their shape") {
+TEST_CASE("samples have the variance of their shape (long)") {
   // The fourth moments of these are small enough for 200,000 samples to show 3%.
   constexpr int kSamples = 200'000;
   for (const Known& shape : known()) {

@@ -5,9 +5,9 @@
 
 namespace fs = std::filesystem;
 
-TEST_CASE("the directory that ORRERY_VECTORS names holds files that some test replays (vectors)") {
+TEST_CASE("the directory that ORRERY_VECTORS names holds files that some test replays", "[.more-vectors]") {
   const char* more = std::getenv("ORRERY_VECTORS");
-  if (more == nullptr) return;
+  REQUIRE(more != nullptr);
   const fs::path known = fs::path(ORRERY_SOURCE_DIR) / "tests" / "vectors";
   int replayed = 0;
   for (const auto& file : fs::recursive_directory_iterator(known))

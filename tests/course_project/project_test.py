@@ -1,10 +1,9 @@
 """The course project accepts its reference solution and rejects wrong ones."""
 import re
 import shutil
-import sys
-import unittest
 from pathlib import Path
 
+import suite
 from harness import ProgramTest
 from mistakes import MISTAKES
 
@@ -17,10 +16,6 @@ STAGES = {id: (int(points), range(int(first), int(last or first) + 1)) for id, p
 
 
 class ProjectTest(ProgramTest):
-    def setUp(self):
-        super().setUp()
-        self.environment.setdefault("ORRERY_PYTHON", sys.executable)  # a version manager's `python3` starts slowly
-
     def failures(self, stage, folder, seed):
         nodes = [f"--node={group}={folder / file}" for group, file in FILES.items()]
         result = self.json("run", PROJECT / f"{stage}.yaml", "--seeds", f"{seed}..{seed}", *nodes)
@@ -34,20 +29,23 @@ class Reference(ProjectTest):
         rows = re.findall(r"^\| `([\w-]+)\.yaml` \| (\d+)", (PROJECT / "task.md").read_text(), re.M)
         self.assertEqual(rows, [(id, str(points)) for id, (points, _) in STAGES.items()])
 
+    @suite.long
     def test_the_reference_gets_full_marks(self):
         self.orrery("grade", "sharded-store", SOLUTION, "--no-sandbox", "--out", "grades")
         self.assertEqual(self.csv("grades/grades.csv")[0]["points"], "100")
 
+    @suite.sampled
     def test_the_skeleton_that_is_handed_out_runs_and_passes_no_stage(self):
         self.orrery("exercise", "sharded-store", "mine")
-        for stage in STAGES:
+        for stage in suite.sample(STAGES, len(STAGES)):
             with self.subTest(stage):
                 self.assertIn("Hint: Rule", self.failures(stage, self.folder / "mine", 1))
 
 
 class Mistakes(ProjectTest):
+    @suite.long
     def test_each_mistake_fails_at_a_public_seed_for_its_reason(self):
-        for number, mistake in enumerate(MISTAKES):
+        for number, mistake in suite.sweep(enumerate(MISTAKES), 1):
             with self.subTest(mistake.name):
                 folder = shutil.copytree(SOLUTION, self.folder / str(number))
                 text = (folder / mistake.file).read_text()
@@ -60,4 +58,4 @@ class Mistakes(ProjectTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -246,7 +246,7 @@ TEST_CASE("heavy work takes as much longer as its resource is slow") {
   CHECK(done == std::vector<Instant>{Instant::at(201_ms), Instant::at(401_ms)});
 }
 
-TEST_CASE("two nodes that answer each other without delay end the run with a clear error") {
+TEST_CASE("two nodes that answer each other without delay end the run with a clear error (long)") {
   TestWorld world(2);
   world.node(0).started = [](Context& ctx) { ctx.set_timer("again", 0_s); };
   world.node(0).timer = [](Context& ctx, TimerId) { ctx.set_timer("again", 0_s); };

@@ -1,6 +1,5 @@
 """The settings that judge a program, in systems other than the exercises'."""
-import unittest
-
+import suite
 from harness import ProgramTest
 
 SYSTEM = """orrery: 1
@@ -39,6 +38,7 @@ class Checks(ProgramTest):
         expect = "expect:\n" + "".join(f"  - invariants: {check}\n" for check in checks)
         self.assertEqual(self.run_node(TO_BOTH, ", ".join(checks), expect).returncode, 0)
 
+    @suite.long
     def test_each_violation_is_explained(self):
         for body, check, text in [
             ("self.call(first, request); self.reply(request)", "backed-responses", "no called service had carried"),
@@ -78,4 +78,4 @@ class Checks(ProgramTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

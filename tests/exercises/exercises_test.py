@@ -5,8 +5,9 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import suite
 from mistakes import MISTAKES
-from stages import EXERCISES, SOLUTIONS, failures, reference_of, stages_of
+from stages import EXERCISES, SOLUTIONS, failures, patterns, reference_of, stages_of
 
 
 class Exercise(unittest.TestCase):
@@ -15,25 +16,32 @@ class Exercise(unittest.TestCase):
     def setUp(self):
         self.stages = stages_of(self.pattern)
 
+    def sample(self, items):
+        """The choice differs between the patterns."""
+        return suite.sweep(items, len(items), patterns().index(self.pattern))
+
     def test_the_task_names_every_stage(self):
         task = (EXERCISES / self.pattern / "task.md").read_text()
         self.assertEqual(re.findall(r"^\| `([\w-]+)\.yaml`", task, re.M), list(self.stages))
         self.assertEqual(sum(map(int, re.findall(r"^\| `[\w-]+\.yaml` \| (\d+)", task, re.M))), 100)
 
+    @suite.sampled
     def test_the_reference_passes_every_public_seed(self):
-        for stage in self.stages.values():
-            for result in stage.run(reference_of(self.pattern), stage.seeds):
-                with self.subTest(stage.id, seed=result["seed"]):
-                    self.assertEqual(result["verdict"], "held", failures(result))
+        for stage, seed in self.sample([(stage, seed) for stage in self.stages.values() for seed in stage.seeds]):
+            with self.subTest(stage.id, seed=seed):
+                [result] = stage.run(reference_of(self.pattern), [seed])
+                self.assertEqual(result["verdict"], "held", failures(result))
 
+    @suite.sampled
     def test_a_program_without_a_solution_passes_no_stage(self):
-        for solution in (EXERCISES / self.pattern / "skeleton.py", SOLUTIONS / "silent.py", SOLUTIONS / "inventor.py"):
-            for stage in self.stages.values():
-                with self.subTest(solution.name, stage=stage.id):
-                    self.assertEqual(stage.run(solution, stage.seeds[:1])[0]["verdict"], "failed")
+        solutions = (EXERCISES / self.pattern / "skeleton.py", SOLUTIONS / "silent.py", SOLUTIONS / "inventor.py")
+        for solution, stage in self.sample([(one, stage) for one in solutions for stage in self.stages.values()]):
+            with self.subTest(solution.name, stage=stage.id):
+                self.assertEqual(stage.run(solution, stage.seeds[:1])[0]["verdict"], "failed")
 
+    @suite.sampled
     def test_each_mistake_fails_at_a_public_seed(self):
-        for mistake in MISTAKES[self.pattern]:
+        for mistake in self.sample(MISTAKES[self.pattern]):
             with self.subTest(mistake.name), tempfile.TemporaryDirectory() as folder:
                 text = reference_of(self.pattern).read_text()
                 for old, new in mistake.patch.items():
@@ -50,4 +58,4 @@ class Exercise(unittest.TestCase):
 
 if __name__ == "__main__":
     Exercise.pattern = sys.argv.pop(1)
-    unittest.main()
+    suite.main()

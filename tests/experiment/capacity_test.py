@@ -2,8 +2,8 @@
 import math
 import random
 import re
-import unittest
 
+import suite
 from batch_harness import BatchTest
 
 QUEUE = """orrery: 1
@@ -48,6 +48,7 @@ class CapacityTest(BatchTest):
         self.assertIsNotNone(found, text)
         return *map(int, found.groups()), text
 
+    @suite.long
     def test_the_load_metrics_of_random_queues(self):
         for seed in range(6):
             rng = random.Random(seed)
@@ -61,6 +62,7 @@ class CapacityTest(BatchTest):
                 self.assertAlmostEqual(latency / 1e9 / mean_response(servers, rate), 1, delta=0.06)
                 self.assertEqual((run["load"]["busiest"], run["load"]["growing_queues"]), ("server", {}))
 
+    @suite.long
     def test_the_largest_load_for_a_percentile(self):
         self.queue(40, 100, 2)
         exact = max(rate for rate in range(50, 200) if share_slower_than(2, rate, 0.07) <= 0.01)
@@ -73,6 +75,7 @@ class CapacityTest(BatchTest):
         self.assertIn("server saturates first", text)
         self.assertIn("the limit lies between", self.read("r/report.html").decode())
 
+    @suite.long
     def test_the_fewest_workers_by_search_and_by_grid(self):
         self.queue(5, 750, 8)
         exact = min(servers for servers in range(8, 20) if mean_response(servers, 750) <= 0.0118)
@@ -114,4 +117,4 @@ class CapacityTest(BatchTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

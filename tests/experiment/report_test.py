@@ -1,9 +1,9 @@
 """What a batch can vary, what it concludes, and what its report contains."""
 import re
 import statistics
-import unittest
 from xml.etree import ElementTree
 
+import suite
 from batch_harness import BatchTest
 
 QUEUE = """orrery: 1
@@ -124,6 +124,7 @@ class Factors(ReportTest):
         self.assertEqual(self.column("summary.csv", "level"), ["q.yaml", "other.yaml"])
         self.assertIn("orrery batch", self.orrery("run", "study/both.yml", codes=(2,)).stderr)
 
+    @suite.long
     def test_every_command_refuses_totals_above_the_limits(self):
         for text, error in [
             ("vary: [{ system.user.value: [1 to 50000 by 1] }]", "more than 10000 values"),
@@ -165,4 +166,4 @@ class Files(ReportTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -2,8 +2,8 @@
 import os
 import signal
 import subprocess
-import unittest
 
+import suite
 from batch_harness import TESTS, BatchTest
 
 WORKERS = ("--vary", "system.server.workers=1,4")
@@ -34,6 +34,7 @@ class Slurm(BatchTest):
         (self.folder / "fake/hold").unlink()
         return said
 
+    @suite.long
     def test_lost_runs_are_submitted_again_and_give_the_bytes_of_a_local_batch(self):
         self.batch(*WORKERS, seeds="1..3", out="local")
         self.write("fake/lose", "2")
@@ -43,6 +44,7 @@ class Slurm(BatchTest):
         self.assertEqual(self.names("it's 50%"), self.names("local"))
         self.assertIn(b"/it's 50%%/orrery-slurm/2/%a.log\n", self.read("fake/arguments"))
 
+    @suite.long
     def test_only_missing_runs_are_submitted(self):
         self.batch(*WORKERS, seeds="1,3")
         self.write("fake/before", "cp r/orrery-slurm/1/runs.orrery-job list")
@@ -57,6 +59,7 @@ class Slurm(BatchTest):
         self.submit(seeds="1..1")
         self.assertEqual(self.read("r/results.sqlite"), self.read("local/results.sqlite"))
 
+    @suite.long
     def test_a_task_uses_the_processors_that_it_was_given(self):
         # The stand-in for the program shows what the task's script passes to it.
         self.write("fake/before", "for script in $(find . -name '*.sh'); do "
@@ -78,6 +81,7 @@ class Slurm(BatchTest):
         for name in [*theirs, "r/orrery-slurm/2/notes.txt"]:
             self.assertIn(b"mine", self.read(name))
 
+    @suite.long
     def test_the_array_respects_the_limits_of_the_cluster(self):
         self.assertIn("6 runs in 3 tasks", self.submit(tasks=1001)[1])
         self.write("fake/limit", "2")
@@ -86,12 +90,14 @@ class Slurm(BatchTest):
         self.write("fake/limit", "0")
         self.assertIn("Invalid job array specification", self.submit(seeds="1..7", codes=(2,))[-1])
 
+    @suite.long
     def test_an_interrupt_cancels_the_job_and_keeps_finished_runs(self):
         self.assertIn("cancelled Slurm job 17", self.interrupt(signal.SIGINT))
         self.assertEqual(self.read("fake/cancelled"), b"17\n")
         self.assertEqual(self.run_count(), 2)
         self.assertEqual(self.submit(), ["4 runs in 3 tasks submitted to Slurm as job 17"])
 
+    @suite.long
     def test_the_runs_of_a_killed_batch_wait_for_their_own_experiment(self):
         self.interrupt(signal.SIGKILL)
         self.write("data/delays.csv", "9ms\n")
@@ -108,4 +114,4 @@ class Slurm(BatchTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

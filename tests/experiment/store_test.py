@@ -3,8 +3,8 @@ import json
 import os
 import shutil
 import subprocess
-import unittest
 
+import suite
 from batch_harness import PLATFORM, QUEUE, BatchTest
 
 WORKERS = ("--vary", "system.server.workers=1,4")
@@ -12,6 +12,7 @@ DATABASE = "r/results.sqlite"
 
 
 class Reuse(BatchTest):
+    @suite.long
     def test_a_changed_input_file_is_named_and_its_runs_are_repeated(self):
         self.use_platform()
         self.batch()
@@ -26,6 +27,7 @@ class Reuse(BatchTest):
             self.assertNotEqual(self.read("r/runs.csv"), before)
         self.assertEqual(self.run_count(), 8)
 
+    @suite.long
     def test_runs_are_reused_under_another_path_and_after_a_change_is_undone(self):
         self.batch()
         self.write("data/delays.csv", "9ms\n")
@@ -63,6 +65,7 @@ class Reuse(BatchTest):
         self.batch()
         self.assertEqual(self.read(DATABASE), whole)
 
+    @suite.long
     def test_the_exit_code_does_not_depend_on_the_output_format(self):
         self.write("e.experiment.yaml", "experiment: 1\nscenario: q.yaml\nseeds: 1..2\npublished: [{ is: 9s }]\n")
         self.write("net/lab.xml", PLATFORM)  # its profile is missing, which only a run finds
@@ -76,6 +79,7 @@ class Reuse(BatchTest):
         lines = self.batch("--merge=part", "--json").stdout.splitlines()
         self.assertCountEqual([json.loads(line)["seed"] for line in lines[1:]], [1, 2])
 
+    @suite.long
     def test_thousands_of_levels_open(self):
         """A search through all levels for each level would make this the slowest test."""
         self.batch("--vary", "system.user.value=1 to 3000 by 1", "--part=1/3000", seeds="1..1")
@@ -98,6 +102,7 @@ class Rerun(BatchTest):
         (self.folder / "r").rename(self.folder / "moved")
         self.assert_reruns_the_report("moved")
 
+    @suite.long
     def test_follows_the_report_and_level_names_stay_unique(self):
         for count in (1, 9, 1):
             self.batch(*WORKERS, "--set", f"system.user.count={count}", seeds="1..1")
@@ -191,6 +196,7 @@ class Files(BatchTest):
         self.batch(seeds="1..3")
         self.assertEqual(self.sql(DATABASE, "SELECT * FROM notes"), [("mine",)])
 
+    @suite.long
     def test_scenarios_with_one_name_get_a_default_folder_each(self):
         for folder in ("a", "b/a", "c/a"):
             self.write(f"{folder}/q.yaml", QUEUE.replace("empirical file=data/delays.csv", "1ms"))
@@ -209,6 +215,7 @@ class Damage(BatchTest):
         self.assertIn("results.sqlite", self.batch(codes=(2,)).stderr)
         self.assertEqual(self.read(DATABASE), damaged)
 
+    @suite.long
     def test_a_damaged_database_is_refused_and_left_alone(self):
         self.batch()
         whole = self.read(DATABASE)
@@ -221,6 +228,7 @@ class Damage(BatchTest):
             self.sql(DATABASE, change)
             self.assert_refused()
 
+    @suite.long
     def test_extreme_figures_are_reported(self):
         self.batch()
         for figure in ("1.7e308", "-1.7e308", "5e-324", "iif(seed = 1, 1.7e308, 1)", "iif(seed = 1, 5e-324, 1)"):
@@ -239,4 +247,4 @@ class Damage(BatchTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

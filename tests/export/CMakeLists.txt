@@ -1,14 +1,16 @@
 orrery_tests(export
   SOURCES call_settings_test.cpp resilience4j_waits_test.cpp run_formats_test.cpp settings_complete_test.cpp
           page_data_test.cpp page_browser_test.cpp yaml_text_test.cpp
-  LINKS orrery_export orrery_patterns orrery_services yaml-cpp)
+  LINKS orrery_export orrery_patterns orrery_services yaml-cpp
+  BATCHES [chromium] ~[chromium])
 
 orrery_python_test("export: nginx runs the exported configuration" nginx_test.py)
 set_tests_properties("export: nginx runs the exported configuration" PROPERTIES TIMEOUT 600)
+orrery_long_test("export: nginx runs the exported configuration")
 
 orrery_python_test("export: a moment as SVG" svg_test.py)
 
 foreach(part files browser)
   orrery_python_test("export: lessons, ${part}" lesson_${part}_test.py)
-  set_tests_properties("export: lessons, ${part}" PROPERTIES TIMEOUT 900)
+  set_tests_properties("export: lessons, ${part}" "export: lessons, ${part} (long)" PROPERTIES TIMEOUT 900)
 endforeach()

@@ -3,8 +3,8 @@ import json
 import os
 import re
 import sys
-import unittest
 
+import suite
 from chromium import PROGRAM, Chromium
 from harness import ProgramTest
 from lesson_samples import MARKUP, NOTES, sample_lesson
@@ -104,6 +104,7 @@ class BrowserTest(ProgramTest):
             self.assertNotIn(explanation, sheet["text"])
             self.assertIn(explanation, browser.text("#answers"))
 
+    @suite.long
     def test_every_shipped_lesson(self):
         names = re.findall(r"lessons/([\w-]+)", self.orrery("list", "lessons").stdout)
         self.assertGreaterEqual(len(names), 9)
@@ -111,12 +112,12 @@ class BrowserTest(ProgramTest):
         site = self.folder / "site"
         self.assertEqual(re.findall('href="(.*?).html"', (site / "index.html").read_text()), ["glossary", *names])
         anchors = re.findall('<dt id="(.*?)"', (site / "glossary.html").read_text())
-        for position, name in enumerate(names):
+        for position, name in enumerate(suite.sweep(names, 1)):
             with self.subTest(name):
                 page = site / f"{name}.html"
                 self.assertLess(page.stat().st_size, 3_000_000)
                 self.browser.requests.clear()
-                steps = self.take(page, by_touch=position % 3 == 2)
+                steps = self.take(page, by_touch=position % 3 == 1)
                 self.assertEqual(set(self.browser.requests), {page.as_uri()})
                 for link in self.browser.value("[...document.links].map(link => link.getAttribute('href'))"):
                     file, _, anchor = link.partition("#")
@@ -194,6 +195,7 @@ class BrowserTest(ProgramTest):
             browser.tap(".controls button:not([hidden])")
             self.assertGreaterEqual(browser.value("screening.views[0].canvas.clientWidth"), 640)
 
+    @suite.long
     def test_a_task_of_32_runs_with_heavy_traffic_fits(self):
         commands = [{"label": f"Crash at {ms} ms", "fault": {"at": f"{ms}ms", "crash": "catalogue", "for": "100ms"}}
                     for ms in range(200, 1200, 200)]
@@ -213,4 +215,4 @@ class BrowserTest(ProgramTest):
 if __name__ == "__main__":
     if not PROGRAM:
         sys.exit("ORRERY_CI is set, but Chromium is not on PATH" if "ORRERY_CI" in os.environ else 77)
-    unittest.main()
+    suite.main()

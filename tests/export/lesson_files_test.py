@@ -2,9 +2,9 @@
 import html
 import json
 import re
-import unittest
 from collections import namedtuple
 
+import suite
 from harness import ProgramTest
 from lesson_samples import MARKUP, NOTES, sample_lesson
 
@@ -51,6 +51,7 @@ class GiftTest(ProgramTest):
             self.assertTrue(question.explanation)
         return questions
 
+    @suite.long
     def test_the_course_has_a_category_for_each_lesson(self):
         categories = [question.category for question in self.gift("lessons")]
         self.assertEqual(len(set(categories)), self.orrery("list", "lessons").stdout.count("lessons/"))
@@ -73,6 +74,7 @@ class GiftTest(ProgramTest):
         self.assertLessEqual(sum(choice.weight for choice in chunks.choices), 0.01)
         self.assertEqual(pick.choices, [(100, "%50% -> [html]", ""), (0, MARKUP, MARKUP)])
 
+    @suite.long
     def test_seeds_give_a_pool_of_distinct_instances(self):
         step = json.loads(sample_lesson())["steps"][4]
         pool = self.gift(self.write("a.yaml", sample_lesson("A", [step])), "--seeds", "1..10")
@@ -96,6 +98,7 @@ class CourseTest(ProgramTest):
         return {str(path.relative_to(self.folder)): path.is_file() and path.read_bytes()
                 for path in self.folder.rglob("*")}
 
+    @suite.long
     def test_any_folder_of_lessons_is_a_course(self):
         for name in ("index", "glossary", "a b#c", "a-b-c", "урок"):
             self.write(f"mine/{name}.yaml", sample_lesson(steps=[{"points": ["One"], "notes": NOTES}]))
@@ -109,6 +112,7 @@ class CourseTest(ProgramTest):
             for private in ("<b id=injected", NOTES, "mine/", str(self.folder)):
                 self.assertNotIn(private, text)
 
+    @suite.long
     def test_a_failed_export_says_why_and_changes_nothing(self):
         self.write("good/a.yaml", sample_lesson(steps=CARD))
         self.write("bad/a.yaml", sample_lesson(steps=CARD))
@@ -142,4 +146,4 @@ class CourseTest(ProgramTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

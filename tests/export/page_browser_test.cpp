@@ -123,7 +123,7 @@ TEST_CASE("the page says of every event, sentence, cause and node what the windo
   for (const nlohmann::json& ms : runs.at(0).at("votes")) CHECK(ms.get<double>() >= 1'000);
 }
 
-TEST_CASE("the page draws the window's scene, diagram and panel at the moment of its address", "[chromium]") {
+TEST_CASE("the page draws the window's scene, diagram and panel at the moment of its address (long)", "[chromium]") {
   if (test::skip_without_browser()) return;
   PageInBrowser page;
   page.add(test::scenario_of("leader-election/first-election"));
@@ -184,7 +184,8 @@ TEST_CASE("the page draws the window's scene, diagram and panel at the moment of
     if (note.who != "fault") CHECK_THAT(text, !Catch::Contains(note.who + " " + note.text));
 }
 
-TEST_CASE("at 390 pixels no sentence is cut, no text is small or too wide, and markup stays text", "[chromium]") {
+TEST_CASE("at 390 pixels no sentence is cut, no text is small or too wide, and markup stays text (long)",
+          "[chromium]") {
   if (test::skip_without_browser()) return;
   const std::string markup = "</script><!-- <b id=injected>bold</b> &amp;";
   PageInBrowser page;

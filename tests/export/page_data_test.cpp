@@ -6,6 +6,7 @@
 #include "export/page/tables.h"
 #include "reference/starters.h"
 #include "support/command.h"
+#include "support/suite.h"
 #include "support/temporary_folder.h"
 
 namespace orrery::page {
@@ -28,8 +29,8 @@ std::vector<std::string> members_of_runs(const test::Outcome& exported, const st
 
 Instant at_ms(std::int64_t ms) { return Instant::at(Duration::milliseconds(ms)); }
 
-TEST_CASE("the page of a starter with all its variants is under 1 MB and stores each shape once") {
-  for (const std::string_view name : reference::starters()) {
+TEST_CASE("the page of a starter with all its variants is under 1 MB and stores each shape once (sampled)") {
+  for (const std::string_view name : test::sample(reference::starters(), 100)) {
     if (name.find("/first-") == std::string_view::npos) continue;
     INFO(name);
     const test::Outcome exported = test::run_command(ORRERY_PROGRAM, {"export", std::string(name), "--to", "html"});
@@ -40,7 +41,7 @@ TEST_CASE("the page of a starter with all its variants is under 1 MB and stores 
   }
 }
 
-TEST_CASE("a page holds the variants of a scenario or of a run, or several run files") {
+TEST_CASE("a page holds the variants of a scenario or of a run, or several run files (long)") {
   using Texts = std::vector<std::string>;
   const test::TemporaryFolder folder;
   const std::string scenario = "sharding/first-rebalance", one = folder.file("one"), two = folder.file("two");

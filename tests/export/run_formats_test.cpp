@@ -148,7 +148,8 @@ std::vector<nlohmann::json> in_order(const nlohmann::json& trace) {
 
 }  // namespace
 
-TEST_CASE("in the trace for Perfetto each arrow begins and ends in a slice of a message, and no slice cuts another") {
+TEST_CASE(
+    "in the trace for Perfetto each arrow begins and ends in a slice of a message, and no slice cuts another (long)") {
   const Exported run("leader-election/leader-crash", "3s");
   std::map<int, std::vector<Slice>> open;  // of each track, the innermost last
   int arrows = 0;
@@ -261,7 +262,8 @@ TEST_CASE("the page of a part of a run begins with what was so before it") {
   CHECK(leading == 1);
 }
 
-TEST_CASE("the page plays in a browser: it goes to the event that its address names and says why", "[chromium]") {
+TEST_CASE("the page plays in a browser: it goes to the event that its address names and says why (long)",
+          "[chromium]") {
   if (test::skip_without_browser()) return;
   const Exported run("leader-election/leader-crash", "3s");
   std::ofstream(run.directory.file("run.html")) << run.text(write_html);

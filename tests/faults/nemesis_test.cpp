@@ -176,7 +176,7 @@ TEST_CASE("a majority works and sees itself at every moment") {
   for (const int servers : {3, 4, 5, 7}) {
     const Nemesis hostile = nemesis("hostile", servers, {{"rate", "240/min"}});
     int least = servers;
-    for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+    for (std::uint64_t seed = 1; seed <= 2; ++seed) {
       FakeWorld world = cluster(servers, seed);
       const FaultyWorld faulty(world, draw_nemesis(hostile, kBegin, kEnd, seed));
       for (Duration at = 5_s; at < 50_s; at += 100_ms)

@@ -3,13 +3,14 @@ import random
 import re
 import shlex
 import shutil
-import unittest
 import zipfile
 
+import suite
 from small_exercise import EXERCISE, ExerciseTest, proxy
 
 
 class Exercises(ExerciseTest):
+    @suite.long
     def test_a_handed_out_skeleton_runs_and_is_never_overwritten(self):
         self.assertEqual(self.orrery("exercise").stdout.count(" stages)"), 9)
         printed = self.orrery("exercise", "circuit-breaker", "my work").stdout
@@ -39,6 +40,7 @@ class Exercises(ExerciseTest):
         self.write("task/stages/calm.yaml", stage.replace("data/d.csv", "../../d.csv"))
         self.assertIn("outside", self.orrery("exercise", "task", "other", codes=(2,)).stderr)
 
+    @suite.long
     def test_each_group_has_its_file_and_a_stage_binds_only_its_own(self):
         files = self.use_two_groups()
         self.write("task/skeleton/front.py", files["front.py"])
@@ -53,6 +55,7 @@ class Exercises(ExerciseTest):
         self.orrery("run", *shlex.split(re.search("orrery gui (.*)", printed)[1]))
         self.orrery(*grade)
 
+    @suite.long
     def test_mistakes_in_an_exercise_are_located(self):
         self.assertIn("did you mean 'sharding'", self.orrery("exercise", "shardin", codes=(2,)).stderr)
         for old, new, message in [("points: 3", "pionts: 3", "5:.*unknown key"),
@@ -83,6 +86,7 @@ class Grades(ExerciseTest):
         shrunk = (self.folder / watch[0]).read_text().partition("\n")[2]
         self.assertIn(shrunk, self.results("half")["tests"][1]["output"])
 
+    @suite.long
     def test_a_private_seed_counts_and_stays_out_of_the_students_results(self):
         self.write("task/exercise.yaml", EXERCISE.replace("1..2", "1"))
         unlucky = {"a.py": proxy(on_start="print('draw', self.random.random())")}
@@ -95,6 +99,7 @@ class Grades(ExerciseTest):
         self.assertIn("private seed 4711", self.printed)
         self.assertNotIn("4711", str(self.results()))
 
+    @suite.long
     def test_a_submission_sees_its_own_folder_and_no_other_submission(self):
         self.write("class/good.py", proxy())
         self.write("class/folder/helper.py", "ANSWER = 42")
@@ -113,6 +118,7 @@ class Grades(ExerciseTest):
                 file.truncate(40 << 20)
         self.assertEqual(self.json("grade", "task", "a", "--no-sandbox")["submissions"][0]["points"], 10)
 
+    @suite.long
     def test_grading_again_updates_only_those_rows(self):
         """A dictionary of each student's latest attempt is the second method."""
         draw, latest, together = random.Random(1), {}, set()
@@ -136,6 +142,7 @@ class Grades(ExerciseTest):
                 if row["results"]:
                     self.assertEqual(str(self.results(row["results"])["score"]), row["points"] or "0")
 
+    @suite.long
     def test_only_the_first_stage_that_fails_gives_its_hint(self):
         for stage in ("calm", "crash"):
             text = (self.folder / f"task/{stage}.yaml").read_text()
@@ -144,6 +151,7 @@ class Grades(ExerciseTest):
             self.grade({"a.py": proxy(backends)}, "--no-sandbox", "--no-shrink")
             self.assertEqual(re.findall(r"Hint: About (\w+)", self.printed), hints)
 
+    @suite.long
     def test_a_failure_goes_when_its_stage_passes(self):
         self.grade({"a.py": proxy(backends=1)}, "--no-sandbox")
         self.assertTrue((self.folder / "out/failures/crash.yaml").exists())
@@ -160,6 +168,7 @@ class Grades(ExerciseTest):
         self.assertEqual(self.results("b")["score"], 10)
         self.assertEqual((self.folder / "out/grades.csv.old").read_text(), old)
 
+    @suite.long
     def test_chosen_stages_leave_the_recorded_grade_alone(self):
         self.grade({"a.py": proxy(backends=1)}, "--no-sandbox", "--no-shrink")
         self.assertTrue((self.folder / "out/failures/crash.yaml").read_text().endswith(
@@ -187,4 +196,4 @@ class Grades(ExerciseTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -3,10 +3,10 @@ import io
 import re
 import shlex
 import tarfile
-import unittest
 import warnings
 import zipfile
 
+import suite
 from small_exercise import ExerciseTest, proxy
 
 GOOD, HALF = proxy(), proxy(backends=1)
@@ -37,6 +37,7 @@ class Packaging(ExerciseTest):
         self.printed = done.stdout + done.stderr
         return self.csv("out/grades.csv")
 
+    @suite.long
     def test_a_correct_program_gets_its_points_in_any_package(self):
         packages = {
             "case": {"Solution.py": GOOD}, "text": {"solution.py.txt": GOOD},
@@ -86,6 +87,7 @@ class Packaging(ExerciseTest):
         self.assertRegex(self.printed, "not graded.*notes.py")
         self.orrery("run", *shlex.split(re.search("orrery gui (.*)", self.printed)[1]), codes=(1,))
 
+    @suite.long
     def test_a_canvas_download_packed_or_not(self):
         files = {"liann_101_9001_solution-2.py": WITH_HELPER, "liann_101_9002_helper-1.py": "",
                  "raybo_LATE_102_9003_hw.zip": zipped({"solution.py": GOOD}), "ngcy_103_text.html": "",
@@ -96,6 +98,7 @@ class Packaging(ExerciseTest):
                              {"101": "10", "102": "10", "103": "", "anon_x7Kp2": "10"})
         self.assertEqual(len(self.csv("out/grades.csv")), 8)
 
+    @suite.long
     def test_a_missing_file_leaves_only_its_stages_without_points(self):
         files = self.use_two_groups()
         rows = self.rows(self.write("all.zip", zipped(files)), self.write("front.py", files["front.py"]), codes=(4,))
@@ -104,4 +107,4 @@ class Packaging(ExerciseTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -3,9 +3,11 @@ import os
 import shutil
 import socket
 import subprocess
+import sys
 import unittest
 from pathlib import Path
 
+import suite
 from small_exercise import EXERCISE, ExerciseTest, proxy
 
 
@@ -21,6 +23,7 @@ class Sandbox(ExerciseTest):
         super().setUp()
         self.write("task/exercise.yaml", EXERCISE[:EXERCISE.index("  - { id: crash")])
 
+    @suite.long
     def test_files_network_and_processes_are_out_of_reach(self):
         secret = self.folder / self.write("secret.txt", "reference solution")
         self.environment["GRADER_TOKEN"] = "token"
@@ -39,6 +42,7 @@ class Sandbox(ExerciseTest):
         self.assertEqual([name for name, row in rows.items() if row["status"] != "failed"], ["good.py"])
         self.assertEqual(rows["good.py"]["points"], "3")
 
+    @suite.long
     def test_cpu_memory_and_output_are_limited(self):
         rows = self.grade({"loop.py": proxy(on_start="while True: pass"),
                            "memory.py": proxy(on_start="bytearray(1 << 30)"),
@@ -47,6 +51,7 @@ class Sandbox(ExerciseTest):
         self.assertIn("MemoryError", rows["memory.py"]["first_failure"])
         self.assertLess(len(self.printed), 20000)
 
+    @suite.long
     def test_a_virtual_environment_on_a_private_python(self):
         python = Path("/usr/bin/python3").resolve()
         own = self.folder / "own"
@@ -69,6 +74,7 @@ class WithoutNamespaces(Sandbox):
         super().setUp()
         forbid_namespaces(self)
 
+    @suite.long
     def test_a_separate_user_sees_neither_the_graders_arguments_nor_the_results(self):
         checks = """
             import os, decimal, hashlib
@@ -94,6 +100,6 @@ class Refusal(ExerciseTest):
 if __name__ == "__main__":
     trial = subprocess.run("bwrap --unshare-all --ro-bind / / true", shell=True, check=False)
     if trial.returncode != 0 and not os.environ.get("ORRERY_CI"):
-        print("SKIPPED: bubblewrap does not work here")
-    else:
-        unittest.main()
+        print("bubblewrap does not work here")
+        sys.exit(77)
+    suite.main()

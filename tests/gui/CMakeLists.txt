@@ -27,8 +27,13 @@ orrery_compile(gui_drive window_test)
 find_program(ORRERY_XVFB_RUN xvfb-run REQUIRED)
 find_program(ORRERY_XDOTOOL xdotool REQUIRED)
 add_test(NAME "gui: the window is driven by keyboard and mouse"
-  COMMAND ${ORRERY_XVFB_RUN} -a -s "-screen 0 1920x1080x24" $<TARGET_FILE:gui_drive> "~[lessons]~[build]")
+  COMMAND ${ORRERY_XVFB_RUN} -a -s "-screen 0 1920x1080x24" $<TARGET_FILE:gui_drive> "[tour]")
+add_test(NAME "gui: the window is operated by keyboard and mouse"
+  COMMAND ${ORRERY_XVFB_RUN} -a -s "-screen 0 1920x1080x24" $<TARGET_FILE:gui_drive> "~[lessons]~[build]~[tour]")
 add_test(NAME "gui: a system is built, broken and tested on the stage"
   COMMAND ${ORRERY_XVFB_RUN} -a -s "-screen 0 1366x768x24" $<TARGET_FILE:gui_drive> "[build]")
 add_test(NAME "gui: every shipped lesson is given in the window"
   COMMAND ${ORRERY_XVFB_RUN} -a -s "-screen 0 1366x768x24" $<TARGET_FILE:gui_drive> "[lessons]")
+orrery_long_test("gui: the window is operated by keyboard and mouse")
+orrery_long_test("gui: a system is built, broken and tested on the stage")
+orrery_long_test("gui: every shipped lesson is given in the window" sweep)

@@ -132,7 +132,8 @@ TEST_CASE("a varied setting: a click shows that run, Escape keeps the results, a
 }
 
 TEST_CASE(
-    "a draft without a result is searched for its capacity, with its own files and its expectation as the target") {
+    "a draft without a result is searched for its capacity, with its own files and its expectation as the target "
+    "(long)") {
   BatchWindow one;
   one.write("times.csv", "duration\n10ms\n10ms\n");
   const QString text = R"(orrery: 1
@@ -156,7 +157,7 @@ expect:
   CHECK_THAT(one.answer().toStdString(), Catch::Contains("largest") && Catch::Contains("rate=100/s"));
 }
 
-TEST_CASE("a cancelled batch keeps its finished runs and says that it is incomplete") {
+TEST_CASE("a cancelled batch keeps its finished runs and says that it is incomplete (long)") {
   BatchWindow one;
   one.offerVariation();
   SeedBatch& batch = one.page().batch();
@@ -172,7 +173,7 @@ TEST_CASE("a cancelled batch keeps its finished runs and says that it is incompl
   CHECK(batch.save(one.folder.filePath("part")) == QString());
 }
 
-TEST_CASE("an experiment file and its results show the command's sentence, and titles stay text") {
+TEST_CASE("an experiment file and its results show the command's sentence, and titles stay text (long)") {
   BatchWindow one;
   const QString scenario = one.write("mine.yaml", R"(orrery: 1
 title: <b>Bold</b> & <img src=x>

@@ -29,7 +29,7 @@ TEST_CASE("names of branches keep both ends where they are cut, and the tool tip
   CHECK(branches.indexOf(1).data(Qt::ToolTipRole).toString().contains(kLong));
 }
 
-TEST_CASE("a branch with a long name does not widen its drawer") {
+TEST_CASE("a branch with a long name does not widen its drawer (long)") {
   QSettings().clear();
   Branches branches(ORRERY_PROGRAM);
   const auto placeWith = [&](const QString& name) {

@@ -38,7 +38,7 @@ TEST_CASE("completion offers kinds, words, forms, groups and metrics as values")
   CHECK(offeredIn("expect:\n  - { metric: lost_m@") == "lost_messages");
 }
 
-TEST_CASE("completion leaves prose alone, and takes a text that breaks off anywhere") {
+TEST_CASE("completion leaves prose alone, and takes a text that breaks off anywhere (long)") {
   CHECK(offeredIn("story: >\n  It goes: { so\n  run@").empty());
   CHECK(offeredIn("story: >\n  It goes: { so\nrun@") == "run_for:");
   CHECK(offeredIn("# run@").empty());

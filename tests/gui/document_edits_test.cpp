@@ -22,6 +22,7 @@
 #include "presentation/marks.h"
 #include "reference/starters.h"
 #include "scenario/library.h"
+#include "support/suite.h"
 
 namespace orrery::gui {
 namespace {
@@ -50,9 +51,9 @@ auto drawn(const List& list, std::minstd_rand& random) {
   return list[random() % list.size()];
 }
 
-TEST_CASE("a group of any shipped scenario is renamed with all that refers to it") {
+TEST_CASE("a group of any shipped scenario is renamed with all that refers to it (sampled)") {
   std::minstd_rand random(1);
-  for (const LibraryEntry& entry : library_entries(library_directory())) {
+  for (const LibraryEntry& entry : test::sample(library_entries(library_directory()), 16, 3)) {
     const SystemBuilder system = shippedSystem(entry.name);
     const std::string group = drawn(system.groups(), random);
     INFO(entry.name << ": " << group);
@@ -64,9 +65,18 @@ TEST_CASE("a group of any shipped scenario is renamed with all that refers to it
   }
 }
 
-TEST_CASE("a fault or expectation of any shipped scenario is removed with all that refers to it") {
+TEST_CASE("a renamed group is followed by a setting that named it by default") {
+  const SystemBuilder system = shippedSystem("strangler-fig/big-bang");
+  REQUIRE_THAT(system.text(), !Catch::Contains("facades:"));
+  const SystemBuilder renamed =
+      after(system, system.withSetting({ScenarioPart::Type::group, "facade"}, {"name", "zebra"}));
+  CHECK(renamed.errors() == std::vector<std::string>());
+  CHECK_THAT(renamed.text(), Catch::Contains("facades: zebra"));
+}
+
+TEST_CASE("a fault or expectation of any shipped scenario is removed with all that refers to it (sampled)") {
   std::minstd_rand random(2);
-  for (const LibraryEntry& entry : library_entries(library_directory())) {
+  for (const LibraryEntry& entry : test::sample(library_entries(library_directory()), 16, 4)) {
     const SystemBuilder system = shippedSystem(entry.name);
     for (const auto type : {ScenarioPart::Type::fault, ScenarioPart::Type::expectation}) {
       std::vector<ScenarioPart> parts = partsOf(system.root());
@@ -82,7 +92,7 @@ TEST_CASE("a fault or expectation of any shipped scenario is removed with all th
   }
 }
 
-TEST_CASE("removing every group of a starter leaves nothing that a new system would stumble over") {
+TEST_CASE("removing every group of a starter leaves nothing that a new system would stumble over (long)") {
   for (const std::string_view name : reference::starters()) {
     INFO(name);
     SystemBuilder system = shippedSystem(name);
@@ -95,7 +105,7 @@ TEST_CASE("removing every group of a starter leaves nothing that a new system wo
   }
 }
 
-TEST_CASE("each pattern is a block that works alone, and beside all the others") {
+TEST_CASE("each pattern is a block that works alone, and beside all the others (long)") {
   SystemBuilder all = emptySystem();
   for (const Block& block : paletteBlocks()) {
     if (block.type != Block::Type::pattern) continue;
@@ -108,10 +118,10 @@ TEST_CASE("each pattern is a block that works alone, and beside all the others")
   CHECK(all.errors() == std::vector<std::string>());
 }
 
-TEST_CASE("random drops and offered connections give systems whose requests succeed") {
+TEST_CASE("random drops and offered connections give systems whose requests succeed (sampled)") {
   std::vector<Block> blocks = paletteBlocks();
   std::erase_if(blocks, [](const Block& block) { return block.type != Block::Type::group; });
-  for (unsigned seed = 1; seed <= 12; ++seed) {
+  for (unsigned seed = 1; seed <= test::last_seed(12); ++seed) {
     std::minstd_rand random(seed * 7919UL);
     SystemBuilder system = after(emptySystem(), withBlock(emptySystem(), blocks.front()));
     for (const char* needed : {"Service", "Database", "Broker"})
@@ -161,9 +171,10 @@ TEST_CASE("a moved or stretched bar is where the next run has its fault") {
   }
 }
 
-TEST_CASE("after random changes are kept as a variant, it runs as the changed text, and the original as before") {
+TEST_CASE(
+    "after random changes are kept as a variant, it runs as the changed text, and the original as before (sampled)") {
   std::minstd_rand random(4);
-  for (const std::string_view name : reference::starters()) {
+  for (const std::string_view name : test::sample(reference::starters(), 9)) {
     const Scenario scenario = load_scenario(name).value();
     if (scenario.groups.size() > 8) continue;
     const std::string variant = scenario.variants.empty() ? "" : scenario.variants.back().id;

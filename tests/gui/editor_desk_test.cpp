@@ -116,7 +116,7 @@ TEST_CASE("E opens the palette and Ctrl+E the text, which takes keys only while 
   CHECK(one.text() == before);
 }
 
-TEST_CASE("faults, knobs and the seed go into the text, and the saved file gives the run on the stage") {
+TEST_CASE("faults, knobs and the seed go into the text, and the saved file gives the run on the stage (long)") {
   const QTemporaryDir folder;
   Window one;
   const QString original = one.room().scenarioText();
@@ -159,7 +159,7 @@ TEST_CASE("a fault that is injected while the text is ahead of the stage keeps w
   CHECK(one.room().scenarioText() == one.text());
 }
 
-TEST_CASE("unsaved edits survive a crash of the window, and are offered once") {
+TEST_CASE("unsaved edits survive a crash of the window, and are offered once (long)") {
   const QDir drafts(QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + "/orrery/drafts");
   QString edited;
   {
@@ -337,7 +337,7 @@ TEST_CASE("a scenario that got another title is saved under another name") {
   CHECK(one.proposed == "my-shop-in-the-rain.yaml");
 }
 
-TEST_CASE("F1 on a word of the text says what it means, and Escape leads back to the text") {
+TEST_CASE("F1 on a word of the text says what it means, and Escape leads back to the text (long)") {
   Window one({"circuit-breaker/first-trip", 1, {}, {}});
   one.window.desk().setTextShown(true);
   CodeEdit& code = one.editor().code();
@@ -359,7 +359,7 @@ TEST_CASE("F1 on a word of the text says what it means, and Escape leads back to
   CHECK(explained("2s\n").contains("breaker.wait_open"));
 }
 
-TEST_CASE("a scenario of one's own begins with one that is valid, and runs as it stands") {
+TEST_CASE("a scenario of one's own begins with one that is valid, and runs as it stands (long)") {
   Window one;
   for (const Template& each : templates()) {
     INFO(each.file.toStdString());
@@ -457,7 +457,7 @@ struct Broken {
   QString path;
 };
 
-TEST_CASE("a scenario with mistakes is opened in the editor all the same, mended there and run") {
+TEST_CASE("a scenario with mistakes is opened in the editor all the same, mended there and run (long)") {
   const Broken broken("    count: 3", "    cuont: 3");
   Window one;
   one.window.showGallery();
@@ -479,7 +479,7 @@ TEST_CASE("a scenario with mistakes is opened in the editor all the same, mended
   CHECK(one.window.isWindowModified());
 }
 
-TEST_CASE("a scenario with mistakes opens in the editor, and the way back leads to the gallery") {
+TEST_CASE("a scenario with mistakes opens in the editor, and the way back leads to the gallery (long)") {
   const Broken broken("    count: 3", "    cuont: 3");
   Window one;
   one.window.showGallery();

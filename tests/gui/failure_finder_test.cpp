@@ -99,7 +99,7 @@ TEST_CASE("a found failure opens as a branch at its violation, with the causal c
   CHECK_THAT(saved, Catch::Contains("faults:"));
 }
 
-TEST_CASE("the search for a failure takes the editor's draft, unless it has errors") {
+TEST_CASE("the search for a failure takes the editor's draft, unless it has errors (long)") {
   FinderWindow one;
   one.finder.action()->trigger();
   CHECK(one.said().contains("No scenario is shown"));
@@ -122,7 +122,7 @@ TEST_CASE("the search for a failure takes the editor's draft, unless it has erro
   CHECK(one.window.desk().editor()->draft().text() == kProjectionWithFlaw);
 }
 
-TEST_CASE("the search for a failure checks the user's expectations, unless it is told not to") {
+TEST_CASE("the search for a failure checks the user's expectations, unless it is told not to (long)") {
   FinderWindow one;
   one.run(R"(orrery: 1
 title: One service
@@ -144,7 +144,7 @@ expect:
   CHECK(verdict_of(room.session().file().result().value_or(RunResult())) == Verdict::failed);
 }
 
-TEST_CASE("a search without a finding says so, and can be continued and cancelled") {
+TEST_CASE("a search without a finding says so, and can be continued and cancelled (long)") {
   FinderWindow one;
   one.run(kSoundCluster);
   one.finder.action()->trigger();

@@ -19,7 +19,7 @@ QStringList subjects(const GalleryModel& model, const std::vector<int>& rows) {
   return all;
 }
 
-TEST_CASE("the gallery is a sound model, before its pictures are read and after") {
+TEST_CASE("the gallery is a sound model, before its pictures are read and after (long)") {
   const test::MadeRun run("leader-election/first-election");
   GalleryModel model(kLibrary, {QString::fromStdString(run.path()), "/nowhere/gone.orrery"});
   const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
@@ -33,7 +33,7 @@ TEST_CASE("the gallery is a sound model, before its pictures are read and after"
   CHECK(model.entry(10).thumbnail.shapes.empty());
 }
 
-TEST_CASE("every scenario of the library has a story and a picture, and stands on a shelf") {
+TEST_CASE("every scenario of the library has a story and a picture, and stands on a shelf (long)") {
   GalleryModel model(kLibrary, {});
   while (model.readNext()) {
   }

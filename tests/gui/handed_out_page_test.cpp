@@ -11,7 +11,7 @@
 namespace orrery::gui {
 namespace {
 
-TEST_CASE("the window hands a run out as a page, and says why where it cannot") {
+TEST_CASE("the window hands a run out as a page, and says why where it cannot (long)") {
   const test::MadeRun run("leader-election/first-election");
   const QString file = QString::fromStdString(run.path());
   QWidget window;

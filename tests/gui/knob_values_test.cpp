@@ -121,9 +121,9 @@ std::vector<std::string> valuesOf(const KnobValue& knob) {
   return {scale->text(scale->low()), scale->text(scale->low() + scale->step()), scale->text(scale->high())};
 }
 
-TEST_CASE("every knob of every scenario of the library can be turned to every value in every variant") {
+TEST_CASE("every knob of every scenario of the library can be turned to every value in every variant (sampled)") {
   int turned = 0;
-  for (const LibraryEntry& entry : library_entries()) {
+  for (const LibraryEntry& entry : test::sweep_of(library_entries(), 40)) {
     const auto source = read_scenario_text(entry.name);
     const auto scenario = load_scenario(entry.name);
     REQUIRE(source);
@@ -155,7 +155,7 @@ TEST_CASE("every knob of every scenario of the library can be turned to every va
       }
     }
   }
-  CHECK(turned > 100);
+  CHECK(turned > (test::is_quick_suite() ? 10 : 100));
 }
 
 KnobScale scaleOf(const std::string& low, const std::string& high, const Parameter* parameter = nullptr) {

@@ -75,7 +75,7 @@ TEST_CASE("a passage of a lesson plays for a few seconds, however short it is in
   CHECK(one.text().contains("majority"));
 }
 
-TEST_CASE("an open question reveals nothing later, except in the notes") {
+TEST_CASE("an open question reveals nothing later, except in the notes (long)") {
   LessonWindow one;
   one.script().goTo(kElectionQuestion);
   one.picture();
@@ -94,7 +94,7 @@ TEST_CASE("an open question reveals nothing later, except in the notes") {
   CHECK_FALSE(one.window.room()->story().isVisible());
 }
 
-TEST_CASE("questions and tasks of a lesson take number keys, and another seed keeps the step") {
+TEST_CASE("questions and tasks of a lesson take number keys, and another seed keeps the step (long)") {
   LessonWindow one;
   one.script().goTo(kMultipleQuestion);
   for (const int key : {Qt::Key_1, Qt::Key_2, Qt::Key_9, Qt::Key_Return}) one.press(key);
@@ -124,7 +124,7 @@ TEST_CASE("questions and tasks of a lesson take number keys, and another seed ke
   CHECK(one.script().isOpen());
 }
 
-TEST_CASE("a moment of a branch is added to a new lesson, and a lesson with errors is left alone") {
+TEST_CASE("a moment of a branch is added to a new lesson, and a lesson with errors is left alone (long)") {
   const QTemporaryDir folder;
   LessonWindow one;
   one.script().goTo(1);
@@ -205,7 +205,7 @@ TEST_CASE("a step is appended to a lesson without changing the rest of its text"
     CHECK(appended(text) == "error");
 }
 
-TEST_CASE("one command writes a picture of every step of a lesson, and options that do not apply are refused") {
+TEST_CASE("one command writes a picture of every step of a lesson, and options that do not apply are refused (long)") {
   const QTemporaryDir folder;
   const auto shoot = [&](const std::string& step) {
     return test::run_command(ORRERY_WINDOW,

@@ -67,7 +67,7 @@ struct FilmedStage {
   QTemporaryDir folder;
 };
 
-TEST_CASE("a film holds what was played, at twenty frames a second, and ends as the view did") {
+TEST_CASE("a film holds what was played, at twenty frames a second, and ends as the view did (long)") {
   FilmedStage on;
   on.playback.setSlowMotionOn(false);
   const QString path = on.folder.filePath("passage.gif");
@@ -97,7 +97,7 @@ TEST_CASE("a film holds what was played, at twenty frames a second, and ends as 
   CHECK(test::difference(read.frames.front(), read.frames.back()) > 0.001);
 }
 
-TEST_CASE("slow motion is filmed as it is played") {
+TEST_CASE("slow motion is filmed as it is played (long)") {
   FilmedStage on;
   on.playback.setSlowMotion({on.session->file(), {"fault"}, {}});
   const QString path = on.folder.filePath("passage.gif");
@@ -113,7 +113,7 @@ TEST_CASE("slow motion is filmed as it is played") {
   CHECK(ticks > 150);
 }
 
-TEST_CASE("a film that is cancelled leaves no file, and the moment that was shown") {
+TEST_CASE("a film that is cancelled leaves no file, and the moment that was shown (long)") {
   FilmedStage on;
   const QString path = on.folder.filePath("passage.gif");
   PassageFilm film(*on.session, on.playback, on.order(path));
@@ -129,7 +129,7 @@ TEST_CASE("a film that is cancelled leaves no file, and the moment that was show
   CHECK_FALSE(progressed.wait(200));
 }
 
-TEST_CASE("a film that cannot be written says so") {
+TEST_CASE("a film that cannot be written says so (long)") {
   FilmedStage on;
   PassageFilm film(*on.session, on.playback, on.order(on.folder.filePath("missing/passage.gif")));
   QSignalSpy finished(&film, &PassageFilm::finished);

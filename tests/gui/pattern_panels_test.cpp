@@ -51,7 +51,7 @@ std::unique_ptr<PanelView> shownPanel(RunSession& session, std::string_view id, 
 
 }  // namespace
 
-TEST_CASE("a panel is offered where the run has its pattern") {
+TEST_CASE("a panel is offered where the run has its pattern (long)") {
   const auto election = leaderCrash().session();
   const auto breaker = firstTrip().session();
   const auto ambassador = slowReplica().session();
@@ -145,7 +145,7 @@ TEST_CASE("the picture of the breaker's panel, whose caption is drawn over the c
   checkPicture(*shownPanel(*session, "breaker", {900, 140}), "breaker_panel");
 }
 
-TEST_CASE("a click on a backlog shows the way of a message from close by, and Escape the topics as they were") {
+TEST_CASE("a click on a backlog shows the way of a message from close by, and Escape the topics as they were (long)") {
   const test::MadeRun run("publish-subscribe/poison-message", {"--variant", "put-aside"});
   const auto session = run.session();
   const auto view = shownPanel(*session, "topics", {760, 300});

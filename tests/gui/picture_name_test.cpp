@@ -44,7 +44,7 @@ const std::vector<NamedPicture> kNamedPictures{
     {"strangler-fig", "strangler-fig/first-migration", "strangler-fig", ""},
     {"migration", "strangler-fig/first-migration", "", "migration"}};
 
-TEST_CASE("every picture has one name in show.picture, in a lesson and in --view") {
+TEST_CASE("every picture has one name in show.picture, in a lesson and in --view (long)") {
   const test::TemporaryFolder folder;
   std::string text = "lesson: 1\ntitle: Pictures\nsteps:\n";
   for (const NamedPicture& one : kNamedPictures) {

@@ -59,7 +59,8 @@ struct WindowWithProgram {
   MainWindow window{ORRERY_PROGRAM};
 };
 
-TEST_CASE_METHOD(WindowWithProgram, "a chosen program stays with the branches of its scenario and no other file") {
+TEST_CASE_METHOD(WindowWithProgram,
+                 "a chosen program stays with the branches of its scenario and no other file (long)") {
   CHECK(lastLineAfter([&] { window.open(folder.filePath("s.yaml")); }) == "prints: first");
   RunOrder order = window.room()->order();
   order.seed = 2;
@@ -76,7 +77,7 @@ TEST_CASE_METHOD(WindowWithProgram, "a chosen program stays with the branches of
   CHECK(comesToShow("another version of the program"));
 }
 
-TEST_CASE_METHOD(WindowWithProgram, "saving a program offers a rerun, which shows the program's error") {
+TEST_CASE_METHOD(WindowWithProgram, "saving a program offers a rerun, which shows the program's error (long)") {
   WindowCommand command;
   command.subject = folder.filePath("s.yaml");
   command.nodes << "server=" + folder.filePath("mine.py");

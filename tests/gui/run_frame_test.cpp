@@ -61,7 +61,7 @@ result: "Light has {light: operations of user}, heavy has {heavy: operations of 
 )"};
 }
 
-TEST_CASE("the story is shown until the first play, and then the stage has 60% of a laptop's window") {
+TEST_CASE("the story is shown until the first play, and then the stage has 60% of a laptop's window (long)") {
   Laptop one;
   one.run();
   CHECK(one.room().story().isVisible());
@@ -106,7 +106,7 @@ TEST_CASE("in a small window every button is whole, a note covers nothing, and t
   menu->close();
 }
 
-TEST_CASE("panels exist only while the details are open, share the timeline's axis, and are remembered") {
+TEST_CASE("panels exist only while the details are open, share the timeline's axis, and are remembered (long)") {
   Laptop one;
   one.run();
   CHECK(one.room().findChild<TimeView*>() == nullptr);

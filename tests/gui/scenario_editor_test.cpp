@@ -107,7 +107,7 @@ TEST_CASE("a draft with a mistake does not run: it shows the mistake") {
   CHECK(wanted.count() == 1);
 }
 
-TEST_CASE("a draft runs by itself after a pause, once for each text, if it is valid") {
+TEST_CASE("a draft runs by itself after a pause, once for each text, if it is valid (long)") {
   Editor one("leader-election/leader-crash");
   QSignalSpy wanted(&one.editor, &ScenarioEditor::runWanted);
   

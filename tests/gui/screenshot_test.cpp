@@ -28,7 +28,7 @@ TEST_CASE("a picture of a moment is written without a display, in the size asked
   CHECK(lightness(one) > 2 * lightness(other));
 }
 
-TEST_CASE("two runs are shown side by side, and a second one that is none is refused") {
+TEST_CASE("two runs are shown side by side, and a second one that is none is refused (long)") {
   const test::MadeRun one("leader-election/first-election"), other("leader-election/first-election", {"--seed", "2"});
   const QTemporaryDir folder;
   const std::string alone = folder.filePath("alone.png").toStdString(), two = folder.filePath("two.png").toStdString();
@@ -85,7 +85,8 @@ TEST_CASE("a picture of a damaged run file is refused, not waited for") {
   CHECK_FALSE(QFile::exists(QString::fromStdString(picture)));
 }
 
-TEST_CASE("a moment that the run does not have is refused, with where the run ends, before anything is written") {
+TEST_CASE(
+    "a moment that the run does not have is refused, with where the run ends, before anything is written (long)") {
   const test::MadeRun run("leader-election/first-election");
   const QTemporaryDir folder;
   const std::string picture = folder.filePath("out.png").toStdString(), film = folder.filePath("out.gif").toStdString();
@@ -106,7 +107,7 @@ TEST_CASE("a moment that the run does not have is refused, with where the run en
   CHECK_FALSE(QFile::exists(QString::fromStdString(film)));
 }
 
-TEST_CASE("a view that the run does not have is refused, with those that it has") {
+TEST_CASE("a view that the run does not have is refused, with those that it has (long)") {
   const test::MadeRun run("leader-election/first-election");
   const QTemporaryDir folder;
   const std::string picture = folder.filePath("out.png").toStdString();

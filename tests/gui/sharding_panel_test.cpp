@@ -29,7 +29,7 @@ double shares(const KeySpace& space, Instant time) {
 
 TEST_CASE(
     "the band has all data, in the order of its placement or by shard, and what a new shard takes is told by its "
-    "lane") {
+    "lane (long)") {
   for (const char* variant : {"ring", "modulo"}) {
     const test::MadeRun run("sharding/add-a-shard", {"--variant", variant});
     const auto session = run.session();
@@ -59,20 +59,20 @@ TEST_CASE(
   }
 }
 
-TEST_CASE("a key that has most of its shard's requests is marked where it lies") {
+TEST_CASE("a key that has most of its shard's requests is marked where it lies (long)") {
   const test::MadeRun run("sharding/hot-key");
   const auto session = run.session();
   const KeySpace space(session->file());
   REQUIRE_FALSE(space.hotSpots().empty());
   const HotSpot& spot = space.hotSpots().front();
   CHECK(spot.percent > 50);
-  const KeyStrip& strip = space.stripOf(spot.position);
-  CHECK(strip.top <= space.placeOf(spot.position));
-  CHECK(space.placeOf(spot.position) < strip.bottom);
-  CHECK(strip.first() == spot.stay.shard);
+  const auto strip = std::ranges::upper_bound(space.strips(), space.placeOf(spot.position), {}, &KeyStrip::bottom);
+  REQUIRE(strip != space.strips().end());
+  CHECK(strip->first() == spot.stay.shard);
 }
 
-TEST_CASE("the band of a ring without a leader has the arcs of its nodes, when one has joined and one has left") {
+TEST_CASE(
+    "the band of a ring without a leader has the arcs of its nodes, when one has joined and one has left (long)") {
   const test::MadeRun run("sharding/leaderless-ring", {"--set", "system.store.value_size=32KiB", "--set",
                                                        "faults.leaves={ at: 7s, remove-shard: store-3 }"});
   const auto session = run.session();
@@ -92,7 +92,8 @@ TEST_CASE("the band of a ring without a leader has the arcs of its nodes, when o
   checkShares(session->end(), {store(1), store(2), store(4), store(5), store(6)});
 }
 
-TEST_CASE("every request that has ended counts among the waits, also where the run is read while it is written") {
+TEST_CASE(
+    "every request that has ended counts among the waits, also where the run is read while it is written (long)") {
   ChildRun child(ORRERY_PROGRAM, {"sharding/lost-for-good", 1, {}, {"run_for=60s"}});
   QSignalSpy opened(&child, &ChildRun::opened);
   child.start();
@@ -117,7 +118,7 @@ TEST_CASE("every request that has ended counts among the waits, also where the r
   CHECK(failed > 0);
 }
 
-TEST_CASE("keys that count up make a range hot, and no range where they are hashed") {
+TEST_CASE("keys that count up make a range hot, and no range where they are hashed (long)") {
   const auto hotIn = [](const std::string& variant) {
     const test::MadeRun run("sharding/increasing-keys", {"--variant", variant, "--until", "3s"});
     const auto session = run.session();

@@ -327,7 +327,7 @@ TEST_CASE("a diagram replaces the scene on request, is told in words, and is ope
   CHECK_FALSE(pane.isShown());
 }
 
-TEST_CASE("a followed request is stepped through, and its later hops are not drawn") {
+TEST_CASE("a followed request is stepped through, and its later hops are not drawn (long)") {
   OnStage on("composed/shop", 2500_ms, {"--variant", "quiet-day", "--until", "3s"});
   on.stage.toggleFollowing();
   REQUIRE(on.stage.followed() != nullptr);

@@ -8,7 +8,7 @@ namespace orrery::gui {
 
 using namespace orrery::literals;
 
-TEST_CASE("a migration shows where routes stand, and how many entities both systems hold differently") {
+TEST_CASE("a migration shows where routes stand, and how many entities both systems hold differently (long)") {
   const test::MadeRun run("strangler-fig/half-written", {"--variant", "twice"});
   const auto session = run.session();
 

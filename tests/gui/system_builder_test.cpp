@@ -83,7 +83,7 @@ TEST_CASE("a facade gets its calls one at a time, and a relay only a source of e
   CHECK(system.offers({"relay", "follows", "store"}));
 }
 
-TEST_CASE("every link that is offered in a starter leaves it valid") {
+TEST_CASE("every link that is offered in a starter leaves it valid (long)") {
   const std::vector<Template> starters = starterTemplates();
   REQUIRE(starters.size() > 8);
   for (const Template& starter : std::span(starters).subspan(1, 8)) {

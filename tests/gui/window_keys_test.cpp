@@ -69,7 +69,7 @@ QDialog* shownDialog(const QWidget& window) {
   return nullptr;
 }
 
-TEST_CASE("F1 finds keys and signs, and explains the words of the panels") {
+TEST_CASE("F1 finds keys and signs, and explains the words of the panels (long)") {
   GalleryWindow one;
   const test::MadeRun run("leader-election/first-election");
   one.window.openRunFile(QString::fromStdString(run.path()));
@@ -106,7 +106,7 @@ TEST_CASE("the technical words of a text are found whole, once, and by their lon
   CHECK(namesIn("it waited, determined to reopen").empty());
 }
 
-TEST_CASE("F1 explains the words under the pointer: of a sentence, of a row and of a picture") {
+TEST_CASE("F1 explains the words under the pointer: of a sentence, of a row and of a picture (long)") {
   GalleryWindow one;
   const test::MadeRun run("leader-election/leader-crash");
   one.window.openRunFile(QString::fromStdString(run.path()));

@@ -322,7 +322,7 @@ TEST_CASE("a menu that has nothing in it cannot be opened") {
   check();
 }
 
-TEST_CASE("a variant ends with its own figures and leads to the next, and the last ends with what came of all") {
+TEST_CASE("a variant ends with its own figures and leads to the next, and the last ends with what came of all (long)") {
   GalleryWindow one;
   const auto watchToEnd = [&] {
     RunSession& session = one.window.room()->session();

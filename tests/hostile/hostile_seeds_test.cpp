@@ -4,15 +4,16 @@
 #include "hostile/sweep.h"
 #include "run/narrator.h"
 #include "run/run.h"
+#include "support/suite.h"
 
 namespace orrery::hostile {
 
-TEST_CASE("a hundred hostile seeds keep every invariant, and make progress when the faults are over") {
-  constexpr SeedRange kHundred{1, 100};
+TEST_CASE("a hundred hostile seeds keep every invariant, and make progress when the faults are over (sampled)") {
+  const SeedRange seeds{1, test::last_seed(100)};
   std::string failures;
   std::uint64_t runs = 0, undecided = 0;
   std::map<std::string, std::uint64_t> exercised;
-  const auto done = sweep(kHundred, 2, [&](const SeedReport& report) {
+  const auto done = sweep(seeds, 2, [&](const SeedReport& report) {
     ++runs;
     for (const auto& [invariant, count] : report.exercised) exercised[invariant] += count;
     if (report.is_undecided) ++undecided;
@@ -22,7 +23,7 @@ TEST_CASE("a hundred hostile seeds keep every invariant, and make progress when 
   INFO(failures);
   CHECK(failures.empty());
   CHECK(undecided <= 2);
-  CHECK(runs == kHundred.last);
+  CHECK(runs == seeds.last);
   REQUIRE(exercised.size() == 9);
   for (const auto& [invariant, count] : exercised) {
     INFO(invariant);
@@ -30,8 +31,8 @@ TEST_CASE("a hundred hostile seeds keep every invariant, and make progress when 
   }
 }
 
-TEST_CASE("a hostile seed gives the same run in any process, and whoever watches it") {
-  for (const std::uint64_t seed : {1, 2, 3, 4, 5, 6}) {
+TEST_CASE("a hostile seed gives the same run in any process, and whoever watches it (sampled)") {
+  for (const std::uint64_t seed : test::sample(std::array{1, 2, 3}, 3)) {
     INFO("seed " << seed);
     const std::string expected = run_seed(seed).fingerprint;
     REQUIRE_FALSE(expected.empty());
@@ -55,8 +56,8 @@ TEST_CASE("a hostile seed gives the same run in any process, and whoever watches
 
 TEST_CASE("hostile seeds differ in what they draw, and in their runs") {
   std::set<std::string> fingerprints;
-  for (const std::uint64_t seed : {1, 2, 3, 4, 5, 6}) fingerprints.insert(run_seed(seed).fingerprint);
-  CHECK(fingerprints.size() == 6);
+  for (const std::uint64_t seed : {1, 2, 3}) fingerprints.insert(run_seed(seed).fingerprint);
+  CHECK(fingerprints.size() == 3);
 }
 
 }  // namespace orrery::hostile

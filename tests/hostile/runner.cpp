@@ -33,7 +33,7 @@ constexpr rlimit kCpuSeconds{20, 21};
 tl::expected<RunResult, std::string> run_invariants(const Scenario& scenario, std::uint64_t seed,
                                                     const fuzz::Journal& journal) {
   ::setrlimit(RLIMIT_CPU, &kCpuSeconds);
-#ifndef __SANITIZE_ADDRESS__
+#ifndef ORRERY_SANITIZED
   ::setrlimit(RLIMIT_DATA, &kMemoryBytes);
 #endif
   RunRequest request;

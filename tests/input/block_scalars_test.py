@@ -1,9 +1,9 @@
 """A value in a YAML block scalar means the same as on one line, in every kind of file."""
 import re
 import sqlite3
-import unittest
 from contextlib import closing
 
+import suite
 from input_case import InputCase
 
 SCENARIO = """orrery: 1
@@ -88,6 +88,7 @@ class BlockScalars(InputCase):
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         return done.stdout
 
+    @suite.long
     def test_scenario(self):
         plain = self.fingerprint(SCENARIO)
         for indicator in ("|", ">", "|-", ">+", "|  # a comment"):
@@ -126,4 +127,4 @@ class BlockScalars(InputCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

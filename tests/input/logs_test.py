@@ -7,10 +7,10 @@ import json
 import os
 import random
 import re
-import unittest
 from datetime import datetime, timedelta, timezone
 from xml.sax.saxutils import quoteattr
 
+import suite
 from input_case import QUEUE, InputCase, changed
 
 SEEDS = range(int(os.environ.get("ORRERY_LOG_SEEDS", 2)))
@@ -208,12 +208,13 @@ class Formats(LogCase):
         self.assertEqual(done.stderr, "")
         return re.findall(r'"fingerprint": ?"(\w+)"', done.stdout)[-1]
 
+    @suite.sampled
     def test_each_format_gives_the_run_of_a_plain_table(self):
         for seed in SEEDS:
             rng = random.Random(seed)
             requests = draw_requests(rng)
             durations = "".join(f"{r.took}ms\n" for r in requests)
-            for name, text, times, columns, arguments in tool_files(rng, requests):
+            for name, text, times, columns, arguments in suite.sample(tool_files(rng, requests), 8, seed):
                 rows = [[f"{time - min(times)}ns", r.method * ("method" in columns), r.size * ("size" in columns)]
                         for time, r in sorted(zip(times, requests), key=lambda pair: pair[0])]
                 content = text.encode()
@@ -270,6 +271,7 @@ class Messages(LogCase):
             "only the metric 'http_req_duration'; arrival = logged end - metric_value",
             "  samples: table, 2 rows; 2 samples from 250 ms to 500 ms; unit: s"])
 
+    @suite.long
     def test_warnings_reach_validate_and_run(self):
         jmeter = "timeStamp,elapsed,responseMessage\n1700000000000,2,OK\n"
         transaction = f'1700000001000,2,"{TRANSACTION}"\n'
@@ -301,6 +303,7 @@ class Messages(LogCase):
         for done in (batch, fuzz):
             self.assertEqual(done.stderr.count("no arrival is inside run_for"), 1)
 
+    @suite.long
     def test_what_a_file_cannot_give_is_refused(self):
         k6 = "metric_name,timestamp,metric_value\nvus,1700000000,1\niterations,1700000000,1\n"
         for make, content, arguments, cause in [
@@ -328,4 +331,4 @@ class Messages(LogCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -1,6 +1,5 @@
 """SimGrid platform files that were written for other tools."""
-import unittest
-
+import suite
 from input_case import QUEUE, InputCase, changed
 
 DOCTYPE = '<!DOCTYPE platform SYSTEM "https://simgrid.org/simgrid.dtd">\n'
@@ -30,6 +29,7 @@ class Platforms(InputCase):
         self.write("my site/off.txt", "1 0\n")
         return QUEUE + "network: { platform: my site/p.xml }\n"
 
+    @suite.long
     def test_forms_of_the_same_platform(self):
         plain = self.fingerprint(self.scenario(PLATFORM))
         for platform in [IDLE, changed(PLATFORM, '"1Gf"', '"1Gf, 0f"'), changed(PLATFORM, DOCTYPE, ""),
@@ -66,4 +66,4 @@ class Platforms(InputCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -1,7 +1,7 @@
 """Ordinary forms of YAML and JSON in scenario and experiment files."""
 import json
-import unittest
 
+import suite
 from input_case import QUEUE, InputCase, changed
 
 SHARED = """orrery: 1
@@ -31,6 +31,7 @@ system:
 
 
 class Forms(InputCase):
+    @suite.long
     def test_forms_of_the_same_scenario(self):
         tree = {"$schema": "orrery.json", "orrery": 1, "title": "A \U0001F600 queue", "run_for": "4s", "faults": None,
                 "system": {"user": {"kind": "client", "arrivals": "poisson rate=5/s",
@@ -87,6 +88,7 @@ class Anchors(InputCase):
     def test_aliases_and_merge_keys_are_copies(self):
         self.assertEqual(self.fingerprint(SHARED), self.fingerprint(SPELT_OUT))
 
+    @suite.long
     def test_an_override_changes_one_use_only(self):
         for path in ("one.calls.a.timeout", "two.calls.b.timeout", "a.service_time", "b.service_time"):
             with self.subTest(path):
@@ -127,4 +129,4 @@ class Anchors(InputCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

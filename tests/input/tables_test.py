@@ -1,6 +1,5 @@
 """A table saved in another way gives the run of the plain file, or an error that names the cause."""
-import unittest
-
+import suite
 from input_case import QUEUE, InputCase, changed
 
 
@@ -40,6 +39,7 @@ class Samples(InputCase):
             with self.subTest(table):
                 self.assertEqual(self.fingerprint(self.scenario(table, *arguments)), plain)
 
+    @suite.long
     def test_what_could_be_misread_is_refused(self):
         for table, cause in [
             ("latency\n1,000\n2,500\n", "csv:2: in '1,000' the comma is ambiguous"),
@@ -87,6 +87,7 @@ class Arrivals(InputCase):
         self.assert_refused(self.scenario("gap\n2\n1\n", "column=gap"), "expected times in order")
         self.assert_refused(self.scenario("time_ms\n1\n", "unit=s"), "unit= contradicts the heading")
 
+    @suite.long
     def test_forms_of_the_same_arrivals(self):
         plain = self.fingerprint(self.scenario("time,size,operation\n0,1200,get\n1.5,,post\n"))
         for other in ("0,1200,get\n1.6,,post", "0,120,get\n1.5,,post", "0,1200,get\n1.5,,put"):
@@ -107,6 +108,7 @@ class Arrivals(InputCase):
             with self.subTest(table):
                 self.assertEqual(self.fingerprint(self.scenario(table)), plain)
 
+    @suite.long
     def test_what_could_be_misread_is_refused(self):
         for table, cause in [
             ("time\n01/02/2024 10:00:00\n", "the order of day and month is ambiguous"),
@@ -127,4 +129,4 @@ class Arrivals(InputCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -1,6 +1,5 @@
 """Every command refuses a scenario whose totals exceed a limit, and none cuts it short."""
-import unittest
-
+import suite
 from input_case import QUEUE, InputCase, changed
 
 
@@ -14,6 +13,7 @@ def nemesis(rate, run_for="1h"):
 
 
 class Totals(InputCase):
+    @suite.sampled
     def test_every_command_refuses(self):
         zones = "network:\n  zones:\n" + "".join(f"    z{i}: {{ hosts: 100000 }}\n" for i in range(6))
         for scenario, cause in [
@@ -24,10 +24,11 @@ class Totals(InputCase):
             (changed(nemesis("10/s"), "workers: 2", "count: 1000"), "the limit is 10000 for 1000 target nodes"),
             (QUEUE + "faults: [{ every: 1ns, for: 1ns, pause: server }]", "4000000000 times; the limit is 10000000"),
         ]:
-            for command in ("validate", "describe", "run", "batch"):
+            for command in suite.sample(("validate", "describe", "run", "batch"), 4, len(cause)):
                 with self.subTest(cause=cause, command=command):
                     self.assert_refused(scenario, cause, command=command)
 
+    @suite.long
     def test_a_kind_with_a_quadratic_protocol_has_a_limit(self):
         for kind, limit in [("bully", 10000), ("raft", 10000), ("measured-raft", 10000), ("etcd", 10000),
                             ("zookeeper", 10000), ("database", 5000), ("quorum-store", 10000),
@@ -49,4 +50,4 @@ class Totals(InputCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -1,14 +1,15 @@
 """Later sections are still read when a group's kind is unknown, and must not rely on it."""
 import re
-import unittest
 from pathlib import Path
 
+import suite
 from harness import ProgramTest
 
 SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
 
 
 class UnknownKind(ProgramTest):
+    @suite.sampled
     def test_a_misspelt_kind_in_any_group_of_any_scenario_is_reported(self):
         files = []
         for path in sorted(SCENARIOS.glob("*/*.yaml")):
@@ -17,10 +18,11 @@ class UnknownKind(ProgramTest):
                 misspelt = text[:kind.start()] + "x" + text[kind.start():]
                 files.append(self.write(f"{path.stem}-{len(files)}.yaml", misspelt))
         self.assertGreater(len(files), 400)
+        files = suite.sample(files, 16)
         done = self.orrery("validate", *files, codes=(2,))
         reported = set(re.findall(r"^(\S+\.yaml):\d+:\d+: error", done.stdout + done.stderr, re.M))
         self.assertEqual(reported, set(files))
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -3,6 +3,7 @@
 #include <map>
 #include <regex>
 #include <set>
+#include <sstream>
 #include <string>
 
 #include <catch2/catch.hpp>
@@ -11,6 +12,19 @@
 
 using namespace orrery;
 
+namespace {
+
+// std::regex would take seconds for all of the source.
+std::string lines_with(std::string_view part, const std::filesystem::path& file) {
+  std::istringstream lines(test::file_text(file.string()));
+  std::string found;
+  for (std::string line; std::getline(lines, line);)
+    if (line.find(part) != std::string::npos) found += line + '\n';
+  return found;
+}
+
+}  // namespace
+
 TEST_CASE("the name of an event, a field, a word, a timer or an order is declared in one file alone") {
   const std::regex declaration(R"re(\b(?:Name|DomainEvent|Field|Word) k[A-Za-z]+\{"([a-z][a-z_-]+)")re");
   std::map<std::string, std::set<std::string>> declared;
@@ -18,7 +32,7 @@ TEST_CASE("the name of an event, a field, a word, a timer or an order is declare
     for (const auto& entry : std::filesystem::recursive_directory_iterator(ORRERY_SOURCE_DIR + folder)) {
       const std::string extension = entry.path().extension();
       if (extension != ".h" && extension != ".cpp") continue;
-      const std::string text = test::file_text(entry.path().string());
+      const std::string text = lines_with("{\"", entry.path());
       for (auto match = std::sregex_iterator(text.begin(), text.end(), declaration); match != std::sregex_iterator();
            ++match)
         declared[(*match)[1]].insert(entry.path());
@@ -37,7 +51,7 @@ TEST_CASE("every message is among those of a node kind, so that its look is know
   for (const std::string folder : {"/sim/services", "/sim/program", "/sim/patterns"}) {
     for (const auto& entry : std::filesystem::recursive_directory_iterator(ORRERY_SOURCE_DIR + folder)) {
       if (entry.path().extension() != ".h") continue;
-      const std::string text = test::file_text(entry.path().string());
+      const std::string text = lines_with("Name name{", entry.path());
       for (auto match = std::sregex_iterator(text.begin(), text.end(), declaration); match != std::sregex_iterator();
            ++match, ++found) {
         INFO((*match)[1] << " in " << entry.path());

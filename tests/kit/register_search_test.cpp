@@ -11,6 +11,7 @@
 #include "kit/brute_force.h"
 #include "kit/linearizability.h"
 #include "kit/record_stream.h"
+#include "support/suite.h"
 
 namespace orrery::test {
 
@@ -117,7 +118,7 @@ std::string text(const std::vector<PlainCall>& calls) {
 
 }  // namespace
 
-TEST_CASE("the search for an order agrees with one that tries them all, whatever the history") {
+TEST_CASE("the search for an order agrees with one that tries them all, whatever the history (sampled)") {
   const Shape shape =
       GENERATE(Shape{5, 0, 0, 0, 50}, Shape{7, 0, 0, 30, 50}, Shape{7, 3, 0, 30, 50}, Shape{6, 0, 50, 0, 50},
                Shape{7, 0, 30, 40, 50}, Shape{7, 3, 40, 50, 50}, Shape{7, 2, 70, 60, 60}, Shape{8, 0, 10, 60, 80},
@@ -125,15 +126,15 @@ TEST_CASE("the search for an order agrees with one that tries them all, whatever
                Shape{11, 0, 60, 30, 60}, Shape{8, 0, 0, 30, 60, 24}, Shape{10, 0, 10, 20, 60, 24});
   int linearizable = 0;
   int others = 0;
-  for (std::uint64_t seed = 1; seed <= 600; ++seed) {
+  for (std::uint64_t seed = 1; seed <= test::last_seed(600); ++seed) {
     const std::vector<PlainCall> calls = HistoryMaker(seed, shape).make();
     const bool expected = BruteForce(calls).is_linearizable();
     ++(expected ? linearizable : others);
     INFO("seed " << seed << "\n" << text(calls));
     REQUIRE(is_linearizable(calls) == expected);
   }
-  CHECK(linearizable > 100);
-  CHECK(others > 15);
+  CHECK(linearizable > (test::is_quick_suite() ? 0 : 100));
+  if (!test::is_quick_suite()) CHECK(others > 15);
 }
 
 namespace {

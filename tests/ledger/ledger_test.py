@@ -1,9 +1,9 @@
 """The ledger's report and its effect on the verdict, through the whole command."""
 import json
 import re
-import unittest
 from pathlib import Path
 
+import suite
 from harness import ProgramTest
 
 DESIGNS = Path(__file__).resolve().parent / "designs"
@@ -171,6 +171,7 @@ class LedgerTest(ProgramTest):
         self.assertEqual(self.sql(file, "SELECT figure FROM results WHERE seed = 1"), [(24,)])
         self.assertIn("commit: asynchronous", self.sql(file, "SELECT why FROM runs WHERE seed = 1")[0][0])
 
+    @suite.long
     def test_the_fuzzer_finds_a_loss_that_nobody_reads_and_its_example_fails(self):
         system = {"user": USER % "db: { timeout: 300ms, balance: leader, retry: {} }",
                   "db": "{ kind: database, count: 3, failover: { after: 1s } }"}
@@ -183,4 +184,4 @@ class LedgerTest(ProgramTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -1,9 +1,9 @@
 """Lesson files: what is taken from the runs, and how each mistake is reported."""
 import json
 import re
-import unittest
 from pathlib import Path
 
+import suite
 from harness import ProgramTest
 
 MANUAL = Path(__file__).resolve().parents[2] / "docs/teaching/lesson-files.md"
@@ -37,6 +37,7 @@ class LessonFile(ProgramTest):
     def right(self, step):
         return [choice["text"] for choice in step["question"]["choices"] if choice["is_right"]]
 
+    @suite.long
     def test_the_answer_of_the_manuals_example_follows_the_seed(self):
         example = re.search(r"```yaml\n(.*?)```", MANUAL.read_text(), re.S)[1]
         winners = set()
@@ -203,4 +204,4 @@ class LessonFile(ProgramTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

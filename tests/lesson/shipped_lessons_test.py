@@ -1,8 +1,8 @@
 """Each shipped lesson has the parts of a class, holds at another seed, and cannot be passed by guessing."""
 import json
 import re
-import unittest
 
+import suite
 from harness import ProgramTest
 
 SEEDS = (1, 2)
@@ -38,10 +38,11 @@ class ShippedLessons(ProgramTest):
         if exercise := EXERCISES.get(name, name):
             self.assertIn(f"orrery exercise {exercise}", lesson["steps"][-1]["points"][0])
 
+    @suite.sampled
     def test_each_lesson(self):
         names = re.findall(r"lessons/([\w-]+)", self.orrery("list", "lessons").stdout)
         self.assertEqual(len(names), 11)
-        for name in names:
+        for name in suite.sweep(names, 11, 1):
             with self.subTest(name):
                 lessons = [self.prepared(name, seed) for seed in SEEDS]
                 self.check_parts(name, lessons[0])
@@ -56,4 +57,4 @@ class ShippedLessons(ProgramTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -4,3 +4,4 @@ orrery_python_test("measured: failovers agree with the real systems" compare.py
   ARGUMENTS etcd-kill-3 etcd-pause-3-nodes-2500 etcd-lease-5s-leader redis-kill-2000 zookeeper patroni mongodb-kill mosquitto)
 orrery_python_test("measured: proxies agree with the real systems" compare.py
   ARGUMENTS nginx-retries nginx-max-fails haproxy-retries)
+orrery_long_test("measured: failovers agree with the real systems")

@@ -1,7 +1,7 @@
 """longest_write_gap and time_to_EVENT equal what the event log says, in random systems and windows."""
 import random
-import unittest
 
+import suite
 from harness import ProgramTest
 
 SECOND = 10**9
@@ -9,10 +9,11 @@ SERVERS = ("kind: raft", "kind: etcd, like: etcd-3.5", "kind: zookeeper, like: z
 
 
 class Delays(ProgramTest):
+    @suite.sampled
     def test_the_metrics_agree_with_the_log(self):
         draw = random.Random(1)
         seen = set()
-        for seed in range(1, 25):
+        for seed in suite.sample(range(1, 25), 12):
             begin, end = sorted(draw.sample(range(11), 2))
             faults = "".join(f"  - {{ at: {draw.randrange(1000, 9000)}ms, {draw.choice(('kill', 'pause'))}: server-{n},"
                              f" for: {draw.randrange(100, 4000)}ms }}\n" for n in (1, 2, 3))
@@ -44,7 +45,7 @@ faults:
             later = [time - faults[0] for time in times("event", "became_leader") if faults and time >= faults[0]]
             self.assertEqual(float(delay) if delay else None, later[0] if later else float("inf") if faults else None)
             seen.add((bool(faults), bool(later)))
-        self.assertEqual(len(seen), 3)
+        self.assertTrue(suite.IS_QUICK or len(seen) == 3)
 
     def test_an_event_that_the_nodes_cannot_record_is_refused(self):
         scenario = self.write("a.yaml", "orrery: 1\ntitle: A\nrun_for: 1s\nsystem: { a: { kind: raft } }\n"
@@ -53,4 +54,4 @@ faults:
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -3,6 +3,7 @@ import math
 import random
 import unittest
 
+import suite
 from compare import CASES, median_interval, medians_verdict, percentiles, quantile, read_rows
 
 
@@ -21,6 +22,7 @@ class Medians(unittest.TestCase):
                 self.assertGreaterEqual(bound, quantile(medians, level - 0.005), case)
                 self.assertLessEqual(bound, quantile(medians, level + 0.005), case)
 
+    @suite.long
     def test_the_median_of_whole_seconds_is_that_of_the_times_before_rounding(self) -> None:
         draws = random.Random(2)
         for mean in (3300, 7450, 7550, 35_200):
@@ -37,4 +39,4 @@ class Medians(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -9,7 +9,7 @@ function(orrery_pattern_tests)
   if(sources)
     orrery_tests(patterns/${pattern} SOURCES ${sources} LINKS orrery_run rapidcheck)
   endif()
-  orrery_test_part("patterns/${pattern}: the regression scenarios hold" pattern_cases cases ${pattern})
+  orrery_sampled_part("patterns/${pattern}: the regression scenarios hold" pattern_cases cases ${pattern} sweep)
   orrery_tests_need(pattern_cases)
 endfunction()
 

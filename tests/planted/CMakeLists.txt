@@ -5,14 +5,11 @@ target_compile_definitions(orrery_planted PRIVATE ORRERY_PLANTED_SCENARIOS="${CM
 target_link_libraries(orrery_planted PRIVATE orrery_fuzz CLI11::CLI11)
 orrery_compile(orrery_planted cold)
 
-# A budget in runs makes these independent of the machine.
-add_test(NAME "planted: the search finds both vote bugs"
-  COMMAND orrery_planted forgets-vote counts-vote-twice --runs 5000 --no-shrink)
-add_test(NAME "planted: the search violates three invariants of routers and directories"
-  COMMAND orrery_planted unlimited-redirects forgets-added-shards forgets-load-bound --runs 5000 --no-shrink)
-# From seed 1 figure 8 takes 939 runs; see the next comment.
-add_test(NAME "planted: the search finds figure 8 of the Raft paper"
-  COMMAND orrery_planted commits-old-terms --seed 935 --runs 5000 --no-shrink)
-# From seed 1 this one takes 362 runs. After a change to the search, measure it again and start shortly before its seed.
-add_test(NAME "planted: the search violates bytes-reconcile"
-  COMMAND orrery_planted ignores-batch-numbers --seed 360 --runs 5000 --no-shrink)
+# A budget in runs makes these independent of the machine. Each search starts shortly before the seed at which it finds
+# its bug; after a change to the search, take that seed from `./orrery sweep planted BUG` again.
+foreach(bug_and_seed forgets-vote:13 counts-vote-twice:204 commits-old-terms:937 unlimited-redirects:5
+                     forgets-added-shards:64 forgets-load-bound:9 ignores-batch-numbers:360)
+  string(REPLACE ":" ";--seed;" arguments ${bug_and_seed})
+  list(GET arguments 0 bug)
+  add_test(NAME "planted: the search finds ${bug}" COMMAND orrery_planted ${arguments} --runs 5000 --no-shrink)
+endforeach()

@@ -5,5 +5,5 @@ orrery_tests(presentation
 orrery_tests_need(orrery)
 foreach(folder ${scenario_folders})
   orrery_test_part("presentation: the scenes of ${folder} are readable and true" presentation_tests scenes ${folder})
-  orrery_long_test("presentation: the scenes of ${folder} are readable and true")
+  orrery_long_test("presentation: the scenes of ${folder} are readable and true" sweep)
 endforeach()

@@ -68,7 +68,7 @@ struct EventRun {
   ContentReader reader;
 };
 
-TEST_CASE("event cards: a read model's lag is the same on its card, diagram and panel as in the Records") {
+TEST_CASE("event cards: a read model's lag is the same on its card, diagram and panel as in the Records (long)") {
   EventRun run("cqrs/burst", "", "9s");
   const auto diagrams = picture::diagrams_of(run.file);
   const auto panel = std::ranges::find(picture::panel_kinds(), "cqrs", &picture::PanelKind::id)->make(run.file);
@@ -103,7 +103,7 @@ TEST_CASE("event cards: a view that waits at gaps or remembers them misses nothi
   }
 }
 
-TEST_CASE("event cards: losses and duplicates are those of the ledger") {
+TEST_CASE("event cards: losses and duplicates are those of the ledger (long)") {
   struct Case {
     std::string scenario, variant, until, group, metric, text;
   };

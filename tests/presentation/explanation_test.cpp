@@ -177,7 +177,8 @@ TEST_CASE("explanations: a ring's headline names the messages that the two extre
                            messages_of("descending"))));
 }
 
-TEST_CASE("explanations: an arrow within a Raft group joins two running servers, from a leader or to a candidate") {
+TEST_CASE(
+    "explanations: an arrow within a Raft group joins two running servers, from a leader or to a candidate (long)") {
   ExplainedRun run(test::scenario_of("leader-election/hostile"), 20_s);
   std::minstd_rand random(11);
   std::size_t arrows = 0;
@@ -219,7 +220,7 @@ TEST_CASE("explanations: the shop numbers the lines of one order, and tags each 
   CHECK(tags == 8);
 }
 
-TEST_CASE("explanations: damage replaces a count of work as the claim, and equals what the ledger finds") {
+TEST_CASE("explanations: damage replaces a count of work as the claim, and equals what the ledger finds (long)") {
   // Well after a crash, because only later changes reveal a miss.
   const ExplainedRun run(variant_of("cqrs/write-and-publish", "told-once"), 17500_ms);
   const Claim claim = run.claim();
@@ -235,7 +236,7 @@ TEST_CASE("explanations: damage replaces a count of work as the claim, and equal
   CHECK(ExplainedRun(variant_of("cqrs/write-and-publish", "outbox"), 17500_ms).claim(&claim).values.back() == 0);
 }
 
-TEST_CASE("explanations: after a recovery, variants are compared by all requests since the fault") {
+TEST_CASE("explanations: after a recovery, variants are compared by all requests since the fault (long)") {
   const ExplainedRun run(variant_of("circuit-breaker/hystrix", "timeout-only"));
   std::vector<Claim> claims{run.claim()};
   claims.push_back(ExplainedRun(variant_of("circuit-breaker/hystrix", "hystrix")).claim(claims.data()));

@@ -78,7 +78,7 @@ std::string texts_of(const std::vector<Lane>& lanes) {
   return text;
 }
 
-TEST_CASE("the shop has a panel for each of its patterns, whose size is bounded by the viewport") {
+TEST_CASE("the shop has a panel for each of its patterns, whose size is bounded by the viewport (long)") {
   PanelRun run("topics", "composed/shop", {"--variant", "quiet-day", "--until", "6s"});
   CHECK_THAT(run.summary(5_s), StartsWith("Topic news\npage: backlog of "));
   CHECK(std::stoi(run.summary(5_s).substr(std::string_view("Topic news\npage: backlog of ").size())) < 20);
@@ -192,7 +192,7 @@ TEST_CASE("a consumer group's backlog and partitions are those of its own topic"
     if (!caption.empty()) CHECK(std::stoi(caption.substr(caption.find(' '))) < 30);
 }
 
-TEST_CASE("the way of a message that went wrong says why, with each of the three brokers") {
+TEST_CASE("the way of a message that went wrong says why, with each of the three brokers (long)") {
   test::check_golden(ORRERY_SOURCE_DIR "/tests/presentation/golden/message_ways.txt", [](const std::string& line) {
     INFO(line);
     const std::size_t space = line.find(' ');

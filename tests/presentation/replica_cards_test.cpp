@@ -148,7 +148,7 @@ TEST_CASE("replica cards: a crashed server keeps its log and falls behind, unles
   CHECK(model.log(installed.node, installed.id).last == installed.a);
 }
 
-TEST_CASE("replica cards: batches grow with the load") {
+TEST_CASE("replica cards: batches grow with the load (long)") {
   ReplicaRun run("leader-election/overload", {{"faults.surge.for", "2s"}});
   const NodeId leader = run.events("became_leader").front().node;
   run.seek(2'500);

@@ -1,12 +1,16 @@
-// The scene, headline and timeline of every shipped scenario, at several instants and sizes.
+// The scene, headline and timeline of every variant of every shipped scenario, at several instants and sizes.
+#include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <random>
+#include <span>
 
 #include <catch2/catch.hpp>
 
 #include "presentation/claim/framing.h"
 #include "presentation/scene_checks.h"
 #include "scenario/library.h"
+#include "support/suite.h"
 #include "support/test_part.h"
 #include "support/traced_run.h"
 
@@ -51,7 +55,7 @@ void check_framing(const ContentReader& reader, const std::string& headline, con
   CHECK(test::unreadable_in(draw_timeline(reader.file(), reader.marks(), {&claim, 1}, view), time) == test::Findings{});
 }
 
-void check_scenes_of(const std::string& path, std::mt19937& random) {
+void check_scenes_of(const std::string& path, std::span<const View> views, std::mt19937& random) {
   const run_file::RunFile file = test::open_run(path);
   const auto claim = read_claim(path);
   REQUIRE(claim.has_value());
@@ -64,7 +68,7 @@ void check_scenes_of(const std::string& path, std::mt19937& random) {
     INFO(to_text(time) << ": " << headline);
     CHECK(test::untrue_in(content, file, frame) == test::Findings{});
     CHECK(test::stale_in(headline, file, frame) == test::Findings{});
-    for (const View& view : {View{1366, 480}, View{1024, 320}, View{366, 0}}) {
+    for (const View& view : views) {
       INFO("at a width of " << view.width);
       const picture::Diagram diagram = drawn.draw(content, time, view);
       CHECK(diagram.width == view.width);
@@ -74,16 +78,32 @@ void check_scenes_of(const std::string& path, std::mt19937& random) {
   }
 }
 
-TEST_CASE("the scenes of the shipped scenarios are readable and true", "[.scenes]") {
+void check_variants_of(const LibraryEntry& entry) {
   std::mt19937 random(1);
-  for (const LibraryEntry& entry : library_entries(ORRERY_SOURCE_DIR "/scenarios")) {
-    if (!entry.name.starts_with(test::test_part() + "/")) continue;
-    INFO(entry.name);
+  std::array views{View{1366, 480}, View{1024, 320}, View{366, 0}};
+  const std::vector<Scenario> variants = ParsedScenario(read_scenario_text(entry.path).value()).load_each().value();
+  // The variants share the sizes among them, because each layout takes a search.
+  const std::size_t count = (views.size() + variants.size() - 1) / variants.size();
+  for (const Scenario& scenario : variants) {
+    INFO(entry.name << " " << scenario.variant);
     const test::TemporaryFolder folder;
     RecordLimit limit;
-    test::run_traced(test::scenario_of(entry.name), 1, folder.file("run.orrery"), &limit);
-    check_scenes_of(folder.file("run.orrery"), random);
+    test::run_traced(scenario, 1, folder.file("run.orrery"), &limit);
+    check_scenes_of(folder.file("run.orrery"), std::span(views).first(count), random);
+    std::ranges::rotate(views, views.begin() + count);
   }
+}
+
+void check_library(const std::string& part_of_name) {
+  std::vector<LibraryEntry> entries = library_entries(ORRERY_SOURCE_DIR "/scenarios");
+  std::erase_if(entries, [&](const auto& one) { return ("/" + one.name).find(part_of_name) == std::string::npos; });
+  for (const LibraryEntry& entry : test::sweep_of(entries, 2)) check_variants_of(entry);
+}
+
+TEST_CASE("the scenes of the starters are readable and true (sampled)") { check_library("/first-"); }
+
+TEST_CASE("the scenes of the shipped scenarios are readable and true", "[.scenes]") {
+  check_library("/" + test::test_part() + "/");
 }
 
 }  // namespace

@@ -1,7 +1,7 @@
 """--node in the commands, and that nothing else starts a program."""
 import os
-import unittest
 
+import suite
 from program_harness import TESTS, NodeTest
 
 WINDOW = os.environ.get("ORRERY_WINDOW")
@@ -22,6 +22,7 @@ class Commands(NodeTest):
         marker.unlink(missing_ok=True)
         return started
 
+    @suite.long
     def test_only_a_binding_starts_a_program(self):
         self.orrery("run", "s.yaml", *NODE, "--trace", "r.orrery")
         self.orrery(*BATCH, *NODE)
@@ -67,6 +68,7 @@ class Commands(NodeTest):
         self.assertRegex(self.orrery(*BATCH, *NODE, codes=[1]).stdout,
                          "(?s)program-error in server-. at .*KeyError.*orrery rerun r --node server=mine.py --seed 1")
 
+    @suite.long
     def test_fuzz_and_shrink_find_errors_of_a_program(self):
         self.node("def on_start(self): assert not self.restarted\ndef on_request(self, request): self.reply(request)")
         fuzz = ("fuzz", "s.yaml", *NODE, "--runs", 10, "--first", "--jobs", 1, "--kinds", "crash")
@@ -76,6 +78,7 @@ class Commands(NodeTest):
         shrunk = self.orrery("shrink", "s.yaml", *NODE, "--jobs", 1, "--shrink-runs", 2, codes=[1]).stdout
         self.assertIn("not deterministic", shrunk)
 
+    @suite.long
     def test_results_notice_a_changed_program_or_module(self):
         self.orrery(*BATCH, *NODE)
         self.orrery("rerun", "r", *NODE, "--seed", 2, "-q")
@@ -87,6 +90,7 @@ class Commands(NodeTest):
         self.assertIn("the program of 'server' has changed", self.orrery(*BATCH, *NODE).stderr)
         self.assertTrue(self.has_started())
 
+    @suite.long
     def test_slurm_tasks_run_the_program_and_refuse_a_changed_one(self):
         (self.folder / "fake").mkdir()
         self.environment.update(PATH=f"{TESTS}/slurm/fake:{os.environ['PATH']}", FAKE_SLURM=str(self.folder / "fake"))
@@ -98,4 +102,4 @@ class Commands(NodeTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

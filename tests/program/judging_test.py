@@ -1,7 +1,7 @@
 """The settings with which a stage judges a program: triggered faults, statuses and the limit on writes."""
 import re
-import unittest
 
+import suite
 from program_harness import NodeTest
 
 STEADY_CLIENT = "{ kind: client, arrivals: constant rate=10/s, calls: { server: { timeout: 50ms } } }"
@@ -17,6 +17,7 @@ class Triggers(NodeTest):
         self.node(PRINTS_RESTARTS + f"    async def on_request(self, request): {on_request}")
         return [float(line.split()[1]) for line in self.prints() if line.startswith("restart")]
 
+    @suite.long
     def test_each_point_follows_only_its_own_action(self):
         at_once = "self.reply(request)"
         synced = "self.append(1); await self.sync(); self.reply(request)"
@@ -68,4 +69,4 @@ class Limits(NodeTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

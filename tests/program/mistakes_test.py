@@ -1,7 +1,7 @@
 """Each mistake in a program ends the run with an explanation, exit code 1 and a complete run file."""
 import json
-import unittest
 
+import suite
 from program_harness import NodeTest
 
 REPLIES = "def on_request(self, request): self.reply(request)\n"
@@ -46,6 +46,7 @@ class Mistakes(NodeTest):
             with self.subTest(text):
                 self.assert_fails(self.write("mine.py", text), kind, said)
 
+    @suite.long
     def test_misuses_of_the_library_name_their_line(self):
         for statement, said in [("self.set_timer('tick', -1)", "a delay must be"),
                                 ("self.set_timer('tikc', 1)", "on_tikc() for the timer 'tikc' (it has on_tick)"),
@@ -67,6 +68,7 @@ class Mistakes(NodeTest):
         self.assert_fails(self.node("def on_start(self): self.work()\nasync def work(self): pass"),
                           "exception", "never awaited (mine.py, line 4)")
 
+    @suite.long
     def test_endless_loops(self):
         self.node("""
             def on_start(self):
@@ -82,6 +84,7 @@ class Mistakes(NodeTest):
         self.node("def on_start(self): self.on_ping(0)\ndef on_ping(self, sender): self.broadcast('ping')")
         self.assert_fails("mine.py", "endless-loop", "500 messages (max_steps)")
 
+    @suite.long
     def test_floods_of_output(self):
         self.assert_fails(self.node("def on_start(self):\n    while True: print('x' * 99)"), "output", "1 MiB in one")
         self.assert_fails(self.node("def on_start(self): print('\\n' * 200_000)"), "output", "100000 lines")
@@ -92,9 +95,11 @@ class Mistakes(NodeTest):
         self.assert_fails(self.script(HELLO + "echo last words >&2; exit 7"), "exit", "code 7", "last words")
         self.assert_fails(self.script("kill -SEGV $$"), "exit", "signal 11")
 
+    @suite.long
     def test_a_program_that_only_waits_is_undecided(self):
         self.assert_fails(self.script(HELLO + "read line; read line"), "blocked", "flushed", code=4)
 
+    @suite.long
     def test_answers_that_break_the_protocol(self):
         self.assert_fails(self.script("""read line; echo '[["hello", 2, "sh"]]'; read line"""), "invalid-action",
                           "version 2 of the protocol")
@@ -141,4 +146,4 @@ class Mistakes(NodeTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -1,7 +1,7 @@
 """What a program node can do, alone and among built-in nodes."""
 import os
-import unittest
 
+import suite
 from program_harness import EXAMPLES, NodeTest
 
 KV_CLIENT = ("{ kind: client, arrivals: poisson rate=30/s, keys: uniform items=3, mix: { get: 50%, add: 50% }, "
@@ -39,6 +39,7 @@ class Examples(NodeTest):
 
 
 class Nodes(NodeTest):
+    @suite.long
     def test_bodies_are_in_the_fingerprint_and_prints_are_not(self):
         def fingerprint(statement, name):
             self.node(f"def on_start(self): {statement}\ndef on_ping(self, sender, n): pass")
@@ -50,6 +51,7 @@ class Nodes(NodeTest):
         self.orrery("diff", "a.orrery", "b.orrery")
         self.assertIn("n=2", self.orrery("diff", "a.orrery", "c.orrery", codes=[1]).stdout)
 
+    @suite.long
     def test_messages_state_and_prints_are_in_log_why_state_and_the_page(self):
         self.scenario(client="")
         self.node("""
@@ -133,4 +135,4 @@ class Nodes(NodeTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

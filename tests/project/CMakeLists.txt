@@ -1,5 +1,5 @@
 set(names catch_names installation layers manual message_counts order_counts request_counts script
-  settings_matter)
+  settings_matter size)
 if(ORRERY_GUI)
   list(APPEND names archive)
   orrery_tests_need(orrery_window)
@@ -8,6 +8,14 @@ foreach(name ${names})
   orrery_python_test("project: ${name}" ${name}.py
     ENVIRONMENT ORRERY_BUILD=${PROJECT_BINARY_DIR} ORRERY_GUI=$<BOOL:${ORRERY_GUI}>)
 endforeach()
+
+if(CCACHE)
+  orrery_python_test("project: compiler_cache" compiler_cache.py ARGUMENTS ${CMAKE_CXX_COMPILER})
+endif()
+
+if(ORRERY_GUI)
+  orrery_long_test("project: archive")
+endif()
 
 string(REGEX MATCH "^[0-9]+" compiler_major ${CMAKE_CXX_COMPILER_VERSION})
 orrery_python_test("project: instructions" instructions.py

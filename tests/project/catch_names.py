@@ -4,7 +4,8 @@ import unittest
 from pathlib import Path
 
 TESTS = Path(__file__).resolve().parents[1]
-ADAPTER = TESTS / "support/catch2/catch.hpp"  # gives version 3 the names Approx and Catch::Contains
+# These bridge the versions. The first gives version 3 the names Approx and Catch::Contains.
+ADAPTERS = (TESTS / "support/catch2/catch.hpp", TESTS / "support/run_tests.cpp")
 # Before adding a name, check it in the documentation of both versions. Matchers::Contains differs between them.
 MATCHERS = "StartsWith EndsWith Equals Matches VectorContains UnorderedEquals Predicate WithinAbs WithinRel".split()
 PORTABLE = {"Catch::Contains", "Catch::Session", "Catch::TestFailureException", "<catch2/catch.hpp>",
@@ -18,7 +19,7 @@ def unportable(text):
 
 class CatchNames(unittest.TestCase):
     def test_the_tests_use_portable_names(self):
-        files = [file for file in TESTS.rglob("*") if file.suffix in (".cpp", ".h", ".hpp") and file != ADAPTER]
+        files = [file for file in TESTS.rglob("*") if file.suffix in (".cpp", ".h", ".hpp") and file not in ADAPTERS]
         self.assertGreater(len(files), 200)
         self.assertEqual([f"{file}: {name}" for file in files for name in unportable(file.read_text())], [])
 

@@ -7,6 +7,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import suite
+
 ROOT = Path(__file__).resolve().parents[2]
 BUILD = Path(os.environ["ORRERY_BUILD"])
 HAS_WINDOW = os.environ["ORRERY_GUI"] == "1"
@@ -56,6 +58,7 @@ class Installation(unittest.TestCase):
             self.assertNotRegex(self.orrery("help"), rf"\n  (orrery )?{command}\b")
             self.assertIn("orrery-gui" if command == "gui" else "source tree", self.orrery(command, code=2))
 
+    @suite.long
     @unittest.skipUnless(HAS_WINDOW, "the window is not built")
     def test_the_window(self):
         self.install()
@@ -72,4 +75,4 @@ class Installation(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

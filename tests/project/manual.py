@@ -8,6 +8,8 @@ from pathlib import Path
 
 import pictures
 
+import suite
+
 ROOT = Path(__file__).resolve().parents[2]
 PAGES = [*ROOT.glob("*.md"), *ROOT.glob("results/*.md"), *ROOT.glob("docs/**/*.md"),
          *ROOT.glob("tests/hostile/*/README.md")]
@@ -91,21 +93,25 @@ class Manual(unittest.TestCase):
                     commands += 1
         self.assertGreater(commands, 0)
 
+    @suite.long
     def test_getting_started(self):
         self.follow("docs/start/getting-started.md")
 
     def test_first_scenario(self):
         self.follow("docs/start/first-scenario.md")
 
+    @suite.long
     def test_first_node(self):
         self.follow("docs/start/first-node.md")
 
+    @suite.long
     def test_capacity(self):
         self.follow("docs/guide/capacity.md")
 
+    @suite.long
     def test_exporting(self):
         self.follow("docs/guide/export.md")
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -12,6 +12,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import suite
+
 PUBLISHER = "user: { kind: publisher, count: 2, publishes_to: news, arrivals: poisson rate=30/s, request_timeout: 300ms"
 CLIENT = """user: { kind: client, arrivals: poisson rate=60/s, mix: { put: 100% }, calls: { shop: { timeout: 9s } } }
   shop: { kind: service, workers: 200, service_time: 1ms"""
@@ -86,9 +88,10 @@ def measured(run):
 
 
 class MessageCounts(unittest.TestCase):
+    @suite.sampled
     def test_metrics_agree_with_the_end_points(self):
         program = Path(os.environ["ORRERY_BUILD"]) / "sim/cli/orrery"
-        for name, (groups, faults, provoked) in SCENARIOS.items():
+        for name, (groups, faults, provoked) in suite.sample(SCENARIOS.items(), 4):
             for seed in (1, 2):
                 with self.subTest(name, seed=seed), tempfile.TemporaryDirectory() as folder:
                     path = Path(folder) / "counts.run"
@@ -102,4 +105,4 @@ class MessageCounts(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

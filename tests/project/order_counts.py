@@ -19,6 +19,8 @@ import unittest
 from contextlib import closing
 from pathlib import Path
 
+import suite
+
 Operation = collections.namedtuple("Operation", "node number what key value began ended is_ok version")
 Put = collections.namedtuple("Put", "began seen versions")
 NOTHING = Put(-2, -1, {0})
@@ -155,9 +157,10 @@ def compare(seed):
 class OrderCounts(unittest.TestCase):
     seeds = range(1, 25)
 
+    @suite.sampled
     def test_figures_agree_with_the_history(self):
         table = collections.defaultdict(collections.Counter)
-        for seed in self.seeds:
+        for seed in suite.sample(self.seeds, 6):
             for name, figure, counts in compare(seed):
                 with self.subTest(name, seed=seed, counts=counts):
                     self.assertGreaterEqual(figure, counts["lower"])
@@ -167,11 +170,11 @@ class OrderCounts(unittest.TestCase):
                                    above_zero=figure > 0, with_false_versions=figure > 0 and "versions" not in counts)
         for name, row in table.items():
             print(name, dict(row))
-            self.assertGreater(row["above_zero"], 0, name)
+            self.assertTrue(suite.IS_QUICK or row["above_zero"] > 0, name)
 
 
 if __name__ == "__main__":
     if len(sys.argv) > 1 and ".." in sys.argv[1]:
         first, last = sys.argv.pop(1).split("..")
         OrderCounts.seeds = range(int(first), int(last) + 1)
-    unittest.main()
+    suite.main()

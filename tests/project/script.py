@@ -6,6 +6,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import suite
+
 ROOT = Path(__file__).resolve().parents[2]
 
 
@@ -50,6 +52,7 @@ class Script(unittest.TestCase):
                 self.assertIn(advice, done.stderr)
                 self.assertFalse((self.home / "build").exists())
 
+    @suite.long
     def test_an_old_system_is_sent_to_the_archive_before_anything_is_installed(self):
         script = self.home / "orrery"
         script.write_text(script.read_text().replace("/etc/os-release", str(self.home / "os-release")))
@@ -94,6 +97,16 @@ class Script(unittest.TestCase):
         self.assertEqual(done.returncode, 2)
         self.assertIn("core patterns patterns/leader_election", done.stderr)
 
+    def test_only_a_plain_test_command_omits_the_long_tests(self):
+        self.mock("cmake", "true")
+        self.mock("ctest", 'echo "all=$ORRERY_ALL" "$@" -L -R')
+        for options, is_quick in [([], True), (["--all"], False), (["-R", "a", "--all"], False), (["-L", "a"], False)]:
+            with self.subTest(options):
+                called = self.orrery("test", *options).stdout
+                self.assertEqual("--label-exclude long" in called, is_quick)
+                self.assertEqual(called.startswith("all=1 "), "--all" in options)
+                self.assertNotIn("--all", called)
+
     def test_the_tools_are_built_when_the_program_asks_for_them(self):
         built = self.home / "build/release"
         for folder in ("sim/cli", "sim/tools"):
@@ -109,6 +122,7 @@ class Script(unittest.TestCase):
         for arguments in (["schema", "lesson"], ["batch", "a b", "--seeds", "1..2"]):
             self.assertEqual(self.orrery(*arguments).stdout, f"tools {' '.join(arguments)}\n")
 
+    @suite.long
     def test_pgo_installs_only_a_program_with_the_same_results(self):
         shutil.copytree(ROOT / "sim/package", self.home / "sim/package")
         (self.home / "scenarios/a").mkdir(parents=True)
@@ -145,4 +159,4 @@ class Script(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

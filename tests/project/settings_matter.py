@@ -11,9 +11,9 @@ import re
 import subprocess
 import sys
 import time
-import unittest
 from pathlib import Path
 
+import suite
 from harness import ProgramTest
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -127,10 +127,11 @@ def search():
 
 
 class SettingsMatter(ProgramTest):
+    @suite.sampled
     def test_each_setting_changes_some_run(self):
         known = witnesses()
         self.assertEqual(set(known), set(settings()) - set(NEVER_USED))
-        self.assertEqual([key for key, row in known.items() if not changes_run(*key, *row)], [])
+        self.assertEqual([key for key, row in suite.sweep(known.items(), 80) if not changes_run(*key, *row)], [])
 
     def test_a_setting_that_its_kind_never_uses_gets_a_warning(self):
         for (kind, path), scenario in NEVER_USED.items():
@@ -139,6 +140,7 @@ class SettingsMatter(ProgramTest):
             self.assertIn(f"'{path}' has no effect in a {kind}",
                           self.orrery("validate", self.write("a.yaml", text)).stderr)
 
+    @suite.long
     def test_an_idle_setting_gets_a_warning_unless_a_variant_uses_it(self):
         head = ("orrery: 1\ntitle: Idle\nrun_for: 1s\nsystem:\n  user: { kind: client, mix: { put: 100% }, "
                 "calls: { server: { timeout: 1s } } }\n  server: ")
@@ -157,4 +159,4 @@ class SettingsMatter(ProgramTest):
 
 
 if __name__ == "__main__":
-    search() if IS_SEARCH else unittest.main()
+    search() if IS_SEARCH else suite.main()

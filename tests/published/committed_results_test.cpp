@@ -12,6 +12,7 @@
 #include "published/measurement.h"
 #include "support/command.h"
 #include "support/golden_text.h"
+#include "support/suite.h"
 #include "support/temporary_folder.h"
 
 namespace orrery::published {
@@ -44,8 +45,8 @@ std::string without_version(const std::string& text) {
 }  // namespace
 
 // This also pins the known misses of election-timeouts, which no tolerance guards.
-TEST_CASE("rerunning a committed result gives the same files") {
-  const std::string name = GENERATE("breaker-trip", "election-timeouts");
+TEST_CASE("rerunning a committed result gives the same files (sampled)") {
+  const std::string name = GENERATE(from_range(test::sample(std::array{"breaker-trip", "election-timeouts"}, 2)));
   const test::TemporaryFolder folder;
   REQUIRE(test::run_command(ORRERY_PROGRAM, {"batch", "experiments/" + name, "--out", folder.path()}).exit_code == 0);
   for (const char* file : {"summary.csv", "published.csv", "report.html"}) {

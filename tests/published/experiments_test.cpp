@@ -11,20 +11,18 @@
 namespace orrery::published {
 
 TEST_CASE("every shipped experiment meets its published values", "[.experiment]") {
-  // Expensive experiments use fewer seeds here, at unchanged tolerances; 0 only validates the file.
-  // committed_results_test.cpp runs election-timeouts in full.
+  // Expensive experiments use fewer seeds here, at unchanged tolerances.
   // If a model change causes a narrow miss, run the whole experiment to rule out sampling error.
   const std::map<std::string, std::uint64_t> seed_counts{
-      {"catch-up", 40}, {"election-timeouts", 0}, {"first-timeout", 40}, {"four-servers", 4}, {"half-open-breaker", 20},
-      {"hedging", 1},   {"jitter", 150},          {"metastable", 1},     {"projector", 6},    {"queues", 8},
-      {"staleness", 1}, {"staleness-window", 0},  {"tail-at-scale", 3},  {"throttling", 1},   {"two-choices", 1}};
+      {"catch-up", 40},  {"first-timeout", 40}, {"four-servers", 4},  {"half-open-breaker", 20},
+      {"hedging", 1},    {"jitter", 150},       {"metastable", 1},    {"projector", 6},
+      {"queues", 8},     {"staleness", 1},      {"tail-at-scale", 3}, {"throttling", 1},
+      {"two-choices", 1}};
   auto planned = load_experiment(test::test_part());
   if (!planned) FAIL(planned.error());
   REQUIRE_FALSE(planned->published.empty());
-  if (const auto count = seed_counts.find(planned->name); count != seed_counts.end()) {
-    if (count->second == 0) return;
+  if (const auto count = seed_counts.find(planned->name); count != seed_counts.end())
     planned->seeds = {planned->seeds[0], planned->seeds[0] + count->second - 1};
-  }
   const auto result = measure(*planned);
   if (!result) FAIL(result.error());
   INFO(comparison_table(*planned, result->summary));

@@ -68,7 +68,7 @@ TEST_CASE("placement: jump hash and Redis slots match their reference values") {
   CHECK(redis_slot("bar") == 5061);
 }
 
-TEST_CASE("placement: an eleventh shard moves most keys with modulo and few with consistent hashing") {
+TEST_CASE("placement: an eleventh shard moves most keys with modulo and few with consistent hashing (long)") {
   constexpr std::int64_t kKeys = 1'000'000;
   const Keyspace keyspace{.pieces = kRedisSlots};
   std::vector<double> keys_in_slot(kRedisSlots);

@@ -71,7 +71,7 @@ TEST_CASE("an invariant's name stands for one claim, whatever the settings") {
     CHECK(names.contains(name));
 }
 
-TEST_CASE("the catalog has every invariant that a variant of a shipped scenario checks") {
+TEST_CASE("the catalog has every invariant that a variant of a shipped scenario checks (long)") {
   for (const Entry& scenario : library_scenarios()) {
     INFO(scenario.name);
     const auto variants = ParsedScenario(read_scenario_text(scenario.name).value()).load_each();

@@ -6,23 +6,22 @@ orrery_tests_need(orrery)
 
 # The twin is the `orrery` command built by a different compiler at a different optimisation level. Its runs must have
 # the same fingerprints.
+# It takes minutes to build, so ctest registers these two tests only for `./orrery test --all` and in CI.
 if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
-  find_program(ORRERY_SECOND_COMPILER NAMES g++)
+  set(second_compiler g++)
 else()
-  find_program(ORRERY_SECOND_COMPILER NAMES clang++-19 clang++)
+  set(second_compiler "clang++-19 clang++")
 endif()
-# An explicit CMAKE_CXX_FLAGS overrides CXXFLAGS, so the twin does not inherit -Werror.
 set(twin ${PROJECT_BINARY_DIR}/twin)
-# It takes minutes to build, so ctest registers these two tests only where ORRERY_CI is set.
-file(GENERATE OUTPUT twin.cmake CONTENT "
-if(NOT \"\$ENV{ORRERY_CI}\" STREQUAL \"\")
-  add_test([[run: the twin builds]] [[${CMAKE_CTEST_COMMAND}]] --build-and-test [[${PROJECT_SOURCE_DIR}]] [[${twin}]]
-    --build-generator [[${CMAKE_GENERATOR}]] --build-noclean --build-target orrery --build-options
-    [[-DCMAKE_CXX_COMPILER=${ORRERY_SECOND_COMPILER}]] -DCMAKE_BUILD_TYPE=None -DCMAKE_CXX_FLAGS=$<IF:$<CONFIG:Debug>,-O2,-O0>)
-  add_test([[run: the twin has the same fingerprints]] [[$<TARGET_FILE:run_tests>]] [twin])
-  set_tests_properties([[run: the twin builds]] PROPERTIES FIXTURES_SETUP twin PROCESSORS 2 TIMEOUT 1800)
-  set_tests_properties([[run: the twin has the same fingerprints]] PROPERTIES
-    FIXTURES_REQUIRED twin ENVIRONMENT [[ORRERY_TWIN=${twin}/sim/cli/orrery]])
-endif()
-")
-set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_BINARY_DIR}/twin.cmake)
+# An explicit CMAKE_CXX_FLAGS overrides CXXFLAGS, so the twin does not inherit -Werror.
+orrery_at_test_time(twin "
+  if(NOT \"\$ENV{ORRERY_CI}\$ENV{ORRERY_ALL}\" STREQUAL \"\")
+    find_program(compiler NAMES ${second_compiler})
+    add_test([[run: the twin builds]] [[${CMAKE_CTEST_COMMAND}]] --build-and-test [[${PROJECT_SOURCE_DIR}]] [[${twin}]]
+      --build-generator [[${CMAKE_GENERATOR}]] --build-noclean --build-target orrery --build-options
+      -DCMAKE_CXX_COMPILER=\${compiler} -DCMAKE_BUILD_TYPE=None -DCMAKE_CXX_FLAGS=$<IF:$<CONFIG:Debug>,-O2,-O0>)
+    add_test([[run: the twin has the same fingerprints]] [[$<TARGET_FILE:run_tests>]] [twin])
+    set_tests_properties([[run: the twin builds]] PROPERTIES FIXTURES_SETUP twin PROCESSORS 2 TIMEOUT 1800 LABELS long)
+    set_tests_properties([[run: the twin has the same fingerprints]] PROPERTIES
+      FIXTURES_REQUIRED twin ENVIRONMENT [[ORRERY_TWIN=${twin}/sim/cli/orrery]] LABELS long)
+  endif()")

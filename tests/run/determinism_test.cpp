@@ -105,7 +105,7 @@ TEST_CASE("the same seed gives the same run in any process, and another seed ano
 }
 
 // glibc picks its functions by what the processor can do; without FMA and AVX2 it picks others, which round otherwise.
-TEST_CASE("a processor without fused multiply-add gives the same run") {
+TEST_CASE("a processor without fused multiply-add gives the same run (long)") {
   const std::string tunables = "glibc.cpu.hwcaps=-FMA,-FMA4,-AVX2,-AVX2_Usable,-FMA_Usable,-FMA4_Usable";
   check_every_pattern(ORRERY_PROGRAM, {{"GLIBC_TUNABLES", tunables}});
   for (const std::string seed : {"1", "2", "3"})

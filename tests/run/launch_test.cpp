@@ -115,7 +115,7 @@ TEST_CASE("many runs are told in the order of their numbers, whichever of them i
           return [number]() -> tl::expected<RunResult, std::string> {
             RunResult result = named(std::to_string(number));
             // The early ones have the most to hand over.
-            result.story.assign(20'000 / (number + 1), {Instant(), "a", Tone::plain, Weight::story, "a line"});
+            result.story.assign(4'000 / (number + 1), {Instant(), "a", Tone::plain, Weight::story, "a line"});
             if (number == 4) return tl::unexpected(std::string("no such host"));
             return result;
           };

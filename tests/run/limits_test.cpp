@@ -36,10 +36,8 @@ TEST_CASE("the longest run that can be written down is one that the engine can d
   CHECK(longest->run_for + Duration::seconds(3600) > Platform::kRunMax);
 }
 
+#ifndef ORRERY_SANITIZED  // AddressSanitizer maps terabytes
 TEST_CASE("a run that there is not enough memory for is refused in a sentence") {
-#if defined(__SANITIZE_ADDRESS__)
-  return;  // it maps terabytes
-#endif
   const auto crowd = limited("1s",
                               "  client: { kind: client, count: 30000, calls: { server: { timeout: 1s } } }\n"
                               "  server: { kind: service }\n");
@@ -56,3 +54,4 @@ TEST_CASE("a run that there is not enough memory for is refused in a sentence") 
   CHECK(result.error().kind == RunError::Kind::input);
   CHECK(result.error().text == "test.yaml: error: there is not enough memory for this run of 30001 nodes\n");
 }
+#endif

@@ -12,6 +12,7 @@
 #include "scenario/loader.h"
 #include "services/metrics/fault_delays.h"
 #include "services/metrics/load_metrics.h"
+#include "support/suite.h"
 
 namespace orrery::test {
 
@@ -84,9 +85,9 @@ class SlidingComparison final : public Sink {
 
 }  // namespace
 
-TEST_CASE("every metric has the same figure in a sliding window as in a fixed one") {
+TEST_CASE("every metric has the same figure in a sliding window as in a fixed one (sampled)") {
   std::set<std::string> positive;
-  for (const LibraryEntry& entry : library_entries(ORRERY_SOURCE_DIR "/scenarios")) {
+  for (const LibraryEntry& entry : test::sample(library_entries(ORRERY_SOURCE_DIR "/scenarios"), 20, 2)) {
     INFO(entry.name);
     const auto scenario = load_scenario(entry.path);
     REQUIRE(scenario);
@@ -102,7 +103,7 @@ TEST_CASE("every metric has the same figure in a sliding window as in a fixed on
     REQUIRE(result);
     for (const MetricFinding& finding : result->metrics) positive.insert(finding.name);
   }
-  CHECK(positive.size() >= 100);
+  CHECK(positive.size() >= (test::is_quick_suite() ? 20 : 100));
 }
 
 }  // namespace orrery::test

@@ -10,6 +10,7 @@
 #include "run/fingerprint.h"
 #include "run_file/replay.h"
 #include "run_file/target_file.h"
+#include "support/suite.h"
 #include "support/traced_run.h"
 
 using namespace orrery;
@@ -208,12 +209,12 @@ TEST_CASE("a disk that fills when the run is over costs neither the run nor its 
   CHECK(open_run(path).reached() == result->end);
 }
 
-TEST_CASE("of runs that begin to write one file at once one does, and no file is lost") {
+TEST_CASE("of runs that begin to write one file at once one does, and no file is lost (sampled)") {
   const TemporaryFolder directory;
   const Scenario scenario = scenario_of("leader-election/first-election");
   run_traced(scenario, 1, directory.file("old.orrery"));
   const std::string path = directory.file("run.orrery");
-  for (int round = 0; round < 30; ++round) {
+  for (std::uint64_t round = 0; round < test::last_seed(30); ++round) {
     if (round % 2 == 1)
       std::filesystem::copy_file(directory.file("old.orrery"), path, std::filesystem::copy_options::overwrite_existing);
     std::vector<tl::expected<std::unique_ptr<Writer>, std::string>> writers(3);
@@ -232,7 +233,7 @@ TEST_CASE("of runs that begin to write one file at once one does, and no file is
   }
 }
 
-TEST_CASE("a file that comes and goes is never taken for a directory or a device") {
+TEST_CASE("a file that comes and goes is never taken for a directory or a device (sampled)") {
   const TemporaryFolder directory;
   const std::string path = directory.file("run.orrery");
   const std::jthread rival([&](const std::stop_token& stop) {
@@ -243,7 +244,7 @@ TEST_CASE("a file that comes and goes is never taken for a directory or a device
     }
   });
   int refused_writers = 0, misled_readers = 0;
-  for (int round = 0; round < 20'000; ++round) {
+  for (std::uint64_t round = 0; round < test::last_seed(20'000); ++round) {
     refused_writers += !TargetFile::claim(path).has_value();
     misled_readers += RunFile::open(path).error() == path + " is not a file";
   }

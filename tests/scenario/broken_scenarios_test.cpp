@@ -7,6 +7,7 @@
 
 #include "core/random.h"
 #include "scenario/load.h"
+#include "support/suite.h"
 
 namespace orrery {
 namespace {
@@ -64,13 +65,13 @@ std::string broken(const std::vector<std::string>& tokens, RandomStream& random)
   return text;
 }
 
-TEST_CASE("a scenario broken at random has errors with places, or is valid") {
+TEST_CASE("a scenario broken at random has errors with places, or is valid (sampled)") {
   REQUIRE(test::load(kEverything).faults.size() == 4);
   const std::vector<std::string> tokens = tokens_of(kEverything);
   RandomStream random(1, "broken-scenarios", "mutations");
-  constexpr int kTexts = 1500;
+  const auto texts = static_cast<int>(test::last_seed(1500));
   int refused = 0;
-  for (int i = 0; i < kTexts; ++i) {
+  for (int i = 0; i < texts; ++i) {
     const std::string text = broken(tokens, random);
     INFO(text);
     const auto scenario = test::try_load(text);
@@ -82,8 +83,8 @@ TEST_CASE("a scenario broken at random has errors with places, or is valid") {
       REQUIRE(diagnostic.column > 0);
     }
   }
-  CHECK(refused > kTexts / 2);
-  CHECK(refused < kTexts);
+  CHECK(refused > texts / 2);
+  CHECK(refused < texts);
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 
 #include "scenario/checks/knob_check.h"
 #include "scenario/load.h"
+#include "support/suite.h"
 
 namespace orrery {
 namespace {
@@ -26,8 +27,8 @@ TEST_CASE("every scenario of the library is valid in all its variants, without w
   }
 }
 
-TEST_CASE("every scenario of the library takes whatever its knobs offer") {
-  for (const LibraryEntry& entry : library_entries(std::string(ORRERY_SOURCE_DIR) + "/scenarios")) {
+TEST_CASE("every scenario of the library takes whatever its knobs offer (sampled)") {
+  for (const LibraryEntry& entry : test::sample(library_entries(ORRERY_SOURCE_DIR "/scenarios"), 12, 1)) {
     const auto text = read_scenario_text(entry.path);
     REQUIRE(text);
     const auto scenario = load_scenario_text(*text);

@@ -1,6 +1,5 @@
 """Textbook flaws that need a fault longer than a timeout: the default search finds them within 100 runs."""
-import unittest
-
+import suite
 from search_harness import SearchTest
 
 UNFENCED = """orrery: 1
@@ -43,9 +42,10 @@ class Flaws(SearchTest):
         self.assertEqual(example["after"]["nodes"], 6)
         self.orrery("run", example["file"], "--set", "system.worker.election.fencing=true")
 
+    @suite.long
     def test_an_asynchronous_failover(self):
         self.assertIn("db: { kind: database, count: 3,", self.found(ASYNCHRONOUS, "nothing-lost")["scenario_text"])
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -2,9 +2,9 @@
 import json
 import signal
 import subprocess
-import unittest
 from xml.etree import ElementTree
 
+import suite
 from search_harness import DUAL_WRITE, QUEUE, SearchTest
 
 # The service queues without bound and works on expired requests, so retries keep it overloaded for good.
@@ -53,10 +53,12 @@ class Fuzz(SearchTest):
         self.assertLessEqual({"crash", "pause", "partition", "rebuild"}, set(variant["faults"]))
         self.assertFalse((self.folder / "failures").exists())
 
+    @suite.long
     def test_the_result_does_not_depend_on_the_jobs(self):
         reports = [self.fuzz("dual.yaml", "--shrink-runs", 25, jobs=jobs, codes=(1,)) for jobs in (1, 3)]
         self.assertEqual(reports[0], reports[1])
 
+    @suite.long
     def test_a_system_that_stays_overloaded_does_not_recover(self):
         self.write("storm.yaml", METASTABLE)
         finding = self.finding(self.fuzz("storm.yaml", "--kinds", "pause", "--first", runs=20), "recovery")
@@ -82,6 +84,7 @@ class Fuzz(SearchTest):
         self.assertIn("no invariant was exercised", report["variants"][0]["no_evidence_because"])
         self.assertIn("no evidence", self.orrery("fuzz", "inserts.yaml", "--runs", 1, "-q", codes=(4,)).stdout)
 
+    @suite.long
     def test_expectations_are_checked_on_request(self):
         self.write("bound.yaml", QUEUE + """expect:
   - { metric: offered_load, of: user, at_most: 1000/s }
@@ -96,12 +99,14 @@ class Fuzz(SearchTest):
         self.assertEqual([one["verdict"] for one in self.reproduce(finding)["expectations"]], ["failed"])
         self.assertIn("success_rate", finding["example"]["scenario_text"])
 
+    @suite.long
     def test_disks_are_lost_only_on_request(self):
         arguments = ("dual.yaml", "--set", "system.orders.feed.outbox=true", "--kinds", "crash")
         self.fuzz(*arguments, codes=(0,))
         for finding in self.fuzz(*arguments, "--destructive", "--shrink-runs", 20, codes=(1,))["findings"]:
             self.assertIn("disk: lose", finding["example"]["scenario_text"])
 
+    @suite.long
     def test_each_variant_is_a_junit_suite(self):
         self.write("<a&b>.yaml", DUAL_WRITE + "variants: [{ id: dual }, { id: safe, set: "
                                               "{ system.orders.feed.outbox: true } }]\n")
@@ -111,6 +116,7 @@ class Fuzz(SearchTest):
         self.assertIn("orrery run failures/", dual.find("testcase[@name='view-is-fold']/failure").text)
         self.assertIsNotNone(safe.find("testcase[@name='queries-change-nothing']/skipped"))
 
+    @suite.long
     def test_ctrl_c_keeps_what_was_found(self):
         command = [self.program, "fuzz", "dual.yaml", "--for", "1h", "--jobs", "1", "--json", "--progress"]
         with subprocess.Popen(command, cwd=self.folder, stdout=subprocess.PIPE, stderr=subprocess.PIPE) as search:
@@ -121,6 +127,7 @@ class Fuzz(SearchTest):
         self.assertEqual((search.returncode, report["interrupted"]), (1, True))
         self.reproduce(report["findings"][0])
 
+    @suite.long
     def test_bad_usage(self):
         for arguments, error in [(("--runs", "0"), "--runs needs a whole number from 1"),
                                  (("--runs", "1", "--for", "1s"), "contradict"),
@@ -137,4 +144,4 @@ class Fuzz(SearchTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -1,7 +1,7 @@
 """A search in parts and on Slurm, with the stand-ins in tests/slurm/fake."""
 import os
-import unittest
 
+import suite
 from search_harness import TESTS, SearchTest
 
 SEARCH = ("dual.yaml", "--shrink-runs", 5)
@@ -11,6 +11,7 @@ class Parts(SearchTest):
     def part(self, part, *arguments):
         self.orrery("fuzz", "dual.yaml", "--runs", 8, "--jobs", 1, "--part", part, "--out", "parts", *arguments)
 
+    @suite.long
     def test_a_merge_runs_the_missing_part_and_equals_the_whole(self):
         self.part("1/3")
         self.part("3/3")
@@ -26,6 +27,7 @@ class Parts(SearchTest):
             file.write_text(text)
             self.assertIn("is damaged", self.orrery(*merge, "--seed", 9, codes=(2,)).stderr)
 
+    @suite.long
     def test_a_lost_task_is_submitted_again(self):
         self.write("fake/lose", "2")
         self.environment.update(PATH=f"{TESTS}/slurm/fake:{os.environ['PATH']}", FAKE_SLURM=str(self.folder / "fake"))
@@ -38,4 +40,4 @@ class Parts(SearchTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -1,7 +1,7 @@
 """`orrery shrink`: runs that fail under a nemesis, a repeating fault or an expectation."""
 import shutil
-import unittest
 
+import suite
 from search_harness import DUAL_WRITE, QUEUE, SearchTest
 
 NEMESIS = "nemesis: { profile: hostile, during: 1s..8s, of: orders, down: 1, rate: 300/min, lasts: 20ms..200ms, " \
@@ -15,6 +15,7 @@ class Shrink(SearchTest):
         self.reproduce(finding)
         return finding["example"]
 
+    @suite.long
     def test_the_faults_of_a_nemesis_shrink_to_one(self):
         example = self.shrink(DUAL_WRITE.replace("rate=5/s", "rate=20/s") + NEMESIS, "--seed", 2)
         self.assertGreater(example["before"]["faults"], 10)
@@ -72,4 +73,4 @@ expect: [{ metric: goodput, of: user, during: harmless..dies.end, at_least: 9/s 
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

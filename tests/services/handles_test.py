@@ -2,8 +2,8 @@
 import json
 import random
 import sqlite3
-import unittest
 
+import suite
 from harness import ProgramTest
 
 DONE, REFUSED, FAILED = range(3)
@@ -89,8 +89,9 @@ class HandlesTest(ProgramTest):
         self.accounts = {account["group"]: account for account in self.result["data"]["accounts"]}
         return [told["figure"] for told in self.result["told"]]
 
+    @suite.sampled
     def test_random_handlers_make_the_calls_of_the_model(self):
-        for seed in range(120):
+        for seed in suite.sample(range(120), 12):
             steps = draw_steps(random.Random(seed), 2, True)
             model = Model(steps)
             system = {"user": client("app", "1/min", operation="go"),
@@ -122,6 +123,7 @@ class HandlesTest(ProgramTest):
         rows = run.execute("SELECT a, c FROM log WHERE name = 'value_stored' AND node = ? ORDER BY id", [f"{group}-1"])
         return dict(rows.fetchall())
 
+    @suite.long
     def test_broken_sagas_are_those_that_the_stores_show_half_done(self):
         found = 0
         for seed in range(60):
@@ -248,4 +250,4 @@ class HandlesTest(ProgramTest):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -4,6 +4,7 @@
 #include <catch2/catch.hpp>
 
 #include "support/mutant_run.h"
+#include "support/suite.h"
 
 namespace orrery::test {
 
@@ -113,7 +114,8 @@ expect:
   for (std::uint64_t seed = 1; seed <= 5; ++seed) check_expectations(text, seed);
 }
 
-TEST_CASE("a node joins over a slow link and no write is missed, whichever nodes crash while rows are copied") {
+TEST_CASE(
+    "a node joins over a slow link and no write is missed, whichever nodes crash while rows are copied (sampled)") {
   const std::string text = changing_ring(R"(faults:
   - { at: 2s, add-shard: store-5 }
   - { at: 2005ms..2020ms, crash: any store, for: 300ms }
@@ -123,7 +125,7 @@ expect:
   - { invariants: all }
   - { event: ring_changed, of: store-5, after: 2s, within: 12s }
 )");
-  for (std::uint64_t seed = 1; seed <= 30; ++seed) check_expectations(text, seed);
+  for (std::uint64_t seed = 1; seed <= test::last_seed(30); ++seed) check_expectations(text, seed);
 }
 
 TEST_CASE("a ring that sends no writes to a joining node is caught") {

@@ -1,6 +1,35 @@
 #include "support/run_tests.h"
 
+#include <cstdio>
+
 #define CATCH_CONFIG_RUNNER
 #include <catch2/catch.hpp>
 
-int orrery::test::run_tests(int argc, char** argv) { return Catch::Session().run(argc, argv); }
+namespace {
+
+#if CATCH_VERSION_MAJOR >= 3
+using Listener = Catch::EventListenerBase;
+#else
+using Listener = Catch::TestEventListenerBase;
+#endif
+
+bool has_empty_case = false;
+
+// Catch2's own warning also rejects a section that only prepares the assertions after it.
+struct EmptyCaseListener final : Listener {
+  using Listener::Listener;
+  void testCaseEnded(const Catch::TestCaseStats& stats) override {
+    has_empty_case = has_empty_case || stats.totals.assertions.total() == 0;
+  }
+};
+
+}  // namespace
+
+CATCH_REGISTER_LISTENER(EmptyCaseListener)
+
+int orrery::test::run_tests(int argc, char** argv) {
+  const int code = Catch::Session().run(argc, argv);
+  if (code != 0 || !has_empty_case) return code;
+  std::fputs("FAILED: a test case ended without an assertion\n", stderr);
+  return 1;
+}

@@ -26,3 +26,5 @@ TEST_CASE("a CSV cell is never a formula, and a number stays a number") {
   CHECK(csv_cell("=\"a\",b") == "\"'=\"\"a\"\",b\"");
   CHECK(csv_cell("a;=1") == "\"a;=1\"");
 }
+
+TEST_CASE("a planted case that checks nothing", "[.empty]") {}

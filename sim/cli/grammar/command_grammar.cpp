@@ -35,9 +35,8 @@ constexpr ScriptCommand kScriptCommands[] = {
     {"package", "Build the Debian packages and the portable archive",
      "They are written to build/packages. Arguments: --pgo (profile-guided optimisation, as for install)."},
     {"test", "Build and run the tests, or those of one folder",
-     "Arguments: FOLDER (below tests, such as patterns/sharding), then options for ctest, such as -R raft. Without "
-     "any, "
-     "it omits the long sweeps, which -L long runs."},
+     "Arguments: FOLDER (below tests, such as patterns/sharding), --all, and options for ctest, such as -R raft. "
+     "Without any, it omits the long tests."},
     {"lint", "Lint and type-check the source files", "Arguments: FILE... (default: all files that are not exempt)."},
     {"sweep", "Run random configurations, or shipped scenarios, at many seeds",
      "Arguments: SEEDS (default 1..1000), --jobs N (default: one per processor), --show SEED (only print the scenario "

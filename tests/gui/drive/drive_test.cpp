@@ -77,7 +77,7 @@ struct Desk {
   MainWindow window{ORRERY_PROGRAM};
 };
 
-TEST_CASE("a leader crash is opened, played, asked why, broken again by hand and compared") {
+TEST_CASE("a leader crash is opened, played, asked why, broken again by hand and compared", "[tour]") {
   Desk desk;
   desk.openLeaderCrash();
   picture(desk.window, "opened");

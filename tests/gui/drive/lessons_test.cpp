@@ -9,6 +9,7 @@
 #include "lesson/catalog.h"
 #include "models/qt_text.h"
 #include "presenters/branches.h"
+#include "support/suite.h"
 #include "views/lesson/notes_window.h"
 #include "views/stage/action_card.h"
 #include "views/window/run_room.h"
@@ -55,7 +56,7 @@ void answerQuestion(LessonWindow& one, bool isRight) {
 TEST_CASE("every shipped lesson is given with Page Down, with a wrong and a right answer", "[lessons]") {
   const std::vector<lesson::Entry> lessons = lesson::shipped_lessons();
   REQUIRE(lessons.size() >= 9);
-  for (const lesson::Entry& entry : lessons) {
+  for (const lesson::Entry& entry : test::sweep_of(lessons, 1)) {
     LessonWindow one(qt(entry.name));
     test::focus(one.window);
     REQUIRE(QTest::qWaitForWindowActive(&one.window, test::kPatienceMs));

@@ -44,7 +44,7 @@ void exploreEveryStep(const QString& subject) {
     }
 }
 
-TEST_CASE("a lesson can be left and resumed at every step") { exploreEveryStep(kSampleLesson); }
+TEST_CASE("a lesson can be left and resumed at every step (long)") { exploreEveryStep(kSampleLesson); }
 
 // Too slow for every build: run `gui_input_tests "[every-lesson]"`.
 TEST_CASE("every shipped lesson can be left and resumed at every step", "[.every-lesson]") {

@@ -115,12 +115,12 @@ void sendRandomInput(const Subject& subject) {
   }
 }
 
-TEST_CASE("random input to a scenario") {
+TEST_CASE("random input to a scenario (long)") {
   sendRandomInput({[](MainWindow& window, std::uint64_t seed) { window.open(scenarioFor(seed + 1)); },
                    [](MainWindow& window) { return window.room() != nullptr && !window.showsBatch(); }});
 }
 
-TEST_CASE("random input to a lesson") {
+TEST_CASE("random input to a lesson (long)") {
   const auto open = [](MainWindow& window, std::uint64_t seed) {
     const std::vector<lesson::Entry> shipped = lesson::shipped_lessons();
     REQUIRE_FALSE(shipped.empty());
@@ -129,7 +129,7 @@ TEST_CASE("random input to a lesson") {
   sendRandomInput({open, [](MainWindow& window) { return window.lesson() != nullptr; }});
 }
 
-TEST_CASE("random input to the editor") {
+TEST_CASE("random input to the editor (long)") {
   const auto open = [](MainWindow& window, std::uint64_t seed) {
     window.desk().setTextShown(true);
     if (window.room() != nullptr) return;
@@ -138,7 +138,7 @@ TEST_CASE("random input to the editor") {
   sendRandomInput({open, [](MainWindow& window) { return window.desk().isOpen() && !window.showsBatch(); }});
 }
 
-TEST_CASE("random input to a new system") {
+TEST_CASE("random input to a new system (long)") {
   const auto open = [](MainWindow& window, std::uint64_t seed) {
     window.openDraft(draftOf(seed % 2 == 1 ? templates().front() : emptyTemplate()));
   };

@@ -6,6 +6,7 @@ import unittest
 from pathlib import Path
 
 import final_read
+import suite
 from agreement import DIFFERENT, EARLY_ALARM, EQUAL, NEITHER, NO_EVIDENCE, ONLY_LEDGER, ONLY_READ, PARTS, compare
 from generator import FAMILIES, WRITES, Design
 from judge import Finding, Witness
@@ -24,10 +25,11 @@ def ledger(acknowledged=10, first_key=None, **parts):
 
 
 class Slice(unittest.TestCase):
+    @suite.sampled
     def test_the_ledger_agrees_with_the_final_read(self):
-        reports = [final_read.Report(seed) for seed in SLICE]
+        reports = [final_read.Report(seed) for seed in suite.sweep(SLICE, 22)]
         outcomes = [outcome for report in reports for outcome, _, _ in report.accounts]
-        self.assertGreaterEqual(sum(report.loses_data for report in reports), len(SLICE) / 4)
+        self.assertGreaterEqual(sum(report.loses_data for report in reports), 1 if suite.IS_QUICK else len(reports) / 4)
         self.assertLessEqual(outcomes.count(NO_EVIDENCE), len(outcomes) / 20)
         failures = [line for report in reports for line in report.failures()]
         self.assertFalse(failures, "\n" + "\n".join(failures))
@@ -39,6 +41,7 @@ class Slice(unittest.TestCase):
 
 
 class Method(unittest.TestCase):
+    @suite.long
     def test_every_write_arrives_without_faults_and_without_settings_that_discard(self):
         designs = [design for design in (Design(seed, has_faults=False) for seed in SLICE)
                    if not re.search("poison|latest|fallback", str(design.groups))]
@@ -80,4 +83,4 @@ class Method(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

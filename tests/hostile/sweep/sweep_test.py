@@ -10,6 +10,7 @@ from pathlib import Path
 from unittest import mock
 
 import rules
+import suite
 import sweep
 from configuration import Configuration, drawn_settings
 from registry import Registry
@@ -17,7 +18,7 @@ from runner import scenario_text
 
 PROGRAM = os.environ["ORRERY_PROGRAM"]
 HERE = Path(__file__).resolve().parent
-SLICE = [*range(1, 201), 1353]
+SLICE = suite.sample([*range(1, 201), 1353], 8)
 
 
 def command(*arguments):
@@ -34,10 +35,12 @@ class Sweep(unittest.TestCase):
         cls.reports = [sweep.Report(each.seed, each.scenario, run, each.stalled_groups(sweep.RUNNER, run))
                        for each, run in zip(cls.configurations, cls.runs)]
 
+    @suite.sampled
     def test_the_slice_has_no_finding(self):
         for report in self.reports:
             self.assertEqual(report.findings, [], f"seed {report.seed}\n{scenario_text(report.scenario)}")
 
+    @suite.long
     def test_the_slice_covers_every_kind_and_many_settings_and_invariants(self):
         groups = [(group, each.structure[name]) for each in self.configurations
                   for name, group in each.scenario["system"].items()]
@@ -46,6 +49,7 @@ class Sweep(unittest.TestCase):
                                 for _, key in drawn_settings(group, structure)}), 400)
         self.assertGreater(len(set().union(*(report.exercised for report in self.reports))), 50)
 
+    @suite.long
     def test_a_system_that_stays_down_after_a_crash_during_start_up_is_a_finding(self):
         each = next(each for each, run in zip(self.configurations, self.runs)
                     if each.faults == "start-up" and max(run["rates"].values(), default=0) > 10)
@@ -54,6 +58,7 @@ class Sweep(unittest.TestCase):
             report = sweep.Report(each.seed, each.scenario, run, each.stalled_groups(sweep.RUNNER, run))
         self.assertIn("recovery", dict(report.findings))
 
+    @suite.long
     def test_a_violation_without_a_rule_is_reproduced_by_the_printed_command(self):
         index = next(index for index, report in enumerate(self.reports) if report.rules and not report.risks)
         configuration, run = self.configurations[index], self.runs[index]
@@ -75,6 +80,7 @@ class Sweep(unittest.TestCase):
         scenario["system"]["bank"]["event_ids"] = "command"
         self.assertIsNone(rules.explanation(scenario, "commands-once"))
 
+    @suite.long
     def test_the_command_line(self):
         self.assertEqual(command("--show", "7").stdout, scenario_text(self.configurations[6].scenario))
         done = command("5..8", "--jobs", "2")
@@ -84,4 +90,4 @@ class Sweep(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -44,9 +44,9 @@ TEST_CASE("every trace recorded from resilience4j 2.2.0 replays to the letter") 
   CHECK(report.operations >= 5554);
 }
 
-TEST_CASE("every trace of the directory that ORRERY_BREAKER_VECTORS names replays to the letter") {
+TEST_CASE("every trace of the directory that ORRERY_BREAKER_VECTORS names replays to the letter", "[.more-vectors]") {
   const char* directory = std::getenv("ORRERY_BREAKER_VECTORS");
-  if (directory == nullptr) return;
+  REQUIRE(directory != nullptr);
   REQUIRE(fs::is_directory(directory));
   check_agrees(replay_breaker_traces(directory));
 }

@@ -7,6 +7,7 @@
 #include "patterns/leader_election/raft_mutants.h"
 #include "patterns/leader_election/raft_script.h"
 #include "patterns/leader_election/random_schedule.h"
+#include "support/suite.h"
 
 namespace orrery::test {
 
@@ -17,14 +18,13 @@ struct Caught {
   int clients = 0;  // by what clients were told
 };
 
-// In how many of the random schedules something was wrong.
+// Runs random schedules until more than five have gone wrong by `check`.
 template <class Server>
-Caught caught_at_random(std::size_t servers_count, Texts texts = {}) {
-  const ParameterValues values(Raft::parameters, texts);
+Caught caught_at_random(int Caught::* check, std::uint64_t seeds = 200) {
+  const ParameterValues values(Raft::parameters, Texts{});
   Caught caught;
-  for (std::uint64_t seed = 1; seed <= 200; ++seed) {
-    FakeNetwork network(
-        servers_count, [&](NodeId) { return std::make_unique<Server>(values); }, seed);
+  for (std::uint64_t seed = 1; seed <= seeds && caught.*check <= 5; ++seed) {
+    FakeNetwork network(3, [&](NodeId) { return std::make_unique<Server>(values); }, seed);
     NaiveLogCheck logs;
     network.run.add_sink(logs);
     RandomSchedule schedule(network, seed);
@@ -37,19 +37,23 @@ Caught caught_at_random(std::size_t servers_count, Texts texts = {}) {
 
 }  // namespace
 
-TEST_CASE("the right Raft passes the schedules that the mutants fail") {
-  const Caught caught = caught_at_random<Raft>(3);
+TEST_CASE("the right Raft passes the schedules that the mutants fail (sampled)") {
+  const Caught caught = caught_at_random<Raft>(&Caught::logs, last_seed(200));
   CHECK(caught.logs == 0);
   CHECK(caught.clients == 0);
 }
 
 TEST_CASE("a Raft that skips the consistency check is caught") {
-  CHECK(caught_at_random<SkipsTheConsistencyCheck>(3).logs > 5);
+  CHECK(caught_at_random<SkipsTheConsistencyCheck>(&Caught::logs).logs > 5);
 }
 
-TEST_CASE("a Raft that forgets to truncate is caught") { CHECK(caught_at_random<ForgetsToTruncate>(3).logs > 5); }
+TEST_CASE("a Raft that forgets to truncate is caught") {
+  CHECK(caught_at_random<ForgetsToTruncate>(&Caught::logs).logs > 5);
+}
 
-TEST_CASE("a Raft that votes for shorter logs is caught") { CHECK(caught_at_random<VotesForShorterLogs>(3).logs > 5); }
+TEST_CASE("a Raft that votes for shorter logs is caught") {
+  CHECK(caught_at_random<VotesForShorterLogs>(&Caught::logs).logs > 5);
+}
 
 // Figure 8 of the paper takes more steps than chance makes in good time: its golden run is what catches this one.
 TEST_CASE("a Raft that commits entries of earlier terms by counting is caught") {
@@ -71,23 +75,23 @@ TEST_CASE("a Raft that commits entries of earlier terms by counting is caught") 
 }
 
 TEST_CASE("a Raft that applies before commitment is caught") {
-  CHECK(caught_at_random<AppliesBeforeCommitment>(3).logs > 5);
+  CHECK(caught_at_random<AppliesBeforeCommitment>(&Caught::logs).logs > 5);
 }
 
 TEST_CASE("a Raft that answers before the sync is caught") {
-  CHECK(caught_at_random<AnswersBeforeTheSync>(3).logs > 5);
+  CHECK(caught_at_random<AnswersBeforeTheSync>(&Caught::logs).logs > 5);
 }
 
 TEST_CASE("a Raft that ignores sessions is caught by what clients are told") {
-  CHECK(caught_at_random<IgnoresSessions>(3).clients > 5);
+  CHECK(caught_at_random<IgnoresSessions>(&Caught::clients).clients > 5);
 }
 
 TEST_CASE("a Raft that reads locally is caught by what clients are told") {
-  CHECK(caught_at_random<ReadsLocally>(3).clients > 5);
+  CHECK(caught_at_random<ReadsLocally>(&Caught::clients).clients > 5);
 }
 
 TEST_CASE("a Raft that acknowledges before commitment is caught by what clients are told") {
-  CHECK(caught_at_random<AcknowledgesBeforeCommitment>(3).clients > 5);
+  CHECK(caught_at_random<AcknowledgesBeforeCommitment>(&Caught::clients).clients > 5);
 }
 
 }  // namespace orrery::test

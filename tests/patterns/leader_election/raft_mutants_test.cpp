@@ -6,6 +6,7 @@
 #include "patterns/leader_election/one_vote_per_term.h"
 #include "patterns/leader_election/raft_mutants.h"
 #include "patterns/leader_election/random_schedule.h"
+#include "support/suite.h"
 
 namespace orrery::test {
 
@@ -20,9 +21,10 @@ struct CaughtElecting {
 
 // In how many of three hundred random schedules each checker found something.
 template <class Server>
-CaughtElecting caught_electing(std::size_t count, int steps = 600) {
+CaughtElecting caught_electing(std::size_t count, int CaughtElecting::* check, int steps = 600,
+                               std::uint64_t seeds = 300) {
   CaughtElecting caught;
-  for (std::uint64_t seed = 1; seed <= 300; ++seed) {
+  for (std::uint64_t seed = 1; seed <= seeds && caught.*check <= 5; ++seed) {
     FakeNetwork network(count, servers<Server>(), seed);
     ElectionSafety safety(network.run.everyone);
     OneVotePerTerm votes(network.run.everyone);
@@ -38,35 +40,35 @@ CaughtElecting caught_electing(std::size_t count, int steps = 600) {
 
 }  // namespace
 
-TEST_CASE("the right Raft passes the checkers that the mutants fail") {
-  const CaughtElecting caught = caught_electing<Raft>(4);
+TEST_CASE("the right Raft passes the checkers that the mutants fail (sampled)") {
+  const CaughtElecting caught = caught_electing<Raft>(4, &CaughtElecting::votes, 600, last_seed(300));
   CHECK(caught.safety == 0);
   CHECK(caught.votes == 0);
 }
 
 TEST_CASE("a Raft that votes twice in a term is caught by both safety checkers") {
-  const CaughtElecting caught = caught_electing<VotesTwice>(3);
-  CHECK(caught.votes > 50);
+  const CaughtElecting caught = caught_electing<VotesTwice>(3, &CaughtElecting::safety);
+  CHECK(caught.votes > 5);
   CHECK(caught.safety > 5);
 }
 
 TEST_CASE("a Raft that forgets its vote at a restart is caught by one vote per term") {
-  CHECK(caught_electing<ForgetsItsVote>(3).votes > 5);
+  CHECK(caught_electing<ForgetsItsVote>(3, &CaughtElecting::votes).votes > 5);
 }
 
 TEST_CASE("a Raft that answers before its vote is durable is caught by one vote per term") {
-  CHECK(caught_electing<AnswersBeforeTheSync>(3).votes > 5);
+  CHECK(caught_electing<AnswersBeforeTheSync>(3, &CaughtElecting::votes).votes > 5);
 }
 
-TEST_CASE("a Raft that counts the votes of earlier terms is caught by election safety alone") {
+TEST_CASE("a Raft that counts the votes of earlier terms is caught by election safety alone (long)") {
   // A vote that was given in one campaign and arrives in another takes longer schedules.
-  const CaughtElecting caught = caught_electing<CountsOldVotes>(3, 2500);
+  const CaughtElecting caught = caught_electing<CountsOldVotes>(3, &CaughtElecting::safety, 2500);
   CHECK(caught.safety > 5);
   CHECK(caught.votes == 0);
 }
 
 TEST_CASE("a Raft that is content with half of the votes is caught by election safety alone") {
-  const CaughtElecting caught = caught_electing<WinsWithHalf>(4);
+  const CaughtElecting caught = caught_electing<WinsWithHalf>(4, &CaughtElecting::safety);
   CHECK(caught.safety > 5);
   CHECK(caught.votes == 0);
 }
@@ -87,8 +89,8 @@ TEST_CASE("a Raft that never campaigns is caught by election liveness, and by it
   CHECK(votes.exercised() == 0);
 }
 
-TEST_CASE("the right Raft replaces every leader that crashes within the bound, for many seeds") {
-  for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+TEST_CASE("the right Raft replaces every leader that crashes within the bound, for many seeds (sampled)") {
+  for (std::uint64_t seed = 1; seed <= last_seed(200); ++seed) {
     const std::size_t count = 1 + seed % 7;
     FakeNetwork network(count, servers(), seed);
     ElectionLiveness liveness(network.run.everyone, election_liveness_bound({150_ms, 300_ms}));

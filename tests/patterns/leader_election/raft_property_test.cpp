@@ -6,6 +6,7 @@
 #include "patterns/leader_election/one_vote_per_term.h"
 #include "patterns/leader_election/random_schedule.h"
 #include "support/store_call.h"
+#include "support/suite.h"
 
 namespace orrery::test {
 
@@ -46,9 +47,9 @@ std::string first_of(const Sink& sink) {
 
 }  // namespace
 
-TEST_CASE("no schedule breaks an election, a log, the state or what clients were told") {
+TEST_CASE("no schedule breaks an election, a log, the state or what clients were told (sampled)") {
   std::map<std::string, std::uint64_t> marks;
-  for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
+  for (std::uint64_t seed = 1; seed <= last_seed(kSeeds); ++seed) {
     const ParameterValues values = values_of(seed);
     FakeNetwork network(
         servers_of(seed), [&](NodeId) { return std::make_unique<Raft>(values); }, seed);
@@ -75,6 +76,7 @@ TEST_CASE("no schedule breaks an election, a log, the state or what clients were
     marks["entries committed"] += logs.committed();
     marks["requests answered"] += schedule.clients().answered();
   }
+  if (is_quick_suite()) return;  // some paths need more seeds
   for (const char* mark : {"split vote seen",
                            "restart during a campaign seen",
                            "stale vote reply seen",
@@ -107,8 +109,8 @@ TEST_CASE("no schedule breaks an election, a log, the state or what clients were
   }
 }
 
-TEST_CASE("once a random schedule is over and all servers are up, they have one leader, which serves") {
-  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+TEST_CASE("once a random schedule is over and all servers are up, they have one leader, which serves (sampled)") {
+  for (std::uint64_t seed = 1; seed <= last_seed(100); ++seed) {
     INFO("seed " << seed << ", " << servers_of(seed) << " servers");
     // A server that was removed goes on asking for votes: with check_quorum nobody listens.
     FakeNetwork network(

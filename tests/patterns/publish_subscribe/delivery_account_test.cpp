@@ -11,6 +11,7 @@
 #include "run/launch.h"
 #include "run/run.h"
 #include "scenario/loader.h"
+#include "support/suite.h"
 
 namespace orrery::test {
 
@@ -62,13 +63,13 @@ class LossComparison final : public Sink {
 
 }  // namespace
 
-TEST_CASE("the lost messages do not depend on how often they are counted") {
+TEST_CASE("the lost messages do not depend on how often they are counted (sampled)") {
   std::size_t runs_with_losses = 0;
   for (const std::string folder : {"/scenarios/publish-subscribe", "/tests/patterns/publish_subscribe/cases"})
-    for (const auto& file : std::filesystem::directory_iterator(ORRERY_SOURCE_DIR + folder)) {
-      if (file.path().extension() != ".yaml") continue;
-      INFO(file.path());
-      const auto scenario = load_scenario(file.path().string());
+    for (const auto& file : sample(files_in(ORRERY_SOURCE_DIR + folder), 16)) {
+      if (file.extension() != ".yaml") continue;
+      INFO(file);
+      const auto scenario = load_scenario(file.string());
       REQUIRE(scenario);
       const auto result = launch([&]() -> tl::expected<RunResult, std::string> {
         LossComparison comparison;
@@ -81,7 +82,7 @@ TEST_CASE("the lost messages do not depend on how often they are counted") {
       REQUIRE(result);
       runs_with_losses += result->metrics.size();
     }
-  CHECK(runs_with_losses >= 10);
+  CHECK(runs_with_losses >= (is_quick_suite() ? 1 : 10));
 }
 
 }  // namespace orrery::test

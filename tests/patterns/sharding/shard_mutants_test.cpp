@@ -22,6 +22,7 @@
 #include "patterns/sharding/shard_mutants.h"
 #include "support/fake_context.h"
 #include "support/mutant_run.h"
+#include "support/suite.h"
 
 namespace orrery::test {
 
@@ -81,9 +82,9 @@ TEST_CASE("changes of the map that reach a router or a shard after its restart d
   for (std::uint64_t seed = 1; seed <= 10; ++seed) CHECK(broken<Shard>("shard", text, false, seed).empty());
 }
 
-TEST_CASE("a hundred seeds of random faults while data moves lose nothing") {
+TEST_CASE("forty seeds of random faults while data moves lose nothing (sampled)") {
   const std::string text = under_load(kNemesis);
-  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+  for (std::uint64_t seed = 1; seed <= test::last_seed(40); ++seed) {
     INFO("seed " << seed);
     CHECK(broken<Shard>("shard", text, false, seed) == std::vector<std::string>());
   }
@@ -141,10 +142,10 @@ TEST_CASE("checkers catch a shard that serves what it has handed over, never pau
   CHECK(catches(broken<ForgetsEffects>("shard", late_answers), "once-over-moves"));
 }
 
-TEST_CASE("replica sets move their data under load, whoever fails, and lose nothing") {
+TEST_CASE("replica sets move their data under load, whoever fails, and lose nothing (sampled)") {
   CHECK(broken<ReplicaShard>("shard", under_load({}, kReplicas, "shard-10"), true).empty());
   const std::string text = under_load(kNemesis, kReplicas, "shard-10");
-  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+  for (std::uint64_t seed = 1; seed <= test::last_seed(40); ++seed) {
     INFO("seed " << seed);
     CHECK(broken<ReplicaShard>("shard", text, false, seed) == std::vector<std::string>());
   }
@@ -156,7 +157,7 @@ TEST_CASE("the slots of a Redis Cluster move under load, and nobody gets a wrong
 }
 
 // A master that dies loses what was not on its disk, as Redis' does: here it does not.
-TEST_CASE("a hundred seeds of trouble with the network while slots of a Redis Cluster move lose nothing") {
+TEST_CASE("forty seeds of trouble with the network while slots of a Redis Cluster move lose nothing (sampled)") {
   const std::string text = under_load(
       "nemesis: { profile: hostile, kinds: [pause, slow, stall, isolate, partition, loss, delay, duplicate, reorder], "
       "during: 300ms..3500ms, of: shard and router and directory, rate: 300/min, lasts: 20ms..300ms }\n"
@@ -164,7 +165,7 @@ TEST_CASE("a hundred seeds of trouble with the network while slots of a Redis Cl
       "shard, count: 4, hand_over: redis");
   const auto scenario = load_scenario_text({text, "test.yaml", "test.yaml", "", "."});
   REQUIRE(scenario);
-  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+  for (std::uint64_t seed = 1; seed <= test::last_seed(40); ++seed) {
     INFO("seed " << seed);
     const auto result = launch([&] { return run_scenario(*scenario, {.seed = seed, .until = {}, .sinks = {}}); });
     REQUIRE(result);

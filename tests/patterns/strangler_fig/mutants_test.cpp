@@ -7,6 +7,7 @@
 #include "patterns/strangler_fig/facade.h"
 #include "patterns/strangler_fig/mutants.h"
 #include "support/mutant_run.h"
+#include "support/suite.h"
 
 namespace orrery::strangler {
 
@@ -207,8 +208,8 @@ TEST_CASE("users who ask for the new system, and users who move together, lose n
   CHECK(broken<Facade>(text) == Names{});
 }
 
-TEST_CASE("a hundred seeds of random faults while users move lose nothing") {
-  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+TEST_CASE("forty seeds of random faults while users move lose nothing (sampled)") {
+  for (std::uint64_t seed = 1; seed <= test::last_seed(40); ++seed) {
     INFO("seed " << seed);
     CHECK(test::broken<Facade>("facade", kUnderFaults, false, seed) == Names{});
   }

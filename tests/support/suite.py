@@ -1,0 +1,46 @@
+"""Divides the tests of a script between the quick suite and the long one.
+
+ctest runs a script that ends with `suite.main()` once for each, with ORRERY_SUITE set. Without it, everything runs.
+"""
+import os
+import unittest
+
+SUITE = os.environ.get("ORRERY_SUITE")
+IS_QUICK = SUITE == "quick"
+
+
+def long(test):
+    """Marks a test that only the long suite runs."""
+    test.suites = {"long"}
+    return test
+
+
+def sampled(test):
+    """Marks a test that does a `sample` of its work in the quick suite, and all of it in the long one."""
+    test.suites = {"quick", "long"}
+    return test
+
+
+def sample(items, every, turn=0):
+    """All items, or in the quick suite one in `every`. `turn` rotates the choice."""
+    items = list(items)
+    return items[turn % min(every, len(items))::every] if IS_QUICK else items
+
+
+def sweep(items, every, turn=0):
+    """Like `sample`, for work that CI cannot afford either: it takes a third, which ORRERY_TURN rotates."""
+    items = sample(items, every, turn)
+    if IS_QUICK or not os.environ.get("ORRERY_CI") or os.environ.get("ORRERY_ALL"):
+        return items
+    return items[(turn + int(os.environ.get("ORRERY_TURN", 0))) % min(3, len(items))::3]
+
+
+class Loader(unittest.TestLoader):
+    def getTestCaseNames(self, case):
+        return [name for name in super().getTestCaseNames(case)
+                if SUITE is None or SUITE in getattr(getattr(case, name), "suites", {"quick"})]
+
+
+def main():
+    result = unittest.main(testLoader=Loader(), exit=False).result
+    raise SystemExit(0 if result.wasSuccessful() and result.testsRun > 0 else 1)
