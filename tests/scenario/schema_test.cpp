@@ -258,6 +258,12 @@ show: { layout: ring, hide: [server] }
 )"));
 }
 
+TEST_CASE("a call takes the settings of the last product too") {
+  const Json& calls = schema().at("$defs").at("group-ambassador").at("properties").at("calls");
+  const Json& call = calls.at("additionalProperties").at("anyOf").at(0).at("properties");
+  for (const char* name : {"check", "inter", "rise", "fall"}) CHECK(call.contains(name));
+}
+
 TEST_CASE("what the schema says by default is valid by the schema") {
   std::function<void(const Json&)> visit = [&](const Json& rule) {
     if (!rule.is_structured()) return;

@@ -45,7 +45,7 @@ struct MessageBatch {
   Offset end() const { return first + count; }  // the offset after its last
   std::int32_t last_sequence() const {
     constexpr auto kMax = std::numeric_limits<std::int32_t>::max();
-    return sequence > kMax - (count - 1) ? count - 1 - (kMax - sequence) - 1 : sequence + count - 1;
+    return sequence > kMax - (count - 1) ? count - 1 - (kMax - sequence) - 1 : sequence + (count - 1);
   }
 };
 

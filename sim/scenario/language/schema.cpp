@@ -331,12 +331,12 @@ void add_product_settings(Json& group, const Preset& preset) {
                                       {"description", language::group.find("calls")->parameter.help},
                                       {"additionalProperties", or_none(std::move(call))}};
     }
-    holders = {&group["properties"], &group["properties"]["calls"]["additionalProperties"]["anyOf"][0]["properties"]};
+    holders = {&group["properties"]["calls"]["additionalProperties"]["anyOf"][0]["properties"], &group["properties"]};
   }
-  for (const ProductSetting& setting : preset.settings)
-    for (Json* properties : holders) {
+  for (Json* properties : holders)  // the inner one first: a new key moves what its object contains
+    for (const ProductSetting& setting : preset.settings) {
       const std::string name(setting.name);
-      if (name.empty() || (properties != holders.front() && call_policies.find(name) != nullptr)) continue;
+      if (name.empty() || (properties != holders.back() && call_policies.find(name) != nullptr)) continue;
       Json schema = {{"type", {"string", "number", "boolean", "array"}},
                      {"description", fmt::format("Alias of a setting, with `like: {}`", preset.name)}};
       // The kind's setting of the same name also takes the product's spelling of its values.

@@ -153,7 +153,7 @@ CallCounts BreakerAccount::recount(bool is_for_verdict) const {
   const bool by_time = settings_.window_time && !counts_probes_;
   const auto size = static_cast<std::size_t>(counts_probes_ ? settings_.half_open_calls : settings_.window_calls);
   for (std::size_t i = 0; i < window_.size(); ++i) {
-    const bool is_in_time = bucket_of(window_[i].at) > newest - *settings_.window_time / bucket;
+    const bool is_in_time = by_time && bucket_of(window_[i].at) > newest - *settings_.window_time / bucket;
     const bool is_latest = window_.size() - i <= size;
     if (!(by_time ? is_in_time : is_latest)) continue;
     const CallOutcome outcome = window_[i].outcome;
