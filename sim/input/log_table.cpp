@@ -1,7 +1,6 @@
 #include "input/log_table.h"
 
 #include <algorithm>
-#include <array>
 
 #include <fmt/format.h>
 

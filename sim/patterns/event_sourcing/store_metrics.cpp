@@ -1,7 +1,6 @@
 #include "patterns/event_sourcing/store_metrics.h"
 
 #include <algorithm>
-#include <map>
 
 #include "kit/node_kind.h"
 #include "patterns/event_sourcing/event_sourcing_events.h"

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "kit/client_records.h"
 #include "kit/store_operations.h"
 #include "services/calls/call_events.h"

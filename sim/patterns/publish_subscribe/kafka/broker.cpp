@@ -2,7 +2,6 @@
 #include "patterns/publish_subscribe/kafka/broker.h"
 
 #include <algorithm>
-#include <deque>
 #include <utility>
 
 #include <fmt/format.h>

@@ -1,6 +1,5 @@
 // How messages get into the logs of brokers, from one to the other, and out to consumers.
 #include <algorithm>
-#include <array>
 #include <string>
 #include <utility>
 
