@@ -18,7 +18,8 @@ struct Bug {
   std::string_view scenario;  // a file in scenarios/, without its extension; it has no faults
   std::string_view group;     // all nodes of this group have the bug
   std::function<std::unique_ptr<Node>(const NodeKind& real, const ParameterValues& values)> make;
-  std::string_view invariant = {};  // the bug counts as found only if this one fails; empty: any
+  std::string_view invariant = {};   // the bug counts as found only if this one fails; empty: any
+  std::string_view unpromised = {};  // an invariant that the unmodified design does not keep either
 };
 
 std::span<const Bug> bugs();

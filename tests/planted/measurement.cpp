@@ -43,18 +43,19 @@ std::string describe(const fuzz::Failure& failure, std::string_view where) {
 }
 
 // The first finding of the unmodified nodes in these runs. Bugs share scenarios, so passed seeds are not run again.
-tl::expected<std::string, std::string> search_without_bug(const ScenarioText& text, std::uint64_t first_seed,
-                                                          std::uint64_t runs) {
+tl::expected<std::string, std::string> search_without_bug(const Bug& bug, const ScenarioText& text,
+                                                          std::uint64_t first_seed, std::uint64_t runs) {
   static std::map<std::pair<std::string, std::uint64_t>, std::uint64_t> passed_runs;
   std::uint64_t& passed = passed_runs[{text.path, first_seed}];
   if (passed >= runs) return std::string();
-  const auto search =
-      fuzz::Search::open(text, {}, {.runs = runs - passed, .first_seed = first_seed + passed, .stops_at_first = true});
+  const auto search = fuzz::Search::open(
+      text, {}, {.runs = runs - passed, .first_seed = first_seed + passed, .stops_at_first = bug.unpromised.empty()});
   if (!search) return tl::unexpected(search.error());
   fuzz::Report report = search->empty_report();
   search->run(report);
   for (const fuzz::FailureGroup& group : report.variants.front().failures)
-    return describe(group.failure, fmt::format("at seed {}", group.first_seed));
+    if (bug.unpromised.empty() || group.failure.name != bug.unpromised)
+      return describe(group.failure, fmt::format("at seed {}", group.first_seed));
   passed = runs;
   return std::string();
 }
@@ -101,7 +102,7 @@ tl::expected<Measurement, std::string> measure(const Bug& bug, const Budget& bud
     measured.shrink_seconds = cpu_seconds() - began - measured.search_seconds;
   }
 
-  auto alarm = search_without_bug(*text, budget.first_seed, measured.runs);
+  auto alarm = search_without_bug(bug, *text, budget.first_seed, measured.runs);
   if (alarm && alarm->empty() && measured.example) alarm = run_without_bug(*measured.example);
   if (!alarm) return tl::unexpected(alarm.error());
   measured.false_alarm = *std::move(alarm);
