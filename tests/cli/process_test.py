@@ -1,4 +1,5 @@
 """The command as a process: its two programs, the processors that it uses, and valgrind."""
+import contextlib
 import os
 import shutil
 import subprocess
@@ -22,6 +23,18 @@ class Process(ProgramTest):
     def test_both_programs_have_the_same_help_and_completion(self):
         for arguments in (["help"], ["help", "export"], ["help", "fuzz"], ["list"], ["complete", "grade", ""]):
             self.assertEqual(self.orrery(*arguments).stdout, self.orrery(*arguments, program=TOOLS).stdout)
+
+    def test_only_a_capable_terminal_gets_colours(self):
+        for name, has_colours in (("xterm", True), ("dumb", False)):
+            reader, terminal = os.openpty()
+            with subprocess.Popen([self.program, "run", SCENARIO], stdout=terminal, env={"TERM": name}):
+                os.close(terminal)
+                printed = b""
+                with open(reader, "rb", buffering=0) as screen, contextlib.suppress(OSError):
+                    while block := screen.read(4096):
+                        printed += block
+            self.assertIn(b"Verdict", printed)
+            self.assertEqual(b"\x1b[" in printed, has_colours, name)
 
     def test_a_command_that_moves_to_the_tools_prints_and_reads_once(self):
         text = "orrery: 1\ntitle: T\nrun_for: 1s\nsystem: { server: { kind: raft } }\n"

@@ -124,7 +124,7 @@ TEST_CASE("questions and tasks of a lesson take number keys, and another seed ke
   CHECK(one.script().isOpen());
 }
 
-TEST_CASE("a moment of a branch is added to a new lesson, and a lesson with errors is left alone (long)") {
+TEST_CASE("a moment of a branch is added to a new lesson, and a lesson with errors is left alone") {
   const QTemporaryDir folder;
   LessonWindow one;
   one.script().goTo(1);

@@ -102,6 +102,8 @@ TEST_CASE("a partition is a wall between its sides while it lasts, and groups fo
   const picture::Diagram toggled = run.at(1000, {.is_open = {{"client", true}, {"server", false}}});
   CHECK(shows_text(toggled, "client-3"));
   CHECK(shows_text(toggled, "server ×5"));
+  for (const char* name : {"server-1", "server-5"})
+    CHECK(std::ranges::any_of(toggled.shapes, [&](const picture::Shape& dot) { return dot.tip.starts_with(name); }));
 }
 
 TEST_CASE("the checks of the scene catch planted faults") {

@@ -1,0 +1,26 @@
+#include "presenters/shared_axis.h"
+
+#include <catch2/catch.hpp>
+
+#include "gui/run_files.h"
+
+namespace orrery::gui {
+
+TEST_CASE("the axis follows a passage until the user moves it, and then follows the next one") {
+  const test::MadeRun run("leader-election/first-election");
+  const auto session = run.session();
+  SharedAxis& axis = SharedAxis::of(*session);
+  const TimeSpan passage{Instant::at(Duration::milliseconds(160)), Duration::milliseconds(10)};
+  axis.follow(passage, false);
+  const TimeSpan following = axis.span();
+  axis.zoom(2, passage.from);
+  const TimeSpan chosen = axis.span();
+  REQUIRE(chosen != following);
+  axis.follow(passage, false);
+  CHECK(axis.span() == chosen);
+  axis.follow(std::nullopt, false);
+  axis.follow(passage, false);
+  CHECK(axis.span() == following);
+}
+
+}  // namespace orrery::gui
