@@ -2,11 +2,12 @@
 # run.sh [SECONDS [READER...]]: fuzzes each reader (scenario, table, run-file, results) for SECONDS, by default 600.
 # Needs clang-19 and libclang-rt-19-dev. Everything is written to ORRERY_FUZZ_BUILD, by default build/fuzz, where the
 # corpus stays for the next run. Exits with 1 if an input crashes a reader, and prints the command that repeats it.
-# CXXFLAGS=-O0 builds faster and fuzzes more slowly.
+# CXXFLAGS=-O0 builds faster and fuzzes more slowly. ORRERY_FUZZ_PRESET names another CMake preset than `fuzz`.
 set -euo pipefail
 
 root=$(cd "$(dirname "$0")/../.." && pwd)
-build=$(realpath --canonicalize-missing "${ORRERY_FUZZ_BUILD:-$root/build/fuzz}")
+preset=${ORRERY_FUZZ_PRESET:-fuzz}
+build=$(realpath --canonicalize-missing "${ORRERY_FUZZ_BUILD:-$root/build/$preset}")
 seeds=$root/tests/fuzz/seeds released=$root/tests/compatibility/released
 orrery=$build/sim/cli/orrery fuzzer=$build/tests/fuzz/reader_fuzzer
 seconds=${1:-600}
@@ -51,7 +52,7 @@ prepare() {
   esac
 }
 
-(cd "$root" && cmake --preset fuzz -B "$build" -DCMAKE_CXX_FLAGS="${CXXFLAGS:--O1}" >/dev/null)
+(cd "$root" && cmake --preset "$preset" -B "$build" -DCMAKE_CXX_FLAGS="${CXXFLAGS:--O1}" >/dev/null)
 cmake --build "$build" --target orrery-tools reader_fuzzer --parallel "$(nproc)"
 
 failed=0

@@ -146,6 +146,14 @@ class Script(unittest.TestCase):
         self.assertEqual(calls.read_text().count("--build"), 2)
         self.assertFalse((self.home / "build/release").exists())
 
+    def test_a_sweep_of_all_patterns_runs_only_their_scenarios(self):
+        for name in ("cqrs/a", "lessons/b", "experiments/c"):
+            (self.home / "scenarios" / name).parent.mkdir(parents=True)
+            (self.home / f"scenarios/{name}.yaml").touch()
+        self.mock("cmake", "install -D /bin/true build/release/sim/cli/orrery")
+        self.assertEqual(self.orrery("sweep", "all").stdout.split(), ["cqrs/a", "held"])
+        self.assertEqual(self.orrery("sweep", "lessons").returncode, 2)
+
     def test_images_need_no_display(self):
         for options in (["--screenshot", "a.png"], ["--screenshot=a.png"], ["--gif", "a.gif"]):
             self.assertIn("reached the build", self.orrery("gui", *options).stderr)

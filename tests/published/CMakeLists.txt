@@ -18,5 +18,5 @@ list(FILTER experiments EXCLUDE REGEX "/(election-timeouts|staleness-window)[.]"
 foreach(file ${experiments})
   string(REGEX MATCH "([^/]+/[^/]+)\\.experiment\\.yaml$" name ${file})
   orrery_test_part("published: ${CMAKE_MATCH_1} meets its published values" published_tests experiment ${CMAKE_MATCH_1})
-  orrery_long_test("published: ${CMAKE_MATCH_1} meets its published values")
+  orrery_long_test("published: ${CMAKE_MATCH_1} meets its published values" nightly)
 endforeach()
