@@ -23,7 +23,6 @@ target_compile_options(orrery_test_support INTERFACE -Wno-maybe-uninitialized)
 target_link_libraries(orrery_test_support INTERFACE Catch2::Catch2)
 string(TOUPPER "${CMAKE_BUILD_TYPE}" build_type)
 if("${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_${build_type}}" MATCHES "-fsanitize=address")
-  set(ORRERY_SANITIZED ON)
   target_compile_definitions(orrery_test_support INTERFACE ORRERY_SANITIZED)
 endif()
 set(test_headers ${common_headers} <fstream> <sstream> <catch2/catch.hpp> <nlohmann/json.hpp>
@@ -54,8 +53,7 @@ endfunction()
 
 # orrery_tests(NAME SOURCES ... LINKS ... [PROFILE NAME] [BATCHES SPEC...]): the C++ tests of a folder, as one program.
 # ctest runs each case in a process of its own, and labels it `long` if its name ends in "(long)" or "(sampled)".
-# Loading SimGrid takes longer than most cases, so the quick suite has one process for all, or for each
-# Catch2 tag SPEC.
+# Loading SimGrid takes longer than most cases, so the quick suite has one process for all, or one for each tag SPEC.
 function(orrery_tests name)
   cmake_parse_arguments(arg "" PROFILE "SOURCES;LINKS;BATCHES" ${ARGN})
   if(NOT arg_PROFILE)

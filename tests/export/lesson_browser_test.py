@@ -112,12 +112,12 @@ class BrowserTest(ProgramTest):
         site = self.folder / "site"
         self.assertEqual(re.findall('href="(.*?).html"', (site / "index.html").read_text()), ["glossary", *names])
         anchors = re.findall('<dt id="(.*?)"', (site / "glossary.html").read_text())
-        for position, name in enumerate(suite.sweep(names, 1)):
+        for position, name in suite.sweep(enumerate(names), 1):
             with self.subTest(name):
                 page = site / f"{name}.html"
                 self.assertLess(page.stat().st_size, 3_000_000)
                 self.browser.requests.clear()
-                steps = self.take(page, by_touch=position % 3 == 1)
+                steps = self.take(page, by_touch=position % 3 == 2)
                 self.assertEqual(set(self.browser.requests), {page.as_uri()})
                 for link in self.browser.value("[...document.links].map(link => link.getAttribute('href'))"):
                     file, _, anchor = link.partition("#")
